@@ -9,7 +9,16 @@ import type { Cause, EndpointView } from '../define.ts';
 import { containers, exampleContainer } from '../example-parts.ts';
 import { type EndpointExample, type ExampleFacts, exampleFacts } from '../examples.ts';
 import emptyPrimaryRisk from '../replication/empty-primary-risk.ts';
-import { type Action, changeSettings, changeStart, evicting, fix, keepingData, saveSnapshot } from './index.ts';
+import {
+  type Action,
+  changeSettings,
+  changeStart,
+  evicting,
+  fix,
+  keepingData,
+  saveSnapshot,
+  setPassword,
+} from './index.ts';
 
 /** The last server of the example, in a project whose compose file starts `redis`. */
 async function endpointOf(
@@ -119,4 +128,14 @@ test('a limit below the data says that keys are deleted, if the policy does that
   });
   expect(evicting(at, limit, 1_000_000)).toBe(limit);
   expect(evicting(at, limit, 1_000_000_000, 'allkeys-lru')).toBe(limit);
+});
+
+test('a new password is saved in the ACL file, which overrules requirepass', async () => {
+  const at = await endpointOf({ config: { value: { values: { aclfile: '/etc/redis/users.acl' } } } });
+  expect(commandsOf(fix('Set it', setPassword(at)))).toContain('ACL SAVE');
+});
+
+test('a container of Podman is replaced by Podman', async () => {
+  const at = await endpointOf({ containers: { ...inContainer.containers, runtime: 'podman' } });
+  expect(commandsOf(...changeSettings(at, { maxmemory: '2gb' }, { title: 'Raise it' }))).toContain('podman compose');
 });

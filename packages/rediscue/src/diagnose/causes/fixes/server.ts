@@ -1,5 +1,6 @@
 import { serverKind } from '../../../facts/server-kind.ts';
 import type { EndpointView } from '../define.ts';
+import { engine } from '../live/containers.ts';
 import { hostOf } from '../live/reach.ts';
 import { directive } from '../live/server.ts';
 import { lossBy } from './keep-data.ts';
@@ -41,7 +42,7 @@ export function changeSettings(at: EndpointView, settings: Readonly<Record<strin
   const start = declaredStart(at);
   if (start !== null && start.runs !== 'host') {
     const place = start.command?.place ?? start.image?.place ?? start.place;
-    const restart = start.format === 'compose' ? [composeUp(start)] : [];
+    const restart = start.format === 'compose' ? [composeUp(start, engine(at))] : [];
     const add = `add ${lines.map((line) => `\`--${line}\``).join(' ')} to the command of ${start.name}`;
     // A server that starts with a new append-only file is empty, whatever it has saved.
     const isNewLog = settings.appendonly === 'yes';
@@ -73,9 +74,11 @@ export function changeSettings(at: EndpointView, settings: Readonly<Record<strin
   return [fix(title, [now, administer(at, 'CONFIG', 'REWRITE')], more)];
 }
 
+const hasAclFile = (at: EndpointView): boolean => Boolean(at.config('aclfile') || directive(at, 'aclfile'));
+
 /** Writes users where the server reads them when it starts: its ACL file, or its configuration file. */
 export const keepUsers = (at: EndpointView): Step[] => {
-  if (at.config('aclfile') || directive(at, 'aclfile')) return [administer(at, 'ACL', 'SAVE')];
+  if (hasAclFile(at)) return [administer(at, 'ACL', 'SAVE')];
   return keepSettings(at);
 };
 
@@ -88,7 +91,9 @@ export function setPassword(at: EndpointView): Step[] {
   const secret = { name: 'NEW_PASSWORD' };
   const isKnown = (step: Step): Step =>
     step.do === 'command' ? { ...step, server: { ...step.server, password: { secret: secret.name } } } : step;
-  return [{ ...administer(at, 'CONFIG', 'SET', 'requirepass'), secret }, ...keepSettings(at).map(isKnown)];
+  // With an ACL file, a server ignores `requirepass` when it starts.
+  const keep = [...(hasAclFile(at) ? keepUsers(at) : []), ...keepSettings(at)];
+  return [{ ...administer(at, 'CONFIG', 'SET', 'requirepass'), secret }, ...keep.map(isKnown)];
 }
 
 /** Changes the rules of a user, and keeps them. With `password` it is asked for, and replaces others. */
