@@ -46,6 +46,6 @@ const isMeant = (client: ClientLine, { address, name, user, idleSeconds, unreadB
   (client.outputBufferBytes ?? 0) >= unreadBytes;
 
 export async function clientsOf(server: RunServer, meant: Clients): Promise<ClientLine[]> {
-  const all = parseClientList(await server.call('CLIENT', 'LIST'), Number.POSITIVE_INFINITY) ?? [];
+  const all = parseClientList(await server.call('CLIENT', 'LIST')) ?? [];
   return all.filter((client) => isApplication(client) && isMeant(client, meant));
 }

@@ -173,7 +173,7 @@ export class ServerMeter implements Disposable {
       atMs,
       info,
       infoReply: all ?? null,
-      clients: parseClientList(clients ?? null) ?? null,
+      clients: parseClientList(clients ?? null, 20_000) ?? null,
       logs: { slow: parseSlowlog(slow ?? null), 'large-reply': parseSlowlog(large ?? null) },
       slots: slots && [...slots, ...(parseSlotStats(busiest ?? null) ?? [])],
     };

@@ -54,3 +54,8 @@ it('is empty for no clients, undefined for no list', () => {
   expect(parseClientList(Buffer.from('PONG'))).toBeUndefined();
   expect(parseClientList(null)).toBeUndefined();
 });
+
+it('reads all clients, unless it is given a limit', () => {
+  const reply = Buffer.from('addr=192.0.2.1:5000\n'.repeat(20_001));
+  expect([parseClientList(reply)?.length, parseClientList(reply, 2)?.length]).toEqual([20_001, 2]);
+});

@@ -27,7 +27,7 @@ export interface ClientLine {
 }
 
 /** CLIENT LIST: one line a connection, `name=value` separated by spaces. Lines without an address are left out. */
-export function parseClientList(reply: Reply, most = 20_000): ClientLine[] | undefined {
+export function parseClientList(reply: Reply, most = Number.POSITIVE_INFINITY): ClientLine[] | undefined {
   const whole = text(reply);
   if (whole === undefined || typeof reply === 'number' || typeof reply === 'bigint') return undefined;
   const clients: ClientLine[] = [];

@@ -2,7 +2,7 @@ import { keyPattern } from '../../redis/index.ts';
 import type { Rights } from './rights.ts';
 import { bytesOf, type CommandTable, entryOf, type Use } from './use.ts';
 
-/** What a user may not do. `object`: the command, key or channel that is refused. */
+/** What a user may not do. `object`: the command, key or channel that is refused, or `db=3`. */
 export interface Refusal {
   what: 'command' | 'key' | 'channel';
   object: string;
@@ -22,6 +22,10 @@ export function refusalBy({ rules }: Pick<Rights, 'rules'>, use: Use, table: Com
 
 function refusalOf(rules: readonly string[], use: Use, table: CommandTable): Refusal | null {
   if (!allowsCommand(rules, use, table)) return { what: 'command', object: use.name };
+  const databases = rules.findLast((rule) => /^(db=|resetdbs)/.test(rule))?.split(/[=,]/);
+  const database = use.name === 'select' ? use.words[1] : use.database?.toString();
+  if (database !== undefined && databases?.includes(database) === false)
+    return { what: 'command', object: `db=${database}` };
   const flags = entryOf(use.name, table)?.flags ?? [];
   const keys = patternsOf(rules, signFor(flags));
   const key = use.keys.find((each) => !keys.some(({ matches }) => matches(bytesOf(each))));

@@ -145,5 +145,7 @@ async function deniesWrite(server: AclServer, rules: readonly string[]): Promise
   const [writes = [], dangerous = [], ...more] = replies.map((reply) =>
     Array.isArray(reply) ? reply.map((name) => text(name)) : [],
   );
+  // The category lists only the subcommands of XGROUP. Without SELECT, keys come back in another database.
+  writes.push('xgroup', 'select');
   return [...denied, ...more.flat()].some((name) => writes.includes(name) && !dangerous.includes(name));
 }

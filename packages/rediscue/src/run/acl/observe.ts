@@ -11,7 +11,7 @@ import {
 } from '../../redis/index.ts';
 import { takeSample } from '../../redis/monitor.ts';
 import type { AclServer } from './server.ts';
-import { type CommandTable, nameOf, scripts, type Use, usesOf } from './use.ts';
+import { type CommandTable, nameOf, scripts, type Use, usesOf, waitsForKeys } from './use.ts';
 
 /** Something that a client did, however often. */
 export interface ClientUse extends Use {
@@ -62,9 +62,19 @@ export async function observe(
   signal: AbortSignal,
 ): Promise<Observation> {
   const who = new Map<string, ClientLine>();
+  // All clients of a socket have one address: it shows the user only if they have the same.
+  const socketUsers = new Set<string | null>();
   const list = async () => {
-    const lines = parseClientList(await server.call('CLIENT', 'LIST'), Number.POSITIVE_INFINITY) ?? [];
-    for (const line of lines) who.set(line.address.replace(/^(\/.*):0$/, 'unix:$1'), line);
+    const lines = parseClientList(await server.call('CLIENT', 'LIST')) ?? [];
+    for (const line of lines) {
+      const address = line.address.replace(/^(.*):0$/, 'unix:$1');
+      if (address === line.address) who.set(address, line);
+      else if (isApplication(line) || line.name === watchName) {
+        socketUsers.add(isApplication(line) ? line.user : null);
+        if (socketUsers.size === 1) who.set(address, line);
+        else who.delete(address);
+      }
+    }
     return lines;
   };
   const found = new Uses(who);
@@ -137,7 +147,7 @@ class Uses {
 
   add(commands: readonly MonitoredCommand[], uses: readonly (Use | null)[]): void {
     let caller: string | null = null;
-    for (const [index, { client, words }] of commands.entries()) {
+    for (const [index, { client, words, database }] of commands.entries()) {
       const address: string | null = client === 'lua' ? caller : client;
       if (client !== 'lua') caller = scripts.test(words[0]?.toLowerCase() ?? '') ? client : null;
       const line = address === null ? undefined : this.#who.get(address);
@@ -145,7 +155,11 @@ class Uses {
       this.commands += 1;
       const use = uses[index] ?? null;
       if (use === null) this.unclear.add((words[0] ?? '').toLowerCase());
-      else this.#count(use, line ?? { user: null, name: '', address: address ?? 'a script' });
+      else
+        this.#count(
+          use.keys.length > 0 ? { ...use, database } : use,
+          line ?? { user: null, name: '', address: address ?? 'a script' },
+        );
     }
   }
 
@@ -155,30 +169,37 @@ class Uses {
    */
   async addSubscriptions(server: AclServer, clients: readonly ClientLine[]): Promise<void> {
     const [first, ...others] = clients.filter(({ flags }) => flags.includes('P'));
-    if (first === undefined || others.some(({ user }) => user !== first.user)) return;
-    const [channels, patterns] = await server.all([
-      ['PUBSUB', 'CHANNELS'],
-      ['PUBSUB', 'NUMPAT'],
-    ]);
+    if (first === undefined) return;
+    const isShared = others.some(({ user }) => user !== first.user);
+    for (const line of [first, ...others]) {
+      const byName = line.command === 'ssubscribe' ? line.command : 'subscribe';
+      // Nobody can list the patterns.
+      const name = line.patterns ? 'psubscribe' : byName;
+      if (name === 'subscribe' && !isShared) continue;
+      this.unclear.add(name);
+      this.#count({ name, keys: [], channels: [], words: [] }, line);
+    }
+    if (isShared) return;
+    const [channels] = await server.all([['PUBSUB', 'CHANNELS']]);
     for (const reply of Array.isArray(channels) ? channels.slice(0, maxChannels) : []) {
       const channel = Buffer.isBuffer(reply) ? reply.toString('latin1') : '';
       const use = { name: 'subscribe', keys: [], channels: [channel], words: ['subscribe', channel] };
       if (!ofServers.test(channel)) this.#count(use, first);
     }
-    // Nobody can list the patterns.
-    if (typeof patterns === 'number' && patterns > 0) this.unclear.add('psubscribe');
   }
 
   /** CLIENT LIST shows `client|setname` since 7.0, and only `client` before. */
   addLast(line: ClientLine, table: CommandTable): void {
     const name = nameOf([line.command], table);
-    if (table.has(name) && !this.#sent.has(`${line.address} ${name}`))
-      this.#count({ name, keys: [], channels: [], words: [] }, line);
+    if (!table.has(name) || this.#sent.has(`${line.address} ${name}`)) return;
+    this.#count({ name, keys: [], channels: [], words: [] }, line);
+    // A worker that has waited all the time didn't show for which keys.
+    if (line.flags.includes('b') && waitsForKeys.test(name)) this.unclear.add(name);
   }
 
   #count(use: Use, { user, name, address }: { user: string | null; name: string; address: string }): void {
     const client = name || address;
-    const id = JSON.stringify([user, client, use.words.length === 0 ? use.name : use.words]);
+    const id = JSON.stringify([user, client, use.words.length === 0 ? use.name : use.words, use.database]);
     const known = this.#found.get(id) ?? { ...use, user, client, addresses: new Set<string>(), times: 0 };
     known.times += 1;
     known.addresses.add(address);

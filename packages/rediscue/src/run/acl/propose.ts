@@ -2,12 +2,14 @@ import { withoutTokens } from '../../common/key-tokens.ts';
 import { shownName } from '../../common/shown-name.ts';
 import { companionsOf, usedBefore } from './beyond-sample.ts';
 import type { Loss } from './effect.ts';
+import { refusalBy } from './evaluate.ts';
 import type { ClientUse, Observation } from './observe.ts';
 import { channelRules, patternsFor } from './patterns.ts';
+import { rightsOf } from './rights.ts';
 import { nothing } from './rules.ts';
 import type { AclServer } from './server.ts';
 import { tryRights } from './trial.ts';
-import { type CommandTable, entryOf } from './use.ts';
+import { type CommandTable, entryOf, waitsForKeys } from './use.ts';
 
 /** What libraries send when they connect. A sample of clients that are connected already doesn't show it. */
 const onConnect = (
@@ -35,23 +37,31 @@ interface Watched {
 }
 
 export async function propose(user: string, servers: readonly Watched[]): Promise<Proposal> {
-  const uses = servers.flatMap(({ seen }) => seen.uses.filter((use) => use.user === user));
   const connecting = onConnect.filter((name) => servers.some((server) => isUsed(name, server)));
   const table = servers[0]?.table ?? new Map();
+  const now = await Promise.all(servers.map(({ at }) => rightsOf(at, user)));
+  // Lists of clients and statistics also name commands that were refused.
+  const isAllowed = (name: string) =>
+    now.some((rights) => rights && refusalBy(rights, { name, keys: [], channels: [], words: [] }, table) === null);
+  const isOwn = (use: ClientUse) => use.user === user && (use.words.length > 0 || isAllowed(use.name));
+  const uses = servers.flatMap(({ seen }) => seen.uses.filter(isOwn));
   const seen = uses.map(({ name }) => name);
   const earlier = [...new Set(servers.flatMap((server) => usedBefore(server.seen, table)))];
   const isAlone = servers.every((server) => server.seen.uses.every((use) => use.user === user));
-  const harmless = earlier.filter((name) => entryOf(name, table)?.categories.includes('@dangerous') === false);
+  const harmless = earlier.filter(
+    (name) => isAllowed(name) && entryOf(name, table)?.categories.includes('@dangerous') === false,
+  );
   const names = [
     ...new Set([...seen, ...companionsOf(seen, table), ...connecting, ...(isAlone && seen.length > 0 ? harmless : [])]),
     // Nobody could log in without these: they need no rule.
   ].filter((name) => !entryOf(name, table)?.flags.includes('no_auth'));
-  const hasPatterns =
-    seen.includes('psubscribe') && servers.some((server) => server.seen.unclear.includes('psubscribe'));
-  const rules = rulesFor(uses, names, hasPatterns);
+  const unclear = servers
+    .flatMap((server) => server.seen.unclear)
+    .filter((name) => uses.some((use) => use.name === name && use.words.length === 0));
+  const rules = rulesFor(uses, names, unclear);
   const refused = new Set<string>();
   for (const { at, table, seen } of servers) {
-    const own = seen.uses.filter((use) => use.user === user);
+    const own = seen.uses.filter(isOwn);
     const { refusals } = await tryRights(at, null, rules, own, table);
     for (const refusal of refusals)
       if (refusal !== null)
@@ -61,13 +71,16 @@ export async function propose(user: string, servers: readonly Watched[]): Promis
   return { user, rules, uses: uses.length, refused: [...refused], unknown: unknown.toSorted() };
 }
 
-/** `hasPatterns`: clients are subscribed to patterns that nobody knows. */
-function rulesFor(uses: readonly ClientUse[], names: readonly string[], hasPatterns: boolean): string[] {
+/** `unclear`: commands with which clients wait for keys or channels that nobody knows. */
+function rulesFor(uses: readonly ClientUse[], names: readonly string[], unclear: readonly string[]): string[] {
   const channels = uses.flatMap((use) => use.channels.map((channel) => ({ command: use.name, channel })));
+  const patterns = unclear.some((name) => waitsForKeys.test(name))
+    ? ['*']
+    : patternsFor(uses.flatMap(({ keys }) => keys));
   return [
     ...nothing,
-    ...patternsFor(uses.flatMap(({ keys }) => keys)).map((pattern) => `~${pattern}`),
-    ...(hasPatterns ? ['&*'] : channelRules(channels)),
+    ...patterns.map((pattern) => `~${pattern}`),
+    ...(unclear.some((name) => name.endsWith('subscribe')) ? ['&*'] : channelRules(channels)),
     ...names.toSorted().map((name) => `+${name}`),
   ];
 }
@@ -87,6 +100,6 @@ export const rulesAllowing = (losses: readonly Pick<Loss, 'what' | 'object' | 'c
     ...channelRules(
       losses.flatMap(({ what, command, object }) => (what === 'channel' ? [{ command, channel: object }] : [])),
     ),
-    ...[...new Set(objects('command'))].toSorted().map((name) => `+${name}`),
+    ...[...new Set(objects('command').map((name) => (name.startsWith('db=') ? 'alldbs' : `+${name}`)))].toSorted(),
   ];
 };

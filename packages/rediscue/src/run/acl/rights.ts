@@ -16,16 +16,24 @@ export function parseRights(reply: Reply): Rights | null | undefined {
   const flags = words(named?.get('flags'), '');
   if (named === undefined || flags.length === 0) return undefined;
   const selectors = named.get('selectors');
-  const databases = words(named.get('databases'), '');
   return {
     isOn: flags.includes('on'),
     rules: [
       ...rulesOf(named),
-      ...databases.map((each) => (/^\d/.test(each) ? `db=${each}` : each)),
+      ...databasesOf(named),
       ...(flags.includes('skip-sanitize-payload') ? ['skip-sanitize-payload'] : []),
-      ...(Array.isArray(selectors) ? selectors : []).map((each) => `(${rulesOf(namedFields(each)).join(' ')})`),
+      ...(Array.isArray(selectors) ? selectors : []).map((each) => selectorOf(namedFields(each))),
     ],
   };
+}
+
+const databasesOf = (named: ReturnType<typeof namedFields>): string[] =>
+  words(named?.get('databases'), '').map((each) => (/^\d/.test(each) ? `db=${each}` : each));
+
+/** A selector has all databases unless it says otherwise. */
+function selectorOf(named: ReturnType<typeof namedFields>): string {
+  const databases = text(named?.get('databases')) === '' ? ['resetdbs'] : databasesOf(named);
+  return `(${[...rulesOf(named), ...databases.filter((rule) => rule !== 'alldbs')].join(' ')})`;
 }
 
 const rulesOf = (named: ReturnType<typeof namedFields>): string[] => [

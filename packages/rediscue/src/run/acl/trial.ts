@@ -57,7 +57,7 @@ export async function tryRights(
   return { rights: rights as Rights, refusals, isByServer: true };
 }
 
-const questionOf = ({ name, words }: Use): string => JSON.stringify([name, words]);
+const questionOf = ({ name, words, database }: Use): string => JSON.stringify([name, words, database]);
 
 const transactional = new WeakSet<AclServer>();
 
@@ -106,10 +106,12 @@ async function transaction(
   if (set instanceof RedisError) throw refusedByServer(set.text, base, table);
   const rights = parseRights(user);
   if (rights == null) throw aclErrors.refused({ server: server.name, reply: 'it doesn’t show the rights of a user' });
+  // The server answers for the database of our connection, not for that of the client.
+  const hasDatabases = rights.rules.some((rule) => /(^| )db=/.test(rule));
   const refusals = uses.map((use, index) => {
     const answer = others[index + 1] ?? null;
     // It doesn't take this command as a question.
-    return answer instanceof RedisError ? refusalBy(rights, use, table) : refusalIn(answer);
+    return answer instanceof RedisError || hasDatabases ? refusalBy(rights, use, table) : refusalIn(answer);
   });
   return { rights, refusals };
 }

@@ -11,6 +11,8 @@ export interface Use {
   channels: readonly string[];
   /** The command without its values, so that a server can say whether a user may send it. */
   words: readonly string[];
+  /** Of its keys, if that is known. */
+  database?: number;
 }
 
 /** Stands for every value. As a number it is valid wherever a command expects one. */
@@ -30,6 +32,7 @@ const containers = new Set([
 ]);
 /** Their commands are shown after them, as those of `lua`. */
 export const scripts = /^(?:eval|evalsha|fcall)(?:_ro)?$/;
+export const waitsForKeys = /^(?:b[lrz]|xread)/;
 
 export function nameOf([first = '', second]: readonly string[], table: CommandTable): string {
   const name = first.toLowerCase();
@@ -78,10 +81,11 @@ function useOf(words: readonly string[], table: CommandTable): Use | null {
     at <= last &&
     (at - entry.firstKey) % Math.max(1, entry.step) === 0;
   const isChannel = (at: number) => (/^[ps]?subscribe$/.test(name) && at > 0) || (/^s?publish$/.test(name) && at === 1);
-  const named = name.includes('|') ? 2 : 1;
+  // A user may be allowed only some databases: `+select|3`.
+  const named = name.includes('|') || name === 'select' ? 2 : 1;
   return {
     name,
-    keys: words.filter((_, at) => isKey(at)),
+    keys: words.filter((_, at) => isKey(at) && !isChannel(at)),
     channels: words.filter((_, at) => isChannel(at)),
     words: words.map((word, at) => (at < named || isKey(at) || isChannel(at) ? word : masked)),
   };

@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { clientHost } from '../../common/address.ts';
 import { until } from '../../common/wait.ts';
 import type { RunServer } from '../server.ts';
-import { connectionsOf, type UserConnection } from './connections.ts';
+import { connectionsOf, highestId, type UserConnection } from './connections.ts';
 
 /** Between two connections: who tries again over another one should not lose that, too. */
 const pauseMs = 5;
@@ -45,7 +45,7 @@ export async function closeGently(
     [first, firstBackMs],
     [rest, backMs],
   ] as const) {
-    const highest = Math.max(0, ...(await connectionsOf(at, users)).map(({ id }) => id));
+    const highest = highestId(await connectionsOf(at, users));
     for (const { id } of wave) {
       signal.throwIfAborted();
       await at.call('CLIENT', 'KILL', 'ID', String(id));

@@ -33,9 +33,12 @@ function kindOf({ flags, name }: ClientLine): UserConnection['kind'] {
   return /^sentinel-[0-9a-f]{8}-/.test(name) ? 'sentinel' : 'application';
 }
 
+export const highestId = (clients: readonly ClientLine[]): number =>
+  clients.reduce((highest, { id = 0 }) => Math.max(highest, id), 0);
+
 async function markNow(at: RunServer): Promise<Mark> {
-  const ids = (parseClientList(await at.call('CLIENT', 'LIST')) ?? []).map(({ id }) => id ?? 0);
-  return { run: (await at.info()).get('run_id') ?? '', id: Math.max(0, ...ids) };
+  const id = highestId(parseClientList(await at.call('CLIENT', 'LIST')) ?? []);
+  return { run: (await at.info()).get('run_id') ?? '', id };
 }
 
 const fileOf = (server: string): string => `connected-${encodeURIComponent(server)}.json`;

@@ -3,7 +3,7 @@ import { clientHost } from '../../common/address.ts';
 import { until } from '../../common/wait.ts';
 import type { RunServer, RunServers } from '../server.ts';
 import { closeGently } from './close-gently.ts';
-import { connectionsOf, type UserConnection } from './connections.ts';
+import { connectionsOf, highestId, type UserConnection } from './connections.ts';
 import type { OldPasswords } from './old-passwords.ts';
 import { RefusedLogins } from './refused-logins.ts';
 
@@ -108,7 +108,7 @@ async function closeOlder(
   for (const at of servers) {
     const known = proven.get(at.name) ?? new Set();
     const older = (await connectionsOf(at, users)).filter(({ id }) => !known.has(id));
-    const highest = Math.max(0, ...older.map(({ id }) => id));
+    const highest = highestId(older);
     proven.set(at.name, known);
     const see = (now: readonly UserConnection[]) => {
       for (const { id } of now) if (id > highest && isOnlyNew()) known.add(id);

@@ -23,7 +23,7 @@ export interface Storage {
 
 interface SavedUser {
   rights: string;
-  /** Digests, only compared and never shown. Null: another line of the file sets the password. */
+  /** Digests, only compared and never shown. Null: the file doesn't say. */
   passwords: string | null;
 }
 
@@ -83,7 +83,9 @@ async function savedIn(
   const rights = rules.filter((word) => !isLogin(word));
   const trial = await tryRights(at, null, rights, [], table).catch(() => null);
   if (trial === null) return undefined;
-  return { rights: rightsText(trial.rights), passwords: found === undefined ? null : passwordsIn(rules) };
+  const required = lines.findLast(([keyword]) => keyword?.toLowerCase() === 'requirepass')?.[1];
+  const login = found ?? (required ? [`>${required}`] : null);
+  return { rights: rightsText(trial.rights), passwords: login && passwordsIn(login) };
 }
 
 const isLogin = (rule: string): boolean => /^([><#!]|nopass$|resetpass$|reset$)/i.test(rule);

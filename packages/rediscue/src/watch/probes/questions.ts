@@ -130,7 +130,7 @@ const clients: Question = {
     const isRoutine = known.isNewPrimary && !needsHolders(known);
     known.listedClients = connectedOf(known);
     known.listedRefusals = { count: known.refusedWrites ?? 0, hadGrown: hasRefusedMore(known) };
-    const lines = parseClientList(reply);
+    const lines = parseClientList(reply, maxListedClients);
     // Each list would end a window of the traffic.
     known.clientLines = isRoutine ? undefined : lines;
     known.clients = lines === undefined ? null : clientGroups(lines);

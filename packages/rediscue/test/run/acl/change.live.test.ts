@@ -226,8 +226,23 @@ test('nobody locks out the administrator, the replicas, or loses data with the d
   // It could not save the change.
   expect(await refusal('default', '-config')).toContain('REDIS_ADMIN_URL');
   expect(await refusal('default', 'resetkeys')).toContain('append-only file');
-  for (const rule of ['-set', '-@hash']) expect(await refusal('default', rule)).toContain('append-only file');
+  for (const rule of ['-set', '-@hash', '-xgroup', '-select'])
+    expect(await refusal('default', rule)).toContain('append-only file');
   expect((await acl('plan', 'default', '-flushall', '-keys', '--observe', '0s')).stderr).not.toContain('append-only');
   expect(await refusal('default', '-psync')).toContain('replicas log in as default');
   expect(((await primary.call('ACL', 'LIST')) as Buffer[]).map(String)).toEqual(before.map(String));
+});
+
+test('a proposal sees a socket and a subscriber of patterns, and grants nothing that was refused', async () => {
+  const path = join(world.folder, 'r.sock');
+  const server = await startServer(world, { config: { unixsocket: path }, login: { path } });
+  await server.call('ACL', 'SETUSER', 'app', 'on', `>${login.password}`, '~*', '&*', '+@all', '-flushall');
+  applications.push(await Application.start(server, login, 'shop', [['GET', 'shop:1'], ['FLUSHALL']]));
+  const subscriber = await server.client(login);
+  await subscriber.call('PSUBSCRIBE', 'news:*');
+  await subscriber.call('PING');
+  const found = await document(0, 'propose', 'app', '--observe', '1s', '--target', `unix://${path}`);
+  const rules = AclProposalDocument.parse(found).proposals[0]?.rules;
+  expect(rules).toEqual(expect.arrayContaining(['~shop:*', '&*']));
+  expect(rules).not.toContain('+flushall');
 });

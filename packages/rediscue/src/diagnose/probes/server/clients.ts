@@ -32,7 +32,7 @@ export const clients = defineServerProbe({
   commands: () => [['CLIENT', 'LIST']],
   read: ([outcome], server) =>
     answer(outcome, (reply) => {
-      const lines = parseClientList(reply);
+      const lines = parseClientList(reply, 20_000);
       if (lines === undefined) return undefined;
       server.clientLines = lines;
       const lateArchives = lines
