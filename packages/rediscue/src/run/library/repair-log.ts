@@ -50,6 +50,10 @@ export const repairLog = defineRunbook({
     ].join(' and ');
     const sizes = at.get('data')?.appendOnly?.parts.reduce((sum, part) => sum + part.bytes, 0) ?? 0;
     const start = starting(at, secondsFor(sizes));
+    // A file that was cut doesn't show how long it was.
+    const loss = file.includes('.base.')
+      ? `Only ${readable} can be read. Other keys and later writes can't be used, and are lost.`
+      : `The last ${bytes(lostBytes)} can't be used, and are lost: later commands assume data that is missing.`;
     return {
       title: `Repair the append-only file of ${at.subject}`,
       operations: [
@@ -63,9 +67,7 @@ export const repairLog = defineRunbook({
         ...start,
       ],
       notes: [
-        lostBytes === 0
-          ? 'Every write in these files is kept.'
-          : `The last ${bytes(lostBytes)} can't be used, and are lost: later commands assume data that is missing.`,
+        lostBytes === 0 && !file.includes('.base.') ? 'Every write in these files is kept.' : loss,
         ...(await backupNotes(situation)),
         ...startNote(start, at),
       ],

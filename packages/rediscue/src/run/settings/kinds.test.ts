@@ -9,6 +9,7 @@ test.each([
   ['maxmemory', '2048MB', '0', '2147483648'],
   ['maxmemory', 'lots', '0', null],
   ['maxmemory', '2g', '0', '2000000000'],
+  ['timeout', '400ms', '0', '1'],
   ['timeout', '5m', '0', '300'],
   ['slowlog-log-slower-than', '10ms', '0', '10000'],
   ['appendonly', 'ON', 'no', 'yes'],

@@ -32,7 +32,8 @@ export function meantValue(name: string, text: string, now: string): string | nu
   const [unit] = times.find(([, known]) => known.has(name)) ?? [];
   if (unit !== undefined && !/^-?\d+$/.test(text)) {
     const ms = parseDuration(text.replace(/\s+/, ''));
-    return ms === null ? null : String(Math.round(ms / unit));
+    // 0 would mean "never".
+    return ms === null ? null : String(Math.round(ms / unit) || Math.sign(ms));
   }
   // Of a setting that only this server knows, the present value shows what it is.
   if (shape?.kind === 'boolean' || (shape === undefined && /^(yes|no)$/.test(now))) {

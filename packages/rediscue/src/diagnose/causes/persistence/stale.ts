@@ -36,7 +36,8 @@ export default defineCause({
     const saved = at.infoNumber('rdb_last_save_time');
     const changes = at.infoNumber('rdb_changes_since_last_save');
     if (saved === undefined || changes === undefined) return null;
-    const age = at.nowMs / 1000 - saved;
+    // The server's clock may differ from ours.
+    const age = (at.infoNumber('server_time_usec') ?? at.nowMs * 1000) / 1e6 - saved;
     const due = savePoints(at.config('save') ?? '').find(
       (point) => changes >= point.changes + ownWrites && age > 2 * point.seconds + 60,
     );
@@ -102,6 +103,20 @@ export default defineCause({
               aof_enabled: '0',
               rdb_last_save_time: String(Date.parse(exampleNow) / 1000 - 86400),
               rdb_changes_since_last_save: '3',
+            },
+          },
+          config: { value: { values: { appendonly: 'no' } } },
+        },
+      },
+      {
+        name: "the server's clock is behind",
+        facts: {
+          info: {
+            value: {
+              aof_enabled: '0',
+              server_time_usec: '1010000000',
+              rdb_last_save_time: '1000',
+              rdb_changes_since_last_save: '50000',
             },
           },
           config: { value: { values: { appendonly: 'no' } } },

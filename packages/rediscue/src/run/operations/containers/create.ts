@@ -27,7 +27,7 @@ export async function createLike(
     // By default it is the ID, and it differs for each container.
     Hostname: Id.startsWith(String(hostname)) ? '' : hostname,
     Env: environment.filter((each) => each !== `HOSTNAME=${hostname}`),
-    Image: image ?? Config.Image,
+    Image: image ?? (await sameImage(engine, old)),
     Cmd: isOpened ? withoutBind(Config.Cmd ?? []) : Config.Cmd,
     ExposedPorts: {
       ...((Config.ExposedPorts as object | null) ?? {}),
@@ -64,6 +64,12 @@ export async function createLike(
       Container: name,
       EndpointConfig: network.endpoint,
     });
+}
+
+/** After a pull, its tag means another version, whose data files the old container couldn't read after an undo. */
+async function sameImage(engine: EngineClient, { Config, Image }: Inspected): Promise<string> {
+  const tagged = (await engine.send('GET', `/images/${Config.Image}/json`, undefined, [404])) as { Id: string } | null;
+  return tagged?.Id.endsWith(Image.replace('sha256:', '')) ? Config.Image : Image;
 }
 
 /** Without `--bind`, Redis listens on all addresses. */

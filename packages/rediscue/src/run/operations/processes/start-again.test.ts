@@ -17,6 +17,7 @@ async function startOf(text: string, live: Record<string, string>, { version = '
   const server = {
     name: 'cache:6380',
     info: async () => new Map([['redis_version', version]]),
+    all: async () => [['lua', live.module ?? ''].map((path) => ['path', path, 'args', ['a']])],
     setting: async (name: string) => live[name] ?? null,
   };
   const start = await readStart(process.pid, file, server as never, { folder } as never);
@@ -39,6 +40,11 @@ describe.skipIf(!hasProc())('a server that was started by hand', () => {
 
   test('takes what an included file says, and keeps all save points', async () => {
     expect((await startOf('include limits.conf', { maxmemory: '1', save: '9 1 6 5' })).lines).toBe('save "9 1 6 5"');
+  });
+
+  test('keeps a module that an argument has loaded', async () => {
+    expect((await startOf('', { module: '/lib/json.so' })).lines).toBe('loadmodule "/lib/json.so" "a"');
+    expect((await startOf('loadmodule json.so', { module: '/lib/json.so' })).lines).toBe('');
   });
 
   test('gets lines that Redis 6.2 understands', async () => {

@@ -1,14 +1,15 @@
 import { type SpawnOptions, spawn } from 'node:child_process';
 import { existsSync, openSync, readFileSync, statSync } from 'node:fs';
-import { dirname, isAbsolute, join, resolve } from 'node:path';
+import { basename, dirname, isAbsolute, join, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { argumentsOf, linkOf, procPath, statOf, statusOf } from '../../../common/os/proc.ts';
 import { writeWhole } from '../../../common/whole-file.ts';
 import { placeText } from '../../../diagnose/causes/declared/places.ts';
 import { isRefused, type RedisConf } from '../../../diagnose/files/redis-conf/conf.ts';
 import { readRedisConf } from '../../../diagnose/files/redis-conf/read.ts';
+import { namedFields, text } from '../../../redis/index.ts';
 import { runErrors } from '../../errors.ts';
-import type { RunServer } from '../../server.ts';
+import { type RunServer, textsOf } from '../../server.ts';
 import type { Tools } from '../../tools.ts';
 
 const dataPlaces = ['dir', 'dbfilename', 'appendfilename', 'appenddirname', 'cluster-config-file'];
@@ -122,7 +123,8 @@ async function argumentLines(server: RunServer, conf: RedisConf | null, startedA
   const isEdited = (file: string) => isNewer(file, startedAtMs);
   const isChanged = conf !== null && [conf.file, ...conf.included].some(isEdited);
   const isOld = Number.parseInt((await server.info()).get('redis_version') ?? '', 10) < 7;
-  const lines: string[] = [];
+  // A changed file may name another version of a module, and a server doesn't start with both.
+  const lines = isChanged && conf.lines('loadmodule').length > 0 ? [] : await moduleLines(server, conf);
   for (const name of [...asArguments, ...(isChanged ? [] : tuning)]) {
     const [said, value] = [conf?.setting(name), await server.setting(name)];
     if (value === null) continue;
@@ -138,6 +140,19 @@ async function argumentLines(server: RunServer, conf: RedisConf | null, startedA
       });
   }
   return lines;
+}
+
+/** Modules that the file doesn't load. Without them, the server can't read their keys, and doesn't start. */
+async function moduleLines(server: RunServer, conf: RedisConf | null): Promise<string[]> {
+  const [modules] = await server.all([['MODULE', 'LIST']]);
+  const inFile = conf?.lines('loadmodule').map(([path = '']) => basename(path)) ?? [];
+  return (Array.isArray(modules) ? modules : []).flatMap((module) => {
+    const fields = namedFields(module);
+    const path = text(fields?.get('path')) ?? '';
+    // Built-in modules have no folder.
+    if (!path.includes('/') || inFile.includes(basename(path))) return [];
+    return `loadmodule ${[path, ...textsOf(fields?.get('args'))].map((word) => JSON.stringify(word)).join(' ')}`;
+  });
 }
 
 /** Redis 6.2 takes one save point a line, and no empty `bind`. After an `include`, 7.0 keeps only the last `save`. */
