@@ -1,3 +1,6 @@
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { symlink } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { can, startServer, World } from '../../../../../../testbed/index.ts';
@@ -13,7 +16,11 @@ it.runIf(can('mounts'))('a server is seen in its folder, whatever that is called
     code: 'backup/folder-in-use',
     message: expect.stringContaining(`process ${server.pid}`),
   });
-  await assertUnused(server.folder);
+  // A client that somebody left open there is no server.
+  await symlink('/bin/sh', join(server.folder, 'redis-cli'));
+  const client = spawn(join(server.folder, 'redis-cli'), ['-c', 'echo; read line'], { cwd: server.folder });
+  await once(client.stdout, 'data');
+  await assertUnused(server.folder).finally(() => client.kill());
   await server.stop();
   await assertUnused(folder);
   await assertUnused(join(folder, 'missing'));

@@ -78,6 +78,9 @@ export async function sourceFromFiles(
   );
   const other = beforeCommand === null ? await otherSnapshot(files, total(made.manifest).keys, signal) : null;
   const notes = [
+    ...(/\.\d+\.incr\.aof$/.test(path)
+      ? ['Warning: this part has only the writes since the last rewrite. For all data, name its folder.']
+      : []),
     ...(await otherLogs(path, files)).map(
       (log) =>
         `Warning: this leaves out the append-only file ${printable(log)}, which may have newer data. Unless it is ` +
