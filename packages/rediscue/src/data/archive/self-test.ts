@@ -68,8 +68,10 @@ export async function testRegularly(options: SelfTestOptions): Promise<void> {
       if (signal.aborted) return;
       onFailed(error);
       tried = { tested: null, notTested: null };
-      if (Date.now() - replacedAt > replaceEveryMs) bases.replace();
-      replacedAt = Date.now();
+      if (Date.now() - replacedAt > replaceEveryMs) {
+        bases.replace();
+        replacedAt = Date.now();
+      }
     }
     const tookMs = performance.now() - started - waitMs;
     waitMs = tookMs < longMs ? everyMs : Math.max(everyMs, share * tookMs);
@@ -91,6 +93,7 @@ async function tryOnce(
   const { backups } = await listBackups(store, signal);
   const own = backups.filter(({ manifest }) => manifest.target === originOf(target) && !manifest.incident);
   const { manifest, routes } = await planReplay(readable, own, { at: 'latest' }, signal);
+  if (manifest.encryption !== null) return not('the latest backup is encrypted');
   const usedBytes = await usedBy(target, signal).catch(() => null);
   const usualName = usualNames(null, target, signal);
   const onStep = () => undefined;
