@@ -6,6 +6,8 @@ import { type Accident, marginMs } from './restore.ts';
 interface RestoreContext {
   /** The words that name the server. */
   target: string;
+  /** The target names the database of the accident. */
+  isOneDatabase?: boolean;
   /** Offsets of another history may be the same. */
   hasSeveralIds: boolean;
   /** The restore goes back to the end of this period instead. */
@@ -20,6 +22,7 @@ export function restoreWords(
   { at, occurrence, position, database }: Accident,
   {
     target,
+    isOneDatabase,
     hasSeveralIds,
     earlier,
     request: { store, identityFiles, passphraseFile: passphrase, keys },
@@ -37,7 +40,9 @@ export function restoreWords(
     ...identityFiles.flatMap((file) => ['--identity', file]),
     ...(passphrase === undefined ? [] : ['--passphrase-file', passphrase]),
     ...['--to', target],
-    ...(keys === undefined ? [] : keyWords(keys, database)),
+    ...(keys === undefined ? [] : keyWords(keys)),
+    // Other databases may have keys of the same name.
+    ...(database !== null && (keys !== undefined || isOneDatabase) ? ['--db', String(database)] : []),
   ]
     .map(quoted)
     .join(' ');
@@ -49,12 +54,8 @@ export function earlierPeriod({ at }: Accident, periods: readonly Period[]): Per
   return period?.isCutOff && period.until < at - marginMs ? period : undefined;
 }
 
-/** Other databases may have keys of the same name. */
-const keyWords = (keys: string, database: number | null): string[] => [
-  // An option's value may begin with a dash only if it is part of the same word.
-  ...(keys.startsWith('-') ? [`--keys=${keys}`] : ['--keys', keys]),
-  ...(database === null ? [] : ['--db', String(database)]),
-];
+/** An option's value may begin with a dash only if it is part of the same word. */
+const keyWords = (keys: string): string[] => (keys.startsWith('-') ? [`--keys=${keys}`] : ['--keys', keys]);
 
 /** A tool that flushes a cluster goes from one shard to the next within this time. */
 const nextShardMs = 5000;

@@ -91,8 +91,8 @@ export async function backupTimeline(request: TimelineRequest, context: Context)
   });
   // A name of rediscue.yaml also has the password. What a URL has of it is never printed.
   const server = text === undefined || /[@?]/.test(text) ? target : text;
-  // Keys of one database would be restored into the one that the target names.
-  const into = keys === undefined ? null : named?.fact.database || null;
+  // Keys of one database would be restored into the one that the target names. A whole backup is refused there.
+  const into = named?.fact.database || null;
   const meant = accidents.filter(({ kind }) => keys === undefined || deleting.has(kind));
   const periods = await restorablePeriods(readable, own, signal);
   const rows = meant.map((accident) => {
@@ -103,6 +103,7 @@ export async function backupTimeline(request: TimelineRequest, context: Context)
       ...(accident.kind === 'deleted' && keys !== undefined && { pattern: keys }),
       restore: restoreWords(first, {
         target: into === null || into === accident.database ? server : target,
+        isOneDatabase: into === accident.database,
         ...{ hasSeveralIds: replicationIds > 1, earlier, request },
       }),
       ...(earlier && { restoresTo: new Date(Math.max(earlier.from, earlier.until)).toISOString() }),

@@ -13,7 +13,7 @@ export interface Accidents {
   accidents: Accident[];
   /** More were found than are kept: the smallest ones are missing. */
   left: number;
-  /** Under how many IDs the servers had their offsets. */
+  /** Under how many IDs the servers had their offsets, at any time: a restore searches the whole archive. */
   replicationIds: number;
 }
 
@@ -25,9 +25,10 @@ export async function findAccidents(request: AccidentsRequest): Promise<Accident
   const { readable, target, since, until, signal } = request;
   const renamed = await readRenamed(readable, target, signal);
   const { timelines } = await listTimelines(readable.store, signal);
-  const own = timelines.filter((timeline) => timeline.target === target && Date.parse(timeline.startedAt) <= until);
-  const jumps = timelines.filter((timeline) => timeline.target === target && timeline.clockWas !== undefined);
-  const replicationIds = new Set(own.map((timeline) => timeline.replicationId)).size;
+  const all = timelines.filter((timeline) => timeline.target === target);
+  const own = all.filter((timeline) => Date.parse(timeline.startedAt) <= until);
+  const jumps = all.filter((timeline) => timeline.clockWas !== undefined);
+  const replicationIds = new Set(all.map((timeline) => timeline.replicationId)).size;
   const found: Accidents = { accidents: [], left: 0, replicationIds };
   const add = (accident: Accident) => {
     if (accident.until < since || accident.at > until) return;

@@ -4,7 +4,7 @@ import type { KeyPattern } from '../../../redis/index.ts';
 import type { ReadableStore } from '../../backup/shard-content.ts';
 import { CommandScanner, type ScannedCommand } from '../command-scanner.ts';
 import { jumpsOver, latestTimeIn, occurrenceIn } from '../repeated-times.ts';
-import { readSegment, type SegmentContent, segmentsOf } from '../segment.ts';
+import { lastSegment, readSegment, type SegmentContent, segmentsOf } from '../segment.ts';
 import { timeAt } from '../stream.ts';
 import type { Timeline } from '../timeline.ts';
 import { type Accident, marginMs } from './accident.ts';
@@ -97,7 +97,7 @@ export class ShardReader {
   async read(): Promise<void> {
     const { timelines, jumps, readable, since, until, onProgress, signal } = this.#request;
     for (const [index, timeline] of timelines.entries()) {
-      this.#changeTo(timeline, timelines[index - 1]);
+      await this.#changeTo(timeline, timelines[index - 1]);
       this.#timeline = timeline;
       if (timeline.clockWas !== undefined) this.#deletions.end();
       const first = Math.max(Date.parse(timeline.startedAt), since - dayMs);
@@ -199,10 +199,11 @@ export class ShardReader {
   }
 
   /** Reports what one timeline says of the end of the one before it. */
-  #changeTo(timeline: Timeline, before: Timeline | undefined): void {
+  async #changeTo(timeline: Timeline, before: Timeline | undefined): Promise<void> {
     if (before === undefined) return;
     const { continues, replicationId, offset } = timeline;
-    const last = this.#reading;
+    const isShown = Date.parse(timeline.startedAt) >= this.#request.since;
+    const last = this.#reading ?? (isShown && continues === null ? await this.#endOf(before) : null);
     // An archive that was away for a short time, or a second one, has all that was written.
     const isWhole = continues !== null || (last !== null && offset <= last.offset);
     if (before.replicationId === replicationId && isWhole) return;
@@ -212,6 +213,13 @@ export class ShardReader {
       position: last && this.#request.isAlone ? { replicationId: last.replicationId, offset: last.offset } : null,
     });
     if (continues === null) this.#reading = null;
+  }
+
+  /** Where a timeline ends that is too old to be read. */
+  async #endOf({ id, startedAt, replicationId, offset }: Timeline) {
+    const { readable, signal } = this.#request;
+    const last = await lastSegment(readable.store, id, Date.parse(startedAt), signal);
+    return { replicationId, offset: last?.to ?? offset };
   }
 
   #add(
