@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { openServer } from '../../diagnose/probes/open-server.ts';
 import { nameOfArchive } from '../../diagnose/probes/server/own-traces.ts';
-import { type Connection, hasKeyspaceSection, parseInfo, parseKeyspace } from '../../redis/index.ts';
+import { type Connection, hasKeyspaceSection, parseInfo, parseKeyspace, RedisError } from '../../redis/index.ts';
 import type { Position } from '../../redis/replication/index.ts';
 import type { Endpoint, Target } from '../../redis/target/index.ts';
 import type { KeyCounts } from './key-counts.ts';
@@ -66,6 +66,8 @@ export async function askOffset({
         // One answer with both parts says at which offset there were so many keys.
         const command = isCounted ? ['INFO'] : ['INFO', 'replication'];
         const reply = await opened.connection.call(command, { timeoutMs: answerMs, signal });
+        // A slow script ends some time.
+        if (reply instanceof RedisError && reply.code === 'BUSY') break;
         const info = parseInfo(reply);
         const position = positionIn(info);
         if (info === undefined || position === null) return;

@@ -1,8 +1,11 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, it } from 'vitest';
-import { eventually, startProxy, startReplicated, World } from '../../../../../testbed/index.ts';
+import { eventually, startProxy, startReplicated, startServer, World } from '../../../../../testbed/index.ts';
 import { listBackups } from '../backup/catalogue.ts';
 import { manifestOf } from '../backup/identity.ts';
+import { findAccidents } from './accidents/find-accidents.ts';
 import { contentsOf, restored, startArchive } from './archive.fixture.ts';
+import { planReplay } from './replay-plan.ts';
 import { sweepArchive } from './sweep.ts';
 import { listTimelines } from './timeline.ts';
 
@@ -52,6 +55,18 @@ it('continues after cuts and failovers, and starts again when the history is ano
   expect(await restored(world, archive.store, { beforeOffset: failedOver.offset })).toEqual(failedOver.contents);
   expect(await restored(world, archive.store, { at: 'latest' })).toEqual(last.contents);
 
+  // Other histories count, even if they are outside of the times that are read.
+  const [first, second, third] = (await listTimelines(archive.store, never)).timelines;
+  const find = (since = '', until = since) =>
+    findAccidents({
+      ...{ readable: { store: archive.store, decrypt: null }, target: first?.target ?? '', signal: never },
+      ...{ since: Date.parse(since), until: Date.parse(until), onProgress: () => undefined },
+    });
+  expect((await find(first?.startedAt)).replicationIds).toBe(2);
+  expect((await find(third?.startedAt)).accidents).toMatchObject([
+    { kind: 'gap', position: { replicationId: second?.replicationId } },
+  ]);
+
   // The first two timelines continue from the first backup alone.
   const { backups } = await listBackups(archive.store, never);
   await archive.store.remove(manifestOf(backups.at(-1)?.manifest.id ?? ''), { signal: never });
@@ -61,4 +76,39 @@ it('continues after cuts and failovers, and starts again when the history is ano
     code: 'archive/not-covered',
   });
   expect(await restored(world, archive.store, { at: 'latest' })).toEqual(last.contents);
+});
+
+it('spares the snapshot of an empty server, outlasts a slow script, and knows when it was cut off', {
+  timeout: 120_000,
+}, async () => {
+  await using world = new World();
+  const config = { 'repl-diskless-sync': 'no', appendonly: 'yes', 'lua-time-limit': '10' };
+  const server = await startServer(world, { config });
+  const proxy = await startProxy(world, server.port);
+  const starting = startArchive(world, proxy.port);
+  await eventually('it has asked twice', async () =>
+    /cmdstat_config(\|get)?:calls=([2-9]|\d\d)/.test(String(await server.call('INFO', 'commandstats'))),
+  );
+  await server.call('SET', 'a', '1');
+  const archive = await starting;
+  expect(archive.events.find(({ event }) => event === 'trouble')).toMatchObject({
+    error: { code: 'backup/server-empty' },
+  });
+
+  await server.call('EVAL', "local at = redis.call('TIME')[1] while redis.call('TIME')[1] - at < 2 do end", '0');
+  await server.call('SET', 'b', '1');
+  const { offset } = await contentsOf(server);
+  await eventually('it knows the offset of the server', () =>
+    archive.events.some((each) => each.event === 'stored' && (each.serverOffsets[0] ?? 0) >= offset),
+  );
+
+  proxy.lead(null);
+  await server.call('SET', 'during', 'the cut');
+  await sleep(3500);
+  const at = new Date();
+  proxy.lead(server.port);
+  await archive.holds((await contentsOf(server)).offset);
+  await archive.end();
+  const { backups } = await listBackups(archive.store, never);
+  expect((await planReplay({ store: archive.store, decrypt: null }, backups, { at }, never)).away).not.toBeNull();
 });

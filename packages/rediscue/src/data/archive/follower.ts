@@ -3,9 +3,12 @@ import { isRediscueError } from '../../common/errors.ts';
 import type { Position, Replica } from '../../redis/replication/index.ts';
 import type { Endpoint, Target } from '../../redis/target/index.ts';
 import type { ContentTransform } from '../backup/encryption/index.ts';
+import { backupErrors } from '../backup/errors.ts';
 import { originOf } from '../backup/identity.ts';
 import { attach } from '../backup/sources/attach.ts';
 import { findSources, type SourceGroup } from '../backup/sources/find.ts';
+import { assertNoneLost } from '../backup/sources/own-snapshot.ts';
+import { withoutReplicas } from '../backup/sources/source-group.ts';
 import type { BackupStore } from '../backup/stores/index.ts';
 import { askOffset, positionOf } from './ask-offset.ts';
 import type { ClockWatch, SetBack } from './clock.ts';
@@ -34,7 +37,7 @@ export interface FollowerOptions {
   /** A timeline has begun. One that continues no other needs a backup to start from. */
   onTimeline: (timeline: Timeline, server: string) => void;
   /** The connection is lost, or the store accepts nothing. The follower tries again by itself. */
-  onTrouble: (what: 'server' | 'store', error: unknown) => void;
+  onTrouble: (what: 'server' | 'store' | 'backup', error: unknown) => void;
   /** It is connected, or the store has accepted a segment. */
   onWorks: (what: 'server' | 'store') => void;
   /** The server has another name for this command, which the archive knows now. */
@@ -81,8 +84,8 @@ export class Follower {
   /** The offsets that the server has reported since following began. */
   #history = new OffsetHistory();
   #keys = new KeyCounts();
-  /** When the last bytes came: Unix time in milliseconds. */
-  #readAt = 0;
+  /** When the last bytes came, or it began to wait for them: Unix time in milliseconds. */
+  #readAt = Date.now();
   #isCut = false;
   /** The store has lost the timeline. */
   #isLost = false;
@@ -113,9 +116,13 @@ export class Follower {
     return this.#group;
   }
 
+  get #heardAt(): number {
+    return Math.max(this.#readAt, this.#history.latest?.lastAt ?? 0);
+  }
+
   get progress(): Progress {
     const latest = this.#history.latest;
-    const heardAt = Math.max(this.#readAt, latest?.lastAt ?? 0);
+    const heardAt = this.#heardAt;
     // An account that may not ask hears nothing between two writes.
     const isSilent = this.#isCut || (latest !== null && Date.now() - heardAt > silentMs);
     // The arrival time of received data is exact. For data not yet received, use the offsets that the server reported.
@@ -163,11 +170,13 @@ export class Follower {
           await this.#leaveTimeline();
           continue;
         }
-        // Once it was followed, the server comes back.
-        if (this.#endpoint === null && !this.#options.isResumed) throw error;
+        const isEmpty = isRediscueError(error) && error.code === backupErrors.table.serverEmpty.code;
+        // Once it was followed, the server comes back. A new one gets keys.
+        if (this.#endpoint === null && !this.#options.isResumed && !isEmpty) throw error;
         this.#isCut = true;
         this.#writer?.rest();
-        onTrouble(isRediscueError(error) && error.code.startsWith('store/') ? 'store' : 'server', error);
+        if (isEmpty) onTrouble('backup', error);
+        else onTrouble(isRediscueError(error) && error.code.startsWith('store/') ? 'store' : 'server', error);
         waitMs = this.#received?.offset === before ? Math.min(2 * waitMs, retry.maxMs) : retry.firstMs;
         await sleep(waitMs, undefined, { signal }).catch(() => undefined);
       }
@@ -277,11 +286,13 @@ export class Follower {
   async #attach(group: SourceGroup) {
     const { target, signal } = this.#options;
     // A replica that hangs would hide that writes are missing, and none can vouch for them when a client asks by WAIT.
-    const primaries = group.candidates.filter(({ role }) => role === 'primary');
-    const source = primaries.length === 0 ? group : { ...group, candidates: primaries };
+    const source = withoutReplicas(group);
     let from = this.#received;
     const first = await attach(source, target, signal, async (connection) => {
-      from ??= await positionOf(connection, signal);
+      const position = await positionOf(connection, signal);
+      // The first replica makes the server write a snapshot. A shard may stay empty, and must not hold up the others.
+      if (position === null && group.slots === null) await assertNoneLost(target, [source], signal);
+      from ??= position;
       return { from };
     });
     if (!first.replica.hasSnapshot) return { ...first, isContinued: this.#received !== null };
@@ -296,8 +307,10 @@ export class Follower {
   async #writerFor(start: Position, isContinued: boolean, server: string): Promise<SegmentWriter> {
     const { store, encrypt, target, slot, everyMs, onTimeline, onTrouble, onWorks, signal, givenUp } = this.#options;
     const jump = this.#nextJump();
-    if (this.#writer !== null && isContinued && this.#received?.replicationId === start.replicationId && jump === null)
-      return this.#writer;
+    const isSame = isContinued && this.#received?.replicationId === start.replicationId;
+    // Only between two timelines does a restore know that the times of writes are missing.
+    const wasAway = this.#isCut && Date.now() - this.#heardAt > silentMs;
+    if (this.#writer !== null && isSame && !wasAway && jump === null) return this.#writer;
     await this.#writer?.end();
     // If the store fails below, the next attempt must not write into the old timeline.
     this.#writer = null;

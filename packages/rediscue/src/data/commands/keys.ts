@@ -8,6 +8,8 @@ import { readableStore } from '../backup/readable-store.ts';
 import { shardContent } from '../backup/shard-content.ts';
 import { attach } from '../backup/sources/attach.ts';
 import { findSources } from '../backup/sources/find.ts';
+import { assertNoneLost, assertNotPlanted } from '../backup/sources/own-snapshot.ts';
+import { withoutReplicas } from '../backup/sources/source-group.ts';
 import { assertFile } from '../keys/file.ts';
 import { grouped, inspectSnapshots, type KeysReport, type Pace, paces, snapshotTime, toReport } from '../keys/index.ts';
 import { liveReport } from '../keys/live/live-report.ts';
@@ -78,7 +80,7 @@ export async function keysReport(request: KeysRequest, context: Context): Promis
   }
   const target = await oneTarget(text, context);
   if (request.viaReplication)
-    return await viaReplication(target, serverWords(text, target), match, ended, signal, count);
+    return await viaReplication(target, serverWords(text, target), request, ended, signal, count);
   const live = { text, target, pace, match, sample, onlyPrimary };
   const report = await (pace.yields ? reportGently : liveReport)(live, signal, count);
   return { ...report, durationMs: Math.round(ended()) };
@@ -87,13 +89,16 @@ export async function keysReport(request: KeysRequest, context: Context): Promis
 async function viaReplication(
   target: Target,
   words: ReturnType<typeof serverWords>,
-  match: string | undefined,
+  { match, onlyPrimary }: KeysRequest,
   ended: () => number,
   signal: AbortSignal,
   count: (keys: number) => void,
 ): Promise<KeysReport> {
   const servers: string[] = [];
-  const sources = (await findSources(target, signal)).map((group) => ({
+  const groups = (await findSources(target, signal)).map((group) => (onlyPrimary ? withoutReplicas(group) : group));
+  await assertNoneLost(target, groups, signal);
+  await assertNotPlanted(target, groups, signal);
+  const sources = groups.map((group) => ({
     name: group.candidates.at(-1)?.endpoint.subject ?? target.fact.name,
     content: (async function* () {
       const { replica, role, endpoint } = await attach(group, target, signal);

@@ -28,3 +28,9 @@ export interface LostSlots {
   what: string;
   why: string;
 }
+
+/** If a replica was named, it stays. */
+export function withoutReplicas(group: SourceGroup): SourceGroup {
+  const candidates = group.candidates.filter(({ role }) => role === 'primary');
+  return candidates.length === 0 ? group : { ...group, candidates };
+}

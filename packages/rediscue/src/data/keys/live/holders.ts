@@ -2,7 +2,7 @@ import { openServer } from '../../../diagnose/probes/open-server.ts';
 import type { Target } from '../../../redis/target/index.ts';
 import { assertFollows } from '../../backup/sources/attach.ts';
 import { findSources, type SourceGroup } from '../../backup/sources/find.ts';
-import type { LostSlots } from '../../backup/sources/source-group.ts';
+import { type LostSlots, withoutReplicas } from '../../backup/sources/source-group.ts';
 import type { Holders } from '../index.ts';
 
 /**
@@ -25,7 +25,7 @@ export async function holdersOf(
 }
 
 export const holdersIn = (group: SourceGroup, target: Target, onlyPrimary: boolean): Holders =>
-  chosen(group, onlyPrimary).map(({ endpoint, role }) => ({
+  (onlyPrimary ? withoutReplicas(group) : group).candidates.map(({ endpoint, role }) => ({
     name: endpoint.subject,
     open: async (until: AbortSignal) => {
       const isBeside = role === 'replica' && group.candidates.length > 1;
@@ -40,9 +40,3 @@ export const holdersIn = (group: SourceGroup, target: Target, onlyPrimary: boole
       }
     },
   }));
-
-function chosen({ candidates }: SourceGroup, onlyPrimary: boolean): SourceGroup['candidates'] {
-  const primaries = candidates.filter(({ role }) => role === 'primary');
-  // If a replica was named, it is used.
-  return onlyPrimary && primaries.length > 0 ? primaries : candidates;
-}
