@@ -164,8 +164,10 @@ export const backupErrors = defineErrors({
     when:
       'A server with an append-only file started without any keys. A backup would make it overwrite its snapshot ' +
       'file, which may still have the data.',
-    say: ({ server }: { server: string }) =>
-      `${server} has no keys, and a backup would overwrite its snapshot file, which may still have your data`,
+    say: ({ server, isEmpty }: { server: string; isEmpty: boolean }) =>
+      isEmpty
+        ? `${server} has no keys, and a backup would overwrite its snapshot file, which may still have your data`
+        : `${server} didn't load the keys in its snapshot file, and a backup would overwrite that file`,
     hint:
       "Copy the files in the server's data folder first. After `CONFIG SET repl-diskless-sync yes`, backups no " +
       'longer touch them.',

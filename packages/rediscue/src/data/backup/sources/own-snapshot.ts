@@ -1,4 +1,5 @@
 import { isRediscueError } from '../../../common/errors.ts';
+import { isOwnMachine } from '../../../common/own-machine.ts';
 import { isPlanted } from '../../../diagnose/causes/security/planted-names.ts';
 import { infoNumber, isAbove } from '../../../facts/info.ts';
 import { ConnectionLost, parseConfig, parseInfo } from '../../../redis/index.ts';
@@ -13,14 +14,16 @@ const clockToleranceSeconds = 60;
 /**
  * A server with `repl-diskless-sync no`, the default before 7.0, writes what it sends into its own snapshot file first.
  * One that keeps a log and came up empty, as that was missing, has not read the file: its data may lie there and
- * nowhere else. Throws `backup/server-empty` where nothing else is there to be saved.
+ * nowhere else. Throws `backup/server-empty` where nothing else is there to be saved, or where its files show that.
  */
 export async function assertNoneLost(
   target: Target,
   groups: readonly SourceGroup[],
   signal: AbortSignal,
 ): Promise<void> {
-  if (groups.some(({ holdsKeys }) => holdsKeys)) return;
+  const isHere = target.fact.path !== null || target.fact.addresses.some(({ host }) => isOwnMachine(host));
+  if (!isHere && groups.some(({ holdsKeys }) => holdsKeys)) return;
+  let isEmpty = true;
   let endangered: string | null = null;
   try {
     for await (const { endpoint, replies, usedDatabases } of askPrimaries(
@@ -30,7 +33,9 @@ export async function assertNoneLost(
       groups,
     )) {
       const info = parseInfo(replies[0] ?? null);
-      if (info === undefined || (await usedDatabases())?.length) return;
+      if (info === undefined) return;
+      isEmpty &&= !(await usedDatabases())?.length;
+      if (!isEmpty && !isHere) return;
       const uptime = infoNumber(info, 'uptime_in_seconds');
       const savedAt = infoNumber(info, 'rdb_last_save_time');
       const hasSaved = uptime !== undefined && isAbove(savedAt, Date.now() / 1000 - uptime + clockToleranceSeconds);
@@ -42,7 +47,23 @@ export async function assertNoneLost(
     if (signal.aborted || !(isRediscueError(error) || error instanceof ConnectionLost)) throw error;
     return;
   }
-  if (endangered !== null) throw backupErrors.serverEmpty({ server: endangered });
+  if (endangered !== null && (isEmpty || (await hasIgnoredSnapshot(target, signal))))
+    throw backupErrors.serverEmpty({ server: endangered, isEmpty });
+}
+
+/** An app soon writes new keys. Then only the server's files show what it hasn't loaded. */
+async function hasIgnoredSnapshot(target: Target, signal: AbortSignal): Promise<boolean> {
+  const { diagnose, factsFor } = await import('../../../diagnose/index.ts');
+  const request = { targets: [], project: process.cwd(), budgetMs: 20_000, windowMs: 0, write: false, environment: {} };
+  const facts = await factsFor(request, signal, {
+    targets: [target],
+    model: null,
+    layers: [],
+    notChecked: [],
+    isCutShort: false,
+  });
+  const { report } = await diagnose({ ...request, facts }, signal);
+  return report.findings.some(({ code }) => code === 'persistence/restore-shadowed');
 }
 
 /** Such a server would also write an intruder's file. Throws `backup/planted-file`, unless a replica can be used. */

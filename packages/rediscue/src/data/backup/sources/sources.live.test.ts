@@ -1,4 +1,5 @@
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import {
   Authority,
@@ -125,4 +126,19 @@ it('no server writes over the snapshot from which it could still get its data ba
   await server.call('FLUSHALL');
   await server.call('CONFIG', 'SET', 'appendonly', 'no');
   await look();
+});
+
+it('nor does one that has got new keys since it ignored its snapshot', async () => {
+  const server = await startServer(world, { config: { 'repl-diskless-sync': 'no', appendonly: 'yes' } });
+  await server.call('CONFIG', 'SET', 'appendonly', 'no');
+  await sleep(2000);
+  await server.call('MSET', 'a', '1', 'b', '2', 'c', '3');
+  await server.call('SAVE');
+  // The snapshot must be clearly older than the next start.
+  await sleep(2000);
+  await server.stop('SIGKILL');
+  await server.start();
+  await server.call('SET', 'new', '1');
+  const target = parseTarget(`redis://127.0.0.1:${server.port}`, { kind: 'argument', name: null, place: null }, {});
+  await expect(assertNoneLost(target, await findSources(target, signal), signal)).rejects.toThrow("didn't load");
 });
