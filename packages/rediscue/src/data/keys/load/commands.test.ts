@@ -59,3 +59,9 @@ it('says where the protocol is cut off or broken, and keeps what comes before', 
     expect.stringContaining('the file is damaged'),
   ]);
 });
+
+it('passes over the timestamps of an append-only file, but not over such a value', async () => {
+  const file = `#TS:1700000000\r\n${encodeCommands([['SET', 'a', '#TS:1']])}`.repeat(2);
+  for (let cut = 17; cut < file.length; cut++)
+    expect(short(await read(file.slice(0, cut), file.slice(cut)))).toEqual([1, 2].map((n) => [n, 'SET', 'a', '#TS:1']));
+});

@@ -1,5 +1,5 @@
 import { withoutMark } from '../../../common/text-file.ts';
-import { type Command, ProtocolError, RespDecoder, splitWords } from '../../../redis/index.ts';
+import { type Command, ProtocolError, type Reply, RespDecoder, splitWords } from '../../../redis/index.ts';
 
 /** One command of a file, or an error in its place. */
 export interface FileCommand {
@@ -24,14 +24,12 @@ const newline = 10;
  * a person types them.
  */
 export async function* readCommands(content: AsyncIterable<Buffer>): AsyncGenerator<FileCommand[]> {
-  let read: ((chunk: Buffer) => FileCommand[]) | null = null;
   let reader: ProtocolReader | LineReader | null = null;
   // Editors put a mark before the first command, and PowerShell writes UTF-16.
   for await (const chunk of withoutMark(content)) {
     if (chunk.length === 0) continue;
-    reader ??= chunk[0] === 42 ? new ProtocolReader() : new LineReader();
-    read ??= reader.read.bind(reader);
-    const commands = read(chunk);
+    reader ??= /^(#TS:\d+\r\n)?\*/.test(chunk.toString('latin1', 0, 32)) ? new ProtocolReader() : new LineReader();
+    const commands = reader.read(chunk);
     if (commands.length > 0) yield commands;
     if (reader.isBroken) return;
   }
@@ -43,13 +41,14 @@ class ProtocolReader {
   readonly #decoder = new RespDecoder(bounds);
   #count = 0;
   #bytes = 0;
+  #isInAnnotation = false;
   isBroken = false;
 
   read(chunk: Buffer): FileCommand[] {
     const commands: FileCommand[] = [];
     this.#bytes += chunk.length;
     try {
-      for (const value of this.#decoder.push(chunk)) {
+      for (const value of this.#values(chunk)) {
         const isCommand = Array.isArray(value) && value.length > 0 && value.every((word) => Buffer.isBuffer(word));
         this.#count++;
         commands.push({
@@ -66,6 +65,17 @@ class ProtocolReader {
       commands.push({ number: this.#count + 1, words: [], fault: `the file is damaged: ${error.message}` });
     }
     return commands;
+  }
+
+  /** With `aof-timestamp-enabled`, lines that begin with `#` stand between the commands. */
+  *#values(chunk: Buffer): Generator<Reply> {
+    for (let from = 0; from < chunk.length; ) {
+      this.#isInAnnotation ||= this.#decoder.isIdle && chunk[from] === 35;
+      const end = chunk.indexOf(this.#isInAnnotation ? '\n' : '\n#', from) + 1 || chunk.length;
+      if (this.#isInAnnotation) this.#isInAnnotation = chunk[end - 1] !== newline;
+      else yield* this.#decoder.push(chunk.subarray(from, end));
+      from = end;
+    }
   }
 
   end(): FileCommand[] {

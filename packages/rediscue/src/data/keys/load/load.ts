@@ -85,6 +85,11 @@ const unfit = new Set([
   'WAITAOF',
 ]);
 
+/** These have no key, and each shard of a cluster needs them. */
+const forEveryShard = new Set(['MULTI', 'EXEC', 'DISCARD', 'UNWATCH', 'FLUSHALL', 'FLUSHDB', 'FUNCTION', 'SCRIPT']);
+/** Where the first key is, if it doesn't follow the name. */
+const keyPositions: Record<string, number> = { XGROUP: 2, BITOP: 2, EVAL: 3, EVALSHA: 3, FCALL: 3 };
+
 /** Settings that decide who gets in, and whether writes are accepted. */
 const accessSettings = /^(requirepass|bind|port|protected-mode|maxclients|min-(replicas|slaves)-to-write|tls-.*)$/i;
 /** ACL rules that only allow more. */
@@ -135,7 +140,12 @@ export async function loadCommands(
   lockout: Lockout = null,
 ): Promise<LoadResult> {
   const done: LoadResult = { commands: 0, failed: 0, failures: [] };
-  const fail = ({ command: { number, words }, why }: Failure) => {
+  // Several shards may refuse the same command.
+  const counted = new WeakSet<FileCommand>();
+  const fail = ({ command, why }: Failure) => {
+    if (counted.has(command)) return;
+    counted.add(command);
+    const { number, words } = command;
     done.failed++;
     if (done.failures.length < shownFailures) done.failures.push({ number, command: nameOf(words), why });
   };
@@ -146,8 +156,13 @@ export async function loadCommands(
     return replies.flatMap((reply, index) => transaction.onReply(commands[index] as FileCommand, reply));
   };
   const send = async (batch: readonly FileCommand[]) => {
-    const shares = Map.groupBy(batch, ({ words }) => partOf(words, parts));
-    await Promise.all([...shares].map(async ([part, commands]) => (await sendTo(part, commands)).forEach(fail)));
+    const owners = batch.map(({ words }) => (forEveryShard.has(nameOf(words)) ? null : partOf(words, parts)));
+    await Promise.all(
+      parts.map(async (part) => {
+        const share = batch.filter((_, index) => (owners[index] ?? part) === part);
+        if (share.length > 0) (await sendTo(part, share)).forEach(fail);
+      }),
+    );
     onProgress(done.commands);
   };
   let batch: FileCommand[] = [];
@@ -192,7 +207,7 @@ export async function loadCommands(
 export function partOf<Part extends LoadTarget>(words: Command, parts: readonly [Part, ...Part[]]): Part {
   const [first] = parts;
   if (parts.length === 1 || words[1] === undefined) return first;
-  const slot = slotOf(words[1]);
+  const slot = slotOf(words[keyPositions[nameOf(words)] ?? 1] ?? '');
   return parts.find(({ slots }) => slots?.some(([from, to]) => slot >= from && slot <= to)) ?? first;
 }
 

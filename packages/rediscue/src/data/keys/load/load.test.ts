@@ -1,0 +1,26 @@
+import { Readable } from 'node:stream';
+import { expect, it } from 'vitest';
+import { type Command, RedisError } from '../../../redis/index.ts';
+import type { LiveServer } from '../live/server.ts';
+import { nameOf } from './commands.ts';
+import { loadCommands } from './load.ts';
+
+function shard(from: number, to: number) {
+  const names: string[] = [];
+  const once: LiveServer['once'] = async (commands: readonly Command[]) => {
+    names.push(...commands.map(nameOf));
+    return commands.map((words) => (nameOf(words) === 'FLUSHALL' ? new RedisError('NOPERM') : 'OK'));
+  };
+  return { names, server: { once } as LiveServer, slots: [[from, to] as const] };
+}
+
+it('sends a command to the shard of its key, and a flush or a transaction to all', async () => {
+  const shards = [shard(0, 15_000), shard(15_001, 16_383)] as const;
+  const file = Readable.from([Buffer.from('FLUSHALL\nMULTI\nSET a 1\nDISCARD\nXGROUP CREATE a g $\n')]);
+  const done = await loadCommands(file, shards, new AbortController().signal, () => undefined);
+  expect(done).toMatchObject({ commands: 5, failed: 1 });
+  expect(shards.map(({ names }) => names.join(' '))).toEqual([
+    'FLUSHALL MULTI DISCARD',
+    'FLUSHALL MULTI SET DISCARD XGROUP',
+  ]);
+});
