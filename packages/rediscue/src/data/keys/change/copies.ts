@@ -103,9 +103,11 @@ export async function* copiesOf(
       const series = await seriesWithRules(ask, piece, (index) => replies[2 * index + 1]);
       const copies: Copies = { keys: [], restores: [], withoutRules: series.length };
       for (const [index, key] of piece.entries()) {
-        const [leftMs, value] = [replies[2 * index], replies[2 * index + 1]];
-        if (value instanceof RedisError) onRefused(value);
-        if (!Buffer.isBuffer(value) || typeof leftMs !== 'number') continue;
+        const [left, value] = [replies[2 * index], replies[2 * index + 1]];
+        const refusal = [value, left].find((reply) => reply instanceof RedisError);
+        if (refusal) onRefused(refusal);
+        if (refusal || !Buffer.isBuffer(value)) continue;
+        const leftMs = Number(left);
         copies.keys.push({ key, value, leftMs, askedAt });
         copies.restores.push(...restoring(key, value, leftMs, now, takesTime));
       }

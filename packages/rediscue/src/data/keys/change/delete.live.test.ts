@@ -58,3 +58,12 @@ it('leaves a key whose copy is larger than an answer may be, and takes those bes
   expect(await client.call('EXISTS', 'large')).toBe(1);
   client.close();
 });
+
+it('deletes a key with the latest expiry, and reports a TTL that it may not read', async () => {
+  const server = await startServer(world);
+  await server.call('SET', 'lock', 'x', 'PXAT', '9223372036854775807');
+  expect(await deleteAll(addressOf(server))).toMatchObject({ deleted: 1, failed: 0 });
+  await server.call('SET', 'lock', 'x');
+  await server.call('ACL', 'SETUSER', 'default', '-pttl');
+  expect(await deleteAll(addressOf(server))).toMatchObject({ deleted: 0, failed: 1 });
+});

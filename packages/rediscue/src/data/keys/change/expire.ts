@@ -1,6 +1,7 @@
 import { type Command, encodeCommands, isAtLeast, RedisError } from '../../../redis/index.ts';
 import type { LiveServer } from '../live/server.ts';
 import { changePages } from './pages.ts';
+import { expiryAt } from './restoring.ts';
 
 export interface ExpireResult {
   /** Keys that now live shorter. */
@@ -54,15 +55,16 @@ export async function expireKeys(
         const records: Command[] = [];
         const commands: Command[] = [];
         for (const [index, key] of keys.entries()) {
-          const left = replies[index];
-          if (left instanceof RedisError) fail(left);
-          if (typeof left !== 'number' || left === -2) continue;
+          const reply = replies[index];
+          if (reply instanceof RedisError) fail(reply);
+          const left = Number(reply);
+          if (Number.isNaN(left) || left === -2) continue;
           if (left >= 0 && left <= withinMs) {
             done.left++;
             continue;
           }
           const ms = Math.max(1, Math.round(withinMs * (1 - jitter * Math.random())));
-          records.push(['EXPIRY', key, String(left < 0 ? -1 : now + left), String(now + ms)]);
+          records.push(['EXPIRY', key, left < 0 ? '-1' : expiryAt(now, left), String(now + ms)]);
           commands.push(shorten(key, String(ms)));
         }
         if (commands.length === 0) return;

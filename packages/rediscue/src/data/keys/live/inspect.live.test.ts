@@ -88,14 +88,15 @@ describe('inspectServers', () => {
   it('uses the next server when the first cannot be reached, and reports what a user may not see', async () => {
     const server = await startServer(world);
     const client = await server.client();
-    for (const key of ['mine:1', 'mine:2', 'other:1']) await client.call('SET', key, 'value');
-    await client.call('ACL', 'SETUSER', 'default', 'resetkeys', '~mine:*', '-memory|usage');
+    for (const key of ['mine:1', 'mine:2', 'other:1']) await client.call('SET', key, 'value', 'EX', '900');
+    await client.call('ACL', 'SETUSER', 'default', 'resetkeys', '~mine:*', '-memory|usage', '-pttl');
     const nowhere = { name: 'nowhere', open: () => Promise.reject(new Error('no way')) };
     const { keyspace, notChecked } = await look([nowhere, addressOf(server)]);
     expect(keyspace.keys).toBe(2);
     expect(notChecked.map(({ what }) => what)).toEqual([
       expect.stringMatching(/^1 key of /),
       expect.stringMatching(/^the size of keys of /),
+      expect.stringMatching(/^the TTL of keys of /),
     ]);
     client.close();
   });

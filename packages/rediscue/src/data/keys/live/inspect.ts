@@ -67,12 +67,13 @@ export async function inspectServers(groups: readonly Holders[], options: Inspec
   }
 }
 
-function unseenOf({ hidden, noMemory }: Unseen, where: string): Inspection['notChecked'] {
+function unseenOf({ hidden, whyHidden, noMemory, noTtl }: Unseen, where: string): Inspection['notChecked'] {
   return [
     ...(hidden > 0
-      ? [{ what: `${plural(hidden, 'key')} of ${where}`, why: "the user isn't allowed to read them" }]
+      ? [{ what: `${plural(hidden, 'key')} of ${where}`, why: whyHidden ?? "the user isn't allowed to read them" }]
       : []),
     ...(noMemory === null ? [] : [{ what: `the size of keys of ${where}`, why: noMemory }]),
+    ...(noTtl ? [{ what: `the TTL of keys of ${where} (shown as "never")`, why: noTtl }] : []),
   ];
 }
 

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isRediscueError } from '../../../common/errors.ts';
-import { withoutArguments } from '../../../redis/errors/reply.ts';
+import { replyClass, withoutArguments } from '../../../redis/errors/reply.ts';
 import { type Command, RedisError, type Reply, text } from '../../../redis/index.ts';
 import { keysErrors } from '../errors.ts';
 import type { KeyFacts } from '../key-facts.ts';
@@ -36,8 +36,11 @@ const matchedCount = 300;
 
 /** The details that a scan could not read for keys that it found. */
 export interface Unseen {
-  /** Keys that the account may not read. */
+  /** Keys that can't be read, and the first reason that isn't a missing right. */
   hidden: number;
+  whyHidden?: string;
+  /** The first refusal of PTTL. */
+  noTtl?: string;
   /** The first refusal of MEMORY USAGE: sizes are unknown then. */
   noMemory: string | null;
 }
@@ -75,15 +78,19 @@ export async function scanDatabase(
       const memory = replies[at++];
       const leftMs = hasExpiry ? replies[at++] : -1;
       const encoding = index % encodingEvery === 0 ? replies[at++] : null;
-      if (type instanceof RedisError) unseen.hidden++;
+      if (type instanceof RedisError) {
+        unseen.hidden++;
+        if (replyClass(type.text) !== 'no-right') unseen.whyHidden ??= withoutArguments(type.text);
+      }
       // It was removed or has expired since it was listed.
       if (typeof type !== 'string' || type === 'none' || leftMs === -2) continue;
       if (memory instanceof RedisError) unseen.noMemory ??= withoutArguments(memory.text);
+      if (leftMs instanceof RedisError) unseen.noTtl ??= withoutArguments(leftMs.text);
       facts.keyBuffer = key;
       facts.keyEnd = key.length;
       facts.type = type;
       facts.memoryBytes = typeof memory === 'number' ? memory : 0;
-      facts.expiresAt = typeof leftMs === 'number' && leftMs >= 0 ? now + leftMs : null;
+      facts.expiresAt = Number(leftMs) >= 0 ? now + Number(leftMs) : null;
       facts.encoding = encoding === null || encoding instanceof RedisError ? null : (text(encoding) ?? null);
       onKey(facts);
     }

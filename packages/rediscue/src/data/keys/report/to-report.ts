@@ -26,6 +26,8 @@ export interface InspectionResult {
 
 /** Two standard errors: 95 % of all samples are closer. */
 const confidence = 1.96;
+/** Redis takes later times than an ISO date can show, and apps use them for "never". */
+const lastDate = Date.UTC(9999, 11, 31);
 
 /** The inspection as the printed document. Numbers of a sample are scaled to all keys. */
 export function toReport({
@@ -53,7 +55,10 @@ export function toReport({
     marginBytes: isSample ? Math.round(margin(prefix, seen, whole)) : null,
     withoutExpiry: Math.round(prefix.withoutExpiry * factor),
     withoutExpiryBytes: Math.round(prefix.withoutExpiryBytes * factor),
-    longestTtlSeconds: prefix.expiresBy === 0 ? null : Math.max(0, Math.ceil((prefix.expiresBy - keyspace.at) / 1000)),
+    longestTtlSeconds:
+      prefix.expiresBy === 0
+        ? null
+        : Math.max(0, Math.ceil((Math.min(prefix.expiresBy, lastDate) - keyspace.at) / 1000)),
     biggest: prefix.biggest === null ? null : toKey(prefix.biggest),
     types: typeNames.flatMap(([name, { bit }]) => ((prefix.types & bit) === 0 ? [] : name)),
     children: prefix.children.map(toPrefix),
@@ -126,5 +131,5 @@ const toKey = ({ db, name, isCut, type, encoding, bytes, elements, expiresAt }: 
   encoding,
   bytes: Math.round(bytes),
   elements,
-  expiresAt: expiresAt === null ? null : new Date(expiresAt).toISOString(),
+  expiresAt: expiresAt === null ? null : new Date(Math.min(expiresAt, lastDate)).toISOString(),
 });

@@ -54,3 +54,18 @@ it('has sizes, a colour for keys that never expire, and nothing from elsewhere',
 });
 
 it('has a page for no keys, too', () => expect(pageOf([])).toContain('0 keys use 0 B'));
+
+it('says what was not checked, and takes an expiry beyond the last date', () => {
+  const keyspace = new Keyspace(0);
+  keyspace.add(keyNamed('lock', { expiresAt: Number.MAX_SAFE_INTEGER }));
+  const notChecked = [{ what: '<a>.rdb', why: 'the file ends here' }];
+  const report = toReport({
+    source: { kind: 'snapshot', name: '', servers: [] },
+    keyspace,
+    total: null,
+    durationMs: 1,
+    notChecked,
+  });
+  expect(report.biggest[0]?.expiresAt).toMatch(/^9999-/);
+  expect(toFlameGraph(report)).toContain('Not checked: &#60;a&#62;.rdb: the file ends here');
+});

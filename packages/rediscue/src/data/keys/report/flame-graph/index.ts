@@ -20,6 +20,7 @@ export function toFlameGraph(report: KeysReport): string {
   const { source, keys, bytes: total, sample } = report;
   const hash = createHash('sha256').update(script).digest('base64');
   const estimate = sample === null ? '' : `, estimated from ${grouped(sample.keys)} random keys`;
+  const gaps = report.notChecked.map(({ what, why }) => `<p>Not checked: ${escaped(`${what}: ${why}`)}</p>`);
   return `<!doctype html>
 <html lang="en">
 <head>
@@ -34,7 +35,7 @@ content="default-src 'none'; style-src 'unsafe-inline'; script-src 'sha256-${has
 <body>
 <header>
 <h1>${plural(keys, 'key')} ${keys === 1 ? 'uses' : 'use'} ${bytes(total)}</h1>
-<p><code>${escaped(source.name)}</code> on ${dateOf(source.at)}${estimate}</p>
+<p><code>${escaped(source.name)}</code> on ${dateOf(source.at)}${estimate}</p>${gaps.join('')}
 </header>
 <section aria-label="Flame graph">
 <div class="tools">
