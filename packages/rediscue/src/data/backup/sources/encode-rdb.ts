@@ -15,7 +15,8 @@ export const stringOf = (bytes: Buffer): Buffer => Buffer.concat([lengthOf(bytes
 /** A time in ms since 1970. */
 export function timeOf(ms: number): Buffer {
   const bytes = Buffer.alloc(8);
-  bytes.writeBigInt64LE(BigInt(ms));
+  // As a number, the latest expiry is rounded up beyond 64 bits.
+  bytes.writeBigInt64LE(ms >= 2 ** 63 ? 2n ** 63n - 1n : BigInt(ms));
   return bytes;
 }
 
