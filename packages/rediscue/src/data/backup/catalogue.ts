@@ -91,12 +91,12 @@ export async function findBackup(
   signal: AbortSignal,
   origin: string | null = null,
 ): Promise<FoundBackup> {
-  if (text === 'latest') return latestOf(await listBackups(store, signal), origin, store.address);
+  if (text === 'latest') return latestOf(await listBackups(store, signal), origin, store.fullAddress);
   // A shell completes the path of a backup's folder.
   const name = basename(text);
   const id = timeOf(name) === null ? await wholeId(store, text, signal) : name;
   const sizes = await sizesOf(store, `${id}/`, signal);
-  if (!sizes.has(manifestOf(id))) throw backupErrors.unknown({ id, store: store.address });
+  if (!sizes.has(manifestOf(id))) throw backupErrors.unknown({ id, store: store.fullAddress });
   return { ...(await read(store, id, sizes, signal)), skipped: [], otherServers: 0, ofEachServer: [], future: [] };
 }
 
@@ -184,7 +184,7 @@ function newestOfEachServer(good: readonly KeptBackup[], damaged: readonly Damag
 async function wholeId(store: BackupStore, text: string, signal: AbortSignal): Promise<string> {
   const all = await idsIn(store, signal);
   const [id, ...others] = all.filter((each) => isBeginningOf(each, text));
-  if (id === undefined) throw backupErrors.unknown({ id: text, store: store.address });
+  if (id === undefined) throw backupErrors.unknown({ id: text, store: store.fullAddress });
   if (others.length === 0) return id;
   const short = shortIds(all);
   const candidates = [id, ...others]

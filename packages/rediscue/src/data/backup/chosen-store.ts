@@ -9,7 +9,7 @@ import { type BackupStore, openStore } from './stores/index.ts';
 
 /** The store that was named, or that of rediscue.yaml, or the folder `redis-backups`. */
 export const chosenStore = async (given: string | undefined, { folder, environment }: Context): Promise<BackupStore> =>
-  openStore(await storeAddress(given, folder), environment);
+  openStore(await storeAddress(given, folder), environment, folder);
 
 /**
  * The same for a command that reads: a typing error must not look like a store without backups. Throws `store/missing`

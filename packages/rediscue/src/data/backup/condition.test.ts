@@ -1,8 +1,11 @@
+import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { World } from '../../../../../testbed/index.ts';
 import { conditionOf, recordFailure } from './condition.ts';
+import { noteDamage, notedStores } from './damage-notes.ts';
 import { backupErrors } from './errors.ts';
-import { manifestOf, newId } from './identity.ts';
+import { damageOf, manifestOf, newId } from './identity.ts';
 import { jsonContent } from './objects.ts';
 import { daysAgo } from './stored.fixture.ts';
 import { openStore } from './stores/index.ts';
@@ -30,4 +33,18 @@ it("a backup that is dated in the future doesn't hide the age of the others", as
   const [old, future] = [newId(daysAgo(3), false), newId(daysAgo(-300), false)];
   for (const id of [old, future]) await store.put(manifestOf(id), jsonContent({}), { signal });
   expect(await conditionOf(store, signal)).toMatchObject({ newest: { id: old } });
+});
+
+it('a new folder in the project is kept out of git, also if the first backup fails', async () => {
+  const store = await openStore(join(world.folder, 'backups'), {}, world.folder);
+  await recordFailure(store, backupErrors.noPrimary({ target: 'redis://127.0.0.1', why: 'none is known' }), signal);
+  expect(readdirSync(store.address)).toEqual(['.gitignore', 'last-failure.json']);
+});
+
+it('a bucket with a damaged backup is noted with its endpoint', async () => {
+  const address = 's3://backups/shop?endpoint=http://127.0.0.1:9000';
+  const { put, list } = await openStore(world.folder, {});
+  await put(damageOf(newId(new Date(), false)), jsonContent({}), { signal });
+  await noteDamage({ ...(await openStore(address, {})), list }, world.folder, signal);
+  expect(notedStores(world.folder)).toEqual([address]);
 });

@@ -27,12 +27,14 @@ export async function noteDamage(store: BackupStore, project: string, signal: Ab
   try {
     const isDamaged = (await damagedIn(store, AbortSignal.any([signal, AbortSignal.timeout(patienceMs)]))).length > 0;
     const noted = notedStores(project);
-    if (isDamaged === noted.includes(store.address)) return;
+    // Earlier releases noted a bucket without its settings.
+    const stores = noted.filter((each) => each !== store.fullAddress && each !== store.address);
+    if (isDamaged) stores.push(store.fullAddress);
+    else if (stores.length === noted.length) return;
     const file = fileIn(project);
     await mkdir(dirname(file), { recursive: true, mode: 0o700 });
     const ignored = join(dirname(file), '.gitignore');
     if (!existsSync(ignored)) await writeFile(ignored, '*\n');
-    const stores = isDamaged ? [...noted, store.address] : noted.filter((each) => each !== store.address);
     await writeWhole(file, jsonText(stores));
   } catch {
     // The store itself has the mark, and `backup list` shows it.

@@ -64,6 +64,15 @@ it('a connection that is cut leaves no backup', async () => {
   expect(readdirSync(store.address)).toEqual([]);
 });
 
+it('an account that may not delete can verify a backup', async () => {
+  const folder = await openStore(join(world.folder, 'no-delete'), {});
+  const store = { ...folder, remove: () => Promise.reject(new Error('not allowed')) };
+  const backup = { manifest: await save(store), verified: null };
+  const { path: program } = await findServerProgram(serverBinary, signal);
+  const request = { backup, program, scratch: world.folder, onStep: () => undefined, signal };
+  expect(await verifyBackup({ ...request, readable: { store, decrypt: null } })).toMatchObject({ keys: 40 });
+});
+
 it('a bucket that fails in the middle holds no backup, and takes the next one', async () => {
   const { url, environment, disturb, requests } = await startObjectStore(world);
   const store = await openStore(url, environment);

@@ -39,13 +39,16 @@ export async function sweep(store: BackupStore, signal: AbortSignal, now = new D
     ours.map((prefix) => store.removeUnfinished(prefix, before, { signal }).catch(() => signal.throwIfAborted())),
   );
   const found = new Map<string, string[]>();
-  for await (const { name } of store.list('redis_', { signal })) {
+  const kept = new Set<string>();
+  for await (const { name, modifiedAt } of store.list('redis_', { signal })) {
     const id = name.slice(0, name.indexOf('/'));
+    // An old backup with new files is being copied here, and its manifest may be still to come.
+    if (name === manifestOf(id) || modifiedAt >= before) kept.add(id);
     found.set(id, [...(found.get(id) ?? []), name]);
   }
   for (const [id, names] of found) {
     const began = timeOf(id);
-    if (began === null || began >= before || names.includes(manifestOf(id))) continue;
+    if (began === null || began >= before || kept.has(id)) continue;
     for (const name of names) await store.remove(name, { signal });
   }
 }

@@ -102,7 +102,9 @@ export async function verifyBackup({
             'oldest backup to another disk. Then verify again.';
       throw new RediscueError(error.code, error.exit, message, hint, { cause: error });
     });
-  await readable.store.remove(damageOf(manifest.id), { signal });
+  // Only if it is there: many accounts for backups may not delete.
+  for await (const { name } of readable.store.list(damageOf(manifest.id), { signal }))
+    await readable.store.remove(name, { signal });
   return verification;
 }
 

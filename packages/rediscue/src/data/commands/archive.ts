@@ -6,7 +6,6 @@ import { coverageOf } from '../archive/coverage.ts';
 import { type ArchiveEvent, keepArchive } from '../archive/index.ts';
 import { chosenStore } from '../backup/chosen-store.ts';
 import { createEncryption } from '../backup/encryption/index.ts';
-import { hideNewStore } from '../backup/hide-new-store.ts';
 import { originOf } from '../backup/identity.ts';
 import { type ScratchChoice, scratchOf } from '../backup/scratch.ts';
 
@@ -38,7 +37,6 @@ export async function archiveWrites(request: ArchiveRequest, context: Context): 
   const { everyMs, backupEveryMs, testEveryMs } = request;
   const target = await oneTarget(request.target, context);
   const store = await chosenStore(request.store, context);
-  const hide = hideNewStore(store, context);
   const encrypt = await createEncryption({ recipients: request.recipients });
   let lag = '';
   let hasBegun = false;
@@ -52,7 +50,6 @@ export async function archiveWrites(request: ArchiveRequest, context: Context): 
     test: testEveryMs === null ? null : { everyMs: testEveryMs, server: () => scratchOf(request, context) },
     reportEveryMs,
     onEvent: (event) => {
-      if (event.event === 'backup') void hide();
       if (event.event === 'following') hasBegun = true;
       if (event.event === 'stored')
         lag = `, ${event.lagMs === 0 ? 'everything is saved' : `${milliseconds(event.lagMs)} behind`}`;

@@ -10,7 +10,6 @@ import { letServerGoFirst } from '../backup/create/server-first.ts';
 import { findFullerBackup, fullerDocument } from '../backup/emptied.ts';
 import { createEncryption, type EncryptionKeys } from '../backup/encryption/index.ts';
 import { explainInterruption } from '../backup/explain-interruption.ts';
-import { hideNewStore } from '../backup/hide-new-store.ts';
 import type { Manifest } from '../backup/manifest.ts';
 import { findSources } from '../backup/sources/find.ts';
 import { assertNoneLost, assertNotPlanted } from '../backup/sources/own-snapshot.ts';
@@ -42,7 +41,6 @@ export async function backUp(request: CreateRequest, context: Context): Promise<
   const { incident = false, maxPerSecond } = request;
   const target = await oneTarget(request.target, context);
   const store = await chosenStore(request.store, context);
-  const hide = hideNewStore(store, context);
   const encrypt = await createEncryption(request);
   const started = performance.now();
   let seen = { bytes: 0, expectedBytes: null as number | null };
@@ -64,7 +62,6 @@ export async function backUp(request: CreateRequest, context: Context): Promise<
       throw error;
     }),
   );
-  await hide();
   // The backup is there, whether or not others can be read.
   const fuller = incident ? null : await findFullerBackup(store, manifest, signal).catch(() => null);
   return { document: documentOf(manifest, fuller), manifest, store: store.address, fuller };

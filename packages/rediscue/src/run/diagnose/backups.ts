@@ -44,7 +44,8 @@ export async function readOtherStores(
   withinMs: number,
   context: Context,
 ): Promise<OtherStoresFact | undefined> {
-  const addressOf = (store: string) => (store.includes('://') ? store.replace(/\/+$/, '') : resolve(project, store));
+  const addressOf = (store: string) =>
+    store.includes('://') ? store.replace(/\/+(?=\?|$)/, '') : resolve(project, store);
   const own = ownStore(config?.settings ?? {}).store;
   const addresses = [...new Set(['redis-backups', ...notedStores(project)].map(addressOf))]
     .filter((address) => own === undefined || address !== addressOf(own))
@@ -81,7 +82,7 @@ async function readStore<T>(
   ended.catch(() => undefined);
   try {
     const opened = await openProjectStore(store, project, environment);
-    return { store: opened.address, unreadable: null, value: await Promise.race([read(opened, within), ended]) };
+    return { store: opened.fullAddress, unreadable: null, value: await Promise.race([read(opened, within), ended]) };
   } catch (error) {
     if (!isRediscueError(error) && !within.aborted) throw error;
     return { store, unreadable: isRediscueError(error) ? error.message : 'it did not answer in time', value: null };

@@ -118,7 +118,7 @@ export async function saveData(
   tools: Tools,
 ): Promise<string> {
   tools.progress(`Saving the current data of ${name}`);
-  const store = await openStore(source.store, tools.environment);
+  const store = await openStore(source.store, tools.environment, tools.project);
   const keys = source.isEncrypted ? keysOf(source) : null;
   return saveCurrentData({ ...tools, safety, store, keys });
 }

@@ -71,11 +71,13 @@ describe('backup prune', () => {
   it('sweeps up what has no manifest', async () => {
     const whole = keep(1);
     const torn = newId(daysAgo(5), false);
-    const beingWritten = newId(daysAgo(0), false);
+    // A copy of an old backup.
+    const beingWritten = newId(daysAgo(4), false);
     for (const id of [torn, beingWritten]) {
       mkdirSync(join(store, id));
       writeFileSync(join(store, id, 'data.rdb.zst'), 'half');
     }
+    utimesSync(join(store, torn, 'data.rdb.zst'), daysAgo(5), daysAgo(5));
     expect((await prune('--yes')).status).toBe(0);
     expect([whole, torn, beingWritten].filter((id) => existsSync(join(store, id)))).toEqual([whole, beingWritten]);
   });

@@ -33,6 +33,13 @@ async function pair() {
 }
 
 describe('encryption', () => {
+  it("doesn't print a private key that was given instead of a file", async () => {
+    const key = await generateX25519Identity();
+    const refusal = { code: 'encryption/bad-key-file', message: expect.not.stringContaining(key) };
+    await expect(createDecryption({ identityFiles: [key] })).rejects.toMatchObject(refusal);
+    await expect(createEncryption({ recipients: [key] })).rejects.toMatchObject(refusal);
+  });
+
   it('is opened by each of the keys that it was made for, and by no other', async () => {
     const [one, other, stranger] = [await pair(), await pair(), await pair()];
     const recipients = [one.recipient, file('team.txt', `# the team\n${other.recipient}\n`)];

@@ -36,6 +36,8 @@ async function readLines(file: string, beginning: string, expected: string): Pro
 }
 
 async function read(file: string): Promise<string> {
+  if (file.includes('AGE-SECRET-KEY-'))
+    throw encryptionErrors.keyFileUnusable({ file: 'AGE-SECRET-KEY-…', why: 'that is a private key, not a file name' });
   try {
     return decodeText(await readFile(file)).text;
   } catch (error) {

@@ -1,7 +1,8 @@
 import { randomUUID } from 'node:crypto';
-import { constants, type Dirent } from 'node:fs';
+import { constants, type Dirent, existsSync } from 'node:fs';
 import { type FileHandle, link, mkdir, open, readdir, rename, rmdir, stat, unlink } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
+import { hideFromGit } from '../../../common/hide-from-git.ts';
 import { isSystemError, reason } from '../../../common/system-error.ts';
 import { storeErrors } from './errors.ts';
 import { measured } from './measured.ts';
@@ -15,7 +16,7 @@ const syncedBytes = 8 * 1024 * 1024;
 const draftEnding = '.unfinished';
 
 /** A folder as a store: files of their owner alone. The folder itself is made when something is first put. */
-export function folderStore(root: string): BackupStore {
+export function folderStore(root: string, isHiddenFromGit = false): BackupStore {
   const pathOf = (name: string) => join(root, name);
 
   async function assertExists(): Promise<void> {
@@ -33,6 +34,8 @@ export function folderStore(root: string): BackupStore {
     return measured(content, signal, (chunks) =>
       failing('writing to', async () => {
         try {
+          // A folder that was there may be shared with other files.
+          if (isHiddenFromGit && !existsSync(root)) await makeFolder(root).then(() => hideFromGit(root));
           await write(draft, chunks);
           await publish(draft, target, ifAbsent === true);
         } catch (error) {
@@ -147,7 +150,7 @@ export function folderStore(root: string): BackupStore {
     }
   }
 
-  return { address: root, assertExists, put, get, list, remove, removeUnfinished };
+  return { address: root, fullAddress: root, assertExists, put, get, list, remove, removeUnfinished };
 }
 
 /** A removal beside it may take the folder away between its making and the file's. */

@@ -41,6 +41,8 @@ export interface GetOptions {
 export interface BackupStore {
   /** As a person names it, without any secret: `/var/backups/redis`, `s3://bucket/prefix`. */
   readonly address: string;
+  /** The same with its settings, such as `?endpoint=…`. Only this one opens the same store again. */
+  readonly fullAddress: string;
   /**
    * Throws `store/missing` where the folder or bucket itself does not exist. To the other methods a folder that nothing
    * was put in yet is an empty one.

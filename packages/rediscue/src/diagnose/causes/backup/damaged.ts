@@ -42,7 +42,7 @@ export default defineCause({
         `The backup ${first.id} in ${first.in.store} is damaged${more} (found ` +
         `${agedText(ageOf(first.at, nowMs))} ago).`,
       evidence: first.in === own ? 'backups' : 'otherStores',
-      where: first.in === own ? own.place : { file: `${first.in.store}/${first.id}` },
+      where: first.in === own ? own.place : { file: `${first.in.store.replace(/(?<=^s3:.*)\?.*/, '')}/${first.id}` },
       remedies: affected.flatMap((each) => {
         const option = each === own ? [] : ['--store', each.store];
         const verify = run('rediscue', 'backup', 'list', ...option);

@@ -1,5 +1,4 @@
 import type { Context } from '../../../common/context.ts';
-import { hideNewStore } from '../../../data/backup/hide-new-store.ts';
 import { scratchOf } from '../../../data/backup/scratch.ts';
 import type { Target } from '../../../redis/target/index.ts';
 import { dropRebuilt } from '../../backup-source.ts';
@@ -28,7 +27,6 @@ export async function performRestore<Data>(
   request: RestoreRequest,
   context: Context,
 ): Promise<{ data: Data; undoId: string | null; verdict: Verdict }> {
-  const hide = into === null ? null : hideNewStore(source.store, context);
   const { id, data, verdict } = await performStep(
     {
       runbook: 'restore-backup',
@@ -41,6 +39,6 @@ export async function performRestore<Data>(
       tidy: dropRebuilt,
     },
     context,
-  ).finally(hide);
+  );
   return { data: data as Data, undoId: describe(operation).undo === null ? null : id, verdict };
 }

@@ -135,5 +135,14 @@ export async function bucketStore(text: string, environment: Environment): Promi
     });
   }
 
-  return { address, assertExists, put, get, list, remove, removeUnfinished };
+  return {
+    address,
+    fullAddress: text.replace(/^[^?]*/, address),
+    assertExists,
+    put,
+    get,
+    list,
+    remove,
+    removeUnfinished,
+  };
 }
