@@ -35,11 +35,17 @@ async function readLines(file: string, beginning: string, expected: string): Pro
   return keys.map(({ text }) => text);
 }
 
-async function read(file: string): Promise<string> {
+/** Refuses a private key in place of a file name, because names are printed and stored. */
+export function keyFileName(file: string): string {
   if (file.includes('AGE-SECRET-KEY-'))
     throw encryptionErrors.keyFileUnusable({ file: 'AGE-SECRET-KEY-…', why: 'that is a private key, not a file name' });
+  return file;
+}
+
+async function read(file: string): Promise<string> {
+  const name = keyFileName(file);
   try {
-    return decodeText(await readFile(file)).text;
+    return decodeText(await readFile(name)).text;
   } catch (error) {
     if (!isSystemError(error)) throw error;
     throw encryptionErrors.keyFileUnusable({ file, why: reason(error) }, { cause: error });

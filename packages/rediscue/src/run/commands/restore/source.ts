@@ -2,6 +2,7 @@ import { cp, rename, writeFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import type { Context } from '../../../common/context.ts';
 import type { DecryptionKeys } from '../../../data/backup/encryption/index.ts';
+import { keyFileName } from '../../../data/backup/encryption/key-files.ts';
 import type { Manifest } from '../../../data/backup/manifest.ts';
 import type { ReadableStore } from '../../../data/backup/shard-content.ts';
 import type { BackupStore } from '../../../data/backup/stores/index.ts';
@@ -37,7 +38,7 @@ export const sourceInJournal = (
   { folder }: Context,
 ): BackupSource => ({
   ...{ store, id, isRebuilt },
-  identityFiles: identityFiles.map((file) => resolve(folder, file)),
+  identityFiles: identityFiles.map((file) => resolve(folder, keyFileName(file))),
   passphraseFile: passphrase === undefined ? null : resolve(folder, passphrase),
   isEncrypted: encryption !== null,
   point: null,
