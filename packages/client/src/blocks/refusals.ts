@@ -111,7 +111,9 @@ export class Refusals {
 
   async #isOver({ words, key }: Command, fault: Fault): Promise<boolean> {
     const unused = `${key}:probe`;
-    const tests = namesIn(words).map((name) =>
+    // Any other command would fail for ever, for lack of arguments.
+    const names = namesIn(words).filter((name) => isScript([name]) || name in harmless);
+    const tests = names.map((name) =>
       isScript([name]) ? [name, 'return 1', '1', unused] : [name, unused, ...(harmless[name] ?? [])],
     );
     const results = await Promise.allSettled(tests.map((test) => keyPrefixOf(this.#client).send(test)));
