@@ -67,6 +67,24 @@ test('a password is added to a URL, and below a host', async () => {
   });
 });
 
+test('a first password goes neither into a comment nor to another server', async () => {
+  const files = {
+    '.env': 'REDIS_HOST=localhost\n# REDIS_PASSWORD=\n',
+    '.env.production': 'REDIS_HOST=far.internal\nREDIS_PASSWORD=\n',
+    '.env.staging': 'REDIS_HOST=localhost\nREDIS_PORT=7002\nREDIS_PASSWORD=\n',
+    '.env.test': 'REDIS_HOST=127.0.0.1\nREDIS_PASSWORD=\n',
+  };
+  expect(await after(files, null)).toEqual({
+    '.env': `REDIS_HOST=localhost\nREDIS_PASSWORD=${next}\n# REDIS_PASSWORD=\n`,
+    '.env.test': `REDIS_HOST=127.0.0.1\nREDIS_PASSWORD=${next}\n`,
+  });
+});
+
+test('a password in a URL is found however it is encoded', async () => {
+  const files = (password: string) => ({ '.env': `REDIS_URL=redis://:${password}@localhost\n` });
+  expect(await after(files('a%21b%2fc'), 'a!b/c')).toEqual(files(next));
+});
+
 test('a password is taken out of the application, and stays in the server', async () => {
   const conf = { 'redis.conf': `requirepass ${random}\n` };
   expect(await after({ '.env': `REDIS_URL=redis://:${random}@localhost:6379\n`, ...conf }, random, null)).toEqual({

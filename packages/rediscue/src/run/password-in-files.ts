@@ -1,6 +1,8 @@
 import { randomBytes } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
+import { unescape as decoded } from 'node:querystring';
+import { isLoopback } from '../common/own-machine.ts';
 import { marks } from '../common/secrets/random-looking.ts';
 import { decodeText } from '../common/text-file.ts';
 import { configName } from '../config/load.ts';
@@ -71,8 +73,8 @@ export async function filesWith(
       ];
     } else
       for (const draft of drafts)
-        draft.lines = draft.lines.map((line, index, lines) =>
-          addedOrRemoved(line, { user, old, next }, draft.sourcesAt(index), target, lines),
+        draft.lines = draft.lines.map((line, index) =>
+          addedOrRemoved(line, { user, old, next }, draft.sourcesAt(index), target, draft),
         );
   const files = drafts.flatMap(({ file, before, lines: after }) => {
     const lines = before
@@ -178,7 +180,7 @@ function addedOrRemoved(
   change: PasswordChange,
   sources: Sources,
   target: Target,
-  lines: readonly string[],
+  { file, lines }: Draft,
 ): string {
   const { user, old, next } = change;
   if (old) return sources.length === 0 ? line : removed(line, user, old, sources);
@@ -187,9 +189,28 @@ function addedOrRemoved(
   const hosts = target.fact.sources.flatMap(({ name, part }) => (part === 'host' && name !== null ? [name] : []));
   const empty = (text: string) => hosts.map((name) => emptyPassword(text, name)).find((found) => found !== null);
   const found = empty(line);
-  if (found) return `${found.before}${plain(next)}${found.after}`;
+  const isOther = (name: string) =>
+    !target.fact.sources.some(({ place }) => place?.file === file) && namesOtherServer(lines, name, target);
+  if (found && !hosts.some(isOther)) return `${found.before}${plain(next)}${found.after}`;
   const isElsewhere = sources.some(({ part }) => part === 'host') && lines.some((text) => empty(text));
   return isElsewhere ? line : sources.reduce((text, source) => withPassword(text, source, next, target), line);
+}
+
+/** A file such as `.env.production` has the same variables, but only with another host or port. */
+function namesOtherServer(lines: readonly string[], host: string, { fact }: Target): boolean {
+  const differs = (name: string, isOwn: (value: string) => boolean) => {
+    const values = lines.flatMap((line) => {
+      const [start = '', , , found] = assignment.exec(line) ?? [];
+      return found === name ? (/^[\w.-]*/.exec(line.slice(start.length)) ?? []) : [];
+    });
+    return values.length > 0 && values.every((value) => value !== '' && !isOwn(value));
+  };
+  const addresses = fact.addresses.flatMap((each) => ('host' in each ? [each] : []));
+  return (
+    differs(host, (value) => addresses.some((each) => each.host === value || [each.host, value].every(isLoopback))) ||
+    (host.endsWith('HOST') &&
+      differs(host.replace(/HOST$/, 'PORT'), (value) => addresses.some(({ port }) => port === Number(value))))
+  );
 }
 
 /** What comes before a password of Redis, in any format. */
@@ -216,7 +237,9 @@ function replaced(line: string, old: string, sources: Sources, replace: (match: 
     ((sources.some(({ part }) => part === 'password') || /pass|pwd|secret/i.test(before)) &&
       /[:=]\s*["']?$/.test(before) &&
       /^["',;\s]*(#.*)?$/.test(after));
-  return [...new Set([old, encodeURIComponent(old)])].map(bytes).reduce((whole, text) => {
+  // Programs differ in which characters they encode for a URL.
+  const encoded = line.match(/(?<=:)[^\s/@:]+(?=@)/g)?.filter((text) => decoded(text) === old) ?? [];
+  return [...new Set([old, encodeURIComponent(old), ...encoded])].map(bytes).reduce((whole, text) => {
     const parts = whole.split(text);
     return parts.slice(1).reduce((before, part, index) => {
       const after = [part, ...parts.slice(index + 2)].join(text);
@@ -267,7 +290,7 @@ function emptyPassword(line: string, host: string): { before: string; after: str
     /^(\W*(?:export\s+)?([\w.-]+)["']?\s*[=:]\s*["']?)(?:\(?(?:null|empty)\)?)?(["']?\s*|(?<=null)\s+#.*\s*)$/i.exec(
       line,
     ) ?? [];
-  return before === undefined || name !== passwordName(host) ? null : { before, after };
+  return before === undefined || /[#;/]/.test(before) || name !== passwordName(host) ? null : { before, after };
 }
 
 /** A text as the bytes of its file. */

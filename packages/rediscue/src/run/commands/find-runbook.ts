@@ -6,7 +6,7 @@ import type { Runbook } from '../runbook.ts';
 
 /** Throws `run/unknown-runbook`. */
 export function findRunbook(text: string, runbooks: readonly Runbook[]): Runbook {
-  const name = aliases[text] ?? text;
+  const name = (Object.hasOwn(aliases, text) && aliases[text]) || text;
   const found = runbooks.find((runbook) => runbook.name === text || runbook.name === name);
   if (found !== undefined) return found;
   const [nearest = null] = similarWords(

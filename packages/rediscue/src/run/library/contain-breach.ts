@@ -88,7 +88,9 @@ function isolated(at: EndpointView): Operation[] | null {
   if (!isLoopback(used) && !used.startsWith('/')) return null;
   const addresses = bind.split(/\s+/).filter((address) => address !== '');
   if (addresses.length > 0 && addresses.every((address) => isLoopback(address.replace(/^-/, '')))) return [];
-  const settings = [{ name: 'bind', from: bind, to: '127.0.0.1 -::1' }];
+  // On Debian, the name of the machine leads to 127.0.1.1.
+  const other = used.startsWith('127.') && used !== '127.0.0.1' ? ` ${used}` : '';
+  const settings = [{ name: 'bind', from: bind, to: `127.0.0.1 -::1${other}` }];
   return [
     setConfig({ server: at.subject, settings, title: `Cut ${at.subject} off from other machines`, lasting: true }),
   ];

@@ -57,7 +57,7 @@ async function planFor(
     notes: [
       `${apps.length === 0 ? 'No client is connected as this user now' : `Connected as this user: ${listed(apps)}`}. ` +
         `Every app that logs in with it gets NOPERM for ${shown}, also inside scripts and transactions.`,
-      'It lasts until you undo it, or until Redis restarts. Fix the app meanwhile.',
+      'It lasts until you undo it, or until Redis restarts without having saved its users. Fix the app meanwhile.',
       ...(absent.length === 0 ? [] : [`Not changed, as there was no answer: ${listed(absent)}.`]),
     ],
   };

@@ -45,7 +45,7 @@ export const freeDiskSpace = defineRunbook({
     const hasRoom = await canTake(target, folder, sizeOfAll(items));
     if (!hasRoom && (file !== undefined || to !== undefined))
       throw runErrors.badParameter({
-        why: `${disk} has no room for ${bytes(sizeOfAll(items))}, or is the full disk itself`,
+        why: `${disk} has no room for ${bytes(sizeOfAll(items))}, doesn't exist, or is the full disk itself`,
         right: 'Name a folder on another disk: --set to=/mnt/backup',
       });
     const files = file === undefined ? 'temporary files of interrupted saves' : printable(file);
@@ -134,6 +134,9 @@ async function fileOf(path: string, folder: string, at: EndpointView) {
     const file = at.config(name) ?? directive(at, name);
     if (file) own.push(resolve(data?.directory ?? folder, file));
   }
+  // Redis makes a new log, but doesn't start without its folder.
+  const log = at.config('logfile') ?? directive(at, 'logfile');
+  if (log) own.push(resolve(data?.directory ?? folder, dirname(log)));
   const isIn = (inner: string, outer: string) => !relative(outer, inner).startsWith('..');
   // A data folder is often a link to a larger disk.
   const withReal = async (...paths: string[]) => [

@@ -65,7 +65,7 @@ function startByFile(at: EndpointView): OtherStart | null {
   const role = directive(at, 'replicaof') === undefined ? 'slaveof' : 'replicaof';
   const source = directive(at, role);
   // Sentinels, clusters and the supervisor of a stack give each server its role.
-  if (source !== undefined && source !== 'no one' && !isWatched(at) && !isOfStack(at))
+  if (source !== undefined && source.toLowerCase() !== 'no one' && !isWatched(at) && !isOfStack(at))
     return otherIn(file, 'replica', role, source, 'a primary');
   const isChanged = changedAfterStart(at, file.modifiedAt) === true;
   // Its hidden arguments may set it, and will do so again.

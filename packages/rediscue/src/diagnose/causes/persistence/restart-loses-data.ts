@@ -151,6 +151,10 @@ export default defineCause({
     ],
     good: [
       {
+        name: 'redis.conf says `replicaof NO ONE`',
+        facts: { ...running('no'), configFile: configFile([['replicaof', 'NO', 'ONE']], { foundBy: 'arguments' }) },
+      },
+      {
         name: 'a hidden command line has set it since the start',
         facts: {
           ...running('no'),

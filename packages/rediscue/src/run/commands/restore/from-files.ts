@@ -81,6 +81,9 @@ export async function sourceFromFiles(
     ...(/\.\d+\.incr\.aof$/.test(path)
       ? ['Warning: this part has only the writes since the last rewrite. For all data, name its folder.']
       : []),
+    ...(/\.\d+\.base\.(aof|rdb)$/.test(path)
+      ? ['Warning: this part lacks the writes since the last rewrite. For all data, name its folder.']
+      : []),
     ...(await otherLogs(path, files)).map(
       (log) =>
         `Warning: this leaves out the append-only file ${printable(log)}, which may have newer data. Unless it is ` +
