@@ -46,13 +46,17 @@ export async function topBench({ rounds, clients }: { rounds: number; clients: n
   await connectMany(world, server, clients);
   const crowded = await startTop(world, server);
   const memory: string[] = [];
-  for (let turn = 0; turn < 4; turn += 1) {
-    await sleep(turnMs);
+  const shares: number[] = [];
+  // In pairs, because the machine's own speed changes by more than `top` costs.
+  for (let round = 0; round < rounds; round += 1) {
+    const underTop = await throughput(server, turnMs);
     memory.push(crowded.peakMebibytes().toFixed(0));
+    crowded.signal('SIGSTOP');
+    shares.push(underTop.perSecond / (await throughput(server, turnMs)).perSecond);
+    crowded.signal('SIGCONT');
   }
-  const underTop = await throughput(server, turnMs);
   await crowded.stop();
-  const crowdedShare = underTop.perSecond / (await throughput(server, turnMs)).perSecond;
+  const crowdedShare = median(shares);
 
   const alone = median(runs.alone.map(({ perSecond }) => perSecond));
   const row = (name: string, some: Throughput[]) => {
@@ -73,7 +77,7 @@ export async function topBench({ rounds, clients }: { rounds: number; clients: n
     ]),
     `first screen: ${median(firstScreens).toFixed(0)} ms (aim 2,000)`,
     `with ${clients} clients: kept ${crowdedShare.toFixed(3)}, first screen ${crowded.firstScreenMs.toFixed(0)} ms`,
-    `peak memory of top with them, every ${turnMs / 1000} s: ${memory.join(', ')} MiB`,
+    `peak memory of top with them, after each round: ${memory.join(', ')} MiB`,
   ].join('\n');
 }
 
@@ -112,6 +116,8 @@ async function startTop(world: World, { port }: Server) {
   return {
     firstScreenMs,
     peakMebibytes: () => Number(/VmHWM:\s*(\d+)/.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))?.[1]) / 1024,
+    // `script` stops with its child.
+    signal: (name: NodeJS.Signals) => process.kill(pid, name) && terminal.kill(name),
     stop: async () => {
       process.kill(pid, 'SIGTERM');
       await once(terminal, 'exit');
