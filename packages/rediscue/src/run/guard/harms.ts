@@ -16,7 +16,10 @@ import { canEvict, isEvictingCache, refusalsOf, roomIn } from './refusing.ts';
 export async function refusedWith(at: RunServer, values: NewValues): Promise<Harm[]> {
   const wanted = new Map(values);
   const fields = { maxmemory: 'maxmemory', 'maxmemory-policy': 'maxmemory_policy' };
-  const needed = wanted.get('min-replicas-to-write');
+  const replicas = wanted.get('min-replicas-to-write');
+  const lag = replicas && (wanted.get('min-replicas-max-lag') ?? (await at.setting('min-replicas-max-lag')));
+  // A lag of 0 turns the rule off.
+  const needed = lag === '0' ? undefined : replicas;
   if (needed === undefined && !Object.keys(fields).some((name) => wanted.has(name))) return [];
   const info = await at.info();
   const then = new Map(info);

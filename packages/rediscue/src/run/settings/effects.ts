@@ -45,9 +45,10 @@ const effects: Readonly<Record<string, (effect: Effect) => EffectText>> = {
     const [expiring, all] = [keys?.expires ?? 0, keys?.keys ?? 0].map(numberText);
     return `When memory is full, Redis deletes keys that have a TTL: ${expiring} of ${all}.`;
   },
-  'min-replicas-to-write': ({ at, to }) => {
+  'min-replicas-to-write': ({ at, to, after }) => {
     const [needed, good] = [Number(to), at.infoNumber('min_slaves_good_slaves') ?? at.infoNumber('connected_slaves')];
-    if (needed === 0) return `${at.subject} accepts writes even if no replica gets them.`;
+    if (needed === 0 || after('min-replicas-max-lag') === '0')
+      return `${at.subject} accepts writes even if no replica gets them.`;
     if (good === undefined)
       return { text: `${at.subject} doesn't report its replicas, so it may refuse writes at once.`, harm: 'stops' };
     return needed > good

@@ -53,6 +53,8 @@ describe.skipIf(!hasProc())('a server that was started by hand', () => {
 
   test('has an invalid line only if the file is changed, and the server lacks that setting', async () => {
     expect((await startOf('maxmemroy 1gb', {}, { isEdited: true })).refused).toMatch(/redis.conf:1$/);
+    expect((await startOf('nonsense 1', {}, { isEdited: true })).refused).toMatch(/redis.conf:1$/);
+    expect((await startOf('nonsense 1', { nonsense: '0' }, { isEdited: true })).refused).toBeNull();
     expect((await startOf('maxmemroy 1gb', {})).refused).toBeNull();
     expect((await startOf('maxmemroy 1gb', { maxmemroy: '0' }, { isEdited: true })).refused).toBeNull();
   });

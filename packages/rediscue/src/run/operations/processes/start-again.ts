@@ -2,10 +2,11 @@ import { type SpawnOptions, spawn } from 'node:child_process';
 import { existsSync, openSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { knownDirectives } from '../../../common/known-directives.ts';
 import { argumentsOf, linkOf, procPath, statOf, statusOf } from '../../../common/os/proc.ts';
 import { writeWhole } from '../../../common/whole-file.ts';
 import { placeText } from '../../../diagnose/causes/declared/places.ts';
-import { isRefused, type RedisConf } from '../../../diagnose/files/redis-conf/conf.ts';
+import type { RedisConf } from '../../../diagnose/files/redis-conf/conf.ts';
 import { readRedisConf } from '../../../diagnose/files/redis-conf/read.ts';
 import { namedFields, text } from '../../../redis/index.ts';
 import { runErrors } from '../../errors.ts';
@@ -83,12 +84,15 @@ const isNewer = (file: string, startedAtMs: number): boolean =>
 /** Where a file that was changed since the start has a line that the server would not start with. */
 export async function refusedLine(server: RunServer, file: string, startedAt: string): Promise<string | null> {
   const { problems, directives } = await readRedisConf(file);
-  for (const { kind, place } of problems.filter(isRefused)) {
+  for (const { kind, place } of problems.filter((each) => each.kind !== 'include')) {
     if (!isNewer(place.file, Date.parse(startedAt))) continue;
     const line = directives.find((each) => each.place.file === place.file && each.place.line === place.line);
+    // A limit of our reader says nothing about the file.
+    if (kind === 'our-limit' && (line === undefined || knownDirectives.has(line.name))) continue;
     // The server may know more settings and values than we do.
     const live = line === undefined ? null : await server.setting(line.name);
-    if (live === null || (kind !== 'unknown' && live !== line?.values.join(' '))) return placeText(place);
+    if (live === null || (kind !== 'unknown' && kind !== 'our-limit' && live !== line?.values.join(' ')))
+      return placeText(place);
   }
   return null;
 }
