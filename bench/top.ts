@@ -51,9 +51,9 @@ export async function topBench({ rounds, clients }: { rounds: number; clients: n
   for (let round = 0; round < rounds; round += 1) {
     const underTop = await throughput(server, turnMs);
     memory.push(crowded.peakMebibytes().toFixed(0));
-    crowded.signal('SIGSTOP');
+    crowded.pause();
     shares.push(underTop.perSecond / (await throughput(server, turnMs)).perSecond);
-    crowded.signal('SIGCONT');
+    crowded.resume();
   }
   await crowded.stop();
   const crowdedShare = median(shares);
@@ -116,8 +116,9 @@ async function startTop(world: World, { port }: Server) {
   return {
     firstScreenMs,
     peakMebibytes: () => Number(/VmHWM:\s*(\d+)/.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))?.[1]) / 1024,
-    // `script` stops with its child.
-    signal: (name: NodeJS.Signals) => process.kill(pid, name) && terminal.kill(name),
+    // `script` stops itself when its child stops, and continues the child when it is continued.
+    pause: () => process.kill(pid, 'SIGSTOP'),
+    resume: () => terminal.kill('SIGCONT'),
     stop: async () => {
       process.kill(pid, 'SIGTERM');
       await once(terminal, 'exit');
