@@ -53,8 +53,8 @@ test('the SBOM has the bundled packages in their locked versions, and none that 
     ([path, each]) => `${path.split('node_modules/').at(-1)} ${each.version}`,
   );
   const bundled = components.map((each) => `${each.name} ${each.version}`);
-  // The MCP server has these built in, in versions of its own.
-  const builtIn = ['ajv', 'ajv-formats', 'content-type', 'fast-deep-equal', 'fast-uri', 'json-schema-traverse'];
+  // The MCP server has this built in, in a version of its own.
+  const builtIn = ['content-type'];
   expect(names).toEqual(expect.arrayContaining(builtIn));
   const installed = bundled.filter((each) => !builtIn.some((name) => each.startsWith(`${name} `)));
   expect(installed.filter((each) => !locked.includes(each))).toEqual([]);
