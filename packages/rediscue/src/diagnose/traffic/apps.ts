@@ -24,6 +24,7 @@ export interface Apps {
   all: App[];
   /** By the address in CLIENT LIST. Null for a connection of a replica, a Sentinel or our own. */
   byAddress: Map<string, App | null>;
+  sentinelConnections: number;
 }
 
 const maxHosts = 5;
@@ -50,7 +51,8 @@ export function appsBetween(before: Reading, after: Reading, windowMs: number, o
     }
     return app;
   });
-  return { all, byAddress };
+  const ofSentinels = (after.clients ?? before.clients ?? []).filter(({ name }) => name.startsWith('sentinel-'));
+  return { all, byAddress, sentinelConnections: ofSentinels.length };
 }
 
 /** A connection that had closed before anybody listed it. */

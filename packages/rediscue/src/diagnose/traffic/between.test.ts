@@ -21,6 +21,12 @@ test("the commands that open the agent's connections are no traffic", () => {
   expect(table(found)).toEqual(['GET shop']);
 });
 
+test("the hellos of Sentinels are not the app's", () => {
+  const clients = ['name=shop cmd=get', 'name=sentinel-1a-cmd cmd=publish', 'name=sentinel-1a-pubsub cmd=subscribe'];
+  expect(table(traffic({ get: [10, 100], publish: [1, 9] }, clients))).toEqual(['GET shop']);
+  expect(table(traffic({ get: [10, 100], publish: [10, 90] }, clients))).toEqual(['GET shop', 'PUBLISH shop']);
+});
+
 test('a command of two apps is divided by an estimate, and counted bytes decide the rank', () => {
   const at = (calls: number) => [
     `name=small cmd=get tot-cmds=${3 * calls} tot-net-in=0 tot-net-out=${calls}`,

@@ -33,10 +33,15 @@ export function linesOf(
 ): TrafficLine[] {
   const { sample = null, logged = [] } = options.sightings ?? {};
   const senders = new Senders(apps, totals.newConnections, sample?.sightings ?? [], logged, options);
+  // A Sentinel has two connections, and says hello every 2 s.
+  const isHello = ({ command, calls }: CommandTraffic) =>
+    command === 'PUBLISH' && calls <= apps.sentinelConnections * Math.ceil(windowMs / 2000);
+  // A replica repeats the writes of its primary, whose lines name the clients that sent them.
+  const isRepeated = (command: string) => options.isReplica && replicatedCommands.has(command.split(' ')[0] ?? '');
   const drafts =
     commands === null
       ? fromSampleAlone(senders, windowMs / Math.max(1, sample?.ms ?? 1))
-      : fromCommands(commands, senders, options.isReplica);
+      : fromCommands(commands, senders, (each) => isUpkeep(each.command) || isRepeated(each.command) || isHello(each));
   addBytes(drafts, apps.all, totals, sample !== null);
   return drafts.map(({ line }) => line);
 }
@@ -107,7 +112,11 @@ class Senders {
   }
 }
 
-function fromCommands(commands: readonly CommandTraffic[], senders: Senders, isReplica: boolean): Draft[] {
+function fromCommands(
+  commands: readonly CommandTraffic[],
+  senders: Senders,
+  isRoutine: (each: CommandTraffic) => boolean,
+): Draft[] {
   const known = new Map(commands.map(({ command }) => [command, senders.of(command)]));
   const isUnseen = ({ command }: CommandTraffic) =>
     known.get(command)?.parts.length === 0 && !senders.logged.some((each) => each.command === command);
@@ -144,9 +153,7 @@ function fromCommands(commands: readonly CommandTraffic[], senders: Senders, isR
   const drafts = commands.flatMap((each): Draft[] => {
     // Monitoring that takes most of the time, and a tenth of a second, is traffic like any other.
     const isCheap = each.micros < Math.max(100_000, allMicros / 2);
-    // A replica repeats the writes of its primary, whose lines name the clients that sent them.
-    const isRoutine = isUpkeep(each.command) || (isReplica && replicatedCommands.has(each.command.split(' ')[0] ?? ''));
-    if (inScripts.includes(each) || (isRoutine && isUnseen(each) && isCheap)) return [];
+    if (inScripts.includes(each) || (isRoutine(each) && isUnseen(each) && isCheap)) return [];
     const direct = directCalls(each);
     const calls = direct ?? each.calls;
     const parts = inExec.includes(each)
