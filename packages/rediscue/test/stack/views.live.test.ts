@@ -117,6 +117,19 @@ test('status --watch shows each change, and the load as JSON', async () => {
   for (const line of stdout.trim().split('\n')) StatusDocument.strict().parse(JSON.parse(line));
 });
 
+test('status --watch keeps showing that writes are refused', async () => {
+  const needReplicas = (count: string) => call(['cli', '--admin', 'CONFIG', 'SET', 'min-replicas-to-write', count]);
+  await needReplicas('1');
+  // The second document is the first with a rate.
+  const { stdout } = await leaveAfter(['status', '--watch', '--json'], '"opsPerSecond":0', () => undefined);
+  await needReplicas('0');
+  const documents = stdout
+    .trim()
+    .split('\n')
+    .map((line) => StatusDocument.strict().parse(JSON.parse(line)));
+  expect(new Set(documents.map(({ status }) => status))).toEqual(new Set(['degraded']));
+});
+
 test('on a terminal, status --watch gives back the screen and the cursor', async () => {
   const { status, text } = await onTerminal(
     world,

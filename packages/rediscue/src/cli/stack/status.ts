@@ -15,13 +15,14 @@ export async function runStatus({ options }: Call<typeof statusOptions>, world: 
 
 /** Shows the status until Ctrl-C: on a terminal in place, elsewhere a line for each change, or JSON. */
 async function watchStatus({ dir, json }: { dir: string; json: boolean }, world: World): Promise<Outcome> {
+  const { withHarm } = await import('../any-redis/index.ts');
   const forPeople = world.stdout.isTerminal ? liveScreen : changeLines;
   // It opens with the first status, so that a folder without a stack leaves the terminal as it is.
   let view: LiveView | undefined;
   // After Ctrl-C, the terminal is restored before anything else happens.
   using _ = world.onInterrupt(() => view?.close?.());
   try {
-    for await (const live of watchStackStatus({ dir }, world)) {
+    for await (const live of watchStackStatus({ dir, withHarm }, world)) {
       view ??= (json ? jsonLines : forPeople)(world);
       view.show(live);
     }

@@ -71,8 +71,12 @@ test('an error message is explained, and what it says stays data', async () => {
   expect((await asking.call('explain', { id: '-' })).isError).toBe(true);
 });
 
+test('without an agent, incidents has what the server remembers', async () => {
+  expect((await asking.call('incidents')).content).toMatchObject({ incidents: [], data: { harm: expect.any(Array) } });
+});
+
 test('what is not there yet is said, with what would help', async () => {
-  expect(dataIn((await asking.call('incidents')).text)).toMatchObject({ error: 'watch/no-data' });
+  expect(dataIn((await asking.call('incidents', { id: 'i1' })).text)).toMatchObject({ error: 'watch/no-data' });
   expect(dataIn((await asking.call('backups')).text)).toMatchObject({ error: 'store/missing' });
   expect((await asking.call('status')).content).toMatchObject({ stack: null, watch: null });
   expect((await asking.call('drills')).content).toEqual({ drills: [] });

@@ -43,19 +43,42 @@ export async function stackStatus({ dir }: StackRequest, context: Context): Prom
 const everyMs = 1000;
 /** A rate needs two readings, so the second one comes soon. */
 const firstDelayMs = 250;
+const diagnoseEveryMs = 10_000;
+
+interface WatchRequest extends StackRequest {
+  /** Adds what the servers refuse or lose. */
+  withHarm(result: StatusResult, context: Context): Promise<StatusResult>;
+}
 
 /** `rediscue status --watch`: yields the status each second, until the signal aborts. Throws `stack/none`. */
-export async function* watchStackStatus(request: StackRequest, context: Context): AsyncGenerator<LiveStatus> {
+export async function* watchStackStatus(request: WatchRequest, context: Context): AsyncGenerator<LiveStatus> {
   const { folder } = openStack(request.dir, context);
   using meter = new LoadMeter((await secretsOf(folder)).supervisor);
+  let diagnosis: { result: StatusResult; atMs: number } | undefined;
   try {
     for (let delayMs = firstDelayMs; ; delayMs = everyMs) {
-      const result = await stackStatus(request, context);
+      let result = await stackStatus(request, context);
       const load = (await meter.read(result.stack, layout(folder))).filter((each) => each !== null);
+      // A diagnosis would wait for a server that doesn't answer, and the view with it.
+      if (result.document.status !== 'healthy') diagnosis = undefined;
+      else if (diagnosis && performance.now() - diagnosis.atMs < diagnoseEveryMs)
+        result = withVerdict(result, diagnosis.result);
+      else {
+        result = await request.withHarm(result, context);
+        diagnosis = { result, atMs: performance.now() };
+        // The next rate begins here, without the commands of the diagnosis.
+        await meter.read(result.stack, layout(folder));
+      }
       yield { ...result, document: { ...result.document, load } };
       await sleep(delayMs, undefined, { signal: context.signal });
     }
   } catch (error) {
     if (!context.signal.aborted) throw error;
   }
+}
+
+function withVerdict(current: StatusResult, diagnosed: StatusResult): StatusResult {
+  const { status, problems } = diagnosed.document;
+  const document = { ...diagnosed.document, ...current.document, status, problems };
+  return { ...diagnosed, ...current, document, problems: diagnosed.problems };
 }
