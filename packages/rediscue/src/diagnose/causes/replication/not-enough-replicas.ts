@@ -3,7 +3,7 @@ import { plural } from '../../../common/plural.ts';
 import { defineCause } from '../define.ts';
 import { administer, call, fix, startAgain } from '../fixes/index.ts';
 import { replicasOf } from '../live/index.ts';
-import { primaryAt } from '../topology-examples.ts';
+import { clusterNodeAt, nodeSeen, primaryAt } from '../topology-examples.ts';
 import { neverEnough } from './never-enough.ts';
 
 export default defineCause({
@@ -25,7 +25,9 @@ export default defineCause({
     const good = at.infoNumber('min_slaves_good_slaves');
     const write = at.get('write');
     const hasTooFew = at.info('role') === 'master' && good !== undefined && wanted !== undefined && good < wanted;
-    if (write?.state === 'not-asked' ? !hasTooFew : write?.error !== 'NOREPLICAS') return null;
+    const getsNoWrites =
+      at.target.declared?.readOnly || at.value('cluster')?.nodes.some(({ myself, slots }) => myself && slots === 0);
+    if (write?.state === 'not-asked' ? !hasTooFew || getsNoWrites : write?.error !== 'NOREPLICAS') return null;
     const listed = replicasOf(at);
     if (wanted === neverEnough)
       return {
@@ -102,6 +104,25 @@ export default defineCause({
       },
     ],
     good: [
+      {
+        name: 'a cluster node without slots gets no writes',
+        facts: {
+          endpoints: {
+            '192.0.2.11:6379': clusterNodeAt(
+              '192.0.2.11:6379',
+              [nodeSeen('192.0.2.11:6379', { slots: 0 }), nodeSeen('192.0.2.12:6379', { slots: 16384 })],
+              {
+                entry: true,
+                info: { min_slaves_good_slaves: '0' },
+                facts: {
+                  write: { state: 'not-asked' },
+                  config: { value: { values: { 'min-replicas-to-write': '1' } } },
+                },
+              },
+            ),
+          },
+        },
+      },
       {
         name: 'one replica is needed, and one is up to date',
         facts: {
