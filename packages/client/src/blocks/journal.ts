@@ -158,7 +158,8 @@ async function readEntries(file: string): Promise<unknown[][]> {
 
 /** The file itself is on the disk, but its name may not be yet. */
 async function syncFolder(folder: string): Promise<void> {
-  // Windows can't open a folder, and doesn't need it.
+  // Windows can't sync a folder, and doesn't need it.
+  if (process.platform === 'win32') return;
   const handle = await open(folder).catch(() => null);
   await handle?.sync().finally(() => handle.close());
 }

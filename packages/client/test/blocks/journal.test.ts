@@ -1,7 +1,8 @@
 import { mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { type FileHandle, open as openFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import fc from 'fast-check';
-import { afterAll, expect, test } from 'vitest';
+import { afterAll, expect, test, vi } from 'vitest';
 import { World } from '../../../../testbed/index.ts';
 import { anyCharacter } from '../../../rediscue/src/common/any-character.fixture.ts';
 import { Journal, JournalFullError } from '../../src/blocks/journal.ts';
@@ -111,4 +112,17 @@ test('has a limit for all processes together', async () => {
   rmSync(folder, { recursive: true });
   await one.append(['again']);
   expect(await drained(one)).toEqual([['again']]);
+});
+
+test("it works on Windows, which can't sync a folder", async () => {
+  await using handle = await openFile(world.folder);
+  using _platform = vi.spyOn(process, 'platform', 'get').mockReturnValue('win32');
+  using _sync = vi.spyOn(Object.getPrototypeOf(handle) as FileHandle, 'sync').mockImplementation(async function (
+    this: FileHandle,
+  ) {
+    if ((await this.stat()).isDirectory()) throw new Error('EPERM: operation not permitted, fsync');
+  });
+  const journal = new Journal(join(world.folder, 'windows'), 100_000);
+  await journal.append(['a', 1]);
+  expect(await drained(journal)).toEqual([['a', 1]]);
 });

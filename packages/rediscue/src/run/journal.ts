@@ -119,6 +119,8 @@ function freeId(runs: string, runbook: string): string {
 }
 
 function syncFolder(folder: string): void {
+  // Windows refuses it.
+  if (process.platform === 'win32') return;
   const descriptor = openSync(folder, 'r');
   try {
     fsyncSync(descriptor);

@@ -95,6 +95,9 @@ export async function ownedLike(path: string, like: string): Promise<void> {
 
 /** Of a folder: its names are on the disk. Of a file: its content. */
 export async function syncPath(path: string): Promise<void> {
-  await using handle = await open(path);
+  // Windows only syncs a file that is open for writing.
+  const isWindows = process.platform === 'win32';
+  if (isWindows && (await stat(path)).isDirectory()) return;
+  await using handle = await open(path, isWindows ? 'r+' : 'r');
   await handle.sync();
 }

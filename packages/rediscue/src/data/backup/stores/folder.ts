@@ -235,6 +235,8 @@ async function renameIfAbsent(error: unknown, draft: string, target: string): Pr
 
 /** Names are on stable storage only when their folder is. */
 async function syncFolder(folder: string): Promise<void> {
+  // Windows refuses it.
+  if (process.platform === 'win32') return;
   await using handle = await open(folder, constants.O_RDONLY);
   await handle.sync();
 }
