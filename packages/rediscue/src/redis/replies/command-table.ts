@@ -1,5 +1,5 @@
 import { type Reply, text } from '../resp.ts';
-import { list, number } from './shape.ts';
+import { fields, list, number } from './shape.ts';
 
 /** One command as COMMAND describes it. */
 export interface CommandEntry {
@@ -12,8 +12,11 @@ export interface CommandEntry {
   step: number;
   /** `@read`, `@dangerous`. */
   categories: readonly string[];
+  /** Since 7.0, for each group of its keys: `access`, `update`. */
+  keyFlags?: readonly (readonly string[])[];
 }
 
+const keySpecsAt = 8;
 const subcommandsAt = 9;
 
 /**
@@ -26,8 +29,10 @@ export function parseCommandTable(reply: Reply): Map<string, CommandEntry> | und
     const name = text(parts?.[0] ?? null);
     if (parts === undefined || !name) return;
     const [arity = 0, firstKey = 0, lastKey = 0, step = 0] = [1, 3, 4, 5].map((at) => number(parts[at]));
-    const words = (at: number) => (list(parts[at]) ?? []).flatMap((each) => text(each) ?? []);
-    found.set(name.toLowerCase(), { arity, flags: words(2), firstKey, lastKey, step, categories: words(6) });
+    const words = (reply?: Reply) => (list(reply) ?? []).flatMap((each) => text(each) ?? []);
+    const keyFlags = list(parts[keySpecsAt])?.map((spec) => words(fields(spec)?.get('flags')));
+    const [flags, categories] = [words(parts[2]), words(parts[6])];
+    found.set(name.toLowerCase(), { arity, flags, firstKey, lastKey, step, categories, ...(keyFlags && { keyFlags }) });
     for (const subcommand of list(parts[subcommandsAt]) ?? []) add(subcommand);
   };
   for (const entry of list(reply) ?? []) add(entry);

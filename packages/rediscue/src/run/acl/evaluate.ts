@@ -1,6 +1,6 @@
 import { keyPattern } from '../../redis/index.ts';
 import type { Rights } from './rights.ts';
-import { bytesOf, type CommandTable, entryOf, type Use } from './use.ts';
+import { bytesOf, type CommandTable, entryOf, readsAnyKey, type Use } from './use.ts';
 
 /** What a user may not do. `object`: the command, key or channel that is refused, or `db=3`. */
 export interface Refusal {
@@ -26,10 +26,12 @@ function refusalOf(rules: readonly string[], use: Use, table: CommandTable): Ref
   const database = use.name === 'select' ? use.words[1] : use.database?.toString();
   if (database !== undefined && databases?.includes(database) === false)
     return { what: 'command', object: `db=${database}` };
-  const flags = entryOf(use.name, table)?.flags ?? [];
-  const keys = patternsOf(rules, signFor(flags));
-  const key = use.keys.find((each) => !keys.some(({ matches }) => matches(bytesOf(each))));
+  const specs = entryOf(use.name, table)?.keyFlags;
+  // A source and a destination need different rights. One of them is the first key.
+  const [first, rest] = [0, -1].map((at) => patternsOf(rules, signFor(use, specs?.at(at))));
+  const key = use.keys.find((each, at) => !(at === 0 ? first : rest)?.some(({ matches }) => matches(bytesOf(each))));
   if (key !== undefined) return { what: 'key', object: key };
+  if (readsAnyKey(use) && !rules.some((rule) => /^(%R)?~\*$/.test(rule))) return { what: 'key', object: '*' };
   // To subscribe to a pattern, the same pattern has to be allowed.
   const isPattern = use.name === 'psubscribe';
   const channels = patternsOf(rules, /^&/);
@@ -41,10 +43,11 @@ function refusalOf(rules: readonly string[], use: Use, table: CommandTable): Ref
   return channel === undefined ? null : { what: 'channel', object: channel };
 }
 
-/** Scripts both read and write. */
-function signFor(flags: readonly string[]): RegExp {
-  if (flags.includes('readonly')) return /^(?:~|%RW?~|%WR~)/;
-  return flags.includes('write') ? /^(?:~|%R?WR?~)/ : /^(?:~|%RW~|%WR~)/;
+/** INCR both reads and writes its key, and EXISTS does neither. */
+function signFor({ name, words }: Use, flags: readonly string[] = ['access', 'update']): RegExp {
+  const reads = name === 'set' ? words.includes('GET', 3) : flags.includes('access');
+  const writes = flags.some((flag) => /insert|update|delete/.test(flag));
+  return new RegExp(`^(?:%${reads ? 'R' : 'R?'}${writes ? 'W' : 'W?'})?~`);
 }
 
 const patternsOf = (rules: readonly string[], sign: RegExp) =>

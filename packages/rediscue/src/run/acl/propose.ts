@@ -9,7 +9,7 @@ import { rightsOf } from './rights.ts';
 import { nothing } from './rules.ts';
 import type { AclServer } from './server.ts';
 import { tryRights } from './trial.ts';
-import { type CommandTable, entryOf, waitsForKeys } from './use.ts';
+import { type CommandTable, entryOf, readsAnyKey, waitsForKeys } from './use.ts';
 
 /** What libraries send when they connect. A sample of clients that are connected already doesn't show it. */
 const onConnect = (
@@ -71,6 +71,11 @@ export async function propose(user: string, servers: readonly Watched[]): Promis
   return { user, rules, uses: uses.length, refused: [...refused], unknown: unknown.toSorted() };
 }
 
+const keyRules = (patterns: readonly string[], readsAll: boolean): string[] => [
+  ...patterns.map((pattern) => `~${pattern}`),
+  ...(readsAll && !patterns.includes('*') ? ['%R~*'] : []),
+];
+
 /** `unclear`: commands with which clients wait for keys or channels that nobody knows. */
 function rulesFor(uses: readonly ClientUse[], names: readonly string[], unclear: readonly string[]): string[] {
   const channels = uses.flatMap((use) => use.channels.map((channel) => ({ command: use.name, channel })));
@@ -79,7 +84,7 @@ function rulesFor(uses: readonly ClientUse[], names: readonly string[], unclear:
     : patternsFor(uses.flatMap(({ keys }) => keys));
   return [
     ...nothing,
-    ...patterns.map((pattern) => `~${pattern}`),
+    ...keyRules(patterns, uses.some(readsAnyKey)),
     ...(unclear.some((name) => name.endsWith('subscribe')) ? ['&*'] : channelRules(channels)),
     ...names.toSorted().map((name) => `+${name}`),
   ];
@@ -94,9 +99,10 @@ const isUsed = (name: string, { table, seen }: Watched): boolean =>
 
 /** Rules that allow what would be lost otherwise. */
 export const rulesAllowing = (losses: readonly Pick<Loss, 'what' | 'object' | 'command'>[]): string[] => {
-  const objects = (what: string) => losses.flatMap((loss) => (loss.what === what ? [loss.object] : []));
+  const named = losses.filter(({ command, object }) => !readsAnyKey({ name: command, words: [object] }));
+  const objects = (what: string) => named.flatMap((loss) => (loss.what === what ? [loss.object] : []));
   return [
-    ...patternsFor(objects('key')).map((pattern) => `~${pattern}`),
+    ...keyRules(patternsFor(objects('key')), named.length < losses.length),
     ...channelRules(
       losses.flatMap(({ what, command, object }) => (what === 'channel' ? [{ command, channel: object }] : [])),
     ),

@@ -6,7 +6,7 @@ import { type Refusal, refusalBy } from './evaluate.ts';
 import { exactRules, parseRights, type Rights } from './rights.ts';
 import { refusedByServer } from './rules.ts';
 import type { AclServer } from './server.ts';
-import { bytesOf, type CommandTable, entryOf, type Use } from './use.ts';
+import { bytesOf, type CommandTable, entryOf, readsAnyKey, type Use } from './use.ts';
 
 /** So many questions hold up other clients for about a millisecond. */
 const batchSize = 200;
@@ -111,7 +111,9 @@ async function transaction(
   const refusals = uses.map((use, index) => {
     const answer = others[index + 1] ?? null;
     // It doesn't take this command as a question.
-    return answer instanceof RedisError || hasDatabases ? refusalBy(rights, use, table) : refusalIn(answer);
+    return answer instanceof RedisError || hasDatabases || readsAnyKey(use)
+      ? refusalBy(rights, use, table)
+      : refusalIn(answer);
   });
   return { rights, refusals };
 }

@@ -34,6 +34,10 @@ const containers = new Set([
 export const scripts = /^(?:eval|evalsha|fcall)(?:_ro)?$/;
 export const waitsForKeys = /^(?:b[lrz]|xread)/;
 
+/** Since 7.0, SORT with a pattern needs the right to read all keys. ACL DRYRUN doesn't check that. */
+export const readsAnyKey = ({ name, words }: Pick<Use, 'name' | 'words'>): boolean =>
+  name.startsWith('sort') && words.includes('*');
+
 export function nameOf([first = '', second]: readonly string[], table: CommandTable): string {
   const name = first.toLowerCase();
   const whole = `${name}|${second?.toLowerCase()}`;
@@ -83,11 +87,12 @@ function useOf(words: readonly string[], table: CommandTable): Use | null {
   const isChannel = (at: number) => (/^[ps]?subscribe$/.test(name) && at > 0) || (/^s?publish$/.test(name) && at === 1);
   // A user may be allowed only some databases: `+select|3`.
   const named = name.includes('|') || name === 'select' ? 2 : 1;
+  const mask = (word: string, at: number) => (name === 'set' && at > 2 && /^get$/i.test(word) ? 'GET' : masked);
   return {
     name,
     keys: words.filter((_, at) => isKey(at) && !isChannel(at)),
     channels: words.filter((_, at) => isChannel(at)),
-    words: words.map((word, at) => (at < named || isKey(at) || isChannel(at) ? word : masked)),
+    words: words.map((word, at) => (at < named || isKey(at) || isChannel(at) ? word : mask(word, at))),
   };
 }
 
@@ -97,7 +102,10 @@ function maskedUse(words: readonly string[], keys: readonly string[] | null, tab
   const named = name.includes('|') ? 2 : 1;
   const isKept = (word: string, at: number) =>
     at < named || keys.includes(word) || structure.has(word.toUpperCase()) || isCount(word, keys.length);
-  return { name, keys, channels: [], words: words.map((word, at) => (isKept(word, at) ? word : masked)) };
+  const isSort = name.startsWith('sort') && table.has('sort_ro');
+  const mask = (word: string, at: number) =>
+    isSort && /^(get |by .*\*)/i.test(`${words[at - 1]} ${word}`) ? '*' : masked;
+  return { name, keys, channels: [], words: words.map((word, at) => (isKept(word, at) ? word : mask(word, at))) };
 }
 
 /** `ZUNIONSTORE to 2 a b`: the number counts the keys behind it. */
