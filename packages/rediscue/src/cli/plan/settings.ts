@@ -8,9 +8,15 @@ import type { Terminal } from '../command.ts';
 import { noteLines, planText } from './layout.ts';
 
 /** The plan as one screen: what each server has now, what its file says, and what clients and data notice. */
-export function settingsText({ title, servers, effects, notes = [] }: SettingsPlan, { width }: Terminal): string {
+export function settingsText(
+  { title, servers, effects, operations, notes = [] }: SettingsPlan,
+  { width }: Terminal,
+): string {
   const harm = new Set(effects.filter((each) => each.harm !== null).map(({ text }) => text));
-  const saved = places(servers);
+  const saved = places(
+    servers,
+    operations.some(({ kind }) => kind === 'edit-file'),
+  );
   return planText(
     [clean(title)],
     alignedRows([['SETTING', 'NOW', 'NEW', 'IN ITS FILE'], ...rows(servers)]),
@@ -57,11 +63,11 @@ function withoutCommonStart(one: string, other: string): [string, string] {
 }
 
 /** Where the change is saved, as far as something saves it. */
-function places(servers: readonly PlannedServer[]): string | null {
+function places(servers: readonly PlannedServer[], editsFiles: boolean): string | null {
   const files = servers.flatMap(({ settings }) =>
     settings.flatMap(({ lasting }) => {
       if (lasting.by === 'stack') return ['rediscue.yaml'];
-      if (lasting.by === 'hand') return [];
+      if (lasting.by === 'hand' || (lasting.by !== 'server' && !editsFiles)) return [];
       return [lasting.file ?? 'its configuration file'];
     }),
   );

@@ -25,3 +25,12 @@ test.each([
   const { operations } = fileSteps([{ lasting: { by: 'line', file: 'settings', line: 1 }, name, value }], world.folder);
   expect(operations).toMatchObject([{ input: { edits: [{ line: 1, find, replace }] } }]);
 });
+
+test('save points add up, so the other lines have to go', async () => {
+  await using world = new World();
+  writeFileSync(join(world.folder, 'redis.conf'), 'save 900 1\nsave 300 10\n');
+  const lasting = { by: 'line', file: 'redis.conf', line: 2 } as const;
+  expect(fileSteps([{ lasting, name: 'save', value: '3600 1' }], world.folder).byHand).toEqual([
+    'Change redis.conf, line 2, to `save 3600 1` and remove any other `save` lines',
+  ]);
+});

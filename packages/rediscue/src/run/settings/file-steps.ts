@@ -95,7 +95,9 @@ function lineEdit(text: string, line: number, name: string, value: string): Line
 
 const handText = (lasting: FileWish['lasting'], name: string, value: string): string =>
   lasting.by === 'line'
-    ? `Change ${lasting.file}, line ${lasting.line}, to \`${name} ${written(name, value)}\``
+    ? `Change ${lasting.file}, line ${lasting.line}, to \`${name} ${written(name, value)}\`` +
+      // They add up.
+      (name === 'save' ? ' and remove any other `save` lines' : '')
     : `Add \`--${name} ${written(name, value)}\` to the command of ${lasting.service} in ${lasting.file}`;
 
 const edit = (file: string, edits: LineEdits, project: string): Operation =>
