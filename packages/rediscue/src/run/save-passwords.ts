@@ -2,6 +2,7 @@ import { resolve } from 'node:path';
 import { isRediscueError } from '../common/errors.ts';
 import { infoNumber, isAbove } from '../facts/info.ts';
 import type { RunServer } from './server.ts';
+import { saveAclFile } from './users/save.ts';
 
 /** A file that a server couldn't write. */
 export interface UnwrittenFile {
@@ -22,7 +23,7 @@ interface Saving {
  * Writes passwords where the server reads them when it starts: users may have a file of their own, and `masterauth` is
  * in redis.conf.
  */
-export async function savePasswords(at: RunServer): Promise<Saving> {
+export async function savePasswords(at: RunServer, folder?: string): Promise<Saving> {
   const configFile = (await at.info()).get('config_file');
   const aclFile = (await at.setting('aclfile')) ?? '';
   if (configFile === '' && aclFile === '')
@@ -38,7 +39,7 @@ export async function savePasswords(at: RunServer): Promise<Saving> {
   };
   if (aclFile !== '') {
     const file = resolve('/', (await at.setting('dir')) ?? '', aclFile);
-    await attempt({ file, hasUsers: true, isAclFile: true }, () => at.call('ACL', 'SAVE'));
+    await attempt({ file, hasUsers: true, isAclFile: true }, () => saveAclFile(at, folder));
   }
   if (configFile !== '')
     await attempt({ file: configFile ?? 'redis.conf', hasUsers: aclFile === '', isAclFile: false }, () =>

@@ -22,7 +22,7 @@ export const saveUsers = defineOperation('save-users', Input, {
     const { changedAt = Date.now() } = progressOn(tools, server) ?? {};
     // Whoever undoes the run has to save the old rights, even if it stops here.
     noteProgress(tools, server, { changedAt, isSaved: true });
-    const failure = await saveUsersOf(at);
+    const failure = await saveUsersOf(at, tools.folder);
     if (failure !== null) noteProgress(tools, server, { changedAt, isSaved: false });
     return { text: 'they survive a restart', failure };
   },

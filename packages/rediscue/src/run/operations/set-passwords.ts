@@ -13,7 +13,7 @@ import { followerOf, savePasswords } from '../save-passwords.ts';
 import { type RunServer, textsOf } from '../server.ts';
 import type { Tools } from '../tools.ts';
 import { inTransaction } from '../transaction.ts';
-import { usersUnsavedAhead } from '../users/save.ts';
+import { replacedAhead, usersUnsavedAhead } from '../users/save.ts';
 
 const Input = z.object({
   server: z.string(),
@@ -109,7 +109,9 @@ export const setPasswords = defineOperation('set-passwords', Input, {
     return { text: `${old === 'stay' ? 'both are' : 'only the new one is'} valid${text}${where}`, unsaved };
   },
   foresee: async ({ server, savedInProject }, tools, way) =>
-    way === 'undo' && !savedInProject?.includes(server) ? usersUnsavedAhead(await tools.server(server)) : [],
+    savedInProject?.includes(server)
+      ? []
+      : (way === 'undo' ? usersUnsavedAhead : replacedAhead)(await tools.server(server)),
   undo: async (input, tools) => {
     const at = await tools.server(input.server);
     const { users, requirepass, masterauth }: Saved = JSON.parse(
@@ -122,7 +124,7 @@ export const setPasswords = defineOperation('set-passwords', Input, {
     for (const { name, hashes, isOpen } of changed)
       await setHashes(at, name, isOpen ? null : hashes, name === 'default' ? requirepass : null);
     if (masterauth !== (await at.setting('masterauth'))) await at.call('CONFIG', 'SET', 'masterauth', masterauth);
-    const { text, unwritten } = await savePasswords(at);
+    const { text, unwritten } = await savePasswords(at, tools.folder);
     // Other steps take care of files that the project or a person has changed.
     const isOurs = !input.savedInProject?.includes(at.name) && askedDuring(tools.folder, at.name) === null;
     const file = unwritten.find(({ hasUsers }) => hasUsers && isOurs)?.file;

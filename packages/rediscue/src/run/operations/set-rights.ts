@@ -7,6 +7,7 @@ import { defineOperation, type State } from '../operation.ts';
 import { type RunServer, textsOf } from '../server.ts';
 import { noteProgress, progressOn } from '../users/progress.ts';
 import { saveUsersOf, usersUnsavedAhead } from '../users/save.ts';
+import { storageOf, storingServer } from '../users/storage.ts';
 
 export const RightsInput = z.object({ isOn: z.boolean(), rules: z.array(z.string()) });
 const Input = z.object({
@@ -36,6 +37,7 @@ export const setRights = defineOperation('set-rights', Input, {
   observe: async (input, tools) => stateOf(input, await rightsOf(await tools.server(input.server), input.user)),
   // The rights may have been changed back, and not be saved yet.
   isRepeatable: true,
+  save: async (input, tools) => isInFile(await tools.server(input.server), input),
   do: async (input, tools) => {
     const { server, to } = input;
     const at = await tools.server(server);
@@ -49,16 +51,21 @@ export const setRights = defineOperation('set-rights', Input, {
     way === 'undo' && progressOn(tools, server)?.isSaved ? usersUnsavedAhead(await tools.server(server)) : [],
   objection: async ({ server, user, from }, tools) =>
     from === null ? null : losesAdministration(await tools.server(server), user, from),
-  undo: async (input, tools) => {
+  undo: async (input, tools, wasInFile) => {
     const { server, user, from } = input;
     const at = await tools.server(server);
     if (from === null) await remove(at, user);
     else await set(at, input, from);
-    const failure = progressOn(tools, server)?.isSaved ? await saveUsersOf(at) : null;
+    // Whoever has saved the users or the settings since has saved this change, too.
+    const isSaved = progressOn(tools, server)?.isSaved || (wasInFile === false && (await isInFile(at, input)));
+    const failure = isSaved ? await saveUsersOf(at, tools.folder) : null;
     const text = from === null ? 'it is deleted' : 'it has its old rights';
     return { text, failure: failure === null ? null : `${text}, but not after a restart: ${failure}` };
   },
 });
+
+const isInFile = async (at: RunServer, { user, to }: Input): Promise<boolean> =>
+  (await storageOf(await storingServer(at), user)).saved?.rights === rightsText(to);
 
 const stateOf = ({ server, user, from, to }: Input, now: Rights | null): State => {
   const text = now === null ? null : rightsText(now);

@@ -5,7 +5,7 @@ import { hashOf, newPassword, type PasswordSource, passwordFileOf, writePrivatel
 import { followerOf, savePasswords, type UnwrittenFile } from '../save-passwords.ts';
 import type { RunServer } from '../server.ts';
 import type { Tools } from '../tools.ts';
-import { fileText, passwordsIn } from '../users/storage.ts';
+import { fileText, hostOf, passwordsIn } from '../users/storage.ts';
 
 /** Whose passwords a run changes. */
 export interface NewPasswords {
@@ -57,7 +57,7 @@ export async function saveOrEdit(
   { users, source, savedInProject = [] }: NewPasswords,
   tools: Tools,
 ): Promise<{ text: string; edits: Edit[] }> {
-  const { text, unwritten } = await savePasswords(at);
+  const { text, unwritten } = await savePasswords(at, tools.folder);
   if (unwritten.length === 0) return { text, edits: [] };
   if (savedInProject.includes(at.name)) return { text: '', edits: [] };
   const isVouched = isVouchedFor(tools.folder, at.name);
@@ -86,9 +86,6 @@ export async function saveOrEdit(
   });
   return { text: edits.every(({ has }) => has === 'new') ? '' : text, edits };
 }
-
-const hostOf = ({ name }: RunServer): string =>
-  name.startsWith('/') ? 'localhost' : name.replace(/:\d+$/, '').replace(/^\[|\]$/g, '');
 
 /** The file with which a server would refuse this password after a restart; null if none does, or it can't be read. */
 export async function fileRefusing(at: RunServer, user: string, password: string): Promise<string | null> {

@@ -23,6 +23,7 @@ import { setRights } from '../operations/set-rights.ts';
 import { watchRefusals } from '../operations/watch-refusals.ts';
 import { hasQuote } from '../server.ts';
 import type { Group, GroupServer } from './group.ts';
+import { replacedAhead } from './save.ts';
 import { type Storage, storageOf } from './storage.ts';
 
 /** What a change of rights means on one server. */
@@ -36,6 +37,8 @@ export interface ServerChange {
   effect: Effect;
   /** Its replicas that log in as this user and have no link. */
   lockedOut: string[];
+  /** Warnings about what saving overwrites. */
+  replaced: string[];
 }
 
 export interface UserChange {
@@ -70,7 +73,8 @@ export async function planChange(
     const [observed, storage] = [seen[index] as Observation, storages[index] as Storage];
     const effect = await effectOf(at, user, now, rules, observed, table);
     const lockedOut = await lockedOutOf(at.name, user, servers);
-    return { server: at.name, isReplica, now, storage, seen: observed, effect, lockedOut };
+    const replaced = (await replacedAhead(at)).map(({ why }) => `${why}.`);
+    return { server: at.name, isReplica, now, storage, seen: observed, effect, lockedOut, replaced };
   });
   return { user, rules, servers: await Promise.all(changes), absent };
 }

@@ -97,10 +97,19 @@ export const AclDriftDocument = z
         user: z.string(),
         server: z.string(),
         what: z
-          .enum(['missing', 'only-here', 'rights', 'passwords', 'file', 'passwords-in-file', 'not-in-file'])
+          .enum([
+            'missing',
+            'only-here',
+            'rights',
+            'passwords',
+            'file',
+            'passwords-in-file',
+            'not-in-file',
+            'only-in-file',
+          ])
           .describe(
             'Compared with the primary. `file`: the file of the server has other rights than the server. ' +
-              '`passwords-in-file`: other passwords. `not-in-file`: no such user.',
+              '`passwords-in-file`: other passwords. `not-in-file`: no such user. `only-in-file`: the server lacks it.',
           ),
         has: Rights.nullable(),
         file: z.string().nullable(),

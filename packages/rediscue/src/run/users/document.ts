@@ -67,6 +67,7 @@ function notesOn({ user, servers, absent }: UserChange): string[] {
       : [],
   );
   return [
+    ...servers.flatMap(({ replaced }) => replaced),
     silent && `${silent} refused MONITOR. Only the last command of each client was checked there.`,
     unclear.length > 0 && `Nobody could tell which keys or channels these commands use: ${unclear.join(', ')}.`,
     compared && `ACL DRYRUN isn't available on ${compared}, so Rediscue compared the rules.`,

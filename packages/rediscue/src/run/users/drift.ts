@@ -2,8 +2,8 @@ import { namedFields } from '../../redis/index.ts';
 import { parseRights, rightsText } from '../acl/index.ts';
 import { textsOf } from '../server.ts';
 import type { AclDriftDocument } from './contract.ts';
-import type { Group, GroupServer } from './group.ts';
-import { passwordsText, storageOf } from './storage.ts';
+import type { Group } from './group.ts';
+import { passwordsText, replacedLines, type StoringServer, storageOf } from './storage.ts';
 
 type Difference = AclDriftDocument['differences'][number];
 
@@ -30,7 +30,27 @@ export async function findDrift({
       if (difference === 'unread') unread.add(server.at.name);
       else if (difference) differences.push({ user, server: server.at.name, has: null, file: null, ...difference });
     }
+  for (const [index, server] of servers.entries())
+    for (const user of (await replacedLines(server)).keys()) {
+      if (users[index]?.has(user)) continue;
+      const { saved, text: file } = await storageOf(server, user);
+      differences.push({ user, server: server.at.name, what: 'only-in-file', has: saved?.rights ?? null, file });
+    }
   return { users: names.length, differences, unread: [...unread] };
+}
+
+/** The users to whom the ACL file gives other rights or passwords than they have, or that only the file has. */
+export async function unloadedUsers(server: StoringServer): Promise<string[]> {
+  const names = [...(await replacedLines(server)).keys()];
+  if (names.length === 0) return [];
+  const users = await usersOf(server);
+  const unloaded: string[] = [];
+  for (const name of names) {
+    const found = users.get(name);
+    const difference = found === undefined || (await differenceInFile(server, name, found));
+    if (difference && difference !== 'unread') unloaded.push(name);
+  }
+  return unloaded;
 }
 
 type UserDifference = Pick<Difference, 'what'> & Partial<Difference>;
@@ -43,7 +63,7 @@ function differenceOf(found: User | undefined, wanted: User | undefined): UserDi
 }
 
 async function differenceInFile(
-  server: GroupServer,
+  server: StoringServer,
   user: string,
   found: User,
 ): Promise<UserDifference | 'unread' | null> {
@@ -54,7 +74,7 @@ async function differenceInFile(
   return [null, found.passwords].includes(saved.passwords) ? null : { what: 'passwords-in-file', file };
 }
 
-async function usersOf({ at }: GroupServer): Promise<Map<string, User>> {
+async function usersOf({ at }: StoringServer): Promise<Map<string, User>> {
   const names = await at.list('ACL', 'USERS');
   const replies = await at.all(names.map((name) => ['ACL', 'GETUSER', name]));
   return new Map(

@@ -1,13 +1,44 @@
+import { join } from 'node:path';
+import { bytesOf } from '../../common/bytes-of.ts';
 import { isRediscueError } from '../../common/errors.ts';
 import { unsavedAhead } from '../guard/saving.ts';
 import type { Harm } from '../operation.ts';
+import { hashOf, writePrivately } from '../passwords.ts';
 import type { RunServer } from '../server.ts';
+import { unloadedUsers } from './drift.ts';
+import { replacedLines, storingServer } from './storage.ts';
+
+const replacedFile = 'replaced-users.txt';
+
+const withHashes = (line: string): string =>
+  line.replace(/ ([><])(\S*)/g, (_, sign, word) => ` ${sign === '>' ? '#' : '!'}${hashOf(word)}`);
+
+/** ACL SAVE. Somebody may have edited the file and not loaded it yet, so the run's `folder` keeps what is replaced. */
+export async function saveAclFile(at: RunServer, folder?: string): Promise<void> {
+  const lines = [...(await replacedLines(await storingServer(at))).values()].map(
+    (line) => `${at.name}: ${withHashes(line)}\n`,
+  );
+  if (folder !== undefined && lines.length > 0) {
+    const kept = bytesOf(join(folder, replacedFile))?.toString() ?? '';
+    writePrivately(folder, replacedFile, kept + lines.filter((line) => !kept.includes(line)).join(''));
+  }
+  await at.call('ACL', 'SAVE');
+}
+
+/** Only a warning: the running server may just as well have the newer users. */
+export async function replacedAhead(at: RunServer): Promise<Harm[]> {
+  const users = await unloadedUsers(await storingServer(at));
+  const why =
+    `Saving overwrites what the ACL file of ${at.name} says about ${users.join(', ')}, which differs from the ` +
+    `running server. If you edited the file, run ACL LOAD first. The run keeps the old lines in ${replacedFile}`;
+  return users.length === 0 ? [] : [{ why, unless: null }];
+}
 
 /** Writes the users where the server reads them when it starts. Returns why that failed. */
-export async function saveUsersOf(at: RunServer): Promise<string | null> {
+export async function saveUsersOf(at: RunServer, folder: string): Promise<string | null> {
   try {
     const hasUsersFile = ((await at.setting('aclfile')) ?? '') !== '';
-    if (hasUsersFile) await at.call('ACL', 'SAVE');
+    if (hasUsersFile) await saveAclFile(at, folder);
     else await at.rewriteConfig();
     return null;
   } catch (error) {
@@ -16,6 +47,8 @@ export async function saveUsersOf(at: RunServer): Promise<string | null> {
   }
 }
 
-/** Warns if the server won't be able to save its users. */
+/** Warns if the server won't be able to save its users, or if that overwrites others. */
 export const usersUnsavedAhead = async (at: RunServer): Promise<Harm[]> =>
-  (await at.setting('aclfile')) ? unsavedAhead(at, ['ACL', 'SAVE']) : unsavedAhead(at);
+  (await at.setting('aclfile'))
+    ? [...(await unsavedAhead(at, ['ACL', 'SAVE'])), ...(await replacedAhead(at))]
+    : unsavedAhead(at);

@@ -7,6 +7,7 @@ import { isOwnMachine } from '../../common/own-machine.ts';
 import { kindText, serverKind } from '../../facts/server-kind.ts';
 import { splitWords } from '../../redis/index.ts';
 import { rightsText, tryRights } from '../acl/index.ts';
+import type { RunServer } from '../server.ts';
 import type { GroupServer } from './group.ts';
 
 /** Where a server reads its users when it starts. */
@@ -27,7 +28,29 @@ interface SavedUser {
   passwords: string | null;
 }
 
-export async function storageOf(server: GroupServer, user: string): Promise<Storage> {
+export type StoringServer = Pick<GroupServer, 'at' | 'info' | 'table'> & { endpoint: { host: string } };
+
+export const hostOf = ({ name }: RunServer): string =>
+  name.startsWith('/') ? 'localhost' : name.replace(/:\d+$/, '').replace(/^\[|\]$/g, '');
+
+export const storingServer = async (at: RunServer): Promise<StoringServer> => ({
+  at,
+  info: await at.info().catch(() => new Map()),
+  table: new Map(),
+  endpoint: { host: hostOf(at) },
+});
+
+/** The lines of the ACL file that ACL SAVE would not write again, by user. None if it can't be read from here. */
+export async function replacedLines(server: StoringServer): Promise<Map<string, string>> {
+  const { by, text } = await storageOf(server, null);
+  const lines = by === 'ACL SAVE' ? fileText(server, text) : null;
+  if (lines === null) return new Map();
+  const now = await server.at.list('ACL', 'LIST').catch((): string[] => []);
+  const found = [...lines.matchAll(/^[ \t]*user +(\S+).*/gm)].filter(([line]) => !now.includes(line));
+  return new Map(found.map(([line, user = '']) => [user, line]));
+}
+
+export async function storageOf(server: StoringServer, user: string | null): Promise<Storage> {
   const { at, info } = server;
   const setting = async (name: string) => (await at.setting(name).catch(() => null)) ?? '';
   const aclFile = await setting('aclfile');
@@ -44,7 +67,7 @@ export async function storageOf(server: GroupServer, user: string): Promise<Stor
   const by = aclFile === '' ? 'CONFIG REWRITE' : 'ACL SAVE';
   const file = aclFile === '' ? configFile : resolve('/', await setting('dir'), aclFile);
   const text = fileText(server, file);
-  return { by, text: file, saved: text === null ? undefined : await savedIn(text, by, user, server) };
+  return { by, text: file, saved: text === null || user === null ? undefined : await savedIn(text, by, user, server) };
 }
 
 /** Files of other machines and containers can't be read. The same path may lead to another file here. */
@@ -69,7 +92,7 @@ async function savedIn(
   text: string,
   by: Storage['by'],
   user: string,
-  { at, table }: GroupServer,
+  { at, table }: StoringServer,
 ): Promise<Storage['saved']> {
   // Only redis.conf knows quotation marks.
   const wordsOf = (line: string) =>

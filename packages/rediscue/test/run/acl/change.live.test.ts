@@ -1,4 +1,4 @@
-import { readFileSync, writeFileSync } from 'node:fs';
+import { appendFileSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
 import { eventually, linkUp, type Server, startServer, World } from '../../../../../testbed/index.ts';
@@ -245,4 +245,32 @@ test('a proposal sees a socket and a subscriber of patterns, and grants nothing 
   const rules = AclProposalDocument.parse(found).proposals[0]?.rules;
   expect(rules).toEqual(expect.arrayContaining(['~shop:*', '&*']));
   expect(rules).not.toContain('+flushall');
+});
+
+test('an edit of the ACL file that nobody has loaded is reported, and kept', async () => {
+  await reset('+@all');
+  writeFileSync(usersFile, `user default on nopass allkeys &* +@all\nuser app on >${login.password} ~* &* +@all\n`);
+  expect((await acl('plan', 'app', '-keys', '--observe', '0s')).stdout).not.toContain('overwrites');
+  appendFileSync(usersFile, `user staged on >${login.password} ~* +get\n`);
+  const { differences } = AclDriftDocument.parse(await document(1, 'drift'));
+  expect(differences).toContainEqual(expect.objectContaining({ user: 'staged', what: 'only-in-file' }));
+  const { stdout, stderr } = await acl('apply', 'other', 'on', '--observe', '0s', '--yes');
+  expect(stdout + stderr).toMatch(/about\s+staged,/);
+  const kept = readdirSync(world.folder, { recursive: true, encoding: 'utf8' })
+    .filter((file) => file.endsWith('replaced-users.txt'))
+    .map((file) => readFileSync(join(world.folder, file), 'utf8'));
+  expect(kept.join()).toMatch(/user staged on #\w{64} ~\* \+get/);
+});
+
+test('undoing a denial also takes it out of the files that somebody has saved since', async () => {
+  await reset('+@all');
+  const environment = { REDIS_URL: `redis://127.0.0.1:${primary.port}`, DOCKER_HOST: 'unix:///nonexistent' };
+  await runCommand(world, ['run', 'deny-command', '--set', 'command=KEYS', '--set', 'user=app', '--yes'], {
+    environment,
+  });
+  await primary.call('ACL', 'SAVE');
+  await replica.call('CONFIG', 'REWRITE');
+  for (const text of saved()) expect(text).toContain(' -keys');
+  expect(await runCommand(world, ['undo', '--yes'], { environment })).toMatchObject({ status: 0 });
+  for (const text of saved()) expect(text).not.toContain(' -keys');
 });

@@ -53,6 +53,8 @@ function sentenceOf({ user, server, what, has, file }: AclDriftDocument['differe
       return `After a restart of ${server}, ${user} has other passwords: those in ${file}.`;
     case 'not-in-file':
       return `After a restart of ${server}, there is no user ${user}: ${file} doesn't have it.`;
+    case 'only-in-file':
+      return `${file} has the user ${user}, and the running ${server} doesn't.`;
     default:
       return `${user} has other rights on ${server} than on the primary: ${has}`;
   }
