@@ -17,6 +17,7 @@ it('reports what the server has, also while programs write to it', { timeout: 60
   const client = await server.client();
   for (let n = 0; n < 500; n += 1) await client.call('SET', `key:${n}`, 'then');
   await client.call('SET', 'short', '1', 'PX', '3000');
+  await client.call('PEXPIREAT', 'key:1', '9223372036854775807');
   const store = await openStore(join(world.folder, 'store'), {});
   const manifest = await createBackup({ target, store, encrypt: null, incident: false, onProgress, signal });
   const restore = () =>

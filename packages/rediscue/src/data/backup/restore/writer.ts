@@ -3,6 +3,7 @@ import { dayMs } from '../../../common/duration.ts';
 import { type Command, type Connection, RedisError, type Reply, slotOf } from '../../../redis/index.ts';
 import type { KeyRecord } from '../../../redis/rdb/index.ts';
 import { backupErrors } from '../errors.ts';
+import { exactTime } from '../sources/encode-rdb.ts';
 import { type Dialect, valueCommands } from './commands/value.ts';
 import { isCounted } from './other-writers.ts';
 
@@ -72,7 +73,7 @@ export class KeyWriter {
     else if (frequency !== null) usage = ['FREQ', String(frequency)];
     const replace = mode === 'keep' ? [] : ['REPLACE'];
     this.#noteKey(name);
-    this.#commands.push(['RESTORE', name, String(expiresAt ?? 0), dump, 'ABSTTL', ...replace, ...usage]);
+    this.#commands.push(['RESTORE', name, String(exactTime(expiresAt ?? 0)), dump, 'ABSTTL', ...replace, ...usage]);
     this.#bytes += dump.length;
   }
 
@@ -111,7 +112,7 @@ export class KeyWriter {
         // Without its TTL, the draft was evicted and has only its last pieces. A hash also goes with its last field.
         if (reply === 0 && !hasFieldTtls) throw backupErrors.memoryFull({ server: this.#server, deleted: 1 });
       });
-    if (expiresAt !== null) this.#push(['PEXPIREAT', key, String(expiresAt)]);
+    if (expiresAt !== null) this.#push(['PEXPIREAT', key, String(exactTime(expiresAt))]);
     if (!isDraft) return;
     this.#noteKey(name);
     this.#push([mode === 'keep' ? 'RENAMENX' : 'RENAME', key, name], (reply) => {

@@ -12,11 +12,13 @@ export function lengthOf(length: number | bigint): Buffer {
 
 export const stringOf = (bytes: Buffer): Buffer => Buffer.concat([lengthOf(bytes.length), bytes]);
 
+/** As a number, the latest expiry is rounded up beyond 64 bits. */
+export const exactTime = (ms: number): bigint => (ms >= 2 ** 63 ? 2n ** 63n - 1n : BigInt(ms));
+
 /** A time in ms since 1970. */
 export function timeOf(ms: number): Buffer {
   const bytes = Buffer.alloc(8);
-  // As a number, the latest expiry is rounded up beyond 64 bits.
-  bytes.writeBigInt64LE(ms >= 2 ** 63 ? 2n ** 63n - 1n : BigInt(ms));
+  bytes.writeBigInt64LE(exactTime(ms));
   return bytes;
 }
 
