@@ -12,7 +12,7 @@ export interface KeyFacts {
   type: string;
   /** As `OBJECT ENCODING` says it; null: not asked. */
   encoding: string | null;
-  /** Unix time in milliseconds; null: it never expires. */
+  /** Unix time in milliseconds; null: it never expires; NaN: the server doesn't say. */
   expiresAt: number | null;
   /** Items, members, fields or entries; null: not counted. */
   elements: number | null;

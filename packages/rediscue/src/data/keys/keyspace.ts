@@ -62,7 +62,7 @@ export class Keyspace {
     if (expiresAt === null) {
       this.withoutExpiry.keys++;
       this.withoutExpiry.bytes += bytes;
-    } else this.ttls.add(expiresAt - this.at, bytes);
+    } else if (!Number.isNaN(expiresAt)) this.ttls.add(expiresAt - this.at, bytes);
     const type = this.types.get(key.type) ?? this.#newType(key.type);
     type.keys++;
     type.bytes += bytes;

@@ -92,7 +92,7 @@ describe('inspectServers', () => {
     await client.call('ACL', 'SETUSER', 'default', 'resetkeys', '~mine:*', '-memory|usage', '-pttl');
     const nowhere = { name: 'nowhere', open: () => Promise.reject(new Error('no way')) };
     const { keyspace, notChecked } = await look([nowhere, addressOf(server)]);
-    expect(keyspace.keys).toBe(2);
+    expect(keyspace).toMatchObject({ keys: 2, withoutExpiry: { keys: 0 } });
     expect(notChecked.map(({ what }) => what)).toEqual([
       expect.stringMatching(/^1 key of /),
       expect.stringMatching(/^the size of keys of /),

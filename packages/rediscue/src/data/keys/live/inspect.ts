@@ -73,7 +73,7 @@ function unseenOf({ hidden, whyHidden, noMemory, noTtl }: Unseen, where: string)
       ? [{ what: `${plural(hidden, 'key')} of ${where}`, why: whyHidden ?? "the user isn't allowed to read them" }]
       : []),
     ...(noMemory === null ? [] : [{ what: `the size of keys of ${where}`, why: noMemory }]),
-    ...(noTtl ? [{ what: `the TTL of keys of ${where} (shown as "never")`, why: noTtl }] : []),
+    ...(noTtl ? [{ what: `the TTL of keys of ${where}`, why: noTtl }] : []),
   ];
 }
 

@@ -90,7 +90,7 @@ export async function scanDatabase(
       facts.keyEnd = key.length;
       facts.type = type;
       facts.memoryBytes = typeof memory === 'number' ? memory : 0;
-      facts.expiresAt = Number(leftMs) >= 0 ? now + Number(leftMs) : null;
+      facts.expiresAt = Number(leftMs) < 0 ? null : now + Number(leftMs);
       facts.encoding = encoding === null || encoding instanceof RedisError ? null : (text(encoding) ?? null);
       onKey(facts);
     }

@@ -65,3 +65,9 @@ it('passes over the timestamps of an append-only file, but not over such a value
   for (let cut = 17; cut < file.length; cut++)
     expect(short(await read(file.slice(0, cut), file.slice(cut)))).toEqual([1, 2].map((n) => [n, 'SET', 'a', '#TS:1']));
 });
+
+it.each(['\n', '\r\n', '\r\n\n'])('passes over the blank lines %j, but not in a value', async (blank) => {
+  const file = `${blank}${encodeCommands([['SET', 'a', blank]])}`.repeat(2) + blank;
+  for (let cut = 4; cut < file.length; cut++)
+    expect(short(await read(file.slice(0, cut), file.slice(cut)))).toEqual([1, 2].map((n) => [n, 'SET', 'a', blank]));
+});

@@ -18,6 +18,7 @@ export const nameOf = ([name]: Command): string =>
 const bounds = { replyBytes: 600 * 1024 * 1024, replyValues: 2 ** 21, depth: 2 };
 const maxLineLength = 64 * 1024 * 1024;
 const newline = 10;
+const beforeGap = /(^|\r)\n(?=[#\r\n])/g;
 
 /**
  * Commands in the protocol's form, as `redis-cli --pipe` takes them and an append-only file has them, or one a line, as
@@ -28,7 +29,9 @@ export async function* readCommands(content: AsyncIterable<Buffer>): AsyncGenera
   // Editors put a mark before the first command, and PowerShell writes UTF-16.
   for await (const chunk of withoutMark(content)) {
     if (chunk.length === 0) continue;
-    reader ??= /^(#TS:\d+\r\n)?\*/.test(chunk.toString('latin1', 0, 32)) ? new ProtocolReader() : new LineReader();
+    reader ??= /^(#TS:\d+\r\n|[\r\n]*)\*/.test(chunk.toString('latin1', 0, 32))
+      ? new ProtocolReader()
+      : new LineReader();
     const commands = reader.read(chunk);
     if (commands.length > 0) yield commands;
     if (reader.isBroken) return;
@@ -67,13 +70,18 @@ class ProtocolReader {
     return commands;
   }
 
-  /** With `aof-timestamp-enabled`, lines that begin with `#` stand between the commands. */
+  /** Between commands there may be blank lines, and with `aof-timestamp-enabled` lines that begin with `#`. */
   *#values(chunk: Buffer): Generator<Reply> {
+    const text = chunk.toString('latin1');
     for (let from = 0; from < chunk.length; ) {
-      this.#isInAnnotation ||= this.#decoder.isIdle && chunk[from] === 35;
-      const end = chunk.indexOf(this.#isInAnnotation ? '\n' : '\n#', from) + 1 || chunk.length;
-      if (this.#isInAnnotation) this.#isInAnnotation = chunk[end - 1] !== newline;
-      else yield* this.#decoder.push(chunk.subarray(from, end));
+      if (this.#decoder.isIdle && (this.#isInAnnotation || '#\r\n'.includes(text.charAt(from)))) {
+        this.#isInAnnotation = text[from] === '#' || (this.#isInAnnotation && text[from] !== '\n');
+        from++;
+        continue;
+      }
+      beforeGap.lastIndex = from;
+      const end = beforeGap.test(text) ? beforeGap.lastIndex : chunk.length;
+      yield* this.#decoder.push(chunk.subarray(from, end));
       from = end;
     }
   }

@@ -55,6 +55,7 @@ export function expiryText({
 }: Pick<PrefixRow, 'keys' | 'withoutExpiry' | 'longestTtlSeconds'>): string {
   if (withoutExpiry >= keys) return 'never';
   if (withoutExpiry > 0) return `${percent(withoutExpiry / keys)} never`;
-  const at = ttlLimits.findIndex((end) => (longestTtlSeconds ?? 0) <= end);
+  if (longestTtlSeconds === null) return 'unknown';
+  const at = ttlLimits.findIndex((end) => longestTtlSeconds <= end);
   return times[at] ?? (at === times.length ? 'within a year' : 'after a year');
 }

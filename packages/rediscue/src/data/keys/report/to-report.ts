@@ -131,5 +131,6 @@ const toKey = ({ db, name, isCut, type, encoding, bytes, elements, expiresAt }: 
   encoding,
   bytes: Math.round(bytes),
   elements,
-  expiresAt: expiresAt === null ? null : new Date(Math.min(expiresAt, lastDate)).toISOString(),
+  expiresAt:
+    expiresAt === null || Number.isNaN(expiresAt) ? null : new Date(Math.min(expiresAt, lastDate)).toISOString(),
 });
