@@ -25,3 +25,12 @@ it.runIf(can('mounts'))('a server is seen in its folder, whatever that is called
   await assertUnused(folder);
   await assertUnused(join(folder, 'missing'));
 });
+
+it.each(['keydb-server', 'redis6-server'])('%s is a server too', async (name) => {
+  await using world = new World();
+  await symlink('/bin/sh', join(world.folder, name));
+  const server = spawn(join(world.folder, name), ['-c', 'echo; read line'], { cwd: world.folder });
+  await once(server.stdout, 'data');
+  const checked = assertUnused(world.folder).finally(() => server.kill());
+  await expect(checked).rejects.toMatchObject({ code: 'backup/folder-in-use' });
+});

@@ -23,7 +23,7 @@ export async function assertUnused(folder: string, { isNew = false } = {}): Prom
 
 /** The servers that use a data folder. */
 export async function serversIn(folder: string): Promise<FolderUsers> {
-  const seen = await programsIn(folder, /^(redis|valkey)-(?!cli$)/);
+  const seen = await programsIn(folder, /^(redis|valkey|keydb)[\d.]*-(?!cli$)/);
   if (seen.unchecked === null || seen.pids.length > 0) return seen;
   // A stack knows its own processes on every system.
   const files = layout(dirname(dirname(folder)));
