@@ -59,3 +59,8 @@ it('places a command of a transaction where that begins', () => {
   const offsets = [...scanner.scan(Buffer.concat(stream))].map(({ offset }) => offset);
   expect(offsets).toEqual([starts[1], starts[1], starts[5]]);
 });
+
+it('finds a renamed command with which a resumed stream begins', () => {
+  const scanner = new CommandScanner({ wants: () => 0, offset: 7, isWhole: false });
+  expect(found(scanner, Buffer.from(encodeCommand(['wipe'])), [3, 9])).toMatchObject([{ name: 'wipe', offset: 7 }]);
+});

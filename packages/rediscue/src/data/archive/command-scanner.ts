@@ -22,7 +22,7 @@ export interface ScannerOptions {
   argumentBytes?: number;
   /** The offset of the first byte. */
   offset?: number;
-  /** False if the stream may begin inside a command. It is then read from the next usual command on. */
+  /** False if the stream may begin inside a command. If it does, it is read from the next usual command on. */
   isWhole?: boolean;
 }
 
@@ -40,6 +40,7 @@ export class CommandScanner {
   end = 0;
   /** Offset of the first of `bytes`. */
   #offset: number;
+  readonly #firstOffset: number;
   #isInStep: boolean;
   /** Bytes of an argument that are left to skip. */
   #skip = 0;
@@ -55,6 +56,7 @@ export class CommandScanner {
     this.#wants = wants;
     this.#argumentBytes = argumentBytes;
     this.#offset = offset;
+    this.#firstOffset = offset;
     this.#isInStep = isWhole;
   }
 
@@ -101,7 +103,10 @@ export class CommandScanner {
       if (length !== 'lost' && length.value <= maxNameLength) {
         if (length.next + length.value + 2 > this.bytes.length) return false;
         const name = this.bytes.toString('latin1', length.next, length.next + length.value);
-        if (replicatedCommands.has(name.toUpperCase())) {
+        // Most streams begin with a whole command, and that may be a renamed one.
+        const isFirst =
+          this.#offset + at === this.#firstOffset && this.bytes[length.next + length.value] === carriageReturn;
+        if (isFirst || replicatedCommands.has(name.toUpperCase())) {
           this.#isInStep = true;
           return true;
         }

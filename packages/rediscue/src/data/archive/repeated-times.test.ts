@@ -1,8 +1,10 @@
+import { readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, vi } from 'vitest';
 import { World } from '../../../../../testbed/index.ts';
 import { encodeCommand } from '../../redis/index.ts';
 import type { KeptBackup } from '../backup/manifest.ts';
+import { storeBackup } from '../backup/stored.fixture.ts';
 import { openStore } from '../backup/stores/index.ts';
 import { findAccidents } from './accidents/find-accidents.ts';
 import { ClockWatch } from './clock.ts';
@@ -147,4 +149,20 @@ it('records few jumps of a clock that jumps all the time, and still a large one'
   for (let jumps = 0; jumps < 100; jumps += 1) for (const ms of [10_000, -3000]) move(ms);
   expect(clock.check()).toBe(3);
   expect(move(-60_000)).toBe(4);
+});
+
+it('keeps the writes behind a damaged timeline, as long as a backup before it is kept', async () => {
+  await using world = new World();
+  const { store, shard } = await archiveIn(world);
+  const server = shard();
+  for (const hours of [0, 2, 4]) {
+    await server.begin(hours);
+    await server.write(hours + 1);
+  }
+  const id = storeBackup(store.address, 4.5 / 24, { target, replicationId: server.position.replicationId });
+  const folder = join(store.address, 'archive/timelines');
+  writeFileSync(join(folder, readdirSync(folder)[1] ?? ''), '');
+  expect(await sweepArchive(store, new Date(after(6)), signal)).toBe(0);
+  rmSync(join(store.address, id), { recursive: true });
+  expect(await sweepArchive(store, new Date(after(6)), signal)).toBe(2);
 });

@@ -13,7 +13,7 @@ import { listTimelines, removeTimeline, type Timeline } from './timeline.ts';
  */
 export async function sweepArchive(store: BackupStore, before: Date, signal: AbortSignal): Promise<number> {
   // In this order: a backup that is made meanwhile needs only younger segments.
-  const { timelines } = await listTimelines(store, signal);
+  const { timelines, damaged: broken } = await listTimelines(store, signal);
   const limits = await listLimits(store, signal);
   const { backups, damaged } = await listBackups(store, signal);
   // We can't know which segments an unreadable backup needs.
@@ -21,13 +21,19 @@ export async function sweepArchive(store: BackupStore, before: Date, signal: Abo
   for (const [id, until] of limits)
     if (!backups.some(({ manifest }) => manifest.id === id)) await removeLimit(store, id, until, signal);
   // Backups for incidents are kept for ever, but nobody replays the stream behind them.
-  const shards = backups.flatMap(({ manifest }) => (manifest.incident ? [] : manifest.shards));
+  const regular = backups.flatMap(({ manifest }) => (manifest.incident ? [] : manifest));
+  const shards = regular.flatMap((manifest) => manifest.shards);
   let removed = 0;
   for (const timeline of timelines) {
     // A backup may be ahead of what is stored so far. It then keeps a timeline of the same history, if not its
     // segments.
     const startedAt = Date.parse(timeline.startedAt);
     const lineage = lineageOf(timelines, timeline);
+    const first = lineage.at(-1)?.timeline ?? timeline;
+    // An earlier backup leads here again once the damaged file is put back.
+    const isCutOff = broken.some(({ file }) => file.includes(`/${first.continues}-`));
+    if (isCutOff && regular.some(({ target, createdAt }) => target === first.target && createdAt <= first.startedAt))
+      continue;
     const needed = shards.flatMap((shard) => {
       const span = spanOf(shard, lineage);
       return span === undefined ? [] : [span.timeline === timeline ? shard.offset : timeline.offset];
