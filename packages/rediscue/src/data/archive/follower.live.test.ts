@@ -1,3 +1,5 @@
+import { mkdirSync, readdirSync } from 'node:fs';
+import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, it } from 'vitest';
 import { eventually, startProxy, startReplicated, startServer, World } from '../../../../../testbed/index.ts';
@@ -111,4 +113,14 @@ it('spares the snapshot of an empty server, outlasts a slow script, and knows wh
   await archive.end();
   const { backups } = await listBackups(archive.store, never);
   expect((await planReplay({ store: archive.store, decrypt: null }, backups, { at }, never)).away).not.toBeNull();
+});
+
+it("doesn't make a server write an intruder's file", async () => {
+  await using world = new World();
+  const folder = join(world.folder, '.ssh');
+  mkdirSync(folder);
+  const args = ['--dir', folder, '--dbfilename', 'authorized_keys', '--repl-diskless-sync', 'no', '--appendonly', 'no'];
+  const server = await startServer(world, { args });
+  await expect(startArchive(world, server.port)).rejects.toThrow();
+  expect(readdirSync(folder)).not.toContain('authorized_keys');
 });

@@ -7,6 +7,7 @@ import { notDumped } from '../not-dumped.ts';
 import { discard, jsonContent, sweep } from '../objects.ts';
 import { Pace } from '../pace.ts';
 import { findSources, type SourceGroup } from '../sources/find.ts';
+import { assertNotPlanted } from '../sources/own-snapshot.ts';
 import type { BackupStore } from '../stores/index.ts';
 import { watchSlots } from './moved-slots.ts';
 import { openShard, saveShard } from './shard.ts';
@@ -46,7 +47,9 @@ export async function createBackup({
   const createdAt = new Date();
   const started = performance.now();
   const id = newId(createdAt, incident);
-  const { groups, assertStill } = await watchSlots(known ?? (await findSources(target, signal)), target, signal);
+  const sources = known ?? (await findSources(target, signal));
+  await assertNotPlanted(target, sources, signal);
+  const { groups, assertStill } = await watchSlots(sources, target, signal);
   // When one part fails, the others are not waited for.
   const failed = new AbortController();
   const working = AbortSignal.any([signal, failed.signal]);
