@@ -1,8 +1,8 @@
-import { renameSync, unlinkSync } from 'node:fs';
+import { chmodSync, renameSync, unlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { World } from '../../../../../testbed/index.ts';
-import { assertCertain, findBackup } from './catalogue.ts';
+import { assertCertain, findBackup, listBackups } from './catalogue.ts';
 import { shortIds } from './identity.ts';
 import { skippedLines } from './skipped-lines.ts';
 import { storeBackup } from './stored.fixture.ts';
@@ -106,4 +106,29 @@ it("doesn't take a backup that is dated in the future for the newest", async () 
     code: 'backup/which-latest',
     hint: expect.stringContaining(future.slice(-6)),
   });
+});
+
+it("lists the other backups if one is out of reach, but doesn't take an older one for the latest", async () => {
+  const [old = '', young = ''] = [2, 1].map((age) => storeBackup(world.folder, age));
+  const store = await openStore(world.folder, {});
+  const list = () => listBackups(store, new AbortController().signal);
+  await list();
+  chmodSync(world.folder, 0o755);
+  const without = async <T>(path: string, work: () => Promise<T>) => {
+    const isRoot = process.getuid?.() === 0;
+    chmodSync(join(world.folder, path), 0);
+    if (isRoot) process.seteuid?.(65_534);
+    return work().finally(() => {
+      if (isRoot) process.seteuid?.(0);
+      chmodSync(join(world.folder, path), 0o755);
+    });
+  };
+  expect(await without(`${young}/verified.json`, () => find('latest'))).toBe(young);
+  for (const file of ['', '/manifest.json']) {
+    expect(await without(old + file, list)).toMatchObject({ backups: [{}], damaged: [{ id: old }] });
+    for (const text of ['latest', young.slice(-6)]) {
+      expect(await without(old + file, () => find(text))).toBe(young);
+      await expect(without(young + file, () => find(text))).rejects.toMatchObject({ code: 'store/failed' });
+    }
+  }
 });

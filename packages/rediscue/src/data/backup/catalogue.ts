@@ -4,8 +4,9 @@ import { isInFuture } from '../../common/is-in-future.ts';
 import { backupErrors } from './errors.ts';
 import { damageOf, isBeginningOf, isRegular, manifestOf, shortIds, timeOf, verificationOf } from './identity.ts';
 import type { KeptBackup, Manifest } from './manifest.ts';
-import { storeErrors } from './stores/errors.ts';
+import { isDenied, storeErrors } from './stores/errors.ts';
 import type { BackupStore } from './stores/index.ts';
+import type { ListOptions } from './stores/store.ts';
 
 const unreadableCode = backupErrors.table.unreadable.code;
 const goneCode = storeErrors.table.notThere.code;
@@ -27,6 +28,8 @@ interface DamagedBackup {
   why: string;
   /** Missing if the manifest can't be read. */
   manifest?: Pick<Manifest, 'target' | 'createdAt' | 'shards'>;
+  /** It may be intact, but the store doesn't hand it out. */
+  denied?: Error;
 }
 
 export interface FoundBackup extends KeptBackup {
@@ -53,8 +56,11 @@ interface Choice {
 type Sizes = ReadonlyMap<string, number>;
 
 export async function listBackups(store: BackupStore, signal: AbortSignal): Promise<BackupListing> {
-  const sizes = await sizesOf(store, 'redis_', signal);
   const listed: BackupListing = { backups: [], damaged: [] };
+  const onDenied = (id: string, denied: Error) => {
+    if (timeOf(id) !== null) listed.damaged.push({ id, why: denied.message, denied });
+  };
+  const sizes = await sizesOf(store, 'redis_', signal, onDenied);
   for (const name of sizes.keys()) {
     const id = name.slice(0, name.indexOf('/'));
     if (name !== manifestOf(id) || timeOf(id) === null) continue;
@@ -70,14 +76,20 @@ export async function listBackups(store: BackupStore, signal: AbortSignal): Prom
       if (!isRediscueError(error)) throw error;
       // It was deleted meanwhile.
       if (error.code === goneCode) continue;
-      if (error.code !== unreadableCode) throw error;
-      listed.damaged.push({ id, why: "its manifest can't be read" });
+      if (error.code === unreadableCode) listed.damaged.push({ id, why: "its manifest can't be read" });
+      else if (isDenied(error)) onDenied(id, error);
+      else throw error;
     }
   }
+  if (listed.backups.length === 0) assertNoneDenied(listed.damaged);
   const now = Date.now();
   const rank = ({ manifest }: KeptBackup) => Number(isInFuture(manifest.createdAt, now));
   listed.backups.sort((a, b) => rank(a) - rank(b) || b.manifest.createdAt.localeCompare(a.manifest.createdAt));
   return listed;
+}
+
+function assertNoneDenied(backups: readonly DamagedBackup[]): void {
+  for (const { denied } of backups) if (denied) throw denied;
 }
 
 /**
@@ -128,6 +140,17 @@ const asLocalhost = (target: string): string => target.replace(/(?<=\/\/)(127\.0
 export const namesOf = (origin: string, targets: ReadonlySet<string>): string[] =>
   targets.has(origin) ? [origin] : [...targets].filter((each) => asLocalhost(each) === asLocalhost(origin));
 
+/** The targets of the other servers that share a store with this one. None if it has no backup there. */
+export function otherTargets({ backups }: BackupListing, origin: string): string[] {
+  const all = backups.map(({ manifest }) => manifest);
+  const own = all.filter(({ target }) => asLocalhost(target) === asLocalhost(origin));
+  const histories = new Set(own.flatMap(historiesOf));
+  const others = new Set(own.length === 0 ? [] : all.map(({ target }) => target));
+  for (const each of all)
+    if (own.includes(each) || historiesOf(each).some((id) => histories.has(id))) others.delete(each.target);
+  return [...others];
+}
+
 /** Throws `backup/unknown`. */
 function latestOf({ backups, damaged }: BackupListing, origin: string | null, store: string): FoundBackup {
   const usual = backups.filter(({ manifest }) => !manifest.incident);
@@ -141,6 +164,7 @@ function latestOf({ backups, damaged }: BackupListing, origin: string | null, st
   const skipped = broken
     .filter((each) => mayBeMeant(each) && createdAtOf(each) > (newest?.manifest.createdAt ?? ''))
     .toSorted((a, b) => createdAtOf(b).localeCompare(createdAtOf(a)));
+  assertNoneDenied(skipped);
   if (newest === undefined)
     throw backupErrors.unknown({ id: 'latest', store, damaged: skipped, hasOthers: backups.length > 0 });
   const servers = own.length === 0 ? newestOfEachServer(usual, broken) : [];
@@ -195,7 +219,8 @@ async function wholeId(store: BackupStore, text: string, signal: AbortSignal): P
 
 async function idsIn(store: BackupStore, signal: AbortSignal): Promise<string[]> {
   const ids: string[] = [];
-  for await (const { name } of store.list('redis_', { signal })) {
+  const onDenied = (id: string) => timeOf(id) && ids.push(id);
+  for await (const { name } of store.list('redis_', { signal, onDenied })) {
     const id = name.slice(0, name.indexOf('/'));
     if (name === manifestOf(id) && timeOf(id) !== null) ids.push(id);
   }
@@ -230,9 +255,14 @@ export async function readManifest(store: BackupStore, id: string, signal: Abort
   }
 }
 
-async function sizesOf(store: BackupStore, prefix: string, signal: AbortSignal): Promise<Sizes> {
+async function sizesOf(
+  store: BackupStore,
+  prefix: string,
+  signal: AbortSignal,
+  onDenied?: ListOptions['onDenied'],
+): Promise<Sizes> {
   const sizes = new Map<string, number>();
-  for await (const { name, bytes } of store.list(prefix, { signal })) sizes.set(name, bytes);
+  for await (const { name, bytes } of store.list(prefix, { signal, onDenied })) sizes.set(name, bytes);
   return sizes;
 }
 
@@ -252,7 +282,11 @@ async function read(store: BackupStore, id: string, sizes: Sizes, signal: AbortS
       why: 'it was changed, or a newer version wrote it',
     });
   if (!sizes.has(verificationOf(id))) return { manifest, verified: null };
-  const verified = Verification.safeParse(await json(store, verificationOf(id), signal));
+  const record = await json(store, verificationOf(id), signal).catch((error: unknown) => {
+    // Another user has verified it.
+    if (!isDenied(error)) throw error;
+  });
+  const verified = Verification.safeParse(record);
   return { manifest, verified: verified.success ? verified.data : null };
 }
 

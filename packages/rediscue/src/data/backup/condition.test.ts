@@ -1,5 +1,6 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { World } from '../../../../../testbed/index.ts';
 import { conditionOf, recordFailure } from './condition.ts';
@@ -7,7 +8,7 @@ import { noteDamage, notedStores } from './damage-notes.ts';
 import { backupErrors } from './errors.ts';
 import { damageOf, manifestOf, newId } from './identity.ts';
 import { jsonContent } from './objects.ts';
-import { daysAgo } from './stored.fixture.ts';
+import { daysAgo, storeBackup } from './stored.fixture.ts';
 import { openStore } from './stores/index.ts';
 
 const { signal } = new AbortController();
@@ -47,4 +48,18 @@ it('a bucket with a damaged backup is noted with its endpoint', async () => {
   await put(damageOf(newId(new Date(), false)), jsonContent({}), { signal });
   await noteDamage({ ...(await openStore(address, {})), list }, world.folder, signal);
   expect(notedStores(world.folder)).toEqual([address]);
+});
+
+it.each([
+  ['shop', 'queue', true],
+  ['shop', 'shop', false],
+  ['shop', 'new-address', false],
+  ['typo', 'queue', false],
+])('after a failure of %s and a backup of %s, the failure is reported: %s', async (failed, saved, isReported) => {
+  const store = await openStore(world.folder, {});
+  for (const target of ['shop', 'queue']) storeBackup(world.folder, 1, { target });
+  await sleep(20);
+  await recordFailure(store, backupErrors.noPrimary({ target: failed, why: 'none is known' }), signal, failed);
+  storeBackup(world.folder, 0, { target: saved });
+  expect((await conditionOf(store, signal)).failure !== null).toBe(isReported);
 });

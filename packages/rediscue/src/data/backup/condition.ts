@@ -1,5 +1,8 @@
+import { signalWithin } from '../../common/deadline.ts';
+import { dayMs } from '../../common/duration.ts';
 import { isRediscueError } from '../../common/errors.ts';
 import { isInFuture } from '../../common/is-in-future.ts';
+import { listBackups, otherTargets, readManifest } from './catalogue.ts';
 import { type EmptiedServer, emptiedServers } from './emptied.ts';
 import { damageOf, isRegular, manifestOf, timeOf, verificationOf } from './identity.ts';
 import { jsonContent } from './objects.ts';
@@ -7,6 +10,9 @@ import type { BackupStore } from './stores/index.ts';
 
 const failureName = 'last-failure.json';
 const maxBytes = 64 * 1024;
+const listingMs = 10_000;
+/** After this time, a backup of any server ends a failure: the server that failed may be retired. */
+const retiredMs = 2 * dayMs;
 
 interface DatedBackup {
   id: string;
@@ -19,7 +25,7 @@ export interface BackupCondition {
   newest: DatedBackup | null;
   /** The backup that was verified last, and when. */
   proven: DatedBackup | null;
-  /** The last failed backup, if none succeeded since. */
+  /** The last failed backup, if none of that server succeeded since. */
   failure: { at: string; code: string; why: string } | null;
   damaged: DatedBackup[];
   /** Servers whose newest backup is empty, though an older one holds data. */
@@ -58,17 +64,21 @@ export async function conditionOf(store: BackupStore, signal: AbortSignal): Prom
   const [oldest = null, newest = null] = [whole.at(0), whole.at(-1)];
   const regular = whole.map(({ id }) => id).filter(isRegular);
   const mayBeEmpty = regular.some((id) => (bytesOf.get(id) ?? 0) <= maxEmptyBytes);
-  const failure = await readFailure(store, signal);
+  const { failure = null, others = [] } = await readFailure(store, signal);
   // Both times come from the clock of the store: the machine that failed may have another time.
   let failedAt = '';
   for await (const { name, modifiedAt } of store.list(failureName, { signal }))
     if (name === failureName) failedAt = modifiedAt.toISOString();
+  const isShared = others.length > 0 && now - Date.parse(failedAt) < retiredMs;
+  let isOver = false;
+  for (const { id, at } of usable(made))
+    if (at >= failedAt) isOver ||= !isShared || !others.includes((await readManifest(store, id, signal))?.target);
   return {
     oldest,
     newest,
     proven: latest(usable(dated.proven)),
     damaged: dated.damaged,
-    failure: failedAt > (latest(usable(made))?.at ?? '') ? failure : null,
+    failure: isOver ? null : failure,
     emptied: mayBeEmpty ? await emptiedServers(store, regular.toReversed(), signal) : [],
   };
 }
@@ -86,20 +96,32 @@ export async function damagedIn(store: BackupStore, signal: AbortSignal): Promis
 /**
  * Records in the store that a backup failed, for later reports. A failure to record it adds nothing, and is ignored.
  */
-export async function recordFailure(store: BackupStore, error: unknown, signal: AbortSignal): Promise<void> {
+export async function recordFailure(
+  store: BackupStore,
+  error: unknown,
+  signal: AbortSignal,
+  origin = '',
+): Promise<void> {
   if (!isRediscueError(error) || signal.aborted) return;
-  const failure = { at: new Date().toISOString(), code: error.code, why: error.message };
+  const listed = await listBackups(store, signalWithin(listingMs, signal)).catch(() => null);
+  // Later backups of these servers don't end the failure.
+  const others = listed === null ? [] : otherTargets(listed, origin);
+  const failure = { at: new Date().toISOString(), code: error.code, why: error.message, others };
   await store.put(failureName, jsonContent(failure), { signal }).catch(() => undefined);
 }
 
-async function readFailure(store: BackupStore, signal: AbortSignal): Promise<BackupCondition['failure']> {
+async function readFailure(
+  store: BackupStore,
+  signal: AbortSignal,
+): Promise<{ failure?: BackupCondition['failure']; others?: unknown[] }> {
   let text = '';
   try {
     for await (const chunk of store.get(failureName, { signal, length: maxBytes })) text += chunk.toString('utf8');
-    const { at, code, why } = JSON.parse(text);
-    return typeof at === 'string' && typeof code === 'string' && typeof why === 'string' ? { at, code, why } : null;
+    const { at, code, why, others } = JSON.parse(text);
+    if (![at, code, why].every((each) => typeof each === 'string')) return {};
+    return { failure: { at, code, why }, others: [others ?? []].flat() };
   } catch (error) {
-    if (error instanceof SyntaxError || (isRediscueError(error) && error.code === 'store/not-there')) return null;
+    if (error instanceof SyntaxError || (isRediscueError(error) && error.code === 'store/not-there')) return {};
     throw error;
   }
 }

@@ -40,15 +40,16 @@ export async function sweep(store: BackupStore, signal: AbortSignal, now = new D
   );
   const found = new Map<string, string[]>();
   const kept = new Set<string>();
-  for await (const { name, modifiedAt } of store.list('redis_', { signal })) {
+  for await (const { name, modifiedAt, changedAt } of store.list('redis_', { signal, onDenied: () => undefined })) {
     const id = name.slice(0, name.indexOf('/'));
     // An old backup with new files is being copied here, and its manifest may be still to come.
-    if (name === manifestOf(id) || modifiedAt >= before) kept.add(id);
+    if (name === manifestOf(id) || (changedAt ?? modifiedAt) >= before) kept.add(id);
     found.set(id, [...(found.get(id) ?? []), name]);
   }
   for (const [id, names] of found) {
     const began = timeOf(id);
     if (began === null || began >= before || kept.has(id)) continue;
+    await store.removeLink?.(id);
     for (const name of names) await store.remove(name, { signal });
   }
 }

@@ -10,9 +10,10 @@ import { letServerGoFirst } from '../backup/create/server-first.ts';
 import { findFullerBackup, fullerDocument } from '../backup/emptied.ts';
 import { createEncryption, type EncryptionKeys } from '../backup/encryption/index.ts';
 import { explainInterruption } from '../backup/explain-interruption.ts';
+import { originOf } from '../backup/identity.ts';
 import type { Manifest } from '../backup/manifest.ts';
 import { findSources } from '../backup/sources/find.ts';
-import { assertNoneLost, assertNotPlanted } from '../backup/sources/own-snapshot.ts';
+import { assertNoneLost } from '../backup/sources/own-snapshot.ts';
 import { isUnknownServer } from '../backup/unknown-server.ts';
 
 export interface CreateRequest extends EncryptionKeys, Progress {
@@ -52,13 +53,13 @@ export async function backUp(request: CreateRequest, context: Context): Promise<
   const create = async () => {
     const groups = await findSources(target, signal);
     await assertNoneLost(target, groups, signal);
-    await assertNotPlanted(target, groups, signal);
     letServerGoFirst(groups);
     return createBackup({ target, groups, store, encrypt, incident, maxPerSecond, onProgress, signal });
   };
   const manifest = await explainInterruption(signal, 'no backup was saved', () =>
     create().catch(async (error: unknown) => {
-      if (!(await isUnknownServer(target, store, signal).catch(() => false))) await recordFailure(store, error, signal);
+      if (!(await isUnknownServer(target, store, signal).catch(() => false)))
+        await recordFailure(store, error, signal, originOf(target));
       throw error;
     }),
   );

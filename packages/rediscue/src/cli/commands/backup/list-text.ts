@@ -58,7 +58,9 @@ export function listText(
     ...tableOf(columns),
     ...(future === 0 ? [] : ['', ...wrap(clock, width - 2, '  ', '  ')]),
     ...(damaged.length === 0 ? [] : ['']),
-    ...damaged.flatMap(({ id, why }) => wrap(`${short.get(id)} is damaged: ${why}`, width - 4, '    ', '  ')),
+    ...damaged.flatMap(({ id, why, denied }) =>
+      wrap(`${short.get(id)} is ${denied ? 'unreadable' : 'damaged'}: ${why}`, width - 4, '    ', '  '),
+    ),
     '',
   ].join('\n');
   return unicode ? text : ascii(text);
@@ -80,12 +82,12 @@ function rowOf({ manifest, verified }: KeptBackup): Row {
 
 const serverOf = (target: string): string => target.replace(/^[a-z]+:\/\//, '');
 
-const damagedRow = ({ id, manifest }: BackupListing['damaged'][number]): Row => ({
+const damagedRow = ({ id, manifest, denied }: BackupListing['damaged'][number]): Row => ({
   id,
   at: timeOf(id)?.getTime() ?? 0,
   size: '',
   keys: '',
-  state: 'damaged',
+  state: denied ? 'unreadable' : 'damaged',
   notes: '',
   server: manifest === undefined ? 'unknown' : serverOf(manifest.target),
 });

@@ -1,6 +1,6 @@
-import { existsSync, mkdirSync, utimesSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, symlinkSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { can, smallDisk, World } from '../../../../../../testbed/index.ts';
 import { newId } from '../../../data/backup/identity.ts';
 import { daysAgo, storeBackup } from '../../../data/backup/stored.fixture.ts';
@@ -71,15 +71,24 @@ describe('backup prune', () => {
   it('sweeps up what has no manifest', async () => {
     const whole = keep(1);
     const torn = newId(daysAgo(5), false);
-    // A copy of an old backup.
-    const beingWritten = newId(daysAgo(4), false);
-    for (const id of [torn, beingWritten]) {
-      mkdirSync(join(store, id));
-      writeFileSync(join(store, id, 'data.rdb.zst'), 'half');
-    }
+    mkdirSync(join(store, torn));
+    writeFileSync(join(store, torn, 'data.rdb.zst'), 'half');
+    // It may be a copy that `rsync -a` is still making.
     utimesSync(join(store, torn, 'data.rdb.zst'), daysAgo(5), daysAgo(5));
+    await prune('--yes');
+    expect(readdirSync(store)).toEqual([torn, whole]);
+    vi.setSystemTime(daysAgo(-2));
+    onTestFinished(() => void vi.useRealTimers());
     expect((await prune('--yes')).status).toBe(0);
-    expect([whole, torn, beingWritten].filter((id) => existsSync(join(store, id)))).toEqual([whole, beingWritten]);
+    expect(readdirSync(store)).toEqual([whole]);
+  });
+
+  it('deletes only the link to a backup that is elsewhere', async () => {
+    const [young, old] = [keep(1), storeBackup(world.folder, 90)];
+    symlinkSync(join(world.folder, old), join(store, old));
+    expect(JSON.parse((await prune('--least', '1', '--yes', '--json')).stdout).removed).toEqual([old]);
+    expect(readdirSync(store)).toEqual([young]);
+    expect(readdirSync(join(world.folder, old))).toHaveLength(3);
   });
 
   it('deletes nothing old until a newer backup is verified, and exits with 1', async () => {

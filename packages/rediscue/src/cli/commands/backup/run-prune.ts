@@ -113,7 +113,7 @@ function planText({ store: address, decisions, damaged, freedBytes: freed, now }
     return row('keep', id, `${proof}, ${reasons[keptAs]}${held}`);
   });
   // A person may still be able to save some of their data.
-  rows.push(...damaged.map(({ id, why }) => row('keep', id, `damaged: ${why}`)));
+  rows.push(...damaged.map(({ id, why, denied }) => row('keep', id, denied ? why : `damaged: ${why}`)));
   const lines = alignedRows(rows);
   return [
     `${address}: ${plural(decisions.length, 'backup')}${freed > 0 ? `, ${bytes(freed)} can be freed` : ''}`,

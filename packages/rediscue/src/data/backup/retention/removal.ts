@@ -6,6 +6,7 @@ import type { BackupStore } from '../stores/index.ts';
  * rest.
  */
 export async function removeBackup(store: BackupStore, id: string, signal: AbortSignal): Promise<void> {
+  await store.removeLink?.(id);
   await store.remove(manifestOf(id), { signal });
   const rest: string[] = [];
   for await (const { name } of store.list(`${id}/`, { signal })) rest.push(name);

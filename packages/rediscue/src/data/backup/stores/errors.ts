@@ -68,3 +68,9 @@ export const storeErrors = defineErrors({
         : null,
   },
 });
+
+/** The store works, but this file belongs to another user, or was moved to an archive such as Glacier. */
+export function isDenied(error: unknown): error is Error {
+  const { code, name } = Object(error instanceof Error && error.cause);
+  return code === 'EACCES' || name === 'InvalidObjectState' || name === 'AccessDenied';
+}

@@ -1,13 +1,13 @@
 import { randomUUID } from 'node:crypto';
 import { constants, type Dirent, existsSync } from 'node:fs';
-import { type FileHandle, link, mkdir, open, readdir, rename, rmdir, stat, unlink } from 'node:fs/promises';
+import { type FileHandle, link, lstat, mkdir, open, readdir, rename, rmdir, stat, unlink } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { hideFromGit } from '../../../common/hide-from-git.ts';
 import { isSystemError, reason } from '../../../common/system-error.ts';
-import { storeErrors } from './errors.ts';
+import { isDenied, storeErrors } from './errors.ts';
 import { measured } from './measured.ts';
 import { checkName, checkPrefix, isName } from './object-name.ts';
-import type { BackupStore, GetOptions, PutOptions, PutResult, StoredObject } from './store.ts';
+import type { BackupStore, GetOptions, ListOptions, PutOptions, PutResult, StoredObject } from './store.ts';
 
 const chunkBytes = 256 * 1024;
 /** So many bytes are worth a sync of their own. */
@@ -72,25 +72,37 @@ export function folderStore(root: string, isHiddenFromGit = false): BackupStore 
     }
   }
 
-  async function* list(prefix: string, { signal }: { signal: AbortSignal }): AsyncGenerator<StoredObject> {
+  async function* list(prefix: string, { signal, onDenied }: ListOptions): AsyncGenerator<StoredObject> {
     checkPrefix(prefix);
-    for await (const name of filesBelow('', prefix)) {
+    for await (const name of filesBelow('', prefix, onDenied)) {
       signal.throwIfAborted();
       const found = await failing('reading', () => unlessGone(stat(pathOf(name))));
-      if (found !== null) yield { name, bytes: found.size, modifiedAt: found.mtime };
+      if (found !== null) yield { name, bytes: found.size, modifiedAt: found.mtime, changedAt: found.ctime };
     }
   }
 
   /** In the order of whole names: files in a folder sort as its name with `/` does. */
-  async function* filesBelow(folder: string, prefix: string): AsyncGenerator<string> {
-    const entries = await entriesOf(folder);
-    const sorted = entries
-      .filter((entry) => isName(entry.name) && (entry.isFile() || entry.isDirectory()))
-      .map((entry) => `${folder}${entry.name}${entry.isDirectory() ? '/' : ''}`)
-      .filter((path) => path.startsWith(prefix) || (path.endsWith('/') && prefix.startsWith(path)))
-      .sort();
-    for (const path of sorted) {
-      if (path.endsWith('/')) yield* filesBelow(path, prefix);
+  async function* filesBelow(
+    folder: string,
+    prefix: string,
+    onDenied: ListOptions['onDenied'],
+  ): AsyncGenerator<string> {
+    const entries = await entriesOf(folder).catch((error: unknown) => {
+      if (folder === '' || onDenied === undefined || !isDenied(error)) throw error;
+      onDenied(folder.slice(0, -1), error);
+      return [];
+    });
+    const paths: string[] = [];
+    for (const entry of entries) {
+      const path = `${folder}${entry.name}`;
+      if (!isName(entry.name) || !(path.startsWith(prefix) || prefix.startsWith(`${path}/`))) continue;
+      const found = entry.isSymbolicLink() ? await stat(pathOf(path)).catch(() => null) : entry;
+      if (found?.isFile() && path.startsWith(prefix)) paths.push(path);
+      // Deeper links could form a loop.
+      else if (found?.isDirectory() && (found === entry || folder === '')) paths.push(`${path}/`);
+    }
+    for (const path of paths.sort()) {
+      if (path.endsWith('/')) yield* filesBelow(path, prefix, onDenied);
       else yield path;
     }
   }
@@ -104,6 +116,10 @@ export function folderStore(root: string, isHiddenFromGit = false): BackupStore 
       await unlessGone(unlink(pathOf(name)).then(() => syncFolder(dirname(pathOf(name)))));
       await removeEmptyAbove(name);
     });
+  }
+
+  async function removeLink(folder: string): Promise<void> {
+    if ((await failing('reading', () => unlessGone(lstat(pathOf(folder)))))?.isSymbolicLink()) await remove(folder);
   }
 
   /** Folders that held nothing but this object go with it; the store itself stays. */
@@ -150,7 +166,7 @@ export function folderStore(root: string, isHiddenFromGit = false): BackupStore 
     }
   }
 
-  return { address: root, fullAddress: root, assertExists, put, get, list, remove, removeUnfinished };
+  return { address: root, fullAddress: root, assertExists, put, get, list, remove, removeLink, removeUnfinished };
 }
 
 /** A removal beside it may take the folder away between its making and the file's. */

@@ -3,6 +3,8 @@ export interface StoredObject {
   name: string;
   bytes: number;
   modifiedAt: Date;
+  /** When the file came here or was last changed, where a copy can keep `modifiedAt` of its original. */
+  changedAt?: Date;
 }
 
 /** The size and hash of the stored bytes, computed while they were written. */
@@ -24,6 +26,12 @@ export interface PutOptions {
    * the whole.
    */
   expectedBytes?: number;
+}
+
+export interface ListOptions {
+  signal: AbortSignal;
+  /** Gets each folder in the store that this user may not read. Without it, the list fails there. */
+  onDenied?: ((folder: string, error: Error) => void) | undefined;
 }
 
 export interface GetOptions {
@@ -59,9 +67,11 @@ export interface BackupStore {
    * Everything whose name begins with the prefix, in the order of the names' characters. Unfinished objects are left
    * out.
    */
-  list(prefix: string, options: { signal: AbortSignal }): AsyncIterable<StoredObject>;
+  list(prefix: string, options: ListOptions): AsyncIterable<StoredObject>;
   /** When this resolves, there is no object of that name. It may have been missing before. */
   remove(name: string, options: { signal: AbortSignal }): Promise<void>;
+  /** If this folder is a symbolic link, removes the link. Its files stay where they are. */
+  removeLink?(folder: string): Promise<void>;
   /**
    * Removes what interrupted puts left behind, for names that begin with the prefix, and returns how many there were:
    * others may also use the store. `before` has to be so long ago that no put from then still runs.
