@@ -1,6 +1,8 @@
 import { plural } from '../../../common/plural.ts';
 import { until } from '../../../common/wait.ts';
-import { totalKeys } from '../../../redis/index.ts';
+import { infoNumber } from '../../../facts/info.ts';
+import { namedFields, text, totalKeys } from '../../../redis/index.ts';
+import { redisCli } from '../../by-hand.ts';
 import { runErrors } from '../../errors.ts';
 import type { Loss, Way } from '../../operation.ts';
 import type { RunServer } from '../../server.ts';
@@ -58,7 +60,10 @@ export async function keepData(
     if (info.get('aof_last_write_status') === 'err') throw refuse('the last write to the append-only file failed');
     return now;
   }
-  if (now.keys === 0) return now;
+  if (now.keys === 0) {
+    await keepEmpty(server, info);
+    return now;
+  }
   // Without save points it would stop without saving. This lasts until the restart.
   if ((await server.setting('save')) === '') await server.call('CONFIG', 'SET', 'save', '3600 1');
   tools.progress(`${server.name} saves ${heldText(now)}`);
@@ -68,6 +73,28 @@ export async function keepData(
   if (!(await until(isOver, saveMs, tools))) throw refuse('it takes too long');
   if ((await server.info()).get('rdb_last_bgsave_status') !== 'ok') throw refuse('its log says why');
   return now;
+}
+
+/** Without save points, a server that was emptied would start with the keys of its last snapshot. */
+async function keepEmpty(server: RunServer, info: ReadonlyMap<string, string>): Promise<void> {
+  // Redis 6.2 has neither.
+  const [keys, saves] = ['rdb_last_load_keys_loaded', 'rdb_saves'].map((field) => infoNumber(info, field));
+  if (keys === 0 && saves === 0) return;
+  if (info.get('rdb_changes_since_last_save') === '0' || info.get('role') !== 'master') return;
+  const [points = null, calls] = await server.all([
+    ['CONFIG', 'GET', 'save'],
+    ['INFO', 'commandstats'],
+  ]);
+  if (text(namedFields(points)?.get('save')) !== '') return;
+  // If a flush was a mistake, the snapshot may be the only copy.
+  if (!/cmdstat_flush(all|db):calls=[1-9]/.test(text(calls) ?? '')) await server.all([['SAVE']]);
+  else if (keys || saves)
+    throw runErrors.notPossible({
+      why:
+        `${server.name} was flushed, and would load its old snapshot. ` +
+        `Copy that file if you need its keys, then empty it too: ${redisCli(server.name, 'SAVE')}`,
+      instead: null,
+    });
 }
 
 /** Replicas copy what a primary has loaded. The undo stops a server that the app has written to since. */

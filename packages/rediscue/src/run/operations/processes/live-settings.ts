@@ -6,7 +6,7 @@ import { inSafeOrder } from '../../../redis/eviction.ts';
 import { namedFields, type Reply, text } from '../../../redis/index.ts';
 import { runErrors } from '../../errors.ts';
 import { evictionObjection } from '../../guard/eviction.ts';
-import type { RunServer } from '../../server.ts';
+import { type RunServer, textsOf } from '../../server.ts';
 import type { Tools } from '../../tools.ts';
 
 /** Settings and users as they are in memory: a restart reads them from files, which may say something else. */
@@ -21,8 +21,17 @@ type When = 'before' | 'after';
 const fileOf = (server: string, when: When, { folder }: Tools): string =>
   join(folder, `live-${server.replace(/\W/g, '-')}-${when}.json`);
 
+/** The commands that `rename-command` has taken away. No setting shows them, but ACL rules keep their usual names. */
+export async function renamedCommands(server: RunServer): Promise<string[]> {
+  const lists = await server.all(['fast', 'slow'].map((category) => ['ACL', 'CAT', category]));
+  const names = lists.flatMap(textsOf).filter((name) => /^[a-z]+$/.test(name));
+  const [found] = await server.all([['COMMAND', 'INFO', ...names]]);
+  return names.filter((_, index) => Array.isArray(found) && found[index] === null).toSorted();
+}
+
 async function read(server: RunServer): Promise<Live> {
-  const settings = namedFields(await server.call('CONFIG', 'GET', '*')) ?? new Map<string, Reply>();
+  const settings = new Map<string, Reply>(namedFields(await server.call('CONFIG', 'GET', '*')));
+  settings.set('rename-command', (await renamedCommands(server)).join(' '));
   const users = await server.call('ACL', 'LIST');
   return {
     settings: Object.fromEntries([...settings].map(([name, value]) => [name, text(value) ?? ''])),
@@ -41,6 +50,17 @@ export const isUnfinished = (server: string, tools: Tools): boolean =>
 function saved(server: RunServer, when: When, tools: Tools): Live | null {
   const file = fileOf(server.name, when, tools);
   return existsSync(file) ? (JSON.parse(readFileSync(file, 'utf8')) as Live) : null;
+}
+
+/** The names of the settings that the restart has changed, and of the users that it has removed. */
+export function changedByRestart(server: RunServer, tools: Tools): string[] {
+  const [before, after] = [saved(server, 'before', tools), saved(server, 'after', tools)];
+  if (before === null || after === null) return [];
+  const users = usersOf(after);
+  return [
+    ...Object.keys(before.settings).filter((name) => before.settings[name] !== after.settings[name]),
+    ...[...usersOf(before).keys()].flatMap((name) => (users.has(name) ? [] : `user ${name}`)),
+  ].toSorted();
 }
 
 /**

@@ -96,6 +96,53 @@ test('the undo of a restart that was killed after the stop starts the server', a
   await other.call('SHUTDOWN', 'NOSAVE').catch(() => 'it is gone');
 });
 
+const restartOf = async (other: Server) => {
+  const pid = Number(/process_id:(\d+)/.exec(String(await other.call('INFO')))?.[1]);
+  const named = `127.0.0.1:${other.port}`;
+  const by = { kind: 'nobody', pid, startedAt: startOf(pid) } as const;
+  const step = restartServer({ server: named, canLogIn: true, file: other.configFile, settings: [], by });
+  const { signal } = new AbortController();
+  const place = { project: other.folder, folder: other.folder, environment: process.env, signal };
+  await using tools = openTools({ ...place, target: targetAt(`redis://${named}`), progress: () => undefined });
+  const bound = bind(step, tools);
+  const saved = (await bound.save()) as { start: object };
+  // As for a daemon.
+  return (await bound.do({ ...saved, start: { ...saved.start, hasParent: false } })).text;
+};
+
+test('a server starts again even if it exits before we see its connection close', async () => {
+  const other = await startServer(world);
+  const { kill } = process;
+  using _kill = vi.spyOn(process, 'kill').mockImplementationOnce((pid, signal) => {
+    kill(pid, signal);
+    while ((statOf(pid)?.state ?? 'Z') !== 'Z');
+    return true;
+  });
+  expect(await restartOf(other)).toMatch(/is restarted$/);
+  await other.call('SHUTDOWN', 'NOSAVE').catch(() => 'it is gone');
+});
+
+test('a restart brings back no deleted keys, and loses no argument silently', async () => {
+  const other = await startServer(world, { config: { save: '""' }, args: ['--hz', '33'] });
+  const emptyBy = async (...command: [string, ...string[]]) => {
+    await other.call('SET', 'job', 'open');
+    await other.call('SAVE');
+    await other.call(...command);
+  };
+  await emptyBy('DEL', 'job');
+  expect(await restartOf(other)).toContain('Not as before: hz');
+  expect(await other.call('DBSIZE')).toBe(0);
+  await emptyBy('FLUSHALL');
+  if (String(await other.call('INFO')).includes('rdb_saves'))
+    await expect(restartOf(other)).rejects.toThrow('was flushed');
+  await other.call('SHUTDOWN', 'NOSAVE').catch(() => 'it is gone');
+  const renamed = await startServer(world, {
+    config: { 'rename-command': 'DEBUG d' },
+    args: ['--rename-command', 'KEYS', 'k'],
+  });
+  await expect(restartOf(renamed)).rejects.toThrow('--rename-command keys');
+});
+
 test('a server that is down starts, or is stopped again, after a kill at any line', async () => {
   const other = await startServer(world);
   const named = `127.0.0.1:${other.port}`;

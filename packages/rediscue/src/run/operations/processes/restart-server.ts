@@ -16,7 +16,7 @@ import { hostAndPort, primaryOf } from '../replication/role.ts';
 import { answers, runs } from './answers.ts';
 import { isSameStart } from './continue-process.ts';
 import { heldBy, keepData, loaded, lostData } from './held.ts';
-import { isUnfinished, restoreLive, saveLive } from './live-settings.ts';
+import { changedByRestart, isUnfinished, restoreLive, saveLive } from './live-settings.ts';
 import { readStart, refusedLine, type Start, startAgain } from './start-again.ts';
 
 const running = { pid: z.number(), startedAt: z.string() };
@@ -94,7 +94,10 @@ export const restartServer = defineOperation('restart-server', Input, {
     }
     if (primary !== null) await copyAgain(server, primary, tools);
     if (canLogIn) await steadily(server, tools, (at) => saveLive(at, 'after', tools));
-    return `${server} is restarted`;
+    // The plan can't know all arguments of a server that was started by hand.
+    const changed = canLogIn && start !== null ? changedByRestart(await tools.server(server), tools) : [];
+    const others = changed.filter((name) => !settings.some((each) => each.name === name));
+    return `${server} is restarted${others.length === 0 ? '' : `. Not as before: ${others.join(', ')}`}`;
   },
   check: ({ server }, tools, { held }) => lostData(server, held, tools),
   undo: async ({ server, by }, tools, { start, primary }) => {
@@ -159,6 +162,8 @@ async function restart(server: string, by: By, start: Start | null, tools: Tools
       if (!(await until(async () => !isAlive(by), stopMs, tools)))
         throw runErrors.notPossible({ why: `${server} doesn't stop. Its log says why`, instead: null });
       if (start === null) return;
+      // Our connection to the old process may still seem open, and would count as an answer.
+      (await tools.server(server).catch(() => null))?.connection.close();
       if (start.hasParent) await sleep(supervisedMs, undefined, { signal: tools.signal });
       if (!(await answers(server, tools))) await startAgain(by.pid, start, tools);
     }

@@ -12,6 +12,7 @@ import { namedFields, text } from '../../../redis/index.ts';
 import { runErrors } from '../../errors.ts';
 import { type RunServer, textsOf } from '../../server.ts';
 import type { Tools } from '../../tools.ts';
+import { renamedCommands } from './live-settings.ts';
 
 const dataPlaces = ['dir', 'dbfilename', 'appendfilename', 'appenddirname', 'cluster-config-file'];
 /** If these differ from a file that is unchanged since the start, arguments have overridden it. */
@@ -126,6 +127,14 @@ async function readConf(file: string, folder: string): Promise<{ from: string; c
 async function argumentLines(server: RunServer, conf: RedisConf | null, startedAtMs: number): Promise<string[]> {
   const isEdited = (file: string) => isNewer(file, startedAtMs);
   const isChanged = conf !== null && [conf.file, ...conf.included].some(isEdited);
+  const inFile = conf?.lines('rename-command').map(([name = '']) => name.toLowerCase()) ?? [];
+  // The new name can't be read, and the append-only file may use it.
+  const renamed = isChanged ? undefined : (await renamedCommands(server)).find((name) => !inFile.includes(name));
+  if (renamed !== undefined)
+    throw runErrors.notPossible({
+      why: `${server.name} would lose its argument \`--rename-command ${renamed}\`. Restart it by hand`,
+      instead: null,
+    });
   const isOld = Number.parseInt((await server.info()).get('redis_version') ?? '', 10) < 7;
   // A changed file may name another version of a module, and a server doesn't start with both.
   const lines = isChanged && conf.lines('loadmodule').length > 0 ? [] : await moduleLines(server, conf);
