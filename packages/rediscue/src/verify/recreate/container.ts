@@ -54,7 +54,7 @@ export async function recreateContainer(
   });
   await performOperation('recreate-container', operation, redis, subject);
   // It was only needed to bring the old container back.
-  await engine.send('DELETE', `/images/${encodeURIComponent(keptImage(container.name))}`, undefined, [404, 409]);
+  await engine.send('DELETE', `/images/${keptImage(container.name, container.id)}`, undefined, [404, 409]);
   return `The container ${container.name} was created again.`;
 }
 

@@ -120,6 +120,22 @@ test.skipIf(!can('containers'))('a container is removed, or is as it was, after 
   );
 });
 
+test.skipIf(!can('containers'))('a later container of the same name leaves the kept files alone', async () => {
+  const removal = async () => trial(removeContainer({ engine: engine.host, id: await fresh(), name: 'shop' }));
+  const first = await removal();
+  await engine.inside('shop', ['sh', '-c', 'echo first > /tmp-note']);
+  await doAndUndo(
+    first,
+    async () =>
+      doAndUndo(
+        await removal(),
+        async () => undefined,
+        async () => void (await engine.remove('--all')),
+      ),
+    async () => expect(await lineOf('shop', '/tmp-note')).toContain('first'),
+  );
+});
+
 test.skipIf(!can('containers'))('a stopped container runs, or is stopped again, after a kill', async () => {
   const state = async () => (await described('shop'))?.state;
   await crashEverywhere(

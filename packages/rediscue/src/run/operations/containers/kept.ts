@@ -14,8 +14,17 @@ const setUpMs = 2000;
 /** Its description has the environment, and so its passwords: it stays in the run's own folder. */
 const fileOf = (id: string, { folder }: Tools): string => join(folder, `container-${id.slice(0, 12)}.json`);
 
-/** The image with the files of a container that is removed. */
-export const keptImage = (name: string): string => `${name.toLowerCase().replace(/^[^a-z0-9]+/, '')}-left-over`;
+const repositoryOf = (name: string): string => `${name.toLowerCase().replace(/^[^a-z0-9]+/, '')}-left-over`;
+const tagOf = (id: string): string => `of-${id.slice(0, 12)}`;
+
+/** The image with the files of a container that is removed. A later container may have the same name. */
+export const keptImage = (name: string, id: string): string => `${repositoryOf(name)}:${tagOf(id)}`;
+
+/** The same for an undo: up to 0.2.0, it had no tag. */
+export async function savedImage(engine: EngineClient, id: string, name: string): Promise<string> {
+  const image = keptImage(name, id);
+  return (await engine.send('GET', `/images/${image}/json`, undefined, [404])) === null ? repositoryOf(name) : image;
+}
 
 /** Saves how a container was created, and whether it runs. */
 export async function saveDescription(engine: EngineClient, id: string, name: string, tools: Tools): Promise<void> {
@@ -31,7 +40,11 @@ export async function saveDescription(engine: EngineClient, id: string, name: st
 
 /** Saves the files of a stopped container that belong to no volume. */
 export const saveFiles = (engine: EngineClient, id: string, name: string): Promise<unknown> =>
-  engine.send('POST', `/commit?container=${id}&repo=${encodeURIComponent(keptImage(name))}&pause=false`, {});
+  engine.send(
+    'POST',
+    `/commit?container=${id}&repo=${encodeURIComponent(repositoryOf(name))}&tag=${tagOf(id)}&pause=false`,
+    {},
+  );
 
 /** The description that was saved. */
 export function kept(id: string, name: string, tools: Tools): Inspected {
@@ -72,6 +85,6 @@ export const rename = (engine: EngineClient, container: string, name: string): P
 /** Creates a removed container again, with its files. */
 export async function bringBack(engine: EngineClient, id: string, name: string, tools: Tools): Promise<void> {
   const old = kept(id, name, tools);
-  await createLike(engine, name, old, { image: keptImage(name) });
+  await createLike(engine, name, old, { image: await savedImage(engine, id, name) });
   if (old.State.Status === 'running') await start(engine, name);
 }

@@ -3,7 +3,18 @@ import { EngineClient } from '../../engine-client.ts';
 import { runErrors } from '../../errors.ts';
 import { defineOperation } from '../../operation.ts';
 import { unsavedInContainer } from '../processes/held.ts';
-import { bringBack, discard, kept, keptImage, remove, saveDescription, saveFiles, start, stop } from './kept.ts';
+import {
+  bringBack,
+  discard,
+  kept,
+  keptImage,
+  remove,
+  saveDescription,
+  savedImage,
+  saveFiles,
+  start,
+  stop,
+} from './kept.ts';
 
 const Input = z.object({
   engine: z.string(),
@@ -13,13 +24,13 @@ const Input = z.object({
 
 /** Removes a container. Its volumes stay, and its other files are kept as an image. */
 export const removeContainer = defineOperation('remove-container', Input, {
-  describe: ({ name }) => ({
+  describe: ({ id, name }) => ({
     title: `Remove the container ${name}`,
     changes: [{ what: `container ${name}`, from: 'there', to: 'removed' }],
     effect: 'disruptive',
-    saves: `its files, as the image ${keptImage(name)}. Its volumes stay`,
+    saves: `its files, as the image ${keptImage(name, id)}. Its volumes stay`,
     undo: `Create ${name} again, with its files and volumes`,
-    commands: [`docker commit ${name} ${keptImage(name)}`, `docker stop ${name}`, `docker rm ${name}`],
+    commands: [`docker commit ${name} ${keptImage(name, id)}`, `docker stop ${name}`, `docker rm ${name}`],
     seconds: 5,
   }),
   loses: (_, way) => (way === 'do' ? { keys: 'own-copy', gone: unsavedInContainer } : { keys: 'stay' }),
@@ -39,7 +50,7 @@ export const removeContainer = defineOperation('remove-container', Input, {
       await saveFiles(engine, id, name);
       await remove(engine, id);
     }
-    return `${name} is removed. Its files are in the image ${keptImage(name)}`;
+    return `${name} is removed. Its files are in the image ${keptImage(name, id)}`;
   },
   undo: async ({ engine: named, id, name }, tools) => {
     const engine = await EngineClient.open(named, tools.signal);
@@ -49,7 +60,7 @@ export const removeContainer = defineOperation('remove-container', Input, {
     }
     const other = await engine.inspect(name);
     // An earlier undo may have been interrupted after it had created this one.
-    if (other !== null && !other.Config.Image.includes(keptImage(name)))
+    if (other !== null && !other.Config.Image.includes(await savedImage(engine, id, name)))
       throw runErrors.notPossible({ why: `another container is named ${name} now`, instead: null });
     if (other !== null) await discard(engine, name);
     await bringBack(engine, id, name, tools);

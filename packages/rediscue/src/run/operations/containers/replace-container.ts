@@ -45,7 +45,7 @@ const answerMs = 60_000;
 
 /** Creates a container again: with other ports or another command, or from its changed file. */
 export const replaceContainer = defineOperation('replace-container', Input, {
-  describe: ({ name, how, compose, publish, volume }) => ({
+  describe: ({ id, name, how, compose, publish, volume }) => ({
     title: `Create the container ${name} again, ${how}`,
     changes: publish.map(({ hostAddress, hostPort, containerPort }) => ({
       what: `port ${containerPort} of ${name}`,
@@ -53,7 +53,7 @@ export const replaceContainer = defineOperation('replace-container', Input, {
       to: `${hostAddress}:${hostPort}`,
     })),
     effect: 'disruptive',
-    saves: `how ${name} was created, and its files as the image ${keptImage(name)}. Its volumes stay`,
+    saves: `how ${name} was created, and its files as the image ${keptImage(name, id)}. Its volumes stay`,
     undo: `Create ${name} again as it was${volume === null ? '' : `. Newer data stays in the volume ${volume.name}`}`,
     commands: compose === null ? [] : [compose.map(quoted).join(' ')],
     seconds: 10,
@@ -118,7 +118,7 @@ async function replace(
     else await discard(engine, name);
     // If nobody can log in, nobody says where the data is.
     const isInside = volume !== null || (!canLogIn && (await hasDataInside(engine, id)));
-    const image = isInside ? keptImage(name) : null;
+    const image = isInside ? keptImage(name, id) : null;
     await createLike(engine, name, kept(id, name, tools), { publish, isOpened, volume, image });
     await start(engine, name);
   } catch (error) {
