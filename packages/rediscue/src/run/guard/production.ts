@@ -1,17 +1,40 @@
 import { isLoopback } from '../../common/own-machine.ts';
 import { loadConfig } from '../../config/load.ts';
+import { openAny } from '../../diagnose/probes/open-server.ts';
 import { comparable, type Target } from '../../redis/target/index.ts';
+import { announcedOn } from '../members.ts';
 
-const placesOf = ({ fact }: Target): string[] =>
-  fact.path
-    ? [fact.path]
-    : comparable(fact.addresses).map(({ host, port }) => `${isLoopback(host) ? 'localhost' : host} ${port}`);
+const answerMs = 5000;
+
+const placeOf = ({ host, port }: { host: string; port: number | null }): string =>
+  `${isLoopback(host) ? 'localhost' : host} ${port}`;
+
+const placesOf = ({ fact }: Target): string[] => (fact.path ? [fact.path] : comparable(fact.addresses).map(placeOf));
 
 /** One of several Sentinels or cluster nodes leads to the same data. Sentinels may watch other primaries, too. */
 function isSame(one: Target, other: Target): boolean {
   const [name, otherName] = [one.fact.primaryName, other.fact.primaryName];
   if (name && otherName && name !== otherName) return false;
   return placesOf(one).some((place) => placesOf(other).includes(place));
+}
+
+/** The server is in the cluster of `group`, or its Sentinels watch it. Throws if one of the two can't be asked. */
+async function isMember(server: Target, group: Target): Promise<boolean> {
+  const { kind } = group.fact;
+  if (server.fact.kind === 'sentinel' || (kind !== 'sentinel' && kind !== 'cluster')) return false;
+  const signal = AbortSignal.timeout(answerMs);
+  const names = async (asked: Target, other: Target): Promise<boolean> => {
+    const { connection, endpoint, speaks } = await openAny(asked, signal);
+    using _ = { [Symbol.dispose]: () => connection.close() };
+    if (kind === 'sentinel' && asked === server) {
+      // Production is only asked about a server that has Sentinels.
+      const hello = await connection.call(['PUBSUB', 'NUMSUB', '__sentinel__:hello'], { timeoutMs: answerMs, signal });
+      return Array.isArray(hello) && hello[1] !== 0 && names(group, server);
+    }
+    const members = await announcedOn(connection, speaks === 'sentinel', endpoint, asked, signal);
+    return members.some((member) => placesOf(other).includes(placeOf(member)));
+  };
+  return names(server, group);
 }
 
 /**
@@ -23,10 +46,14 @@ export async function productionIn(
   target: Target,
   targetNamed: (name: string) => Promise<Target | null>,
 ): Promise<string | null> {
+  const others = new Map<string, Target>();
   for (const [name, settings] of Object.entries((await loadConfig(project))?.settings.targets ?? {})) {
     if (typeof settings === 'string' || settings.environment !== 'production') continue;
     const declared = await targetNamed(name);
-    if (declared !== null && isSame(declared, target)) return name;
+    if (declared === null) continue;
+    if (isSame(declared, target)) return name;
+    others.set(name, declared);
   }
+  for (const [name, declared] of others) if (await isMember(target, declared).catch(() => false)) return name;
   return null;
 }
