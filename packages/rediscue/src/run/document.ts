@@ -5,7 +5,7 @@ import { confirmUntil } from './confirmation.ts';
 import type { Check, RunDocument } from './contract.ts';
 import { holderOf } from './lock.ts';
 import { aboutTarget } from './next-steps.ts';
-import type { Description, Operation } from './operation.ts';
+import { type Description, hasUndo, type Operation } from './operation.ts';
 import { doingFileOf, type RunRecord, readRun, type StepRecord } from './records.ts';
 
 type Step = RunDocument['steps'][number];
@@ -110,13 +110,15 @@ function named({ kind, input }: Operation): Description {
 }
 
 /** What was changed and can be undone. */
-const isUndoable = ({ undo, effect, state }: Step): boolean =>
+export const isUndoable = ({ undo, effect, state }: Step): boolean =>
   undo !== null && effect !== 'none' && ['begun', 'done', 'failed'].includes(state);
 
 function choices(outcome: Outcome, steps: readonly Step[]): RunDocument['can'] {
   if (outcome === 'running') return steps.some(({ state }) => state === 'waiting') ? ['stop'] : [];
   const isOpen = outcome === 'stopped' || outcome === 'interrupted';
-  return [...(isOpen ? (['resume'] as const) : []), ...(steps.some(isUndoable) ? (['undo'] as const) : [])];
+  // An undo also ends an open run.
+  const canUndo = steps.some((step) => isUndoable(step) && (isOpen || hasUndo(step)));
+  return [...(isOpen ? (['resume'] as const) : []), ...(canUndo ? (['undo'] as const) : [])];
 }
 
 interface RunProgress extends Pick<RunDocument, 'outcome' | 'why' | 'remaining' | 'confirmBy'> {

@@ -1,5 +1,5 @@
 import type { RunDocument } from '../contract.ts';
-import { isHolder, presentRun, runDocument } from '../document.ts';
+import { isHolder, isUndoable, presentRun, runDocument } from '../document.ts';
 import { runErrors } from '../errors.ts';
 import { holderOf } from '../lock.ts';
 import { type RunRecord, readRuns, runsOf } from '../records.ts';
@@ -22,7 +22,10 @@ export async function listRuns(context: RunContext): Promise<PastRun[]> {
 
 /** The ID of the newest run with a change that can still be undone. Throws `run/nothing-to-do`. */
 export async function newestUndoable(context: RunContext): Promise<string> {
-  const found = (await listRuns(context)).find(({ document }) => document.can.includes('undo'));
+  // Also one that needs no undo: the user doesn't mean the change before it.
+  const found = (await listRuns(context)).find(
+    ({ document: { outcome, steps } }) => outcome !== 'running' && steps.some(isUndoable),
+  );
   if (found === undefined) throw runErrors.nothingToDo({ id: 'this project', why: 'has no change that can be undone' });
   return found.record.id;
 }

@@ -78,10 +78,11 @@ function folderHere(at: EndpointView): string {
   const directory = at.get('data')?.directory ?? '';
   const container = serverContainer(at);
   if (container === undefined) return directory;
-  const mount = container.mounts.find(
-    ({ source, destination }) => source.startsWith('/') && !relative(destination, directory).startsWith('..'),
-  );
-  if (mount !== undefined) return join(mount.source, relative(mount.destination, directory));
+  // An inner mount hides that part of an outer one.
+  const mount = container.mounts
+    .toSorted((one, other) => other.destination.length - one.destination.length)
+    .find(({ destination }) => !relative(destination, directory).startsWith('..'));
+  if (mount?.source.startsWith('/')) return join(mount.source, relative(mount.destination, directory));
   throw runErrors.notPossible({
     why: `the data folder of ${at.subject} is inside of its container`,
     instead: 'Free space on the disk of the container engine, such as with docker system prune.',

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { type Server, startReplicated, startSentinels, World } from '../../../../../testbed/index.ts';
-import { crashEverywhere, targetAt } from '../crashes.fixture.ts';
+import { crashEverywhere, doAndUndo, targetAt } from '../crashes.fixture.ts';
 import { callServer } from './call-server.ts';
 import { closeConnections } from './close-connections.ts';
 import { updateSentinels } from './update-sentinels.ts';
@@ -65,4 +65,11 @@ test('all Sentinels get the new password, or the old one again, after a kill at 
     async () => expect(known()).toEqual([old, old]),
   );
   expect(crashes).toBe(8);
+
+  // One that refuses doesn't keep it from the others.
+  for (const each of group.sentinels) await each.call('SENTINEL', 'SET', 'mymaster', 'auth-pass', old);
+  await group.sentinels[0]?.call('SENTINEL', 'REMOVE', 'mymaster');
+  const nothing = async () => undefined;
+  await expect(doAndUndo({ target, operations: [step] }, nothing, nothing)).rejects.toThrow('refused');
+  expect(known()[1]).not.toBe(old);
 });

@@ -2,9 +2,11 @@ import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { type Client, eventually, type Server, startServer, World } from '../../../../../testbed/index.ts';
+import { bind } from '../bind.ts';
 import { anyClient } from '../clients.ts';
 import { crashEverywhere, doAndUndo, targetAt } from '../crashes.fixture.ts';
 import { leftoversIn } from '../leftovers.ts';
+import { RunServers } from '../server.ts';
 import { deleteFiles } from './delete-files.ts';
 import { killClientsStep } from './kill-clients.ts';
 import { killScriptStep } from './kill-script.ts';
@@ -38,6 +40,19 @@ test('only the clients that were connected before are disconnected, after a kill
   };
   const crashes = await crashEverywhere(begin, async () => expect(await connected()).toBe(0), nothing);
   expect(crashes).toBe(8);
+});
+
+test('a client stays that has got the ID of another one after a restart', async () => {
+  const clients = { ...anyClient, name: 'worker' };
+  const step = killClientsStep({ server: subject(), title: '', clients, withinMs: 0 });
+  await using servers = new RunServers({
+    target: target(),
+    folder: world.folder,
+    signal: new AbortController().signal,
+  });
+  const id = Number(await (await server.client()).call('CLIENT', 'ID'));
+  const { text } = await bind(step, { server: (name: string) => servers.get(name) } as never).do([id]);
+  expect(text).toBe('0 connections closed');
 });
 
 test('a script is stopped, after a kill at any line of the journal', async () => {

@@ -34,10 +34,12 @@ export const killClientsStep = defineOperation<typeof Input, number[]>('kill-cli
     const found = await clientsOf(at, clients);
     return found.flatMap(({ id }) => id ?? []);
   },
-  do: async ({ server }, tools, ids) => {
-    const { connection } = await tools.server(server);
-    const commands = ids.map((id) => ['CLIENT', 'KILL', 'ID', String(id)]);
-    const replies = await connection.pipeline(commands, { timeoutMs: 30_000, signal: tools.signal });
+  do: async ({ server, clients }, tools, ids) => {
+    const at = await tools.server(server);
+    // After a restart of the server, other clients have these IDs.
+    const meant = new Set((await clientsOf(at, clients)).map(({ id }) => id));
+    const commands = ids.filter((id) => meant.has(id)).map((id) => ['CLIENT', 'KILL', 'ID', String(id)]);
+    const replies = await at.all(commands);
     const refusal = replies.find((reply) => reply instanceof RedisError);
     const closed = replies.filter((reply) => reply === 1).length;
     return {

@@ -1,9 +1,8 @@
 import { z } from 'zod';
-import { isRediscueError } from '../../common/errors.ts';
 import { plural } from '../../common/plural.ts';
 import { endpointsOf, openServer } from '../../diagnose/probes/open-server.ts';
 import { parseSentinelPeers } from '../../redis/index.ts';
-import { announcedAt, type Target } from '../../redis/target/index.ts';
+import { announcedAt } from '../../redis/target/index.ts';
 import { redisCliWithPassword } from '../by-hand.ts';
 import { runErrors } from '../errors.ts';
 import { defineOperation, losesNothing } from '../operation.ts';
@@ -48,41 +47,29 @@ export const updateSentinels = defineOperation('update-sentinels', Input, {
   },
 });
 
-async function setAll(group: string, password: string, { target, signal }: Tools): Promise<string> {
-  let count = 0;
-  for await (const sentinel of sentinelsOf(group, target, signal)) {
-    await sentinel.call('SENTINEL', 'SET', group, 'auth-pass', password);
-    count += 1;
-  }
-  return `${plural(count, 'Sentinel')} changed`;
-}
-
 /**
- * All of them. One that can't be reached is an error, as it would later vote with the old password. It is thrown last:
+ * One that can't be reached or refuses is an error, as it would later vote with the old password. It is thrown last:
  * without the new password, the others would start a failover.
  */
-async function* sentinelsOf(group: string, target: Target, signal: AbortSignal): AsyncGenerator<RunServer> {
+async function setAll(group: string, password: string, { target, signal }: Tools): Promise<string> {
   const known = new Map(endpointsOf(target).map((endpoint) => [endpoint.subject, endpoint]));
-  let unreachable: unknown = null;
+  let failure: unknown = null;
   // A Sentinel may be known by its name and by its address: it gets the password twice then.
-  for (const endpoint of known.values()) {
-    const opened = await openServer(endpoint, target, signal).catch((error: unknown) => {
-      if (!isRediscueError(error)) throw error;
-      unreachable ??= error;
-    });
-    if (opened === undefined) continue;
-    const { connection } = opened;
+  for (const endpoint of known.values())
     try {
+      const { connection } = await openServer(endpoint, target, signal);
+      using _ = { [Symbol.dispose]: () => connection.close() };
       const sentinel = new RunServer(endpoint.subject, connection, signal);
       const peers = await sentinel.call('SENTINEL', 'SENTINELS', group);
       for (const { host, port } of parseSentinelPeers(peers) ?? []) {
         const peer = announcedAt(host, port, endpoint);
         if (!known.has(peer.subject)) known.set(peer.subject, peer);
       }
-      yield sentinel;
-    } finally {
-      connection.close();
+      await sentinel.call('SENTINEL', 'SET', group, 'auth-pass', password);
+    } catch (error) {
+      signal.throwIfAborted();
+      failure ??= error;
     }
-  }
-  if (unreachable !== null) throw unreachable;
+  if (failure !== null) throw failure;
+  return `${plural(known.size, 'Sentinel')} changed`;
 }
