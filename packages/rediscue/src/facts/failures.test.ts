@@ -20,3 +20,9 @@ test('a wrong number of arguments is a failure, and a redirect beside failed gre
   ]);
   expect(failuresIn(refusals({ ERR: 200, MOVED: 500 }, { HSET: 501 }))).toEqual([]);
 });
+
+test("the keys that our own checks were denied don't name a command", () => {
+  const named = (GET: number) => failuresIn(refusals({ NOPERM: 200 + GET }, { HSET: 200, GET }), 3)[0]?.commands;
+  expect(named(9)).toMatchObject([{ command: 'HSET' }]);
+  expect(named(90)).toMatchObject([{ command: 'HSET' }, { command: 'GET' }]);
+});

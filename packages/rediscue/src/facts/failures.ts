@@ -30,6 +30,8 @@ const ofRunning = ['ERR', 'WRONGTYPE', 'NOSCRIPT', 'BUSYGROUP'];
 /** With the number of commands in our write test that get it. */
 const ofWrites = new Map(Object.entries({ OOM: 1, MISCONF: 2, READONLY: 2, NOREPLICAS: 2 }));
 const testWrites = ['SET', 'DEL'];
+/** A diagnosis sends these with keys that its user may not be allowed to use. */
+const ownKeyCommands = [...testWrites, 'GET', 'MGET', 'TYPE', 'PTTL', 'SCAN'];
 
 /** A diagnosis sends at most this many commands that apps send too, or that a service has renamed. */
 const commandsPerCheck = 10;
@@ -65,6 +67,7 @@ export function failuresIn(counts: ErrorCounts, checks = 0, tests = checks): Fai
     // Beside more frequent codes, a command's errors may be theirs.
     const named = hit
       .filter((each) => (all * 2 > errors ? each.errors * 100 >= count : each.errors === all))
+      .filter((each) => code !== 'NOPERM' || !ownKeyCommands.includes(each.command) || each.errors > ours)
       .filter((each) => perTest === undefined || !testWrites.includes(each.command) || each.errors > refusedTests);
     const calls = uncounted > errors ? counts.calls + uncounted : sum(named.length ? named : hit, ({ tries }) => tries);
     return [

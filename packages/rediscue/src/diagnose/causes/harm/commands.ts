@@ -43,9 +43,8 @@ const maxChecks = 100;
 /** A mistake in fewer of a command's calls is the app's own business. */
 const notableShare = 0.01;
 
-/** A line for each error code that apps got. */
-export function failedCommands(at: EndpointView): HarmLine[] {
-  const refusal = refusedTest(at);
+/** The errors that apps got since the start, without those of our own diagnoses. */
+export function countedFailures(at: EndpointView): Failure[] {
   const counts = errorCounts(new Map(Object.entries(at.value('info') ?? {})));
   const tries = (name: string) =>
     (callsOf(at, name) ?? 0) + (counts.commands.find(({ command }) => command === commandName(name))?.refused ?? 0);
@@ -54,10 +53,16 @@ export function failedCommands(at: EndpointView): HarmLine[] {
   const earlier = (calls: number) => Math.min(maxChecks, Math.max(0, calls - Number(at.get('write')?.state === 'ok')));
   // Each write test asks for its key's TTL, also if the write was refused.
   const ttls = tries('pttl');
-  const total = [
+  return [
     ...failuresIn(counts, earlier(asked), earlier(Math.min(asked, ttls))).filter(({ code }) => code in states),
     ...failuresIn(counts, asked).filter(({ code }) => !(code in states)),
   ];
+}
+
+/** A line for each error code that apps got. */
+export function failedCommands(at: EndpointView): HarmLine[] {
+  const refusal = refusedTest(at);
+  const total = countedFailures(at);
   const window = at.value('rates')?.errors;
   const current = window ? failuresIn(window) : [];
   const codes = new Set([...current, ...total].map(({ code }) => code));

@@ -4,6 +4,7 @@ import { plural } from '../../../common/plural.ts';
 import { sum } from '../../../common/sum.ts';
 import type { EndpointView } from '../define.ts';
 import { administer, fix } from '../fixes/index.ts';
+import { countedFailures } from './commands.ts';
 import { type HarmLine, isFew, whenText } from './line.ts';
 
 /** Within this time, even one denial may be what somebody is searching for. */
@@ -24,6 +25,9 @@ export function deniedCommands(at: EndpointView): HarmLine | null {
   );
   const others = entries.flatMap(({ reason, object }) => (reason === 'command' ? [] : `${reason} ${object}`));
   const clients = firstThree(entries.map(({ username }) => `user ${username}`));
+  // The log has an entry for each key, and keeps only the newest entries.
+  const hasMore = countedFailures(at).some((each) => each.code === 'NOPERM' && each.count > count);
+  const refused = `${hasMore ? 'more than ' : ''}${plural(count, 'command')}`;
   return {
     kind: 'commands-refused',
     reason: 'NOPERM',
@@ -32,7 +36,7 @@ export function deniedCommands(at: EndpointView): HarmLine | null {
     commands,
     clients,
     summary:
-      `${at.subject} refused ${plural(count, 'command')} of ${clients.join(', ')} with NOPERM, the last ` +
+      `${at.subject} refused ${refused} of ${clients.join(', ')} with NOPERM, the last ` +
       `${whenText(at, ageSeconds)}: ${firstThree([...commands, ...others]).join(', ')}.`,
     next: fix('See what was denied', administer(at, 'ACL', 'LOG', '10')),
     evidence: ['acl'],

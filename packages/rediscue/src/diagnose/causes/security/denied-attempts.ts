@@ -46,10 +46,12 @@ export default defineCause({
     const hosts = [...new Set(entries.map(({ client }) => clientHost(client)).filter((client) => client !== ''))];
     const clients = hosts.slice(0, 5).join(', ');
     const remote = hosts.filter((host) => !isLoopback(host)).slice(0, 5);
-    const advice =
+    const afterLogins =
       hosts.length > 0 && remote.length === 0
         ? "Give that client on the server's own machine its new password, and restart it"
         : `Close the port to ${remote.join(', ') || 'them'}, or give that client its new password`;
+    // A client whose commands are refused has logged in, so its password is right.
+    const advice = logins >= thresholds.refusals ? afterLogins : `Check whether ${users} should have these permissions`;
     const what = [
       logins >= thresholds.refusals ? `${logins} logins` : null,
       commands >= thresholds.refusals ? `${commands} commands` : null,
@@ -84,6 +86,20 @@ export default defineCause({
                   ageSeconds: 600,
                   client: '198.51.100.9:4711',
                 },
+              ],
+            },
+          },
+        },
+      },
+      {
+        name: 'another app lacks a permission',
+        offers: 'these permissions',
+        facts: {
+          acl: {
+            log: {
+              state: 'ok',
+              value: [
+                { count: 9, reason: 'key', object: 'jobs', username: 'web', ageSeconds: 1, client: '127.0.0.1:4711' },
               ],
             },
           },
