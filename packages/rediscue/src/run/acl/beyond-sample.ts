@@ -17,7 +17,9 @@ const companions: Readonly<Record<string, readonly string[]>> = {
   evalsha: ['eval', 'script|load'],
   evalsha_ro: ['eval_ro', 'script|load'],
   multi: ['exec', 'discard'],
-  watch: ['unwatch'],
+  // An idle client shows only its last command.
+  exec: ['multi', 'discard'],
+  watch: ['unwatch', 'multi', 'exec', 'discard'],
   subscribe: ['unsubscribe'],
   psubscribe: ['punsubscribe'],
   ssubscribe: ['sunsubscribe'],

@@ -241,9 +241,11 @@ test('a proposal sees a socket and a subscriber of patterns, and grants nothing 
   const subscriber = await server.client(login);
   await subscriber.call('PSUBSCRIBE', 'news:*');
   await subscriber.call('PING');
+  const idle = await server.client(login);
+  for (const command of ['MULTI', 'EXEC']) await idle.call(command);
   const found = await document(0, 'propose', 'app', '--observe', '1s', '--target', `unix://${path}`);
   const rules = AclProposalDocument.parse(found).proposals[0]?.rules;
-  expect(rules).toEqual(expect.arrayContaining(['~shop:*', '&*']));
+  expect(rules).toEqual(expect.arrayContaining(['~shop:*', '&*', '+multi']));
   expect(rules).not.toContain('+flushall');
 });
 
