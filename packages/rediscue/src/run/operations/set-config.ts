@@ -17,6 +17,7 @@ import { nopassAhead, saveSettings, unsavedAhead } from '../guard/saving.ts';
 import { defineOperation, type State } from '../operation.ts';
 import type { RunServer } from '../server.ts';
 import { isSameValue, shown } from '../settings/kinds.ts';
+import type { Tools } from '../tools.ts';
 import { untilLogged } from '../until-logged.ts';
 
 const Change = z.object({
@@ -78,9 +79,7 @@ export const setConfig = defineOperation('set-config', Input, {
     const isAccepted = 'deletes' in input || input.mayDelete === true;
     const harm = await withoutEviction([at], values, isAccepted, () => set(at, values));
     if (harm !== null) return { text: '', failure: harm };
-    const { text: notKept, unsaved = null } = lasting ? await saveSettings(at) : { text: '' };
-    const isLogged = settings.some(({ name, to }) => name === 'appendonly' && to === 'yes');
-    const failure = isLogged ? await untilLogged(at, tools) : null;
+    const { notKept, unsaved, failure } = await finish(at, values, lasting, tools);
     const evicted = isAccepted ? evictedText(await evictedSince(counts, [at])) : '';
     return {
       text: `${settings.map(({ name, to }) => `${name} is ${shown(name, to)} now`).join(', ')}${notKept}${evicted}`,
@@ -101,13 +100,13 @@ export const setConfig = defineOperation('set-config', Input, {
     const at = await tools.server(server);
     await refuseChanged(settings, at);
     const values = valuesOf(settings, 'from');
-    const failure = await withoutEviction([at], values, tools.acceptsDataLoss, () => set(at, values));
-    const { text: notKept, unsaved = null } = lasting ? await saveSettings(at) : { text: '' };
+    const harm = await withoutEviction([at], values, tools.acceptsDataLoss, () => set(at, values));
+    const { notKept, unsaved, failure } = await finish(at, values, lasting, tools);
     if ((await stateOf(settings, at)).is !== 'before')
       throw runErrors.failed({ program: `CONFIG SET on ${server}`, why: 'the old values are not there' });
     return {
       text: `${settings.map(({ name, from }) => `${name} is ${shown(name, from)} again`).join(', ')}${notKept}`,
-      failure,
+      failure: harm ?? failure,
       unsaved,
       // A full cache evicts keys whatever its other settings are.
       evictedKeys: settings.some(({ name }) => affectsEviction(name)) ? await evictedSince(counts, [at]) : 0,
@@ -117,6 +116,14 @@ export const setConfig = defineOperation('set-config', Input, {
 
 const valuesOf = (settings: Input['settings'], side: 'from' | 'to'): NewValues =>
   settings.map((setting) => [setting.name, setting[side]]);
+
+/** Saves last: with `appendonly yes` in its file and no append-only file yet, a server that crashes starts empty. */
+async function finish(at: RunServer, values: NewValues, lasting: boolean, tools: Tools) {
+  const isLogged = values.some(([name, value]) => name === 'appendonly' && value === 'yes');
+  const failure = isLogged ? await untilLogged(at, tools) : null;
+  const { text: notKept, unsaved = null } = lasting && failure === null ? await saveSettings(at) : { text: '' };
+  return { notKept, unsaved, failure };
+}
 
 /** While a run was interrupted, somebody may have chosen another value. */
 async function refuseChanged(settings: Input['settings'], at: RunServer): Promise<void> {

@@ -1,5 +1,6 @@
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { type Server, startReplicated, startServer, World } from '../../../../../testbed/index.ts';
+import { eventually, type Server, startReplicated, startServer, World } from '../../../../../testbed/index.ts';
 import { runCommand } from '../../run.ts';
 
 async function effects(world: World, { port }: Server, settings: string[]): Promise<string[]> {
@@ -32,4 +33,17 @@ test('the plan names a replica that was the only server to save', async () => {
   expect(await effects(world, primary, ['save='])).toEqual([
     expect.stringContaining(`${replicas[0]?.port} ${nothing}`),
   ]);
+});
+
+test('`appendonly yes` is saved only once the append-only file has the data', async () => {
+  await using world = new World();
+  const server = await startServer(world, { config: { 'rdb-key-save-delay': '2000000' } });
+  await server.call('SET', 'order', 'paid');
+  const client = await server.client();
+  const file = (await client.info('config_file')) ?? '';
+  const target = `redis://127.0.0.1:${server.port}`;
+  const applying = runCommand(world, ['config', 'apply', 'appendonly=yes', '--yes', '--target', target]);
+  await eventually('it is saved', () => /^appendonly yes/m.test(readFileSync(file, 'utf8')));
+  expect(await client.info('aof_rewrite_in_progress')).toBe('0');
+  expect(await applying).toMatchObject({ status: 0 });
 });
