@@ -27,6 +27,7 @@ export const ProcessFact = z.object({
   swapBytes: z.number().nullable(),
   openFiles: z.number().nullable(),
   openFilesLimit: z.number().nullable(),
+  processLimit: z.number().nullable().optional(),
   workingDirectory: z.string().nullable(),
   containerId: z.string().nullable(),
   /**

@@ -146,9 +146,9 @@ export function statusOf(pid: number): ProcessStatus | null {
   return text === null ? null : parseStatus(text);
 }
 
-/** Soft limit of open files; null when unknown or unlimited. */
-export function openFilesLimit(pid: number): number | null {
-  const match = /^Max open files\s+(\d+)/m.exec(readProc(`/proc/${pid}/limits`) ?? '');
+/** Null when unknown or unlimited. */
+export function softLimit(pid: number, name: 'open files' | 'processes'): number | null {
+  const match = new RegExp(`^Max ${name} +(\\d+)`, 'm').exec(readProc(`/proc/${pid}/limits`) ?? '');
   return match ? Number(match[1]) : null;
 }
 

@@ -1,6 +1,6 @@
 import { bytes } from '../../../common/bytes.ts';
 import { defineCause, type EndpointView } from '../define.ts';
-import { logOf } from '../example-parts.ts';
+import { logOf, serverProcess } from '../example-parts.ts';
 import { type Action, fix, raiseLimit, run, unitOf } from '../fixes/index.ts';
 import { logPlace } from '../live/index.ts';
 import { explainedByFailedSave } from './consequences.ts';
@@ -21,17 +21,24 @@ const promiseMemory = (at: EndpointView): Action =>
     saveAgain(at),
   ]);
 
+const enoughProcesses = 4096;
+
 function allowProcesses(at: EndpointView): Action {
   // The number in INFO is one of the server's own machine or container.
   const pid = at.get('process')?.pid.toString();
   const unit = unitOf(at);
   if (pid === undefined) return fix('Raise the process limit of the user that runs the server, and save');
+  const limit = at.get('process')?.processLimit;
+  if (limit === null || (limit !== undefined && limit >= enoughProcesses))
+    return fix(
+      'Raise TasksMax of its unit or the PID limit of its container, or stop processes of its user. Then save',
+    );
   return fix(
     'Raise the process limit of the server, and ' +
       `save${unit === null ? '. Raise it where the server is started, too' : ''}`,
     [
-      run('prlimit', '--nproc=4096:4096', '--pid', pid),
-      unit !== null && raiseLimit(unit, 'LimitNPROC', 4096),
+      run('prlimit', `--nproc=${enoughProcesses}:${enoughProcesses}`, '--pid', pid),
+      unit !== null && raiseLimit(unit, 'LimitNPROC', enoughProcesses),
       saveAgain(at),
     ],
   );
@@ -84,6 +91,19 @@ export default defineCause({
             kind: 'fork-failed',
             text: "Can't save in background: fork: Cannot allocate memory",
             detail: { errno: 'ENOMEM', reason: 'Cannot allocate memory' },
+          }),
+        },
+      },
+      {
+        name: 'its own process limit is high',
+        offers: 'TasksMax',
+        facts: {
+          info: { value: { rdb_last_bgsave_status: 'err' } },
+          process: serverProcess({ processLimit: 96345 }),
+          log: logOf('ready', {
+            kind: 'fork-failed',
+            text: "Can't save in background: fork",
+            detail: { errno: 'EAGAIN' },
           }),
         },
       },
