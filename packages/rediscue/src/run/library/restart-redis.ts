@@ -28,7 +28,10 @@ import { oneServer, stackFolder } from './one-server.ts';
 
 /** Parameters of the runbooks that restart a server. */
 export const restartWaivers = {
-  'accept-data-loss': { what: 'yes: also if Redis evicts keys with the memory limit of its file.', example: 'yes' },
+  'accept-data-loss': {
+    what: 'yes: also if Redis evicts keys with the limit of its file, or saves over a copied snapshot.',
+    example: 'yes',
+  },
   'break-clients': { what: 'yes: also if its file has another password than your app.', example: 'yes' },
 };
 

@@ -1,3 +1,5 @@
+import { stat } from 'node:fs/promises';
+import { join } from 'node:path';
 import { plural } from '../../../common/plural.ts';
 import { until } from '../../../common/wait.ts';
 import { infoNumber } from '../../../facts/info.ts';
@@ -64,14 +66,14 @@ export async function keepData(
     await keepEmpty(server, info);
     return now;
   }
-  // Without save points it would stop without saving. This lasts until the restart.
-  if ((await server.setting('save')) === '') await server.call('CONFIG', 'SET', 'save', '3600 1');
   tools.progress(`${server.name} saves ${heldText(now)}`);
   const isOver = async () => (await server.info()).get('rdb_bgsave_in_progress') === '0';
   await until(isOver, saveMs, tools);
   await server.call('BGSAVE');
   if (!(await until(isOver, saveMs, tools))) throw refuse('it takes too long');
   if ((await server.info()).get('rdb_last_bgsave_status') !== 'ok') throw refuse('its log says why');
+  // Without save points it would stop without saving. They come last: with them, a failed save stops all writes.
+  if ((await server.setting('save')) === '') await server.call('CONFIG', 'SET', 'save', '3600 1');
   return now;
 }
 
@@ -95,6 +97,22 @@ async function keepEmpty(server: RunServer, info: ReadonlyMap<string, string>): 
         `Copy that file if you need its keys, then empty it too: ${redisCli(server.name, 'SAVE')}`,
       instead: null,
     });
+}
+
+/** The snapshot of a server on this machine, if somebody else has put it there: as people do to restore one. */
+export async function foreignSnapshot(server: RunServer): Promise<string | null> {
+  const { folder, file } = await server.savePlace();
+  const path = join(folder, file);
+  const found = await stat(path).catch(() => null);
+  const info = await server.info();
+  const savedAt = infoNumber(info, 'rdb_last_save_time');
+  // A replica gets this file from its primary. Before 7.0, only the second ID shows that a server was one.
+  const received = info.get('total_net_repl_input_bytes') ?? info.get('master_replid2') ?? '';
+  const isOwn = info.get('role') !== 'master' || /[^0]/.test(received) || info.get('rdb_bgsave_in_progress') === '1';
+  if (!found?.isFile() || savedAt === undefined || isOwn || found.ctimeMs / 1000 < savedAt + 2) return null;
+  // `mv` and `cp -p` keep the old time, and so does `chown`. Until its first save, a server's own file is old too.
+  const laterSeconds = found.mtimeMs / 1000 - savedAt;
+  return laterSeconds > 2 || (laterSeconds < -60 && infoNumber(info, 'rdb_saves')) ? path : null;
 }
 
 /** Replicas copy what a primary has loaded. The undo stops a server that the app has written to since. */

@@ -15,7 +15,7 @@ import type { Tools } from '../../tools.ts';
 import { hostAndPort, primaryOf } from '../replication/role.ts';
 import { answers, runs } from './answers.ts';
 import { isSameStart } from './continue-process.ts';
-import { heldBy, keepData, loaded, lostData } from './held.ts';
+import { foreignSnapshot, heldBy, keepData, loaded, lostData } from './held.ts';
 import { changedByRestart, isUnfinished, restoreLive, saveLive } from './live-settings.ts';
 import { readStart, refusedLine, type Start, startAgain } from './start-again.ts';
 
@@ -129,8 +129,14 @@ async function harmsOfFile(
   const lockout = by.kind === 'stack' || mayLockOut ? null : await lockoutByRestart(at, tools);
   if (lockout !== null)
     harms.push({ why: lockout, unless: 'Give both the same password first, or add --set break-clients=yes' });
-  const isHere = file !== null && (by.kind === 'nobody' || by.kind === 'systemd');
-  const line = isHere ? await refusedLine(at, file, by.startedAt) : null;
+  const isHere = by.kind === 'nobody' || by.kind === 'systemd';
+  const snapshot = isHere && !mayDelete ? await foreignSnapshot(at) : null;
+  if (snapshot !== null)
+    harms.push({
+      why: `${server} didn't write ${snapshot}, and may save over it when it stops`,
+      unless: "Move that file away first. If you don't need it, add --set accept-data-loss=yes",
+    });
+  const line = isHere && file !== null ? await refusedLine(at, file, by.startedAt) : null;
   if (line !== null)
     harms.push({ why: `${server} would not start again: ${line} is invalid`, unless: 'Correct that line first.' });
   return harms;
