@@ -1,8 +1,10 @@
-import { chmodSync, renameSync, unlinkSync } from 'node:fs';
+import { chmodSync, mkdirSync, renameSync, symlinkSync, unlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { World } from '../../../../../testbed/index.ts';
 import { assertCertain, findBackup, listBackups } from './catalogue.ts';
+import { conditionOf } from './condition.ts';
+import { findFullerBackup } from './emptied.ts';
 import { shortIds } from './identity.ts';
 import { skippedLines } from './skipped-lines.ts';
 import { storeBackup } from './stored.fixture.ts';
@@ -111,8 +113,9 @@ it("doesn't take a backup that is dated in the future for the newest", async () 
 it("lists the other backups if one is out of reach, but doesn't take an older one for the latest", async () => {
   const [old = '', young = ''] = [2, 1].map((age) => storeBackup(world.folder, age));
   const store = await openStore(world.folder, {});
-  const list = () => listBackups(store, new AbortController().signal);
-  await list();
+  const { signal } = new AbortController();
+  const list = () => listBackups(store, signal);
+  const { manifest } = await findBackup(store, young, signal);
   chmodSync(world.folder, 0o755);
   const without = async <T>(path: string, work: () => Promise<T>) => {
     const isRoot = process.getuid?.() === 0;
@@ -126,9 +129,16 @@ it("lists the other backups if one is out of reach, but doesn't take an older on
   expect(await without(`${young}/verified.json`, () => find('latest'))).toBe(young);
   for (const file of ['', '/manifest.json']) {
     expect(await without(old + file, list)).toMatchObject({ backups: [{}], damaged: [{ id: old }] });
+    expect(await without(old + file, () => findFullerBackup(store, manifest, signal))).toBeNull();
+    expect(await without(old + file, () => conditionOf(store, signal))).toMatchObject({ newest: { id: young } });
     for (const text of ['latest', young.slice(-6)]) {
       expect(await without(old + file, () => find(text))).toBe(young);
       await expect(without(young + file, () => find(text))).rejects.toMatchObject({ code: 'store/failed' });
     }
   }
+  await expect(without(young, () => conditionOf(store, signal))).rejects.toMatchObject({ code: 'store/failed' });
+  mkdirSync(join(world.folder, 'private'));
+  renameSync(join(world.folder, young), join(world.folder, 'private', young));
+  symlinkSync(join('private', young), join(world.folder, young));
+  expect(await without('private', list)).toMatchObject({ damaged: [{ id: young }] });
 });

@@ -243,14 +243,14 @@ export async function* olderBackups(
   }
 }
 
-/** Null if it is gone, or not as it was written. */
+/** Null if it is gone, out of reach, or not as it was written. */
 export async function readManifest(store: BackupStore, id: string, signal: AbortSignal): Promise<Manifest | null> {
   try {
     const { unsealed } = await import('./manifest-schema.ts');
     const manifest = unsealed(await json(store, manifestOf(id), signal));
     return manifest?.id === id ? manifest : null;
   } catch (error) {
-    if (isRediscueError(error) && error.code === goneCode) return null;
+    if (isDenied(error) || (isRediscueError(error) && error.code === goneCode)) return null;
     throw error;
   }
 }

@@ -6,7 +6,7 @@ import { listBackups, otherTargets, readManifest } from './catalogue.ts';
 import { type EmptiedServer, emptiedServers } from './emptied.ts';
 import { damageOf, isRegular, manifestOf, timeOf, verificationOf } from './identity.ts';
 import { jsonContent } from './objects.ts';
-import type { BackupStore } from './stores/index.ts';
+import type { BackupStore, StoredObject } from './stores/store.ts';
 
 const failureName = 'last-failure.json';
 const maxBytes = 64 * 1024;
@@ -44,7 +44,7 @@ export async function conditionOf(store: BackupStore, signal: AbortSignal): Prom
   const now = Date.now();
   const made: DatedBackup[] = [];
   const bytesOf = new Map<string, number>();
-  for await (const { name, bytes, modifiedAt } of store.list('redis_', { signal })) {
+  for await (const { name, bytes, modifiedAt } of readableFiles(store, signal)) {
     const id = name.slice(0, name.indexOf('/'));
     const createdAt = timeOf(id);
     if (createdAt === null) continue;
@@ -83,10 +83,22 @@ export async function conditionOf(store: BackupStore, signal: AbortSignal): Prom
   };
 }
 
+/** Leaves out the backups of other users, but throws if one of them is the newest: then the state is unknown. */
+async function* readableFiles(store: BackupStore, signal: AbortSignal): AsyncGenerator<StoredObject> {
+  const denied = new Map<string, Error>();
+  let newest = 0;
+  for await (const file of store.list('redis_', { signal, onDenied: (id, error) => denied.set(id, error) })) {
+    const id = file.name.slice(0, file.name.indexOf('/'));
+    if (file.name === manifestOf(id)) newest = Math.max(newest, Number(timeOf(id)));
+    yield file;
+  }
+  for (const [id, error] of denied) if (Number(timeOf(id)) > newest) throw error;
+}
+
 /** The backups that a check has marked as damaged, and when. */
 export async function damagedIn(store: BackupStore, signal: AbortSignal): Promise<DatedBackup[]> {
   const damaged: DatedBackup[] = [];
-  for await (const { name, modifiedAt } of store.list('redis_', { signal })) {
+  for await (const { name, modifiedAt } of readableFiles(store, signal)) {
     const id = name.slice(0, name.indexOf('/'));
     if (name === damageOf(id)) damaged.push({ id, at: modifiedAt.toISOString() });
   }

@@ -38,6 +38,9 @@ it('reads a snapshot and an append-only file as a server does, up to a command',
   expect(await keysIn(data, ['DEL', 'user:1'])).toBe(3);
   expect(await keysIn(data, ['DEL', 'user:'])).toBe(2);
   await expect(keysIn(data, ['DEL', 'job:'])).rejects.toMatchObject({ code: 'backup/not-in-log' });
+  const plain = join(world.folder, 'plain.aof.bak');
+  await writeFile(plain, '*2 $6 SELECT $1 0 *2 $4 INCR $1 a '.replaceAll(' ', '\r\n'));
+  expect(await keysIn(plain)).toBe(1);
   expect(await keysIn(server.configFile)).toBeNull();
   expect(await keysIn(join(data, 'missing'))).toBeNull();
 

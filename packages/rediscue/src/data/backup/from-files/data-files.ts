@@ -60,7 +60,12 @@ async function logOf(manifest: string): Promise<DataFiles | null> {
 async function byContent(file: string, size: number): Promise<DataFiles | null> {
   await using handle = await open(file);
   const at = async (offset: number) => (await handle.read(Buffer.alloc(headBytes), 0, headBytes, offset)).buffer;
-  if (!isSnapshot(await at(0))) return null;
+  const head = await at(0);
+  // Without a snapshot, it begins with SELECT. An incremental part alone lacks the older data.
+  if (!isSnapshot(head))
+    return String(head) === '*2\r\n$6\r\n' && !basename(file).includes('.incr.')
+      ? { kind: 'log', files: [file] }
+      : null;
   const tail = await at(Math.max(0, size - footerBytes));
   // A command may have the mark in that place too, but ends with a line break.
   const end = tail[0] === endMark && tail.at(-1) !== 0x0d ? null : (await readSnapshot(file)).end;

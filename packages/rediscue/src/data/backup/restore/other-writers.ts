@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { replicatedCommands } from '../../../common/replicated-commands.ts';
 import { infoNumber } from '../../../facts/info.ts';
-import { type Connection, parseInfo } from '../../../redis/index.ts';
+import { type Ask, type Connection, parseInfo } from '../../../redis/index.ts';
 import type { Target } from '../../../redis/target/index.ts';
 import { askPrimaries } from '../sources/ask-primaries.ts';
 
@@ -25,23 +25,31 @@ export interface WriteCounts {
   commands: number;
   /** Keys that it removed because its memory was full. */
   evicted: number;
+  /** Clients that wait now, as in BRPOP. Redis 7.0 has already counted their commands. */
+  blocked: number | undefined;
 }
 
 /** Null if the user may not ask, or the server doesn't count them. */
 export async function writeCountsOf(connection: Connection, signal: AbortSignal): Promise<WriteCounts | null> {
-  const options = { timeoutMs: answerMs, signal };
-  const commands = countIn(parseInfo(await connection.call(['INFO', 'commandstats'], options)));
-  const evicted = infoNumber(parseInfo(await connection.call(['INFO', 'stats'], options)), 'evicted_keys');
-  return commands === null || evicted === undefined ? null : { commands, evicted };
+  const ask: Ask = (commands) => connection.pipeline(commands, { timeoutMs: answerMs, signal });
+  const info = async (section: string) => parseInfo((await ask([['INFO', section]]))[0] ?? null);
+  const commands = await countIn(await info('commandstats'), ask);
+  const blocked = infoNumber(await info('clients'), 'blocked_clients');
+  const evicted = infoNumber(await info('stats'), 'evicted_keys');
+  return commands === null || evicted === undefined ? null : { commands, evicted, blocked };
 }
 
 /** `cmdstat_set:calls=12,usec=30,…` */
-function countIn(info: ReadonlyMap<string, string> | undefined): number | null {
+async function countIn(info: ReadonlyMap<string, string> | undefined, ask: Ask): Promise<number | null> {
   if (info === undefined) return null;
+  // Only the server knows which commands of its modules write.
+  const isWrite = async (name: string) =>
+    (await ask([['COMMAND', 'INFO', name]])).flat(3).map(String).includes('write');
   let count = 0;
   for (const [field, value] of info) {
     const name = /^cmdstat_([^|]+)$/.exec(field)?.[1]?.toUpperCase() ?? '';
-    if (isCounted(name)) count += Number(/^calls=(\d+)/.exec(value)?.[1] ?? 0);
+    if (name.includes('.') ? await isWrite(name) : isCounted(name))
+      count += Number(/^calls=(\d+)/.exec(value)?.[1] ?? 0);
   }
   return count;
 }
@@ -50,8 +58,8 @@ function countIn(info: ReadonlyMap<string, string> | undefined): number | null {
 export async function isWrittenTo(target: Target, signal: AbortSignal): Promise<boolean> {
   const count = async () => {
     let sum = 0;
-    for await (const { replies } of askPrimaries(target, [['INFO', 'commandstats']], signal))
-      sum += countIn(parseInfo(replies[0] ?? null)) ?? 0;
+    for await (const { replies, ask } of askPrimaries(target, [['INFO', 'commandstats']], signal))
+      sum += (await countIn(parseInfo(replies[0] ?? null), ask)) ?? 0;
     return sum;
   };
   const before = await count();

@@ -40,3 +40,23 @@ it('reports what the server has, also while programs write to it', { timeout: 60
   await writing;
   client.close();
 });
+
+it('accepts that a waiting worker takes a job, but not that keys are evicted', { timeout: 60_000 }, async () => {
+  await using world = new World();
+  const server = await startServer(world, { config: { 'maxmemory-policy': 'volatile-lru' } });
+  const target = parseTarget(`redis://127.0.0.1:${server.port}`, { kind: 'argument', name: null, place: null }, {});
+  const [client, worker] = [await server.client(), await server.client()];
+  await client.call('EVAL', "for n = 1, 1000 do redis.call('SETEX', n, 300, string.rep('x', 9000)) end", '0');
+  await client.call('RPUSH', 'jobs', 'a');
+  const store = await openStore(join(world.folder, 'store'), {});
+  const manifest = await createBackup({ target, store, encrypt: null, incident: false, onProgress, signal });
+  const restore = () =>
+    restoreToServer({ readable: { store, decrypt: null }, manifest, target, keptAs: null, onProgress, signal });
+  await client.call('DEL', 'jobs');
+  const job = worker.call('BRPOP', 'jobs', '0');
+  expect(await restore()).toMatchObject({ missing: 1 });
+  await job;
+  await client.call('CONFIG', 'SET', 'maxmemory', '6mb');
+  await expect(restore()).rejects.toThrow('keys again');
+  for (const each of [client, worker]) each.close();
+});

@@ -100,6 +100,8 @@ export async function restoreToServer({
       // If this is refused, the comparison finds the remaining libraries.
       await connection.call(['FUNCTION', 'FLUSH'], { timeoutMs: answerMs, signal });
     }
+    // Until now, a full cache has evicted its old keys.
+    const emptied = await Promise.all(destinations.map(({ connection }) => writeCountsOf(connection, signal)));
     if (transfer.isUntried) transfer = await planTransfer(planned);
     await loadLibraries(destinations, transfer, signal);
     const written = () => destinations.reduce((keys, { writer }) => keys + writer.written, 0);
@@ -112,19 +114,23 @@ export async function restoreToServer({
     const onWritten = () => onProgress({ step: 'writing', keys: written() });
     await writeBackup({ ...backup, destinations, transfer, place, onProgress: onWritten });
     onProgress({ step: 'comparing', keys: written() });
+    const assertNoneEvicted = async () => {
+      const deleted = await evictedSince(destinations, emptied, signal);
+      if (deleted > 0) throw backupErrors.memoryFull({ server: target.fact.name, deleted });
+    };
     const proof = await assertHolds(groups, target, readable, manifest, transfer, signal).then(
-      ({ isCompared }) => ({ missing: null, ...(!isCompared && { isCompared }) }),
+      async ({ isCompared }) => {
+        // Not all keys with a TTL are compared, and those are the ones that many servers evict.
+        await assertNoneEvicted();
+        return { missing: null, ...(!isCompared && { isCompared }) };
+      },
       async (error: unknown) => {
-        const { notScanned, notDumped } = backupErrors.table;
-        if (isRediscueError(error) && (error.code === notScanned.code || error.code === notDumped.code)) {
-          const deleted = await evictedSince(destinations, before, signal);
-          if (deleted > 0) throw backupErrors.memoryFull({ server: target.fact.name, deleted });
-          return { missing: null, isCompared: false, isUnreadable: true as const };
-        }
-        const isDifferent = isRediscueError(error) && error.code === backupErrors.table.different.code;
-        const deleted = await evictedSince(destinations, before, signal);
-        if (isDifferent && deleted > 0) throw backupErrors.memoryFull({ server: target.fact.name, deleted });
-        if (!isDifferent || !(await areWrittenTo(destinations, before, signal))) throw error;
+        const { notScanned, notDumped, different } = backupErrors.table;
+        if (!isRediscueError(error) || ![notScanned, notDumped, different].some(({ code }) => code === error.code))
+          throw error;
+        await assertNoneEvicted();
+        if (error.code !== different.code) return { missing: null, isCompared: false, isUnreadable: true as const };
+        if (!(await areWrittenTo(destinations, before, signal))) throw error;
         return { missing: await countMissing(groups, target, readable, manifest, transfer, signal) };
       },
     );
@@ -169,7 +175,8 @@ async function areWrittenTo(
 ): Promise<boolean> {
   const now = await Promise.all(destinations.map(({ connection }) => writeCountsOf(connection, signal)));
   const isWritten = ({ writer }: Destination, index: number) =>
-    (now[index]?.commands ?? 0) - writer.ordinaryWrites > (before[index]?.commands ?? 0);
+    (now[index]?.commands ?? 0) - writer.ordinaryWrites > (before[index]?.commands ?? 0) ||
+    Number(now[index]?.blocked) < Number(before[index]?.blocked);
   return !before.includes(null) && destinations.some(isWritten);
 }
 

@@ -116,6 +116,23 @@ export async function scanServer(
   };
 }
 
+/** One Set throws beyond 2 ** 24 entries. */
+const keysOfSet = 2 ** 23;
+
+class SeenKeys {
+  readonly #sets: Set<string>[] = [];
+  size = 0;
+
+  /** False if it was seen before. */
+  add(key: string): boolean {
+    if (this.#sets.some((set) => set.has(key))) return false;
+    if (this.size % keysOfSet === 0) this.#sets.push(new Set());
+    this.#sets.at(-1)?.add(key);
+    this.size += 1;
+    return true;
+  }
+}
+
 async function* snapshotBy(scan: Scan, libraries: Reply): AsyncGenerator<Buffer, void, undefined> {
   const { server, ask } = scan;
   const used = await findUsedDatabases(scan.pipeline, scan.selected);
@@ -132,14 +149,13 @@ async function* snapshotBy(scan: Scan, libraries: Reply): AsyncGenerator<Buffer,
     await select(database);
     yield Buffer.concat([Buffer.from([selects]), lengthOf(database)]);
     // The server may give a key twice, and no server loads such a snapshot.
-    const seen = new Set<string>();
+    const seen = new SeenKeys();
     for (let scans = 1; ; scans++) {
       for (let cursor = ''; cursor !== '0'; ) {
         const [reply] = await ask(['SCAN', cursor || '0', 'COUNT', scannedAtOnce]);
         const [next, found] = reply as [Buffer, Buffer[]];
         cursor = String(next);
-        const keys = found.filter((key) => !seen.has(key.toString('latin1')));
-        for (const key of keys) seen.add(key.toString('latin1'));
+        const keys = found.filter((key) => seen.add(key.toString('latin1')));
         if (keys.length > 0) yield Buffer.concat(await valuesOf(keys, database, scan));
       }
       if (before === null || seen.size * 2 >= before) break;

@@ -96,10 +96,13 @@ export function folderStore(root: string, isHiddenFromGit = false): BackupStore 
     for (const entry of entries) {
       const path = `${folder}${entry.name}`;
       if (!isName(entry.name) || !(path.startsWith(prefix) || prefix.startsWith(`${path}/`))) continue;
-      const found = entry.isSymbolicLink() ? await stat(pathOf(path)).catch(() => null) : entry;
-      if (found?.isFile() && path.startsWith(prefix)) paths.push(path);
+      const found = entry.isSymbolicLink() ? await stat(pathOf(path)).catch((error: Error) => error) : entry;
+      if (found instanceof Error) {
+        // Reading it reports that a linked backup is out of reach.
+        if (folder === '' && isSystemError(found) && found.code === 'EACCES') paths.push(`${path}/`);
+      } else if (found.isFile() && path.startsWith(prefix)) paths.push(path);
       // Deeper links could form a loop.
-      else if (found?.isDirectory() && (found === entry || folder === '')) paths.push(`${path}/`);
+      else if (found.isDirectory() && (found === entry || folder === '')) paths.push(`${path}/`);
     }
     for (const path of paths.sort()) {
       if (path.endsWith('/')) yield* filesBelow(path, prefix, onDenied);

@@ -5,8 +5,8 @@ export default defineBackupCause({
   title: 'The last backup failed',
   meaning: 'Nothing has been backed up since, and the next backup will most likely fail for the same reason.',
   detection:
-    '`rediscue backup create` recorded a failure in the store, and there is no newer backup. A failure does not ' +
-    'count if somebody typed a host that does not exist and has no backups: that is a typing error.',
+    '`rediscue backup create` recorded a failure in the store, and there is no newer backup of that server. A ' +
+    'failure does not count if somebody typed a host that does not exist and has no backups: that is a typing error.',
   advice: 'Fix the reported error, then make a backup to check that it works.',
   detect: ({ failure, newest }, nowMs) =>
     failure && {
