@@ -19,6 +19,7 @@ const target = 'redis://cache:6379';
 const began = Date.parse('2026-06-15T12:00:00Z');
 const after = (hours: number) => began + hours * 3_600_000;
 const years = 24 * 365;
+const afterAllFiles = new Date(after(100 * years));
 
 /** An archive without a server. All times are hours after the beginning, by the clock of its machine. */
 async function archiveIn(world: World) {
@@ -104,7 +105,7 @@ it('reaches the writes of a clock that was years ahead, and needs no choice for 
   expect(bytes).toBe(last);
   expect(list.mock.calls.length).toBeLessThan(300);
   // The store has no backup.
-  expect(await sweepArchive(store, new Date(after(6)), signal)).toBe(5);
+  expect(await sweepArchive(store, afterAllFiles, signal)).toBe(5);
 });
 
 it('restores a cluster that rebooted with an earlier clock', async () => {
@@ -162,7 +163,17 @@ it('keeps the writes behind a damaged timeline, as long as a backup before it is
   const id = storeBackup(store.address, 4.5 / 24, { target, replicationId: server.position.replicationId });
   const folder = join(store.address, 'archive/timelines');
   writeFileSync(join(folder, readdirSync(folder)[1] ?? ''), '');
-  expect(await sweepArchive(store, new Date(after(6)), signal)).toBe(0);
+  expect(await sweepArchive(store, afterAllFiles, signal)).toBe(0);
   rmSync(join(store.address, id), { recursive: true });
-  expect(await sweepArchive(store, new Date(after(6)), signal)).toBe(2);
+  expect(await sweepArchive(store, afterAllFiles, signal)).toBe(2);
+});
+
+it('keeps an old archive that was just copied here: its backups may follow', async () => {
+  await using world = new World();
+  const { store, shard } = await archiveIn(world);
+  const server = shard();
+  await server.begin(-10 * years);
+  await server.write(-10 * years + 1);
+  expect(await sweepArchive(store, new Date(after(-9 * years)), signal)).toBe(0);
+  expect(await sweepArchive(store, afterAllFiles, signal)).toBe(1);
 });

@@ -5,7 +5,7 @@ import { listLimits, removeLimit } from './limits.ts';
 import { lineageOf, spanOf } from './lineage.ts';
 import { latestTimeIn } from './repeated-times.ts';
 import { lastSegment, segmentsOf } from './segment.ts';
-import { listTimelines, removeTimeline, type Timeline } from './timeline.ts';
+import { hasCopiedTimeline, listTimelines, removeTimeline, type Timeline } from './timeline.ts';
 
 /**
  * Removes segments that no backup leads to any more: those behind a pruned backup, up to the next one. Timelines that
@@ -16,8 +16,8 @@ export async function sweepArchive(store: BackupStore, before: Date, signal: Abo
   const { timelines, damaged: broken } = await listTimelines(store, signal);
   const limits = await listLimits(store, signal);
   const { backups, damaged } = await listBackups(store, signal);
-  // We can't know which segments an unreadable backup needs.
-  if (damaged.length > 0) return 0;
+  // We can't know which segments a backup needs that is unreadable, or still being copied here.
+  if (damaged.length > 0 || (await hasCopiedTimeline(store, before, signal))) return 0;
   for (const [id, until] of limits)
     if (!backups.some(({ manifest }) => manifest.id === id)) await removeLimit(store, id, until, signal);
   // Backups for incidents are kept for ever, but nobody replays the stream behind them.

@@ -63,6 +63,13 @@ export async function isTimelineInStore(store: BackupStore, { id }: Timeline, si
   return false;
 }
 
+/** Whether a timeline that began before this time came into the store after it. */
+export async function hasCopiedTimeline(store: BackupStore, since: Date, signal: AbortSignal): Promise<boolean> {
+  for await (const { name, modifiedAt, changedAt = modifiedAt } of store.list(folder, { signal }))
+    if (timeOf(name.slice(folder.length)) < since.getTime() && changedAt > since) return true;
+  return false;
+}
+
 /** Its segments have to be gone before. */
 export async function removeTimeline(store: BackupStore, { id }: Timeline, signal: AbortSignal): Promise<void> {
   for await (const { name } of store.list(`${folder}${id}-`, { signal })) await store.remove(name, { signal });

@@ -64,8 +64,8 @@ export async function backupTimeline(request: TimelineRequest, context: Context)
     });
   const { backups } = await listBackups(store, signal);
   const own = backups.filter(({ manifest }) => manifest.target === target && !manifest.incident);
-  const isEncrypted = own.some(({ manifest }) => manifest.encryption !== null);
-  const readable = await readableStore(store, { encryption: isEncrypted ? 'age' : null }, request);
+  // No backup is read. An encrypted segment asks for the key itself.
+  const readable = await readableStore(store, { encryption: null }, request);
   const covered = await archivedSpan(readable, own, signal);
   const timelines = (await listTimelines(store, signal)).timelines.filter((each) => each.target === target);
   const jumps = timelines.filter((each) => Date.parse(each.clockWas ?? '') >= since);

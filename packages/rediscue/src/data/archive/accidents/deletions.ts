@@ -19,14 +19,90 @@ const maxGapMs = 2000;
 const minKeys = 10;
 /** A lock may be deleted many times a second. From then on, such deletions share a group. */
 const maxRepeats = 10_000;
-/** Names of one group that are remembered. */
-const maxNames = 1_000_000;
 /** Names may have no order at all: others then share one group. */
 const maxGroups = 1000;
 
+/** After so many seconds, the rate of deletions is their usual one. */
+const usualSeconds = 10;
+/** A second of a burst has so many times the usual keys, and so many more. */
+const [burstFactor, burstKeys] = [5, 50];
+
+const keysOf = ({ accident }: PlacedAccident): number => accident.named ?? 0;
+
+/** Adds the later deletions to the earlier ones. */
+function extend(earlier: PlacedAccident | null, later: PlacedAccident): PlacedAccident {
+  if (earlier === null) return later;
+  earlier.accident.until = later.accident.until;
+  earlier.accident.commands += later.accident.commands;
+  earlier.accident.named = keysOf(earlier) + keysOf(later);
+  earlier.last = later.last;
+  return earlier;
+}
+
+/** Deletions of one pattern without a pause. Expired keys may leave none all day, so a jump of the rate splits them. */
+class Group {
+  readonly names = new Set<string>();
+  readonly #onPart: (part: PlacedAccident) => void;
+  /** The current second, the one before it, and all earlier ones of this part. */
+  #current: PlacedAccident;
+  #previous: PlacedAccident | null = null;
+  #earlier: PlacedAccident | null = null;
+  #rate = { keys: 0, seconds: 0 };
+  /** During a burst: the keys a second before it, and when there were last clearly more. */
+  #burst: { usualKeys: number; until: number } | null = null;
+
+  constructor(first: PlacedAccident, onPart: (part: PlacedAccident) => void) {
+    this.#current = first;
+    this.#onPart = onPart;
+  }
+
+  get until(): number {
+    return this.#current.accident.until;
+  }
+
+  add(deletion: PlacedAccident): void {
+    if (deletion.accident.at - this.#current.accident.at < 1000) extend(this.#current, deletion);
+    else {
+      this.#endSecond();
+      this.#current = deletion;
+    }
+  }
+
+  end(): void {
+    this.#endSecond();
+    this.#onPart(extend(this.#earlier, this.#current));
+  }
+
+  #endSecond(): void {
+    const keys = keysOf(this.#current);
+    if (this.#rate.seconds >= usualSeconds && keys > burstFactor * this.#rate.keys + burstKeys) {
+      // Its first keys may be in the previous second.
+      this.#endPart();
+      this.#burst = { usualKeys: this.#rate.keys, until: this.until };
+      this.#rate = { keys: 0, seconds: 0 };
+    }
+    if (this.#previous !== null) this.#earlier = extend(this.#earlier, this.#previous);
+    const burst = this.#burst;
+    if (burst !== null && keys > 2 * burst.usualKeys + minKeys) burst.until = this.until;
+    else if (burst !== null && (this.#previous?.accident.until ?? 0) - burst.until > maxGapMs) {
+      this.#endPart();
+      this.#rate = { keys: burst.usualKeys, seconds: usualSeconds };
+      this.#burst = null;
+    }
+    this.#previous = this.#current;
+    this.#rate.seconds += 1;
+    this.#rate.keys += (keys - this.#rate.keys) / Math.min(this.#rate.seconds, usualSeconds);
+  }
+
+  #endPart(): void {
+    if (this.#earlier !== null) this.#onPart(this.#earlier);
+    this.#earlier = null;
+  }
+}
+
 /** Finds bursts of deletions among those that belong to every day, and holds only those that still go on. */
 export class Deletions {
-  readonly #groups = new Map<string, PlacedAccident & { names: Set<string> }>();
+  readonly #groups = new Map<string, Group>();
   readonly #onBurst: (burst: PlacedAccident) => void;
   readonly #isEach: boolean;
   #checkedAt = 0;
@@ -34,7 +110,9 @@ export class Deletions {
 
   /** `isEach`: single deletions count too. A key that is deleted again then begins a new group: it had a new value. */
   constructor(onBurst: (burst: PlacedAccident) => void, isEach = false) {
-    this.#onBurst = onBurst;
+    this.#onBurst = (burst) => {
+      if (isEach || keysOf(burst) >= minKeys) onBurst(burst);
+    };
     this.#isEach = isEach;
   }
 
@@ -45,27 +123,35 @@ export class Deletions {
     const pattern = this.#groups.size < maxGroups || this.#groups.has(`${database} ${own}`) ? own : '*';
     const name = `${database} ${pattern}`;
     const names = this.#isEach ? keys.map((key) => key.toString('latin1')) : [];
-    if (this.#repeats < maxRepeats && names.some((each) => this.#groups.get(name)?.names.has(each))) {
+    const known = this.#groups.get(name)?.names;
+    // A lock with the same prefix must not cut a burst into pieces.
+    if (this.#repeats < maxRepeats && known && known.size < minKeys && names.some((each) => known.has(each))) {
       this.#repeats += 1;
       this.#end(name);
     }
-    const group = this.#groups.get(name);
-    if (group === undefined)
-      this.#groups.set(name, {
-        accident: {
-          ...{ kind: 'deleted', at, until: at, database, pattern, commands: 1, named: count, position },
-          ...{ occurrence, keysBefore: null, keysAfter: null },
-        },
-        ...{ first: amongCounts, last: amongCounts, names: new Set(names) },
-      });
-    else {
-      const { accident } = group;
-      accident.until = at;
-      accident.commands += 1;
-      accident.named = (accident.named ?? 0) + count;
-      group.last = amongCounts;
-      if (group.names.size < maxNames) for (const each of names) group.names.add(each);
-    }
+    const deletion: PlacedAccident = {
+      accident: {
+        kind: 'deleted',
+        at,
+        until: at,
+        database,
+        pattern,
+        commands: 1,
+        named: count,
+        position,
+        occurrence,
+        keysBefore: null,
+        keysAfter: null,
+      },
+      first: amongCounts,
+      last: amongCounts,
+    };
+    let group = this.#groups.get(name);
+    if (group === undefined) {
+      group = new Group(deletion, this.#onBurst);
+      this.#groups.set(name, group);
+    } else group.add(deletion);
+    if (group.names.size < minKeys) for (const each of names) group.names.add(each);
   }
 
   end(): void {
@@ -74,15 +160,12 @@ export class Deletions {
   }
 
   #endBefore(at: number): void {
-    for (const [name, { accident }] of this.#groups) if (accident.until < at) this.#end(name);
+    for (const [name, { until }] of this.#groups) if (until < at) this.#end(name);
   }
 
   #end(name: string): void {
-    const group = this.#groups.get(name);
+    this.#groups.get(name)?.end();
     this.#groups.delete(name);
-    if (group === undefined) return;
-    const { names: _, ...burst } = group;
-    if (this.#isEach || (burst.accident.named ?? 0) >= minKeys) this.#onBurst(burst);
   }
 }
 

@@ -94,3 +94,47 @@ it.each([
 ])('%j are %s', (keys, pattern) => {
   expect(patternOf(keys.map((key) => Buffer.from(key)))).toBe(pattern);
 });
+
+/** Each number is the keys of one prefix that are deleted in a second. */
+function burstsOf(perSecond: readonly number[]) {
+  const bursts: Accident[] = [];
+  const deletions = new Deletions(({ accident }) => bursts.push(accident));
+  const same = { database: 0, keys: [Buffer.from('shop:1')], position: null, amongCounts: new Levels().pass(1) };
+  for (const [second, count] of perSecond.entries()) deletions.add({ ...same, at: second * 1000, count });
+  deletions.end();
+  return bursts.map(({ at, named }) => [at / 1000, named]);
+}
+
+it('tells a burst from keys of the same prefix that expire all day', () => {
+  const usual = Array.from({ length: 100 }, () => 5);
+  expect(burstsOf([...usual, 20, 9000, 5, 9000, ...usual, 7000])).toEqual([
+    [0, 500],
+    [100, 18_040],
+    [107, 480],
+    [203, 7005],
+  ]);
+});
+
+it('keeps a long deletion of uneven speed together', () => {
+  expect(burstsOf([1, ...Array.from({ length: 60 }, (_, second) => (second % 7 < 3 ? 300 : 2000))])).toHaveLength(1);
+});
+
+it('does not explain a sudden loss by keys that expire all day', () => {
+  const levels = levelsOf(1000, 1000);
+  const position = levels.pass(1);
+  levels.add({ offset: 3, at: 3000, keys: 0 });
+  const dropsBeside = (until: number) =>
+    levels.drops([{ accident: { at: 0, until, named: 3600 } as Accident, first: position, last: position }]);
+  expect(dropsBeside(3_600_000)).toHaveLength(1);
+  expect(dropsBeside(0)).toEqual([]);
+});
+
+it('keeps a burst together where single ones count, although a lock is deleted again and again', () => {
+  const bursts: Accident[] = [];
+  const deletions = new Deletions(({ accident }) => bursts.push(accident), true);
+  const same = { database: 0, count: 1, position: null, amongCounts: new Levels().pass(1) };
+  for (let at = 0; at < 500; at += 1)
+    deletions.add({ ...same, at, keys: [Buffer.from(at % 50 === 0 ? 'shop:lock' : `shop:${at}`)] });
+  deletions.end();
+  expect(bursts).toMatchObject([{ at: 0, named: 500 }]);
+});

@@ -45,6 +45,14 @@ const keysAt = (count: Count | null, changed: number): number | null =>
 /** How many keys there were just after a command; null: not known. */
 export const keysAfter = ({ next, changed }: CommandPosition): number | null => keysAt(next.count, changed);
 
+/** Whether they removed enough keys in a short time, even at an uneven rate. Keys that expire all day don't. */
+function explain(known: readonly PlacedAccident[], lost: number): boolean {
+  let keys = 0;
+  for (const { accident } of known)
+    keys += accident.named ? accident.named / Math.max(1, (accident.until - accident.at) / suddenMs) : lost;
+  return keys >= lost / 4;
+}
+
 /** How many keys a server had in the course of time. It gets commands and counts in the order of the stream. */
 export class Levels {
   #counts: (KeyCount & Pick<Accident, 'occurrence'> & { index: number })[] = [];
@@ -91,7 +99,12 @@ export class Levels {
       const latest = drops.at(-1);
       if (latest !== undefined && !isApart(latest.until, at))
         Object.assign(latest, { until: each.at, keysAfter: each.keys });
-      else if (!known.some(({ first, last }) => first.index <= each.index && last.index > index))
+      else if (
+        !explain(
+          known.filter(({ first, last }) => first.index <= each.index && last.index > index),
+          lost,
+        )
+      )
         drops.push({
           ...{ kind: 'drop', at, until: each.at, database: null, pattern: null, commands: 0, named: null },
           ...{ occurrence, position: null, keysBefore: top.keys, keysAfter: each.keys },
