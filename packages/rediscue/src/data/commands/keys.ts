@@ -94,6 +94,7 @@ async function viaReplication(
   signal: AbortSignal,
   count: (keys: number) => void,
 ): Promise<KeysReport> {
+  const { database } = target.fact;
   const servers: string[] = [];
   const groups = (await findSources(target, signal)).map((group) => (onlyPrimary ? withoutReplicas(group) : group));
   await assertNoneLost(target, groups, signal);
@@ -110,13 +111,13 @@ async function viaReplication(
   const inspection = await inspectSnapshots(sources, {
     at: Date.now(),
     match,
-    database: target.fact.database,
+    database,
     signal,
     onProgress: count,
   });
   return toReport({
     ...inspection,
-    source: { kind: 'replication', name: target.fact.name, servers },
+    source: { kind: 'replication', name: target.fact.name, ...(database !== null && { database }), servers },
     total: null,
     serverWords: words,
     durationMs: ended(),

@@ -44,6 +44,10 @@ describe('inspectServers', () => {
     expect(total).toBe(20_000);
     expect(keyspace.keys).toBeGreaterThanOrEqual(1000);
     expect(keyspace.keys).toBeLessThan(1200);
+    // The user may read 1,111 keys.
+    await server.call('ACL', 'SETUSER', 'default', 'resetkeys', '~page:2*');
+    const limited = await look([addressOf(server)], { sample: 1000 });
+    expect(limited).toMatchObject({ total: 20 * limited.keyspace.keys, isWhole: false });
   });
 
   it('continues where it was when its connection is cut, and counts no key twice', async () => {

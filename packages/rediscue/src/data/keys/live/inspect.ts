@@ -18,10 +18,10 @@ export interface InspectOptions {
 
 export interface Inspection {
   keyspace: Keyspace;
-  /** Keys that the servers say they have. */
+  /** Keys that the servers say they have, without those that can't be read. */
   total: number;
   servers: { name: string; role: 'primary' | 'replica'; version: string | null; info: ReadonlyMap<string, string> }[];
-  /** No key of these servers was left out, by a pattern or a database. */
+  /** No key of these servers was left out, by a pattern, a database or a missing right. */
   isWhole: boolean;
   notChecked: { what: string; why: string }[];
 }
@@ -42,6 +42,7 @@ export async function inspectServers(groups: readonly Holders[], options: Inspec
     // Without a count, a sample can't be scaled up: all keys are read.
     const sample = parts.some(({ keys }) => keys === null) ? undefined : options.sample;
     const notChecked: Inspection['notChecked'] = [];
+    let hidden = 0;
     for (const { server, database, keys, expires } of parts) {
       await server.select(database);
       // Each part gives as much of the sample as it has of the keys; what is less than one key is left to chance, so
@@ -53,13 +54,15 @@ export async function inspectServers(groups: readonly Holders[], options: Inspec
         if (keys === null) total += 1;
         if (keyspace.keys % 1000 === 0) options.onProgress?.(keyspace.keys, total);
       });
+      if (atMost !== undefined) unseen.hidden = Math.round(unseen.hidden * Math.max(1, (keys ?? 0) / atMost));
+      if (keys !== null) hidden += unseen.hidden;
       notChecked.push(...unseenOf(unseen, `${server.name} database ${database}`));
     }
     return {
       keyspace,
-      total,
+      total: total - hidden,
       servers: servers.map(({ name, role, version, info }) => ({ name, role, version, info })),
-      isWhole: options.match === undefined && parts.length === used.length,
+      isWhole: options.match === undefined && parts.length === used.length && hidden === 0,
       notChecked,
     };
   } finally {

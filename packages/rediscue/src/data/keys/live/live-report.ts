@@ -33,7 +33,12 @@ export async function liveReport(
     notChecked: [...lost.map(({ what, why }) => ({ what, why })), ...inspection.notChecked],
     missingSlots: lost.reduce((sum, { count }) => sum + count, 0),
     memory: inspection.isWhole ? inspection.servers : [],
-    source: { kind: 'server', name, servers: inspection.servers.map((server) => `${server.role} ${server.name}`) },
+    source: {
+      kind: 'server',
+      name,
+      ...(database !== null && { database }),
+      servers: inspection.servers.map((server) => `${server.role} ${server.name}`),
+    },
     // The number of keys that match a pattern is unknown.
     total: sample === undefined || match !== undefined ? null : inspection.total,
     serverWords: serverWords(text, target),

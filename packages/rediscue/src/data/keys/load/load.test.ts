@@ -24,3 +24,10 @@ it('sends a command to the shard of its key, and a flush or a transaction to all
     'FLUSHALL MULTI SET DISCARD XGROUP',
   ]);
 });
+
+it('discards a transaction with a command that it refuses to send', async () => {
+  const only = shard(0, 16_383);
+  const file = Readable.from([Buffer.from('MULTI\nDEL a\nSET a "1\nEXEC\nMULTI\nSET b 1\nEXEC\n')]);
+  await loadCommands(file, [only], new AbortController().signal, () => undefined);
+  expect(only.names.join(' ')).toBe('MULTI DEL DISCARD MULTI SET EXEC');
+});

@@ -31,6 +31,7 @@ class Transaction {
     const name = nameOf(command.words);
     if (reply === 'QUEUED') this.#queued.push(command);
     else if (reply instanceof RedisError) return [{ command, why: reply.text }, ...(name === 'EXEC' ? this.end() : [])];
+    else if (name === 'DISCARD' && command.fault !== null) return this.end();
     else if (name === 'DISCARD') this.#queued = [];
     else if (name === 'EXEC' && Array.isArray(reply)) {
       const queued = this.#queued.splice(0);
@@ -173,14 +174,18 @@ export async function loadCommands(
     bytes = 0;
   };
   let isAstray = false;
+  let faultSinceMulti: string | null = null;
   for await (const commands of readCommands(content))
     for (const command of commands) {
       signal.throwIfAborted();
       done.commands++;
-      const isSelection = nameOf(command.words) === 'SELECT';
+      const name = nameOf(command.words);
+      if (name === 'MULTI') faultSinceMulti = null;
+      const isSelection = name === 'SELECT';
       const fault = faultOf(command, lockout) ?? (isAstray && !isSelection ? "its database can't be selected" : null);
       if (fault !== null) {
         fail({ command, why: fault });
+        faultSinceMulti = fault;
         continue;
       }
       if (isSelection) {
@@ -191,7 +196,9 @@ export async function loadCommands(
         if (refusal !== undefined) fail(refusal);
         continue;
       }
-      batch.push(command);
+      // The server doesn't know that a command is missing, and would run the rest of the transaction.
+      const isIncomplete = name === 'EXEC' && faultSinceMulti !== null;
+      batch.push(isIncomplete ? { ...command, words: ['DISCARD'], fault: faultSinceMulti } : command);
       bytes += command.words.reduce((sum, word) => sum + word.length, 0);
       if (batch.length < batchCommands && bytes < batchBytes) continue;
       await sendBatch();

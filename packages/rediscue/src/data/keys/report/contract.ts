@@ -68,6 +68,7 @@ export const KeysReport = z.object({
   source: z.object({
     kind: z.enum(['server', 'replication', 'snapshot', 'backup']),
     name: z.string().meta({ description: 'Target, file or backup, without secrets.' }),
+    database: count.optional().meta({ description: 'The only database that was read. Absent: all.' }),
     servers: z.array(z.string()).meta({ description: 'Those that were asked.' }),
     at: z.iso.datetime().meta({ description: 'The time of the data.' }),
   }),

@@ -14,7 +14,8 @@ const reportedShare = 0.005;
 const maxRows = 200;
 
 /** The prefixes that grew or shrank between two reports. */
-export function differenceOf(before: KeysReport, after: KeysReport): KeysDifference {
+export function differenceOf(first: KeysReport, second: KeysReport): KeysDifference {
+  const [before, after] = [comparable(first, second), comparable(second, first)];
   const databases = new Set([...before.databases, ...after.databases].map(({ database }) => database));
   const changes = [...databases].flatMap((database) => {
     const [old, now] = [before, after].map(
@@ -35,6 +36,15 @@ export function differenceOf(before: KeysReport, after: KeysReport): KeysDiffere
   };
 }
 
+/** A report without the databases that weren't read for the other one. */
+function comparable(report: KeysReport, { source: { database, name } }: KeysReport): KeysReport {
+  if (database === undefined || report.source.database !== undefined) return report;
+  const databases = report.databases.filter((each) => each.database === database);
+  if (databases.length === report.databases.length) return report;
+  const gap = { what: 'other databases', why: `${name} names only database ${database}` };
+  return { ...report, ...databases.reduce(sum, nothing), databases, notChecked: [...report.notChecked, gap] };
+}
+
 const summary = ({ source, keys, bytes }: KeysReport) => ({ name: source.name, at: source.at, keys, bytes });
 
 function pairs(before: readonly ReportPrefix[], after: readonly ReportPrefix[]): Pair[] {
@@ -51,16 +61,22 @@ type Change = Omit<KeysDifference['prefixes'][number], 'database'>;
 /** A prefix that is at another level now, because others were added beside it, is the same one. */
 function merged(changes: readonly Change[]): Change[] {
   const byPrefix = new Map<string, Change>();
-  for (const change of changes) {
-    const same = byPrefix.get(change.prefix);
-    byPrefix.set(
-      change.prefix,
-      same === undefined
-        ? change
-        : changeOf(change.prefix, sum(same.before, change.before), sum(same.after, change.after)),
-    );
-  }
+  for (const alike of Map.groupBy(changes, ({ prefix }) => prefix.replace(/\d+/g, '*')).values())
+    for (const change of alike) {
+      const { prefix } = alike.find((other) => standsFor(other, change)) ?? change;
+      const { before = nothing, after = nothing } = byPrefix.get(prefix) ?? {};
+      byPrefix.set(prefix, changeOf(prefix, sum(before, change.before), sum(after, change.after)));
+    }
   return [...byPrefix.values()].filter(({ growthBytes, growthKeys }) => growthBytes !== 0 || growthKeys !== 0);
+}
+
+/** One report has only `shop*:`, and the other one `shop1:`, because it has too few shops to count them together. */
+function standsFor(all: Change, one: Change): boolean {
+  const numbers = one.prefix.split(/(\d+|\*)/);
+  return (
+    (all.before.keys + one.after.keys === 0 || all.after.keys + one.before.keys === 0) &&
+    all.prefix.split(/(\d+|\*)/).every((part, index) => part === '*' || part === numbers[index])
+  );
 }
 
 type Size = typeof nothing;

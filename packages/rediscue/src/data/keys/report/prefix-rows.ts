@@ -1,4 +1,5 @@
 import { patternOf } from '../../../diagnose/causes/memory/keyspace-advice.ts';
+import { ttlLimits } from '../ttl-classes.ts';
 import type { KeysReport, ReportKey, ReportPrefix } from './contract.ts';
 
 /** Keys that no other row counts. */
@@ -87,13 +88,17 @@ function split(row: PrefixRow, parts: readonly ReportPrefix[]): PrefixRow[] {
   ];
 }
 
-type Tally = Pick<PrefixRow, 'keys' | 'bytes' | 'withoutExpiry'>;
+type Tally = Pick<PrefixRow, 'keys' | 'bytes' | 'withoutExpiry' | 'longestTtlSeconds'>;
 
 const sumOf = <T>(all: readonly T[], of: (each: T) => number): number => all.reduce((sum, each) => sum + of(each), 0);
+
+/** Any other class of TTLs is an upper limit, which also holds for a part of the keys. */
+const isInOpenClass = ({ longestTtlSeconds }: Tally): boolean => (longestTtlSeconds ?? 0) > (ttlLimits.at(-2) ?? 0);
 
 const without = (row: PrefixRow, parts: readonly Tally[]): PrefixRow => ({
   ...row,
   keys: Math.max(0, row.keys - sumOf(parts, ({ keys }) => keys)),
   bytes: Math.max(0, row.bytes - sumOf(parts, ({ bytes }) => bytes)),
   withoutExpiry: Math.max(0, row.withoutExpiry - sumOf(parts, ({ withoutExpiry }) => withoutExpiry)),
+  longestTtlSeconds: parts.some(isInOpenClass) ? null : row.longestTtlSeconds,
 });

@@ -2,6 +2,8 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { keyNamed } from '../keys.fixture.ts';
 import { Keyspace } from '../keyspace.ts';
+import { differenceOf } from './difference.ts';
+import { toFlameGraph } from './flame-graph/index.ts';
 import { prefixRows, tableRows } from './prefix-rows.ts';
 import { toLongText, toPlanText, toText } from './text.ts';
 import { toReport } from './to-report.ts';
@@ -102,4 +104,35 @@ it('every key is in exactly one row, and a table has no more rows than it may', 
     }),
     { numRuns: 300 },
   );
+});
+
+it("doesn't give the remaining keys the long TTL of another row", () => {
+  const report = reportOn([...many(2000, (id): Key => [`token:${id}`, 50, 999 * day]), ['lock', 50, 1000]]);
+  expect(toText(report, screen)).toMatch(/everything else.* unknown\n/);
+});
+
+it('colours no keys as expiring unless they are known to', () => {
+  expect(toFlameGraph(reportOn([['a', 50, Number.NaN]]))).toContain('<li class="expires">TTL unknown');
+  const lasting = reportOn([...many(4000, (id): Key => [`user:${id}`, 50, undefined, id % 2]), ['small', 50]]);
+  expect(toFlameGraph(lasting)).not.toContain('box some');
+});
+
+describe('differenceOf', () => {
+  it('compares numbered prefixes that only one side counts together', () => {
+    const shops = (count: number) => reportOn(many(count, (id): Key => [`shop${Math.floor(id / 100)}:user:${id}`, 50]));
+    expect(differenceOf(shops(300), shops(310)).prefixes).toMatchObject([{ prefix: 'shop*:user:*', growthKeys: 10 }]);
+    expect(differenceOf(shops(310), shops(300)).prefixes).toMatchObject([{ prefix: 'shop*:user:*', growthKeys: -10 }]);
+    expect(differenceOf(shops(100), shops(300)).prefixes).toHaveLength(2);
+  });
+
+  it("doesn't take databases that one side left out for deleted", () => {
+    const key: Key = ['a', 50, undefined, 3];
+    const one = reportOn([key]);
+    one.source.database = 3;
+    expect(differenceOf(reportOn([key, ['b', 50]]), one)).toMatchObject({
+      before: { keys: 1 },
+      prefixes: [],
+      notChecked: [{ what: 'other databases' }],
+    });
+  });
 });

@@ -21,7 +21,9 @@ export function boxes(report: KeysReport): string {
   const databases = report.databases.map(({ database, prefixes, ...tally }): Box => {
     const name = database === -1 ? 'other databases' : `database ${database}`;
     const parts = prefixes.map((prefix) => boxOf(prefix, ''));
-    const withoutExpiry = prefixes.reduce((sum, prefix) => sum + prefix.withoutExpiry, 0);
+    const sumOf = (count: 'keys' | 'withoutExpiry') => prefixes.reduce((sum, prefix) => sum + prefix[count], 0);
+    // The report leaves small prefixes out.
+    const withoutExpiry = Math.round((tally.keys * sumOf('withoutExpiry')) / (sumOf('keys') || 1));
     return { ...tally, name, label: name, withoutExpiry, longestTtlSeconds: null, types: [], parts };
   });
   const [only] = databases;

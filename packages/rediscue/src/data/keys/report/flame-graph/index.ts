@@ -20,6 +20,7 @@ export function toFlameGraph(report: KeysReport): string {
   const { source, keys, bytes: total, sample } = report;
   const hash = createHash('sha256').update(script).digest('base64');
   const estimate = sample === null ? '' : `, estimated from ${grouped(sample.keys)} random keys`;
+  const hasTtls = report.withoutExpiry.keys === keys || report.lifetimes.some((each) => each.keys > 0);
   const gaps = report.notChecked.map(({ what, why }) => `<p>Not checked: ${escaped(`${what}: ${why}`)}</p>`);
   return `<!doctype html>
 <html lang="en">
@@ -40,7 +41,7 @@ content="default-src 'none'; style-src 'unsafe-inline'; script-src 'sha256-${has
 <section aria-label="Flame graph">
 <div class="tools">
 <ul class="legend"><li class="never">never expires</li><li class="some">some never expire</li>
-<li class="expires">expires</li></ul>
+<li class="expires">${hasTtls ? 'expires' : 'TTL unknown'}</li></ul>
 <input type="search" placeholder="Find a prefix" aria-label="Find a prefix"><button id="all" hidden>Show all</button>
 </div>
 <div class="row" id="graph">${boxes(report)}</div>
