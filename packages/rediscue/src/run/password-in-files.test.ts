@@ -215,3 +215,28 @@ test.each([
 ])('a first password leaves %s with %j whole', async (file, text, added) => {
   expect(await after({ [file]: text }, null)).toEqual(added === null ? {} : { [file]: text + added });
 });
+
+const appService = 'services:\n  app:\n    image: shop:1\n    environment:\n';
+test.each([
+  ['.env', 'REDIS_HOST=localhost\r\nREDIS_PASSWORD=%\r\n'],
+  ['.env', 'REDIS_HOST=localhost\nREDIS_PASSWORD=%  # optional\n'],
+  ['.env', 'REDIS_HOST=localhost\nREDIS_PASSWORD="%" # optional\n'],
+  ['.env', 'REDIS_HOST=localhost\nREDIS_PASS=%\n'],
+  ['compose.yml', `${appService}      REDIS_HOST: redis\n      REDIS_PASSWORD: %\n`],
+  ['compose.yml', `${appService}      - "REDIS_HOST=redis"\n      - "REDIS_PASSWORD=%"\n`],
+])('a first password fills the empty value in %s: %j', async (file, text) => {
+  expect(await after({ [file]: text.replace(/ ?%/, '') }, null)).toEqual({ [file]: text.replace('%', next) });
+});
+
+test.each([
+  'command:\n      - --requirepass\n      - %',
+  `command: redis-server --requirepass \${REDIS_PASSWORD:-%}`,
+  'command: redis-server --user default on >% ~* +@all',
+  'command: redis-server --requirepass %\n    healthcheck:\n      test: ["CMD", "redis-cli", "-a", "%", "ping"]',
+])('a word is replaced in %j, and not inside another value', async (lines) => {
+  const files = (password: string) => ({
+    '.env': `REDIS_URL=redis://:${password}@localhost\nREDIS_ADMIN_PASSWORD=redis-admin\nREDIS_SECRET_FILE=redis.txt\n`,
+    'compose.yml': `services:\n  redis:\n    image: redis\n    ports: ["6379:6379"]\n    ${lines.replaceAll('%', password)}\n`,
+  });
+  expect(await after(files('redis'), 'redis')).toEqual(files(next));
+});

@@ -119,7 +119,7 @@ async function replaceOwn(
   const start = `m${randomBytes(8).toString('hex')}X`;
   for (const draft of drafts)
     draft.lines = draft.lines.map((line, index) =>
-      replaced(line, old, draft.sourcesAt(index), ({ before, ...rest }) => {
+      replaced(line, draft.lines[index - 1] ?? '', old, draft.sourcesAt(index), ({ before, ...rest }) => {
         const marker = `${start}${found.length}X`;
         found.push({ ...rest, before, file: draft.file, line: index + 1, marker });
         return `${before}${marker}`;
@@ -216,6 +216,9 @@ function namesOtherServer(lines: readonly string[], host: string, { fact }: Targ
 /** What comes before a password of Redis, in any format. */
 const nameBefore = /((redis|valkey)[\w.-]*(pass|pwd|auth|secret|token)\w*|requirepass|masterauth)["']?[\s:=,]+["']?$/i;
 
+/** The same in `${PASSWORD:-word}`, `redis-cli -a word`, sentinel.conf and the rules of a user. */
+const syntaxBefore = /(pass\w*:-|-cli\b.*\W(-a|--pass)[\s"',]+|auth-pass\s+\S+\s+"?|\buser\s.*[\s"']>)$/i;
+
 /** A password in a line, with the text before it and all text after it. */
 interface Match {
   before: string;
@@ -228,12 +231,20 @@ interface Match {
  * Calls `replace` wherever a line has the password: a random one anywhere, a word only where a password of Redis or of
  * a URL is. It returns the line up to the end of the password.
  */
-function replaced(line: string, old: string, sources: Sources, replace: (match: Match) => string): string {
+function replaced(
+  line: string,
+  above: string,
+  old: string,
+  sources: Sources,
+  replace: (match: Match) => string,
+): string {
   const isRandom = marks(old) >= 2;
   const isPassword = (before: string, after: string) =>
     isRandom ||
     (before + after).trim() === '' ||
-    nameBefore.test(before) ||
+    // In YAML, the name may be on the line above.
+    nameBefore.test(/^\s*(-|value:)\s+["']?$/.test(before) ? `${above} ` : before) ||
+    syntaxBefore.test(before) ||
     ((sources.some(({ part }) => part === 'password') || /pass|pwd|secret/i.test(before)) &&
       /[:=]\s*["']?$/.test(before) &&
       /^["',;\s]*(#.*)?$/.test(after));
@@ -244,7 +255,8 @@ function replaced(line: string, old: string, sources: Sources, replace: (match: 
     return parts.slice(1).reduce((before, part, index) => {
       const after = [part, ...parts.slice(index + 2)].join(text);
       const isInUrl = /:\/\/[^\s/@:]*:$/.test(before) && after.startsWith('@');
-      const isWhole = !/\w$/.test(before) && !/^\w/.test(after);
+      // `secret-admin` is another password, and `secret.txt` is none.
+      const isWhole = !/\w$/.test(before) && !/^([.-]?\w|!)/.test(after);
       const isMatch = isInUrl || (isWhole && isPassword(before, after));
       return `${isMatch ? replace({ before, text, after, isInUrl }) : `${before}${text}`}${part}`;
     }, parts[0] ?? '');
@@ -253,7 +265,7 @@ function replaced(line: string, old: string, sources: Sources, replace: (match: 
 
 /** `redis://:secret@host` becomes `redis://host`, and a variable becomes empty. */
 const removed = (line: string, user: string, old: string, sources: Sources): string =>
-  replaced(line, old, sources, ({ before, text, isInUrl }) => {
+  replaced(line, '', old, sources, ({ before, text, isInUrl }) => {
     if (!isInUrl) return before;
     const name = /:\/\/([^\s/@:]*):$/.exec(before)?.[1];
     return name && name !== bytes(encodeURIComponent(user)) ? `${before}${text}` : before.slice(0, -1);
@@ -286,11 +298,13 @@ const passwordName = (host: string): string =>
 
 /** The two parts of a line that sets the password of this host to nothing, which Laravel writes as `null`. */
 function emptyPassword(line: string, host: string): { before: string; after: string } | null {
-  const [, before, name, after = ''] =
-    /^(\W*(?:export\s+)?([\w.-]+)["']?\s*[=:]\s*["']?)(?:\(?(?:null|empty)\)?)?(["']?\s*|(?<=null)\s+#.*\s*)$/i.exec(
-      line,
+  const end = line.search(/(\s+#.*)?\r?$/);
+  const [, before, name, closing] =
+    /^(\W*(?:export\s+)?([\w.-]+)["']?\s*[=:]\s*["']??)(?:\(?(?:null|empty)\)?)?(["']?\s*)$/i.exec(
+      line.slice(0, end),
     ) ?? [];
-  return before === undefined || /[#;/]/.test(before) || name !== passwordName(host) ? null : { before, after };
+  if (before === undefined || /[#;/]/.test(before) || ![name, `${name}WORD`].includes(passwordName(host))) return null;
+  return { before: before.replace(/:$/, ': '), after: `${closing}${line.slice(end)}` };
 }
 
 /** A text as the bytes of its file. */
