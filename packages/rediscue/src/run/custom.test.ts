@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { customRunbook } from './custom.ts';
+import { runErrors } from './errors.ts';
 import { defineRunbook, type PresentCause, type Situation } from './runbook.ts';
 
 const about = { minutes: 1, owner: 'platform team', reviewed: '2026-12-21' };
@@ -35,4 +36,10 @@ test('it must reach every node of a cluster if one of its steps must', () => {
   const settings = { ...about, what: 'Help', steps: [{ runbook: 'stop-it' }] };
   expect(customRunbook('help', settings, [{ ...included, isForEveryNode: true }]).isForEveryNode).toBe(true);
   expect(customRunbook('help', settings, [included]).isForEveryNode).toBeUndefined();
+});
+
+test('a first step that has nothing to do does not stop the others', async () => {
+  const done = { ...included, parameters: {}, plan: () => Promise.reject(runErrors.alreadySo({ what: 'it is so' })) };
+  const settings = { ...about, what: 'Help', steps: [{ runbook: 'stop-it' }, { run: 'true', check: 'true' }] };
+  expect((await customRunbook('help', settings, [done]).plan(situation as Situation, {})).operations).toHaveLength(1);
 });

@@ -1,4 +1,5 @@
 import { parseDuration } from '../common/duration.ts';
+import { isRediscueError } from '../common/errors.ts';
 import type { RunbookSettings } from '../config/schema/index.ts';
 import type { CauseCode } from '../diagnose/causes/catalogue.ts';
 import { runErrors } from './errors.ts';
@@ -47,13 +48,21 @@ export const customRunbook = (
           why: `${included.name}, a step of ${name}, ${wrong}`,
           right: 'Check your runbooks: rediscue run lint',
         });
-      parts.push(await included.plan({ ...situation, causes: situation.causesFor(included) }, step.with ?? {}));
+      try {
+        const part = await included.plan({ ...situation, causes: situation.causesFor(included) }, step.with ?? {});
+        parts.push({ ...part, included: [included.name, ...(part.included ?? [])] });
+      } catch (error) {
+        // All steps are planned now. After an earlier one, it may no longer be so.
+        if (parts.length > 0 || !isRediscueError(error) || error.code !== runErrors.table.alreadySo.code) throw error;
+        if (step === settings.steps.at(-1)) throw error;
+      }
     }
     return {
       title: settings.what,
       operations: parts.flatMap(({ operations }) => operations),
       notes: parts.flatMap(({ notes = [] }) => notes),
       unsaved: parts.flatMap(({ unsaved = [] }) => unsaved),
+      included: parts.flatMap(({ included = [] }) => included),
     };
   },
 });

@@ -88,7 +88,7 @@ export const runErrors = defineErrors({
     exit: 2,
     when: 'A run can only be continued or undone on the Redis that it was started for.',
     say: ({ id, target }: { id: string; target: string }) => `${id} is about ${target}`,
-    hint: 'Name the same Redis, or leave out --target.',
+    hint: 'Name the same Redis with --target.',
   },
   failed: {
     code: 'run/program-failed',

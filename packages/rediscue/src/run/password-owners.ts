@@ -53,7 +53,7 @@ type Declared = ProjectModel['programs'][number];
 const urlStart = /([a-z][\w+.-]*):\/\/([^\s/@:]*):$/i;
 
 /** All names of this machine are one. */
-function addressKey(address: string): string {
+export function addressKey(address: string): string {
   const [, host = '', port = '6379'] = /^\[?(.*?)\]?(?::(\d+))?$/.exec(address.toLowerCase()) ?? [];
   return `${isOwnMachine(host) || isHostOfContainers(host) ? 'localhost' : host}:${port}`;
 }

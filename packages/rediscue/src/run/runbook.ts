@@ -52,6 +52,8 @@ export interface Plan {
   warnings?: readonly string[];
   /** Changes to files that no step can make, so that a restart undoes the run. It exits with 1 then. */
   unsaved?: readonly string[];
+  /** Names of the runbooks whose steps it has. */
+  included?: readonly string[];
 }
 
 export interface Runbook<Made extends Plan = Plan> {

@@ -84,7 +84,7 @@ async function declaredTarget(
 }
 
 /** One server, or one group of them: any node of a cluster and any Sentinel leads to all of it. */
-function isSame({ fact }: Target, { fact: other }: Target): boolean {
+export function isSame({ fact }: Target, { fact: other }: Target): boolean {
   if (fact.kind !== other.kind || fact.path !== other.path || fact.primaryName !== other.primaryName) return false;
   const [some, others] = [comparable(fact.addresses), comparable(other.addresses)].map((each) => each.map(addressText));
   return fact.kind === 'server'

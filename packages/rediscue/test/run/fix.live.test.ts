@@ -76,6 +76,7 @@ describe.runIf(can('namespaces'))('a fix of files, as a run', () => {
 
   test('after another change of the file, nothing is done', async () => {
     const { plan } = await save();
+    expect(await run('--plan', plan ?? '', '--yes', '--confirm-within', '1m')).toMatchObject({ status: 2 });
     writeFileSync(join(folder, '.env'), `# one more line\r\n${content(wrong)}`);
     expect(await run('--plan', plan ?? '', '--yes')).toMatchObject({
       status: 3,

@@ -75,6 +75,14 @@ test('the plan warns before a primary starts empty under a full replica, and no 
   expect(stdout.replaceAll(/\s+/g, ' ')).toContain('its replica 127.0.0.1:6402 then deletes');
   const { stderr } = await plan('--automatic');
   expect(stderr).toContain('can lose data here');
+  const own =
+    "{ what: Start, owner: us, reviewed: '2026-12-21', fits: [process/not-running], steps: [{ runbook: restart-redis }] }";
+  writeFileSync(
+    join(primary.folder, 'rediscue.yaml'),
+    `${targets}\nwatch: { runbooks: [ours] }\nrunbooks: { ours: ${own} }\n`,
+  );
+  expect((await plan('--automatic')).stderr).toContain('ours can lose data here');
+  expect((await plan('--automatic', '--save-plan')).status).toBe(2);
 });
 
 /** How `systemctl --user` finds the manager. */

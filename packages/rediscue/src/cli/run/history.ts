@@ -26,8 +26,10 @@ export async function runHistory(
   return { status: 0, stdout: `${[head, ...lines].join('\n')}\n` };
 }
 
-const resultText = ({ record, document }: PastRun): string =>
-  record.isRefused ? 'undo refused' : document.outcome.replace('-', ' ');
+function resultText({ record, document: { outcome, can } }: PastRun): string {
+  if (record.isRefused) return 'undo refused';
+  return outcome === 'undone' && can.includes('undo') ? 'undo incomplete' : outcome.replace('-', ' ');
+}
 
 export const agoText = ({ startedAt }: RunRecord): string =>
   `${age(Math.max(0, (Date.now() - Date.parse(startedAt)) / 1000))} ago`;

@@ -26,6 +26,11 @@ export async function runRun(
       });
     return show(await runSavedPlan({ ...request, ...consent, plan }, world));
   }
+  if (automatic && (runbook !== undefined || set.length > 0 || savePlan || consent.confirmWithinMs !== undefined))
+    throw errors.conflictingOptions({
+      options: '--automatic and a runbook, --set, --save-plan or --confirm-within',
+      why: 'It chooses a runbook itself, and runs it at once. To see its plan, use --dry-run.',
+    });
   if (automatic) return show(await runAutomatic(request, world));
   if (runbook === undefined) return runList(options, world);
   return show(await runRunbook({ ...request, ...consent, runbook, words, set, savePlan }, world));

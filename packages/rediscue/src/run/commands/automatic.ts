@@ -40,7 +40,8 @@ export async function runAutomatic(
 async function harmlessRun(runbook: Runbook, surveyed: ProjectSurvey, context: RunContext): Promise<AnyRun> {
   const run = await planAnyRun(runbook, surveyed, {}, context);
   const deletes = run.plan.operations.some((operation) => describe(operation).effect === 'destructive');
-  if (!deletes && !surveyed.causes.some(({ losing }) => losing.includes(runbook.name))) return run;
+  const names = [runbook.name, ...(run.plan.included ?? [])];
+  if (!deletes && !surveyed.causes.some(({ losing }) => losing.some((name) => names.includes(name)))) return run;
   throw runErrors.notPossible({
     why: `${runbook.name} ${deletes ? 'deletes data' : 'can lose data here'}, so a person has to start it`,
     instead: `rediscue run ${runbook.name}`,

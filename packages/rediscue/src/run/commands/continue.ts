@@ -2,6 +2,7 @@ import { join } from 'node:path';
 import { hasConsent } from '../../common/consent.ts';
 import { similarWords } from '../../common/nearest-word.ts';
 import { printable } from '../../common/printable.ts';
+import { dropRebuilt } from '../backup-source.ts';
 import { describe } from '../bind.ts';
 import type { RunDocument } from '../contract.ts';
 import { presentRun, runDocument } from '../document.ts';
@@ -46,7 +47,23 @@ export async function undoRun(request: UndoRequest, context: RunContext): Promis
   const target = await targetOf(record, again, context);
   using _ = lockProject(runs, record.id);
   using journal = reopen(record, runs, 'undo');
-  return await undoJournal(journal, target, request, context);
+  const ended = await undoJournal(journal, target, request, context);
+  if (!isInEffect(ended.record)) await tidy(journal);
+  else if (record.outcome === 'undone') ended.document.notes.push(...wayPast(record, runs));
+  return ended;
+}
+
+/** An undo that fails again may never work, as after a change by hand. Without an ID, each one means this run. */
+function wayPast({ id, startedAt }: RunRecord, runs: string): string[] {
+  const earlier = readRuns(runs).find(
+    (each) => each.startedAt < startedAt && runDocument(each, false).can.includes('undo'),
+  );
+  return earlier ? [`To leave ${id} as it is, and undo the change before it: rediscue undo ${earlier.id}`] : [];
+}
+
+/** An interrupted restore has kept the data that it needs to go on. */
+async function tidy({ record, folder }: Journal): Promise<void> {
+  if (record.runbook === 'restore-backup') await dropRebuilt(folder);
 }
 
 /** The steps that have changed something, or may have. */
@@ -88,7 +105,9 @@ export async function resumeRun(request: UndoRequest, context: RunContext): Prom
   const target = await targetOf(record, again, context);
   using _ = lockProject(runs, id);
   using journal = reopen(record, runs);
-  return await performRun(journal, target, { ...request, target: again }, context);
+  const ended = await performRun(journal, target, { ...request, target: again }, context);
+  if (ended.ending.outcome === 'done') await tidy(journal);
+  return ended;
 }
 
 /** Asks a run to stop after its present step. Throws `run/nothing-to-do`. */

@@ -99,6 +99,11 @@ async function askAndDo(
   context: RunContext,
   saved?: string,
 ): Promise<RunResult> {
+  if (options.confirmWithinMs !== undefined)
+    throw errors.conflictingOptions({
+      options: 'fix and --confirm-within',
+      why: "A fix is undone at once if it doesn't help. Later, use `rediscue undo`.",
+    });
   // Only a person knows whether another port is meant: a saved plan names it, and `--yes` alone doesn't.
   const isAgreed = options.yes && (saved !== undefined || !('port' in question));
   const answer = isAgreed || ((await options.ask?.({ kind: 'fix', plan })) ?? null);

@@ -1,4 +1,5 @@
-import { isRediscueError } from '../../common/errors.ts';
+import { errors, isRediscueError } from '../../common/errors.ts';
+import { printable } from '../../common/printable.ts';
 import { loadConfig } from '../../config/load.ts';
 import { isSentinel } from '../../diagnose/causes/live/reach.ts';
 import type { TargetView } from '../../diagnose/causes/view.ts';
@@ -7,7 +8,7 @@ import type { RunbooksDocument } from '../contract.ts';
 import { type Listed, withFileFix } from '../file-fix.ts';
 import type { RunContext } from './contract.ts';
 import { prepareRunbooks } from './prepare.ts';
-import { causesFor, type ProjectSurvey, survey } from './survey.ts';
+import { causesFor, meantBy, type ProjectSurvey, survey } from './survey.ts';
 
 /** Every runbook of the project, without a diagnosis. */
 export async function allRunbooks({ folder }: RunContext): Promise<RunbooksDocument> {
@@ -32,13 +33,18 @@ export async function listRunbooks(
   context: RunContext,
 ): Promise<RunbookList> {
   const { runbooks } = await prepareRunbooks(true, context);
+  const { named, reported } = meantBy(target);
   // The list is there without a Redis, too.
-  const found = await survey(target ?? null, context).catch((error: unknown) => {
+  const { causes, all } = await survey(named, context).catch((error: unknown) => {
     if (target !== undefined || !isRediscueError(error) || error.code !== 'diagnose/no-target') throw error;
     return { causes: [], all: { targets: [] } };
   });
+  const isMeant = (name: string | null) => reported === null || name === null || name === reported;
+  const targets = all.targets.filter(({ name }) => isMeant(name));
+  if (reported !== null && targets.length === 0) throw errors.noTarget({ masked: printable(reported) });
+  const found = { causes: causes.filter((cause) => isMeant(cause.target)) };
   const fitting = withFileFix(runbooks).filter((runbook) => causesFor(runbook, found).length > 0);
-  const about = { problems: problems(fitting, found), targets: targetsIn(found.all) };
+  const about = { problems: problems(fitting, found), targets: targetsIn({ targets }) };
   return {
     document: runbooksDocument(runbooks, fitting, about),
     mainProblems: mainOf(found.causes.filter(({ summary }) => about.problems.includes(summary))),

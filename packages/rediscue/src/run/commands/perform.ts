@@ -16,7 +16,14 @@ const recheckDelayMs = 1500;
 
 /** A run that changes a file makes it newer than its server. */
 const ofFiles: readonly string[] = ['config/change-not-applied', 'config/drift'];
-const ofRefusedWrites: readonly string[] = ['replication/not-enough-replicas', 'memory/full-noeviction'];
+const ofRefusals: readonly string[] = [
+  'replication/not-enough-replicas',
+  'memory/full-noeviction',
+  'auth/command-denied',
+  'auth/key-denied',
+  'auth/channel-denied',
+  'auth/user-disabled',
+];
 
 export interface PerformOptions extends RunCallbacks {
   /** As it was named now: the journal has no password. */
@@ -159,7 +166,7 @@ async function harm(
   if (ending.outcome !== 'done') return `${clean(ending.why ?? 'A step failed').replace(/\.$/, '')}.`;
   const harms = ending.verdict.harms.filter(isHarm);
   if (harms.length > 0) return harms.map(({ summary }) => summary).join(' ');
-  const accepted = acceptsErrors ? [...ofFiles, ...ofRefusedWrites] : ofFiles;
+  const accepted = acceptsErrors ? [...ofFiles, ...ofRefusals] : ofFiles;
   const problems = async () => {
     const causes = await presentCauses(record, target, context);
     return causes.filter(

@@ -46,16 +46,16 @@ export async function planRights(request: RightsRequest, context: RunContext): P
 
 /** Plans a change of rights, asks, and makes it. If nothing was begun, the outcome of the plan says why. */
 export async function changeRights(request: RightsRequest, context: RunContext): Promise<EndedRun | RightsPlan> {
-  const { dryRun = false, disconnect = false } = request;
+  const { dryRun = false, disconnect = false, breaksClients = false } = request;
   const { named } = meantBy(request.target);
   await prepareChange(dryRun, context);
   // Before clients are watched: a diagnosis logs in as the application, too.
   const { causes } = dryRun ? { causes: [] } : await survey(named, context);
   const found = await planned(request, context);
   const { change, target } = found;
-  const operations = stepsFor(change, { disconnect, watchSeconds });
+  const operations = stepsFor(change, { disconnect, watchSeconds: breaksClients ? 0 : watchSeconds });
   // If the user's connections are closed on purpose, it is intended that it can't log in.
-  const isWanted = (what: string) => request.breaksClients || (disconnect && what === 'login');
+  const isWanted = (what: string) => breaksClients || (disconnect && what === 'login');
   if (change.servers.some(({ effect }) => effect.losses.some(({ what }) => !isWanted(what))))
     return planOf(found, 'refused');
   if (operations.length === 0) return planOf(found, 'unneeded');
@@ -72,7 +72,8 @@ export async function changeRights(request: RightsRequest, context: RunContext):
   ];
   const title = `Change the rights of ${[request.user, ...request.rules].map(quoted).join(' ')}`;
   const run = { runbook, plan: { title, operations }, target, before, causes: [] };
-  return beginRun(run, { named, by: 'person' }, { ...request, before }, context);
+  const acceptsErrors = breaksClients || (disconnect && change.servers.every(({ effect }) => !effect.to.isOn));
+  return beginRun(run, { named, by: 'person' }, { ...request, before, acceptsErrors }, context);
 }
 
 /** Undoes a change of rights, by default the last one. */

@@ -3,10 +3,12 @@ import { weekMs } from '../../common/duration.ts';
 import { durationOf } from '../../common/duration-option.ts';
 import { errors, isRediscueError } from '../../common/errors.ts';
 import { printable } from '../../common/printable.ts';
+import { isSame as isSameRedis, oneTarget } from '../../stack/one-target.ts';
 import { runErrors } from '../errors.ts';
 import { removeOldPasswords } from '../library/remove-old-passwords.ts';
 import { rotatePasswords } from '../library/rotate-passwords.ts';
 import { holderOf } from '../lock.ts';
+import { addressKey } from '../password-owners.ts';
 import { type RunRecord, readRuns, runsOf } from '../records.ts';
 import { type Patience, setPatience } from '../rotation/patience.ts';
 import { confirmSaved } from '../rotation/saved-by-hand.ts';
@@ -67,21 +69,39 @@ export async function rotate(request: RotateRequest, context: RunContext): Promi
   return resumeRun({ ...request, run: earlier.id }, context);
 }
 
-/** The last rotation, if it stopped before its end and is about the same users and servers. */
+/** The last rotation of the same users and servers, if it stopped before its end. */
 async function unfinished(users: readonly string[], named: string | undefined, context: RunContext) {
   const runs = runsOf(context.folder);
   if (holderOf(runs) !== null) return null;
   const about = [rotatePasswords.name, removeOldPasswords.name];
-  const last = readRuns(runs).find(({ runbook }) => about.includes(runbook));
-  if (last?.runbook !== rotatePasswords.name || last.isUndoing) return null;
-  if (last.outcome !== null && last.outcome !== 'stopped') return null;
-  const target = await targetOf(last, named, context).catch((error: unknown) => {
-    if (isRediscueError(error)) return null;
-    throw error;
-  });
-  const meant = users.length === 0 ? [target?.credentials.username ?? 'default'] : users;
-  return target !== null && isSame(meant, usersOf(last)) ? last : null;
+  const all = readRuns(runs).filter(({ runbook }) => about.includes(runbook));
+  for (const [index, each] of all.entries()) {
+    if (each.runbook !== rotatePasswords.name || each.isUndoing || (each.outcome ?? 'stopped') !== 'stopped') continue;
+    const logins = loginsOf(each);
+    if (all.slice(0, index).some((later) => loginsOf(later).some((login) => logins.includes(login)))) continue;
+    const target = await targetOf(each, named, context).catch(ifUnknown);
+    if (target === null) continue;
+    if (named === undefined && each.named !== null) {
+      // Without a name, the project's own Redis is meant, if it has one.
+      const own = await oneTarget(undefined, context).catch(ifUnknown);
+      if (own === null ? index > 0 : !isSameRedis(own, target)) continue;
+    }
+    if (isSame(users.length === 0 ? [target.credentials.username ?? 'default'] : users, usersOf(each))) return each;
+  }
+  return null;
 }
+
+function ifUnknown(error: unknown): null {
+  if (isRediscueError(error)) return null;
+  throw error;
+}
+
+/** Each user on each server whose password a run changes. */
+const loginsOf = ({ operations }: RunRecord): string[] =>
+  operations.flatMap(({ input }) => {
+    const { servers = [], users = [] } = input as { servers?: string[]; users?: string[] };
+    return users.flatMap((user) => servers.map((server) => `${user} ${addressKey(server)}`));
+  });
 
 const isSame = (some: readonly string[], others: readonly string[]): boolean =>
   [...new Set(some)].toSorted().join(' ') === [...others].toSorted().join(' ');

@@ -64,6 +64,6 @@ export async function targetOf(
   if (found !== undefined && again === undefined && named !== null && name.includes('***') && !hasPassword(found))
     throw runErrors.noPassword({ id, target: name });
   if (found !== undefined) return found;
-  if (again !== undefined) throw runErrors.otherTarget({ id, target: name });
+  if (targets.length > 0) throw runErrors.otherTarget({ id, target: name });
   throw errors.noTarget({});
 }

@@ -4,7 +4,7 @@ import { runErrors } from '../errors.ts';
 import { setPasswords } from '../operations/set-passwords.ts';
 import { withdrawPasswords } from '../operations/withdraw-passwords.ts';
 import { hashOf, newCredentials } from '../passwords.ts';
-import { type RunRecord, readRuns, runsOf } from '../records.ts';
+import { readRuns, runsOf } from '../records.ts';
 import { isVouchedFor } from '../rotation/saved-by-hand.ts';
 import { defineRunbook, type Situation } from '../runbook.ts';
 import { textsOf } from '../server.ts';
@@ -73,27 +73,31 @@ export const removeOldPasswords = defineRunbook({
  * a person who said so.
  */
 function savedByRotation({ project, target }: Situation, user: string): string[] {
-  const last = lastRotation(project);
+  const last = lastRotation(project, user, (password) => password === target.credentials.password);
   if (last === undefined) return [];
   const folder = join(runsOf(project), last.id);
-  const password = newCredentials(folder).find(({ username }) => username === user)?.password;
-  if (password !== target.credentials.password) return [];
   const input = last.operations[0]?.input as { servers?: string[]; savedInProject?: string[] } | undefined;
   return [...(input?.savedInProject ?? []), ...(input?.servers ?? []).filter((name) => isVouchedFor(folder, name))];
 }
 
-const lastRotation = (project: string): RunRecord | undefined =>
-  readRuns(runsOf(project)).find(({ runbook, outcome }) => runbook === 'rotate-passwords' && outcome !== 'undone');
+/** The last one that gave the user such a password. Later ones may be about other users or servers. */
+function lastRotation(project: string, user: string, isMeant: (password: string) => boolean) {
+  const runs = runsOf(project);
+  for (const { id, runbook, outcome, operations } of readRuns(runs)) {
+    if (runbook !== 'rotate-passwords' || outcome === 'undone') continue;
+    const password = newCredentials(join(runs, id)).find(({ username }) => username === user)?.password;
+    if (password && isMeant(password)) return { id, operations, password };
+  }
+  return undefined;
+}
 
 /** What the application has may be the old password, where no file of the project gives it one. */
 function refuseNewer(hashes: readonly string[], { project, target }: Situation): void {
-  const runs = runsOf(project);
-  const last = lastRotation(project);
-  const changed = last === undefined ? [] : newCredentials(join(runs, last.id));
-  const newer = changed.find(({ username }) => username === (target.credentials.username ?? 'default'))?.password;
-  if (newer == null || newer === target.credentials.password || !hashes.includes(hashOf(newer))) return;
+  const { username, password } = target.credentials;
+  const last = lastRotation(project, username ?? 'default', (each) => hashes.includes(hashOf(each)));
+  if (last === undefined || last.password === password) return;
   throw runErrors.notPossible({
     why: 'the application still has the old password',
-    instead: `Give it the new one first. It is in .rediscue/runs/${last?.id}`,
+    instead: `Give it the new one first. It is in .rediscue/runs/${last.id}`,
   });
 }

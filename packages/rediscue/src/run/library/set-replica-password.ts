@@ -42,7 +42,7 @@ export const setReplicaPassword = defineRunbook({
             : `${printable(server)} is no known replica that has lost its primary`,
         instead: "A primary doesn't list replicas that can't log in. Give the URL of the replica with --target.",
       });
-    const parts: Required<Omit<Plan, 'title' | 'warnings'>>[] = [];
+    const parts: Required<Pick<Plan, 'operations' | 'notes' | 'unsaved'>>[] = [];
     for (const at of replicas) parts.push(await planFor(at, file, accepted === 'yes', situation));
     return {
       title: `Let ${replicas.map(({ subject }) => subject).join(' and ')} log in to the primary`,

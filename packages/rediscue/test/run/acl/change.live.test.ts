@@ -112,6 +112,8 @@ test('what a connected client uses is refused, with client, command and key', as
   expect(refused.stdout).toContain("rediscue acl plan app resetkeys '~shop:*' '~queue:*' +lpush");
   expect(await Promise.all(servers().map(rights))).toEqual(before);
   expect(mailer.failed).toEqual([]);
+  await document(0, 'apply', 'app', ...rules, '--observe', '0s', '--yes', '--break-clients');
+  expect(await rights(primary)).toContain('-lpush');
 });
 
 test('a subscriber that listens since yesterday keeps its channel', async () => {

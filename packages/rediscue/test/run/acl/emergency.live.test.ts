@@ -52,3 +52,34 @@ test('every idle client is named and counted, also those that share a name', asy
   expect(stdout).toContain('253 connected clients use');
   expect(stdout).toContain('Clients: worker (250 connections), billing, mailer, search');
 });
+
+test("the app's own user keeps its new password, and stays switched off", async () => {
+  await using world = new World();
+  const { server, login } = await start(world);
+  const admin = world.secret();
+  await server.call('ACL', 'SETUSER', 'admin', 'on', `>${admin}`, '~*', '+@all');
+  await server.call('ACL', 'SETUSER', 'metrics', 'on', `>${world.secret()}`, '+info');
+  const address = `127.0.0.1:${server.port}`;
+  const environment = {
+    REDIS_URL: `redis://importer:${login.password}@${address}`,
+    REDIS_ADMIN_URL: `redis://admin:${admin}@${address}`,
+  };
+  const run = (...words: string[]) => runCommand(world, ['run', ...words, '--yes'], { environment });
+  for (const user of ['importer', 'metrics']) await run('rotate-passwords', user);
+  expect((await run('remove-old-passwords')).stderr).toContain('still has the old password');
+  const words = 'acl apply importer off --disconnect --observe 0s --yes'.split(' ');
+  expect(await runCommand(world, words, { environment })).toMatchObject({ status: 0 });
+  expect(String(await server.call('ACL', 'LIST'))).toContain('user importer off');
+});
+
+test('each Redis has its own unfinished rotation', { timeout: 120_000 }, async () => {
+  await using world = new World();
+  const [other, own] = [await start(world), await start(world)];
+  for (const { server, login } of [own, other]) await server.client(login);
+  const rotate = async (...words: string[]) =>
+    JSON.parse((await own.acl('rotate', 'importer', '--wait', '0s', '--yes', '--json', ...words)).stdout);
+  const target = ['--target', `redis://127.0.0.1:${other.server.port}`];
+  expect(await rotate(...target)).toMatchObject({ id: 'rotate-passwords-1', outcome: 'stopped' });
+  expect(await rotate()).toMatchObject({ id: 'rotate-passwords-2' });
+  expect(await rotate(...target)).toMatchObject({ id: 'rotate-passwords-1' });
+});
