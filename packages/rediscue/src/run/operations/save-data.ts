@@ -53,6 +53,7 @@ export const saveData = defineOperation('save-data', Input, {
         why: `${server} has restarted since the plan was made, and may have lost data`,
         instead: 'Check it first: rediscue diagnose',
       });
+    await running.refusePlanted();
     await running.call(command);
     const info = await whenOver([busy, scheduled]);
     if (info.get(status) === 'ok') return `The ${name} of ${server} is new`;
