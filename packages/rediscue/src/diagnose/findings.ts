@@ -6,6 +6,7 @@ import { sparingOwnReplicas } from './causes/fixes/full-replicas.ts';
 import { forMac } from './causes/fixes/on-mac.ts';
 import { stacksWay } from './causes/fixes/own-stack.ts';
 import { clustersWay } from './causes/fixes/pods.ts';
+import { keepingSkippedLog } from './causes/persistence/skipped-log.ts';
 import { withoutIntrudersFile } from './causes/security/save-place.ts';
 import type { EndpointView, ProjectView, TargetView } from './causes/view.ts';
 import { answersOf, type CauseAnswer, isFinding } from './detect.ts';
@@ -58,6 +59,8 @@ export function detectAll(facts: Facts, project: ProjectView, causes: readonly C
             : says.remedies;
         const fixes = target && remedies ? remedies.map((remedy) => targetsWay(remedy, target)) : says.remedies;
         const isMac = facts.platform === 'darwin';
+        const servers = endpoint ? [endpoint] : about;
+        const safe = fixes && keepingSkippedLog(fixes, servers);
         return {
           key,
           cause,
@@ -72,7 +75,7 @@ export function detectAll(facts: Facts, project: ProjectView, causes: readonly C
           isEntry: endpoint?.isEntry ?? true,
           isLocal: about.some(isLocal),
           isRead,
-          found: fixes ? { ...says, remedies: isMac ? forMac(fixes, endpoint ? [endpoint] : about) : fixes } : says,
+          found: safe ? { ...says, remedies: isMac ? forMac(safe, servers) : safe } : says,
           evidence: cite(says.evidence, name, endpoint?.subject ?? null),
         };
       },

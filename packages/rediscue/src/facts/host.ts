@@ -219,6 +219,8 @@ export const DataFact = z.object({
       unusedParts: z.array(FileCheck).optional(),
       written: WrittenLog.optional(),
       unread: z.array(UnreadLog).optional(),
+      /** A log that is turned off, has data, and was last written before the running server started. */
+      skipped: UnreadLog.omit({ isContinued: true }).optional(),
       flushed: Flushed.optional(),
       snapshotKeys: SnapshotKeys.optional(),
     })

@@ -3,6 +3,7 @@ import { canRewrite } from '../../diagnose/causes/fixes/server.ts';
 import type { EndpointView } from '../../diagnose/causes/view.ts';
 import { sumOfReported } from '../../facts/info.ts';
 import { runErrors } from '../errors.ts';
+import { refuseSkippedLog } from '../guard/skipped-log.ts';
 import { saveData } from '../operations/save-data.ts';
 import { setConfig } from '../operations/set-config.ts';
 import { defineRunbook } from '../runbook.ts';
@@ -47,13 +48,16 @@ export const enablePersistence = defineRunbook({
           lasting: true,
         }),
       ]),
-      notes: servers
-        .filter((at) => canRewrite(at) === false)
-        .map(
-          ({ subject }) =>
-            `${subject} can't change its own configuration. Add \`appendonly yes\` where it is started, or a restart ` +
-            'turns this off again.',
-        ),
+      notes: [
+        ...new Set(servers.flatMap(refuseSkippedLog)),
+        ...servers
+          .filter((at) => canRewrite(at) === false)
+          .map(
+            ({ subject }) =>
+              `${subject} can't change its own configuration. Add \`appendonly yes\` where it is started, or a ` +
+              'restart turns this off again.',
+          ),
+      ],
     };
   },
 });

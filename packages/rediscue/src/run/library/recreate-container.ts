@@ -6,6 +6,7 @@ import { unappliedPort } from '../../diagnose/causes/network/unapplied-port.ts';
 import type { EndpointView } from '../../diagnose/causes/view.ts';
 import { EngineClient } from '../engine-client.ts';
 import { runErrors } from '../errors.ts';
+import { refuseSkippedLog } from '../guard/skipped-log.ts';
 import { replaceContainer } from '../operations/containers/replace-container.ts';
 import { heldBy, heldText } from '../operations/processes/held.ts';
 import { defineRunbook, type Situation } from '../runbook.ts';
@@ -65,6 +66,7 @@ export async function replacement(
     ...(volume === null ? [] : [`with its data in the volume ${volume.name}`]),
   ];
   const appends = composeProgram(at, container)?.setting('appendonly');
+  if (appends?.toLowerCase() === 'yes') refuseSkippedLog(at);
   return replaceContainer({
     engine,
     id: container.id,

@@ -18,6 +18,7 @@ import { shellLine } from '../../diagnose/fixes/shell.ts';
 import { stackIn } from '../../stack/owner.ts';
 import { EngineClient } from '../engine-client.ts';
 import { runErrors } from '../errors.ts';
+import { refuseSkippedLog } from '../guard/skipped-log.ts';
 import type { Operation } from '../operation.ts';
 import { runContainer } from '../operations/containers/run-container.ts';
 import { restartServer } from '../operations/processes/restart-server.ts';
@@ -161,6 +162,7 @@ function refuseOldRole(at: EndpointView, project: string): void {
 /** A start finds its data where its file says. */
 function refuseOtherFiles(at: EndpointView): void {
   const other = otherStart(at);
+  if (other?.kind === 'log') refuseSkippedLog(at);
   if (other?.kind === 'files')
     throw runErrors.notPossible({
       why: `${other.file} sets \`${other.setting}\`, and the data of ${at.subject} is in ${other.live}`,

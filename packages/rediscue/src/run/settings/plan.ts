@@ -6,6 +6,7 @@ import { shellLines } from '../../diagnose/fixes/shell.ts';
 import { kindText } from '../../facts/server-kind.ts';
 import { parseConfig } from '../../redis/index.ts';
 import { runErrors } from '../errors.ts';
+import { refuseSkippedLog } from '../guard/skipped-log.ts';
 import { readRuns, runsOf } from '../records.ts';
 import type { Plan, PresentCause, Situation } from '../runbook.ts';
 import { type AskedSetting, askedSettings } from './asked.ts';
@@ -39,6 +40,11 @@ export async function planSettings(situation: Situation, text: string, mayDelete
       why: deletes.map(({ text: why }) => why.replace(/\.$/, '')).join(', and '),
       instead: 'If you can lose these keys, add --accept-data-loss. See what uses the memory: rediscue keys',
     });
+  const replaced = servers
+    .filter(({ settings }) =>
+      settings.some(({ name, from, to }) => name === 'appendonly' && from !== to && to === 'yes'),
+    )
+    .flatMap(({ at }) => refuseSkippedLog(at));
   const names = listed(asked.map(({ name }) => name));
   const everywhere = everyOne(servers);
   const { operations, byHand, unsaved } = await stepsFor(servers, mayDelete, situation);
@@ -62,6 +68,7 @@ export async function planSettings(situation: Situation, text: string, mayDelete
     notes: [
       ...effects.map(({ text: effect }) => effect),
       ...problemTexts(problems, effects),
+      ...new Set(replaced),
       ...alsoSaved(servers),
       ...byHand,
       ...left,

@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs';
+import { appendFileSync, readFileSync, utimesSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { eventually, type Server, startReplicated, startServer, World } from '../../../../../testbed/index.ts';
 import { runCommand } from '../../run.ts';
@@ -46,4 +46,31 @@ test('`appendonly yes` is saved only once the append-only file has the data', as
   await eventually('it is saved', () => /^appendonly yes/m.test(readFileSync(file, 'utf8')));
   expect(await client.info('aof_rewrite_in_progress')).toBe('0');
   expect(await applying).toMatchObject({ status: 0 });
+});
+
+test.each([
+  ['""', true],
+  ['3600 1', false],
+])('after a restart that turned the log off, with save %s, it is the only copy: %s', async (save, isOnlyCopy) => {
+  await using world = new World();
+  const server = await startServer(world, { config: { save } });
+  const client = await server.client();
+  await client.call('CONFIG', 'SET', 'appendonly', 'yes');
+  await eventually('it is written', async () => (await client.info('aof_rewrite_in_progress')) === '0');
+  await client.call('SET', 'order', 'paid');
+  // The log must be older than the next start.
+  await client.call('DEBUG', 'SLEEP', '1.1');
+  await server.stop('SIGTERM');
+  await server.start();
+  const environment = { REDIS_URL: `redis://127.0.0.1:${server.port}` };
+  const file = (await (await server.client()).info('config_file')) ?? '';
+  appendFileSync(file, '\nappendonly yes\n');
+  utimesSync(file, new Date(), new Date(Date.now() + 10_000));
+  const { stdout } = await runCommand(world, ['diagnose', '--json'], { environment });
+  expect(stdout.includes("didn't load")).toBe(isOnlyCopy);
+  expect(/redis-cli [^"]*SET appendonly yes/.test(stdout)).toBe(!isOnlyCopy);
+  for (const words of ['config plan appendonly=yes', 'run enable-persistence --yes']) {
+    const { status, stderr } = await runCommand(world, words.split(' '), { environment });
+    expect([status, stderr.includes('would replace')]).toEqual([isOnlyCopy ? 3 : 0, isOnlyCopy]);
+  }
 });

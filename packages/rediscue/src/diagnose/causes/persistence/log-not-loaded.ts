@@ -4,6 +4,8 @@ import { defineCause, type EndpointView } from '../define.ts';
 import { dataOf, fileOf } from '../example-servers.ts';
 import { type Action, administer, fix, run, start } from '../fixes/index.ts';
 import { appendOnlyOn, atLeast } from '../live/index.ts';
+import { otherStart } from './next-start.ts';
+import { skippedLog } from './skipped-log.ts';
 
 type UnreadLog = NonNullable<NonNullable<DataFact['appendOnly']>['unread']>[number];
 
@@ -95,13 +97,29 @@ export default defineCause({
   detection:
     'The append-only file was created at the last start, although older files with commands were there: in the same ' +
     'folder without a manifest that names them, or under another name and in use until a day before. Files that are ' +
-    'named as copies do not count.',
+    'named as copies do not count. It is a warning if the server started with `appendonly no` beside an append-only ' +
+    'file from the last week, and no snapshot had that data.',
   advice:
     'Copy the files first. Then start the server with the manifest that belongs to them. If you start without the ' +
     'old data on purpose, move the old files elsewhere.',
   source: 'measured on 7.0.15: without a manifest, the server starts empty and appends to an old file of the same name',
   needs: ['info'],
   detect: (at) => {
+    const skipped = skippedLog(at);
+    if (skipped?.isRecent)
+      return {
+        summary:
+          `${at.subject} started with \`appendonly no\`, and didn't load ${skipped.file} (${bytes(skipped.bytes)}). ` +
+          '`CONFIG SET appendonly yes` would replace that data.',
+        evidence: ['data', 'info'],
+        where: { file: skipped.file },
+        // It may be off on purpose, unless its file turns it on.
+        ...(otherStart(at)?.kind !== 'log' && { severity: 'warning' as const }),
+        remedies: fix(
+          'If you need it, back up the newer keys, stop the server, and start it with `appendonly yes`. If not, ' +
+            'move it away',
+        ),
+      };
     const log = at.get('data')?.appendOnly;
     const unread = log?.unread ?? [];
     const [first] = unread;

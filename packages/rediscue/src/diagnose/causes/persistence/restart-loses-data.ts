@@ -5,6 +5,7 @@ import { dataOf } from '../example-servers.ts';
 import { administer, canRewrite, edit, fix, infoLines } from '../fixes/index.ts';
 import { keyCounts } from '../live/index.ts';
 import { type OtherStart, otherStart, otherStartText } from './next-start.ts';
+import { skippedLog } from './skipped-log.ts';
 
 const after = { foundBy: 'arguments', modifiedAt: '2026-11-19T08:00:00.000Z' } as const;
 const fileWith = (appendonly: string) =>
@@ -56,7 +57,8 @@ export default defineCause({
   detect: (at) => {
     const { keys = 0 } = keyCounts(at) ?? {};
     const other = keys === 0 || at.info('loading') === '1' ? null : otherStart(at);
-    if (other === null) return null;
+    // That restart is the fix of persistence/log-not-loaded.
+    if (other === null || (other.kind === 'log' && skippedLog(at)?.isRecent)) return null;
     const { kind, file, setting, live, place } = other;
     const all = keys === 1 ? 'its only key' : `all ${plural(keys, 'key')}`;
     const isOld = kind === 'replica' || (kind === 'log' && at.get('data')?.appendOnly?.present);

@@ -16,7 +16,7 @@ import { type Identity, may } from './access.ts';
 import { flushIn } from './flushed-log.ts';
 import { mountOf, mountsOf, realPathIn } from './mounts.ts';
 import { snapshotInLog } from './snapshot-in-log.ts';
-import { unreadLogs } from './unread-logs.ts';
+import { logBefore, unreadLogs } from './unread-logs.ts';
 import { writtenLog } from './written-log.ts';
 
 export interface DataSearch {
@@ -232,6 +232,8 @@ async function appendOnly(
     search.appendOnly === false && mayReplaceSnapshot
       ? await Promise.all(found.parts.map((part) => asServerSees(search, whole, { ...part, file: inner(part.file) })))
       : [];
+  const startedMs = (search.pid === null ? null : statOf(search.pid)?.startedAtMs) ?? search.startedMs;
+  const skipped = search.appendOnly === false && startedMs !== undefined ? logBefore(found, startedMs) : null;
   return {
     present: found.present,
     manifest: found.manifest === null ? null : inner(found.manifest),
@@ -250,6 +252,7 @@ async function appendOnly(
     ),
     ...(unusedParts.length > 0 && { unusedParts }),
     ...(used?.written && { written: used.written }),
+    ...(skipped && { skipped: { ...skipped, file: inner(skipped.file) } }),
     ...(flushed && { flushed }),
     ...(snapshotKeys && { snapshotKeys }),
     ...(used && used.unread.length > 0 && { unread: used.unread.map((log) => ({ ...log, file: inner(log.file) })) }),

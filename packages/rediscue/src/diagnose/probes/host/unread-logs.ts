@@ -1,9 +1,9 @@
 import { readdir, readFile, stat } from 'node:fs/promises';
-import { basename, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { dayMs } from '../../../common/duration.ts';
 import { linkOf, namesIn, processIds, procPath } from '../../../common/os/proc.ts';
 import type { DataFact } from '../../../facts/index.ts';
-import type { FileCheck } from '../../../redis/rdb/index.ts';
+import type { AofCheck, FileCheck } from '../../../redis/rdb/index.ts';
 import type { LogNames } from './written-log.ts';
 
 type UnreadLog = NonNullable<NonNullable<DataFact['appendOnly']>['unread']>[number];
@@ -54,10 +54,24 @@ export async function unreadLogs(names: LogNames, parts: readonly FileCheck[], s
     ...(await Promise.all((await otherLogs(names)).map((file) => unread(file, since - recentMs, bornAt)))),
   ];
   const logs = found.filter((each) => each !== null);
-  const hasData = ({ file, bytes }: UnreadLog) => !file.endsWith('.rdb') || bytes > emptyBytes;
   // A small base is no sign of data by itself, but it may have a few keys, and a new manifest needs it.
   return logs.some(hasData) ? logs.filter((log) => hasData(log) || besides.includes(log.file)) : [];
 }
+
+/** The file or folder of a log that is turned off, if it has data from before the server's start. */
+export function logBefore({ manifest, parts }: AofCheck, startedAtMs: number): Omit<UnreadLog, 'isContinued'> | null {
+  const [first] = parts;
+  const writtenMs = Math.max(...parts.map(({ modifiedAt }) => Date.parse(modifiedAt ?? '')));
+  if (first === undefined || !parts.some(hasData) || !(writtenMs < startedAtMs + slackMs)) return null;
+  return {
+    file: manifest === null ? first.file : dirname(manifest),
+    bytes: parts.reduce((sum, { bytes }) => sum + bytes, 0),
+    modifiedAt: new Date(writtenMs).toISOString(),
+  };
+}
+
+const hasData = ({ file, bytes }: Pick<UnreadLog, 'file' | 'bytes'>): boolean =>
+  bytes > (file.endsWith('.rdb') ? emptyBytes : 0);
 
 const isEmpty = ({ keys, bytes }: FileCheck): boolean => (keys === null ? bytes < emptyBytes : keys === 0);
 

@@ -1,0 +1,22 @@
+import { bytes } from '../../common/bytes.ts';
+import { skippedLog } from '../../diagnose/causes/persistence/skipped-log.ts';
+import type { EndpointView } from '../../diagnose/causes/view.ts';
+import { runErrors } from '../errors.ts';
+
+/**
+ * For a plan that turns on the append-only file of a running server. Throws `run/not-possible` if that replaces one
+ * that may be the only copy. Returns a note if its folder can't be seen.
+ */
+export function refuseSkippedLog(at: EndpointView): string[] {
+  const log = skippedLog(at);
+  if (log !== null)
+    throw runErrors.notPossible({
+      why: `this would replace ${log.file} (${bytes(log.bytes)}), which ${at.subject} didn't load when it started`,
+      instead:
+        'If you need that data, back up the newer keys, stop the server, and start it with `appendonly yes`.\n' +
+        'If not, move it away, and run this again.',
+    });
+  return at.get('data')?.state === 'ok' && at.get('data')?.writableByUs !== false
+    ? []
+    : ['This replaces any older append-only file. If keys are missing since a restart, copy that file first.'];
+}
