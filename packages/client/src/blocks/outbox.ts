@@ -41,7 +41,7 @@ export class Outbox {
     this.#latest.set(name, write);
     try {
       await send();
-      if (this.#latest.get(name) === write) this.#remove(name);
+      if (this.#latest.get(name) === write) this.remove(name);
     } catch (error) {
       if (!(error instanceof RedisUnavailable)) throw error;
       const next = policy(error);
@@ -90,7 +90,7 @@ export class Outbox {
         if (error instanceof RedisUnavailable) throw error;
         process.emitWarning(`Redis refused a write that had waited: ${(error as Error).message}`, 'RediscueWarning');
       }
-      if (this.#waiting.get(name) === write) this.#remove(name);
+      if (this.#waiting.get(name) === write) this.remove(name);
     }
     if (refusal) throw refusal;
   }
@@ -103,7 +103,7 @@ export class Outbox {
       const fault = { ...cause.fault, cause: `${cause.fault.cause} ${waiting} for it.` };
       throw new RedisUnavailable({ fault, since: performance.now(), cause, mayHaveRun: cause.mayHaveRun });
     }
-    this.#remove(name);
+    this.remove(name);
     this.#waiting.set(name, write);
     const slot = this.#slotOf(name);
     this.#queues.set(slot, (this.#queues.get(slot) ?? new Map()).set(name, write));
@@ -111,7 +111,8 @@ export class Outbox {
     this.#flushLater();
   }
 
-  #remove(name: string): void {
+  /** Drops the pending write under this name. */
+  remove(name: string): void {
     this.#bytes -= sizeOf(name, this.#waiting.get(name));
     if (this.#waiting.delete(name)) this.#queues.get(this.#slotOf(name))?.delete(name);
   }

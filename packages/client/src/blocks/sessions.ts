@@ -178,6 +178,8 @@ export class Sessions<T> {
     const trustedUntil = performance.now() + this.#trustMs;
     const copy: Copy = { text, until, storedUntil, trustedUntil: before?.trustedUntil ?? trustedUntil, wasRead: false };
     const store = this.#keys.writer(key, text, until);
+    // An earlier touch that still waits would replace this TTL.
+    this.#outbox.remove(`${key}:touch`);
     let attempts = 0;
     let isStored: boolean | undefined;
     await this.#outbox.write(key, text, policy, async () => {

@@ -151,3 +151,16 @@ test('trustMemory limits how long a session is accepted without Redis', async ()
   await eventually('Redis is back', async () => (await limited.get('idle')) === 2);
   expect([await never.get('a'), await never.get('b')]).toEqual([null, null]);
 });
+
+test.each(openers)('%s: a touch that has waited leaves the TTL of a later change', async (_, open) => {
+  const server = await startServer(world);
+  const [redis, admin] = [open(world, server.port), open(world, server.port)];
+  const sessions = createSessions(redis, { ttl: '1m' });
+  await sessions.set('a', 1);
+  await ask(admin, 'CONFIG', 'SET', 'min-replicas-to-write', '1');
+  await sessions.touch('a');
+  await ask(admin, 'CONFIG', 'SET', 'min-replicas-to-write', '0');
+  await sessions.set('a', 2, '30d');
+  expect(await sessions.get('a')).toBe(2);
+  expect(Number(await ask(admin, 'TTL', 'session:{a}'))).toBeGreaterThan(60);
+});
