@@ -28,5 +28,10 @@ export async function settleLossOf(target: Target, signal: AbortSignal): Promise
 export function settleLossIn(data: string): void {
   const folder = dirname(dirname(data));
   const stack = readState<Stack>(layout(folder).stack);
-  if (stack?.nodes.some((node) => layout(folder).member(node).data === data)) acceptLoss(folder);
+  // Other tools have a stack.json too.
+  if (
+    Array.isArray(stack?.nodes) &&
+    stack.nodes.some((node) => node?.name && layout(folder).member(node).data === data)
+  )
+    acceptLoss(folder);
 }
