@@ -4,7 +4,8 @@ import { reportedFixes } from '../../reported-fixes.ts';
 import { projectView } from '../../view.ts';
 import fatalDirective from '../config/fatal-directive.ts';
 import type { Cause } from '../define.ts';
-import { configFileOf, deadServer } from '../example-servers.ts';
+import { logOf } from '../example-parts.ts';
+import { configFileOf, dataOf, deadServer } from '../example-servers.ts';
 import { type EndpointExample, exampleFacts } from '../examples.ts';
 import nothingListening from '../network/nothing-listening.ts';
 import portTaken from '../network/port-taken.ts';
@@ -44,6 +45,14 @@ test('a primary that may come back with less says so', () => {
     title: expect.stringContaining('may have newer data'),
     risk: 'destructive',
   });
+});
+
+test.each([
+  [['saved', 'shutdown-by-user'], 'destructive'],
+  [['shutdown-by-user', 'saved'], 'safe'],
+] as const)('after %j, the start of a primary is %s', (kinds, risk) => {
+  const log = logOf('shutdown', ...kinds.map((kind) => ({ kind, text: kind })));
+  expect(fixesOf(nothingListening as Cause, { ...deadWith('save 900 1'), log, data: dataOf() })[0]?.risk).toBe(risk);
 });
 
 test('a primary with an append-only file, or with empty replicas, is just started', () => {

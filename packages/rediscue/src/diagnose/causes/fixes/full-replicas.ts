@@ -8,6 +8,7 @@ import {
   isWatched,
   isWithoutCopy,
   keyCounts,
+  lastEvent,
   roleOf,
   sourceOf,
   standsAt,
@@ -41,7 +42,9 @@ export function dataAtStart(at: EndpointView): 'all' | 'none' | 'unknown' {
   const isUnsaved = declared ? savesNothing(declared) : /^("")?$/.test(directive(at, 'save') ?? 'default');
   // It loads a snapshot that was saved by hand.
   if (isUnsaved) return data?.snapshot?.state === 'ok' ? 'unknown' : 'none';
-  return at.get('log')?.ended === 'shutdown' && data?.snapshot?.state === 'ok' ? 'all' : 'unknown';
+  // SHUTDOWN NOSAVE is an orderly stop too, but leaves an older snapshot.
+  const hasSaved = lastEvent(at, 'shutdown-by-user', 'shutdown-by-signal', 'saved')?.kind === 'saved';
+  return at.get('log')?.ended === 'shutdown' && hasSaved && data?.snapshot?.state === 'ok' ? 'all' : 'unknown';
 }
 
 const warningFor = (replica: EndpointView, isEmpty: boolean): string =>

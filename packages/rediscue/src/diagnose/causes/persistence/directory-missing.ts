@@ -198,6 +198,15 @@ export default defineCause({
           data: dataOf(),
         },
       },
+      {
+        name: 'a file is in the place of appendonlydir',
+        facts: {
+          info: { value: { aof_last_bgrewrite_status: 'err' } },
+          config: { value: { values: { dir: '/var/lib/redis' } } },
+          log: logOf('ready', { kind: 'aof-directory-failed', text: 'Not a directory', detail: { errno: 'ENOTDIR' } }),
+          data: dataOf(),
+        },
+      },
       { name: 'the folder exists', facts: { data: dataOf() } },
       {
         name: 'a cache that needs no folder',

@@ -75,12 +75,17 @@ function startByFile(at: EndpointView): OtherStart | null {
   if (log && loadsLog) return otherIn(file, 'log', 'appendonly', log.file, log.live);
   // It also saves a snapshot when it stops, if it has save points.
   if (log && at.config('save')?.trim() === '') return otherIn(file, 'no-log', 'appendonly', log.file, log.live);
-  if (!isChanged) return null;
+  const isOfFile = (name: string) => !commandOf(at)?.includes(`--${name}`);
   const folder = at.get('data')?.configured;
-  if (folder !== undefined) return otherIn(file, 'files', 'dir', folder, at.config('dir') ?? 'another folder');
+  if (isChanged && folder !== undefined && isOfFile('dir'))
+    return otherIn(file, 'files', 'dir', folder, at.config('dir') ?? 'another folder');
+  // CONFIG SET may have renamed the snapshot. A name that is not a snapshot's is the sign of an intruder.
+  const mayBeRenamed =
+    !loadsLog && (at.config('enable-protected-configs') ?? 'no') !== 'no' && at.config('dbfilename')?.endsWith('.rdb');
+  if (!isChanged && !mayBeRenamed) return null;
   for (const name of loadsLog ? ['appendfilename', 'appenddirname'] : ['dbfilename']) {
     const [wanted, live] = [directive(at, name), at.config(name)];
-    if (wanted !== undefined && live !== undefined && wanted !== live)
+    if (wanted !== undefined && live !== undefined && wanted !== live && isOfFile(name))
       return otherIn(file, 'files', name, wanted, live);
   }
   return null;

@@ -47,7 +47,8 @@ export default defineCause({
     'The configuration file of a primary that has keys sets `appendonly yes`, but the server runs without an ' +
     'append-only file. Or the running server writes only an append-only file, and neither that file nor its ' +
     'command sets `appendonly yes`. Or `dir`, `dbfilename`, `appendfilename` or `appenddirname` were changed in the ' +
-    'file since the start. Or it makes the server a replica, and no Sentinel would change that.',
+    'file since the start, or `dbfilename` on a server with `enable-protected-configs`. Or the file makes the server ' +
+    'a replica, and no Sentinel would change that.',
   advice:
     'Do not restart the server. `CONFIG SET appendonly yes` lets it write all its data into the append-only file. ' +
     'Names and folders can only be changed while it is stopped: move its files, too.',
@@ -61,7 +62,10 @@ export default defineCause({
     if (other === null || (other.kind === 'log' && skippedLog(at)?.isRecent)) return null;
     const { kind, file, setting, live, place } = other;
     const all = keys === 1 ? 'its only key' : `all ${plural(keys, 'key')}`;
-    const isOld = kind === 'replica' || (kind === 'log' && at.get('data')?.appendOnly?.present);
+    const isOld =
+      kind === 'replica' ||
+      (kind === 'log' && at.get('data')?.appendOnly?.present) ||
+      ((kind === 'no-log' || kind === 'unset') && at.get('data')?.snapshot?.keys);
     return {
       summary:
         `A restart of ${at.subject} ${isOld ? `replaces ${all} with other data` : `loses ${all}`}: ` +
@@ -143,6 +147,21 @@ export default defineCause({
         },
       },
       {
+        name: 'CONFIG SET renamed the snapshot',
+        facts: {
+          ...running('no'),
+          config: {
+            value: { values: { appendonly: 'no', dbfilename: 'shop.rdb', 'enable-protected-configs': 'yes' } },
+          },
+          configFile: configFile([['dbfilename', 'dump.rdb']], { foundBy: 'info' }),
+        },
+      },
+      {
+        name: 'an old snapshot is still there',
+        says: 'with other data',
+        facts: { ...running('yes', ''), configFile: fileWith('no'), data: dataOf() },
+      },
+      {
         name: 'a replica became a primary by hand, and redis.conf was not changed',
         says: 'is a primary',
         facts: {
@@ -152,6 +171,15 @@ export default defineCause({
       },
     ],
     good: [
+      {
+        name: 'the command line names the folder',
+        facts: {
+          ...running('no'),
+          process: serverProcess({ arguments: ['redis-server', 'redis.conf', '--dir', '/var/lib/redis'] }),
+          configFile: configFile([['dir', '/mnt/new']], after),
+          data: dataOf({ configured: '/mnt/new' }),
+        },
+      },
       {
         name: 'redis.conf says `replicaof NO ONE`',
         facts: { ...running('no'), configFile: configFile([['replicaof', 'NO', 'ONE']], { foundBy: 'arguments' }) },

@@ -120,6 +120,9 @@ function reasonOf(at: EndpointView): { reason: SaveReason; event?: LogEvent } {
   if (event !== undefined) {
     if (event.kind === 'fork-failed') return { reason: 'fork', event };
     const reason = reasons[event.detail.errno ?? ''];
+    // A server can't name a folder that was deleted. So the line is about a path inside it.
+    if (reason === 'directory' && at.config('dir') && at.get('data')?.state === 'ok')
+      return { reason: 'unknown', event };
     if (reason !== undefined) return { reason, event };
     if (event.kind === 'save-killed') return { reason: 'unknown', event };
   }
