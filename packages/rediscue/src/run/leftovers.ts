@@ -1,6 +1,7 @@
 import { readdir, readFile, stat } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { z } from 'zod';
+import { linkOf, namesIn, procPath } from '../common/os/proc.ts';
 import { readManifest } from '../redis/rdb/index.ts';
 import { runErrors } from './errors.ts';
 
@@ -13,6 +14,13 @@ export const sizeOfAll = (items: DiskItems): number => items.reduce((sum, { byte
 /** Files that a save, a rewrite or a copy from the primary fills, and renames at its end. */
 const temporary = /^temp-(\d+(\.\d+)?\.rdb|rewriteaof-(bg-)?\d+\.aof)$/;
 
+/** Another server may save into the same folder. The last number of the name is the process that writes the file. */
+function isAbandoned(name: string): boolean {
+  if (!temporary.test(name)) return false;
+  const open = procPath(name.match(/\d+/g)?.at(-1) ?? '', 'fd');
+  return !namesIn(open)?.some((each) => linkOf(join(open, each))?.endsWith(`/${name}`));
+}
+
 /** Parts of an append-only file, as its manifest names them. */
 const part = /\.\d+\.(base|incr)\.(rdb|aof)$/;
 
@@ -21,7 +29,7 @@ const part = /\.\d+\.(base|incr)\.(rdb|aof)$/;
  * the append-only file that its manifest doesn't name. Only right while nothing is being saved.
  */
 export async function leftoversIn(folder: string, manifest: string | null): Promise<DiskItems> {
-  const names = (await readdir(folder)).filter((name) => temporary.test(name)).map((name) => join(folder, name));
+  const names = (await readdir(folder)).filter(isAbandoned).map((name) => join(folder, name));
   return sized([...names, ...(manifest === null ? [] : await unnamedParts(manifest))]);
 }
 
@@ -34,7 +42,7 @@ async function unnamedParts(manifest: string): Promise<string[]> {
   // Servers with different values of `appendfilename` may share the folder.
   const isOwnPart = (name: string) => part.test(name) && name.replace(part, '.manifest') === basename(manifest);
   return all
-    .filter((name) => temporary.test(name) || (isOwnPart(name) && !named.has(name)))
+    .filter((name) => isAbandoned(name) || (isOwnPart(name) && !named.has(name)))
     .map((name) => join(folder, name));
 }
 

@@ -56,7 +56,7 @@ test('a plan is refused with what has changed since, and nothing is done', async
   await fillMemory(client, 'order');
   expect(await run('--plan', plan, '--yes')).toMatchObject({
     status: 3,
-    stderr: expect.stringMatching(/maxmemory of \S+ is 9(\.0)? MiB now, no longer 8(\.0)? MiB/),
+    stderr: expect.stringMatching(/maxmemory of \S+ is 9(\.0)? MiB now, neither the old value \(8(\.0)? MiB/),
   });
   await client.call('FLUSHALL');
   expect((await run('--plan', plan, '--yes')).stderr).toMatch(/this problem is gone/);

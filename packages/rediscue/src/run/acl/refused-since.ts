@@ -1,7 +1,7 @@
 import { withoutTokens } from '../../common/key-tokens.ts';
 import { isOwnName, ourAddressesIn } from '../../diagnose/probes/server/own-traces.ts';
 import { type AclLogLine, parseAclLog, parseCommandTable } from '../../redis/index.ts';
-import type { Rights } from './rights.ts';
+import { type Rights, rightsOf } from './rights.ts';
 import type { AclServer } from './server.ts';
 import { tryRights } from './trial.ts';
 import type { CommandTable, Use } from './use.ts';
@@ -39,13 +39,17 @@ export async function refusedSince(
 async function wasAllowed(
   server: AclServer,
   before: Rights,
-  { reason, object }: AclLogLine,
+  { reason, object, username }: AclLogLine,
   table: CommandTable,
 ): Promise<boolean> {
   const uses = usesFor(reason, object);
   // A refused key says nothing about commands.
   const { refusals } = await tryRights(server, before, reason === 'command' ? [] : ['+@all'], uses, table);
-  return refusals.includes(null);
+  const allowed = uses.filter((_, index) => refusals[index] === null);
+  if (reason === 'command' || allowed.length === 0 || allowed.length === uses.length) return allowed.length > 0;
+  // The log doesn't say whether a key was read or written. What is still allowed was not refused.
+  const now = await rightsOf(server, username);
+  return (await tryRights(server, now, ['+@all'], allowed, table)).refusals.some((refusal) => refusal !== null);
 }
 
 /** Commands that need what was refused, and nothing else. */

@@ -3,6 +3,7 @@ import { startServer, World } from '../../../../../testbed/index.ts';
 import { parseCommandTable, type Reply } from '../../redis/index.ts';
 import { refusalBy } from './evaluate.ts';
 import { rulesAllowing } from './propose.ts';
+import { refusedSince } from './refused-since.ts';
 import type { AclServer } from './server.ts';
 import { tryRights } from './trial.ts';
 import { type Use, usesOf } from './use.ts';
@@ -23,7 +24,7 @@ test('a trial and the compared rules refuse what the server refuses', async ({ s
     for (const words of list) replies.push(await admin.call(...words));
     return replies;
   };
-  const at = { name: 'server', all } as unknown as AclServer;
+  const at = { name: 'server', all, call: (...words: string[]) => admin.call(...words) } as unknown as AclServer;
   const table = parseCommandTable((await admin.call('COMMAND')) as Reply) ?? new Map();
   if (!table.has('sort_ro')) skip();
   const uses = (await usesOf(at, commands, table)) as Use[];
@@ -42,5 +43,13 @@ test('a trial and the compared rules refuse what the server refuses', async ({ s
       ).toEqual([works, works]);
     }
   }
+  // A write to a key that was read-only before is no new refusal.
+  const readOnly = { isOn: true, rules: ['%R~a', '+@all'] };
+  await admin.call('ACL', 'SETUSER', 'app', 'resetkeys', '%R~a');
+  await admin.call('ACL', 'LOG', 'RESET');
+  await (await server.client(login)).refusal('SET', 'a', '1');
+  expect(await refusedSince(at, 'app', readOnly, 0)).toBeNull();
+  await admin.call('ACL', 'SETUSER', 'app', 'resetkeys');
+  expect(await refusedSince(at, 'app', readOnly, 0)).toMatch('refused the key a');
   expect(rulesAllowing([{ what: 'key', object: '*', command: 'sort' }])).toEqual(['%R~*']);
 });

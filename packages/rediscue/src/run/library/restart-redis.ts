@@ -119,11 +119,21 @@ export async function restartOf(
   });
 }
 
-/** If nobody can log in, nobody can make it save its data: then its file has to say that it does. */
+/** If nobody can log in, nobody can make it save its data: then its file and options have to say that it does. */
 function refuseForgetful(at: EndpointView): void {
   const file = at.get('configFile');
-  const points = directive(at, 'save');
-  const isSaved = directive(at, 'appendonly') === 'yes' || points === undefined || !/^("")?$/.test(points);
+  const options = [runningContainer(at)?.command, at.get('process')?.arguments].flatMap((words = []) =>
+    words.join(' ').toLowerCase().split(' --').slice(1),
+  );
+  const setting = (name: string) =>
+    options
+      .findLast((each) => each.split(' ')[0] === name)
+      ?.slice(name.length)
+      .trim() ?? directive(at, name);
+  const points = setting('save');
+  const hasPoints = points === undefined || !/^(""|'')?$/.test(points);
+  const isSaved =
+    setting('appendonly') === 'yes' || (hasPoints && !/nosave/i.test(setting('shutdown-on-sigterm') ?? ''));
   if (file?.readable && isSaved) return;
   throw runErrors.notPossible({
     why: `nobody can log in to ${at.subject}, and it may not save its data when it stops`,

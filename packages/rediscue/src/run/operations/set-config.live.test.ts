@@ -63,6 +63,6 @@ test('a value that somebody has chosen meanwhile stays, and an undo deletes no k
   await client.call('FLUSHALL');
   await client.call('CONFIG', 'SET', 'maxmemory', '3mb');
   const choose = async () => void (await client.call('CONFIG', 'SET', 'maxmemory', '50mb'));
-  await expect(doAndUndo(raise(), choose, nothing)).rejects.toThrow(/is 50 MiB now/);
+  await expect(doAndUndo(raise(), choose, nothing)).rejects.toThrow(/is 50 MiB now, .* new one \(100 MiB\)/);
   client.close();
 });

@@ -141,7 +141,8 @@ async function stateOfOne({ name, from, to }: Input['settings'][number], at: Run
   if (now !== null && isSameValue(name, now, to)) return { is: 'after' };
   if (now !== null && isSameValue(name, now, from)) return { is: 'before' };
   const value = now === null ? 'unknown' : shown(name, now);
-  return { is: 'changed', what: `${name} of ${at.name} is ${value} now, no longer ${shown(name, from)}` };
+  const expected = `neither the old value (${shown(name, from)}) nor the new one (${shown(name, to)})`;
+  return { is: 'changed', what: `${name} of ${at.name} is ${value} now, ${expected}` };
 }
 
 /** All at once, or none; before 7.0, CONFIG SET takes one setting. */

@@ -1,5 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
+import { canonicalName } from '../../common/known-directives.ts';
 import { splitWords } from '../../redis/index.ts';
 import { hashOf, newPassword, type PasswordSource, passwordFileOf, writePrivately } from '../passwords.ts';
 import { followerOf, savePasswords, type UnwrittenFile } from '../save-passwords.ts';
@@ -73,7 +74,7 @@ export async function saveOrEdit(
     });
     // A primary whose file has no `masterauth` had none to lose.
     const needsAuth =
-      info.get('role') === 'slave' || (lines?.some(([keyword]) => keyword?.toLowerCase() === 'masterauth') ?? true);
+      info.get('role') === 'slave' || (lines?.some((words) => settingOf(words) === 'masterauth') ?? true);
     return [
       ...(each.hasUsers ? users.map((user) => userEdit(lines, wanted(user), each)) : []),
       ...(follower !== null && !each.isAclFile && needsAuth
@@ -127,12 +128,15 @@ function linesOf(text: string | null, { isAclFile }: Pick<UnwrittenFile, 'isAclF
   return lines?.some(([keyword]) => keyword?.toLowerCase() === 'include') ? null : lines;
 }
 
+/** Valkey writes `masterauth` as `primaryauth`. */
+const settingOf = ([keyword = '']: readonly string[]): string => canonicalName(keyword.toLowerCase());
+
 function settingEdit(lines: Lines, name: string, { password, where }: Wanted): Pick<Edit, 'has' | 'todo'> {
-  const index = lines?.findLastIndex(([keyword]) => keyword?.toLowerCase() === name) ?? -1;
+  const index = lines?.findLastIndex((words) => settingOf(words) === name) ?? -1;
   if (index === -1) return { has: 'unknown', todo: `Set \`${name}\` to the password in ${where}.` };
   return {
     has: lines?.[index]?.[1] === password ? 'new' : 'old',
-    todo: `In line ${index + 1}, set \`${name}\` to the password in ${where}.`,
+    todo: `In line ${index + 1}, set \`${lines?.[index]?.[0]}\` to the password in ${where}.`,
   };
 }
 

@@ -55,3 +55,10 @@ test('the undo waits until the old primary has heard of the new one', async () =
   await clusterFailover.behaviour.undo?.(input as never, tools as unknown as Tools, null as never);
   expect(roles).toEqual({ 'old:1': 'master', 'new:1': 'slave' });
 });
+
+test('a failover to a third node is no undo', async () => {
+  const info = async () => new Map(Object.entries({ role: 'slave', master_host: 'third', master_port: '1' }));
+  const tools = { server: async () => ({ info }) } as unknown as Tools;
+  const state = await clusterFailover.behaviour.observe?.({ from: 'old:1', to: 'new:1' } as never, tools);
+  expect(state).toEqual({ is: 'changed', what: 'third:1 has become the primary since' });
+});

@@ -35,9 +35,19 @@ export const clusterFailover = defineOperation('cluster-failover', Input, {
     seconds: 3,
   }),
   loses: ({ from, how }, way) => ({ keys: 'stay', ...(way === 'do' && how !== 'planned' && { gone: onlyOn(from) }) }),
-  observe: async ({ to }, tools) => ({
-    is: (await primaryOf(await tools.server(to))) === null ? 'after' : 'before',
-  }),
+  observe: async ({ from, to }, tools) => {
+    const now = await primaryOf(await tools.server(to));
+    if (now === null) return { is: 'after' };
+    // A node may have several addresses, so another address alone doesn't prove another primary.
+    const isThird =
+      now !== from &&
+      now ===
+        (await tools
+          .server(from)
+          .then(primaryOf)
+          .catch(() => null));
+    return isThird ? { is: 'changed', what: `${now} has become the primary since` } : { is: 'before' };
+  },
   do: async ({ from, to, how }, tools) => {
     await takeOver(to, how, tools);
     const follows = how === 'planned' && (await becomesReplica(from, tools));

@@ -171,7 +171,7 @@ async function relieve(
   try {
     if (!(await until(() => hasCopies(old), catchUpMs, tools)))
       throw runErrors.notPossible({
-        why: `no replica received all writes within ${catchUpMs / 1000} s, so ${from} is still the primary`,
+        why: `not every replica received all writes within ${catchUpMs / 1000} s, so ${from} is still the primary`,
         instead: null,
       });
     isOnlyPrimary = false;
