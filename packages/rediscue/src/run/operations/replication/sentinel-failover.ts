@@ -1,3 +1,5 @@
+import { existsSync, readFileSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { z } from 'zod';
 import { addressText } from '../../../common/address.ts';
@@ -9,13 +11,13 @@ import {
   parseSentinelPeers,
   parseSentinelPrimaries,
   parseSentinelReplicas,
-  RedisError,
   type Reply,
 } from '../../../redis/index.ts';
 import { redisCli } from '../../by-hand.ts';
 import { runErrors } from '../../errors.ts';
 import { clientsLeftOn } from '../../guard/readonly.ts';
 import { defineOperation } from '../../operation.ts';
+import { writePrivately } from '../../passwords.ts';
 import { type RunServer, RunServers, refusalIn } from '../../server.ts';
 import { steadily } from '../../steadily.ts';
 import type { Tools } from '../../tools.ts';
@@ -44,6 +46,8 @@ const answerMs = 5000;
 /** Sentinels announce a new primary to each other at once, and again every two seconds. */
 const agreeMs = 3000;
 const everyMs = 50;
+const setPriority = ['CONFIG', 'SET', 'replica-priority'];
+const priorityFile = 'replica-priority';
 
 /** Sentinel makes a replica the primary. Until the old one is a replica, it accepts no writes. */
 export const sentinelFailover = defineOperation('sentinel-failover', Input, {
@@ -79,6 +83,8 @@ export const sentinelFailover = defineOperation('sentinel-failover', Input, {
   },
   undo: async ({ sentinel, name, from }, tools) => {
     const watcher = await tools.server(sentinel);
+    await restorePriority(from, tools);
+    await using _ = { [Symbol.asyncDispose]: () => restorePriority(from, tools) };
     const demoted = new Set<string>();
     let connected = '';
     // Sentinel chooses among the replicas: with several, it may take more than one failover.
@@ -91,7 +97,7 @@ export const sentinelFailover = defineOperation('sentinel-failover', Input, {
       }
       // While it is down, each failover would interrupt the writes for nothing.
       await tools.server(from);
-      await using _ = await prefer(watcher, name, from, tools);
+      await prefer(watcher, name, from, tools);
       ({ connected } = await relieve(watcher, name, now, tools));
       demoted.add(now);
     }
@@ -101,37 +107,32 @@ export const sentinelFailover = defineOperation('sentinel-failover', Input, {
 
 /**
  * Gives a replica the best priority for a while. Among equals Sentinel takes the lowest run ID, so it would only
- * alternate between two servers. Null if that isn't needed, or not possible.
+ * alternate between two servers.
  */
-async function prefer(
-  sentinel: RunServer,
-  name: string,
-  replica: string,
-  tools: Tools,
-): Promise<AsyncDisposable | null> {
+async function prefer(sentinel: RunServer, name: string, replica: string, tools: Tools): Promise<void> {
   const candidates = () => candidatesOf(sentinel, name, tools);
-  if ((await candidates()).every(({ address }) => address === replica)) return null;
+  if ((await candidates()).every(({ address }) => address === replica)) return;
   const server = await tools.server(replica);
   const old = infoNumber(await server.info(), 'slave_priority') ?? 0;
-  const set = ['CONFIG', 'SET', 'replica-priority'];
-  if (old <= 1 || (await server.connection.call([...set, '1'], { timeoutMs: answerMs })) instanceof RedisError)
-    return null;
-  const restore = async () => {
-    // Also after an interruption. Sentinel has saved the priority with the new role.
-    const { signal } = new AbortController();
-    await using group = new RunServers({ target: tools.target, folder: tools.folder, signal });
-    await steadily(replica, { server: (each, ms) => group.get(each, ms) }, async (at) => {
-      await at.call(...set, String(old));
-      await keepRole(at);
-    });
-  };
+  if (old <= 1) return;
+  writePrivately(tools.folder, priorityFile, String(old));
+  await server.all([[...setPriority, '1']]);
+  if (infoNumber(await server.info(), 'slave_priority') !== 1) return rmSync(join(tools.folder, priorityFile));
   const isSeen = async () =>
     (await candidates()).some(({ address, priority }) => address === replica && priority === 1);
-  await until(isSeen, failoverMs, tools).catch(async (error: unknown) => {
-    await restore();
-    throw error;
+  await until(isSeen, failoverMs, tools);
+}
+
+/** Ends `prefer`, also after an interruption or a crash. Sentinel has saved the priority with the new role. */
+async function restorePriority(replica: string, { target, folder }: Tools): Promise<void> {
+  const file = join(folder, priorityFile);
+  if (!existsSync(file)) return;
+  await using group = new RunServers({ target, folder, signal: new AbortController().signal });
+  await steadily(replica, { server: (each, ms) => group.get(each, ms) }, async (at) => {
+    await at.call(...setPriority, readFileSync(file, 'utf8'));
+    await keepRole(at);
   });
-  return { [Symbol.asyncDispose]: restore };
+  rmSync(file);
 }
 
 async function currentPrimary(sentinel: RunServer, name: string): Promise<string> {
