@@ -29,7 +29,7 @@ async function isMember(server: Target, group: Target): Promise<boolean> {
     if (kind === 'sentinel' && asked === server) {
       // Production is only asked about a server that has Sentinels.
       const hello = await connection.call(['PUBSUB', 'NUMSUB', '__sentinel__:hello'], { timeoutMs: answerMs, signal });
-      return Array.isArray(hello) && hello[1] !== 0 && names(group, server);
+      return Array.isArray(hello) && hello[1] !== 0 && (await names(group, server));
     }
     const members = await announcedOn(connection, speaks === 'sentinel', endpoint, asked, signal);
     return members.some((member) => placesOf(other).includes(placeOf(member)));
