@@ -121,10 +121,10 @@ describe.each(serverBinaries)('%s', { timeout: 180_000 }, (binary) => {
     const client = await server.client();
     for (let key = 0; key < 2000; key++) await client.call('SET', `page:${key}`, 'x'.repeat(5000), 'EX', '3600');
     expect(await harmOf(urlOf(server))).toEqual([]);
-    const worker = setInterval(
-      () => void client.call('XREADGROUP', 'GROUP', 'g', 'w', 'STREAMS', 'runs', '>').catch(() => undefined),
-      10,
-    );
+    const read = () => client.call('XREADGROUP', 'GROUP', 'g', 'w', 'STREAMS', 'runs', '>').catch(() => undefined);
+    // The diagnosis may read INFO before the first interval is over.
+    await read();
+    const worker = setInterval(() => void read(), 10);
     world.defer(() => clearInterval(worker));
     const { stdout } = await runCommand(world, ['diagnose', urlOf(server), '--window', '2s', '--budget', '30s']);
     expect(stdout.replace(/\s+/g, ' ')).toMatch(/working, but some commands fail.*It holds queues/);
