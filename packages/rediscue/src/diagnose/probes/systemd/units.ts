@@ -13,6 +13,8 @@ const answerMs = 2000;
 /** Not `redis-exporter` or `rediscue-watch`. */
 const serverUnit = /^(snap\.)?(redis|valkey|keydb)[\d.]*([-_.](server|sentinel|stack-server|\d+))?(@.+)?\.service$/;
 const renderedUnit = /^(.+)-(?:node|sentinel)@(.+)\.service$/;
+/** systemd's line among the control groups of a process, in cgroup v1 and v2. */
+const serviceGroup = /^\d+:(?:name=systemd)?:(.*\/([^/\n]+\.service))$/m;
 
 /** Packages bring their units along even where systemd doesn't run. */
 export const hasSystemd = (): boolean => existsSync('/run/systemd/system');
@@ -23,14 +25,23 @@ export const askSystemd = (words: readonly string[], signal: AbortSignal): Promi
     environment: { ...process.env, TZ: 'UTC', LC_ALL: 'C', SYSTEMD_COLORS: '0' },
   });
 
+function show(
+  names: readonly string[],
+  properties: readonly string[],
+  isUser: boolean,
+  signal: AbortSignal,
+): Promise<ProgramResult> {
+  const options = [...(isUser ? ['--user'] : []), 'show', '--all', `--property=${properties.join(',')}`];
+  return askSystemd(['systemctl', ...options, '--', ...names], signal);
+}
+
 /** Null: systemd didn't answer. */
 export async function showUnits(
   names: readonly string[],
   isUser: boolean,
   signal: AbortSignal,
 ): Promise<Unit[] | null> {
-  const options = [...(isUser ? ['--user'] : []), 'show', '--all', `--property=${shownProperties.join(',')}`];
-  const { status, stdout } = await askSystemd(['systemctl', ...options, '--', ...names], signal);
+  const { status, stdout } = await show(names, shownProperties, isUser, signal);
   return status === 0 ? parseUnits(stdout, isUser) : null;
 }
 
@@ -87,15 +98,16 @@ export async function redisUnits(signal: AbortSignal): Promise<RedisUnit[] | nul
 
 /** The unit of a running server. Null also if that unit runs something else, which has started the server. */
 export async function unitOfProcess(pid: number, signal: AbortSignal): Promise<RedisUnit | null> {
-  const [group = '', name] = /^.*\/([^/\n]+\.service)$/m.exec(readProc(procPath(pid, 'cgroup')) ?? '') ?? [];
+  const [, group, name] = serviceGroup.exec(readProc(procPath(pid, 'cgroup')) ?? '') ?? [];
   if (name === undefined || !hasSystemd()) return null;
-  const isUser = /\/user@\d+\.service\//.test(group);
-  const [unit] = (await showUnits([name], isUser, signal)) ?? [];
-  if (unit?.pid === pid) return withAddress(unit);
-  // A user's manager that no login has started doesn't show in the group, and the machine may have a unit of that name.
-  const ofUser = isUser ? undefined : (await showUnits([name], true, signal))?.[0];
-  if (ofUser?.pid === pid) return withAddress(ofUser);
-  return unit !== undefined && runsServer(unit) ? withAddress(unit) : null;
+  // The machine and a user may each have a unit of this name. Only one has the control group of the process.
+  for (const isUser of [false, true]) {
+    const { stdout } = await show([name], ['ControlGroup', ...shownProperties], isUser, signal);
+    if (!stdout.split('\n').includes(`ControlGroup=${group}`)) continue;
+    const [unit] = parseUnits(stdout, isUser);
+    return unit !== undefined && (unit.pid === pid || runsServer(unit)) ? withAddress(unit) : null;
+  }
+  return null;
 }
 
 async function withAddress(unit: Unit): Promise<RedisUnit> {
