@@ -1,9 +1,11 @@
 // Runs commands one after another, as its parent process asks: each after the first takes a tenth of the time.
 // The parent sends a `Request`, and gets a `Reply` with its number.
+
 import { unattendedContext } from '../common/context.ts';
 import { knownPasswords } from '../common/secrets/known-passwords.ts';
 import { countingCommands } from '../redis/sent-commands.ts';
 import { answerCall } from './calls.ts';
+import { letHeapGrowAtExit } from './small-heap.ts';
 import '../common/older-node.ts';
 import { forgetSecrets } from '../common/secrets/known-secrets.ts';
 import { shareProcess } from '../common/shared-process.ts';
@@ -56,4 +58,6 @@ process.on('message', ({ id, ...question }: Request) => {
       process.send?.({ id, ...outcome, passwords: knownPasswords() }, undefined, undefined, () => undefined);
   });
 });
+// The agent starts this process with a small heap.
+letHeapGrowAtExit();
 process.on('disconnect', () => process.exit(0));
