@@ -51,7 +51,10 @@ export function deadline(ms: number, onTime: () => void): Deadline {
   };
 }
 
-/** A signal that is aborted when another one is, or after `ms` as `deadline` counts them. */
+/**
+ * A signal that is aborted when another one is, or after `ms` as `deadline` counts them. `AbortSignal.timeout` inside
+ * `AbortSignal.any` won't do: Node.js 20 collects it as garbage, and then it never fires.
+ */
 export function signalWithin(ms: number, signal: AbortSignal): AbortSignal {
   const over = new AbortController();
   const limit = deadline(ms, () => over.abort(new DOMException(`not within ${Math.round(ms)} ms`, 'TimeoutError')));

@@ -1,3 +1,4 @@
+import { signalWithin } from '../common/deadline.ts';
 import type { Facts } from '../facts/index.ts';
 import type { RunningAppsFact } from '../facts/running-apps.ts';
 import { Candidates } from './probes/running/find.ts';
@@ -9,8 +10,8 @@ import type { ChosenTargets } from './targets.ts';
 /** Begins to check the apps that already run. A named process is followed for its window first. */
 export async function findRunningApps(request: DiagnoseRequest, signal: AbortSignal) {
   const { project, budgetMs, process: named } = request;
-  const deadline = AbortSignal.timeout(Math.ceil(budgetMs + (named?.windowMs ?? 0)));
-  const candidates = new Candidates(project, thisSystem(AbortSignal.any([signal, deadline])));
+  const deadline = signalWithin(budgetMs + (named?.windowMs ?? 0), signal);
+  const candidates = new Candidates(project, thisSystem(deadline));
   // `lsof` is slow, so it runs while the servers are checked.
   const found = candidates.find(named?.pid);
   if (named) await found.then(() => candidates.follow(named.windowMs, signal));

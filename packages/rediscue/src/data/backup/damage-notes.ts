@@ -1,3 +1,4 @@
+import { signalWithin } from '../../common/deadline.ts';
 // `diagnose` only knows the store of rediscue.yaml. So a project notes each other store in which damage was found.
 
 import { existsSync, readFileSync } from 'node:fs';
@@ -25,7 +26,7 @@ export function notedStores(project: string): string[] {
 /** Called after a backup was checked. It never fails: the result of the check matters more. */
 export async function noteDamage(store: BackupStore, project: string, signal: AbortSignal): Promise<void> {
   try {
-    const isDamaged = (await damagedIn(store, AbortSignal.any([signal, AbortSignal.timeout(patienceMs)]))).length > 0;
+    const isDamaged = (await damagedIn(store, signalWithin(patienceMs, signal))).length > 0;
     const noted = notedStores(project);
     // Earlier releases noted a bucket without its settings.
     const stores = noted.filter((each) => each !== store.fullAddress && each !== store.address);

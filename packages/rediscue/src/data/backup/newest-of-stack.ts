@@ -1,5 +1,6 @@
 import { addressText } from '../../common/address.ts';
 import type { Context } from '../../common/context.ts';
+import { signalWithin } from '../../common/deadline.ts';
 import { isRediscueError } from '../../common/errors.ts';
 import type { Stack } from '../../stack/stack.ts';
 import { listBackups } from './catalogue.ts';
@@ -24,7 +25,7 @@ export interface NewestBackup {
  * it cannot be read.
  */
 export async function newestBackup({ host, nodes }: Stack, context: Context): Promise<NewestBackup | null> {
-  const within = AbortSignal.any([context.signal, AbortSignal.timeout(patienceMs)]);
+  const within = signalWithin(patienceMs, context.signal);
   const addresses = new Set(nodes.map(({ port }) => addressText({ host, port })));
   const isOurs = ({ shards, incident }: Manifest) =>
     !incident && shards.some(({ source }) => addresses.has(source.server));

@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import type { Context } from '../../common/context.ts';
+import { signalWithin } from '../../common/deadline.ts';
 import { dayMs, parseDuration } from '../../common/duration.ts';
 import { isRediscueError } from '../../common/errors.ts';
 import type { Config } from '../../config/read.ts';
@@ -75,7 +76,7 @@ async function readStore<T>(
   read: (opened: BackupStore, signal: AbortSignal) => Promise<T>,
 ): Promise<{ store: string; unreadable: string | null; value: T | null }> {
   // Plain time: this is a part of the budget, which ends whatever hangs.
-  const within = AbortSignal.any([signal, AbortSignal.timeout(withinMs)]);
+  const within = signalWithin(withinMs, signal);
   const ended = new Promise<never>((_, reject) =>
     within.addEventListener('abort', () => reject(within.reason), { once: true }),
   );

@@ -1,3 +1,4 @@
+import { signalWithin } from '../../common/deadline.ts';
 import { httpCall } from '../../common/http.ts';
 import { parseJson } from '../../common/json.ts';
 import { version } from '../../common/version.ts';
@@ -53,7 +54,7 @@ export class OtlpSender {
 
   async #post(observed: readonly TimedSamples[]): Promise<string | null> {
     const { protocol, timeoutMs, resource } = this.#settings;
-    const signal = AbortSignal.any([this.#stop.signal, AbortSignal.timeout(timeoutMs)]);
+    const signal = signalWithin(timeoutMs, this.#stop.signal);
     try {
       const post = protocol === 'grpc' ? byGrpc : byHttp;
       const rejected = await post(otlpRequest(observed, resource, version), this.#settings, signal);

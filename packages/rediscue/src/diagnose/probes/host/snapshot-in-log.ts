@@ -1,5 +1,6 @@
 import { stat } from 'node:fs/promises';
 import { dirname } from 'node:path';
+import { signalWithin } from '../../../common/deadline.ts';
 import type { DataFact } from '../../../facts/index.ts';
 import { type AofCheck, type FileCheck, readLog, readSnapshot } from '../../../redis/rdb/index.ts';
 
@@ -36,8 +37,8 @@ async function compare(files: Files, startedMs: number, signal: AbortSignal): Pr
   const isAtStart = (ms: number) => ms >= savedMs && Math.abs(ms - startedMs) <= startSlackMs;
   const isLogOlder = beganMs > 0 && beganMs < savedMs;
   if (!isLogOlder && !isAtStart(madeMs) && !isAtStart(beganMs)) return null;
-  const inTime = AbortSignal.timeout(isLogOlder ? limitsMs.oldLog : limitsMs.newLog);
-  const counts = await countUnlogged(files, AbortSignal.any([signal, inTime]));
+  const inTime = signalWithin(isLogOlder ? limitsMs.oldLog : limitsMs.newLog, signal);
+  const counts = await countUnlogged(files, inTime);
   return counts && { ...counts, isLogOlder, isLogNew: isAtStart(madeMs) };
 }
 
