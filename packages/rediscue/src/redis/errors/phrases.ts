@@ -51,7 +51,8 @@ function compile(phrase: string): RegExp {
     if (part === "'") return '[\'"`]';
     return /[a-z]/i.test(part) ? `[${part.toLowerCase()}${part.toUpperCase()}]` : `\\${part}`;
   });
-  return new RegExp(source, 'y');
+  // `ASK` isn't in "TASK". Windows puts WSA before the name of an error.
+  return new RegExp(/^[A-Z]{3}/.test(phrase) ? `(?<=^|[^A-Z]|WSA)${source}` : source, 'y');
 }
 
 /** A function that returns the first place of each phrase in a text, in the order of the text. */

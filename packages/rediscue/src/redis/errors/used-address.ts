@@ -2,11 +2,12 @@ import { parseAddress } from '../../common/address.ts';
 import type { AppLogEvent } from '../../facts/app.ts';
 import { errorRow } from './table/index.ts';
 
+const redirects = ['reply/moved', 'reply/slot-migrating', 'reply/redirect'];
+
 /** The address that the client went to. A redirect, a bad setting or a server's own line names another one. */
 export function usedAddress({ error, address }: AppLogEvent): string | null {
   const row = errorRow(error ?? '');
-  if (row === undefined || row.origin === 'server-log' || row.kind === 'moved' || row.id === 'reply/redirect')
-    return null;
+  if (row === undefined || row.origin === 'server-log' || redirects.includes(row.id)) return null;
   return row.origin === 'client' && row.level !== 'vague' ? null : address;
 }
 

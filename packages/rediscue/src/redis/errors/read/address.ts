@@ -32,8 +32,8 @@ const before = [
 
 /** The most telling first. They are compiled when they are first needed. */
 const forms = [
-  String.raw`(?:^|[\s'"(\[:])(?:unix:/{0,2})?(?<path>/[\w./-]{1,200}\.sock(?:et)?)(?![\w/]|\.\w)`,
-  String.raw`connect E(?:NOENT|ACCES|CONNREFUSED) (?<path>/[\w./-]{1,200})`,
+  String.raw`(?:^|[\s'"(\[:])(?:unix:/{0,2})?(?<path>/[\w./@-]{1,200}\.sock(?:et)?)(?![\w/]|\.\w)`,
+  String.raw`connect E(?:NOENT|ACCES|CONNREFUSED) (?<path>/[\w./@-]{1,200})`,
   // Go names the DNS server behind the name.
   String.raw`\blookup (?<host>${name})(?: on \S{1,60})?: `,
   String.raw`(?:${before})[=:]?[\s'"]{0,3}(?:Unspecified)?/?(?:${host})${resolved}${port}`,
@@ -55,7 +55,9 @@ const withoutLogins = (text: string): string =>
   text.includes('@') ? text.replace(/:\/\/[^\s"']{0,500}@/g, '://').replace(/(?<=\s)[^\s@/]{1,500}@/g, '') : text;
 
 export function addressIn(whole: string): ErrorAddress | null {
-  const text = withoutLogins(whole).replace(/(?<=listening socket )(?:\*|0\.0\.0\.0|::\*)(?=:)/, '127.0.0.1');
+  const text = withoutLogins(whole)
+    .replace(/::ffff:(?=\d{1,3}\.)/g, '')
+    .replace(/(?<=listening socket )(?:\*|0\.0\.0\.0|::\*)(?=:)/, '127.0.0.1');
   // Most forms have a digit, and all others have one of these words.
   if (!/\d|\.sock|connect E|lookup|ENOTFOUND|EAI_|UnknownHost|getaddrinfo|resolve|host name/.test(text)) return null;
   for (const [index, form] of forms.entries()) {

@@ -91,6 +91,8 @@ interface Group {
   firstTime: Time;
   last: Entry;
   lastTime: Time;
+  /** Of the last entry. */
+  logKind: LogKind | null;
   recovery: { kind: Recovery['kind']; index: number; time: Time } | null;
 }
 
@@ -183,10 +185,10 @@ export class ErrorReader {
     if (best === undefined) {
       this.#recover(entry, logKind);
       this.#keepUnknown(entry);
-    } else if (!isRepeated) this.#count(entry, [best, ...others], said);
+    } else if (!isRepeated) this.#count(entry, [best, ...others], said, logKind);
   }
 
-  #count(entry: Entry, rows: Group['rows'], whole: string): void {
+  #count(entry: Entry, rows: Group['rows'], whole: string, logKind: LogKind | null): void {
     const [{ row, line }] = rows;
     const said = whole.length > searchedLength ? `${line}\n${whole.slice(0, searchedLength)}` : whole;
     const address = addressOf(row, line, said);
@@ -199,14 +201,15 @@ export class ErrorReader {
     const ids = rows.filter((each) => each.row === row || each.row.origin === 'app').map((each) => each.row.id);
     // Each command or right that is missing is a fault of its own.
     const command = row.origin === 'reply' ? /(?:command|run the) [`'"]([\w.|-]{1,40})/.exec(line)?.[1] : '';
-    const key = [ids, command, service, dependency, shown, entry.writer, source?.file, source?.line].join('\n');
+    const about = row.origin === 'server-log' ? monitoredIn(line) : command;
+    const key = [ids, about, service, dependency, shown, entry.writer, source?.file, source?.line].join('\n');
     const time = this.#time;
     const group = this.#groups.get(key) ?? {
       ...{ entry, rows, service, dependency, address, source },
-      ...{ count: 0, firstTime: time, last: entry, lastTime: time, recovery: null },
+      ...{ count: 0, firstTime: time, last: entry, lastTime: time, logKind, recovery: null },
     };
     group.count += 1;
-    Object.assign(group, { last: entry, lastTime: time, recovery: null });
+    Object.assign(group, { last: entry, lastTime: time, logKind, recovery: null });
     this.#groups.delete(key);
     this.#groups.set(key, group);
     if (this.#groups.size > maxGroups) this.#dropOne();
@@ -236,7 +239,7 @@ export class ErrorReader {
       if (group.entry.writer !== entry.writer || group.recovery?.kind === 'recovered') continue;
       const [{ row }] = group.rows;
       let kind: Recovery['kind'] | null | undefined;
-      if (row.origin === 'server-log') kind = logKind !== null && row.overAt?.includes(logKind) ? 'recovered' : null;
+      if (row.origin === 'server-log') kind = logKind !== null && isEndedBy(group, entry, logKind) ? 'recovered' : null;
       else kind = recoveryOf(group, ofApp);
       if (kind) group.recovery = { kind, index: entry.index, time: this.#time };
     }
@@ -303,6 +306,18 @@ export class ErrorReader {
       elapsedMs: last.elapsedMs ?? elapsedIn(fullMessage(last).slice(0, searchedLength)),
     };
   }
+}
+
+/** The primary, replica or Sentinel that a line of a Sentinel is about. */
+const monitoredIn = (line: string): string | undefined =>
+  /[+-](?:switch-master|[a-z-]{1,40} (?:master|slave|sentinel)) (\S+)/.exec(line)?.[1];
+
+/** These keep a server from starting. Other faults of its files may last after a start. */
+const ofStart: readonly LogKind[] = ['chdir-failed', 'rdb-unreadable', 'aof-unreadable', 'aof-directory-failed'];
+
+function isEndedBy({ rows: [{ row, line }], logKind }: Group, { message }: Entry, later: LogKind): boolean {
+  if (later === 'ready' && ofStart.some((kind) => kind === logKind)) return true;
+  return row.overAt?.includes(later) === true && monitoredIn(line) === monitoredIn(message);
 }
 
 const recoveryOf = ({ dependency, service }: Group, ofApp: ReturnType<typeof recoveryIn>): Recovery['kind'] | null =>

@@ -10,6 +10,7 @@ const aboutErrors =
   /err|exc|stack|trace(?:back)?$|cause|reason|detail|message|msg|payload|throwable|^(?:@[mx]t?|code)$/i;
 /** Fields that hold data from a client or a user, not the app's own message. */
 const notOwn = /^(?:args|req|request|headers|query|params|body|command)$/i;
+const messageFields = ['msg', 'message', 'text', 'event', 'log', 'log.message', 'Message', '@m', '@mt'];
 const maxDepth = 6;
 
 export const isFields = (value: unknown): value is Fields => typeof value === 'object' && value !== null;
@@ -31,13 +32,13 @@ export function jsonEntry(fields: Fields, index: number): Entry {
   const error = [fields.err, fields.error, fields.exception, fields.exc_info].find(Boolean);
   const inner = isFields(error) ? error : {};
   const parts = [
-    firstText(fields.msg, fields.message, fields.text, fields.event, fields.log, fields['log.message'])?.split('\n')[0],
+    firstText(...messageFields.map((name) => fields[name]))?.split('\n')[0],
     typeof error === 'string' ? lastException(error) : null,
     firstText(inner.code),
     firstText(inner.message, inner.detail),
   ];
   const time = fields.time ?? fields.timestamp ?? fields['@timestamp'] ?? fields['@t'] ?? fields.ts ?? fields.at;
-  const written = time ?? fields.asctime ?? fields.datetime;
+  const written = time ?? fields.asctime ?? fields.datetime ?? fields.Timestamp;
   const entry: Entry = {
     ...newEntry(index, [...new Set(parts.filter(Boolean))].join(': ')),
     format: 'json',

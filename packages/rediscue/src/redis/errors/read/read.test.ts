@@ -310,3 +310,52 @@ describe('any size and any bytes', () => {
     }
   });
 });
+
+const ofServer = (...each: string[]): string => lines(...each.map((text) => `1:M 20 Nov 2026 10:00:00.123 # ${text}`));
+
+test.each([
+  'TASK 12 finished at 10:30',
+  'REMOVED 3 items',
+  'MOVED 3 files',
+  'USER UNBLOCKED bob',
+  'REDIRECT http://localhost:3000/login',
+  'FileRemovedError: a.txt',
+  'ActiveRecord::ReadOnlyError: Write query attempted while in readonly mode',
+  'Error: connect ECONNREFUSED 10.0.0.1:443\n    at pay (/srv/redis-demo/pay.js:1:2)',
+  ofServer('Background saving terminated by signal 10', 'Background AOF rewrite terminated by signal 30'),
+])('%j is no error of Redis', (text) => {
+  expect(readErrors(text).matches.filter(({ service }) => service === 'redis' || service === null)).toEqual([]);
+});
+
+test.each([
+  ...['Redis connected: false', 'Redis: giving up', 'redis=down db=up', 'Checking if Redis is ready'].map((text) =>
+    lines(refused, text),
+  ),
+  lines(refused, 'Postgres connected, Redis unavailable'),
+  lines('Redis service connection refused', 'Database connection established'),
+  ofServer('+sdown master a 10.0.0.2 6379', '-sdown slave 10.0.0.3:6379 10.0.0.3 6379 @ a 10.0.0.2 6379'),
+  ofServer('+odown master a 10.0.0.2 6379 #quorum 2/2', '+switch-master b 10.0.0.5 6379 10.0.0.6 6379'),
+])("%j isn't over", (text) => {
+  expect(readErrors(text).matches).toMatchObject([{ recovery: null }]);
+});
+
+test.each([
+  lines(`{"Message":"${refused}"}`, '{"Message":"Redis connected"}'),
+  ofServer("Can't open or create append-only dir appendonlydir: Permission denied", 'Ready to accept connections'),
+  ofServer('+odown master a 10.0.0.2 6379 #quorum 2/2', '+switch-master a 10.0.0.2 6379 10.0.0.6 6379'),
+])('%j is over', (text) => {
+  expect(readErrors(text).matches).toMatchObject([{ recovery: { kind: 'recovered' } }]);
+});
+
+test.each([
+  ['connect ECONNREFUSED ::ffff:127.0.0.1:6379', { address: { host: '127.0.0.1', port: 6379 } }],
+  ['connect ENOENT /opt/redis@6.2/redis.sock', { address: { path: '/opt/redis@6.2/redis.sock' } }],
+  ['service token-store: ECONNREFUSED', { dependency: 'token-store' }],
+  [`${refused}\n\t/app/internal/cache.go:12 +0x1`, { source: { file: '/app/internal/cache.go' } }],
+  [
+    'x509: certificate has expired or is not yet valid: current time 2020-01-01T00:00:00Z is before 2026',
+    { row: { code: 'tls/not-yet-valid' } },
+  ],
+])('the details of %j', (text, details) => {
+  expect(readErrors(text).matches).toMatchObject([details]);
+});

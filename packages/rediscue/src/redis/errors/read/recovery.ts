@@ -20,6 +20,13 @@ const works = new RegExp(
   'i',
 );
 const fails = /not |n't |fail|error|unable|lost|refused|timed? ?out|waiting|trying|retry|disconnect|closed/i;
+/** The words of `works` in a denial, a question or an attempt: `connected: false`, `checking if Redis is ready`. */
+const isOpen = new RegExp(
+  String.raw`(?:connected|ready|up|healthy|ok|available|online)["']?[\s:=?]{1,3}(?:false|no|0)(?![\w.])|` +
+    String.raw`\b(?:down|offline|un(?:available|healthy|reachable)|no longer|never|without (?:redis|valkey))\b|` +
+    String.raw`\b(?:if|whether|until|ensur\w+|make sure|(?:gave|\w+ing) up)\b`,
+  'i',
+);
 
 /** Checks whether a log entry reports a recovery of Redis, or of the named dependency. */
 export function recoveryIn({
@@ -27,7 +34,7 @@ export function recoveryIn({
   module,
 }: Entry): ((dependency: string | null) => Recovery['kind'] | null) | null {
   const text = message.slice(0, 2000);
-  const [isStart, isWorking] = [started.test(text), works.test(text)];
+  const [isStart, isWorking] = [started.test(text), works.test(text) && !isOpen.test(text)];
   if (!(isStart || isWorking) || fails.test(text)) return null;
   return (dependency) => {
     const isAboutIt =

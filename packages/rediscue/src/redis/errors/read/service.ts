@@ -15,7 +15,7 @@ export type Service =
 const others: readonly (readonly [Service, RegExp])[] = [
   ['postgres', /psycopg|postgres|asyncpg|pg_hba|[:.]5432\b|PSQLException|PG::/i],
   ['mysql', /mysql|mariadb|:3306\b/i],
-  ['sql', /QueuePool limit|SQLSTATE|HikariPool|sqlalchemy|java\.sql\./i],
+  ['sql', /QueuePool limit|SQLSTATE|HikariPool|sqlalchemy|java\.sql\.|ActiveRecord::/i],
   ['mongodb', /mongo|:27017\b/i],
   ['rabbitmq', /rabbitmq|amqp|:5672\b/i],
   ['kafka', /kafka|:9092\b/i],
@@ -39,18 +39,20 @@ export const namesRedis = (text: string): boolean =>
 
 const otherIn = (text: string): Service | null => others.find(([, pattern]) => pattern.test(text))?.[0] ?? null;
 
-const isRedisPort = (address: ErrorAddress | null): boolean =>
-  address !== null && 'port' in address && /^2?63(?:79|8\d)$/.test(String(address.port));
+const hasPort = (address: ErrorAddress | null, ports: RegExp): boolean =>
+  address !== null && 'port' in address && ports.test(String(address.port));
 
 /**
  * Whose error a wording is that many programs have; null if nothing says so. What the message says counts more than its
  * context: the logger's name, the container and the frames.
  */
 export function serviceOf(said: string, context: string, address: ErrorAddress | null): Service | null {
-  if (isRedisPort(address) || redisClient.test(said)) return 'redis';
+  if (hasPort(address, /^2?63(?:79|8\d)$/) || redisClient.test(said)) return 'redis';
   const other = otherIn(said);
   if (other !== null) return other;
   if (redisName.test(said)) return 'redis';
+  // A folder with Redis in its name says less than the port of a web server. Upstash also answers there.
+  if (hasPort(address, /^(?:80|443)$/) && !/upstash/i.test(context)) return 'http';
   if (redisName.test(context)) return 'redis';
   if (http.test(said)) return 'http';
   return otherIn(context) ?? (namesRedis(`${said} ${context}`) ? 'redis' : null);

@@ -3,7 +3,8 @@ import type { Entry } from './entry.ts';
 
 /** Paths of packages, of the language itself and of our hooks. We want the application's own line. */
 const foreign = new RegExp(
-  'node_modules|node:|internal/|site-packages|dist-packages|lib/python|<frozen|/usr/(lib|share/php|local/go)|' +
+  'node_modules|node:|^internal/|/src/internal/poll/|site-packages|dist-packages|lib/python|<frozen|' +
+    '/usr/(lib|share/php|local/go)|' +
     '/pkg/mod/|(?:^|/)vendor/|/gems/|lib/ruby|runtime/|rediscue_hook|' +
     String.raw`(?:\.rediscue|rediscue[/\\]dist|diagnose[/\\]app)[/\\]hooks[/\\]`,
 );
@@ -65,7 +66,7 @@ export const dependencyIn = (text: string): string | null =>
   new RegExp(
     '\\b(?:dependenc(?:y|ies)|health ?check|component|service)\\b[^\\w"\'`]{0,3}' +
       '(?:failed|check|unavailable|not ready)?[:\\s=]{0,4}["\'`[]?' +
-      '((?!failed|check|not|is|was|for|unavailable|timed?|at|on|to|error|this)[a-z][\\w.-]{1,40})',
+      '((?!fail|check|time|error|connect|(?:not|is|isn|was|wasn|for|unavailable|at|on|to|this)\\b)[a-z][\\w.-]{1,40})',
     'i',
   ).exec(text)?.[1] ?? null;
 

@@ -46,7 +46,8 @@ export const persistenceRules: readonly Rule[] = [
   rule('save-started', 'Background saving started'),
   rule('saved', 'Background saving terminated with success'),
   rule('saved', 'DB saved on disk'),
-  rule('save-killed', 'Background saving terminated by signal', /by signal (?<signal>\d+)/),
+  // A server cancels a save or a rewrite with SIGUSR1 (10, on macOS 30), for example at FLUSHALL. That is no failure.
+  rule('save-killed', 'Background saving terminated by signal', /by signal (?![13]0\b)(?<signal>\d+)/),
   rule('save-failed', 'Background saving error'),
   rule(
     'save-open-failed',
@@ -105,7 +106,11 @@ export const persistenceRules: readonly Rule[] = [
   rule('aof-fsync-failed', 'fsync the AOF file', /fsync the AOF file: (?<reason>.+)/),
   rule('aof-fsync-failed', 'AOF for fsync error', /'always': (?<reason>.+?)\. Exiting/),
   rule('aof-rewrite-failed', 'Background AOF rewrite terminated with error'),
-  rule('aof-rewrite-failed', 'Background AOF rewrite terminated by signal', /(?<reason>terminated by signal \d+)/),
+  rule(
+    'aof-rewrite-failed',
+    'Background AOF rewrite terminated by signal',
+    /(?<reason>terminated by signal (?![13]0\b)\d+)/,
+  ),
   rule('aof-rewrite-failed', 'Write error writing append only file', /: (?<reason>[^:]+)$/),
   rule('aof-rewrite-failed', 'Opening the temp file for AOF rewrite', /: (?<reason>[^:]+)$/),
   rule('aof-rewritten', 'Background AOF rewrite finished successfully'),

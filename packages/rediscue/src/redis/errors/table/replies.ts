@@ -346,7 +346,6 @@ export const replyRows = rowsOf('reply', [
     class: 'wrong-server',
     says: [
       'READONLY You',
-      'ReadOnlyError',
       "can't write against a read only",
       'write flag on readonly replica',
       'Command cannot be issued to a replica',
@@ -354,6 +353,7 @@ export const replyRows = rowsOf('reply', [
       'requires writable - not eligible for replica',
       'is a read-only replica.',
     ],
+    shared: ['ReadOnlyError'],
     title: 'The app writes to a replica',
     meaning: 'Only the primary takes writes. Reads still work.',
     causes: [
@@ -371,7 +371,7 @@ export const replyRows = rowsOf('reply', [
     id: 'reply/redirect',
     class: 'wrong-server',
     says: ['REDIRECT *:#'],
-    when: /REDIRECT \S{1,200}:\d/,
+    when: /REDIRECT [^\s/]{1,200}:\d/,
     title: 'This replica sends the client to its primary',
     meaning: 'Valkey answers so to clients that have said that they follow redirects.',
     causes: ["The address is that of a replica, or a failover has happened. Use the primary's address."],
@@ -525,6 +525,8 @@ export const replyRows = rowsOf('reply', [
     id: 'reply/moved',
     class: 'wrong-server',
     says: ['MOVED # ', 'MovedError', 'JedisMovedDataException', 'is a cluster node, but this client is not'],
+    // Not `MOVED 3 files` or `FileRemovedError`.
+    when: /MOVED \d+ (?![a-zA-Z]+(?:\s|$))|\bMovedError|JedisMoved|is a cluster node/,
     title: "The server is a cluster, but the client doesn't follow its redirects",
     meaning: 'Another node has this key. A cluster client would go there by itself.',
     causes: [
@@ -723,7 +725,7 @@ export const replyRows = rowsOf('reply', [
   {
     id: 'reply/unblocked',
     class: 'busy',
-    says: ['UNBLOCKED ', 'force unblock from blocking operation'],
+    says: ['UNBLOCKED client', 'UNBLOCKED the stream', 'UNBLOCKED force', 'force unblock from blocking operation'],
     title: 'The server has stopped a blocking command',
     meaning: 'The client was waiting in a command such as BRPOP or XREAD. It has to send it again.',
     causes: [

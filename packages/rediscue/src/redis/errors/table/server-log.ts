@@ -602,6 +602,7 @@ export const serverLogRows = rowsOf('server-log', [
   {
     id: 'server-log/slow-script',
     logKinds: ['script-slow'],
+    overAt: started,
     title: 'A script blocks the server',
     meaning: 'Other clients get the reply BUSY until the script ends.',
     causes: ['The script works through too many keys at once, or never ends.'],

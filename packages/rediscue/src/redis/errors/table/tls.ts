@@ -52,6 +52,8 @@ export const tlsRows = rowsOf('connection', [
       'invalid peer certificate: Expired',
       'The certificate of * has expired',
     ],
+    // Go has one wording for both ends of the validity.
+    when: { test: (text) => !/current time \S+ is before/.test(text) },
     title: 'A certificate has expired',
     meaning: 'The TLS handshake fails until it is replaced.',
     causes: [
@@ -70,6 +72,7 @@ export const tlsRows = rowsOf('connection', [
       'CERT_NOT_YET_VALID',
       'CertificateNotYetValid',
       'NotValidYet',
+      'not yet valid: current time * is before',
       'The certificate of * is not valid yet',
     ],
     title: "The certificate isn't valid yet",
