@@ -100,6 +100,11 @@ export function readDatabase(
 ): number | null {
   if (text === '') return null;
   if (/^\d{1,9}$/.test(text)) return Number(text);
+  if (/^\d{0,9}\/$/.test(text)) {
+    const reason = 'there is a slash after the database; many clients ignore it, others refuse it';
+    problems.push(problem('invalid-url', 'database', reason, { position, text, tolerated: true }));
+    return Number(text.slice(0, -1));
+  }
   const left = leftover('database', { text, at: position }, environment);
   problems.push(
     left ??

@@ -303,3 +303,17 @@ test.each([
 test('a host name that holds a part to be filled in is a placeholder', () => {
   expect(problems('redis://<env>-cache:6379')).toMatchObject([{ kind: 'placeholder', part: 'host', text: '<env>' }]);
 });
+
+test.each([
+  ['/run/redis@6379/redis.sock', 'unix:///run/redis@6379/redis.sock', null],
+  ['unix://:pw@/opt/redis@6.2/redis.sock?db=1', 'unix://:***@/opt/redis@6.2/redis.sock?db=1', 'pw'],
+  ['rediss://:pw@host/0?ssl_ca_certs=/opt/homebrew/etc/openssl@3/cert.pem', 'rediss://:***@host:6379/0', 'pw'],
+  ['redis://host/0?password=p@w&client_name=a:b', 'redis://:***@host:6379/0', 'p@w'],
+  ['sentinel://:pw@one,:pw@other/main', 'sentinel://:***@one:26379,other:26379/main', 'pw'],
+  ['redis-sentinel://host/2#main', 'sentinel://host:26379/main/2', null],
+  ['redis-sentinel://host/2?sentinelMasterId=main', 'sentinel://host:26379/main/2', null],
+  ['redis://host/2/', 'redis://host:6379/2', null],
+])('%s is read as its client reads it', (text, name, password) => {
+  expect(read(text)).toMatchObject({ fact: { name }, credentials: { password } });
+  expect(problems(text).filter(({ tolerated }) => !tolerated)).toEqual([]);
+});

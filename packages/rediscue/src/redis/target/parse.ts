@@ -48,11 +48,17 @@ export function readParts(raw: string, source: Source, environment: Environment)
     return { ...base, ...parts, sources, problems: [...problems, ...(parts.problems ?? [])] };
   }
   const { scheme, rest, at } = readScheme(text, offset, source, problems);
-  const cut = split(rest, at);
+  const cut = split(rest, at, scheme.kind === 'unix');
   const login = readLogin(cut.userinfo, cut.reservedAt, environment);
   const options = readOptions(cut.query?.text ?? null);
   problems.push(...login.problems);
   const where = scheme.kind === 'unix' ? readSocket(cut, problems) : readHosts(cut, scheme, environment, problems);
+  // Lettuce has the database in the path, and the primary's name in an option or after `#`.
+  const named = options.primaryName ?? (cut.fragment || null);
+  if (scheme.kind === 'sentinel' && named !== null && /^\/?\d{0,9}$/.test(cut.path.text)) {
+    where.database = where.primaryName === null ? null : Number(where.primaryName);
+    where.primaryName = named;
+  }
   const parts: Parts = {
     ...base,
     scheme,

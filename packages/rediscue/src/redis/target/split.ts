@@ -13,6 +13,8 @@ export interface Split {
   /** Path after the hosts with its slash; empty without one. */
   path: Piece;
   query: Piece | null;
+  /** The text after `#`. */
+  fragment: string;
   /**
    * Position of the first character of the password that a URL cannot hold unescaped, so that clients cut the URL
    * there.
@@ -34,8 +36,8 @@ const hostList = /^(\[[^\]]*\]|[^:@/?#,[\]]+)(:\d{1,5}|:V+)?(,(\[[^\]]*\]|[^:@/?
  * Splits what follows `scheme://` the way its author meant it: as RFC 3986 does, unless an `@` behind the first
  * `/`, `?` or `#` shows that these belong to a password that nobody escaped.
  */
-export function split(text: string, offset: number): Split {
-  const shadow = shadowOf(text);
+export function split(text: string, offset: number, isSocket = false): Split {
+  const shadow = isSocket ? withoutAtInPath(shadowOf(text)) : withoutLaterLogins(shadowOf(text));
   const end = authorityEnd(shadow, 0);
   const meantAt = misplacedAt(shadow, end);
   const at = meantAt ?? shadow.lastIndexOf('@', end - 1);
@@ -52,14 +54,31 @@ export function split(text: string, offset: number): Split {
     hosts: piece(hostsFrom, hostsTo),
     path: piece(hostsTo, pathTo),
     query: mark === -1 ? null : piece(pathTo + 1, hostsTo + body.length),
+    fragment: rest.slice(body.length + 1),
     reservedAt: meantAt === null ? null : offset + end,
   };
+}
+
+/** `/opt/redis@6.2/redis.sock`: the credentials of a socket end where its path begins. */
+function withoutAtInPath(shadow: string): string {
+  const from = shadow.lastIndexOf('@/') + 1;
+  if (from === 0 && !/^\.{0,2}\//.test(shadow)) return shadow;
+  return shadow.slice(0, from) + shadow.slice(from).replaceAll('@', 'V');
+}
+
+/** `:password@one,:password@other`: some clients repeat the credentials for each host. */
+function withoutLaterLogins(shadow: string): string {
+  const login = /^[^@:]*:[^@]+@/.exec(shadow)?.[0];
+  return login === undefined ? shadow : shadow.replaceAll(`,${login}`, `,${'V'.repeat(login.length)}`);
 }
 
 function authorityEnd(text: string, from: number): number {
   const length = text.slice(from).search(/[/?#]/);
   return length === -1 ? text.length : from + length;
 }
+
+/** Options for files and credentials: `ssl_ca_certs=/opt/homebrew/etc/openssl@3/cert.pem`. */
+const textOption = /^[\w.-]{0,30}(?:certs?|file|path|password|name)=/i;
 
 /** Position of the `@` that was meant to end the password, when it is behind the authority's end. */
 function misplacedAt(shadow: string, end: number): number | null {
@@ -69,7 +88,10 @@ function misplacedAt(shadow: string, end: number): number | null {
   const before = query === -1 ? tail : tail.slice(0, query);
   const authority = shadow.slice(shadow.lastIndexOf('@', end - 1) + 1, end);
   // `redis://host:6379/0?name=me@place` is valid: the `@` belongs to an option's value.
-  const isOption = query !== -1 && /^[\w.-]+=[^@]*(@[^@:/?#]*)*$/.test(tail.slice(query + 1));
+  const options = query === -1 ? '' : tail.slice(query + 1);
+  const isOption =
+    /^[\w.-]+=[^@]*(@[^@:/?#]*)*$/.test(options) ||
+    options.split('&').every((each) => !each.includes('@') || textOption.test(each));
   if (!before.includes('@') && hostList.test(authority) && isOption) return null;
   // A query may hold the sign too: the last one that a host follows ends the password.
   for (let at = shadow.lastIndexOf('@'); at > end; at = shadow.lastIndexOf('@', at - 1))
