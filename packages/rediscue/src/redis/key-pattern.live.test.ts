@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { expect, it } from 'vitest';
+import { expect, it, test } from 'vitest';
 import { startServer, World } from '../../../../testbed/index.ts';
 import { keyPattern } from './key-pattern.ts';
 
@@ -24,4 +24,8 @@ it('matches what a server matches', async () => {
     }),
     { numRuns: 150 },
   );
+});
+
+test('many stars and a long key are no trouble', () => {
+  expect(keyPattern('*:*:*:*:*:*:x').matches(Buffer.from('a:'.repeat(5000)))).toBe(false);
 });

@@ -21,7 +21,10 @@ export function keyPattern(text: string): KeyPattern {
       return part === '?' ? '.' : literal(part);
     },
   );
-  const whole = new RegExp(`^${expression}$`, 's');
+  // A part between two stars is matched once, at its first place. Trying all places would take minutes for a long key.
+  const [first, ...others] = expression.split('.*');
+  const rest = others.map((part, at) => (at === others.length - 1 ? `.*${part}` : `(?=(.*?${part}))\\${at + 1}`));
+  const whole = new RegExp(`^${first}${rest.join('')}$`, 's');
   const prefix = /^(?:\\[\s\S]|[^\\*?[])*/.exec(pattern)?.[0].replace(/\\([\s\S])/g, '$1') ?? '';
   // Servers try no other pattern on a key without a name.
   const matchesNothing = pattern === '' || pattern === '*';

@@ -1,3 +1,5 @@
+import { isUtf8 } from 'node:buffer';
+
 /** A word of a line, with the column (from 1) at which it begins. */
 export interface Word {
   text: string;
@@ -11,8 +13,9 @@ const isSpace = (sign: string | undefined) =>
 /**
  * Splits a line as servers do: double quotes with `\n`, `\x41` and the like, single quotes with `\'` alone; a closing
  * quote must be followed by white space. Null when the quotes are not balanced: the server then refuses the line.
+ * `encoding` is that in which the line was read: servers write each byte of a letter such as ö as an escape.
  */
-export function splitWords(line: string): Word[] | null {
+export function splitWords(line: string, encoding: 'utf8' | 'latin1' = 'utf8'): Word[] | null {
   const words: Word[] = [];
   let at = 0;
   for (;;) {
@@ -39,10 +42,12 @@ export function splitWords(line: string): Word[] | null {
         text += "'";
         at++;
       } else if (sign === '\\' && quote === '"' && at + 1 < line.length) {
-        const hex = /^x([0-9a-fA-F]{2})/.exec(line.slice(at + 1, at + 4));
-        if (hex) text += String.fromCharCode(Number.parseInt(hex[1] as string, 16));
+        let end = at;
+        while (/^\\x[0-9a-fA-F]{2}/.test(line.slice(end, end + 4))) end += 4;
+        const bytes = Buffer.from(line.slice(at, end).replaceAll('\\x', ''), 'hex');
+        if (end > at) text += bytes.toString(isUtf8(bytes) ? encoding : 'latin1');
         else text += escapes[line[at + 1] as string] ?? line[at + 1];
-        at += hex ? 3 : 1;
+        at = Math.max(end - 1, at + 1);
       } else text += sign;
     }
     words.push({ text, column });

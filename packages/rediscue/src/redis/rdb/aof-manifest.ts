@@ -1,3 +1,5 @@
+import { splitWords } from '../words.ts';
+
 /** One line of a multi-part manifest. */
 export interface ManifestPart {
   name: string;
@@ -35,10 +37,10 @@ export function readManifest(text: string): Manifest {
       if (content === '' && !isLast) return { parts, problem: { line, offset: at, reason: 'an empty line' } };
       continue;
     }
-    const fields = content.match(/"(?:[^"\\]|\\.)*"|\S+/g) ?? [];
+    const fields = splitWords(content)?.map((word) => word.text) ?? [];
     const values = new Map<string, string>();
     for (let index = 0; index + 1 < fields.length; index += 2)
-      values.set((fields[index] as string).toLowerCase(), unquote(fields[index + 1] as string));
+      values.set((fields[index] as string).toLowerCase(), fields[index + 1] as string);
     const name = values.get('file');
     const sequence = Number(values.get('seq'));
     const type = types[values.get('type') ?? ''];
@@ -56,5 +58,3 @@ export function readManifest(text: string): Manifest {
   }
   return { parts, problem: parts.length === 0 ? { line: 1, offset: 0, reason: 'it names no file' } : null };
 }
-
-const unquote = (field: string) => (field.startsWith('"') ? field.slice(1, -1).replace(/\\(.)/g, '$1') : field);

@@ -15,6 +15,9 @@ export interface AclRules {
   databases?: string;
 }
 
+/** A user may have hundreds of commands and patterns, and a rule that is cut off would change the verdict. */
+const maxRulesLength = 100_000;
+
 /** ACL GETUSER. Null when there is no such user; undefined when the reply is not understood. */
 export function parseAclGetUser(reply: Reply): AclRules | null | undefined {
   if (reply === null) return null;
@@ -26,7 +29,7 @@ export function parseAclGetUser(reply: Reply): AclRules | null | undefined {
   return {
     enabled: flags.includes('on'),
     noPassword: flags.includes('nopass'),
-    commands: clip(text(named.get('commands')) ?? '', 2000),
+    commands: clip(text(named.get('commands')) ?? '', maxRulesLength),
     keys: patterns(named.get('keys'), '~') ?? '',
     channels: channels ?? '&*',
     ...(databases !== undefined && { databases }),
@@ -36,9 +39,9 @@ export function parseAclGetUser(reply: Reply): AclRules | null | undefined {
 /** 6.x gives a list of patterns without their sign, 7.0 and newer one text with it. */
 function patterns(reply: Reply | undefined, sign: string): string | undefined {
   const single = text(reply);
-  if (single !== undefined) return clip(single, 2000);
+  if (single !== undefined) return clip(single, maxRulesLength);
   const several = list(reply);
   return several === undefined
     ? undefined
-    : clip(several.map((pattern) => `${sign}${text(pattern) ?? ''}`).join(' '), 2000);
+    : clip(several.map((pattern) => `${sign}${text(pattern) ?? ''}`).join(' '), maxRulesLength);
 }

@@ -62,6 +62,7 @@ function lossNotes({ keys, announced, lostBytes, isOnlyChecksum }: ReadablePart)
   const what = lost > 0 ? plural(lost, 'key') : `The last ${bytes(lostBytes)}`;
   return [
     ...(lost > 0 || lostBytes > 0 ? [`${what} can't be read, and ${lost === 1 ? 'is' : 'are'} lost.`] : []),
+    ...(lost > 0 ? ["Any databases after the damaged one are lost too. Their keys aren't counted here."] : []),
     ...(isOnlyChecksum ? ['The checksum is wrong: at least one value may be wrong, and nothing shows which.'] : []),
   ];
 }

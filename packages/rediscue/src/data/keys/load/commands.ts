@@ -126,7 +126,7 @@ class LineReader {
     this.#line++;
     // Not JavaScript's white space, which contains bytes that end letters in UTF-8.
     if (/^[ \t]*#/.test(text)) return [];
-    const words = splitWords(text);
+    const words = splitWords(text, 'latin1');
     if (words === null)
       return [{ number: this.#line, words: [], fault: 'a quotation mark is missing, or has text after it' }];
     if (words.length === 0) return [];
