@@ -200,8 +200,11 @@ export function lastKeyCount(layout: Layout): number | null {
 /** Replication adds to the stream even without writes. That is no reason to write to the disk. */
 function hasChanged(known: DataSummary, held: DataSummary): boolean {
   const counted = ({ at: _, offset: __, log, ...rest }: DataSummary) => ({ ...rest, part: log.part });
+  // Before 7.0 a rewrite makes the log shorter, without a new number.
   return (
-    !isDeepStrictEqual(counted(known), counted(held)) || held.log.bytes - known.log.bytes > known.log.bytes * noteworthy
+    !isDeepStrictEqual(counted(known), counted(held)) ||
+    held.log.bytes < known.log.bytes ||
+    held.log.bytes - known.log.bytes > known.log.bytes * noteworthy
   );
 }
 
