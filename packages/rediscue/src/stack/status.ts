@@ -24,8 +24,9 @@ const everyMs = 5;
 export async function readStatus(folder: string, stack: Stack, signal: AbortSignal): Promise<StackStatus> {
   const members = new Members(stack, layout(folder), (await secretsOf(folder)).supervisor, () => undefined);
   members.findProcesses();
-  const isWaited = ({ process, answer, silentMs }: Watch<unknown>) =>
-    process === 'running' && answer === null && silentMs < patienceMs;
+  // An error, such as BUSY, is an answer too.
+  const isWaited = ({ process, hasAnswered, silentMs }: Watch<unknown>) =>
+    process === 'running' && !hasAnswered && silentMs < patienceMs;
   do {
     signal.throwIfAborted();
     for (const watch of members.all) watch.check();

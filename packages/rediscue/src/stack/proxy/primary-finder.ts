@@ -19,7 +19,7 @@ const joiningMs = { whileOthersRun: 5000, otherwise: 1000 };
 /** A server that is loading its data answers INFO. PING then returns an error. */
 const questions: readonly Command[] = [['INFO', 'replication'], ['PING'], ['CONFIG', 'GET', 'min-replicas-to-write']];
 
-type Role = 'primary' | 'primary-without-replicas' | 'replica';
+type Role = 'primary' | 'primary-without-replicas' | 'replica' | 'busy';
 
 interface Node {
   member: Member;
@@ -31,8 +31,9 @@ interface Node {
  * themselves primary for a moment, so the answers alone are not enough.
  */
 export class PrimaryFinder {
-  readonly #nodes: readonly Node[];
-  readonly #leaderFile: string;
+  readonly #nodes: Node[] = [];
+  readonly #layout: Layout;
+  readonly #password: string;
   /** The supervisor's decision that was followed last. */
   #named: string | undefined;
   #current: Node | undefined;
@@ -46,14 +47,20 @@ export class PrimaryFinder {
   onReplaced: () => void = () => undefined;
 
   constructor({ nodes }: Stack, layout: Layout, password: string, now = () => performance.now()) {
-    this.#leaderFile = layout.leader;
+    this.#layout = layout;
+    this.#password = password;
     this.#now = now;
     this.#foundAt = now();
-    this.#nodes = nodes.map((member) => ({
-      member,
+    this.#addNodes(nodes);
+  }
+
+  /** A stack may grow while its proxy runs. */
+  #addNodes(nodes = readState<Stack>(this.#layout.stack)?.nodes ?? []): void {
+    for (const member of nodes.slice(this.#nodes.length)) {
       // A primary that is replaced closes its connections.
-      talk: new MemberConnection(layout.member(member).socket, password, () => void this.find()),
-    }));
+      const talk = new MemberConnection(this.#layout.member(member).socket, this.#password, () => void this.find());
+      this.#nodes.push({ member, talk });
+    }
   }
 
   /** The primary, by an answer to a question that is sent after this call. Null: no node accepts writes now. */
@@ -68,9 +75,10 @@ export class PrimaryFinder {
   }
 
   async #check(): Promise<Member | null> {
-    const named = readState<{ node: string }>(this.#leaderFile)?.node;
+    const named = readState<{ node: string }>(this.#layout.leader)?.node;
     if (named !== undefined && named !== this.#named) {
       this.#named = named;
+      this.#addNodes();
       this.#follow(this.#nodes.find(({ member }) => member.name === named));
     }
     const role = this.#current === undefined ? null : await roleOf(this.#current);
@@ -79,7 +87,9 @@ export class PrimaryFinder {
     this.#aloneSince = role === 'primary-without-replicas' ? (this.#aloneSince ?? now) : null;
     if (this.#aloneSince !== null && now - this.#aloneSince < this.#joiningMs()) return null;
     const isPrimary = role === 'primary' || role === 'primary-without-replicas';
-    if (!isPrimary && (now - this.#foundAt < undecidedMs || !(await this.#followSentinels()))) return null;
+    if (!isPrimary && (now - this.#foundAt < undecidedMs || !(await this.#followSentinels())))
+      // SCRIPT KILL has to reach a primary that is busy with a script.
+      return role === 'busy' ? (this.#current?.member ?? null) : null;
     this.#foundAt = now;
     return this.#current?.member ?? null;
   }
@@ -92,6 +102,7 @@ export class PrimaryFinder {
 
   /** The supervisor hangs: the only other primary is the Sentinels' choice. False when there is none. */
   async #followSentinels(): Promise<boolean> {
+    this.#addNodes();
     const others = this.#nodes.filter((node) => node !== this.#current);
     const roles = await Promise.all(others.map(roleOf));
     const [first, ...more] = others.filter((_, index) => roles[index]?.startsWith('primary'));
@@ -119,6 +130,7 @@ async function roleOf({ talk }: Node): Promise<Role | null> {
 }
 
 function readRole([info = null, ping = null, config = null]: readonly Reply[]): Role | null {
+  if (info instanceof RedisError && info.code === 'BUSY') return 'busy';
   const fields = parseInfo(info);
   if (fields === undefined || (ping instanceof RedisError && ping.code === 'LOADING')) return null;
   if (fields.get('role') !== 'master') return 'replica';
