@@ -7,7 +7,7 @@ import { secretsOf } from './files/index.ts';
 import { layout } from './layout.ts';
 import { locate } from './open-stack.ts';
 import { stackIn } from './owner.ts';
-import { findMembers } from './processes/members.ts';
+import { findMembers, isProxyListening } from './processes/members.ts';
 import { primaryName, type Stack } from './stack.ts';
 import { readState } from './state-file.ts';
 
@@ -39,11 +39,15 @@ export function proxyAddress(text: string, context: Pick<Context, 'folder'>): Ad
 
 /**
  * Throws `stack/stopped` if nothing of the stack runs: another program may have its address, and must not get its
- * password.
+ * password. Throws `stack/proxy-down` if that address is the proxy's, and the proxy doesn't have it.
  */
 export function refuseStopped(text: string, context: Pick<Context, 'folder'>): void {
   const { folder, shown } = locate(text, context);
   const files = layout(folder);
   const stack = readState<Stack>(files.stack);
-  if (stack !== null && findMembers(files, stack).size === 0) throw stackCommandErrors.stopped({ folder: shown });
+  if (stack === null) return;
+  if (findMembers(files, stack).size === 0) throw stackCommandErrors.stopped({ folder: shown });
+  const { proxy, entryPoints } = accessTo(stack, folder);
+  if (proxy !== undefined && entryPoints.includes(proxy) && !isProxyListening(files, stack))
+    throw stackCommandErrors.proxyDown({ folder: shown, port: proxy.port });
 }

@@ -25,6 +25,10 @@ export function accessTo(
     tls,
     ...(proxy && { proxy }),
     entryPoints: topology === 'replicated' ? sentinels : nodes,
+    // Without Sentinels, only the proxy leads to the primary. To clients it is a single server.
+    ...(topology === 'replicated' &&
+      sentinels.length === 0 &&
+      proxy && { topology: 'standalone', entryPoints: [proxy] }),
     environment,
     cli,
     authority: layout(folder).certificates.authority,

@@ -5,12 +5,12 @@ import { stackErrors } from '../errors.ts';
 import type { Layout } from '../layout.ts';
 import { findSupervision } from '../processes/find.ts';
 import { findMembers, findProxy } from '../processes/members.ts';
-import type { Member, Stack, Topology } from '../stack.ts';
+import type { Stack, Topology } from '../stack.ts';
 
 /** The port when the user chose none. */
 const usualPort = 6379;
 /** Sentinels use the port of the first node plus this, which gives their usual 26379. */
-const sentinelsAbove = 20_000;
+export const sentinelsAbove = 20_000;
 /** Cluster nodes talk to each other on their port plus this. The server defines it. */
 const busAbove = 10_000;
 /** The proxy uses the port of the first node plus this, if that is free. Clusters have none. */
@@ -58,20 +58,16 @@ export async function proxyPort(first: number, host: string): Promise<number | n
   return null;
 }
 
-/** Free ports for members that join a stack, after those that it already uses. */
+/** Free ports for members that join a stack, from `first` on. */
 export async function morePorts(
-  members: readonly Member[],
+  first: number,
   count: number,
   { topology, host }: Pick<PortRequest, 'topology' | 'host'>,
 ): Promise<number[]> {
   const found: number[] = [];
   const isUsable = async (port: number) =>
     (await isFree(port, host)) && (topology !== 'cluster' || (await isFree(port + busAbove, host)));
-  for (
-    let port = Math.max(0, ...members.map((member) => member.port)) + 1;
-    found.length < count && port <= highestPort;
-    port += 1
-  )
+  for (let port = first; found.length < count && port <= highestPort; port += 1)
     if (await isUsable(port)) found.push(port);
   return found;
 }

@@ -6,7 +6,7 @@ export interface Shape extends Pick<Stack, 'topology' | 'host' | 'tls' | 'quorum
   /** Of each primary. */
   replicas: number;
   sentinels: number;
-  /** Of the first node, when the user chose one. */
+  /** Of the first node, when the user chose one or the stack exists. */
   port: number | undefined;
 }
 
@@ -27,6 +27,6 @@ export function shapeOf(settings: StackSettings, existing: Stack | null): Shape 
     quorum: settings.quorum ?? (sentinels === 0 ? 0 : Math.floor(sentinels / 2) + 1),
     host: settings.host ?? known?.host ?? '127.0.0.1',
     tls: settings.tls ?? known?.tls ?? false,
-    port: settings.port,
+    port: settings.port ?? known?.nodes[0]?.port,
   };
 }

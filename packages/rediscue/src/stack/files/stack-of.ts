@@ -5,7 +5,7 @@ import type { Member, Stack } from '../stack.ts';
 import type { Directive } from './directives.ts';
 import { machineOf, thisMachine } from './machine-limits.ts';
 import { ownDirectives } from './own-directives.ts';
-import { freePorts, morePorts, type PortBlock, proxyPort } from './ports.ts';
+import { freePorts, morePorts, type PortBlock, proxyPort, sentinelsAbove } from './ports.ts';
 import { refuseDirectives, refuseMove, refuseOwned, refuseShape, refuseWithoutTls } from './refusals.ts';
 import { findServerProgram, type ServerProgram } from './server-program.ts';
 import { type Shape, shapeOf } from './shape.ts';
@@ -77,9 +77,12 @@ async function newMembers(shape: Shape, onMoved: Options['onMoved']): Promise<Me
 }
 
 async function grown({ nodes, sentinels }: Stack, shape: Shape): Promise<Members> {
+  // Only Sentinels can be the first of their kind.
+  const nextPort = (members: readonly Member[]) =>
+    members.length === 0 ? (nodes[0]?.port ?? 0) + sentinelsAbove : Math.max(...members.map(({ port }) => port)) + 1;
   const more = async (name: string, members: readonly Member[], count: number) => [
     ...members,
-    ...named(name, await morePorts(members, count - members.length, shape), members.length),
+    ...named(name, await morePorts(nextPort(members), count - members.length, shape), members.length),
   ];
   return {
     nodes: await more('node', nodes, countOf(shape)),

@@ -34,5 +34,5 @@ function connectionsTo({ stack, folder }: StackAccess): ClientWait['by'][] {
   if (topology === 'cluster') return ['cluster'];
   // Another program at the proxy's port must not get the password.
   const hasUrl = proxy === undefined ? topology === 'standalone' : isProxyListening(layout(folder), stack);
-  return [...(hasUrl ? (['url'] as const) : []), ...(topology === 'replicated' ? (['sentinels'] as const) : [])];
+  return [...(hasUrl ? (['url'] as const) : []), ...(stack.sentinels.length > 0 ? (['sentinels'] as const) : [])];
 }
