@@ -1,15 +1,21 @@
-import { rmSync } from 'node:fs';
+import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { World } from '../../../../testbed/index.ts';
+import { eventually, World } from '../../../../testbed/index.ts';
 import type { StackSettings } from '../config/schema/index.ts';
+import { accept } from './acceptance/index.ts';
+import { askFailover } from './ask-failover.ts';
 import { takeDown } from './await.ts';
 import { bringUp } from './bring-up.ts';
 import { differences, prepare, secretsOf, stackOf } from './files/index.ts';
 import { RunningStack } from './files/running.fixture.ts';
 import { layout } from './layout.ts';
 import { findSupervision } from './processes/find.ts';
-import type { Stack } from './stack.ts';
+import { proxyLeadsTo } from './proxy/leads-to.ts';
+import type { Member, Stack } from './stack.ts';
+import { stackTarget } from './stack-target.ts';
+import { readStatus } from './status.ts';
 
 const { signal } = new AbortController();
 const timeoutMs = 60_000;
@@ -30,7 +36,62 @@ test('a stack that grows gets its new node, also where nothing else is changed b
   // An `up` that was killed had written the files, but informed no server.
   await prepare(folder, await stackOf({ directives, replicas: 3 }, grown));
   await changed(folder, grown, { directives, replicas: 3 });
+  await eventually('the new node takes over', async () => (await askFailover(folder, 'node-3', signal)).isDone);
+  await eventually(
+    'the proxy follows',
+    async () => (await proxyLeadsTo(folder, grown, signal)) === grown.nodes[2]?.port,
+  );
 });
+
+test('a stack without Sentinels is reached by its proxy, and its first Sentinels get their usual ports', async () => {
+  await using world = new World();
+  const running = await RunningStack.prepared(world, { sentinels: 0 });
+  const { folder, stack } = running;
+  expect((await stackTarget(folder, world))?.fact).toMatchObject({
+    kind: 'server',
+    addresses: [{ port: stack.proxy?.port }],
+  });
+  const { sentinels } = await stackOf({ sentinels: 3 }, stack);
+  expect(sentinels[0]?.port).toBeGreaterThanOrEqual(running.node(1).port + 20_000);
+});
+
+test('an endless script shows in the status, and can be killed through the proxy', async () => {
+  await using world = new World();
+  const directives = { 'lua-time-limit': 10 };
+  const running = await RunningStack.prepared(world, { topology: 'standalone', directives });
+  const { folder } = running;
+  const stack = await changed(folder, running.stack, { directives });
+  const script = running.ask(running.node(1), 'EVAL', 'while true do end', '0').catch(String);
+  await eventually('it is busy', async () => (await readStatus(folder, stack, signal)).status === 'down');
+  const client = await running.client(stack.proxy as Member);
+  world.defer(() => client.close());
+  await client.call('SCRIPT', 'KILL');
+  expect(String(await script)).toContain('killed');
+});
+
+const searchModule = '/usr/lib/redis/modules/redisearch.so';
+
+test.skipIf(!existsSync(searchModule) || !existsSync('/usr/bin/redis-server'))(
+  'a new module is loaded, and its data passes the checks',
+  async () => {
+    await using world = new World();
+    const running = await RunningStack.prepared(world, { topology: 'standalone', server: '/usr/bin/redis-server' });
+    const { folder, secrets } = running;
+    const loadmodule = join(world.folder, 'search.so');
+    writeFileSync(loadmodule, readFileSync(searchModule), { mode: 0o700 });
+    const stack = await stackOf({ directives: { loadmodule } }, await changed(folder, running.stack, {}));
+    const { status } = await bringUp(folder, stack, { signal, timeoutMs, mayDiffer: true });
+    await running.ask(running.node(1), 'FT.CREATE', 'index', 'SCHEMA', 'title', 'TEXT');
+    await running.ask(
+      running.node(1),
+      'EVAL',
+      "redis.call('SELECT', 3) for i = 1, 100 do redis.call('SET', i, i) end",
+      '0',
+    );
+    const results = await accept({ stack, folder, status, secrets, signal });
+    expect(results.find(({ id }) => id === 'persistence')?.said).toMatch(/has all 10\d keys/);
+  },
+);
 
 test('a stopped stack becomes a cache, and keeps its log of writes again when it is none any more', async () => {
   await using world = new World();

@@ -31,6 +31,7 @@ export interface ExpectedSetup {
   directives: ReadonlyMap<string, string>;
   /** The file that the server program runs, which may be a script or a link. */
   executable: string | null;
+  modules: readonly string[];
 }
 
 /** The settings that a server would have if it started now. */
@@ -39,7 +40,7 @@ export async function expectedOfNodes(
   signal: AbortSignal,
 ): Promise<ExpectedSetup> {
   const [first] = stack.nodes;
-  if (first === undefined) return { directives: new Map(), executable: null };
+  if (first === undefined) return { directives: new Map(), executable: null, modules: [] };
   const shared = nodeConfiguration(first, { stack, secrets, version, data: '' }).filter(
     ([name]) => !ownedDirectives.has(name),
   );
@@ -51,10 +52,15 @@ export async function expectedOfNodes(
       const pid = Number(parseInfo(await ask(['INFO', 'server']))?.get('process_id'));
       // CONFIG GET does not know directives that only a file can hold, such as `loadmodule`.
       const directives = new Map(shared.flatMap(([name]) => (said?.has(name) ? [[name, said.get(name) ?? '']] : [])));
-      return { directives, executable: executableOf(pid) };
+      return { directives, executable: executableOf(pid), modules: await modulesOf(ask) };
     },
     signal,
   );
+}
+
+async function modulesOf(ask: Ask): Promise<string[]> {
+  const reply = await ask(['MODULE', 'LIST']);
+  return Array.isArray(reply) ? reply.flatMap((fields) => (Array.isArray(fields) && text(fields[1])) || []) : [];
 }
 
 /** A member that still runs another program, or one that was replaced since, for example by an update. */
@@ -66,7 +72,7 @@ export function programDeviation({ name }: Member, pid: number, { executable }: 
 
 export async function nodeDeviations(
   node: Member,
-  { directives }: ExpectedSetup,
+  { directives, modules }: ExpectedSetup,
   { stack, secrets, version }: Context,
   ask: Ask,
 ): Promise<Deviation[]> {
@@ -76,6 +82,9 @@ export async function nodeDeviations(
     ([name]) => ownedDirectives.has(name) && !notReported.has(name),
   );
   const wanted = [...directives, ...own.map((each: Directive) => [each[0], plainValues(each)] as const)];
+  const loaded = stack.directives.loadmodule === undefined ? modules : await modulesOf(ask);
+  // CONFIG SET refuses this one, so the node restarts.
+  if (modules.some((name) => !loaded.includes(name))) wanted.push(['loadmodule', modules.join(' ')]);
   // Corrections are sent one at a time.
   return inSafeOrder(wanted, live).flatMap(([what, to]) => {
     const from = live.get(what) ?? null;

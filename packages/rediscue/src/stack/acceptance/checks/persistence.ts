@@ -1,6 +1,6 @@
 import { bytes } from '../../../common/bytes.ts';
 import { CheckFailed, CheckLeftOut } from '../../../redis/checks/check.ts';
-import { parseConfig, parseInfo, text } from '../../../redis/index.ts';
+import { parseConfig, parseInfo, parseKeyspace, text } from '../../../redis/index.ts';
 import { ScratchServer } from '../../../redis/scratch-server.ts';
 import type { NodeStatus } from '../../contract.ts';
 import { quoted, writtenDirectives } from '../../files/directives.ts';
@@ -84,11 +84,14 @@ async function recreate(
     ...(names.logFolder === null ? [] : [['appenddirname', quoted(names.logFolder)] as const]),
     ['dbfilename', quoted(names.snapshot)],
     ['databases', parseConfig(await admin.call('CONFIG', 'GET', 'databases'))?.get('databases') ?? '16'],
+    ['loadmodule', trial.stack.directives.loadmodule?.split('\n') ?? []],
   ]);
   if (!(await server.start(configuration, loadMs)))
     throw new CheckFailed(`no server can start with a copy of the files of ${node.name}`);
   const copy = await trial.connect({ path: server.socket });
-  return text(await copy.ask('GET', key)) === value ? Number(text(await copy.call('DBSIZE'))) : null;
+  if (text(await copy.ask('GET', key)) !== value) return null;
+  const databases = parseKeyspace(parseInfo(await copy.call('INFO', 'keyspace')) ?? new Map());
+  return databases.reduce((sum, { keys }) => sum + keys, 0);
 }
 
 /** Without a log of writes, the snapshot has to be made first. */
