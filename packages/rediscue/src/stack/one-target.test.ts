@@ -20,6 +20,7 @@ it('takes a group for one target, whichever of its members are named', async () 
   };
   expect((await declared('sentinel://s1,s2/shop', 'sentinel://s2,s1/shop')).fact.primaryName).toBe('shop');
   expect((await declared('cluster://n1:7000', 'cluster://n2:7001,n1:7000')).fact.kind).toBe('cluster');
+  expect((await declared('unix:///shop/r.sock?db=0', 'unix:///shop/r.sock?db=1')).fact.kind).toBe('unix');
   await expect(declared('cluster://n1:7000', 'cluster://n2:7001')).rejects.toMatchObject({
     code: 'cli/several-targets',
   });

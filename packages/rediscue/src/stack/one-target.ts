@@ -89,7 +89,7 @@ async function declaredTarget(
 export function isSame({ fact }: Target, { fact: other }: Target): boolean {
   if (fact.kind !== other.kind || fact.path !== other.path || fact.primaryName !== other.primaryName) return false;
   const [some, others] = [comparable(fact.addresses), comparable(other.addresses)].map((each) => each.map(addressText));
-  return fact.kind === 'server'
+  return fact.kind === 'server' || fact.kind === 'unix'
     ? String(some) === String(others)
     : some?.some((address) => others?.includes(address)) === true;
 }
