@@ -66,10 +66,13 @@ export function withDirectives(text: string, wanted: readonly Directive[]): { te
   return { text: lines.join('\n'), edits };
 }
 
-/** Quotes around plain text make no difference. */
+/** Quotes around plain text make no difference. Servers write letters outside ASCII as escaped bytes. */
 function plain(value: string): string {
-  const [, inner] = /^"([^\s"\\]*)"$/.exec(value.trim()) ?? [];
-  return inner ?? value.trim();
+  const text = value
+    .trim()
+    .replace(/(?<!\\)(\\x[89a-f][\da-f])+/g, (bytes) => Buffer.from(bytes.replaceAll('\\x', ''), 'hex').toString());
+  const [, inner] = /^"([^\s"\\]*)"$/.exec(text) ?? [];
+  return inner ?? text;
 }
 
 /** The value as CONFIG SET takes it and CONFIG GET returns it: one text without quotes. */
