@@ -34,5 +34,5 @@ test.each<[string, Partial<HostSettings>, Stack, string[]]>([
 ])('%s', (_, host, wanted, settings) => {
   const advice = hostAdvice(wanted, { ...fine, ...host });
   expect(advice.map(({ setting }) => setting)).toEqual(settings);
-  for (const { commands } of advice) expect(commands).toHaveLength(2);
+  for (const { commands } of advice) expect(commands).toEqual(Array(2).fill(expect.stringContaining('sudo ')));
 });

@@ -77,7 +77,8 @@ export function hostAdvice(stack: Stack, host: HostSettings): HostAdvice[] {
           `a server can only accept ${Math.max(0, host.openFiles - reservedFiles)} clients, not ` +
           `${files - reservedFiles}`,
         commands: [
-          `ulimit -Hn ${files}`,
+          // Only root may raise the hard limit of a shell.
+          `sudo prlimit --pid $$ --nofile=:${files}`,
           ...asRoot([{ do: 'write', file: '/etc/security/limits.d/60-redis.conf', text: `* hard nofile ${files}` }]),
         ],
       },
