@@ -6,7 +6,7 @@ import type { Member } from './members.ts';
 const member = (host: string, reason: FailureReason | null): Member =>
   ({
     planned: { subject: { host } },
-    last: { isUp: reason === null, failure: reason && { reason, code: null } },
+    last: { isUp: reason === null, samples: [], failure: reason && { reason, code: null } },
   }) as unknown as Member;
 
 test.each<[string, (FailureReason | null)[], boolean]>([
@@ -14,6 +14,8 @@ test.each<[string, (FailureReason | null)[], boolean]>([
   ['db-1', ['unreachable'], false],
   ['db-1', ['refused', 'refused'], false],
   ['db-1', ['refused', null], true],
+  ['db-1', ['cannot-save', 'cannot-save'], true],
+  ['db-1', ['password-rejected', 'refused'], true],
   // The port of a container that is gone leads nowhere.
   ['here', ['connect-timed-out'], true],
   ['here', ['refused', 'refused'], false],

@@ -7,13 +7,22 @@ import type { PlannedServer } from './plan.ts';
 /** Failures that a machine shows when it is off or cut off. A refused connection is an answer from its kernel. */
 const silences: ReadonlySet<FailureReason> = new Set(['unreachable', 'connect-timed-out']);
 
+/** Failures that are a server's own reply, or its certificate. */
+const replies: ReadonlySet<FailureReason | undefined> = new Set([
+  ...(['certificate-expired', 'certificate-untrusted', 'certificate-for-other-name'] as const),
+  ...(['password-missing', 'password-rejected', 'too-many-clients', 'protected-mode'] as const),
+  ...(['loading', 'busy', 'cannot-save', 'primary-link-down', 'over-quota', 'error-reply'] as const),
+]);
+
+const hasReplied = (last: Member['last']): boolean => isAnswering(last) || replies.has(last?.failure?.reason);
+
 /**
  * Whether a machine counts as up. It doesn't when nothing on it answers: a whole machine, or all servers on it at once,
  * is one fault and one message. One server that died alone says nothing of its machine, nor does a silent one of the
  * agent's own machine: its container is gone.
  */
 export function isHostUp(members: readonly Member[], machine: string): boolean {
-  if (members.some(({ last }) => last === null || last.isUp)) return true;
+  if (members.some(({ last }) => last === null || hasReplied(last))) return true;
   const isHere = members[0]?.planned.subject.host === machine;
   return members.length === 1 && (isHere || !silences.has(members[0]?.last?.failure?.reason ?? 'refused'));
 }
@@ -33,7 +42,7 @@ export function mayFollowHost(servers: readonly PlannedServer[], members: Iterab
 function mayBeDown(onHost: readonly Member[], machine: string): boolean {
   if (onHost.length === 1) return !isHostUp(onHost, machine);
   const lostAt = Math.max(...onHost.map((member) => member.lostAt ?? 0));
-  return !onHost.some(({ last }) => last !== null && isAnswering(last) && last.at >= lostAt);
+  return !onHost.some(({ last }) => last !== null && hasReplied(last) && last.at >= lostAt);
 }
 
 export const hostSubject = (host: string): Subject => ({ kind: 'host', group: '', host, instance: host });
