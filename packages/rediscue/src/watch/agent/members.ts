@@ -195,7 +195,7 @@ export class Members {
       return result;
     }
     if (member.returnedAt !== null) return 'unverified';
-    if (!(await reached.isAnswering(member.planned))) return { ...(member.heard ?? nobody(0)), at: clock.now() };
+    if (!(await reached.isAnswering(member.planned))) return stillGone(member.heard, clock.now());
     member.returnedAt = clock.now();
     onReturned();
     return 'unverified';
@@ -285,6 +285,12 @@ const nobody = (at: number): ProbeResult => ({
   ...{ ...unknownState, at, isUp: false, latencyMs: null, failure: failure('refused'), clients: null },
   samples: [{ name: 'redis_up', value: 0 }],
 });
+
+/** The last failure again, without what an old connection still answered then. */
+function stillGone(heard: ProbeResult | null, at: number): ProbeResult {
+  if (heard === null) return nobody(at);
+  return { ...heard, at, ...(isAnswering(heard) && { latencyMs: null, clients: null, samples: nobody(at).samples }) };
+}
 
 /** Identifies a connection. Another password or address needs a new one. */
 const connectionOf = ({ endpoint, target, isSentinel, isAbsent }: PlannedServer): string =>
