@@ -335,10 +335,10 @@ export class Agent {
   }
 
   async #save(): Promise<void> {
-    const servers = this.#inventory.planned.map(({ subject, targets }) => ({
+    const servers = this.#inventory.planned.map(({ subject, targets, names = [] }) => ({
       group: subject.group,
       host: subject.host,
-      names: [subject.group, subject.instance, ...targets],
+      names: [subject.group, subject.instance, ...targets, ...names],
     }));
     const { store, clock } = this.#options;
     const windows = this.#traffic.takeUnsaved();

@@ -36,6 +36,7 @@ import { agentClock } from './clock.ts';
 import { prepareHome, takeAcknowledged } from './home.ts';
 import type { AgentEnvironment } from './options.ts';
 import { BusyProblem, StoreProblem } from './own-problems.ts';
+import { groupOfTarget } from './plan.ts';
 import { Session } from './session.ts';
 import { settingsOf, withFallback } from './session-fallback.ts';
 import { type Shard, shardText } from './shard.ts';
@@ -127,6 +128,7 @@ export async function assembleAgent(
   const withShard = <T extends { headline: string }>(about: T): T =>
     shard === null ? about : { ...about, headline: `Shard ${shardText(shard)}: ${about.headline}` };
   const tell = (notice: Notice) => notices.tell(withShard(notice));
+  const servers = () => [...agent.members].map(({ planned: each }) => each);
   const planned = settings.schedule && scheduleOfShard(settings.schedule, shard);
   const schedule =
     planned === undefined
@@ -137,8 +139,8 @@ export async function assembleAgent(
           folder,
           environment,
           memory: store,
-          isPaused: (target) => pauses.includes(target),
-          silence: (target) => silenced.during(target),
+          isPaused: (target) => pauses.includes(groupOfTarget(target, servers())),
+          silence: (target) => silenced.during(groupOfTarget(target, servers()) ?? target),
           tell,
           link: site,
           log,
@@ -147,7 +149,7 @@ export async function assembleAgent(
   const automatic = startRuns({ folder, environment, settings, store, pauses, clock, log }, () => agent);
   const logs = new Logs({
     ...{ store, folder, environment, clock, others: () => stackSources(folder) },
-    seen: () => ({ diagnosis: agent.diagnosis, planned: [...agent.members].map(({ planned: each }) => each) }),
+    seen: () => ({ diagnosis: agent.diagnosis, planned: servers() }),
   });
   await logs.start();
   const recorded = resolve(folder, settings.deployments ?? 'deployments.jsonl');
@@ -193,7 +195,7 @@ export async function assembleAgent(
   });
   const runs = new ProjectRuns({
     ...{ folder, environment, report: () => agent.diagnosis?.report ?? null },
-    planned: () => [...agent.members].map(({ planned: each }) => each),
+    planned: servers,
   });
   const reports = new ReportDesk({
     ...{ home, store, clock, tell, log },

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { Evidence } from '../../diagnose/report/contract.ts';
 import { endpointAt, parseTarget } from '../../redis/target/index.ts';
 import { hasLostPrimary, type KnownTargets, learn } from './known-targets.ts';
-import { plan } from './plan.ts';
+import { groupOfTarget, plan } from './plan.ts';
 
 const found = (...urls: string[]) =>
   urls.map((url) => {
@@ -87,4 +87,37 @@ test('a replica without a link still belongs to its primary, and one with a link
     false,
     false,
   ]);
+});
+
+test('TLS names behind one proxy are two servers, unless they have one run ID', () => {
+  const urls = ['rediss://a.example:6379', 'rediss://b.example:6379'];
+  const [a = '', b = ''] = found(...urls).map(({ target }) => target.fact.name);
+  const count = (runId: string) => {
+    const evidence = [...seen(a, 'a.example:6379', { runId: 'a' }), ...seen(b, 'b.example:6379', { runId })];
+    return names(learn({}, { at: 0, targets: [a, b], answers: nobody, evidence }), ...urls).length;
+  };
+  expect([count('a'), count('b')]).toEqual([1, 2]);
+});
+
+test('a declared replica gets its own password, and is not missed when its primary stops naming it', () => {
+  const both = found('redis://:first@db-1:6379', 'redis://:second@db-2:6379');
+  const [a = '', b = ''] = both.map(({ target }) => target.fact.name);
+  const after = (before: KnownTargets, at: number, replicas: string[], ...more: Evidence[]) => {
+    const own = seen(b, 'db-2:6379', { runId: 'b', address: '192.0.2.2' });
+    const evidence = [...seen(a, 'db-1:6379', { runId: 'a', replicas }), ...own, ...more];
+    return learn(before, { at, targets: [a, b], answers: nobody, evidence });
+  };
+  expect(plan(both, after({}, 0, ['db-2:6379']), 'here')[1]?.target.credentials.password).toBe('second');
+  const reached = after({}, 0, ['db-2:6379'], ...seen(a, 'db-2:6379', { runId: 'b', address: '192.0.2.2' }));
+  expect(plan(both, after(reached, 1, []), 'here')[1]?.isMissed).toBe(false);
+});
+
+test('each target of a server leads to its group, so that a pause holds back its tasks', () => {
+  const named = ['cache', 'jobs'].flatMap((name, database) => {
+    const target = parseTarget(`${one}/${database}`, { kind: 'file', name: `targets.${name}`, place: null });
+    return found(one).map((each) => ({ ...each, target }));
+  });
+  const planned = plan(named, {}, 'here');
+  expect(['jobs', 'mail', null].map((name) => groupOfTarget(name, planned))).toEqual(['cache', 'mail', 'cache']);
+  expect(groupOfTarget(null, plan(found(one, other), {}, 'here'))).toBeNull();
 });

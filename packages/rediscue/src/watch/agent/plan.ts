@@ -1,6 +1,8 @@
 import { networkInterfaces } from 'node:os';
+import { isIpAddress } from '../../common/address.ts';
 import { isOwnMachine } from '../../common/own-machine.ts';
 import { isPlaceholder } from '../../facts/info.ts';
+import { configuredName } from '../../facts/source-name.ts';
 import { type Endpoint, endpointAt, reachedPort, type Target } from '../../redis/target/index.ts';
 import type { ProjectTarget } from '../../run/diagnose/find-targets.ts';
 import type { Subject } from '../subject.ts';
@@ -18,6 +20,8 @@ export interface PlannedServer {
   isMissed: boolean;
   /** Targets of the report that lead to it. */
   targets: string[];
+  /** Their names in rediscue.yaml. The group has only the first. */
+  names?: string[];
 }
 
 /** The identity of one server. */
@@ -42,6 +46,7 @@ export function plan(found: readonly ProjectTarget[], known: KnownTargets, machi
       isMissed: namedAt < at,
     }));
     const isSentinel = target.fact.kind === 'sentinel';
+    const given = configuredName(target.fact);
     const members = [...entries.map((endpoint) => ({ endpoint, isSentinel, isMissed: false })), ...others].map(
       (each): ServerIdentity => {
         const { subject, path, via, host } = each.endpoint;
@@ -58,6 +63,7 @@ export function plan(found: readonly ProjectTarget[], known: KnownTargets, machi
           addresses: own,
           host: isHere ? machine : name,
           targets: [target.fact.name],
+          names: given === null ? [] : [given],
         };
       },
     );
@@ -69,7 +75,7 @@ export function plan(found: readonly ProjectTarget[], known: KnownTargets, machi
     for (const member of [...merged.flatMap((other) => other.members), ...members]) {
       const twin = group.members.find((one) => isSame(one, member));
       if (twin === undefined) group.members.push(member);
-      else twin.targets = [...new Set([...twin.targets, ...member.targets])];
+      else merge(twin, member);
     }
   }
   return groups.flatMap(({ name, members }) =>
@@ -80,20 +86,39 @@ export function plan(found: readonly ProjectTarget[], known: KnownTargets, machi
   );
 }
 
+/** The group of a target in rediscue.yaml. Without a name, it is the only group, if there is just one. */
+export function groupOfTarget(name: string | null, planned: readonly PlannedServer[]): string | null {
+  const meant = planned.filter(({ names }) => name === null || names?.includes(name));
+  const [group = name, ...others] = new Set(meant.map(({ subject }) => subject.group));
+  return others.length === 0 ? group : name;
+}
+
+function merge(first: ServerIdentity, other: ServerIdentity): void {
+  const targets = [...new Set([...first.targets, ...other.targets])];
+  const names = [...new Set([first, other].flatMap((each) => each.names ?? []))];
+  const isMissed = first.isMissed && other.isMissed;
+  // A replica may refuse its primary's credentials, and have a target with its own.
+  const isOnlyWayIn = first.endpoint.announcedBy !== undefined && first.runId === null && other.runId !== null;
+  Object.assign(first, isOnlyWayIn && other, { targets, names, isMissed });
+}
+
+/** A TLS proxy may choose the server by the name that a client asks for. */
+const hasTlsName = ({ target, endpoint }: ServerIdentity): boolean => target.fact.tls && !isIpAddress(endpoint.host);
+
 /** Also under another name. One that has never answered is known by its address alone. */
 const isSame = (one: ServerIdentity, other: ServerIdentity): boolean =>
   one.endpoint.subject === other.endpoint.subject ||
   (one.runId !== null && !isPlaceholder('run_id', one.runId) && one.runId === other.runId) ||
   (one.endpoint.path === null &&
+    !(hasTlsName(one) && hasTlsName(other)) &&
     reachedPort(one.endpoint) === reachedPort(other.endpoint) &&
     one.addresses.some((each) => other.addresses.includes(each)));
 
 /** The name that people gave it, or its first address. */
 function nameOf({ fact }: Target, taken: readonly { name: string }[]): string {
-  const given = fact.sources.flatMap(({ name }) => /^targets\.(.+)$/.exec(name ?? '')?.[1] ?? [])[0];
   const [address] = fact.addresses;
   const where = fact.path ?? (address === undefined ? fact.name : endpointAt(address.host, address.port).subject);
-  const name = given ?? fact.primaryName ?? where;
+  const name = configuredName(fact) ?? fact.primaryName ?? where;
   return taken.some((other) => other.name === name) ? `${name} (${where})` : name;
 }
 

@@ -2,6 +2,7 @@ import { byName } from '../../common/by-name.ts';
 import { bytes } from '../../common/bytes.ts';
 import { numberText } from '../../common/number-text.ts';
 import { plural } from '../../common/plural.ts';
+import { configuredName } from '../../facts/source-name.ts';
 import { originOf } from '../../redis/target/index.ts';
 import type { Agent } from '../agent/agent.ts';
 import type { Member } from '../agent/members.ts';
@@ -53,8 +54,8 @@ export function backupsDocument(
 const namesOf = (members: Iterable<Pick<Member, 'planned'>>): Names =>
   new Map(
     [...members].flatMap(({ planned: { target } }) => {
-      const [name] = target.fact.sources.flatMap((source) => /^targets\.(.+)$/.exec(source.name ?? '')?.[1] ?? []);
-      return name === undefined ? [] : [[originOf(target), name] as const];
+      const name = configuredName(target.fact);
+      return name === null ? [] : [[originOf(target), name] as const];
     }),
   );
 
