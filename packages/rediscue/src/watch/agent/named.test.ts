@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { endpointAt, parseTarget } from '../../redis/target/index.ts';
 import type { ProbeResult } from '../probes/server-probe.ts';
-import { unknownState } from '../probes/server-state.ts';
+import { stateOf, unknownState } from '../probes/server-state.ts';
 import { namedBy } from './named.ts';
 import type { PlannedServer } from './plan.ts';
 
@@ -32,4 +32,10 @@ test("a primary names its online replicas, and another machine's loopback is not
   expect(named('redis://there', 'there', state)).toEqual(['10.0.0.2:6379']);
   expect(named('redis://here', 'here', state)).toEqual(['10.0.0.2:6379', '127.0.0.1:6380']);
   expect(named('redis://here', 'here', { ...state, isUp: false })).toEqual([]);
+});
+
+test("a Sentinel's IPv6 address is written like the name of a server", () => {
+  const texts = new Map(Object.entries({ redis_mode: 'sentinel', master0: 'name=m,status=ok,address=::1:6379' }));
+  const { state } = stateOf(texts, 0, { state: unknownState, commands: undefined });
+  expect(state.monitored[0]?.address).toBe('[::1]:6379');
 });

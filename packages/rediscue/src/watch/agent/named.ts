@@ -1,3 +1,4 @@
+import { parseAddress } from '../../common/address.ts';
 import { isOwnMachine } from '../../common/own-machine.ts';
 import { announcedAt, maxNodes, maxPrimaries } from '../../diagnose/probes/announce.ts';
 import type { Endpoint } from '../../redis/target/index.ts';
@@ -15,11 +16,8 @@ export function namedBy({ planned, last }: Pick<Member, 'planned' | 'last'>, mac
     return last.monitored
       .filter(({ name }) => primaryName === null || name === primaryName)
       .slice(0, maxPrimaries)
-      .flatMap(({ address }) => {
-        // INFO has no brackets around an IPv6 address.
-        const colon = address.lastIndexOf(':');
-        return announcedAt(address.slice(0, colon), Number(address.slice(colon + 1))) ?? [];
-      });
+      .flatMap(({ address }) => parseAddress(address) ?? [])
+      .flatMap(({ host, port }) => announcedAt(host, port) ?? []);
   // A program that only fetches a snapshot never gets online.
   const replicas = last.replicas.filter(({ state }) => state === 'online').slice(0, maxNodes);
   const isHere = planned.subject.host === machine && planned.endpoint.via === undefined;

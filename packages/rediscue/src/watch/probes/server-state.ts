@@ -1,3 +1,4 @@
+import { addressText, parseAddress } from '../../common/address.ts';
 import { isAbove, roleNamed } from '../../facts/info.ts';
 import { type InfoReplica, parseInfoReplicas } from '../../redis/index.ts';
 import { numberIn } from '../metrics/info-line.ts';
@@ -65,9 +66,15 @@ export function stateOf(texts: ReadonlyMap<string, string>, at: number, earlier:
     formerReplicationId: texts.get('master_replid2') ?? null,
     primary: role === 'replica' && host !== undefined && port !== undefined ? { host, port } : null,
     replicas: role === 'primary' ? parseInfoReplicas(texts) : [],
-    monitored: isSentinel ? monitoredPrimaries(texts) : [],
+    monitored: isSentinel ? monitoredPrimaries(texts).map(withBrackets) : [],
     startedAt,
     countersSince: isSameRun ? resetAt : startedAt,
   };
   return { state, commands };
+}
+
+/** INFO has no brackets around an IPv6 address, and the names of watched servers do. */
+function withBrackets(primary: MonitoredPrimary): MonitoredPrimary {
+  const address = parseAddress(primary.address);
+  return address === null ? primary : { ...primary, address: addressText(address) };
 }
