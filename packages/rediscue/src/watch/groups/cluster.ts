@@ -1,4 +1,4 @@
-import { addressText } from '../../common/address.ts';
+import { addressText, parseAddress } from '../../common/address.ts';
 import { numberText } from '../../common/number-text.ts';
 import { plural } from '../../common/plural.ts';
 import { allSlots, countOf, type Range, withoutOwner } from '../../diagnose/causes/cluster/slots.ts';
@@ -17,9 +17,10 @@ export function clusterOf(members: readonly Member[], evidence: readonly Evidenc
   const own = new Map(members.map((member) => [member.planned.subject.instance, member]));
   const views = evidence.flatMap(({ probe, subject, at, data }) => {
     const fact = data as FactData<'cluster'>;
-    return probe === 'cluster' && own.has(subject) && fact.state === 'ok' && fact.value.nodes.length > 1
-      ? [{ who: subject, at, nodes: fact.value.nodes, owners: ownersText(fact.value.nodes, find) }]
-      : [];
+    if (probe !== 'cluster' || !own.has(subject) || fact.state !== 'ok' || !hasJoined(fact.value.nodes)) return [];
+    // A node learns its own address from the others.
+    const nodes = fact.value.nodes.map((node, _, all) => ({ ...node, ...(all.length === 1 && parseAddress(subject)) }));
+    return [{ who: subject, at, nodes, owners: ownersText(nodes, find) }];
   });
   const [most = []] = [...Map.groupBy(views, ({ owners }) => owners).values()].toSorted(
     (one, other) => other.length - one.length,
@@ -38,6 +39,9 @@ export function clusterOf(members: readonly Member[], evidence: readonly Evidenc
 }
 
 const hasSlots = ({ ranges }: Node): boolean => ranges.length > 0;
+
+/** A new node knows only itself, and has no slots. */
+const hasJoined = (nodes: readonly Node[]): boolean => nodes.length > 1 || nodes.some(hasSlots);
 
 const bySlot = (one: Node, other: Node): number => (one.ranges[0]?.[0] ?? 0) - (other.ranges[0]?.[0] ?? 0);
 

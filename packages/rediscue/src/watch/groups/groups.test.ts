@@ -5,7 +5,7 @@ import type { ClientGroup, ClientKind } from '../clients/group.ts';
 import type { Diagnosis } from '../incidents/root-cause.ts';
 import { failure } from '../probes/failure.ts';
 import { member, now, unasked } from '../servers/members.fixture.ts';
-import { groupOf } from './index.ts';
+import { groupDetails, groupOf } from './index.ts';
 
 const [one, two, three] = ['10.0.0.1:6379', '10.0.0.2:6379', '10.0.0.3:6379'] as const;
 
@@ -143,4 +143,34 @@ test('a cluster shows who has which slots, and who sees them elsewhere', () => {
     ...{ state: 'broken', sentence: "383 slots of 16,384 can't be used" },
     cluster: { parts: [{ slots: '16001–16383', primary: null }, {}, {}] },
   });
+});
+
+test('a cluster may have one node', () => {
+  const alone = { ...node(1, [[0, 16383]]), host: '' };
+  expect(see([member('10.0.0.1:7001')], [view(1, [alone])]).sentence).toMatch(/^All slots are served/);
+});
+
+test('a server that refuses INFO may be the primary', () => {
+  expect(see([member(one, { role: null })]).state).toBe('unknown');
+});
+
+test('a connected replica may know its primary by another address', () => {
+  const primary = { host: '172.17.0.2', port: 6379 };
+  const stateWith = (value: number) => {
+    const samples = [{ name: 'redis_master_link_up', value }];
+    const copy = member(two, { role: 'replica', replicationId: 'a', primary, samples });
+    return see([member(one, { replicationId: 'a' }), copy]).state;
+  };
+  expect([stateWith(1), stateWith(0)]).toEqual(['healthy', 'risk']);
+});
+
+test('the first writes that a replica refuses count, too', async () => {
+  const about = { subject: { instance: one }, at: [1, 2] };
+  const series = async () =>
+    [
+      { ...about, name: 'redis_total_error_replies', labels: {}, last: [0, 50] },
+      { ...about, name: 'redis_errors_total', labels: { err: 'READONLY' }, last: [null, 50] },
+    ] as never;
+  const seen = await groupDetails({ members: healthy, open: [], diagnosis: null }, { series }, 'shop', now);
+  expect(seen?.lead).toBe('50 writes failed there in the last 10 min.');
 });

@@ -5,6 +5,7 @@ import type { State } from '../overview/contract.ts';
 import { byState, problemsOf } from '../servers/problems.ts';
 import { conditionOf } from '../servers/state.ts';
 import type { Store } from '../store/index.ts';
+import type { SeriesPoints } from '../store/series/read.ts';
 import { clusterOf, clusterSentence } from './cluster.ts';
 import type { Group, GroupServer, Opinion } from './contract.ts';
 import { serverFinder } from './find-server.ts';
@@ -20,6 +21,7 @@ type AgentState = Pick<Agent, 'members' | 'open' | 'diagnosis'>;
 
 const none = { lead: null, opinions: [], servers: [], cluster: null };
 const clustered = 'redis_cluster_enabled';
+const allErrors = 'redis_total_error_replies';
 const refusedWithinMs = 600_000;
 
 /** A group as each of its servers, Sentinels and applications sees it; null: there is none of that name. */
@@ -32,14 +34,22 @@ export async function groupDetails(
   const isOwn = ({ planned }: Member) => planned.subject.group === name;
   if (![...agent.members].some(isOwn)) return null;
   const errors = await store.series({
-    ...{ subject: { group: name }, name: 'redis_errors_total' },
+    ...{ subject: { group: name }, name: ['redis_errors_total', allErrors] },
     ...{ from: now - refusedWithinMs, to: now, maxPoints: 60 },
   });
   const refused = errors
     .filter(({ labels }) => labels.err === 'READONLY')
-    .map(({ subject, last }) => [subject.instance, growthOf(last)] as const);
+    .map((series) => {
+      const { instance } = series.subject;
+      // INFO lists an error only after its first time. If the server was measured before that, the count began at 0.
+      const total = errors.find((each) => each.name === allErrors && each.subject.instance === instance);
+      const isNew = total !== undefined && firstAt(total) < firstAt(series);
+      return [instance, growthOf(isNew ? [0, ...series.last] : series.last)] as const;
+    });
   return groupOf(name, agent, new Map(refused), now);
 }
+
+const firstAt = ({ at, last }: SeriesPoints): number => at[last.findIndex((count) => count !== null)] ?? Number.NaN;
 
 /** The growth of a counter that restarts at 0 with the server. */
 function growthOf(counts: readonly (number | null)[]): number {
@@ -146,6 +156,11 @@ function verdict(
   if (own?.state === 'unknown')
     return { state: 'unknown', sentence: `No data from ${primary}, the primary`, lead: null };
   const [first] = leading;
+  const roleless = (own === undefined ? servers : [own]).find(
+    ({ role, state }) => role === null && state === 'healthy',
+  );
+  if (roleless !== undefined)
+    return { state: 'unknown', sentence: `${roleless.instance} answers, but doesn't report its role`, lead: null };
   if (first === undefined) return { state: 'broken', sentence: 'No server takes writes as the primary', lead: null };
   // Replicas are believed less than a server that takes writes: only Sentinels can still name one that doesn't.
   if (own === undefined || !leading.includes(own)) {
