@@ -147,3 +147,24 @@ test('a server that has saved nothing gives its start for the time, and no snaps
       ?.says;
   expect([snapshot(60), snapshot(5)]).toEqual(['none since its start, 1 h ago', 'saved 5 min ago']);
 });
+
+test('a server that refuses new clients still shows its clients and limits', () => {
+  const full = { isUp: false, failure: failure('too-many-clients'), clients: [] };
+  const { clients, limits } = details({ ...full, samples: [...samples(), sample('up', 1)] });
+  expect([clients.missing, limits.find(({ id }) => id === 'clients')?.used]).toEqual([null, '41 of 10,000']);
+});
+
+test('a slow log that is off is not shown as empty', () => {
+  const log = { ...disk, probe: 'slowlog', data: { state: 'ok', value: { entries: [], thresholdMicros: -1 } } };
+  expect(details({}, {}, evidence(log)).slow.missing).toMatch(/is off/);
+});
+
+test("a server's own clock doesn't make up a snapshot", () => {
+  const saves = [sample('rdb_last_save_timestamp_seconds', now / 1000 - 60), sample('rdb_saves_total', 0)];
+  expect(details({ startedAt: now - 90_000, samples: saves }).facts.at(-1)?.says).toMatch(/^none since/);
+});
+
+test('a consequence that is unknown is left out', () => {
+  const growing = { memory: history(1200 * mebibyte, 20 * mebibyte) };
+  expect(details({ samples: samples().slice(1) }, growing).lead).toBe('Now: 1.2 GiB of 2.0 GiB.');
+});

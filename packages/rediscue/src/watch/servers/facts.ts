@@ -1,8 +1,10 @@
+import { addressText } from '../../common/address.ts';
 import { plural } from '../../common/plural.ts';
 import { maintainedVersion, monthOf, supportOf } from '../../diagnose/causes/security/support-dates.ts';
 import type { Evidence } from '../../diagnose/report/contract.ts';
 import type { FactData } from '../../facts/index.ts';
 import type { Member } from '../agent/members.ts';
+import { isAnswering } from '../probes/answering.ts';
 import type { ServerFact } from './contract.ts';
 import { factOf } from './measurements.ts';
 import { snapshotOf } from './snapshot.ts';
@@ -23,14 +25,14 @@ export function factsOf(
   now: number,
 ): ServerFact[] {
   const { instance, host } = planned.subject;
-  const { startedAt = null, samples = [], isUp = false } = last ?? {};
+  const { startedAt = null, samples = [] } = last ?? {};
   const full = whenFull(samples);
   return [
-    fact('Role', roleText(last), last?.isUp === false && last.role !== null ? { note: 'before it went down' } : {}),
+    fact('Role', roleText(last), last?.role && !isAnswering(last) ? { note: 'before it went down' } : {}),
     fact('Address', instance),
     fact('Machine', host),
     versionFact(last?.version ?? null, factOf(evidence, 'info', instance)?.data, planned.endpoint.host, now),
-    fact('Running', isUp && startedAt !== null ? `for ${spanText(now - startedAt)}` : 'no data'),
+    fact('Running', isAnswering(last) && startedAt !== null ? `for ${spanText(now - startedAt)}` : 'no data'),
     ...(last?.role === 'sentinel' ? [] : [fact('When full', full?.says ?? 'no data')]),
     ...snapshotFact(last, now),
   ];
@@ -40,8 +42,7 @@ function roleText(last: Member['last']): string {
   if (last === null || last.role === null) return 'no data';
   const { role, replicas, primary, monitored } = last;
   if (role === 'sentinel') return `Sentinel of ${monitored.map(({ name }) => name).join(', ') || 'no primary'}`;
-  if (role === 'replica')
-    return `replica of ${primary === null ? 'an unknown server' : `${primary.host}:${primary.port}`}`;
+  if (role === 'replica') return `replica of ${primary === null ? 'an unknown server' : addressText(primary)}`;
   if (replicas.length === 0) return 'primary, without a replica';
   const inSync = replicas.filter(({ state }) => state === 'online').length;
   const all = plural(replicas.length, 'replica');

@@ -7,6 +7,7 @@ import type { Evidence } from '../../diagnose/report/contract.ts';
 import type { Agent } from '../agent/agent.ts';
 import type { Member } from '../agent/members.ts';
 import { type ClientGroup, clientName } from '../clients/group.ts';
+import { isAnswering } from '../probes/answering.ts';
 import type { ConnectedClient, ServerDetails } from './contract.ts';
 import { factOf } from './measurements.ts';
 
@@ -20,7 +21,7 @@ export function clientsOf(
   { planned, last }: Pick<Member, 'planned' | 'last'>,
   firstSeen: Agent['firstSeen'],
 ): ServerDetails['clients'] {
-  if (last === null || !last.isUp) return { ...none, missing: 'The server does not answer.' };
+  if (last === null || !isAnswering(last)) return { ...none, missing: 'The server does not answer.' };
   if (last.clients === null)
     return { ...none, missing: 'The server refuses CLIENT LIST, or has more than 1,000 connections.' };
   const { instance } = planned.subject;
@@ -61,6 +62,8 @@ export function slowCommandsOf(evidence: readonly Evidence[], instance: string):
   const { at, data } = found;
   if (data.state !== 'ok') return { ...none, at, missing: 'The server refuses SLOWLOG.' };
   const { entries, thresholdMicros } = data.value;
+  const off = (thresholdMicros ?? 0) < 0 ? 'The slow log is off: slowlog-log-slower-than is negative.' : null;
+  if (off !== null && entries.length === 0) return { ...none, at, missing: off };
   type Entry = (typeof entries)[number];
   const textOf = ({ command, key }: Entry) => [command, key].filter(Boolean).join(' ');
   const fromOf = ({ clientName, client }: Entry) => clientName || client.replace(/:\d+$/, '');
@@ -74,7 +77,7 @@ export function slowCommandsOf(evidence: readonly Evidence[], instance: string):
       instead: fasterAlternative(first.command),
     }));
   const limit = thresholdMicros === null ? null : `Only commands that took ${milliseconds(thresholdMicros / 1000)}.`;
-  return { ...none, at, note: limit, rows: rows.slice(0, maxRows) };
+  return { ...none, at, note: off ?? limit, rows: rows.slice(0, maxRows) };
 }
 
 /** A diagnosis measures only a few keys. Smaller ones explain no memory. */

@@ -4,6 +4,7 @@ import type { Evidence } from '../../diagnose/report/contract.ts';
 import type { Member } from '../agent/members.ts';
 import { valueText } from '../charts/value-text.ts';
 import { memoryLimitsIn } from '../containers/read.ts';
+import { isAnswering } from '../probes/answering.ts';
 import type { Limit } from './contract.ts';
 import { type Forecast, forecast, type History } from './forecast.ts';
 import { factOf, type Histories, numberOf } from './measurements.ts';
@@ -33,8 +34,8 @@ interface LimitUsage {
   /** The headline, in the future and in the past tense. */
   will: string;
   is: string;
-  /** The consequence of reaching it. */
-  follows: string;
+  /** The consequence of reaching it, if known. */
+  follows: string | null;
 }
 
 /** A limit with the sentences about it. */
@@ -59,7 +60,7 @@ const rank = ({ headline, fullAt, share }: DescribedLimit): number => {
 
 function measuredLimits({ member: { planned, last }, evidence, histories }: LimitsInput): LimitUsage[] {
   const { instance } = planned.subject;
-  const samples = last?.isUp ? last.samples : [];
+  const samples = last !== null && isAnswering(last) ? last.samples : [];
   const value = (name: string) => numberOf(samples, name);
   const data = factOf(evidence, 'data', instance)?.data ?? null;
   const machine = factOf(evidence, 'kernel', 'this machine')?.data ?? null;
@@ -67,7 +68,7 @@ function measuredLimits({ member: { planned, last }, evidence, histories }: Limi
   const isHere = factOf(evidence, 'process', instance) !== null;
   const resident = value('redis_memory_used_rss_bytes');
   const copied = value('redis_rdb_last_cow_size_bytes') ?? 0;
-  const latest = last?.isUp ? (histories.mainThread[0]?.points.at(-1)?.[1] ?? null) : null;
+  const latest = isAnswering(last) ? (histories.mainThread[0]?.points.at(-1)?.[1] ?? null) : null;
   const ofBytes = (used: number, limit: number) => `${bytes(used)} of ${bytes(limit)}`;
   const full = whenFull(samples);
   const cache = full?.isCache ? 'then it removes keys' : null;
@@ -77,7 +78,7 @@ function measuredLimits({ member: { planned, last }, evidence, histories }: Limi
       ...{ used: value('redis_memory_used_bytes'), limit: value('redis_memory_max_bytes') },
       isFilling: true,
       harmless: last?.role === 'replica' ? 'a replica ignores it' : cache,
-      ...{ will: 'Memory will be full', is: 'Memory is full', follows: `the server ${full?.says}` },
+      ...{ will: 'Memory will be full', is: 'Memory is full', follows: full && `the server ${full.says}` },
     },
     data?.freeBytes == null || data.totalBytes === null
       ? null
@@ -170,7 +171,7 @@ function judge(
     ...(harmless !== null && { more: harmless }),
     fullAt: fullAt === null || harmless !== null ? null : new Date(fullAt).toISOString(),
     headline: fullAt === null || harmless !== null ? null : sentence(fullAt),
-    lead: `Now: ${text(used, limit)}. When nothing is left, ${words.follows}.`,
+    lead: `Now: ${text(used, limit)}.${words.follows === null ? '' : ` When nothing is left, ${words.follows}.`}`,
     freeUntil: expected !== null && 'freeUntil' in expected ? expected.freeUntil : fullAt,
   };
 }
