@@ -16,7 +16,15 @@ export function pausesIn(events: readonly Event[]): Period['pauses'] {
   return [...ended, ...going]
     .map((event) => {
       const { from = event.at, until = event.at, by = '', reason = null } = detailsOf(event);
-      return { what: event.group ?? 'everything', from, until, by, reason };
+      // A new pause of the same group replaces it, and no event records that end.
+      const later = events.filter(({ kind, group, at }) => kind === 'paused' && group === event.group && at > from);
+      return {
+        what: event.group ?? 'everything',
+        from,
+        until: Math.min(until, ...later.map(({ at }) => at)),
+        by,
+        reason,
+      };
     })
     .toSorted((one, other) => one.from - other.from);
 }

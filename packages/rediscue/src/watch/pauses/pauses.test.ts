@@ -83,3 +83,12 @@ test('a pause of automatic runs silences nobody, and one of everything holds the
   expect(events.map(({ kind }) => kind)).toEqual(['runs-paused', 'paused', 'runs-paused']);
   expect(pausesIn(events)).toHaveLength(1);
 });
+
+test('a pause ends when another one replaces it', () => {
+  const events = [
+    { kind: 'paused', at: 0, details: { until: hour } },
+    { kind: 'paused', at: minute, details: { until: 2 * hour } },
+    { kind: 'resumed', at: 2 * minute, details: { from: minute } },
+  ];
+  expect(pausesIn(events).map(({ until }) => until)).toEqual([minute, 2 * minute]);
+});
