@@ -19,6 +19,8 @@ export const resourceOf = (cause: string | null): Resource | null =>
 
 const addsData =
   /^(?:M?SET(?:EX|NX|RANGE|BIT)?|PSETEX|APPEND|[LR]PUSH|[SZX]ADD|HM?SET(?:EX|NX)?|PFADD|GEOADD|RESTORE|JSON\.SET)$/;
+/** They create the key or the field that they count in. */
+const counts = /^[HZ]?(?:INCR|DECR)/;
 
 /** How a time is written. Messages have the clock of UTC, and pages turn ISO 8601 into the reader's. */
 type Clock = (at: number) => string;
@@ -67,7 +69,7 @@ export function whoUses(resource: Resource, { window, totals, clients }: Usage):
       : null;
   }
   if (resource === 'data') {
-    const writes = (lines ?? []).filter(({ command }) => addsData.test(command));
+    const writes = (lines ?? []).filter(({ command }) => addsData.test(command) || counts.test(command));
     const hasBytes = writes.every(({ bytesIn }) => bytesIn !== null);
     const most = majorityOf(writes, (line) => (hasBytes ? line.bytesIn : line.calls));
     return most && isFilling(totals, seconds)

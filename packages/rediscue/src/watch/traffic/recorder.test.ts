@@ -143,3 +143,8 @@ test('a refused command leads the top commands, although it takes no time and it
   const document = trafficDocument({ instance, servers: [instance], windows, at: null, queues: null });
   expect(trafficSummary(document, []).top[0]).toMatchObject({ command: 'SET', callsPerSecond: 5, failedShare: 1 });
 });
+
+test('counters fill the memory, too', () => {
+  const minute: Minute = { shop: ['set', 600, 600], importer: ['hincrby', 60_000, 90_000] };
+  expect(after([minute]).who('memory/near-limit').who).toContain('HINCRBY from importer');
+});
