@@ -76,6 +76,13 @@ const fieldIn = (file: string, field: string): number | null => {
 /** Version 1 writes a number near 2^63 for "no limit". */
 const unlimited = 2 ** 60;
 
+/** Without cached files: each save adds to them until the limit is reached, and the kernel drops them when needed. */
+export function usedMemory(folder: string, version: 1 | 2): number | null {
+  const used = numberIn(join(folder, version === 2 ? 'memory.current' : 'memory.usage_in_bytes'));
+  const cached = (list: string) => fieldIn(join(folder, 'memory.stat'), version === 2 ? list : `total_${list}`) ?? 0;
+  return used === null ? null : Math.max(0, used - cached('inactive_file') - cached('active_file'));
+}
+
 function quota(folder: string, version: 1 | 2): number | null {
   if (version === 2) {
     const match = /^(\d+) (\d+)/.exec(readProc(join(folder, 'cpu.max')) ?? '');
@@ -130,9 +137,7 @@ export function cgroupOf(pid: number): CgroupReader | null {
         version: any.version,
         path: any.path,
         memoryLimitBytes: limit === null || limit >= unlimited ? null : limit,
-        memoryUsedBytes: memory
-          ? numberIn(join(folder, memory.version === 2 ? 'memory.current' : 'memory.usage_in_bytes'))
-          : null,
+        memoryUsedBytes: memory ? usedMemory(folder, memory.version) : null,
         oomKills: memory
           ? fieldIn(join(folder, memory.version === 2 ? 'memory.events' : 'memory.oom_control'), 'oom_kill')
           : null,
