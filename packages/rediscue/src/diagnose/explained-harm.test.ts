@@ -48,6 +48,7 @@ test.each<[string, EndpointExample]>([
   ['a rare mistake', info({ errorstat_WRONGTYPE: 'count=40', cmdstat_get: stat(800_000, 0, 40) })],
   ['a full cache', info({ evicted_keys: '9000000', used_memory: '1073000000', maxmemory_policy: 'allkeys-lru' })],
   ['one flush in months', info({ uptime_in_seconds: '9000000', cmdstat_flushall: stat(1, 0) })],
+  ['flushes with a syntax error', info({ cmdstat_flushdb: stat(2, 0, 2) })],
   ['a stall of last week', slow(600_000)],
 ])('quiet: %s', (_, server) => {
   expect(notableHarm(reportOf(server), [])).toEqual([]);

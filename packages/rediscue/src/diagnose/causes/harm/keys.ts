@@ -5,7 +5,7 @@ import { plural } from '../../../common/plural.ts';
 import { isAbove } from '../../../facts/info.ts';
 import type { EndpointView } from '../define.ts';
 import { fix, run, showKeys } from '../fixes/index.ts';
-import { appText, callsOf, keyCounts, roleOf } from '../live/index.ts';
+import { appText, callsOf, keyCounts, roleOf, successfulCalls } from '../live/index.ts';
 import { duringCheck, type HarmLine, isFew, isUpForDays, whenText } from './line.ts';
 import { oldSnapshot } from './old-snapshot.ts';
 
@@ -76,7 +76,7 @@ function lastFlush(at: EndpointView, command: string): { client: string; ageSeco
 
 export const flushedKeys = (at: EndpointView): HarmLine[] =>
   ['FLUSHALL', 'FLUSHDB'].flatMap((command): HarmLine[] => {
-    const count = callsOf(at, command.toLowerCase()) ?? 0;
+    const count = successfulCalls(at, command.toLowerCase());
     if (count === 0 || roleOf(at) === 'replica') return [];
     const last = lastFlush(at, command);
     const snapshot = oldSnapshot(at, true);

@@ -150,6 +150,10 @@ export function callsOf(at: EndpointView, command: string): number | undefined {
   return Object.keys(at.value('info') ?? {}).some((field) => field.startsWith('cmdstat_')) ? 0 : undefined;
 }
 
+/** Those of the calls that didn't end with an error, as `FLUSHDB 1` does. */
+export const successfulCalls = (at: EndpointView, command: string): number =>
+  (callsOf(at, command) ?? 0) - Number(/failed_calls=(\d+)/.exec(at.info(`cmdstat_${command}`) ?? '')?.[1] ?? 0);
+
 /** A replica whose link has not been up since its start. Old versions count that time from 1970. */
 export function hasNeverSynced(at: EndpointView): boolean {
   const since = at.infoNumber('master_link_down_since_seconds');

@@ -2,7 +2,7 @@ import { duration } from '../../../common/duration.ts';
 import { numberText } from '../../../common/number-text.ts';
 import { defineCause, type EndpointView } from '../define.ts';
 import { denyCommand, fix } from '../fixes/index.ts';
-import { appsBy, appText, callsOf, roleOf } from '../live/index.ts';
+import { appsBy, appText, roleOf, successfulCalls } from '../live/index.ts';
 import { thresholds } from '../thresholds.ts';
 import { connected, inFiveSeconds } from '../traffic-examples.ts';
 
@@ -42,9 +42,9 @@ export default defineCause({
     const uptime = at.infoNumber('uptime_in_seconds');
     if (hits === undefined || misses === undefined || uptime === undefined || roleOf(at) === 'replica') return null;
     if (hits + misses < 20 || hits >= misses) return null;
-    const command = (callsOf(at, 'flushall') ?? 0) > (callsOf(at, 'flushdb') ?? 0) ? 'FLUSHALL' : 'FLUSHDB';
-    const calls = callsOf(at, command.toLowerCase());
-    if (calls === undefined || calls < thresholds.repeats || uptime / calls > (calls >= 10 ? 3600 : 600)) return null;
+    const command = successfulCalls(at, 'flushall') > successfulCalls(at, 'flushdb') ? 'FLUSHALL' : 'FLUSHDB';
+    const calls = successfulCalls(at, command.toLowerCase());
+    if (calls < thresholds.repeats || uptime / calls > (calls >= 10 ? 3600 : 600)) return null;
     const who = sender(at, command);
     return {
       summary:
