@@ -113,6 +113,7 @@ const sharpSettings = new Set(
 );
 
 function effectOfCommand(words: readonly string[]): Effect {
+  if (words[0] === '-n') return effectOfCommand(words.slice(2));
   const text = words.join(' ').toUpperCase();
   if (text.startsWith('CONFIG SET '))
     return worst(settingsIn(words).map(([name, value]) => effectOfSetting(name, value)));

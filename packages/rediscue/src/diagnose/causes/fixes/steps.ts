@@ -166,6 +166,12 @@ export const call = (at: EndpointView, ...words: string[]): Extract<Step, { do: 
   words,
 });
 
+/** The same for a command about keys, which are in the target's database. */
+export function callOnKeys(at: EndpointView, ...words: string[]): Extract<Step, { do: 'command' }> {
+  const database = at.target.declared?.database;
+  return call(at, ...(database ? ['-n', String(database)] : []), ...words);
+}
+
 /** Lines of a section of INFO, chosen by the words for grep. */
 export const infoLines = (at: EndpointView, section: string, ...words: string[]): Step =>
   through(call(at, 'INFO', section), ['grep', ...words]);

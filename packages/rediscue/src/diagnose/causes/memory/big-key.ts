@@ -1,7 +1,7 @@
 import { bytes, mebibyte } from '../../../common/bytes.ts';
 import { isPattern } from '../../../common/key-tokens.ts';
 import { defineCause, type EndpointView } from '../define.ts';
-import { type Action, call, fix, showKeys } from '../fixes/index.ts';
+import { type Action, callOnKeys, fix, showKeys } from '../fixes/index.ts';
 import { callsOf } from '../live/index.ts';
 import { bigKeyAdvice, isListOfUnknownUse } from './big-key-advice.ts';
 import { isQueueName } from './key-names.ts';
@@ -10,13 +10,13 @@ function inspect(at: EndpointView, { key, type }: { key: string; type: string })
   if (isPattern(key)) return fix('See its whole name', showKeys(at, '--whole-names'));
   if (type === 'stream')
     return fix('See its length, and how far its consumers are behind', [
-      call(at, 'XLEN', key),
-      call(at, 'XINFO', 'GROUPS', key),
+      callOnKeys(at, 'XLEN', key),
+      callOnKeys(at, 'XINFO', 'GROUPS', key),
     ]);
   const count = { hash: 'HLEN', list: 'LLEN', set: 'SCARD', zset: 'ZCARD', string: 'STRLEN' }[type];
   return fix('See how many elements it has', [
-    call(at, 'MEMORY', 'USAGE', key, 'SAMPLES', '100'),
-    count === undefined ? call(at, 'OBJECT', 'ENCODING', key) : call(at, count, key),
+    callOnKeys(at, 'MEMORY', 'USAGE', key, 'SAMPLES', '100'),
+    count === undefined ? callOnKeys(at, 'OBJECT', 'ENCODING', key) : callOnKeys(at, count, key),
   ]);
 }
 
@@ -71,10 +71,10 @@ export default defineCause({
       severity: biggest.bytes < 256 * mebibyte && isUsedInParts(at, biggest) && 'info',
       remedies: [
         fix(bigKeyAdvice(biggest, at.value('queues')?.queues), [], {
-          verify: call(at, '--memkeys'),
+          verify: callOnKeys(at, '--memkeys'),
           isConditional: isListOfUnknownUse(biggest, at.value('queues')?.queues),
         }),
-        { ...inspect(at, biggest), verify: call(at, '--memkeys') },
+        { ...inspect(at, biggest), verify: callOnKeys(at, '--memkeys') },
       ],
     };
   },

@@ -1,5 +1,5 @@
 import { defineCause } from '../define.ts';
-import { call, changeSettings, fix, run, through, words } from '../fixes/index.ts';
+import { callOnKeys, changeSettings, fix, run, through, words } from '../fixes/index.ts';
 import { isEvicting } from './evicted.ts';
 import { isCacheName, neverExpire } from './key-names.ts';
 import { hasWorkBelow, holdsDurableData } from './work.ts';
@@ -39,8 +39,10 @@ export default defineCause({
     const isDeclared =
       at.target.declared?.sources.some(({ kind }) => kind === 'environment' || kind === 'file') === true;
     const canName = isDeclared || at.target.declared?.password.set === false;
+    // Without a target, the command changes the database of the project's first one.
+    const isImplied = isDeclared && at.target.project.targets.length === 1 && !at.target.declared?.database;
     const expire = (option: string) =>
-      run(...words`rediscue keys expire ${found.prefix}* ${isDeclared ? [] : [at.target.name]} --in 1d ${option}`);
+      run(...words`rediscue keys expire ${found.prefix}* ${isImplied ? [] : [at.target.name]} --in 1d ${option}`);
     return {
       summary:
         `Keys like ${found.prefix}* on ${at.subject} never expire (${found.withoutExpiry} of ${found.keys} sampled ` +
@@ -68,7 +70,7 @@ export default defineCause({
           ? fix('See how many keys would expire', expire('--dry-run'))
           : fix(
               'See some of these keys',
-              through(call(at, '--scan', '--pattern', `${found.prefix}*`), ['head', '-n', '20']),
+              through(callOnKeys(at, '--scan', '--pattern', `${found.prefix}*`), ['head', '-n', '20']),
             ),
       ],
     };

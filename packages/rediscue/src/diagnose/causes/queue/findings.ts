@@ -1,7 +1,7 @@
 import { bytes, parseBytes } from '../../../common/bytes.ts';
 import { isPattern } from '../../../common/key-tokens.ts';
 import type { CauseFinding, EndpointView } from '../define.ts';
-import { type Action, call, changeSettings, fix } from '../fixes/index.ts';
+import { type Action, callOnKeys, changeSettings, fix } from '../fixes/index.ts';
 import { raised } from '../memory/room.ts';
 import { bigJobBytes, smallerJobs } from './job-size.ts';
 import { type QueueCode, type QueueProblem, queueProblems } from './rules.ts';
@@ -53,6 +53,6 @@ function gainTime(at: EndpointView, problem: QueueProblem): Action[] {
 function inspect(at: EndpointView, { code, queue: { key, group } }: QueueProblem): Action | null {
   if (code === 'queue/jobs-pile-up' || isPattern(key)) return null;
   return group === null
-    ? fix('See whether it gets shorter', call(at, 'LLEN', key))
-    : fix('See its consumers and their pending entries', call(at, 'XINFO', 'CONSUMERS', key, group));
+    ? fix('See whether it gets shorter', callOnKeys(at, 'LLEN', key))
+    : fix('See its consumers and their pending entries', callOnKeys(at, 'XINFO', 'CONSUMERS', key, group));
 }
