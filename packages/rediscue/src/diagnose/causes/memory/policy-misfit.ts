@@ -11,6 +11,7 @@ import { fillerText, withLastingAdvice } from './filler.ts';
 import { inDatabase } from './key-groups.ts';
 import { isSessionName } from './key-names.ts';
 import { isNearlyFull, raised, room } from './room.ts';
+import { isDurableUse } from './work.ts';
 
 const names = { queue: 'queues', session: 'sessions', lock: 'locks', state: 'state' } as const;
 
@@ -83,7 +84,7 @@ export default defineCause({
     const use = at.target.declared?.use;
     const seen = at.value('keys')?.lasting ?? [];
     const found = seen.find(({ kind }) => kind !== 'lock') ?? seen[0];
-    const isDeclared = use === 'queue' || use === 'session';
+    const isDeclared = isDurableUse(use) && !/lock/.test(use ?? '');
     if (found === undefined && !isDeclared) return null;
     const limit = at.infoNumber('maxmemory') ?? at.configNumber('maxmemory');
     const isMild = limit === 0 || (found?.kind === 'lock' && !isDeclared);
@@ -198,8 +199,6 @@ export default defineCause({
   },
 });
 
-const durableUse = /(^|_)(queues?|jobs?|brokers?|celery|sidekiq|bull|rq|sessions?|locks?|state)(_|$)/;
-
 interface DurableData {
   connection: DeclaredConnection;
   what: string;
@@ -214,9 +213,7 @@ function keeps(project: ProjectView, connection: DeclaredConnection): DurableDat
   const { target, consumer, program } = connection;
   const use = target.declared?.use ?? null;
   if (use !== null)
-    return durableUse.test(use)
-      ? [{ connection, what: `data that it declares as ${use}`, isLock: /lock/.test(use) }]
-      : [];
+    return isDurableUse(use) ? [{ connection, what: `data that it declares as ${use}`, isLock: /lock/.test(use) }] : [];
   const own = project.targets.filter(({ consumers }) => consumers.some(({ name }) => name === consumer.name));
   if (own.length !== 1 || !isOfFolder(program)) return [];
   const library = project

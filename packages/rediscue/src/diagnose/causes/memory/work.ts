@@ -14,8 +14,11 @@ function workKeys(at: EndpointView): string[] {
 export const hasWorkBelow = (at: EndpointView, prefix: string): boolean =>
   isQueueName(prefix) || workKeys(at).some((key) => key.startsWith(prefix));
 
+const durableUse = /(^|_)(queues?|jobs?|brokers?|celery|sidekiq|bull|rq|sessions?|locks?|state)(_|$)/;
+
+/** By the name of its variable, such as CELERY_BROKER_URL, a target holds data that must stay. */
+export const isDurableUse = (use: string | null | undefined): boolean => durableUse.test(use ?? '');
+
 /** The server holds more than a cache, so Redis must not be allowed to evict any key. */
 export const holdsDurableData = (at: EndpointView): boolean =>
-  ['queue', 'session'].includes(at.target.declared?.use ?? '') ||
-  (at.value('keys')?.lasting.length ?? 0) > 0 ||
-  workKeys(at).length > 0;
+  isDurableUse(at.target.declared?.use) || (at.value('keys')?.lasting.length ?? 0) > 0 || workKeys(at).length > 0;
