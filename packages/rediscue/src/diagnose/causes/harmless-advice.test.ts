@@ -7,8 +7,9 @@ import changeNotApplied from './config/change-not-applied.ts';
 import drift from './config/drift.ts';
 import containerLimit from './container/memory-limit-below-maxmemory.ts';
 import type { Cause } from './define.ts';
-import { configFile, containers, exampleContainer, serverProcess } from './example-parts.ts';
-import { cgroupOf } from './example-servers.ts';
+import { configFile, containers, exampleContainer, logOf, serverProcess } from './example-parts.ts';
+import { cgroupOf, deadServer } from './example-servers.ts';
+import { debianUnit, failedUnit } from './example-units.ts';
 import { type EndpointExample, exampleFacts } from './examples.ts';
 import slowCommand from './latency/slow-command.ts';
 import bigKey from './memory/big-key.ts';
@@ -19,6 +20,9 @@ import nearLimit from './memory/near-limit.ts';
 import noForkHeadroom from './memory/no-fork-headroom.ts';
 import noLimit from './memory/no-limit.ts';
 import policyMisfit from './memory/policy-misfit.ts';
+import cpuThrottled from './process/cpu-throttled.ts';
+import fileUnusable from './process/file-unusable.ts';
+import openFilesLimit from './process/open-files-limit.ts';
 import { ofStream, withQueue } from './queue/queue-examples.ts';
 import openToTheWorld from './security/open-to-the-world.ts';
 
@@ -235,4 +239,53 @@ test('a key that is only a token does not lead to rights on all keys', () => {
   });
   expect(advice).toContain('Give these names a prefix');
   expect(advice).not.toContain('SETUSER');
+});
+
+test('commands about keys name the database of those keys', () => {
+  const example = {
+    target: { database: 2, sources: [{ kind: 'environment' as const, name: 'REDIS_CACHE_URL', place: null }] },
+    keys: {
+      value: {
+        prefixes: [{ prefix: 'cache:', keys: 60, withoutExpiry: 60 }],
+        biggest: [{ key: 'big', type: 'string', bytes: 3e8 }],
+      },
+    },
+  };
+  expect(adviceOf(keysWithoutExpiry, example)).toMatch(/expire 'cache:\*' '?redis:/);
+  expect(adviceOf(bigKey, example)).toContain('-n 2 STRLEN big');
+});
+
+test('the jobs of a broker must not be evicted', () => {
+  const target = { use: 'celery_broker' };
+  expect(adviceOf(policyMisfit, { target, ...memory(1, 100, lru) })).toContain('declared as celery_broker');
+  expect(adviceOf(fullNoeviction, { target, ...memory(99, 100, { errorstat_OOM: 'count=9' }) })).not.toContain('lru');
+});
+
+test('a limit of open files is judged by what the server has and needs now', () => {
+  const raised = {
+    config: { value: { values: { maxclients: '10000' } } },
+    log: logOf('ready', { kind: 'open-files-reduced', text: 'reduced' }),
+  };
+  expect(adviceOf(openFilesLimit, raised)).toBe('');
+  const unit = debianUnit({ command: ['redis-server', '--maxclients', '15000'] });
+  expect(adviceOf(openFilesLimit, { ...raised, unit })).toContain('15032');
+});
+
+test("the CPU limit of a user's unit is raised by that user's manager", () => {
+  const cgroup = cgroupOf({ path: '/app.slice/redis.service', cpuQuotaCores: 0.5, throttledPeriods: 3, periods: 3 });
+  expect(adviceOf(cpuThrottled, { cgroup, unit: debianUnit({ isUser: true }) })).toContain('--user set-property');
+});
+
+test('of several modules, the line of the missing one is to be corrected', () => {
+  const paths = [{ setting: 'loadmodule', path: '/a.so', obstacle: { kind: 'missing' as const, at: '/a.so' } }];
+  const facts = exampleFacts({
+    ...deadServer,
+    configFile: configFile([
+      ['loadmodule', '/a.so'],
+      ['loadmodule', '/b.so'],
+    ]),
+    log: logOf('exited', { kind: 'module-failed', text: "Can't load module" }),
+    unit: failedUnit({ exitCode: 1 }, { paths }),
+  });
+  expect(detectAll(facts, projectView(facts), [fileUnusable]).findings[0]?.found.where).toMatchObject([{ line: 1 }]);
 });

@@ -1,7 +1,7 @@
 import { defineCause, type EndpointView } from '../define.ts';
 import { serverProcess } from '../example-parts.ts';
 import { cgroupOf } from '../example-servers.ts';
-import { fix, kubectlStep, run, type Step } from '../fixes/index.ts';
+import { fix, kubectlStep, ownUnit, run, type Step, systemctl } from '../fixes/index.ts';
 import { engine, serverContainer } from '../live/index.ts';
 
 /** Raises the quota where it is set: at the pod's workload, the container, the unit, or the control group itself. */
@@ -15,7 +15,7 @@ function grant(at: EndpointView, cores: number): Step[] {
   if (container) return [run(engine(at), 'update', '--cpus', String(cores), container.name)];
   const { path = '', quotaFile = null } = at.get('cgroup') ?? {};
   const unit = /([^/]+\.service)$/.exec(path)?.[1];
-  if (unit !== undefined) return [run('systemctl', 'set-property', unit, 'CPUQuota=')];
+  if (unit !== undefined) return [systemctl(ownUnit(at) ?? { isUser: false }, 'set-property', unit, 'CPUQuota=')];
   return quotaFile === null
     ? []
     : [{ do: 'write', file: quotaFile, text: quotaFile.endsWith('cpu.max') ? 'max' : '-1' }];

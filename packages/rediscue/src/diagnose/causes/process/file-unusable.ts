@@ -37,7 +37,8 @@ function ofUnit(at: EndpointView, unit: UnitFact): CauseFinding | null {
   });
   const [first] = blocked;
   if (first === undefined) return null;
-  const where = at.get('configFile')?.directives.findLast(({ name }) => name === first.setting)?.place;
+  const lines = at.get('configFile')?.directives.filter(({ name }) => name === first.setting) ?? [];
+  const where = (lines.findLast(({ values }) => values[0] === first.path) ?? lines.at(-1))?.place;
   // The server names only the first of its TLS files that it can't read.
   const steps = blocked
     .filter((each) => each === first || each.setting.startsWith('tls-'))

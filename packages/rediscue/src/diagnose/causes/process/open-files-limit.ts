@@ -17,9 +17,12 @@ import {
 import { reservedFiles } from '../host/machine-settings.ts';
 import { directive, lastEvent, logPlace, persists, serverContainer } from '../live/index.ts';
 
-/** The configured `maxclients`, or the server's default. */
+/** The `maxclients` of the server's command or file, or its default. */
 function wanted(at: EndpointView): number {
-  const written = Number(directive(at, 'maxclients') ?? Number.NaN);
+  const command = ownUnit(at)?.command ?? serverContainer(at)?.command ?? at.get('process')?.arguments ?? [];
+  const written = Number(
+    /--maxclients (\d+)/.exec(command.join(' '))?.[1] ?? directive(at, 'maxclients') ?? Number.NaN,
+  );
   return Number.isFinite(written) && written > 0 ? written : 10000;
 }
 
@@ -85,13 +88,14 @@ export default defineCause({
   explains: ['network/connection-limit'],
   detect: (at) => {
     const event = lastEvent(at, 'open-files-reduced', 'accept-failed');
-    const isLogged = event?.kind === 'open-files-reduced' || event?.detail.errno === 'EMFILE';
     const limit = at.get('process')?.openFilesLimit ?? null;
     const live = at.configNumber('maxclients') ?? at.infoNumber('maxclients');
     const lowered = limit !== null && live !== undefined && live < wanted(at) && live === limit - reservedFiles;
-    if (!isLogged && !lowered) return null;
-    const have = limit ?? event?.detail.limit;
     const now = live ?? event?.detail.maxclients;
+    // The log keeps its line after the limit was raised.
+    const isReduced = event?.kind === 'open-files-reduced' && (now === undefined || Number(now) < wanted(at));
+    if (!isReduced && event?.detail.errno !== 'EMFILE' && !lowered) return null;
+    const have = limit ?? event?.detail.limit;
     return {
       summary:
         `${at.subject} may open ${have === undefined ? 'too few files' : `${have} files, too few`} for maxclients ` +
