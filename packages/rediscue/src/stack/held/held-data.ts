@@ -9,7 +9,7 @@ import type { NodeAnswer } from '../supervisor/questions.ts';
 import type { Watch } from '../supervisor/watch.ts';
 import { logFault } from './log-fault.ts';
 import { type DataSummary, isBack, isSameProcess, type Loss, lossOf, overlap } from './loss.ts';
-import { goesOn, logEnd, persistenceOf } from './on-disk.ts';
+import { findsKeys, goesOn, logEnd, persistenceOf } from './on-disk.ts';
 import { startFromSnapshot } from './start-from-snapshot.ts';
 
 /** The content of `held.json`. Only the supervisor writes it. */
@@ -138,7 +138,10 @@ export class HeldData {
     const { name } = node.member;
     const before = new Map([...this.#servers].filter(([, { at }]) => at > accepted));
     const now = await this.#note(node, accepted, isLast);
-    const loss = lossOf(name, now, before);
+    const files = this.#layout.member(node.member);
+    const hasLoadedKeys =
+      now.keys === 0 && now.keeps === 'snapshot' && (await findsKeys(files.data, await persistenceOf(files)));
+    const loss = lossOf(name, now, before, hasLoadedKeys);
     this.#losses = this.lossesAfter(accepted).filter((each) => !isBack(each, now, before.get(name)));
     if (loss !== null) this.#losses = [...this.#losses.filter(({ serves }) => !overlap(serves, loss.serves)), loss];
     for (const [other, held] of this.#servers)

@@ -89,3 +89,10 @@ test('data are back with a start that brings them, and not because others are wr
   expect(isBack(loss, held({ keys: 400 }), held(empty))).toBe(false);
   expect(isBack(loss, started({ keys: 400 }), held({ keys: 400 }))).toBe(false);
 });
+
+test('keys of a snapshot that have all expired are not missing', () => {
+  const now = started({ keys: 0, keeps: 'snapshot' });
+  const before = new Map([['node-1', held({ expiring: 300 })]]);
+  expect(lossOf('node-1', now, before, true)).toBeNull();
+  expect(lossOf('node-1', now, before, false)).not.toBeNull();
+});

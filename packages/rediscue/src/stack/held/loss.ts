@@ -59,9 +59,14 @@ export const overlap = (some: readonly Slots[], others: readonly Slots[]): boole
 /**
  * Compares a primary's data after its start with that of the server that had the same slots before. Null: nothing
  * important is missing. When the log of writes is complete, the keys were deleted or have expired. `name`: of the
- * server `now`.
+ * server `now`. `hasLoadedKeys`: its files had keys, even if all of them have expired.
  */
-export function lossOf(name: string, now: DataSummary, before: ReadonlyMap<string, DataSummary>): Loss | null {
+export function lossOf(
+  name: string,
+  now: DataSummary,
+  before: ReadonlyMap<string, DataSummary>,
+  hasLoadedKeys = false,
+): Loss | null {
   const own = before.get(name);
   if (now.keeps === 'nothing' || (own !== undefined && isSameProcess(own, now))) return null;
   const served = [...before].filter(([, held]) => overlap(held.serves, now.serves));
@@ -73,7 +78,7 @@ export function lossOf(name: string, now: DataSummary, before: ReadonlyMap<strin
   if (isLogWhole && own.keys >= keys * minShare) return null;
   // A snapshot is older than the last known data. Keys may have expired since then.
   const lasting = (held: DataSummary) =>
-    now.keeps === 'snapshot' && now.keys > 0 ? held.keys - held.expiring : held.keys;
+    now.keeps === 'snapshot' && (now.keys > 0 || hasLoadedKeys) ? held.keys - held.expiring : held.keys;
   if (lasting(now) >= total(lasting) * minShare) return null;
   const at =
     served
