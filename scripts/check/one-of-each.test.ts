@@ -30,3 +30,7 @@ test('units of time are defined in common/duration.ts', () => {
 test("Node's timer is called sleep", () => {
   expect(filesWith(/import \{[^}]*\bsetTimeout\b(?! as sleep\b)[^}]*\} from 'node:timers\/promises'/)).toEqual([]);
 });
+
+test('a signal gets a time limit from signalWithin', () => {
+  expect(filesWith(/AbortSignal\.any\(\[[^\]]*AbortSignal\.timeout/)).toEqual([]);
+});

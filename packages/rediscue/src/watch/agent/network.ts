@@ -1,3 +1,4 @@
+import { signalWithin } from '../../common/deadline.ts';
 import { openServer } from '../../diagnose/probes/open-server.ts';
 import { open } from '../../diagnose/probes/wire/open.ts';
 import { ServerMeter } from '../../diagnose/traffic/server-meter.ts';
@@ -32,7 +33,7 @@ export const network: Network = {
     return socket !== null;
   },
   async measure({ endpoint, target, subject }, sample, stopped, onAnswer) {
-    const signal = AbortSignal.any([stopped, AbortSignal.timeout(measuring.withinMs)]);
+    const signal = signalWithin(measuring.withinMs, stopped);
     const connect = async () => {
       const { connection } = await openServer(endpoint, target, signal);
       onAnswer();

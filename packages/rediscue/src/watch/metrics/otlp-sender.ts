@@ -46,20 +46,23 @@ export class OtlpSender {
   async send(): Promise<void> {
     const all = [...this.#observe()];
     let problem: string | null = null;
-    for (let at = 0; at < all.length && problem === null; at += perRequest)
-      problem = await this.#post(all.slice(at, at + perRequest));
+    let rejected = 0;
+    for (let at = 0; at < all.length && problem === null; at += perRequest) {
+      const answer = await this.#post(all.slice(at, at + perRequest));
+      if (typeof answer === 'string') problem = answer;
+      else rejected += answer;
+    }
+    if (rejected > 0) problem ??= `The receiver rejected ${rejected} values.`;
     this.failure = problem;
     if (all.length > 0 && !this.#stop.signal.aborted) this.#onRound(problem);
   }
 
-  async #post(observed: readonly TimedSamples[]): Promise<string | null> {
+  async #post(observed: readonly TimedSamples[]): ReturnType<Post> {
     const { protocol, timeoutMs, resource } = this.#settings;
     const signal = signalWithin(timeoutMs, this.#stop.signal);
     try {
       const post = protocol === 'grpc' ? byGrpc : byHttp;
-      const rejected = await post(otlpRequest(observed, resource, version), this.#settings, signal);
-      if (typeof rejected === 'string') return rejected;
-      return rejected > 0 ? `The receiver rejected ${rejected} values.` : null;
+      return await post(otlpRequest(observed, resource, version), this.#settings, signal);
     } catch (error) {
       const { cause, code, name } = error as NodeJS.ErrnoException & { cause?: NodeJS.ErrnoException };
       return name === 'TimeoutError'

@@ -20,12 +20,13 @@ export function otlpSettings(environment: Environment): OtlpSettings | null {
   const read = (name: string) =>
     environment[`OTEL_EXPORTER_OTLP_METRICS_${name}`] || environment[`OTEL_EXPORTER_OTLP_${name}`];
   const endpoint = read('ENDPOINT');
-  if (!endpoint || environment.OTEL_SDK_DISABLED === 'true' || environment.OTEL_METRICS_EXPORTER === 'none')
+  const is = (word: string, value: string | undefined) => value?.toLowerCase() === word;
+  if (!endpoint || is('true', environment.OTEL_SDK_DISABLED) || is('none', environment.OTEL_METRICS_EXPORTER))
     return null;
-  const protocol = (['http/protobuf', 'grpc'] as const).find((each) => each === read('PROTOCOL')) ?? 'http/json';
+  const protocol = (['http/protobuf', 'grpc'] as const).find((each) => is(each, read('PROTOCOL'))) ?? 'http/json';
   // For gRPC, a host and a port are enough.
   const scheme =
-    protocol !== 'grpc' || endpoint.includes('://') ? '' : `http${read('INSECURE') === 'true' ? '' : 's'}://`;
+    protocol !== 'grpc' || endpoint.includes('://') ? '' : `http${is('true', read('INSECURE')) ? '' : 's'}://`;
   // The endpoint of one signal is used as it is; that of all has a path for each.
   const isForMetrics = Boolean(environment.OTEL_EXPORTER_OTLP_METRICS_ENDPOINT);
   const url = URL.canParse(scheme + endpoint) ? new URL(scheme + endpoint) : null;

@@ -106,3 +106,17 @@ test.each([
 test('without an endpoint nothing is sent', () => {
   expect(otlpSettings({})).toBeNull();
 });
+
+test("a rejected value doesn't keep the other servers from being sent", async () => {
+  await using world = new World();
+  const receiver = await listenHttp(world, () => ({
+    status: 200,
+    body: '{"partialSuccess":{"rejectedDataPoints":1}}',
+  }));
+  const environment = { OTEL_EXPORTER_OTLP_ENDPOINT: `http://127.0.0.1:${receiver.port}` };
+  expect(otlpSettings({ ...environment, OTEL_SDK_DISABLED: 'True' })).toBeNull();
+  const observed = Array.from({ length: 25 }, () => ({ samples: [], at: 1, countersSince: null }));
+  const sender = new OtlpSender(otlpSettings(environment) ?? expect.fail(), () => observed);
+  await sender.send();
+  expect(sender.failure).toBe('The receiver rejected 3 values.');
+});

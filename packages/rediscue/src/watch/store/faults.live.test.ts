@@ -11,6 +11,7 @@ import { loadSqlite } from './sqlite/index.ts';
 import { Store as LocalStore } from './store.ts';
 import { entries, saveEntry } from './tables/entries.ts';
 import { addEvent, events } from './tables/events.ts';
+import { reports, saveReport } from './tables/reports.ts';
 import { StoreThread } from './thread-calls.ts';
 
 const subject: Subject = { kind: 'server', group: 'cache', host: 'a', instance: 'a:6379' };
@@ -166,6 +167,7 @@ test('a file that is damaged while it is used: incidents are rescued, and the ag
     store.flush();
   };
   store.change(saveEntry({ id: 'a', entry: 'waits' }));
+  store.change(saveReport({ id: 'a', at: start, report: 'tasks' }));
   record(0, 20_000);
   const file = join(world.folder, 'watch.db');
   // The samples, which are behind the tables of incidents.
@@ -179,6 +181,7 @@ test('a file that is damaged while it is used: incidents are rescued, and the ag
   expect(chart?.count.reduce((sum, count) => sum + count, 0)).toBe(100);
   const kinds = store.read((database) => database.all<{ kind: string }>('SELECT kind FROM events'));
   expect(kinds).toEqual([{ kind: 'store-damaged' }]);
+  expect(store.read((database) => reports(database))).toMatchObject([{ report: 'tasks' }]);
   expect(store.read((database) => entries(database))).toEqual([{ id: 'a', entry: 'waits' }]);
   expect(store.state.problem).toBeNull();
   store.close();
@@ -213,6 +216,15 @@ test('a thread that crashes is reported, and another one goes on', async () => {
   const charts = (await thread.call('series', everything)) as Parameters<typeof counted>[0];
   expect(counted(charts)).toBe(2);
   await thread.close();
+});
+
+test('a thread that is still starting after a crash is closed too', async () => {
+  await using world = new World();
+  const thread = new StoreThread(world.folder, new URL('crashing.fixture.ts', import.meta.url));
+  await thread.isReady;
+  await expect(thread.call('crash')).rejects.toThrow('ended');
+  await new Promise((resolve) => process.once('worker', resolve));
+  await expect(thread.close()).resolves.toBeUndefined();
 });
 
 test('a second agent in the same folder is refused', async () => {

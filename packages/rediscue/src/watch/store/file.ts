@@ -70,7 +70,7 @@ function moveAside(file: string): string {
 
 /** Damage is mostly in the series, which are nearly all of the file. */
 function rescue(database: Database, damaged: string): void {
-  for (const table of ['incidents', 'events', 'entries', 'silences', 'runs', 'logs'])
+  for (const table of ['incidents', 'events', 'entries', 'silences', 'runs', 'reports', 'logs', 'traffic'])
     try {
       database.run('ATTACH ? AS damaged', damaged);
       // One of an earlier release has fewer columns.

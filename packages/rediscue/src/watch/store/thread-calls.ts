@@ -85,12 +85,13 @@ export class StoreThread {
       }
       this.#packer = new Packer();
       this.#worker = this.#start();
-      this.#expect(0).then(
-        () => {
+      this.#expect(0)
+        .then(async () => {
           this.#failure = null;
-        },
-        () => undefined,
-      );
+          // It was closed while it started.
+          if (this.#isClosing) await this.call('close');
+        })
+        .catch(() => undefined);
     }, startAgainMs);
   }
 

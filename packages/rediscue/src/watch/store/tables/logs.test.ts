@@ -47,6 +47,7 @@ test.each<Engine>(['built-in', 'webassembly'])(
     const found = (query: object) => store.read((database) => logLines(database, query)).map(({ text }) => text);
     expect(found({})).toEqual([refused.text, "It's <b>'; DROP", 'Saved “50%” to disk']);
     expect(found({ text: 'WEB  econn' })).toEqual([refused.text]);
+    expect(found({ text: '*' })).toEqual([]);
     expect(found({ text: '%' })).toEqual(['Saved “50%” to disk']);
     expect(found({ text: "'; drop" })).toEqual(["It's <b>'; DROP"]);
     expect(found({ cause: 'network/nothing-listening' })).toEqual([refused.text]);
@@ -114,5 +115,14 @@ test('a file of the first release gets the table, and keeps what it has', async 
   const store = await Store.in(world.folder);
   store.change(addLogLines([line()], now));
   expect(store.read((database) => [logLines(database).length, incidents(database).length])).toEqual([1, 1]);
+  store.close();
+});
+
+test('letter case is ignored in any alphabet', async () => {
+  await using world = new World();
+  const store = await Store.in(world.folder);
+  store.change(addLogLines([line({ text: '[db] Ошибка: Échec' })], now));
+  for (const text of ['Ошибка', 'échec', '[DB]'])
+    expect(store.read((database) => logLines(database, { text }))).toHaveLength(1);
   store.close();
 });

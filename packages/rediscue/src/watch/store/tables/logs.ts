@@ -74,7 +74,11 @@ export interface LogQuery {
 }
 
 const chosen = `until >= ? AND at <= ? AND (? IS NULL OR grp = ?)
-  AND NOT EXISTS (SELECT 1 FROM json_each(?) WHERE instr(lower(text || ' ' || source), value) = 0)`;
+  AND NOT EXISTS (SELECT 1 FROM json_each(?) WHERE lower(text || ' ' || source) NOT GLOB value)`;
+
+/** SQLite's `lower` knows only ASCII, so other letters get both cases. In brackets, a wildcard is plain text. */
+const globOf = (word: string): string =>
+  `*${word.replace(/[*?[\P{ASCII}]/gu, (sign) => `[${sign}${sign.toUpperCase().replace(/^..+/u, '')}]`)}*`;
 
 const valuesOf = ({
   text = '',
@@ -83,7 +87,7 @@ const valuesOf = ({
   to = Number.MAX_SAFE_INTEGER,
 }: Omit<LogQuery, 'group'> & { group?: string | null }) => [
   ...[from, to, group, group],
-  JSON.stringify(text.toLowerCase().split(/\s+/).filter(Boolean).slice(0, 10)),
+  JSON.stringify(text.toLowerCase().split(/\s+/).filter(Boolean).slice(0, 10).map(globOf)),
 ];
 
 /** The newest first. */
