@@ -2,6 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Context } from '../../common/context.ts';
 import { hidePasswords } from '../../common/secrets/known-passwords.ts';
 import { hideSecrets, rememberSecret } from '../../common/secrets/known-secrets.ts';
+import { escapedPart } from '../../common/text/markdown.ts';
 import { loadProjectPasswords } from '../../config/project-passwords.ts';
 import { filesIn } from '../../diagnose/files/project/files.ts';
 import { homeOf } from '../agent/home.ts';
@@ -34,14 +35,24 @@ export async function exportIncident(request: ExportRequest, context: Context) {
   rememberSecret(token);
   rememberSecretsOf(folder);
   await loadProjectPasswords(folder, context.environment);
-  const hide = (text: string) => hideSecrets(hidePasswords(text));
   const { isNew, isUnlabelled, ...exported } = await exportReport({
-    ...{ project, report, token, before: await exportedBefore(home, id, project.name), hide },
+    ...{ project, report, token, before: await exportedBefore(home, id, project.name), hide: hideInMarkdown },
     ...{ signal: context.signal, now: Date.now, pause: (ms) => sleep(ms, undefined, { signal: context.signal }) },
   });
   // If this can't be saved, the next export finds the issue by its text.
   await send(home, { type: 'exported', incident: report.incident, exported }).catch(() => undefined);
   return { document: { schema: 1, ...exported, isNew }, isUnlabelled };
+}
+
+/** Markdown has a backslash before `_` or `*`, also inside a password. */
+export function hideInMarkdown(text: string): string {
+  const hide = (part: string) => hideSecrets(hidePasswords(part));
+  return hide(
+    text.replace(/\S+/g, (word) => {
+      const plain = word.replace(/\\(.)/g, '$1');
+      return plain === word || hide(plain) === plain ? word : escapedPart(hide(plain));
+    }),
+  );
 }
 
 /** The issue of an earlier export to the same project. */

@@ -46,7 +46,9 @@ export async function endPauses(request: PauseScope, context: Context) {
   const only = onlyIn(request);
   const now = Date.now();
   const paused = await currentPauses(home, now);
-  const group = target === undefined ? null : await groupOf(home, target);
+  // The group of a pause may no longer be watched.
+  const isPaused = paused.some((pause) => pause.group === target);
+  const group = target === undefined || isPaused ? (target ?? null) : await groupOf(home, target);
   const isMeant = (pause: Pause) =>
     only === null ? target === undefined || (pause.only === null && pause.group === group) : pause.only === only;
   const ended = paused.filter(isMeant);

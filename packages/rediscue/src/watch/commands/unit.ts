@@ -69,6 +69,7 @@ KillMode=mixed
 UMask=0077
 NoNewPrivileges=yes
 ProtectSystem=full
+ReadWritePaths=${quotedText(folder)}
 ProtectHostname=yes
 ProtectControlGroups=yes
 ProtectKernelModules=yes
@@ -85,6 +86,7 @@ WantedBy=multi-user.target
 /** Systemd expands specifiers that begin with a percent sign. */
 const plain = (text: string): string => text.replaceAll('%', '%%');
 
+const quotedText = (text: string): string => `"${plain(text).replace(/[\\"]/g, '\\$&')}"`;
+
 /** One word of a command line. */
-const word = (text: string): string =>
-  /^[\w./@+:,-]+$/.test(text) ? text : `"${plain(text).replace(/[\\"]/g, '\\$&').replaceAll('$', '$$$$')}"`;
+const word = (text: string): string => (/^[\w./@+:,-]+$/.test(text) ? text : quotedText(text).replaceAll('$', '$$$$'));

@@ -139,7 +139,7 @@ function taskFor({ summary, step }: RemainingProblem): Pick<Proposal, 'what' | '
 }
 
 const logsCommand = (opened: number): string =>
-  `rediscue logs search --since "${new Date(opened - 60_000).toISOString().slice(0, 16).replace('T', ' ')}"`;
+  `rediscue logs search --since ${new Date(opened - 60_000).toISOString().slice(0, 16)}Z`;
 
 const deploymentText = (event: TimelineEvent, opened: number): string =>
   `Check whether this led to it: ${clean(eventWords(event).says)}, ${lasted(opened - event.at)} before`;

@@ -31,6 +31,7 @@ test('probes and refusals are counted from the beginning to the end, also over a
 
 test('what a counter had before anybody watched is not a part of it', () => {
   const seen = [
+    series('redis_exporter_last_scrape_error', 5_000, [1], { err: 'password' }),
     series('redis_exporter_last_scrape_error', 12_000, [0], { err: '' }),
     series('redis_errors_total', 12_000, [5_000, 5_002], { err: 'OOM' }),
   ];

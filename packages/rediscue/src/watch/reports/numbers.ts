@@ -36,12 +36,13 @@ export async function numbersOf(
 
 export function countedIn(series: readonly SeriesPoints[], from: number, to: number): Numbers {
   const of = (name: (typeof names)[number]) => series.filter((each) => each.name === name);
-  const all = of('redis_exporter_last_scrape_error').flatMap(({ at, count, max, average, stepMs }) =>
+  const all = of('redis_exporter_last_scrape_error').flatMap(({ subject, at, count, max, average, stepMs }) =>
     at.flatMap((began, index) =>
       began > to
         ? []
         : [
             {
+              instance: subject.instance,
               at: began,
               count: count[index] ?? 0,
               failed: (count[index] ?? 0) * (average[index] ?? 0),
@@ -53,8 +54,10 @@ export function countedIn(series: readonly SeriesPoints[], from: number, to: num
   );
   const probes = all.filter(({ at, stepMs }) => at + stepMs > from);
   const failing = probes.filter(({ max }) => max === 1).map(({ at }) => at);
-  const isNewToUs = !all.some(({ at, count, stepMs }) => count > 0 && at + stepMs <= from);
-  const grownBy = (each: SeriesPoints) => growth(each, from, isNewToUs);
+  const answeredBefore = new Set(
+    all.filter(({ at, count, failed, stepMs }) => count > failed && at + stepMs <= from).map((each) => each.instance),
+  );
+  const grownBy = (each: SeriesPoints) => growth(each, from, !answeredBefore.has(each.subject.instance));
   const errors = Map.groupBy(of('redis_errors_total'), ({ labels }) => labels.err ?? '');
   return {
     probes: sum(probes.map(({ count }) => count)),
@@ -72,8 +75,8 @@ export function countedIn(series: readonly SeriesPoints[], from: number, to: num
 const sum = (numbers: readonly number[]): number => numbers.reduce((total, each) => total + each, 0);
 
 /**
- * The growth of a counter since `from`. A restart resets it to 0. A new counter was 0 before, unless that server wasn't
- * probed before.
+ * The growth of a counter since `from`. A restart resets it to 0. A new counter was 0 before, unless that server hadn't
+ * answered before.
  */
 function growth({ at, last, stepMs }: SeriesPoints, from: number, isNewToUs: boolean): number {
   const values = last.flatMap((value, index) => (value === null ? [] : [{ at: at[index] ?? 0, value }]));

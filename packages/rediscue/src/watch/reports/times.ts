@@ -14,5 +14,5 @@ export function dayAfter(at: number, days: number, isStrict = false): string {
   return new Date(day.getTime() + left * dayMs).toISOString().slice(0, 10);
 }
 
-/** Its whole day is over, wherever people are. */
-export const isPast = (date: string, now: number): boolean => now >= Date.parse(date) + dayMs;
+/** Its whole day is over, by the clock of this machine. */
+export const isPast = (date: string, now: number): boolean => now >= Date.parse(`${date}T24:00`);
