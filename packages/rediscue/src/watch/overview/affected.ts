@@ -82,6 +82,8 @@ function application({ name, errorsPerMinute, fault }: ApplicationState): Affect
 /** The application of this project, where its own settings keep it from Redis. */
 function ownUse({ rootCause }: Wrong, report: Report | null): Affected[] {
   if (rootCause === null || report === null || !/^(?:auth|tls|config|network)\//.test(rootCause.code)) return [];
+  // A certificate that expires soon keeps nobody out yet.
+  if (rootCause.code === 'tls/expires-soon' || rootCause.severity === 'warning') return [];
   // Replicas log in with a password of their own, and a server that is full or slow still serves its connections.
   if (/^(?:auth\/replica-|network\/(?:connection-|slow-path))/.test(rootCause.code)) return [];
   const [source] = sourcesOf(report, rootCause.target);
@@ -107,7 +109,7 @@ const effects: readonly (readonly [fault: RegExp, state: State, effect: Effect |
   ],
   [/^(?:busy|loading|no-answer)$/, 'broken', 'no-answers'],
   [/^(?:too-many-clients|network\/connection-limit|process\/open-files)/, 'risk', 'no-new-connections'],
-  [/^(?:password|certificate|tls|own-certificate|auth\/|config\/)/, 'healthy', null],
+  [/^(?:password|certificate|tls|own-certificate|auth\/(?!\w+-denied)|config\/)/, 'healthy', null],
   [/^(?:refused|unreachable|no-socket|connect-|connection-closed)/, 'broken', 'unreachable'],
 ];
 

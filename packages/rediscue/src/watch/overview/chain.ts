@@ -32,11 +32,12 @@ export function chainOf(
     return [{ ...link(symptom ?? problem ?? unexplained(diagnosis, since)), at }];
   const noticed = symptom === null ? [] : [{ ...link(symptom), at }];
   const links = rootCause.chain.length > 0 ? rootCause.chain : [{ ...rootCause, why: rootCause.summary }];
+  const ownEvents = events.filter(({ group }) => !group || !incident?.group || group === incident.group);
   const all = [
     ...noticed,
     ...links.map(({ code, why, evidence }, index): Link => {
       const isRoot = index === links.length - 1;
-      const began = beginningOf(code, since, events);
+      const began = beginningOf(code, since, ownEvents);
       // Evidence that several links cite is shown once, nearest to the root cause.
       const ids = evidence.filter((id) => !links.slice(index + 1).some((later) => later.evidence.includes(id)));
       const facts = ids.flatMap((id) => report.evidence.find((each) => each.id === id) ?? []);

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { checkedFor } from './checked-causes.ts';
+import { member } from './seen.fixture.ts';
 
 test.each([
   [null, 'unknown'],
@@ -9,4 +10,19 @@ test.each([
   const last = { role, isUp: true, failure: null, monitored: [], samples: [{ name: 'redis_up', value: 1 }] };
   const around = { now: 0, members: [{ planned, last }], report: null, first: {}, past: [] };
   expect(checkedFor(around as never)[0]).toMatchObject({ topic: 'primary', state });
+});
+
+test('a linked replica, a hidden threshold and a clean stop are no faults', () => {
+  const subject = 'cache:6379';
+  const members = [member(subject, { role: 'replica', samples: [{ name: 'redis_master_link_up', value: 1 }] })];
+  const evidence = [
+    { probe: 'slowlog', subject, data: { state: 'ok', value: { entries: [], thresholdMicros: null } } },
+    { probe: 'log', subject, data: { file: 'redis.log', events: [{ kind: 'exited' }, { kind: 'ready' }] } },
+  ];
+  const checked = checkedFor({ now: 0, members, report: { evidence }, first: {}, past: [] } as never);
+  expect(Object.fromEntries(checked.map((each) => [each.topic, each]))).toMatchObject({
+    primary: { state: 'unknown' },
+    'slow-commands': { says: 'The slow log has none in this hour' },
+    logs: { state: 'healthy' },
+  });
 });

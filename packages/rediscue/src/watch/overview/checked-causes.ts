@@ -69,6 +69,8 @@ function primary({ members }: CheckInput): CheckResult {
   const unnamed = answering.find(({ last, planned }) => last?.role === null && !planned.isSentinel);
   if (first === undefined && unnamed !== undefined)
     return unknown(`${unnamed.planned.subject.instance} doesn't report its role`);
+  if (first === undefined && members.length > 0 && members.every(isLinkedReplica))
+    return unknown("The primary isn't watched");
   if (first === undefined)
     return answering.length === 0
       ? unknown(silence(members) ?? 'No server is watched for it')
@@ -94,6 +96,8 @@ function rivalsAmong(answering: readonly Member[]): string[] | null {
 
 const sampleOf = ({ last }: Member, name: string): number | undefined =>
   last?.samples.find((sample) => sample.name === name)?.value;
+
+const isLinkedReplica = (member: Member): boolean => sampleOf(member, 'redis_master_link_up') === 1;
 
 function stateOf(share: number, isFull: boolean): State {
   if (isFull) return 'broken';
@@ -136,6 +140,9 @@ function slowCommands(input: CheckInput): CheckResult {
   const recent = answers.flatMap(({ entries }) => entries).filter(({ ageSeconds }) => ageSeconds <= hourSeconds);
   const [slowest] = recent.toSorted((one, other) => other.micros - one.micros);
   if (slowest === undefined) {
+    // Managed services don't show the setting.
+    if (answers.some(({ thresholdMicros }) => thresholdMicros === null))
+      return unknown('The slow log has none in this hour');
     const thresholds = answers.map(({ thresholdMicros }) => thresholdMicros ?? -1);
     if (Math.min(...thresholds) < 0) return unknown('The slow log is off');
     const threshold = Math.max(...thresholds);
@@ -166,6 +173,7 @@ const usualLines: ReadonlySet<LogKind> = new Set<LogKind>([
   'loaded',
   'shutdown-by-user',
   'shutdown-by-signal',
+  'exited',
   'overcommit-warning',
   'huge-pages-warning',
   'backlog-warning',

@@ -8,6 +8,6 @@ export function startCommand(folder: string, args: readonly string[]): string {
   const options = { project: value, port: value, shard: value };
   const { values, positionals } = parseArgs({ args: [...args], options, strict: false, allowPositionals: true });
   const given = Object.entries(values).flatMap(([name, text]) => (typeof text === 'string' ? [`--${name}`, text] : []));
-  const words = ['rediscue', ...positionals.filter((each) => !/[@?]/.test(each)), ...given];
+  const words = ['rediscue', ...positionals.filter((each) => !/[@?=]/.test(each)), ...given];
   return `cd ${quoted(folder)} && ${words.map(quoted).join(' ')}`;
 }

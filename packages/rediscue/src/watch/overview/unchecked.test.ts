@@ -123,6 +123,7 @@ test.each([
   [['watch', '--port=7400', 'redis://cache:6379/0', '--json'], 'rediscue watch redis://cache:6379/0 --port 7400'],
   [['watch', 'redis://:s/cret@cache', '--project', 'my app'], "rediscue watch --project 'my app'"],
   [['watch', 'redis://cache?password=secret'], 'rediscue watch'],
+  [['watch', 'cache:6379,password=secret'], 'rediscue watch'],
 ])('the agent is started again as with %j, without passwords', (args, expected) => {
   expect(startCommand('/srv/shop', args)).toBe(`cd /srv/shop && ${expected}`);
 });

@@ -27,6 +27,8 @@ export function comingUp(report: Report | null, due: readonly Due[], now: number
     ...[...due, ...certificates(report)]
       .filter(({ at }) => at >= now && at - now <= soonMs)
       .toSorted((one, other) => one.at - other.at)
+      // Scheduled tasks must not push all warnings out.
+      .slice(0, maxShown - Math.min(warnings.length, maxShown / 2))
       .map(({ what, at }) => ({
         at: new Date(at).toISOString(),
         says: upperFirst(what),

@@ -8,6 +8,7 @@ function comparable(written: string): string {
   const address = rest.slice(rest.lastIndexOf('@') + 1);
   if (address.startsWith('/')) return address.replace(/\?.*$/, '');
   const [, host = '', port = usualPort] = /^(\[[^\]]*\]|[^:/?#]*)(?::(\d+))?(?:[/?#].*)?$/.exec(address) ?? [];
+  if (host === '') return written;
   const plain = plainAddress(host).toLowerCase();
   return `${plain === 'localhost' || plain === '::1' ? '127.0.0.1' : plain}:${Number(port)}`;
 }

@@ -12,9 +12,9 @@ const patienceMs = 1_000;
 /** Forecasts read a month of several series: of many servers, those of the first ones have to do. */
 const forecastServers = 10;
 
-/** If systemd started the agent, its unit has more details. */
+/** If systemd started the agent, its unit has more details. Terminals and CI jobs only inherit its variable. */
 const command =
-  process.env.INVOCATION_ID === undefined
+  process.env.INVOCATION_ID === undefined || process.ppid !== 1
     ? startCommand(process.cwd(), process.argv.slice(2))
     : 'systemctl status rediscue-watch';
 
