@@ -10,6 +10,7 @@ import {
   failedDependencies,
   failingNeighbours,
   follow,
+  isNamedInside,
   isOld,
   lineText,
   logOf,
@@ -30,8 +31,6 @@ const states: Readonly<Partial<Record<AppLook['state'], string>>> = {
 
 /** Codes with which a web socket is closed when its server fails, not its client. */
 const failedCodes = [1011, 1012, 1013, 1014];
-
-const isNamedInside = ({ state, url }: AppLook): boolean => state === 'name-not-found' && !/:\/\/[^/]*\./.test(url);
 
 function isFailing(look: AppLook, isRedisFailing: boolean): boolean {
   if (look.close !== null) return failedCodes.includes(look.close.code) || (isRedisFailing && look.close.code === 1006);
@@ -286,6 +285,10 @@ export default defineCause({
         name: 'all URLs answer',
         facts: withApp({}, { looks: [look({ role: 'base' }), look({ health: health('redis', 'up', true) })] }),
       },
+      ...['memory_heap', 'memcached', 'rabbitmq-queue'].map((name) => ({
+        name: `the application works without ${name}`,
+        facts: withApp({}, { looks: [look({ health: health(name, 'down', false) })] }),
+      })),
       { name: 'the URL requires a login', facts: withApp({}, { looks: [look({ status: 401 })] }) },
       {
         name: 'the log shows an error that is over',

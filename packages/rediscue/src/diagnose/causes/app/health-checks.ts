@@ -51,7 +51,7 @@ function servedOf(target: TargetView): readonly EndpointView[] {
 
 function wasChecked(at: EndpointView): boolean {
   const resolve = at.get('resolve');
-  if (at.get('connect') !== undefined || (resolve !== undefined && resolve.state !== 'ok')) return true;
+  if (at.get('connect') !== undefined || resolve?.addresses.length === 0) return true;
   // For a container that isn't running, the container engine is the only source.
   return (
     isDown(at) || (at.get('containers') !== undefined && at.get('expected') !== undefined && resolve === undefined)
@@ -79,8 +79,10 @@ export const usedEndpoints = (targets: readonly TargetView[]): string[] => [
 
 /** Names that health answers and logs use for Redis. */
 export const namesRedis = (text: string): boolean => /redis|valkey|WRONGPASS|NOAUTH/i.test(text);
-const mayBeRedis = (name: string): boolean =>
-  namesRedis(name) || /cache|queue|session|broker|\bbull|celery|sidekiq|pub-?sub|rate.?limit|memory/i.test(name);
+const uses = /cache|queue|session|broker|\bbull|celery|sidekiq|pub-?sub|rate.?limit|memory/i;
+/** Other products for the same uses, and the application's own memory. */
+const notRedis = /memcache|rabbit|amqp|kafka|sqs|nats|mongo|postgres|sql|heap|rss/i;
+const mayBeRedis = (name: string): boolean => namesRedis(name) || (uses.test(name) && !notRedis.test(name));
 
 /** Dependencies that a health answer reports as failed: those that may be Redis, and the others. */
 export function failedDependencies({ health }: AppLook) {
@@ -97,6 +99,10 @@ export const reportsRedisWorks = (project: ProjectView): boolean =>
 /** The application answered, even if with an error for this request: it is running. */
 export const answers = ({ state, status }: AppLook): boolean =>
   state === 'upgraded' || (state === 'answered' && (status ?? 0) < 500);
+
+/** A host name without a dot is known only where the application runs. */
+export const isNamedInside = ({ state, url }: AppLook): boolean =>
+  state === 'name-not-found' && !/:\/\/[^/]*\./.test(url);
 
 /** The event is old or has no time, so it may be over although no later line says so. */
 export function isOld({ at }: AppLogEvent, nowMs: number, afterMs = dayMs): boolean {

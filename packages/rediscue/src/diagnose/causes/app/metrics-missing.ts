@@ -2,7 +2,7 @@ import type { AppLook } from '../../../facts/index.ts';
 import { defineCause } from '../define.ts';
 import { edit, fix, run } from '../fixes/index.ts';
 import { look, withApp } from './example-looks.ts';
-import { answers, looksOf } from './health-checks.ts';
+import { answers, isNamedInside, looksOf } from './health-checks.ts';
 
 const metrics = (over: Partial<AppLook> = {}) =>
   look({ name: 'METRICS_PORT', role: 'metrics', url: 'http://127.0.0.1:9464/metrics', ...over });
@@ -34,7 +34,7 @@ export default defineCause({
     const looks = looksOf(project);
     const own = looks.filter(({ role }) => role !== 'metrics');
     return looks.map((one) => {
-      if (one.role !== 'metrics' || isThere(one)) return null;
+      if (one.role !== 'metrics' || isThere(one) || isNamedInside(one)) return null;
       // An application that is not running has no metrics. One that is known only from a file may run elsewhere.
       if (own.length === 0 ? one.from === 'file' : !own.some(answers)) return null;
       return {
@@ -71,6 +71,10 @@ export default defineCause({
           {},
           { looks: [look({ state: 'refused', status: null }), metrics({ state: 'refused', status: null })] },
         ),
+      },
+      {
+        name: 'a host name of a container',
+        facts: withApp({}, { looks: [look(), metrics({ url: 'http://web:9464/', state: 'name-not-found' })] }),
       },
       {
         name: 'only a file mentions the URL',

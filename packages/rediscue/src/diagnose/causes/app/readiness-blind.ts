@@ -3,7 +3,7 @@ import { defineCause, type TargetView } from '../define.ts';
 import { fix } from '../fixes/index.ts';
 import { quoted } from '../live/index.ts';
 import { health, look, refused, withApp } from './example-looks.ts';
-import { looksOf, namesRedis, stateOf, usedEndpoints } from './health-checks.ts';
+import { failedDependencies, looksOf, namesRedis, stateOf, usedEndpoints } from './health-checks.ts';
 
 const isHealthy = ({ state, status }: AppLook): boolean =>
   state === 'answered' && status !== null && status >= 200 && status < 300;
@@ -39,6 +39,7 @@ export default defineCause({
       const isReady =
         one.role === 'ready' &&
         named.length === 0 &&
+        failedDependencies(one).redis.length === 0 &&
         one.health?.isOk === true &&
         failing.length === project.targets.length;
       if (ok === undefined && !isReady) return null;
@@ -80,6 +81,12 @@ export default defineCause({
       },
     ],
     good: [
+      {
+        name: 'the application is ready on purpose, and says that its cache is down',
+        facts: withApp(refused, {
+          looks: [look({ role: 'ready', health: { ...health('cache', 'down', false), isOk: true } })],
+        }),
+      },
       { name: 'Redis works', facts: withApp({}, { looks: [look({ health: health('redis', 'up', true) })] }) },
       {
         name: 'a liveness check that names no dependency',

@@ -180,6 +180,14 @@ export const examples: Cause['examples'] = {
   ],
   good: [
     {
+      name: 'the server is reached by its IP address, and is full',
+      facts: {
+        resolve: { state: 'literal' },
+        write: { state: 'refused', error: 'OOM' },
+        consumers: app([host]),
+      },
+    },
+    {
       name: "a guide copies the add-on's variable",
       files: {
         'app.json': '{ "addons": ["rediscloud:30"] }\n',

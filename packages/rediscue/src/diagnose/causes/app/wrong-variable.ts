@@ -26,9 +26,7 @@ function isWhy(means: string, target: TargetView): boolean {
   const refuses = target.entries.some((at) => ['missing', 'rejected'].includes(at.get('auth')?.outcome ?? ''));
   const isNotReached = target.entries.some(
     (at) =>
-      connectFailure(at) !== null ||
-      !['ok', undefined].includes(at.get('resolve')?.state) ||
-      at.get('speak')?.state === 'other',
+      connectFailure(at) !== null || at.get('resolve')?.addresses.length === 0 || at.get('speak')?.state === 'other',
   );
   if (/_(TLS|ENABLED|DB)$/.test(means)) return false;
   return isLogin ? refuses : isNotReached || refuses;

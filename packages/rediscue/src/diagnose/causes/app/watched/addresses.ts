@@ -143,7 +143,8 @@ function useMeant(attempt: Attempt, meant: IntendedServer, read: FilePlace | und
   const [to] = meant.declared?.declared?.addresses ?? [];
   const host = hostOf(connection);
   // Only where nothing but the address differs.
-  const isPlain = meant.declared?.declared?.kind === 'server' && !meant.declared.declared.password.set;
+  const declared = meant.declared?.declared;
+  const isPlain = declared?.kind === 'server' && !declared.password.set && declared.tls === connection.tls;
   const isSameHost = to !== undefined && (to.host === host || (isLoopback(to.host) && isLoopback(host)));
   const exact = isSameHost
     ? { find: String(connection.port), replace: String(to.port) }

@@ -77,6 +77,7 @@ export function splitQueues(project: ProjectView): AppFinding[] {
     .filter((each) => left && queueLibrary(each) === queueLibrary(left))
     .find(({ connection }) => !isAtDefault(connection) && !connection.isSentinel);
   if (left === undefined || set === undefined || left.trace?.isDeclared) return [];
+  const hint = /sidekiq/i.test(queueLibrary(left) ?? '') ? '. Sidekiq needs `configure_client` too' : '';
   return [
     {
       ...about(left),
@@ -87,7 +88,7 @@ export function splitQueues(project: ProjectView): AppFinding[] {
         `${clientText(left)} uses queues at ${left.address}, the default, and another one at ${set.address}. ` +
         'Jobs on one server never reach the workers of the other.',
       where: [clientPlaces(left), clientPlaces(set)],
-      remedies: change(`Give both ${set.address}. Sidekiq needs \`configure_client\` too`, clientPlaces(left)[0]),
+      remedies: change(`Give both ${set.address}${hint}`, clientPlaces(left)[0]),
     },
   ];
 }

@@ -8,7 +8,7 @@ import { type AppFinding, type Attempt, about, clientPlaces, clientText, guessed
 /** `REDIS_URL (.env:1)`, `app.ini:4`. */
 function sourceOf({ name, place }: DeclaredPassword): string {
   if (place === null) return name === null ? 'the environment' : `${name} (environment)`;
-  return name !== null && /^[A-Z_]+$/.test(name) ? `${name} (${placeText(place)})` : placeText(place);
+  return name !== null && /^[A-Z\d_]+$/.test(name) ? `${name} (${placeText(place)})` : placeText(place);
 }
 
 /** Undefined if the declared password wasn't tried, or its check has no clear result. */
