@@ -86,10 +86,7 @@ export function awaitsFailover(group: Group, now: number): boolean {
   const servers = [...group.servers.values()];
   const failed = servers.filter((each) => each.isPrimary && failedAt(each) !== null);
   if (failed.length === 0 || failed.some((each) => group.replicasOf(each).length === 0)) return false;
-  const downAfter = servers
-    .flatMap(({ planned, last }) => (planned.isSentinel ? (last?.samples ?? []) : []))
-    .find(({ name }) => name === 'redis_sentinel_master_setting_down_after_milliseconds')?.value;
-  const bySentinels = canElect(group) ? downAfter : undefined;
+  const bySentinels = canElect(group) ? group.sentinelSetting('down_after_milliseconds') : undefined;
   const waitMs = failed[0]?.reading?.isClustered ? nodeTimeoutMs : bySentinels;
   if (waitMs === undefined || waitMs > maxDownAfterMs) return false;
   return failed.every((each) => Math.abs(now - (failedAt(each) ?? 0)) < waitMs + electionMs);

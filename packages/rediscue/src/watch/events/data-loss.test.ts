@@ -70,6 +70,7 @@ test('keys that vanish at a service with few numbers are a loss without a known 
 test.each<[string, Info, Info]>([
   ['keys expire', { db0: db(50_000, 50_000) }, { db0: db(3, 3), expired_keys: 49_997 }],
   ['keys expire where nobody counts that', { ...managed, db0: db(50_000, 50_000) }, { db0: undefined }],
+  ['the fields of hashes expire', {}, { db0: undefined, expired_subkeys: 50_000 }],
   ['an app deletes its keys', {}, { db0: undefined, cmdstat_unlink: calls(50) }],
   ['a queue is worked off', {}, { db0: undefined, total_commands_processed: 60_000 }],
   ['an empty database is flushed', {}, { cmdstat_flushdb: calls(1) }],
@@ -104,4 +105,24 @@ test('a setting that INFO shows is in the timeline at once, where CONFIG is refu
   await group.run(3);
   const changes = [{ name: 'maxmemory-policy', from: 'noeviction', to: 'allkeys-lru' }];
   expect(group.timeline).toMatchObject([{ kind: 'settings-changed', details: { changes } }]);
+});
+
+test('a later loss of other keys pages, although an earlier one is still open', async () => {
+  const { group, server } = await oneServer({ db3: db(700) });
+  server.set({ db3: undefined, cmdstat_flushdb: calls(1) });
+  await group.run(20);
+  server.set(flush);
+  expect(await group.run(20)).toEqual([expect.stringMatching(/^opened page: FLUSHALL .* 50,000 keys before/)]);
+  server.set({ db0: db(50_000), db3: db(700) });
+  expect(await group.run(20)).toEqual(Array(2).fill(expect.stringMatching(/^resolved/)));
+});
+
+test('the archive goes back to a time at which the keys were seen', async () => {
+  const { group, server } = await oneServer();
+  const until = new Date(group.now).toISOString();
+  const archived = [{ target: 'redis://10.0.0.1:6379', from: '', until }];
+  group.backups = { listed: { store: '', backups: [], damaged: [], archived } };
+  server.restart({ db0: undefined });
+  await group.run(45, 15);
+  expect(group.notices[0]?.next).toContain(`--at ${until}`);
 });

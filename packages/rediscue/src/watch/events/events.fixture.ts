@@ -29,6 +29,8 @@ class MadeUpServer {
   /** Its probes fail, and it still answers INFO. */
   refusal: FailureReason | null = null;
   latencyMs = 1;
+  /** Beyond those of its INFO. */
+  samples: ProbeResult['samples'] = [];
   apps: readonly string[] = [];
   appAgeSeconds = 0;
   isWriting = true;
@@ -94,7 +96,7 @@ class MadeUpServer {
     const clients = this.apps.map(
       (name) => ({ kind: 'application', name, connections: 1, ageSeconds: this.appAgeSeconds }) as ClientGroup,
     );
-    const all = [...samples, ...more, { name: 'redis_up', value: 1 }];
+    const all = [...samples, ...more, ...this.samples, { name: 'redis_up', value: 1 }];
     const outcome = { isUp: this.refusal === null, failure: this.refusal && failure(this.refusal) };
     return { ...this.#earlier.state, at, ...outcome, latencyMs: this.latencyMs, clients, samples: all };
   }

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { parseTarget } from '../../redis/target/index.ts';
 import { waitingFor } from '../incidents/waiting.ts';
 import { asPrimary, asReplica, calls, MadeUpGroup } from './events.fixture.ts';
 import { outageMsOf } from './story.ts';
@@ -234,4 +235,20 @@ test('a restart gets its own message while an earlier interruption is still open
   expect(await group.run(8)).toEqual([expect.stringMatching(/^opened ticket: .* and works again/)]);
   server.restart();
   expect(await group.run(8)).toEqual([expect.stringMatching(/^opened ticket: .* restarted with its data/)]);
+});
+
+test('the settings that the Sentinels have for another primary do not count', async () => {
+  const { group, sentinels } = await sentinelGroup();
+  const setting = (master_name: string, value: number) => ({
+    name: 'redis_sentinel_master_setting_ckquorum',
+    labels: { master_name },
+    value,
+  });
+  for (const { planned } of sentinels)
+    planned.target = parseTarget('sentinel://10.0.1.1/shop', { kind: 'argument', name: null, place: null });
+  for (const [index, each] of sentinels.entries()) {
+    each.samples = [setting('other', 2), setting('shop', 3)];
+    if (index === 0) each.fault = 'refused';
+  }
+  expect(await group.run(20)).toEqual([expect.stringContaining('2 of 3 left: if the primary dies now, nothing')]);
 });

@@ -24,6 +24,8 @@ const lateFailoverMs = 10_000;
 const followMs = 60_000;
 /** A replica or Sentinel that is back within this time was only restarted. */
 const departedMs = 15_000;
+/** A cluster is flushed node by node. Within this time, that is one loss. */
+const allShardsMs = 60_000;
 
 /** The servers of one group, and the stories that their events make. */
 export class Group {
@@ -62,6 +64,18 @@ export class Group {
       (each) =>
         !each.planned.isSentinel && (!reading?.isClustered || each.reading?.replicationId === reading.replicationId),
     );
+  }
+
+  /** As its Sentinels have it. They may watch other primaries, too. */
+  sentinelSetting(setting: 'ckquorum' | 'down_after_milliseconds'): number | undefined {
+    return [...this.servers.values()]
+      .flatMap(({ planned, last }) => {
+        const { primaryName } = planned.target.fact;
+        return (last?.samples ?? []).filter(
+          ({ labels }) => primaryName === null || labels?.master_name === primaryName,
+        );
+      })
+      .find(({ name }) => name === `redis_sentinel_master_setting_${setting}`)?.value;
   }
 
   hear(server: TrackedServer, result: ProbeResult, now: number): GroupUpdate {
@@ -229,19 +243,23 @@ export class Group {
       ...(lost.by === 'eviction' && isOnlyCache(contents) && { isCache: true as const }),
       restores: lost.by === 'restart' ? 0 : (before.calls?.get('restore') ?? 0),
     };
-    const known = [...this.stories].find(
+    const open = [...this.stories].filter(
       (story): story is DataLoss => story.kind === 'data-loss' && isEviction(story) === (lost.by === 'eviction'),
     );
     // A restore begins by deleting what was written since the loss.
-    const isKnown = known?.losses.some(
-      ({ server, database }) => server === instance && (database ?? lost.database) === lost.database,
-    );
-    if (known !== undefined) known.losses = isKnown ? known.losses : [...known.losses, loss];
-    else {
-      const since = (waitedMs === null ? reading?.at : absence?.from) ?? before.at;
-      const hadAppendOnlyFile = before.hasAppendOnlyFile === true;
-      this.stories.add({ kind: 'data-loss', group: this.name, since, losses: [loss], waitedMs, hadAppendOnlyFile });
-    }
+    const isKnown = open
+      .flatMap(({ losses }) => losses)
+      .some(({ server, database }) => server === instance && (database ?? lost.database) === lost.database);
+    if (isKnown) return;
+    const since = (waitedMs === null ? reading?.at : absence?.from) ?? before.at;
+    // A story whose message is complete would not mention this loss.
+    const known = open.find((story) => !story.isSettled || (before.isClustered && since - story.since < allShardsMs));
+    if (known !== undefined) known.losses = [...known.losses, loss];
+    else
+      this.stories.add({
+        ...{ kind: 'data-loss', group: this.name, since, intactAt: before.at, losses: [loss], waitedMs },
+        hadAppendOnlyFile: before.hasAppendOnlyFile === true,
+      });
   }
 
   /** `ids`: the replication IDs that it had before. By them, even its first answer shows that it took over. */

@@ -52,9 +52,13 @@ export function readingOf(result: ProbeResult): Reading | null {
   }
   if (!values.has('redis_instance_info') || values.get('redis_loading_dump_file') === 1) return null;
   const number = (name: string) => values.get(`redis_${name}`) ?? null;
-  const dropped = ['expired_keys_total', 'evicted_keys_total', 'rdb_last_load_expired_keys'].flatMap(
-    (name) => number(name) ?? [],
-  );
+  // A hash whose last field expires is not counted as an expired key.
+  const dropped = [
+    'expired_keys_total',
+    'expired_subkeys_total',
+    'evicted_keys_total',
+    'rdb_last_load_expired_keys',
+  ].flatMap((name) => number(name) ?? []);
   const appendOnly = number('aof_enabled');
   return {
     ...{ at, role, runId, replicationId, startedAt, expiringKeys, seconds, errors },

@@ -38,7 +38,8 @@ export function restoreStep(story: DataLoss, { servers, backups, diagnosis, isCl
 
   const archive = backups?.listed?.archived.find(isOwn);
   if (archive !== undefined && Date.parse(archive.until) >= story.since - archiveLagMs) {
-    const point = isFlush ? ['--before-command', by] : ['--at', new Date(story.since - 1_000).toISOString()];
+    const intactAt = Math.min(story.since - 1_000, story.intactAt ?? story.since);
+    const point = isFlush ? ['--before-command', by] : ['--at', new Date(intactAt).toISOString()];
     return { says: 'The archive has them.', step: restore('latest', ...point) };
   }
   const inFile = isFlush && diagnosis !== null && diagnosis.at >= story.since ? rootCausesOf(diagnosis, servers) : [];

@@ -151,12 +151,10 @@ export function departureText(story: Departure, group: Group, startOf: StartOf, 
 }
 
 /** A failover needs the quorum, and a majority of all Sentinels. */
-export function canElect({ servers }: Group): boolean {
-  const all = [...servers.values()].filter(({ planned }) => planned.isSentinel);
+export function canElect(group: Group): boolean {
+  const all = [...group.servers.values()].filter(({ planned }) => planned.isSentinel);
   const left = all.filter(({ isAbsent }) => !isAbsent);
-  const samples = left.flatMap(({ last }) => last?.samples ?? []);
-  const quorum = samples.find(({ name }) => name === 'redis_sentinel_master_setting_ckquorum')?.value ?? 1;
-  return left.length > all.length / 2 && left.length >= quorum;
+  return left.length > all.length / 2 && left.length >= (group.sentinelSetting('ckquorum') ?? 1);
 }
 
 export function evictionText(story: DataLoss, group: Group): StoryText {

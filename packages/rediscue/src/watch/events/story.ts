@@ -72,6 +72,8 @@ export interface DataLoss extends StorySubject {
   kind: 'data-loss';
   losses: readonly (LostKeys & { server: string; restores: number; parts?: readonly LostPart[]; isCache?: true })[];
   waitedMs: number | null;
+  /** When a probe saw the keys last. Earlier releases didn't store it. */
+  intactAt?: number;
   hadAppendOnlyFile: boolean;
   /** A message has said where the keys can be restored from, with all sources checked. */
   isSettled?: boolean;
