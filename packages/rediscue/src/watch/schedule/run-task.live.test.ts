@@ -7,7 +7,8 @@ import { runTask } from './run-task.ts';
 import { type Task, tasksOf } from './tasks.ts';
 
 const at = '02:00';
-const listed = { backups: [{ id: 'a', createdAt: '2026-12-21T02:00:00Z', target: 'cache' }], damaged: [] };
+const backup = (id: string, year: number) => ({ id, createdAt: `${year}-12-21T02:00:00Z`, target: 'cache' });
+const listed = { backups: [backup('a', 2020), backup('future', 2999)], damaged: [] };
 const crash = "throw new RangeError('no room for that')";
 const said = 'RangeError: no room for that.';
 const refusal = "answer({ kind: 'failed', error: { code: 'a/b', message: 'it is refused' } })";
@@ -19,6 +20,20 @@ it.each([
   [{ prune: at }, refusal, 'it is refused.'],
   [{ backup: at }, 'process.exit()', 'it exited with status 0 and printed no result.'],
 ])('%j fails with what its command said, if that has no result', async (settings, code, summary) => {
+  const result = await run(settings, code);
+  expect(result).toMatchObject({ ok: false, summary, next: expect.stringMatching(/^rediscue /) });
+});
+
+it('verifies the newest backup that is not dated in the future', async () => {
+  expect((await run({ verify: at }, "answer({ kind: 'done', document: {} })")).details).toEqual({ backups: ['a'] });
+});
+
+it('lists damaged backups without the options of prune', async () => {
+  const code = "answer({ kind: 'done', document: { damaged: ['a'] } })";
+  expect((await run({ prune: { at, days: 14, store: 'old' } }, code)).next).toBe('rediscue backup list --store old');
+});
+
+async function run(settings: object, code: string) {
   await using world = new World();
   const { folder } = world;
   const program = join(folder, 'program.cjs');
@@ -31,6 +46,5 @@ it.each([
   );
   const [task] = tasksOf(Schedule.parse(settings), {}, folder);
   const { signal } = new AbortController();
-  const result = await runTask(task as Task, { folder, environment: {}, program, isUrgent: true, signal });
-  expect(result).toMatchObject({ ok: false, summary, next: expect.stringMatching(/^rediscue /) });
-});
+  return await runTask(task as Task, { folder, environment: {}, program, isUrgent: true, signal });
+}

@@ -1,5 +1,6 @@
 import { bytes, parseBytes } from '../../common/bytes.ts';
 import { dayMs } from '../../common/duration.ts';
+import { isInFuture } from '../../common/is-in-future.ts';
 import { quoted } from '../../common/quoted.ts';
 import { milliseconds, plural } from '../../common/text/layout.ts';
 import { type CallOptions, callInProcess } from '../calls/call.ts';
@@ -54,15 +55,15 @@ const works: Record<CommandKind, (task: Task, call: Call) => Promise<Result>> = 
 
   async prune({ options }, call) {
     const { store, days, least, daily, weekly, monthly, yearly } = options;
-    const flags = flagsOf(options);
+    const flags = flagsOf({ store });
     const reply = await call('backup prune', { store, rules: { days, least, daily, weekly, monthly, yearly } });
     if (codeOf(reply) === missingStore) return nothingYet;
-    if (reply.kind !== 'done') return failure(reply, null, ['backup', 'prune', ...flags]);
+    if (reply.kind !== 'done') return failure(reply, null, ['backup', 'prune', ...flagsOf(options)]);
     const { removed, bytes: size, damaged, isHeld } = reply.document;
     if (damaged.length > 0) return damage(damaged, flags);
     if (isHeld) {
       const summary = 'old backups were kept, because no newer one is verified.';
-      const next = commandOf(['backup', 'verify', 'latest', ...flagsOf({ store })]);
+      const next = commandOf(['backup', 'verify', 'latest', ...flags]);
       return { ok: false, isFinal: true, summary, cause: 'backup/unverified', next };
     }
     const summary =
@@ -132,9 +133,12 @@ async function withNewest(task: Task, call: Call, work: (id: string) => Promise<
   if (listed.kind !== 'done') return failure(listed, null, ['backup', 'list', ...flags]);
   const { backups, damaged } = listed.document;
   const newest = new Map<string, (typeof backups)[number]>();
-  for (const backup of backups.toSorted((a, b) => a.createdAt.localeCompare(b.createdAt)))
-    if (!backup.incident) newest.set(backup.target, backup);
-  const times = [...newest.values()].map(({ createdAt }) => Date.parse(createdAt));
+  for (const backup of backups.toSorted((a, b) => a.createdAt.localeCompare(b.createdAt))) {
+    // A backup that is dated in the future would hide all that are made until then.
+    const isMisdated = newest.has(backup.target) && isInFuture(backup.createdAt, Date.now());
+    if (!backup.incident && !isMisdated) newest.set(backup.target, backup);
+  }
+  const times = [...newest.values()].map(({ createdAt }) => Math.min(Date.parse(createdAt), Date.now()));
   const ids = [...newest.values()].flatMap(({ id, createdAt }) =>
     Date.parse(createdAt) < Math.max(...times) - currentMs ? [] : [id],
   );

@@ -158,13 +158,15 @@ export class Scheduler {
     // It is still due after the next start.
     if (signal.aborted) return;
     const { task, state } = each;
-    const { clock, run: work, log } = this.#options;
+    const { clock, run: work, log, isPaused } = this.#options;
     const started = clock.now();
     const { planned } = state;
     if (task.isDisturbing && started - planned > graceMs) {
       this.#missed(task, state, planned, 'something else was running, or it was paused');
       return this.#free(each);
     }
+    // A pause may have begun while it waited for another task.
+    if (isPaused(task)) return this.#free(each);
     const run: ScheduledRun = {
       ...{ id: randomUUID(), name: task.name, planned, started, ended: null, outcome: null, details: {} },
     };

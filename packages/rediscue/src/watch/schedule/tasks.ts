@@ -3,6 +3,7 @@ import { hourMs, parseDuration } from '../../common/duration.ts';
 import { either, type Times, timesOf } from '../../config/schedule-times.ts';
 import type { Settings } from '../../config/schema/index.ts';
 import type { ScheduleSettings } from '../../config/schema/watch-schedule.ts';
+import { originOf, parseTarget } from '../../redis/target/index.ts';
 
 const commandKinds = ['backup', 'verify', 'drill', 'prune', 'audit'] as const;
 export type CommandKind = (typeof commandKinds)[number];
@@ -111,8 +112,9 @@ function placeOf(target: NonNullable<Project['targets']>[string]): string {
     nodes,
   } = typeof target === 'string' ? { url: target } : target;
   if (url === undefined) return JSON.stringify([urlEnv, host, host && port, sentinels, primary, nodes]);
-  const [withoutOptions = ''] = url.split('?');
-  return withoutOptions.replace(/\/\d*$/, '').replace(/\/\/[^/@]*@/, '//');
+  const parsed = parseTarget(url, { kind: 'argument', name: null, place: null });
+  const isUnclear = parsed.fact.problems.some(({ part }) => part !== 'username' && part !== 'password');
+  return JSON.stringify([isUnclear ? url : originOf(parsed), primary]);
 }
 
 function summaryOf({ summary = {}, timeZone }: ScheduleSettings): Task[] {

@@ -42,6 +42,18 @@ it('holds back what is paused, and runs it once afterwards', async () => {
   expect(agent.scheduler.problems()).toEqual([]);
 });
 
+it('holds back a task that is paused while it waits for another one', async () => {
+  const agent = new Agent({ backup: '02:00', prune: '02:00' }, '2026-12-21T00:50Z');
+  await agent.start();
+  await agent.clock.pass(15 * minute);
+  agent.paused = 'prune';
+  await agent.clock.pass(hour);
+  expect(agent.begun).toHaveLength(1);
+  agent.paused = null;
+  await agent.clock.pass(minute);
+  expect(agent.begun).toHaveLength(2);
+});
+
 it('leaves out the times that come while a task still runs', async () => {
   const agent = new Agent({ backup: '*/15 * * * *' }, '2026-12-21T00:50Z');
   agent.takesMs = 40 * minute;

@@ -115,6 +115,7 @@ describe('the tasks of the settings', () => {
     [{}, [null]],
     [{ cache: 'redis://a/0', sessions: 'redis://user@a/1?x=1', queue: { host: 'b' } }, ['cache', 'queue']],
     [{ all: { sentinels: ['s1', 's2'] }, reports: { host: 'b', readOnly: true } }, ['all']],
+    [{ a: 'sentinel://s1?master=a', b: 'sentinel://s1?master=b', c: 'sentinel://s1?master=b&db=1' }, ['a', 'b']],
     [{ reports: { host: 'b', readOnly: true } }, [null]],
   ])('back up each server of %o once', (targets, expected) => {
     expect(tasks('backup: "02:00"', { targets }).map(({ target }) => target)).toEqual(expected);
