@@ -89,7 +89,7 @@ test('after a run that did not help, none starts until all incidents are over', 
   answer = ran(0, 'raise-memory-limit-2');
   await update(incident('b'));
   expect(calls).toBe(1);
-  await update();
+  await update(incident('note', { wake: 'log' }));
   await update(incident('c'));
   expect(calls).toBe(2);
   expect(runs.problems()).toEqual([]);

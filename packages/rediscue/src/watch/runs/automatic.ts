@@ -40,15 +40,13 @@ export class AutomaticRuns {
   update(open: readonly Incident[]): void {
     const { clock, isPaused } = this.#options;
     const now = clock.now();
-    // Its own problem is an incident, too.
-    const others = open.filter(({ cause }) => cause !== null);
+    // Its own problem is an incident, too. Those that are only logged may stay open for ever.
+    const others = open.filter(({ cause, wake }) => cause !== null && wake !== 'log');
     if (others.length === 0) this.#failed = null;
     for (const id of this.#tried) if (!open.some((incident) => incident.id === id)) this.#tried.delete(id);
     this.#started = this.#started.filter((at) => now - at < hourMs);
     if (this.#running !== null || this.#failed !== null || this.#started.length >= maxRunsPerHour || isPaused()) return;
-    const next = others.find(
-      ({ id, wake, opened }) => !this.#tried.has(id) && wake !== 'log' && now - opened >= delayMs,
-    );
+    const next = others.find(({ id, opened }) => !this.#tried.has(id) && now - opened >= delayMs);
     if (next === undefined) return;
     this.#tried.add(next.id);
     this.#running = this.#run(next).finally(() => {
