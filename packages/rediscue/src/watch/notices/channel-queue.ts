@@ -185,12 +185,17 @@ export class ChannelQueue {
 
   #waitOf({ waiting, notBefore, sent, sentAt }: Entry, now: number, quietUntil: number | null): number {
     const { repeatMs } = this.channel.service;
-    if (waiting !== null) return Math.max(until(notBefore, now, hourMs), heldFor(waiting, now, this.#by, quietUntil));
-    return repeatMs === undefined || !isOpen(sent) ? Number.POSITIVE_INFINITY : until(sentAt + repeatMs, now, repeatMs);
+    const isRepeated = repeatMs !== undefined && isOpen(sent) && waiting?.event !== 'resolved';
+    const repeat = isRepeated ? until(sentAt + repeatMs, now, repeatMs) : Number.POSITIVE_INFINITY;
+    if (waiting === null) return repeat;
+    // Repetitions go on while a newer message is held back, or the service would end the alert.
+    const held = heldFor(waiting, now, this.#by, quietUntil);
+    return held > 0 ? Math.min(held, repeat) : until(notBefore, now, hourMs);
   }
 
   async #send(entry: Entry, startedAt: number): Promise<void> {
-    const { waiting, sent } = entry;
+    const { sent } = entry;
+    const waiting = entry.waiting && heldFor(entry.waiting, startedAt, this.#by) > 0 ? null : entry.waiting;
     const newest = waiting ?? sent;
     if (newest === null) return;
     if (entry.attempts === 0) entry.since = startedAt;
@@ -205,7 +210,7 @@ export class ChannelQueue {
     // A newer one may have come meanwhile.
     const isNewest = entry.waiting === waiting;
     // A repetition is due again later, whatever became of it.
-    entry.sentAt = now;
+    if (delivery.ok || waiting === null) entry.sentAt = now;
     if (delivery.ok) {
       entry.sent = notice;
       if (isNewest) entry.waiting = null;
@@ -216,6 +221,8 @@ export class ChannelQueue {
       if (delivery.retryWith) this.#retries.set(newest, delivery.retryWith);
       const isLost = !delivery.mayRetry || now - entry.since > giveUpMs;
       if (isLost && isNewest) entry.waiting = null;
+      // An incident that is over must not be repeated as open.
+      if (isLost && notice.event === 'resolved') entry.sent &&= notice;
       entry.attempts += 1;
       entry.notBefore = now + this.#backoff(entry.attempts);
       this.#failures += 1;
@@ -271,7 +278,7 @@ export class ChannelQueue {
     if (first === undefined) return;
     const [incident, entry] = first;
     this.#leftOut += 1;
-    if (isOpen(entry.sent)) Object.assign(entry, { waiting: null, sentAt: now });
+    if (isOpen(entry.sent) && isOpen(entry.waiting)) Object.assign(entry, { waiting: null, sentAt: now });
     else this.entries.delete(incident);
   }
 

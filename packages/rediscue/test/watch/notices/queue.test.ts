@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { memoryJournal } from '../../../src/watch/notices/journal.ts';
-import { down, hourMs, minuteMs, secondMs, start, TestChannel } from './test-channel.ts';
+import { down, hourMs, minuteMs, secondMs, start, TestChannel, wrongKey } from './test-channel.ts';
 import { TestClock } from './test-clock.ts';
 
 it('tells each event once, in order, to who takes it', async () => {
@@ -232,4 +232,36 @@ it('stays small in two weeks of alerts and failures', async () => {
   }
   expect(journal.load().length).toBeLessThan(100);
   expect(chat.got.length).toBeLessThan(14 * 24 * 6 * 2 + 50);
+});
+
+describe('a service that takes silence for the end', () => {
+  async function opened() {
+    const clock = new TestClock('2026-12-21T21:59Z');
+    const channel = new TestChannel('alertmanager', { repeatMs: minuteMs });
+    const started = start(clock, [channel], { quietHours: { from: '22:00', to: '23:00', timeZone: 'UTC' } });
+    started.tell({ wake: 'ticket', severity: 'warning' });
+    await clock.pass(secondMs);
+    return { clock, channel, ...started };
+  }
+
+  it('gets its repetitions while a newer message is held back', async () => {
+    const { clock, channel, tell } = await opened();
+    await clock.pass(minuteMs);
+    tell({ event: 'worse', wake: 'ticket' });
+    await clock.pass(10 * minuteMs);
+    expect(channel.got).toEqual(Array(12).fill('opened inc-1'));
+    await clock.pass(hourMs);
+    expect(channel.got.at(-1)).toBe('worse inc-1');
+  });
+
+  it('gets none after it has refused the end', async () => {
+    const { clock, channel, tell, notices } = await opened();
+    channel.failure = wrongKey;
+    tell({ event: 'resolved', wake: 'ticket' });
+    await clock.pass(secondMs);
+    expect.soft(notices.status()[0]?.lastSentAt).toBe(channel.tries[0]);
+    channel.failure = null;
+    await clock.pass(10 * minuteMs);
+    expect(channel.got).toEqual(['opened inc-1']);
+  });
 });
