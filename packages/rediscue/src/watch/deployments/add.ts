@@ -46,6 +46,9 @@ function isSame(one: TimelineEvent, other: TimelineEvent): boolean {
   // Each line of the file is one of its own.
   if (isOfFile(one) && isOfFile(other)) return one.at === other.at && isDeepStrictEqual(a, b);
   if (a.kind !== b.kind) return false;
+  // Reports of two different ends are a rollback, or a second try.
+  const haveEnded = [one, other].every((each) => !isOfFile(each) && detailsOf(each).result !== 'started');
+  if (haveEnded && a.result !== b.result) return false;
   const isNear = Math.abs(one.at - other.at) < repeatedMs || overlap(one, other);
   if (a.run && b.run) return isNear && a.run === b.run;
   if (a.commit && b.commit) return isNear && (a.commit.startsWith(b.commit) || b.commit.startsWith(a.commit));

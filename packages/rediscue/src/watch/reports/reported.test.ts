@@ -74,3 +74,15 @@ test('what only looks alike stays apart', async () => {
   expect(await after([{ ...web, at: start + 10 * minute }], [ofFile])).toHaveLength(2);
   expect(await after([report('deployment', 'jobs 7')], [ofFile])).toHaveLength(2);
 });
+
+test('a rollback or a second try is not lost', async () => {
+  const web = report('deployment', 'web 2.31.0');
+  expect(await after([web, { ...web, at: start + minute, result: 'rolled-back' }])).toHaveLength(2);
+  expect(await after([{ ...web, at: start - minute, result: 'failed' }, web, web])).toHaveLength(2);
+});
+
+test('a change that was rolled back says so', async () => {
+  expect(await after([report('change', 'DNS', { result: 'rolled-back' })])).toEqual([
+    'DNS (rolled back). Change by ana',
+  ]);
+});

@@ -37,6 +37,7 @@ const keysWords = (before: unknown, after: unknown): string | null =>
     ? `${plural(before, 'key')} before, ${numberText(after)} after`
     : null;
 
+const badEnds: Readonly<Record<string, string>> = { failed: ' (failed)', 'rolled-back': ' (rolled back)' };
 const backAgain = 'The version before it is back';
 
 /** In the reporter's own words: `web 2.31.0`. */
@@ -117,7 +118,7 @@ const words: Readonly<Record<TimelineEvent['kind'], (details: Details, about: Ev
   deployment: deploymentWords,
   'deployment-unreadable': ({ file }) => [`A line of \`${text(file)}\` can't be read`, 'A deployment may be missing'],
   change: (details) => [
-    `${text(details.what) ?? 'Something'}${details.result === 'failed' ? ' (failed)' : ''}`,
+    `${text(details.what) ?? 'Something'}${badEnds[String(details.result)] ?? ''}`,
     [`Change${by(details)}`, tookOf(details)].filter((each) => each !== null).join('. '),
   ],
   note: (details) => [text(details.what) ?? 'A note', `Note${by(details)}`],
