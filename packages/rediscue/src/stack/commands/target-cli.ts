@@ -5,6 +5,7 @@ import { endpointsOf, openAny, openServer, reachable } from '../../diagnose/prob
 import { withheldBecause } from '../../diagnose/probes/wire/entitled.ts';
 import { dataServersOf } from '../../diagnose/traffic/servers.ts';
 import { type Credentials, type Endpoint, reachedPort, type Target } from '../../redis/target/index.ts';
+import { tlsOptions } from '../../redis/target/tls-options.ts';
 import { oneTarget } from '../one-target.ts';
 import { stackCommandErrors } from './errors.ts';
 import { type CliInvocation, type CliRequest, findCli, invocationOf, refuseOtherServer } from './redis-cli.ts';
@@ -66,19 +67,4 @@ async function loginOf(target: Target, endpoint: Endpoint, signal: AbortSignal):
     if (detailOf(error, probeErrors.table.unusable)?.needsCredentials) return target.credentials;
     throw error;
   }
-}
-
-function tlsOptions({ tls }: Target, { host }: Endpoint): string[] {
-  if (tls === null) return [];
-  // TLS has no server name for an IP address.
-  const isAddress = /^[\d.]+$|:/.test(host);
-  const option = (name: string, value: string | null) => (value === null ? [] : [name, value]);
-  return [
-    '--tls',
-    ...option('--sni', tls.serverName ?? (isAddress ? null : host)),
-    ...option('--cacert', tls.authorityFile ?? tls.extraAuthorityFile),
-    ...option('--cert', tls.certificateFile),
-    ...option('--key', tls.keyFile),
-    ...(tls.insecure ? ['--insecure'] : []),
-  ];
 }

@@ -302,3 +302,15 @@ describe('a fault that others belong to', () => {
     expect(new IncidentBook().update(situation(240_000, [refused])).notices).toHaveLength(1);
   });
 });
+
+test('a restart does not repeat a reminder', () => {
+  const book = new IncidentBook();
+  const later = 5 * 3_600_000;
+  const stored = [20_000, later].flatMap((at) => book.update(situation(at, [down])).incidents);
+  expect(new IncidentBook({ open: stored }).update(situation(later + 60_000, [down])).notices).toEqual([]);
+});
+
+test('a certificate that has expired has no negative time left', () => {
+  const expired = alert('certificate-ends', { group: 'cache' }, { value: -86_400, wake: 'ticket' });
+  expect(new IncidentBook().update(situation(20_000, [expired])).notices[0]?.value).toBe('0 ms');
+});

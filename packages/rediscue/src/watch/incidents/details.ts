@@ -59,5 +59,6 @@ export const hasChanged = (before: Incident, { headline, severity, wake, cause, 
   before.cause !== cause ||
   detailsOf(before).who !== (details as unknown as Details).who ||
   detailsOf(before).joined?.length !== (details as unknown as Details).joined?.length ||
+  detailsOf(before).remindedAt !== (details as unknown as Details).remindedAt ||
   detailsOf(before).isTold !== (details as unknown as Details).isTold ||
   detailsOf(before).waiting?.length !== (details as unknown as Details).waiting?.length;

@@ -7,8 +7,8 @@ import { parseTarget } from '../../redis/target/index.ts';
 import { runbooks } from '../../run/library/index.ts';
 import type { PlannedServer } from '../agent/plan.ts';
 import { IncidentBook } from './book.ts';
-import { nextStep, usualStep } from './next-step.ts';
-import { alert, down, situation } from './situations.fixture.ts';
+import { nextStep, redisCli, usualStep } from './next-step.ts';
+import { alert, down, server, situation } from './situations.fixture.ts';
 import { stepText } from './step.ts';
 
 type Source = TargetFact['sources'][number];
@@ -92,4 +92,14 @@ test('the first page about a busy server names the command, also without a diagn
     { event: 'opened', details: [who], next: expect.stringMatching(/^Stop the app.*rediscue top redis:\/\/cache/) },
   ]);
   expect(book.update(situation(32_000, [down])).notices).toEqual([]);
+});
+
+test.each([
+  ['rediss://cache?cacert=/ca.pem&certfile=/c.pem&keyfile=/k.pem', '--cacert /ca.pem --cert /c.pem --key /k.pem PING'],
+  ['sentinel://app:secret@cache/main?sentinelUsername=ops&sentinelPassword=other', '--user ops --askpass PING'],
+])('redis-cli gets the certificates and the user of %s', (url, words) => {
+  const target = parseTarget(url, { kind: 'argument', name: null, place: null });
+  expect(redisCli({ ...server('cache'), target, isSentinel: target.fact.kind === 'sentinel' }, 'PING')).toContain(
+    words,
+  );
 });

@@ -6,6 +6,7 @@ import type { RootCause } from '../../diagnose/report/contract.ts';
 import { runbookCommand, withoutPassword } from '../../diagnose/report/run-command.ts';
 import { firstFix } from '../../diagnose/report/same-cause.ts';
 import { configuredName } from '../../facts/source-name.ts';
+import { tlsOptions } from '../../redis/target/tls-options.ts';
 import type { PlannedServer } from '../agent/plan.ts';
 import { listed } from './rule-sentence.ts';
 import { advice, commandStep, runbookStep, type Step } from './step.ts';
@@ -89,9 +90,10 @@ export function symptomStep({ rule, host, affected, servers }: Symptom): Step {
 }
 
 /** The command line that sends `command` to a server. It asks for the password. */
-export function redisCli({ endpoint, target }: PlannedServer, command: string): string {
+export function redisCli({ endpoint, target, isSentinel }: PlannedServer, command: string): string {
   const address = endpoint.path === null ? ['-h', endpoint.host, '-p', String(endpoint.port)] : ['-s', endpoint.path];
-  const { tls, password, username } = target.fact;
-  const login = password.set ? [...(username ? ['--user', username] : []), '--askpass'] : [];
-  return `${['redis-cli', ...address, ...(tls ? ['--tls'] : []), ...login].map(quoted).join(' ')} ${command}`;
+  const own = isSentinel ? target.sentinelCredentials : null;
+  const { username } = own ?? target.fact;
+  const login = own || target.fact.password.set ? [...(username ? ['--user', username] : []), '--askpass'] : [];
+  return `${['redis-cli', ...address, ...tlsOptions(target, endpoint), ...login].map(quoted).join(' ')} ${command}`;
 }

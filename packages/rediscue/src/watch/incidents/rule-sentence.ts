@@ -6,7 +6,7 @@ import type { Alert } from '../series/alerts.ts';
 /** A number as people read it: `93 %`, `3 days`, `1,200`. Null for one that says nothing to them. */
 export function valueText(value: number, unit: Unit): string | null {
   if (unit === 'state' || !Number.isFinite(value)) return null;
-  if (unit === 'seconds') return value < 10 ? `${shortNumber(value * 1000)} ms` : duration(value * 1000);
+  if (unit === 'seconds') return value < 10 ? `${shortNumber(Math.max(0, value) * 1000)} ms` : duration(value * 1000);
   return unit === 'share' ? `${shortNumber(value * 100)} %` : shortNumber(value);
 }
 

@@ -1,0 +1,17 @@
+import type { Endpoint, Target } from './types.ts';
+
+/** The options with which redis-cli reaches a server over TLS. */
+export function tlsOptions({ tls }: Target, { host }: Endpoint): string[] {
+  if (tls === null) return [];
+  // TLS has no server name for an IP address.
+  const isAddress = /^[\d.]+$|:/.test(host);
+  const option = (name: string, value: string | null) => (value === null ? [] : [name, value]);
+  return [
+    '--tls',
+    ...option('--sni', tls.serverName ?? (isAddress ? null : host)),
+    ...option('--cacert', tls.authorityFile ?? tls.extraAuthorityFile),
+    ...option('--cert', tls.certificateFile),
+    ...option('--key', tls.keyFile),
+    ...(tls.insecure ? ['--insecure'] : []),
+  ];
+}
