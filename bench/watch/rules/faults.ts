@@ -94,7 +94,7 @@ export async function prepare(site: Site): Promise<Prepared> {
           ),
           notify: [{ service: 'file', path: 'messages.jsonl' }],
         },
-        backup: { store: 'backups' },
+        backup: { store: 'backups', newestWithin: '1m', provenWithin: '1m' },
       }),
       '.env': [
         ...ports.map((port) => `SHOP${port}_REDIS_URL=${site.url(port)}`),

@@ -147,7 +147,7 @@ groups:
           severity: critical
           wake: page
         annotations:
-          summary: "{{ $labels.instance }} can't save a snapshot. Until that works, writes fail."
+          summary: "{{ $labels.instance }} can't save a snapshot. By default, writes fail until that works."
           cause: persistence/writes-blocked
           next: rediscue diagnose, or rediscue explain persistence/writes-blocked
       - alert: RedisLogNotRewritten
@@ -454,7 +454,7 @@ groups:
           severity: critical
           wake: ticket
         annotations:
-          summary: "{{ $labels.instance }} refuses new connections, {{ $value | humanize }} in five minutes: the limit of clients is reached."
+          summary: "{{ $labels.instance }} refuses new connections, {{ $value | humanize }} in five minutes: the limit of clients is reached, or protected mode is on."
           limit: above 0
           cause: network/connection-limit
           next: rediscue diagnose, or rediscue explain network/connection-limit

@@ -39,10 +39,12 @@ export class DiagnosedFacts {
 /** Without backups, there is no sample. */
 function backupSamples(evidence: readonly Evidence[]): Sample[] {
   const found = evidence.find(({ probe }) => probe === 'backups')?.data as FactData<'backups'> | undefined;
-  const sample = (name: string, moment: { at: string } | null | undefined) =>
-    moment ? [{ name, value: Date.parse(moment.at) / 1000 }] : [];
+  const sample = (name: string, moment: { at: string } | null | undefined, laterMs = 0) =>
+    moment ? [{ name, value: (Date.parse(moment.at) + laterMs) / 1000 }] : [];
   return [
     ...sample('rediscue_backup_last_success_timestamp_seconds', found?.newest),
     ...sample('rediscue_backup_last_verified_timestamp_seconds', found?.proven),
+    ...sample('rediscue_backup_due_timestamp_seconds', found?.newest, found?.newestWithinMs),
+    ...sample('rediscue_backup_verification_due_timestamp_seconds', found?.proven, found?.provenWithinMs),
   ];
 }

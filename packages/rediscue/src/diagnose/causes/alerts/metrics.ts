@@ -94,6 +94,8 @@ export const metrics = {
   rediscue_memory_limit_bytes: { source: 'diagnosis' },
   rediscue_backup_last_success_timestamp_seconds: { source: 'agent' },
   rediscue_backup_last_verified_timestamp_seconds: { source: 'agent' },
+  rediscue_backup_due_timestamp_seconds: { source: 'agent' },
+  rediscue_backup_verification_due_timestamp_seconds: { source: 'agent' },
 } as const satisfies Record<string, Metric>;
 
 export type MetricName = keyof typeof metrics;

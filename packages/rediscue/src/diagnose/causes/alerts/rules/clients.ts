@@ -39,7 +39,9 @@ export const clients = defineRules([
     // If probes are refused too, their page says it all.
     levels: [critical(0, 10)],
     quietSeconds: 15,
-    says: '{subject} refuses new connections, {value} in five minutes: the limit of clients is reached.',
+    says:
+      '{subject} refuses new connections, {value} in five minutes: ' +
+      'the limit of clients is reached, or protected mode is on.',
     cause: 'network/connection-limit',
     examples: {
       bad: [{ redis_rejected_connections_total: { perSecond: 1 } }],

@@ -1,4 +1,4 @@
-import { critical, days, defineRules, minutes, warning } from '../define.ts';
+import { critical, days, defineRules, hours, minutes, warning } from '../define.ts';
 import { isZero, value } from '../measure.ts';
 
 export const persistence = defineRules([
@@ -14,7 +14,7 @@ export const persistence = defineRules([
     id: 'snapshot-failed',
     ...isZero('redis_rdb_last_bgsave_status'),
     levels: [critical(1, 60, 'page')],
-    says: "{subject} can't save a snapshot. Until that works, writes fail.",
+    says: "{subject} can't save a snapshot. By default, writes fail until that works.",
     cause: 'persistence/writes-blocked',
     examples: { bad: [{ redis_rdb_last_bgsave_status: 0 }], good: [{ redis_rdb_last_bgsave_status: 1 }] },
   },
@@ -40,7 +40,9 @@ export const persistence = defineRules([
     about: 'group',
     measure: { kind: 'age', metric: 'rediscue_backup_last_success_timestamp_seconds' },
     unit: 'seconds',
-    levels: [warning(days(1), 0)],
+    // Between daily backups, the last one is older than a day while the next one runs.
+    levels: [warning(days(1), hours(1))],
+    except: { kind: 'time-left', metric: 'rediscue_backup_due_timestamp_seconds' },
     says: 'The last backup of {subject} is {value} old.',
     cause: 'backup/stale',
     examples: {
@@ -54,7 +56,8 @@ export const persistence = defineRules([
     about: 'group',
     measure: { kind: 'age', metric: 'rediscue_backup_last_verified_timestamp_seconds' },
     unit: 'seconds',
-    levels: [warning(days(7), 0)],
+    levels: [warning(days(7), hours(1))],
+    except: { kind: 'time-left', metric: 'rediscue_backup_verification_due_timestamp_seconds' },
     says: 'No backup of {subject} has been verified for {value}.',
     cause: 'backup/unverified',
     examples: {

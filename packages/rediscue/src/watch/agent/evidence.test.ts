@@ -1,0 +1,24 @@
+import { expect, test } from 'vitest';
+import { dayMs, hourMs, minuteMs } from '../../common/duration.ts';
+import { persistence } from '../../diagnose/causes/alerts/rules/persistence.ts';
+import type { Report } from '../../diagnose/report/contract.ts';
+import { Series } from '../series/series.ts';
+import { Watch } from '../series/simulated.fixture.ts';
+import { DiagnosedFacts } from './evidence.ts';
+
+test.each([
+  ['the next daily backup is running', 1, dayMs + 20 * minuteMs, []],
+  ['the settings allow this age', 30, 9 * dayMs, []],
+  ['the backup is too old', 8, 9 * dayMs, ['backup-old', 'backup-unverified']],
+])('the alerts on backups when %s', (_, limitDays, ageMs, expected) => {
+  const [made, limit] = [{ at: new Date(0).toISOString() }, limitDays * dayMs];
+  const data = { newest: made, proven: made, newestWithinMs: limit, provenWithinMs: limit };
+  const report = { evidence: [{ probe: 'backups', data }] } as unknown as Report;
+  const { backups } = new DiagnosedFacts().read({ at: 0, report }, []);
+  const watch = new Watch(new Series(), persistence);
+  for (let at = ageMs - 2 * hourMs; at < ageMs; at += minuteMs) {
+    watch.series.record({ kind: 'agent', group: '', host: 'one', instance: 'backups' }, at, backups);
+    watch.judge(at);
+  }
+  expect(watch.judge(ageMs).flatMap(({ state, rule }) => (state === 'firing' ? rule : []))).toEqual(expected);
+});
