@@ -6,6 +6,7 @@ const refused: [StackSettings, RegExp][] = [
   [{ sentinels: 0 }, /stack\.sentinels: without Sentinels, no replica takes over/],
   [{ topology: 'cluster', deploy: { image: 'redis:6.2.14-alpine' } }, /stack\.deploy\.image/],
   [{ tls: true, deploy: { hosts: ['a', 'b'] } }, /stack\.deploy\.hosts: with two machines/],
+  [{ topology: 'cluster', deploy: { hosts: ['::1'] } }, /IPv6/],
   [{ deploy: { hosts: ['a', 'b', 'c'] } }, /in the clear/],
   [{ topology: 'standalone', tls: true, deploy: { hosts: ['a', 'b', 'c'] } }, /one server/],
   [{ tls: true, deploy: { hosts: ['a', 'b', 'c', 'd'] } }, /only 3 servers for 4 machines/],

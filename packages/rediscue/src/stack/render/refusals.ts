@@ -27,6 +27,12 @@ export function refuseDeployment(deployment: Deployment): void {
     'Choose a newer version.',
   );
   refuse(
+    topology === 'cluster' && hosts.some((host) => host.includes(':')),
+    'stack.deploy.hosts',
+    "a cluster node doesn't start with an IPv6 address as its host name",
+    'Use the names of the machines.',
+  );
+  refuse(
     topology !== 'standalone' && hosts.length === 2,
     'stack.deploy.hosts',
     'with two machines, losing one can lose more than half of the votes, and no replica takes over',

@@ -6,17 +6,18 @@ const hosts = ['a', 'b', 'c', 'd'];
 const id = (name: string): string => name.repeat(40);
 
 /** The commands with which a server changes its cluster table. Leaves out those that only ask. */
-function commandsFor(nodes: readonly string[]): string[] {
+function commandsFor(nodes: readonly string[], call = 'watch'): string[] {
   const script = `
     REDISCUE_NODES='${hosts.map((host) => `${host}:6379`).join(' ')}' REDISCUE_HOST=a self=a:6379 first=a:6379
     . '${join(import.meta.dirname, 'cluster.sh')}'
     say() { :; }
     ask() { echo "$2"; }
     table() { reply='${nodes.join('\n')}'; }
-    watch`;
+    waiting() { echo WAIT; exit; }
+    ${call}`;
   const { stdout, stderr } = spawnSync('sh', ['-c', script], { encoding: 'utf8' });
   expect(stderr).toBe('');
-  return stdout.split('\n').filter((line) => /^CLUSTER/.test(line));
+  return stdout.split('\n').filter((line) => /^(CLUSTER|WAIT)/.test(line));
 }
 
 const whole = [
@@ -40,4 +41,20 @@ test('a server that came back under a new name is forgotten under the old one', 
 test('a failed server without a name is forgotten once all others are there', () => {
   expect(commandsFor([...whole, last, nameless])).toEqual([`CLUSTER FORGET ${id('e')}`]);
   expect(commandsFor([...whole, nameless])).toEqual([]);
+});
+
+test('a replica that is down is not taken for another server of its machine', () => {
+  const down = (address: string, flags: string) => `${id('e')} ${address},d ${flags} ${id('b')} 1 1 2 connected`;
+  expect(commandsFor([...whole, last, down('10.0.0.4:6380@16380', 'slave,fail')])).toEqual([]);
+  expect(commandsFor([...whole, last, down(':0@0', 'slave,noaddr')])).toEqual([`CLUSTER FORGET ${id('e')}`]);
+});
+
+test('an empty server only waits for a successor if it was the primary itself', () => {
+  expect(commandsFor(whole, 'wait_for_successor')).toEqual(['WAIT']);
+  expect(commandsFor(whole, 'self=a:6380; wait_for_successor')).toEqual([]);
+});
+
+test('servers meet by IPv6 addresses', () => {
+  const ask = `ask() { echo "$2"; reply='id=3 laddr=[fd00::2]:6379 fd=8'; }`;
+  expect(commandsFor([], `${ask}; meet b:6379`)).toEqual(['CLUSTER MEET fd00::2 6379']);
 });

@@ -20,10 +20,11 @@ wait_for_successor() {
     for each in $REDISCUE_NODES; do
       if [ "$each" = "$self" ]; then continue; fi
       table "$each"
-      # The ninth field has the slots of the node that had this server's name. It matters while one of its replicas
-      # runs.
-      served=$(printf '%s\n' "$reply" | awk -v host="$REDISCUE_HOST" '
-        { split($2, address, ","); if (address[2] == host && $9 != "") lost = $1; if ($3 !~ /fail/) follows[$4] = 1 }
+      # The ninth field has the slots of the node that had this server's name and port. It matters while one of its
+      # replicas runs.
+      served=$(printf '%s\n' "$reply" | awk -v host="$REDISCUE_HOST" -v port=":(${self##*:}|0)@" '
+        { split($2, address, ","); if (address[2] == host && address[1] ~ port && $9 != "") lost = $1 }
+        $3 !~ /fail/ { follows[$4] = 1 }
         END { if (lost != "" && follows[lost]) print lost }')
       if [ -n "$served" ]; then break; fi
     done
@@ -37,7 +38,8 @@ meet() {
   ask "$1" 'CLIENT INFO' admin
   address=${reply#*laddr=}
   address=${address%% *}
-  if [ "$address" != "$reply" ]; then ask "$self" "CLUSTER MEET ${address%:*} ${address##*:}" admin; fi
+  ip=$(printf '%s' "${address%:*}" | tr -d '][')
+  if [ "$address" != "$reply" ]; then ask "$self" "CLUSTER MEET $ip ${address##*:}" admin; fi
 }
 
 # The first server assigns an equal share of the slots to each of the first ones.
@@ -88,20 +90,27 @@ watch() {
   printf '%s\n' "$reply" | awk -v number="$number" -v total="$(printf '%s\n' $REDISCUE_NODES | wc -l)" '
     {
       split($2, address, ",")
+      # Servers on one machine only differ by their ports.
+      match(address[1], /:[0-9]+@/)
+      place = address[2] == "" ? "" : address[2] substr(address[1], RSTART, RLENGTH)
       slots = 0
       for (word = 9; word <= NF; word++) if ($word !~ /^\[/) { count = split($word, range, "-"); slots += count == 2 ? range[2] - range[1] + 1 : 1 }
       all += slots
       host[$1] = address[2]
       if ($3 ~ /myself/) { own = address[2]; idle = $3 ~ /master/ && slots == 0 }
       else if ($3 ~ /noaddr|fail/ && slots == 0) {
-        gone[$1] = address[2]
+        gone[$1] = place
         # Known from other nodes, and silent since: a server with a new address, or one that was removed.
         if ($3 !~ /noaddr/ && address[2] == "") { nameless[$1] = 1; if ($8 == "disconnected") moved = 1 }
       } else if ($8 == "disconnected") moved = 1
-      if ($3 !~ /noaddr|fail/) { alive[address[2]] = 1; replicas[$4]++; if (slots > 0) { start[$1] = $9 + 0; serving++ } }
+      if ($3 ~ /noaddr|fail/) next
+      if (place != "" && !alive[place]++) present++
+      # A node whose address another one has taken is listed with port 0.
+      alive[address[2] ":0@"] = 1
+      replicas[$4]++
+      if (slots > 0) { start[$1] = $9 + 0; serving++ }
     }
     END {
-      for (name in alive) if (name != "") present++
       for (id in gone) if (id in nameless ? present >= total : gone[id] == "" || alive[gone[id]]) print "CLUSTER FORGET " id
       if (idle && all == 16384 && serving > 0) {
         # While the cluster is being created, no primary has a replica: then each server takes the next one. A primary on
