@@ -25,6 +25,25 @@ test('TLS reaches a server that has run before', async () => {
   expect(node.ask('app', 'GET order')).toBe('paid');
 });
 
+test('data files with other names are carried over when the append-only log is switched on', async () => {
+  const settings = (appendonly: boolean) =>
+    ({ topology: 'standalone', directives: { dbfilename: 'a.rdb', appendfilename: '"a.aof"', appendonly } }) as const;
+  const stack = await (await BareStack.render(world, settings(false))).start();
+  const [node] = stack.nodes as [Member];
+  node.ask('app', 'SET order paid');
+  await stack.render(settings(true));
+  await restart(node);
+  expect(node.ask('app', 'GET order')).toBe('paid');
+});
+
+test("a cache doesn't return with the values of its last full copy", async () => {
+  const stack = await BareStack.render(world, { cache: true, replicas: 1 });
+  const [primary, replica] = stack.nodes as [Member, Member];
+  await Promise.all([primary.start(), replica.start()]);
+  await replica.ready();
+  expect(readdirSync(replica.data)).not.toContain('dump.rdb');
+});
+
 test('a server that is told to stop while it writes its first log stops afterwards', async () => {
   const stack = await (await BareStack.render(world, { topology: 'standalone' })).start();
   const [node] = stack.nodes as [Member];

@@ -1,6 +1,6 @@
-import { imageName } from '../../../common/image-name.ts';
 import { alignedTable, commands } from '../../../common/text/markdown.ts';
 import type { Deployment } from '../deployment.ts';
+import { isValkey } from '../server/version.ts';
 import { renderedPage } from './page.ts';
 
 /** Messages in an application's log, their meaning for this stack, and the page of the cause. */
@@ -55,7 +55,7 @@ function production({ name, image, tls, sentinels, topology, cloud, app }: Deplo
       `rediscue audit                             # whether ${appName} is set up for it`,
     );
   const watcher = `${name}-sentinel`;
-  const program = imageName(image).includes('valkey') ? 'valkey-cli' : 'redis-cli';
+  const program = isValkey({ image }) ? 'valkey-cli' : 'redis-cli';
   const encrypted = tls ? ` --tls --cacert ${runsOn === 'compose' ? '/run/tls' : '/run/certificate'}/ca.crt` : '';
   const ask = `sh -c 'REDISCLI_AUTH=$(cat /run/secrets/app) ${program} --user app${encrypted}`;
   if (runsOn === 'compose')

@@ -1,11 +1,10 @@
-import { imageName } from '../../../common/image-name.ts';
 import { type Directive, writtenDirectives } from '../../files/directives.ts';
 import { patience } from '../../files/sentinel-configuration.ts';
 import { isSince } from '../../files/server-program.ts';
 import { defaultUserOff, rightsOf } from '../../files/users.ts';
 import { cacheDirectives, memoryText, usualDirectives } from '../../files/usual-directives.ts';
 import type { Deployment } from '../deployment.ts';
-import { versionOf } from './version.ts';
+import { isValkey, versionOf } from './version.ts';
 
 /**
  * The rest of a container's memory is for copies during snapshots, buffers of clients and replicas, and fragmentation.
@@ -23,7 +22,8 @@ export function serverDirectives(deployment: Deployment): Directive[] {
   }));
   const own: Directive[] = Object.entries({
     maxmemory: memoryText(memoryBytes * memoryShare),
-    ...(cache ? cacheDirectives : {}),
+    // A replica would keep the snapshot of its last full copy, and bring those old values back after a restart.
+    ...(cache ? { ...cacheDirectives, 'rdb-del-sync-files': 'yes' } : {}),
     ...directives,
   });
   // Containers share the machine's cores with others, so each can only rely on one thread.
@@ -60,4 +60,4 @@ export function usersOf(member: 'node' | 'sentinel', deployment: Deployment): st
 }
 
 const hasCommandLog = (deployment: Deployment): boolean =>
-  /valkey/.test(imageName(deployment.image)) && isSince(versionOf(deployment), '8.1');
+  isValkey(deployment) && isSince(versionOf(deployment), '8.1');
