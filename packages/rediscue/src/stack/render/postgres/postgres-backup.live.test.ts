@@ -63,9 +63,18 @@ describe.skipIf(!can('postgresql'))('the daily dump of PostgreSQL', () => {
       `#!/bin/sh\n${postgresqlFolder()}/pg_dump "$@"\nfor file; do :; done\ntruncate -s 1200 "$file"\n`,
       { mode: 0o755 },
     );
+    shell('touch "$BACKUPS/shop-1.dump.bad" "$BACKUPS/shop-2.dump.bad"');
     expect(backup('once', { PATH: `${bin}:${postgresqlFolder()}:/usr/bin:/bin` })).toMatch(
       /can't be restored.*exit 1/s,
     );
     expect((await readdir(join(folder, 'backups'))).filter((name) => name.endsWith('.dump'))).toHaveLength(1);
+    // It is tried again every five minutes, and must not fill the disk.
+    expect(await readdir(join(folder, 'backups'))).toHaveLength(3);
+  });
+
+  test('works for the database postgres, and with a policy for another role', () => {
+    const policy = 'create role reader; create table t (); create policy p on t to reader using (true)';
+    shell(`psql -d postgres -c "${policy}"`, { PGPASSWORD: 'S3cret' });
+    expect(backup('once', { PGDATABASE: 'postgres' })).toContain('is restorable');
   });
 });
