@@ -3,7 +3,13 @@
 # `docker compose up` would restart all at once, or none: it doesn't notice a change of a mounted file.
 set -eu
 cd "$(dirname "$0")"
-for each in $(docker compose config --services); do
+services=$(docker compose config --services)
+# New servers start first: without Sentinels, a primary that restarts waits for them.
+for each in $services; do
+  case $each in *-sentinel-[0-9]*) ;; *[0-9]) docker compose up --detach --no-deps --no-recreate "$each" ;; esac
+done
+# Sorted, the servers have the data before a new Sentinel could make one of them the primary.
+for each in $(echo "$services" | LC_ALL=C sort); do
   # PostgreSQL has no replica, and no mounted settings.
   case $each in *-postgres) force= ;; *) force=--force-recreate ;; esac
   docker compose up --detach --no-deps $force --wait "$each"

@@ -26,7 +26,12 @@ restores() {
   initdb --pgdata "$trial/data" --username "$PGUSER" --auth trust --no-sync > /dev/null || return 1
   pg_ctl start --wait --silent --pgdata "$trial/data" --log "$trial/log" --options "-c listen_addresses= -c port=5432 -c fsync=off -k $trial/socket" || return 1
   tables=$(pg_restore --list "$1" | grep -c ' TABLE DATA ')
-  PGHOST=$trial/socket PGPORT=5432 pg_restore --create --exit-on-error --no-owner --no-privileges --dbname postgres "$1" &&
+  # A dump has no roles, but its policies name them.
+  pg_dumpall --roles-only --no-role-passwords | grep '^CREATE ROLE ' |
+    PGHOST=$trial/socket PGPORT=5432 psql --dbname postgres > /dev/null 2>&1
+  # Every server has the database postgres.
+  if [ "$PGDATABASE" = postgres ]; then create=; else create=--create; fi
+  PGHOST=$trial/socket PGPORT=5432 pg_restore $create --exit-on-error --no-owner --no-privileges --dbname postgres "$1" &&
     restored=$(PGHOST=$trial/socket PGPORT=5432 psql --no-align --tuples-only --command \
       "select count(*) from pg_class c join pg_namespace n on n.oid = relnamespace where relkind = 'r' and nspname !~ '^pg_|^information_schema$'")
   result=$?
@@ -43,6 +48,8 @@ once() {
     return 1
   fi
   if ! restores "$file.part"; then
+    # The next attempt follows in five minutes. Keeping each would fill the disk, so the first and the last stay.
+    find "$BACKUPS" -name "$PGDATABASE-*.dump.bad" | sort | tail -n +2 | while read -r old; do rm "$old"; done
     mv "$file.part" "$file.bad"
     say "$file.bad can't be restored. Older ones are kept."
     return 1

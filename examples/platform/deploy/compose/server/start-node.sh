@@ -10,7 +10,13 @@ needs_whole "$REDISCUE_CONFIG/users.acl" 'user default'
 # setting NAME: sets `value` to the last one in the rendered redis.conf.
 setting() { value=$(sed -n "s/^$1 //p" "$REDISCUE_CONFIG/redis.conf" | tail -n 1); }
 
-has_data() { [ -n "$(find "$REDISCUE_DATA/appendonlydir" "$REDISCUE_DATA/appendonly.aof" "$REDISCUE_DATA/dump.rdb" -type f 2>/dev/null | head -n 1)" ]; }
+# data_path NAME DEFAULT: prints the path of the file or folder that this directive names.
+data_path() { setting "$1" && echo "$REDISCUE_DATA/$(echo "${value:-$2}" | tr -d "\"'")"; }
+rdb=$(data_path dbfilename dump.rdb)
+aof=$(data_path appendfilename appendonly.aof)
+aof_folder=$(data_path appenddirname appendonlydir)
+
+has_data() { [ -n "$(find "$aof_folder" "$aof" "$rdb" -type f 2>/dev/null | head -n 1)" ]; }
 
 # A cache has nothing on disk, and no data that must not be lost.
 is_cache() {
@@ -39,14 +45,14 @@ keeps_log() { log_settings && [ "$before$value" = yesno ] && ! is_cache; }
 # or when someone put a snapshot into a new folder.
 carry_over() {
   log_settings
-  if [ "$value" = no ] || [ "$before" = yes ] || [ ! -f "$REDISCUE_DATA/dump.rdb" ]; then return; fi
-  for log in "$REDISCUE_DATA/appendonlydir" "$REDISCUE_DATA/appendonly.aof"; do
+  if [ "$value" = no ] || [ "$before" = yes ] || [ ! -f "$rdb" ]; then return; fi
+  for log in "$aof_folder" "$aof"; do
     if [ ! -e "$log" ]; then continue; fi
     if [ -z "$before" ]; then return; fi
     mv "$log" "$log.$(date +%s)" || not_written "$log"
   done
   say 'Beginning the append-only log with the snapshot.'
-  ln "$REDISCUE_DATA/dump.rdb" "$REDISCUE_DATA/appendonly.aof" || not_written "$REDISCUE_DATA/appendonly.aof"
+  ln "$rdb" "$aof" || not_written "$aof"
 }
 
 # Prints the lines that load the modules of the official image of Redis 8: JSON, search and others. Its entry point would
@@ -107,19 +113,19 @@ check_log() { if [ "$(head -c 6 "$1" 2>/dev/null)" = VALKEY ]; then check rdb "$
 # Whether the files that the server loads are intact.
 is_intact() {
   if ! grep -q '^appendonly yes' "$conf"; then
-    [ ! -f "$REDISCUE_DATA/dump.rdb" ] || check rdb "$REDISCUE_DATA/dump.rdb"
+    [ ! -f "$rdb" ] || check rdb "$rdb"
     return
   fi
-  manifest=$REDISCUE_DATA/appendonlydir/appendonly.aof.manifest
+  manifest=$aof_folder/${aof##*/}.manifest
   if [ ! -f "$manifest" ]; then
-    [ ! -f "$REDISCUE_DATA/appendonly.aof" ] || check_log "$REDISCUE_DATA/appendonly.aof"
+    [ ! -f "$aof" ] || check_log "$aof"
     return
   fi
   is_whole "$manifest" file || return
   while read -r word file _ _ _ kind _; do
     # Type h: a file that is no longer needed.
     case $word.$kind in
-      file.[bi]) check_log "$REDISCUE_DATA/appendonlydir/$file" || return ;;
+      file.[bi]) check_log "$aof_folder/$file" || return ;;
       file.h | '#'*) ;;
       *) return 1 ;;
     esac
@@ -140,8 +146,8 @@ put_aside() {
   esac
   aside=$REDISCUE_DATA/damaged-$(date +%s)
   mkdir "$aside" || not_written "$aside"
-  for file in dump.rdb appendonly.aof appendonlydir; do
-    if [ -e "$REDISCUE_DATA/$file" ]; then mv "$REDISCUE_DATA/$file" "$aside" || not_written "$aside"; fi
+  for file in "$rdb" "$aof" "$aof_folder"; do
+    if [ -e "$file" ]; then mv "$file" "$aside" || not_written "$aside"; fi
   done
   say "The data files are damaged, and are now in $aside. Copying the data from $source."
 }

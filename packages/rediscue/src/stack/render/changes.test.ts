@@ -94,3 +94,24 @@ test.each([
   for (const each of files.keys()) if (each.startsWith('secrets/')) files.delete(each);
   expect(secret()).toBe('passwords-3');
 });
+
+test('compose: a container never gets the address of one that may still run', () => {
+  const { files, render } = folderOf('compose');
+  const hosts = (replicas: number) =>
+    render({ replicas }) &&
+    files
+      .get('compose.yaml')
+      ?.match(/(?<=- redis-[\w-]+:10\.\d+\.\d+\.)\d+/g)
+      ?.join(' ');
+  expect([3, 3, 2].map(hosts)).toEqual(['10 11 12 16 13 14 15', '10 11 12 16 13 14 15', '10 11 12 13 14 15']);
+});
+
+test('systemd: the earlier stack is found when its first machine is replaced', () => {
+  const { render } = folderOf('systemd', { tls: true, deploy: { hosts: ['a', 'b', 'c'] } });
+  expect(() => render({ topology: 'cluster', tls: true, deploy: { hosts: ['d', 'b', 'c'] } })).toThrow('topology');
+});
+
+test("compose: Grafana doesn't take the port of the app", () => {
+  const { files } = folderOf('compose', { deploy: { monitoring: true, app: { runsOn: 'compose', port: 3000 } } });
+  expect(files.get('compose.yaml')).toContain('127.0.0.1:3001:3000');
+});

@@ -16,9 +16,12 @@ export const compose: Format = {
   name: 'compose',
   what: 'The stack for Docker Compose or Podman, on one machine',
   folder: 'deploy/compose',
-  render: (deployment) => ({
+  render: (deployment, existing) => ({
     files: [
-      { path: 'compose.yaml', text: composeFile(deployment, containersOf(deployment)) },
+      {
+        path: 'compose.yaml',
+        text: composeFile(deployment, keepAddresses(containersOf(deployment), existing?.('compose.yaml') ?? '')),
+      },
       {
         path: 'restart.sh',
         text: readFileSync(join(import.meta.dirname, 'restart.sh'), 'utf8'),
@@ -56,5 +59,20 @@ const containersOf = (deployment: Deployment): Container[] => [
   ...postgresContainers(deployment),
   ...(deployment.monitoring ? monitoringContainers(deployment) : []),
 ];
+
+/** A running container holds its address until it restarts. So each keeps its own, and new ones get unused ones. */
+function keepAddresses(containers: readonly Container[], earlier: string): Container[] {
+  const lines = [...earlier.matchAll(/^ {2}- ([\w-]+):\d+\.\d+\.\d+\.(\d+)$/gm)];
+  const numbers = new Map(lines.map(([, name, number]) => [name, Number(number)]));
+  return containers.map((each) => {
+    if (each.address === undefined) return each;
+    const address = each.address.replace(/\d+$/, (usual) => {
+      for (let free = Number(usual); !numbers.has(each.name); free += 1)
+        if (![...numbers.values()].includes(free)) numbers.set(each.name, free);
+      return String(numbers.get(each.name));
+    });
+    return { ...each, address };
+  });
+}
 
 const namesOf = (containers: readonly Container[]): string[] => containers.map(({ name }) => name);

@@ -12,6 +12,8 @@ const answers = (port: number, path: string) => ({
   command: ['wget', '-q', '-O', '/dev/null', `http://127.0.0.1:${port}${path}`],
 });
 
+const hasPort = ({ app }: Deployment, port: number): boolean => app.runsOn === 'compose' && app.port === port;
+
 /** The whole monitoring. It is only reachable on the machine's loopback address. */
 export const monitoringContainers = (deployment: Deployment): readonly Container[] => [
   {
@@ -56,7 +58,8 @@ export const monitoringContainers = (deployment: Deployment): readonly Container
       // The data sources are plugins. An update unloads them, and then fails on the read-only file system.
       GF_PLUGINS_PREINSTALL_AUTO_UPDATE: 'false',
     },
-    ports: [{ port: ports.grafana, published: ports.grafana }],
+    // Many apps have Grafana's port, and compose.production.yaml publishes it.
+    ports: [{ port: ports.grafana, published: ports.grafana + (hasPort(deployment, ports.grafana) ? 1 : 0) }],
     files: [
       { source: 'grafana/provisioning', target: '/etc/grafana/provisioning' },
       { source: 'grafana/dashboards', target: dashboardsFolder },

@@ -54,15 +54,20 @@ export const systemd: Format = {
           '`systemctl disable --now`. systemd has to be 250 or newer.',
         ...agentInSystemdByHand(deployment),
       ],
-      next: isLocal
-        ? [`sudo sh ${folder}/install.sh`]
-        : [...hosts.map((host) => `scp -r ${folder} ${host}: && ssh -t ${host} sudo sh systemd/install.sh ${host}`)],
+      next: hosts.map((host) =>
+        isLocal
+          ? `sudo sh ${folder}/install.sh${host === '127.0.0.1' ? '' : ` ${host}`}`
+          : `scp -r ${folder} ${host.includes(':') ? `'[${host}]'` : host}: && ` +
+            `ssh -t ${host} sudo sh "$(basename ${folder})/install.sh" ${host}`,
+      ),
     };
   },
   stack: {
     serverFolder: 'server',
     earlier: (existing, { name, hosts }) => {
-      const [, nodes] = /^REDISCUE_NODES="(.*)"$/m.exec(existing(`machines/${hosts[0]}/node-1.env`) ?? '') ?? [];
+      // The first machine may have been another one.
+      const [, first = hosts[0]] = /^members='machines\/([^/]+)/m.exec(existing('install.sh') ?? '') ?? [];
+      const [, nodes] = /^REDISCUE_NODES="(.*)"$/m.exec(existing(`machines/${first}/node-1.env`) ?? '') ?? [];
       const unit = existing(`${name}-node@.service`);
       if (nodes === undefined || unit === null) return null;
       return { servers: nodes.split(' ').length, tls: unit.includes('REDISCUE_TLS=%d') };

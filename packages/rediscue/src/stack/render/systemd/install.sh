@@ -92,7 +92,17 @@ is_ready() (
 )
 
 systemctl daemon-reload
+# New servers start first: without Sentinels, a primary that restarts waits for them.
+new='' others=
 for file in $own; do
+  member_of "$file"
+  if [ "${member%-*}" = node ] && ! systemctl is-active --quiet "$unit"; then
+    new="$new $file"
+  else
+    others="$others $file"
+  fi
+done
+for file in $new $others; do
   member_of "$file"
   # Its link may still lead to a template.
   systemctl reenable "$unit"
