@@ -32,9 +32,10 @@ export function commandsOf({ app, project }: Deployment): Commands {
   const files = project.files();
   const packages = packagesOf(files);
   const own = packages.in('.');
-  const targets = new Set(
-    [...(files.text('Makefile') ?? '').matchAll(/^([\w.-]+)(?: [\w.-]+)*\s*:(?!=)/gm)].map(([, name = '']) => name),
-  );
+  const makefile = files.text('Makefile') ?? '';
+  const targets = new Set(makefile.match(/^[\w.-]+( [\w.-]+)*(?=\s*:(?!=))/gm)?.flatMap((names) => names.split(' ')));
+  // Included files and pattern rules have more targets.
+  const areAllKnown = !/^(-?include |\S*%\S*:)/m.test(makefile);
   const has = (file: string) => files.kind(file) === 'file';
   const found = (kind: keyof typeof usual): string | null => {
     const script = usual[kind].find((name) => own?.scripts.has(name));
@@ -45,7 +46,7 @@ export function commandsOf({ app, project }: Deployment): Commands {
   const checked = (kind: 'unit' | 'integration' | 'migrate'): string | null => {
     const command = app.commands?.[kind];
     if (command === undefined) return null;
-    const [, target] = /^make ([\w.-]+)/.exec(command) ?? [];
+    const [, target] = (areAllKnown ? /^make (\w[\w.-]*)$/.exec(command) : null) ?? [];
     const missing =
       target !== undefined && !targets.has(target) ? target : missingScripts(command, '.', packages, files)[0]?.name;
     if (missing === undefined) return command;

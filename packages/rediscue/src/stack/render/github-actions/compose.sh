@@ -33,12 +33,6 @@ connect_to() {
   tar -cz $files | remote "$(unpack .); echo 'APP_IMAGE=$IMAGE' > release.new.env"
 }
 
-# One server at a time, so that another can take over. Each starts with its own files.
-restart_servers='for each in $(docker compose config --services); do
-  docker compose up --detach --no-deps --force-recreate --wait "$each"
-done
-docker compose up --detach --no-recreate --remove-orphans'
-
 # redis.pending stays until all servers have restarted, so that the next deployment finishes what this one could not.
 configure() {
   if (cd deploy/compose && find . -type f -exec sha256sum {} +) |
@@ -47,7 +41,7 @@ configure() {
     return
   fi
   tar -cz -C deploy/compose . |
-    remote "touch redis.pending; $(unpack deploy/compose); (cd deploy/compose; $restart_servers); rm redis.pending"
+    remote "touch redis.pending; $(unpack deploy/compose); sh deploy/compose/restart.sh; rm redis.pending"
 }
 
 migrate() { remote "$compose release.new.env run --rm --no-deps $APP sh -c $(printf '%q' "$1")"; }

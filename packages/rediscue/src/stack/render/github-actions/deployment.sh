@@ -47,7 +47,7 @@ case $1 in
   smoke)
     needs APP_URL variable
     curl --fail --silent --show-error --max-time 5 --retry 8 --retry-delay 3 --retry-max-time 40 --retry-all-errors \
-      --output /dev/null "${APP_URL%/}$HEALTH"
+      --location --output /dev/null "${APP_URL%/}$HEALTH"
     ;;
   roll-back)
     # Never Redis: an older version can't load what a newer one has saved.

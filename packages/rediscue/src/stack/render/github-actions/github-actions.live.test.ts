@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { can, capabilities } from '../../../../../../testbed/index.ts';
 import type { DeployedAppSettings, StackSettings } from '../../../config/schema/index.ts';
@@ -94,6 +95,19 @@ test('the time for Redis grows with its data, and the application has five more 
   ]);
 });
 
+test('an image at Docker Hub is pushed there, and gets PORT beside other variables', () => {
+  expect(textOf({ image: 'acme/shop', variables: { A: 1 } })).toMatch(/registry: docker\.io.*NAMES: PORT\|A/s);
+});
+
+test.each([
+  ['make -j4 test', 'test:'],
+  ['make ENV=ci test', 'test:'],
+  ['make test', 'lint test:'],
+  ['make test', 'include tests.mk'],
+])('`%s` works with the Makefile `%s`', (unit, text) => {
+  expect(textOf({ commands: { unit } }, {}, { ...sources, Makefile: text })).toContain(unit);
+});
+
 test('rights are the least', () => {
   const { jobs } = workflowOf(textOf());
   expect(Object.fromEntries(Object.entries(jobs).map(([name, { permissions }]) => [name, permissions]))).toEqual({
@@ -161,6 +175,7 @@ describe.skipIf(!can('jq') && !process.env.CI)(`each step in bash (${capabilitie
     'server/compose.production.yaml': 'old\n',
     'server/.env.production': 'old\n',
     'deploy/compose/compose.yaml': 'new\n',
+    'deploy/compose/restart.sh': readFileSync(new URL('../compose/restart.sh', import.meta.url), 'utf8'),
     'server/deploy/compose/compose.yaml': 'old\n',
   };
 
@@ -239,6 +254,16 @@ describe.skipIf(!can('jq') && !process.env.CI)(`each step in bash (${capabilitie
     expect(
       ['release.env', 'compose.production.yaml', '.env.production'].map((file) => runner.read(`server/${file}`)),
     ).toEqual(['APP_IMAGE=old\n', 'old\n', 'old\n']);
+  });
+
+  test('compose: new servers start first, Sentinels last, and PostgreSQL keeps running', () => {
+    const { calls } = delivery({ runsOn: 'compose' }, undefined, server).runner;
+    expect(calls.match(/(?<=^docker compose up --detach --no-deps ).*/gm)).toEqual([
+      '--no-recreate shop-1',
+      '--force-recreate --wait shop-1',
+      '--wait shop-postgres',
+      '--force-recreate --wait shop-sentinel-1',
+    ]);
   });
 
   test('compose: the next deployment finishes a restart of Redis that failed', () => {

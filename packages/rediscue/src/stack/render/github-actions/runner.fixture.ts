@@ -206,7 +206,7 @@ const deployment = {
   },
 };
 const standIns = {
-  docker: `${noted}if [[ $line == *'config --services'* ]]; then printf 'shop-1\\nshop-2\\n'; fi`,
+  docker: `${noted}if [[ $line == *'config --services'* ]]; then printf 'shop-%s\\n' sentinel-1 postgres 1; fi`,
   sudo: `${noted}cat >> "$HOME/hosts"`,
   curl:
     `${noted}if [[ $line == *--config* ]]; then cat > "$HOME/curl-config"; for each; do [[ $each != @* ]] || cat ` +

@@ -89,7 +89,9 @@ function testJob({ app }: Deployment, { node, unit, integration }: Commands, red
 
 /** The workflow can log in to GitHub's own registry. Others need an account. */
 const login = ({ app }: Deployment): Step => {
-  const [registry = 'ghcr.io'] = (app.image ?? 'ghcr.io').split('/');
+  const [first = ''] = (app.image ?? 'ghcr.io').split('/');
+  // As Docker reads it: in `acme/shop`, the first part is an account at Docker Hub.
+  const registry = /[.:]|^localhost$/.test(first) ? first : 'docker.io';
   const isGitHub = registry === 'ghcr.io';
   return {
     if: expression(isPushed),
@@ -159,7 +161,7 @@ const tryJob = (deployment: Deployment) => ({
       env: {
         IMAGE: expression('needs.image.outputs.image'),
         PORT: deployment.app.port ?? 8080,
-        NAMES: Object.keys(deployment.app.variables ?? {}).join('|') || 'PORT',
+        NAMES: ['PORT', ...Object.keys(deployment.app.variables ?? {})].join('|'),
         ...deployment.app.variables,
       },
     },
