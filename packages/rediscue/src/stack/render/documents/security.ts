@@ -57,7 +57,11 @@ const reachableAt = {
 /** How to replace the application's password. */
 function newPassword({ cloud, app }: Deployment): string {
   if (cloud?.provider === 'aws')
-    return commands('terraform -chdir=deploy/terraform apply -replace=random_password.redis');
+    return (
+      `${commands('terraform -chdir=deploy/terraform apply -replace=random_password.redis')}\n\n` +
+      'ElastiCache still accepts the old password. To end that, set the new one once more in the console of AWS, ' +
+      'with the strategy SET.'
+    );
   if (cloud !== null)
     return (
       'Replace it in the console of ' +

@@ -194,7 +194,7 @@ function refuse({ name, topology, replicas, cloud }: CloudDeployment): void {
 function nodeFor({ memoryBytes, cloud }: CloudDeployment): string {
   const fits = nodes.find(
     ([type, gibibytes]) =>
-      gibibytes * 1024 ** 3 >= memoryBytes && !(cloud.readRegions !== undefined && type.startsWith('cache.t')),
+      gibibytes * 1024 ** 3 >= memoryBytes && !(cloud.readRegions?.length && type.startsWith('cache.t')),
   );
   if (fits !== undefined) return fits[0];
   throw renderErrors.cannotRender({

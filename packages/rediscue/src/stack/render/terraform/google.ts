@@ -25,7 +25,7 @@ export function google(deployment: CloudDeployment): Plan {
       why: 'a Redis Cluster of Google Cloud takes no passwords, but tokens that expire every hour',
       right: 'Leave it out, or set stack.deploy.cloud.provider to aws.',
     });
-  if (cloud.readRegions !== undefined)
+  if (cloud.readRegions?.length)
     throw renderErrors.cannotRender({
       setting: 'stack.deploy.cloud.readRegions',
       why: 'Memorystore for Redis has all its replicas in one region',

@@ -1,4 +1,5 @@
 import type { CloudSettings } from '../../../config/schema/index.ts';
+import { plainValues } from '../../files/directives.ts';
 import type { Deployment } from '../deployment.ts';
 import type { Block, Value } from './hcl.ts';
 
@@ -40,7 +41,7 @@ export const variable = (
 export function directivesAt(who: string, { directives, cache }: Deployment, settable: ReadonlySet<string>) {
   const policy = cache ? 'allkeys-lru' : 'noeviction';
   const all = Object.entries({ 'maxmemory-policy': policy, ...directives }).map(
-    ([name, value]) => [name, [value].flat().join(' ')] as const,
+    ([name, value]) => [name, plainValues([name, value])] as const,
   );
   const others = all.filter(([name]) => !settable.has(name)).map(([name]) => name);
   return {

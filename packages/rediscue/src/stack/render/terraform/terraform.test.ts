@@ -104,3 +104,9 @@ test('refused: no provider', () => {
 test('the budget at which Upstash throttles is a variable', () => {
   expect(JSON.stringify(fileOf(upstash))).toMatch(/budget += var\.upstash_budget/);
 });
+
+test('an empty list of read regions is none, and a value loses the quotes of redis.conf', () => {
+  const cloud = { provider: 'google' as const, region: 'europe-west3', readRegions: [] };
+  const deployment = deploymentOf({ directives: { 'notify-keyspace-events': '"Ex"' }, deploy: { cloud } });
+  expect(terraform.render(deployment).files[0]?.text).toContain('"notify-keyspace-events" = "Ex"');
+});
