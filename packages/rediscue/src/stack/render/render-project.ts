@@ -3,6 +3,7 @@ import { readFile } from 'node:fs/promises';
 import { join, relative, resolve } from 'node:path';
 import { hasConsent, type Questions } from '../../common/consent.ts';
 import type { Context } from '../../common/context.ts';
+import { quoted } from '../../common/quoted.ts';
 import { decodeText } from '../../common/text-file.ts';
 import { loadConfig } from '../../config/load.ts';
 import type { StackSettings } from '../../config/schema/index.ts';
@@ -95,11 +96,11 @@ async function plan(
   const rendered = renderChange(format, deployment, existing, { isStopped });
   const certificates = (await format.certificates?.(deployment, existing)) ?? [];
   const shown = relative(from, folder) || '.';
-  const next =
-    format.folder === '.' ? rendered.next : rendered.next.map((command) => command.replaceAll(format.folder, shown));
+  const inFolder = (texts: readonly string[]) =>
+    format.folder === '.' ? texts : texts.map((text) => text.replaceAll(format.folder, () => quoted(shown)));
   return {
     format,
-    rendered: { ...rendered, next },
+    rendered: { ...rendered, byHand: inFolder(rendered.byHand), next: inFolder(rendered.next) },
     folder: shown,
     files: await planFiles(folder, [...rendered.files, ...certificates]),
   };
@@ -126,7 +127,8 @@ async function readValues(folder: string, file: string): Promise<ConvertedValues
 
 /** What a person has described wins, setting by setting. */
 const overlaid = (from: StackSettings, own: StackSettings): StackSettings => ({
-  ...from,
+  // The chart's numbers of servers and Sentinels only fit its own topology.
+  ...((own.topology ?? from.topology) === from.topology ? from : from.tls && { tls: true }),
   ...own,
   ...(from.directives === undefined ? {} : { directives: { ...from.directives, ...own.directives } }),
   ...(from.deploy === undefined ? {} : { deploy: { ...from.deploy, ...own.deploy } }),

@@ -75,3 +75,18 @@ test('a link keeps pointing where it points', async () => {
   expect((await lstat(at('deploy/compose/compose.yaml'))).isSymbolicLink()).toBe(true);
   expect(await readFile(at('shared.yaml'), 'utf8')).toContain('services:');
 });
+
+test.each([
+  ['prometheus', '{}', "check config 'my files'/prometheus/"],
+  ['systemd', '{ deploy: { hosts: [localhost] } }', 'install.sh localhost'],
+  ['compose', '{ deploy: { agent: { image: "a:1" } } }', "'my files'/compose.yaml exec"],
+])('the commands that %s prints name the real folder and machine', async (format, stack, command) => {
+  await writeFile(at('rediscue.yaml'), `stack: ${stack}`);
+  expect((await render(format, '--out', 'my files', '--json')).stdout).toContain(command);
+});
+
+test("another topology doesn't get the chart's number of replicas", async () => {
+  await writeFile(at('rediscue.yaml'), 'stack: { topology: standalone }');
+  await writeFile(at('values.yaml'), 'architecture: replication\nreplica: { replicaCount: 3 }\n');
+  expect((await render('kubernetes', '--from', 'values.yaml', '--out', '-')).stdout).toContain('replicas: 1\n');
+});

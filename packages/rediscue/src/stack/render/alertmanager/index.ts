@@ -17,7 +17,7 @@ export const alertmanager: Format = {
   render: (deployment) => ({
     files: [...alertmanagerFiles(deployment), secretsIgnored],
     byHand: receiversByHand(deployment),
-    next: ['amtool check-config alertmanager/alertmanager.yml'],
+    next: ['amtool check-config deploy/monitoring/alertmanager/alertmanager.yml'],
   }),
 };
 

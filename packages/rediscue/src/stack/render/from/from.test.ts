@@ -86,3 +86,10 @@ test.each([
 ])('what is no such file is refused: %s', (text, why) => {
   expect(() => stackFromValues('values.yaml', text)).toThrow(why);
 });
+
+test("the modules of the chart's image are left out", () => {
+  const text = bitnami.replace('maxmemory 1500mb', 'loadmodule /opt/bitnami/redis/lib/redis/modules/rejson.so');
+  const { settings, leftOut } = stackFromValues('values.yaml', text);
+  expect(settings.directives).toBeUndefined();
+  expect(leftOut.map(({ path }) => path)).toContain('loadmodule');
+});

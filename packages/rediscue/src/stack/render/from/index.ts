@@ -66,10 +66,11 @@ export function stackFromValues(file: string, text: string): ConvertedValues {
       where: `${file}:${place.line}`,
       why: reasonFor(path),
     }));
-  const configuration =
-    release.configuration === ''
-      ? []
-      : refused.map((name) => ({ path: name, where: file, why: 'Each server sets it itself.' }));
+  const configuration = refused.map((name) => ({
+    path: name,
+    where: file,
+    why: ownedDirectives.has(name) ? 'Each server sets it itself.' : 'The official image has its own modules.',
+  }));
   const taken = leaves
     .map(({ path }) => (below === undefined ? path : `${below}.${path}`))
     .filter((path) => !left.some((each) => each.path === path));
@@ -137,9 +138,11 @@ function directivesOf({ configuration }: ChartRelease) {
     const [first = '', ...more] = [value].flat();
     return [name, more.length === 0 ? first : [first, ...more]];
   });
+  // A server doesn't start without a module's file, and neither the chart's own image nor its volumes are taken over.
+  const isRefused = (name: string) => ownedDirectives.has(name) || name === 'loadmodule';
   return {
-    directives: Object.fromEntries(all.filter(([name]) => !ownedDirectives.has(name))),
-    refused: all.map(([name]) => name).filter((name) => ownedDirectives.has(name)),
+    directives: Object.fromEntries(all.filter(([name]) => !isRefused(name))),
+    refused: all.map(([name]) => name).filter(isRefused),
   };
 }
 

@@ -31,6 +31,8 @@ export const helm: Format = {
       ].join(' ');
     const { passwords, certificate } = namesOf(deployment);
     const [label] = Object.keys(clientLabel(name));
+    // A renewed certificate keeps the name of its Secret, which `create` alone refuses.
+    const replace = existing?.('certificate/tls.crt') ? ' --dry-run=client -o yaml | kubectl apply -f -' : '';
     return {
       files: [
         { path: 'chart/Chart.yaml', text: chartText(deployment) },
@@ -51,7 +53,7 @@ export const helm: Format = {
       next: [
         `kubectl create namespace ${name}`,
         create(passwords, 'secrets'),
-        ...(rendersCertificate(deployment) ? [create(certificate, ...servedFiles.map(besideSecrets))] : []),
+        ...(rendersCertificate(deployment) ? [create(certificate, ...servedFiles.map(besideSecrets)) + replace] : []),
         `helm ${existing?.('chart/Chart.yaml') ? 'upgrade --install' : 'install'} ` +
           `${name} ${folder}/chart --namespace ${name}`,
       ],

@@ -10,7 +10,7 @@ export const prometheus: Format = {
   render: (deployment) => ({
     files: prometheusFiles(deployment),
     byHand: [],
-    next: ['promtool check config prometheus/prometheus.yml'],
+    next: ['promtool check config deploy/monitoring/prometheus/prometheus.yml'],
   }),
 };
 
