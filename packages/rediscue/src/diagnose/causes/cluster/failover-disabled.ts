@@ -2,9 +2,9 @@ import { addressText } from '../../../common/address.ts';
 import { serverKind } from '../../../facts/server-kind.ts';
 import { cite, defineCause, type EndpointView, type TargetView } from '../define.ts';
 import { changeSettings, fix } from '../fixes/index.ts';
-import { endpointAt, hostOf, isUsable } from '../live/index.ts';
+import { hostOf, isUsable } from '../live/index.ts';
 import { clusterNodeAt, nodeId, nodeSeen } from '../topology-examples.ts';
-import { announcedBy, clusterViews, isNodeGone } from './nodes.ts';
+import { announcedBy, clusterViews, endpointOfNode, isNodeGone } from './nodes.ts';
 
 export const noFailover = 'cluster-replica-no-failover';
 
@@ -98,7 +98,7 @@ export function shardsWithoutFailover(target: TargetView): Shard[] {
       .filter(({ primaryId }) => primaryId === primary.id)
       .map((node) => {
         const address = announcedBy(node, seenBy);
-        const at = node.myself ? seenBy : endpointAt(target, address);
+        const at = endpointOfNode(node, seenBy);
         // Other nodes learn of a change only with the next ping.
         const { flags } = at?.value('cluster')?.nodes.find(({ myself }) => myself) ?? node;
         return { node, flags, name: addressText(address), at: at && isUsable(at) ? at : undefined };

@@ -1,9 +1,8 @@
 import { addressText } from '../../../common/address.ts';
 import { defineCause } from '../define.ts';
 import { administer, fix } from '../fixes/index.ts';
-import { endpointAt } from '../live/index.ts';
 import { clusterNodeAt, nodeId, nodeSeen } from '../topology-examples.ts';
-import { announcedBy, clusterViews, isNodeGone } from './nodes.ts';
+import { announcedBy, clusterViews, endpointOfNode, isNodeGone } from './nodes.ts';
 
 const [a, b, c, d] = ['192.0.2.11:6379', '192.0.2.12:6379', '192.0.2.13:6379', '192.0.2.14:6379'] as const;
 
@@ -33,7 +32,7 @@ export default defineCause({
     const idle = view.nodes.filter((node) => node.role === 'primary' && node.slots === 0 && !isNodeGone(node, first));
     const spare = bare.flatMap((node, index) => {
       const free = idle[index];
-      const replica = free && (free.myself ? at : endpointAt(target, announcedBy(free, at)));
+      const replica = free && endpointOfNode(free, at);
       return replica ? [[node, replica] as const] : [];
     });
     const names = bare.map((node) => addressText(announcedBy(node, at)));

@@ -1,9 +1,8 @@
 import { addressText } from '../../../common/address.ts';
 import { defineCause } from '../define.ts';
 import { administer, diagnoseServer, fix, startAgain } from '../fixes/index.ts';
-import { endpointAt } from '../live/index.ts';
 import { clusterNodeAt, nodeId, nodeSeen } from '../topology-examples.ts';
-import { announcedBy, clusterViews, isNodeGone } from './nodes.ts';
+import { announcedBy, clusterViews, endpointOfNode, isNodeGone } from './nodes.ts';
 
 const [a, b, c] = ['192.0.2.11:6379', '192.0.2.12:6379', '192.0.2.13:6379'] as const;
 
@@ -51,7 +50,7 @@ export default defineCause({
         `${all.length === 1 ? 'The cluster node' : 'The cluster nodes'} ${names.join(', ')} ` +
         `${all.length === 1 ? 'has failed. It owns' : 'have failed. They own'} no slots.`,
       evidence: { probe: 'cluster', subject: first.at.subject },
-      concerns: all.map((node) => endpointAt(target, announcedBy(node, first.at))?.subject ?? addressText(node)),
+      concerns: all.map((node) => endpointOfNode(node, first.at)?.subject ?? addressText(node)),
       remedies: [
         startAgain(target, names.join(', ')),
         fix(

@@ -17,13 +17,17 @@ export const clusterViews = (target: TargetView): { at: EndpointView; view: Clus
     });
 
 /**
- * The address to which clients are sent for a node: its name when it announces one. A node that knows no address of its
- * own means the one it was asked at.
+ * The address to which clients are sent for a node: its name when it announces one, unless the cluster prefers IP
+ * addresses. A node that knows no address of its own means the one it was asked at.
  */
 export const announcedBy = (node: ClusterNode, askedAt: EndpointView): Address => ({
-  host: node.hostname || node.host || hostOf(askedAt),
+  host: (askedAt.config('cluster-preferred-endpoint-type') !== 'ip' && node.hostname) || node.host || hostOf(askedAt),
   port: node.port,
 });
+
+/** Where a node was checked: by its name if the target has that, otherwise by its IP address. */
+export const endpointOfNode = (node: ClusterNode, askedAt: EndpointView): EndpointView | undefined =>
+  node.myself ? askedAt : (endpointAt(askedAt.target, announcedBy(node, askedAt)) ?? endpointAt(askedAt.target, node));
 
 /** An owner of slots that can't be found, because the server that had this ID has another one now. */
 export const isWithoutAddress = (node: ClusterNode): boolean => node.flags.includes('noaddr') && node.slots > 0;
@@ -35,7 +39,7 @@ export const isWithoutAddress = (node: ClusterNode): boolean => node.flags.inclu
 export function isNodeGone(node: ClusterNode, { at }: { at: EndpointView }): boolean {
   if (node.myself) return false;
   if (node.flags.includes('fail') || isWithoutAddress(node)) return true;
-  const seen = endpointAt(at.target, announcedBy(node, at)) ?? endpointAt(at.target, node);
+  const seen = endpointOfNode(node, at);
   return (
     (node.flags.includes('fail?') || node.linkState !== 'connected') &&
     seen !== undefined &&

@@ -11,10 +11,10 @@ import {
   sparingReplicas,
   startAgain,
 } from '../fixes/index.ts';
-import { atLeast, endpointAt, isWithoutCopy } from '../live/index.ts';
+import { atLeast, isWithoutCopy } from '../live/index.ts';
 import { clusterNodeAt, nodeId, nodeSeen } from '../topology-examples.ts';
 import { forgotten, introduced, strangersIn } from './forgotten-cluster.ts';
-import { announcedBy, type ClusterView, clusterViews, isNodeGone } from './nodes.ts';
+import { announcedBy, type ClusterView, clusterViews, endpointOfNode, isNodeGone } from './nodes.ts';
 import { allSlots, rangeWords, withoutOwner } from './slots.ts';
 
 const [a, b, c] = ['192.0.2.11:6379', '192.0.2.12:6379', '192.0.2.13:6379'] as const;
@@ -30,6 +30,8 @@ const oneFailed = [
   nodeSeen(b, { slots: 5462 }),
   nodeSeen(c, { slots: 5461, flags: ['master', 'fail'], linkState: 'disconnected' }),
 ];
+const d = '192.0.2.14:6379';
+const namedReplica = nodeSeen(d, { role: 'replica', primaryId: nodeId(c), hostname: 'node-4.example' });
 const alone = (address: string) =>
   clusterNodeAt(address, [nodeSeen(address, { slots: 1, ranges: [[9000, 9000]] })], {
     entry: true,
@@ -106,7 +108,7 @@ export default defineCause({
     );
     const replicated = gone.find(({ id }) => id === replicas[0]?.primaryId);
     const [best] = replicas
-      .flatMap((replica) => endpointAt(target, announcedBy(replica, at)) ?? [])
+      .flatMap((replica) => endpointOfNode(replica, at) ?? [])
       .filter((replica) => !isWithoutCopy(replica))
       .toSorted((x, y) => (y.infoNumber('slave_repl_offset') ?? -1) - (x.infoNumber('slave_repl_offset') ?? -1));
     const isNew = !areApart && unassigned === allSlots && view.knownNodes === 1;
@@ -119,22 +121,17 @@ export default defineCause({
       summary: `${symptom}: ${reason.join('; ')}.`,
       evidence: [
         { probe: 'cluster', subject: at.subject },
-        gone.flatMap((node) =>
-          endpointAt(target, announcedBy(node, at))
-            ? [{ probe: 'connect' as const, subject: addressText(announcedBy(node, at)) }]
-            : [],
-        ),
+        gone
+          .flatMap((node) => endpointOfNode(node, at) ?? [])
+          .map(({ subject }) => ({ probe: 'connect' as const, subject })),
       ],
       concerns: [
         ...judged.filter((each) => each.missing > 0 || each.view.state === 'fail').map((each) => each.at.subject),
-        ...gone.map((node) => endpointAt(target, announcedBy(node, at))?.subject ?? addressText(node)),
+        ...gone.map((node) => endpointOfNode(node, at)?.subject ?? addressText(node)),
       ],
       remedies: [
         owners.length > 0 &&
-          sparingReplicas(
-            replicated && endpointAt(target, announcedBy(replicated, at)),
-            startAgain(target, owners.join(', ')),
-          ),
+          sparingReplicas(replicated && endpointOfNode(replicated, at), startAgain(target, owners.join(', '))),
         best &&
           fix(
             `Promote its replica ${best.subject}. Writes that it has not copied are lost`,
@@ -216,6 +213,16 @@ export default defineCause({
           },
         },
       },
+      {
+        name: 'the replica of a failed primary announces a name',
+        offers: 'TAKEOVER',
+        facts: {
+          endpoints: {
+            [a]: clusterNodeAt(a, [...oneFailed, namedReplica], { entry: true }),
+            [d]: clusterNodeAt(d, [...oneFailed, namedReplica]),
+          },
+        },
+      },
     ],
     good: [
       {
@@ -283,7 +290,7 @@ function assigned({ at, view }: NodeView): Action[] {
     const beside =
       view.nodes.find(({ ranges }) => ranges.some(([first]) => first === range[1] + 1)) ??
       view.nodes.find(({ ranges }) => ranges.some(([, last]) => last === range[0] - 1));
-    const owner = beside && (beside.myself ? at : endpointAt(at.target, announcedBy(beside, at)));
+    const owner = beside && endpointOfNode(beside, at);
     return owner ? [{ owner, step: administer(owner, 'CLUSTER', 'ADDSLOTSRANGE', ...rangeWords([range])) }] : [];
   });
   const names = [...new Set(steps.map(({ owner }) => owner.subject))].join(', ');
