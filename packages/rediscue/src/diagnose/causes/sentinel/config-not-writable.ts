@@ -4,7 +4,7 @@ import { declaredSentinels } from '../declared/connections.ts';
 import { inServers } from '../declared/faults.ts';
 import { isOlderThan } from '../declared/server.ts';
 import { defineCause, type EndpointView, failedStart, type ProgramView } from '../define.ts';
-import { configFile, logOf, unconnected } from '../example-parts.ts';
+import { configFile, logOf, serverProcess, unconnected } from '../example-parts.ts';
 import { type Action, administer, declaredStart, edit, fix, run, type Step } from '../fixes/index.ts';
 import { lastEvent, portOf } from '../live/index.ts';
 import { monitored, sentinelAt, sentinelGroup } from '../topology-examples.ts';
@@ -34,7 +34,7 @@ export default defineCause({
     const isSentinel =
       file?.sentinel ||
       at.value('sentinel') !== undefined ||
-      at.get('process')?.arguments.some((word) => /sentinel/.test(word));
+      at.get('process')?.arguments.some((word) => /(^--|\[|(redis|valkey|keydb)-)sentinel\]?(\s|$)/.test(word));
     if (!isSentinel) return null;
     const event = lastEvent(at, 'config-not-writable', 'config-rewrite-failed');
     const byFile = file?.sentinel ? whyReadOnly(file) : null;
@@ -173,6 +173,13 @@ export default defineCause({
               'command: sh -c "cp /etc/sentinel.conf /data/sentinel.conf && redis-sentinel /data/sentinel.conf"\n' +
               'volumes:\n  - ./sentinel.conf:/etc/sentinel.conf:ro',
           }),
+        },
+      },
+      {
+        name: 'a data server with its file in a folder named after Sentinel',
+        facts: {
+          process: serverProcess({ arguments: ['redis-server', '/opt/redis-sentinel/redis.conf'] }),
+          log: logOf('ready', { kind: 'config-rewrite-failed', text: 'CONFIG REWRITE failed' }),
         },
       },
     ],

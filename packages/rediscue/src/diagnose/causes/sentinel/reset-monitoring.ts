@@ -21,6 +21,10 @@ export function monitorAgain(
     at.target.declared?.password.set === true
       ? [{ ...administer(at, 'SENTINEL', 'SET', as, 'auth-pass'), secret: { name: 'PRIMARY_PASSWORD' } }]
       : [];
+  // Sentinel shows its user only in its file.
+  const user = at
+    .get('configFile')
+    ?.directives.findLast(({ values }) => values[0] === 'auth-user' && values[1] === name)?.values[2];
   return [
     ...(as === name ? [administer(at, 'SENTINEL', 'REMOVE', name)] : []),
     administer(at, 'SENTINEL', 'MONITOR', as, host, String(port), String(quorum)),
@@ -28,6 +32,7 @@ export function monitorAgain(
       at,
       ...words`SENTINEL SET ${as} down-after-milliseconds ${downAfterMs} failover-timeout ${failoverTimeoutMs}`,
     ),
+    ...(user ? [administer(at, 'SENTINEL', 'SET', as, 'auth-user', user)] : []),
     ...password,
   ];
 }

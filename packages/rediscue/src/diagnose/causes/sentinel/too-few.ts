@@ -33,7 +33,8 @@ export default defineCause({
     const isFresh = (at.infoNumber('uptime_in_seconds') ?? settlingSeconds) < settlingSeconds;
     if (known < 3 && isFresh && target.entries.length > known) return null;
     const hosts = new Set([
-      ...primary.sentinelList.map(({ host }) => host),
+      // The others know the address of a Sentinel that we reached over loopback.
+      ...[first, ...others].flatMap((each) => each.primary.sentinelList.map(({ host }) => host)),
       ownHost(at.get('connect')?.used ?? hostOf(at), primary.sentinelList),
     ]);
     if (known >= 3 && hosts.size > 1) return null;
@@ -219,6 +220,31 @@ export default defineCause({
       {
         name: 'one configuration for all machines',
         files: { 'sentinel.conf': 'sentinel monitor main 10.0.3.7 6379 2\n' },
+      },
+      {
+        name: 'one here, and two on another host',
+        facts: {
+          endpoints: {
+            '127.0.0.1:26379': sentinelAt(
+              '127.0.0.1:26379',
+              [
+                monitored('192.0.2.11:6379', {
+                  sentinelList: [peerSeen('192.0.2.22:26379'), peerSeen('192.0.2.22:26380')],
+                }),
+              ],
+              { entry: true },
+            ),
+            '192.0.2.22:26379': sentinelAt(
+              '192.0.2.22:26379',
+              [
+                monitored('192.0.2.11:6379', {
+                  sentinelList: [peerSeen('192.0.2.21:26379'), peerSeen('192.0.2.22:26380')],
+                }),
+              ],
+              { learned: learnedFrom('127.0.0.1:26379', 'sentinel') },
+            ),
+          },
+        },
       },
     ],
   },
