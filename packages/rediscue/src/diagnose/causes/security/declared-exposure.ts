@@ -1,3 +1,4 @@
+import { bindAddresses, isEveryAddress, isLoopback } from '../../../common/own-machine.ts';
 import { bindsLoopback, imageFamily, publishedLocally, publishedPorts } from '../declared/server.ts';
 import type { FilePlace, ProgramView, ProjectView } from '../define.ts';
 
@@ -27,9 +28,12 @@ export function declaredExposure(project: ProjectView, server: ProgramView): Dec
         ? server.runs !== 'host' && imageFamily(server) === 'official'
         : protectedMode === 'no';
     const place = line?.place ?? server.command?.place ?? server.place;
+    const bind = server.server?.settings.findLast(({ name }) => name === 'bind')?.values.join(' ');
+    const beyond = bindAddresses(bind).find((address) => !isLoopback(address)) ?? '*';
+    const bound = isEveryAddress(beyond) ? 'every interface' : beyond;
     return isOff
       ? unprotected(
-          `protected mode is off, and it is bound to every interface${server.runs === 'host' ? '' : ' of its host'}`,
+          `protected mode is off, and it is bound to ${bound}${server.runs === 'host' ? '' : ' of its host'}`,
           place,
         )
       : null;

@@ -6,6 +6,7 @@ import { earnestFirst, earnestly, isForTrial } from '../declared/purpose.ts';
 import { defineCause, type Verdict } from '../define.ts';
 import { exampleContainer } from '../example-parts.ts';
 import { composeUp, edit, fix, run } from '../fixes/index.ts';
+import { engine } from '../live/index.ts';
 
 const grafana = (login: 'default' | 'changed', hostAddress: string) => ({
   runtime: 'docker',
@@ -54,7 +55,7 @@ export default defineCause({
         evidence: ['containers'],
         remedies: fix(
           `Set ${setting} from a secret, and recreate the container ${name}`,
-          service ? [edit(service.place), composeUp(service)] : [],
+          service ? [edit(service.place), composeUp(service, engine(at))] : [],
         ),
       };
     });

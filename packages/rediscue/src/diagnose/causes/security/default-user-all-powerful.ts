@@ -34,13 +34,17 @@ export default defineCause({
       crossesHosts(at) !== true
     )
       return null;
+    // `reset` would lock out the clients of a user that exists.
+    const taken = acl.users.state === 'ok' ? acl.users.value.map(({ name }) => name) : [];
+    let user = 'app';
+    for (let count = 2; taken.includes(user); count += 1) user = `app${count}`;
     return {
       summary: `The application uses the default user of ${at.subject}, which may run every command.`,
       evidence: ['acl'],
-      remedies: fix(`Create the user "app" with ${newPassword}, and use it in ${sourceText(at.target)}`, [
+      remedies: fix(`Create the user "${user}" with ${newPassword}, and use it in ${sourceText(at.target)}`, [
         addPassword(
           at,
-          'app',
+          user,
           'reset',
           'on',
           '~*',
@@ -57,7 +61,23 @@ export default defineCause({
     };
   },
   examples: {
-    bad: [{ name: 'the default user with +@all ~*', facts: {} }],
+    bad: [
+      { name: 'the default user with +@all ~*', facts: {} },
+      {
+        name: 'another application has the user `app`',
+        offers: '"SETUSER","app2"',
+        facts: {
+          acl: {
+            users: {
+              state: 'ok',
+              value: [
+                { name: 'app', enabled: true, noPassword: false, hasPassword: true, allCommands: false, allKeys: true },
+              ],
+            },
+          },
+        },
+      },
+    ],
     good: [
       {
         name: 'the application has a user of its own',

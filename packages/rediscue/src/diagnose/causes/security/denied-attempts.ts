@@ -3,8 +3,11 @@ import { daySeconds } from '../../../common/duration.ts';
 import { isLoopback } from '../../../common/own-machine.ts';
 import { defineCause } from '../define.ts';
 import { administer, fix } from '../fixes/index.ts';
-import { hostOf, sourceOf, standsAt } from '../live/index.ts';
+import { hostOf, isSentinel, sourceOf, standsAt } from '../live/index.ts';
 import { thresholds } from '../thresholds.ts';
+
+/** A client of a Unix socket has its path as the address. */
+const isLocal = (host: string): boolean => isLoopback(host) || host.startsWith('/');
 
 export default defineCause({
   code: 'security/denied-attempts',
@@ -39,13 +42,24 @@ export default defineCause({
     const logins = sum((reason) => reason === 'auth');
     const commands = sum((reason) => reason !== 'auth');
     if (logins < thresholds.refusals && commands < thresholds.refusals) return null;
-    const users = [...new Set(entries.map(({ username }) => username))]
+    const many = entries.filter(({ reason }) => (reason === 'auth' ? logins : commands) >= thresholds.refusals);
+    // A diagnosis of that server tries its password here, and a connection can't take our name before its login.
+    const other = at.target.endpoints.find((each) => !isSentinel(each) && each.get('auth')?.outcome === 'rejected');
+    if (
+      other &&
+      many.every(({ reason, username, client }) => reason === 'auth' && username === own && isLocal(clientHost(client)))
+    )
+      return {
+        undecided: `whether the ${logins} logins that ${at.subject} refused came from checks of ${other.subject}`,
+        needs: 'the same password on both servers',
+      };
+    const users = [...new Set(many.map(({ username }) => username))]
       .slice(0, 5)
       .map((name) => `"${name}"`)
       .join(', ');
-    const hosts = [...new Set(entries.map(({ client }) => clientHost(client)).filter((client) => client !== ''))];
+    const hosts = [...new Set(many.map(({ client }) => clientHost(client)).filter((client) => client !== ''))];
     const clients = hosts.slice(0, 5).join(', ');
-    const remote = hosts.filter((host) => !isLoopback(host)).slice(0, 5);
+    const remote = hosts.filter((host) => !isLocal(host)).slice(0, 5);
     const afterLogins =
       hosts.length > 0 && remote.length === 0
         ? "Give that client on the server's own machine its new password, and restart it"
@@ -121,6 +135,21 @@ export default defineCause({
                   ageSeconds: 1,
                   client: '127.0.0.1:4711',
                 },
+              ],
+            },
+          },
+        },
+      },
+      {
+        name: 'logins over a socket, and one refused command from elsewhere',
+        offers: "on the server's own machine",
+        facts: {
+          acl: {
+            log: {
+              state: 'ok',
+              value: [
+                { count: 9, reason: 'auth', object: 'AUTH', username: 'old', ageSeconds: 9, client: '/run/r.sock:0' },
+                { count: 1, reason: 'key', object: 'jobs', username: 'web', ageSeconds: 9, client: '192.0.2.20:4711' },
               ],
             },
           },
@@ -204,6 +233,31 @@ export default defineCause({
                 },
               ],
             },
+          },
+        },
+      },
+      {
+        name: 'checks of a replica with another password may have caused them',
+        facts: {
+          endpoints: {
+            '127.0.0.1:6379': {
+              acl: {
+                log: {
+                  state: 'ok',
+                  value: [
+                    {
+                      count: 5,
+                      reason: 'auth',
+                      object: 'AUTH',
+                      username: 'default',
+                      ageSeconds: 9,
+                      client: '[::1]:4711',
+                    },
+                  ],
+                },
+              },
+            },
+            '127.0.0.1:6380': { auth: { outcome: 'rejected' } },
           },
         },
       },

@@ -1,6 +1,14 @@
 import { bindAddresses, isEveryAddress, isLoopback, isOwnMachine } from '../../../common/own-machine.ts';
 import type { EndpointView } from '../define.ts';
-import { hostOf, isOnThisMachine, isSocket, runningContainer, servingContainers } from '../live/index.ts';
+import {
+  atLeast,
+  type Container,
+  hostOf,
+  isOnThisMachine,
+  isSocket,
+  runningContainer,
+  servingContainers,
+} from '../live/index.ts';
 
 /** The address that was connected to is not on this machine's loopback. */
 export const usedAddress = (at: EndpointView): string | undefined => at.get('connect')?.used ?? undefined;
@@ -16,13 +24,23 @@ export function crossesHosts(at: EndpointView): boolean | undefined {
   return !isOwnMachine(used) && !used.startsWith('/') && !isOnThisMachine(at) && !isServiceName(hostOf(at));
 }
 
+/** Before 7.0, protected mode works only for a server without `bind`. */
+export const ignoresProtectedMode = (at: EndpointView): boolean =>
+  atLeast(at, 7, 0) === false && bindAddresses(at.config('bind')).length > 0;
+
+/** The server's container, unless it uses the network of its host, where it needs no published port. */
+export function isolatedContainer(at: EndpointView): Container | undefined {
+  const container = runningContainer(at);
+  return container?.networks.some(({ name }) => name === 'host') ? undefined : container;
+}
+
 /**
  * Whether clients beyond loopback can reach the server, and how that is known; null: they can't. For a container, only
  * published ports count. `unknown` says what would answer it.
  */
 export function exposure(at: EndpointView): { how: string; unknown?: undefined } | { unknown: string } | null {
   if (isSocket(at)) return null;
-  const container = runningContainer(at);
+  const container = isolatedContainer(at);
   const protectedMode = at.config('protected-mode');
   if (container) {
     const open = container.published.find(({ hostAddress }) => !isLoopback(hostAddress));
@@ -34,7 +52,7 @@ export function exposure(at: EndpointView): { how: string; unknown?: undefined }
         }
       : null;
   }
-  if (at.get('process')?.containerId)
+  if (at.get('process')?.containerId && !runningContainer(at))
     return { unknown: "the container engine's API: how the container's port is published" };
   const used = usedAddress(at);
   if (used !== undefined && !isOwnMachine(used)) {
@@ -42,7 +60,7 @@ export function exposure(at: EndpointView): { how: string; unknown?: undefined }
     return { how: `it answers on ${used}` };
   }
   if (protectedMode === undefined) return { unknown: 'CONFIG GET of bind and protected-mode (+config|get)' };
-  if (protectedMode !== 'no') return null;
+  if (protectedMode !== 'no' && !ignoresProtectedMode(at)) return null;
   const bind = bindAddresses(at.config('bind'));
   const beyond = bind.length === 0 ? '*' : bind.find((address) => !isLoopback(address));
   if (beyond === undefined) return null;
@@ -50,5 +68,6 @@ export function exposure(at: EndpointView): { how: string; unknown?: undefined }
   const listeners = at.get('listeners')?.onPort ?? [];
   if (listeners.length > 0 && listeners.every(({ address }) => isLoopback(address)))
     return { unknown: 'a check that sees its container or its machine: here, its port is on loopback only' };
-  return { how: `protected mode is off and it is bound to ${isEveryAddress(beyond) ? 'every interface' : beyond}` };
+  const mode = protectedMode === 'no' ? 'is off' : 'has no effect with `bind` before Redis 7,';
+  return { how: `protected mode ${mode} and it is bound to ${isEveryAddress(beyond) ? 'every interface' : beyond}` };
 }

@@ -2,7 +2,7 @@ import { isLoopback } from '../../../common/own-machine.ts';
 import { publishedLocally, publishedPorts } from '../declared/server.ts';
 import type { EndpointView } from '../define.ts';
 import { type Action, change, composeUp, declaredStart, fix, keepingData } from '../fixes/index.ts';
-import { type Container, portOf } from '../live/index.ts';
+import { type Container, engine, portOf } from '../live/index.ts';
 
 /** Where other machines reach the server. An app in a container names the inner port, and any other the outer one. */
 export function openPort(at: EndpointView, { published }: Container): Container['published'][number] | undefined {
@@ -22,7 +22,10 @@ export function publishOnLoopback(at: EndpointView, container: Container): Actio
     return keepingData(
       at,
       'new container',
-      fix(`Create ${container.name} again: ${start.place.file} no longer opens that port`, composeUp(start)),
+      fix(
+        `Create ${container.name} again: ${start.place.file} no longer opens that port`,
+        composeUp(start, engine(at)),
+      ),
     );
   if (!start || !port || start.format !== 'compose') {
     return keepingData(
@@ -37,5 +40,9 @@ export function publishOnLoopback(at: EndpointView, container: Container): Actio
     );
   }
   const title = `Publish port ${port.outside} of ${start.name} on 127.0.0.1 only`;
-  return keepingData(at, 'new container', change(title, port.place, publishedLocally(start, port), composeUp(start)));
+  return keepingData(
+    at,
+    'new container',
+    change(title, port.place, publishedLocally(start, port), composeUp(start, engine(at))),
+  );
 }

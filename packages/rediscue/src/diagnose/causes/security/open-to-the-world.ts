@@ -5,12 +5,12 @@ import { editDeclared, sourceText } from '../declared/places.ts';
 import { earnestly, earnestServers, isForTrial, isOwn } from '../declared/purpose.ts';
 import { imageFamily, isWhole } from '../declared/server.ts';
 import { defineCause, type EndpointView, type ProgramView } from '../define.ts';
-import { exampleContainer } from '../example-parts.ts';
+import { containers, exampleContainer } from '../example-parts.ts';
 import type { EndpointExample } from '../examples.ts';
 import { type Action, change, changeSettings, declaredStart, fix, newPassword, setPassword } from '../fixes/index.ts';
-import { isSentinel, runningContainer } from '../live/index.ts';
+import { isSentinel } from '../live/index.ts';
 import { declaredExposure } from './declared-exposure.ts';
-import { exposure, usedAddress } from './exposure.ts';
+import { exposure, ignoresProtectedMode, isolatedContainer, usedAddress } from './exposure.ts';
 import { publishOnLoopback } from './loopback-port.ts';
 
 const open: EndpointExample = {
@@ -35,7 +35,8 @@ export default defineCause({
   detection:
     'PING works without a login, and other machines can reach the server: it answers on a network address, ' +
     '`bind` and a disabled protected mode allow it, or its container publishes the port. A server on ' +
-    'loopback, or in protected mode, is not open.',
+    'loopback, in protected mode (before Redis 7: and without `bind`), or only for clients with a certificate is ' +
+    'not open.',
   advice:
     'Set a password on the server and in the application. Until then, turn on protected mode: it allows ' +
     'connections over loopback only.',
@@ -43,7 +44,7 @@ export default defineCause({
   needs: ['auth'],
   explains: ['security/published-on-all-interfaces', 'security/default-user-all-powerful'],
   detect: (at) => {
-    if (!at.get('auth')?.openWithoutLogin || isSentinel(at)) return null;
+    if (!at.get('auth')?.openWithoutLogin || isSentinel(at) || needsCertificate((name) => at.config(name))) return null;
     // A replica or node that another server announced is reported with its own target, and a Sentinel group once.
     if (!at.isEntry && at.get('learned')?.as !== 'primary') return null;
     const exposed = exposure(at);
@@ -164,6 +165,28 @@ export default defineCause({
         },
         at: 'k8s/redis.yaml:24',
       },
+      {
+        name: 'Redis 6 with `bind`, in protected mode',
+        facts: {
+          ...open,
+          ...onLoopback,
+          info: { value: { redis_version: '6.2.6' } },
+          config: { value: { values: { 'protected-mode': 'yes', bind: '0.0.0.0' } } },
+        },
+      },
+      {
+        name: 'a container on the network of its host',
+        facts: {
+          ...open,
+          containers: containers(exampleContainer({ published: [], networks: [{ name: 'host', address: null }] })),
+        },
+      },
+      {
+        name: 'a configuration with one network address',
+        files: { 'redis.conf': 'bind 127.0.0.1 10.0.0.5\nprotected-mode no\nport 6379\n' },
+        at: 'redis.conf:2',
+        says: 'bound to 10.0.0.5',
+      },
     ],
     good: [
       {
@@ -255,16 +278,24 @@ export default defineCause({
           ...compose({ redis: 'command: redis-server /etc/redis.conf\nvolumes: ["./redis.conf:/etc/redis.conf"]' }),
         },
       },
+      {
+        name: 'clients need a certificate',
+        facts: { ...open, config: { value: { values: { port: '0', 'tls-port': '6379', 'tls-auth-clients': 'yes' } } } },
+      },
     ],
   },
 });
 
+/** Its only port is for TLS, and lets nobody in without a client certificate. */
+const needsCertificate = (setting: (name: string) => string | undefined): boolean =>
+  setting('port') === '0' && Number(setting('tls-port')) > 0 && (setting('tls-auth-clients') ?? 'yes') === 'yes';
+
 /** Shuts other machines out, where the application does not come from one. */
 function closed(at: EndpointView): Action[] {
   // To a container even its own host is another machine.
-  const container = runningContainer(at);
+  const container = isolatedContainer(at);
   if (container) return [publishOnLoopback(at, container)];
-  if (!isOwnMachine(usedAddress(at) ?? '')) return [];
+  if (!isOwnMachine(usedAddress(at) ?? '') || ignoresProtectedMode(at)) return [];
   // The same goes for a container that can't be seen from here: protected mode would lock the app out.
   if (!at.get('process') && (at.get('listeners') || declaredStart(at)?.runs === 'container')) return [];
   return changeSettings(at, { 'protected-mode': 'yes' }, { title: 'Allow connections from this machine only' });
@@ -277,6 +308,7 @@ function closed(at: EndpointView): Action[] {
 function isOpenInFiles(server: ProgramView): boolean {
   if (
     !isWhole(server) ||
+    needsCertificate((name) => server.setting(name)) ||
     server.server?.settings.some(({ name }) => name === 'aclfile' || name === 'user' || name === 'requirepass')
   )
     return false;

@@ -41,11 +41,12 @@ export default defineCause({
       ),
     };
   },
-  inFiles: inConnections(({ target, consumer: { name }, program, server, address }) => {
+  inFiles: inConnections(({ target, consumer: { name, client }, program, server, address }) => {
     const { declared } = target;
     if (
       !declared ||
       declared.tls ||
+      client?.mayUseTls ||
       declared.kind !== 'server' ||
       !address ||
       server !== null ||
@@ -122,6 +123,15 @@ export default defineCause({
       {
         name: 'a name for documentation',
         files: { '.env': 'REDIS_URL=redis://:u8Zr2Kq0pLw5@redis.example.com:6379\n' },
+      },
+      {
+        name: 'the code may turn on TLS',
+        files: {
+          '.env': 'REDIS_HOST=cache.shop.io\nREDIS_PASSWORD=Qm4Tz81xVb7s\n',
+          'app.js':
+            "const Redis = require('ioredis');\nnew Redis({ host: process.env.REDIS_HOST, " +
+            "password: process.env.REDIS_PASSWORD, tls: process.env.NODE_ENV === 'production' ? {} : undefined });\n",
+        },
       },
     ],
   },
