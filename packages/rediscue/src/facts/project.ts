@@ -204,7 +204,13 @@ export const ConsumerFact = z.object({
       overruledBy: FilePlace.optional(),
       /** The user that it logs in as may use nothing of these; without any, the server has no such user. */
       lacks: z
-        .object({ user: z.string(), rights: z.array(z.enum(['commands', 'keys', 'channels'])), place: FilePlace })
+        .object({
+          user: z.string(),
+          rights: z.array(z.enum(['commands', 'keys', 'channels'])),
+          place: FilePlace,
+          /** Its rules that take all of something away, such as `-@all`, in their order. */
+          resets: z.array(z.string()).optional(),
+        })
         .optional(),
       /** Its code publishes messages, or waits for them. */
       usesChannels: z.literal(true).optional(),

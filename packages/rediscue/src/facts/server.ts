@@ -50,6 +50,8 @@ export const AclFact = z.object({
       channels: z.string(),
       /** Databases that the user may use, where the server has rules for them. */
       databases: z.string().optional(),
+      /** Further sets of rules. A command runs if any one set allows all of it. */
+      selectors: z.array(z.object({ commands: z.string(), keys: z.string(), channels: z.string() })).optional(),
     }),
   ),
   users: asked(

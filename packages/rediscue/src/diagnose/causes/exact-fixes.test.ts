@@ -177,3 +177,9 @@ test('only the database that was emptied is restored if others have data', () =>
   const [fix] = reportedFixes(finding?.found.remedies ?? []);
   expect(fix?.commands.join('\n')).toContain('--before-command FLUSHDB --db 3 --to');
 });
+
+test('new rights come after the rules that take them away', async () => {
+  const server = compose(['image: redis:7.2', 'command: redis-server /etc/redis.conf', mounted]);
+  const texts = { 'compose.yaml': server, 'redis.conf': 'user default on >u8Zr2Kq0pLw5 ~* resetchannels -@all\n' };
+  expect((await fixed(texts, 'auth/command-denied'))['redis.conf']).toContain('-@all +@all');
+});

@@ -13,6 +13,8 @@ export interface AclRules {
   channels: string;
   /** `alldbs`, or the databases that the user may use; only Valkey 9.1 and later say so. */
   databases?: string;
+  /** Further sets of rules, since 7.0. A command runs if any one set allows all of it. */
+  selectors?: Pick<AclRules, 'commands' | 'keys' | 'channels'>[];
 }
 
 /** A user may have hundreds of commands and patterns, and a rule that is cut off would change the verdict. */
@@ -24,17 +26,22 @@ export function parseAclGetUser(reply: Reply): AclRules | null | undefined {
   const named = fields(reply);
   const flags = list(named?.get('flags'))?.map(text);
   if (named === undefined || flags === undefined) return undefined;
-  const channels = patterns(named.get('channels'), '&');
+  const selectors = (list(named.get('selectors')) ?? []).map((each) => rightsIn(fields(each)));
   const databases = patterns(named.get('databases'), '');
   return {
     enabled: flags.includes('on'),
     noPassword: flags.includes('nopass'),
-    commands: clip(text(named.get('commands')) ?? '', maxRulesLength),
-    keys: patterns(named.get('keys'), '~') ?? '',
-    channels: channels ?? '&*',
+    ...rightsIn(named),
+    ...(selectors.length > 0 && { selectors }),
     ...(databases !== undefined && { databases }),
   };
 }
+
+const rightsIn = (named: ReturnType<typeof fields>) => ({
+  commands: clip(text(named?.get('commands')) ?? '', maxRulesLength),
+  keys: patterns(named?.get('keys'), '~') ?? '',
+  channels: patterns(named?.get('channels'), '&') ?? '&*',
+});
 
 /** 6.x gives a list of patterns without their sign, 7.0 and newer one text with it. */
 function patterns(reply: Reply | undefined, sign: string): string | undefined {

@@ -31,7 +31,7 @@ function matches(pattern: string, text: string): boolean | null {
  * Whether these rules allow a command, for example `-@all +get`. Null when that depends on the members of a category,
  * and the command's `categories` are unknown.
  */
-export function commandAllowed(rules: string, command: string, categories?: readonly string[]): boolean | null {
+function commandAllowed(rules: string, command: string, categories?: readonly string[]): boolean | null {
   const wanted = command.toLowerCase();
   const container = wanted.split('|')[0];
   let allowed: boolean | null = false;
@@ -57,7 +57,9 @@ function nameAllowed(rules: string, name: string): boolean | null {
     if (!parts) continue;
     const fits = matches(parts[2] ?? '', name);
     const partly = parts[1] !== undefined && parts[1].length < 3;
-    if (fits === true && !partly) return true;
+    // PSUBSCRIBE needs its very pattern. But a star may also stand for a hidden token.
+    const mayBePattern = rule.startsWith('&') && name.includes('*') && rule !== '&*' && rule !== `&${name}`;
+    if (fits === true && !partly && !mayBePattern) return true;
     if (fits !== false) undecided = true;
   }
   return undecided ? null : false;
@@ -75,20 +77,28 @@ const freshSeconds = 300;
 /** The user that the application logs in as. */
 export const userOf = (at: EndpointView): string => at.target.declared?.username ?? 'default';
 
+type Reason = 'command' | 'key' | 'channel';
+
+/** Whether the user's rules or one of its selectors allow this now; null if that can't be judged. */
+export function isAllowed({ self, categories }: FactData<'acl'>, reason: Reason, object: string): boolean | null {
+  if (self.state !== 'ok') return null;
+  const answers = [self.value, ...(self.value.selectors ?? [])].map(({ commands, keys, channels }, index) => {
+    if (reason === 'command') return commandAllowed(commands, object, categories[object.toLowerCase()]);
+    const fits = nameAllowed(reason === 'key' ? keys : channels, object);
+    // The names of a selector count only for its own commands, and the refused command is unknown.
+    return fits && index > 0 && commands !== '+@all' ? null : fits;
+  });
+  return answers.includes(true) || (answers.includes(null) ? null : false);
+}
+
 /** Recent denials of the application's own user that would happen again, the newest first. */
-export function denials(at: EndpointView, reason: 'command' | 'key' | 'channel'): Denial[] {
+export function denials(at: EndpointView, reason: Reason): Denial[] {
   const acl = at.get('acl');
   if (acl?.log.state !== 'ok') return [];
-  const rules = acl.self.state === 'ok' ? acl.self.value : null;
-  const allowed = (object: string): boolean | null => {
-    if (!rules) return null;
-    if (reason === 'command') return commandAllowed(rules.commands, object, acl.categories[object.toLowerCase()]);
-    return nameAllowed(reason === 'key' ? rules.keys : rules.channels, object);
-  };
   return acl.log.value
     .filter((entry) => entry.reason === reason && entry.username === userOf(at) && entry.ageSeconds <= recentSeconds)
     .filter((entry) => {
-      const now = allowed(entry.object);
+      const now = isAllowed(acl, reason, entry.object);
       return now === false || (now === null && entry.ageSeconds <= freshSeconds);
     })
     .toSorted((a, b) => a.ageSeconds - b.ageSeconds);

@@ -65,6 +65,32 @@ export default defineCause({
           },
         },
       },
+      {
+        name: 'PSUBSCRIBE with a narrower pattern than the rule',
+        offers: '&chat:1:*',
+        facts: {
+          target: { username: 'app' },
+          acl: {
+            self: {
+              state: 'ok',
+              value: { enabled: true, noPassword: false, commands: '+@all', keys: '~*', channels: '&chat:*' },
+            },
+            log: {
+              state: 'ok',
+              value: [
+                {
+                  count: 2,
+                  reason: 'channel',
+                  object: 'chat:1:*',
+                  username: 'app',
+                  ageSeconds: 9,
+                  client: '[::1]:5100',
+                },
+              ],
+            },
+          },
+        },
+      },
     ],
     good: [
       {

@@ -112,7 +112,7 @@ export default defineCause({
             categories: { incr: ['@write'], lpush: ['@write'] },
           },
         },
-        offers: '+@write',
+        offers: '"+@write","-flushall"',
       },
       {
         name: 'an administrator command that was refused again and again',
@@ -334,6 +334,26 @@ export default defineCause({
                 },
               ],
             },
+          },
+        },
+      },
+      {
+        name: 'a selector allows the command now',
+        facts: {
+          target: { username: 'app' },
+          acl: {
+            self: {
+              state: 'ok',
+              value: {
+                enabled: true,
+                noPassword: false,
+                commands: '+@all -lpush',
+                keys: '',
+                channels: '',
+                selectors: [{ commands: '+@all', keys: '~app:*', channels: '' }],
+              },
+            },
+            log: { state: 'ok', value: [deniedOften('lpush')] },
           },
         },
       },

@@ -12,6 +12,9 @@ const administration: ReadonlySet<string> = new Set(
   ).split(' '),
 );
 
+/** `@write` includes these, which empty a database or send its keys away. */
+const destructive = ['flushall', 'flushdb', 'swapdb', 'migrate'];
+
 const aboutCommand = /run the '([^']+)' command/;
 
 /**
@@ -97,6 +100,7 @@ export function deniedByRights(at: EndpointView): CauseFinding | null {
   const powerful = commands.filter((command) => administration.has(command));
   const harmless = commands.filter((command) => !powerful.includes(command));
   const allowed = lacksWrites(at, harmless) && write !== null ? ['@write'] : harmless;
+  const withheld = allowed.includes('@write') ? destructive.filter((each) => !commands.includes(each)) : [];
   const denied = {
     select:
       `User ${user} may not run SELECT on ${at.subject}, so the application cannot use database ` +
@@ -119,11 +123,10 @@ export function deniedByRights(at: EndpointView): CauseFinding | null {
     evidence: by,
     remedies: [
       harmless.length !== 0 &&
-        allow(
-          at,
-          allowed.join(', '),
-          allowed.map((command) => `+${command}`),
-        ),
+        allow(at, allowed.join(', '), [
+          ...allowed.map((command) => `+${command}`),
+          ...withheld.map((command) => `-${command}`),
+        ]),
       powerful.length !== 0 && fix(`Leave ${powerful.join(', ')} to an administrator`),
     ],
   };

@@ -46,13 +46,18 @@ function blindCheck(
   return probe ? { by: 'port', words: [], place: probe.place } : null;
 }
 
-const givesPassword = (command: readonly string[]): boolean =>
-  /\s(-a|--pass|--askpass|-u|--user)\b|REDISCLI_AUTH/.test(command.join(' '));
+const givesPassword = (command: readonly string[], server?: ProgramView | null): boolean =>
+  /\s(-a|--pass|--askpass|-u|--user)\b|(REDIS|VALKEY)CLI_AUTH/.test(
+    [...command, ...(server?.variables ?? []).map(({ name }) => name)].join(' '),
+  );
 
 /** The error that the server answers now, although `redis-cli ping` exits with 0. */
-function refusal(at: EndpointView, command: readonly string[]): string | null {
+function refusal(at: EndpointView, { healthCommand, healthLast, service }: Container): string | null {
   const speak = at.get('speak')?.error;
-  if (speak === 'NOAUTH' && !givesPassword(command)) return 'NOAUTH';
+  // The password may be in the environment of the container.
+  const logsIn =
+    healthLast?.output.includes('PONG') || givesPassword(healthCommand, composeService(at.target.project, service));
+  if (speak === 'NOAUTH' && !logsIn) return 'NOAUTH';
   if (speak && ['LOADING', 'MISCONF', 'MASTERDOWN', 'BUSY'].includes(speak)) return speak;
   const write = at.get('write')?.error;
   return write && ['OOM', 'MISCONF', 'NOREPLICAS', 'CLUSTERDOWN'].includes(write) ? write : null;
@@ -93,7 +98,7 @@ export default defineCause({
         !isBlind(each.healthCommand)
       )
         return null;
-      const refused = refusal(at, each.healthCommand);
+      const refused = refusal(at, each);
       if (refused === null) return null;
       return {
         which: each.service ?? each.name,
@@ -115,11 +120,7 @@ export default defineCause({
     const checks = declaredServers(project).flatMap((server) => {
       const check = isContainer(server) && !isThrowaway(server) ? blindCheck(server, project) : null;
       if (check === null) return [];
-      const isRefused =
-        check.by === 'status' &&
-        wantsPassword(server) &&
-        !givesPassword(check.words) &&
-        !server.variables.some(({ name }) => name === 'REDISCLI_AUTH');
+      const isRefused = check.by === 'status' && wantsPassword(server) && !givesPassword(check.words, server);
       const how =
         check.by === 'port'
           ? 'tests only whether the port is open, so it also passes when Redis refuses all commands'
@@ -242,6 +243,17 @@ export default defineCause({
         files: {
           'docker-compose.yml':
             'services:\n  app:\n    image: shop:1\n    healthcheck:\n      test: ["CMD-SHELL", "nc -z redis 6379"]\n',
+        },
+      },
+      {
+        name: 'the check gets PONG, with a password from its environment',
+        facts: {
+          containers: containers(
+            exampleContainer({
+              healthCommand: ['CMD', 'redis-cli', 'ping'],
+              healthLast: { exitCode: 0, output: 'PONG' },
+            }),
+          ),
         },
       },
     ],

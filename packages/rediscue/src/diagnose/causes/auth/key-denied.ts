@@ -30,7 +30,7 @@ export default defineCause({
     const write = at.get('write');
     const noKeys =
       self?.state === 'ok' &&
-      self.value.keys.trim() === '' &&
+      [self.value, ...(self.value.selectors ?? [])].every(({ keys }) => keys.trim() === '') &&
       write?.error === 'NOPERM' &&
       aboutKey.test(write.reply ?? '');
     if (refused.length === 0 && !noKeys) return null;
@@ -165,6 +165,25 @@ export default defineCause({
               ],
             },
           },
+        },
+      },
+      {
+        name: 'all key patterns are in selectors',
+        facts: {
+          acl: {
+            self: {
+              state: 'ok',
+              value: {
+                enabled: true,
+                noPassword: false,
+                commands: '+@all -lpush',
+                keys: '',
+                channels: '',
+                selectors: [{ commands: '+@all', keys: '~app:*', channels: '' }],
+              },
+            },
+          },
+          write: { state: 'refused', step: 'set', error: 'NOPERM', reply: 'NOPERM No permissions to access a key' },
         },
       },
     ],

@@ -3,7 +3,7 @@ import { eventText, isOld } from '../app/health-checks.ts';
 import type { CauseFinding, EndpointView } from '../define.ts';
 import { edit, fix, keepingData } from '../fixes/index.ts';
 import { hurt } from '../live/index.ts';
-import { commandAllowed, userOf } from './acl-rules.ts';
+import { isAllowed, userOf } from './acl-rules.ts';
 
 /** A command that the server refused to the application, by the application's own log. */
 export interface LoggedCommand {
@@ -33,9 +33,7 @@ export const loggedDenials = (at: EndpointView): LoggedCommand[] =>
   commandsIn(at, 'denied').filter(({ command }) => {
     if (command === 'info' && at.value('info') !== undefined) return false;
     const acl = at.get('acl');
-    return acl?.self.state === 'ok'
-      ? commandAllowed(acl.self.value.commands, command, acl.categories[command]) !== true
-      : acl?.self.state === 'refused';
+    return acl?.self.state === 'ok' ? isAllowed(acl, 'command', command) !== true : acl?.self.state === 'refused';
   });
 
 /** `rename-command` has switched a command off, or given it another name, and the application uses it. */

@@ -146,9 +146,7 @@ export default defineCause({
     const source = sourceOfReplica(replica);
     if (!source || !isWhole(replica) || !isOwn(project, replica)) return null;
     const primary = declaredAt(project, replica, source.host, Number(source.port));
-    const isGiven = ['masterauth', 'primaryauth', 'masteruser', 'primaryuser'].some(
-      (name) => replica.setting(name) !== undefined,
-    );
+    const isGiven = ['masterauth', 'primaryauth'].some((name) => replica.setting(name) !== undefined);
     if (!primary || primary === replica || passwordOf(primary) === null || isGiven) return null;
     return {
       summary:
@@ -237,6 +235,15 @@ export default defineCause({
           'conf/redis-replica.conf': 'port 6380\nreplicaof 127.0.0.1 6379\n',
         },
         at: 'conf/redis-replica.conf:2',
+      },
+      {
+        name: 'a user without its password',
+        files: {
+          'compose.yaml':
+            'services:\n  a: { image: redis, command: redis-server --requirepass u8Zr2Kq0pLw5 }\n' +
+            '  b: { image: redis, command: redis-server --replicaof a 6379 --masteruser default }\n',
+        },
+        at: 'compose.yaml:3',
       },
     ],
     good: [

@@ -23,15 +23,20 @@ export const lacksRight = (right: Right) =>
     const what = { commands: 'run any command', keys: 'use any key', channels: 'use any Pub/Sub channel' }[right];
     const uses = right === 'channels' ? ', but the application publishes or subscribes' : '';
     const allowed = rules[right];
+    // Rules count from left to right, so a later `-@all` would undo the new ones.
+    const reset = lacks.resets?.at(-1);
     return {
       which: user,
       summary: `The user \`${user}\` of \`${server.name}\` may not ${what}${uses}: its rules allow none.`,
       why: `the rules of ${user} allow no ${right}`,
       evidence: ['target', programs(server)],
       where: [place, placeOf(target, 'username')],
-      remedies: change(`Add \`${allowed}\` to the rules of \`${user}\``, place, {
-        find: `user ${user} `,
-        replace: `user ${user} ${allowed} `,
-      }),
+      remedies: change(
+        `Add \`${allowed}\` to the rules of \`${user}\``,
+        place,
+        reset
+          ? { find: ` ${reset}`, replace: ` ${reset} ${allowed}` }
+          : { find: `user ${user} `, replace: `user ${user} ${allowed} ` },
+      ),
     };
   });

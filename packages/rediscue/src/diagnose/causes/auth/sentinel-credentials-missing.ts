@@ -22,8 +22,9 @@ const answersWithError = (primary: MonitoredPrimary): boolean => primary.lastErr
  * primary that is really down.
  */
 const hasLink = (primary: MonitoredPrimary): boolean => !primary.flags.includes('disconnected');
-/** If the disk is full, even a PING after a login is answered with an error. */
-const isUnableToSave = (at: EndpointView | undefined): boolean => at?.get('write')?.error === 'MISCONF';
+/** If the disk is full or a script runs, even a PING after a login is answered with an error. */
+const refusesPing = (at: EndpointView | undefined): boolean =>
+  ['MISCONF', 'BUSY'].includes(at?.get('write')?.error ?? '');
 const reportsAuthError = (primary: MonitoredPrimary): boolean =>
   /NOAUTH|WRONGPASS|NOPERM/.test(primary.lastErrorReply ?? '');
 
@@ -38,7 +39,9 @@ function endpointOf(target: TargetView, primary: MonitoredPrimary): EndpointView
  */
 const doubting = (target: TargetView, name: string): EndpointView[] =>
   target.endpoints.filter((each) =>
-    each.value('sentinel')?.primaries.some((primary) => primary.name === name && isFlaggedDown(primary)),
+    each
+      .value('sentinel')
+      ?.primaries.some((primary) => primary.name === name && (isFlaggedDown(primary) || answersWithError(primary))),
   );
 
 const entry = (over: Partial<MonitoredPrimary>): EndpointExample => ({
@@ -84,7 +87,7 @@ export default defineCause({
         if (
           // It may have forgotten for a moment that the primary is down, as when it connects again.
           !(isFlaggedDown(primary) || answersWithError(primary)) ||
-          isUnableToSave(at) ||
+          refusesPing(at) ||
           !(
             reportsAuthError(primary) ||
             (at?.get('speak')?.state === 'resp' && needsPassword(at) && (answersWithError(primary) || hasLink(primary)))
@@ -195,6 +198,16 @@ export default defineCause({
         },
         at: 'sentinel.conf:2',
       },
+      {
+        name: 'Sentinel gets errors, and has not marked the primary yet',
+        offers: 'auth-pass',
+        facts: {
+          endpoints: {
+            'sentinel.example:26379': entry({ lastErrorReply: 'PING is answered with an error' }),
+            '192.0.2.10:6379': learnedPrimary,
+          },
+        },
+      },
     ],
     good: [
       {
@@ -273,6 +286,15 @@ export default defineCause({
         files: {
           'redis.conf': 'port 6379\nrequirepass u8Zr2Kq0pLw5\n',
           'sentinel.conf': 'port 26379\nsentinel monitor main 10.0.3.7 6379 2\n',
+        },
+      },
+      {
+        name: 'a script keeps the primary busy',
+        facts: {
+          endpoints: {
+            'sentinel.example:26379': entry({ flags: ['s_down', 'master'] }),
+            '192.0.2.10:6379': { ...learnedPrimary, write: { state: 'refused', step: 'set', error: 'BUSY' } },
+          },
         },
       },
     ],

@@ -26,10 +26,8 @@ export default defineCause({
   needs: ['auth'],
   detect: (at) => {
     const seen = seenUser(at);
-    const outcome = at.get('auth')?.outcome;
-    if ((outcome !== 'rejected' && outcome !== 'missing') || !seen?.exists || seen.enabled) return null;
     // If no password is configured and the default user is disabled, the real problem is the missing credentials.
-    if (outcome === 'missing') return null;
+    if (at.get('auth')?.outcome !== 'rejected' || !seen?.exists || seen.enabled) return null;
     const user = userOf(at);
     return {
       ...inSettings(at, 'username'),

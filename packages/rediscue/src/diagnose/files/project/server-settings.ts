@@ -129,7 +129,8 @@ export function compareLogin(
   const takes = takesPassword(found.rules, password ?? '');
   if (!isSwitchedOn(found.rules)) return unknown;
   const rights = found.place.file === acl?.file || conf.lines('user').length > 0 ? missingRights(found.rules) : [];
-  const lacks = rights.length > 0 ? { lacks: { user, rights, place: found.place } } : {};
+  const resets = found.rules.filter((rule) => /^(?:reset(?:keys|channels)?|-@all|nocommands)$/i.test(rule));
+  const lacks = rights.length > 0 ? { lacks: { user, rights, place: found.place, resets } } : {};
   if (takes === null) return { ...unknown, ...lacks };
   if (!password) return { password: 'none-given' };
   if (takes) return { password: 'same', ...lacks };
