@@ -49,6 +49,8 @@ export const TargetFact = z.object({
       urlVariable: z.object({ name: z.string(), place: FilePlace.nullable(), except: z.array(z.string()) }).optional(),
       /** For an address followed by options (`host:6379,ssl=true`): the TLS option as written, or null without one. */
       tlsOption: z.string().nullable().optional(),
+      /** The URL has a `?` with options, which the target's name leaves out. */
+      hasQuery: z.literal(true).optional(),
     }),
   ),
   /** Why the declaration cannot be one, or is not what was meant. */
@@ -86,7 +88,7 @@ export const TargetFact = z.object({
       client: z.object({ library: z.string(), place: FilePlace, mayChange: z.boolean() }).optional(),
     }),
   ),
-  clientCertificate: z.object({ given: z.boolean(), file: z.string().nullable() }),
+  clientCertificate: z.object({ given: z.boolean(), file: z.string().nullable(), keyFile: z.string().optional() }),
   authority: z.object({ given: z.boolean(), file: z.string().nullable() }),
   /** The password is a token from this source, as a noun phrase. */
   passwordFrom: z.string().optional(),

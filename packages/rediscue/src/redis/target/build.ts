@@ -112,7 +112,12 @@ export function buildTarget(parts: Parts): Target {
     readOnly: parts.readOnly,
     sources: parts.sources,
     problems: parts.problems,
-    clientCertificate: { given: tls !== null && tls.certificateFile !== null, file: tls?.certificateFile ?? null },
+    clientCertificate: {
+      given: tls !== null && tls.certificateFile !== null,
+      file: tls?.certificateFile ?? null,
+      // A key that was given in place of its file has no extension, and must not be recorded.
+      ...(tls?.keyFile && /\.\w+$/.test(tls.keyFile) && { keyFile: tls.keyFile }),
+    },
     authority: {
       given: tls !== null && (tls.authorityFile ?? tls.extraAuthorityFile) !== null,
       file: tls?.authorityFile ?? tls?.extraAuthorityFile ?? null,

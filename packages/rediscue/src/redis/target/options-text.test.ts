@@ -48,7 +48,7 @@ describe('an address with options, as .NET clients write it', () => {
   test.each(['a:1,b:2', 'sentinel://a,b/main', 'redis://cache:6379/0?ssl=true', 'cache:6379'])(
     'is no such text: %s',
     (text) => {
-      expect(read(text).fact.sources).toEqual([source]);
+      expect(read(text).fact.sources).toEqual([{ ...source, hasQuery: text.includes('?') || undefined }]);
     },
   );
 });

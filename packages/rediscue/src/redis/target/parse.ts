@@ -61,6 +61,7 @@ export function readParts(raw: string, source: Source, environment: Environment)
   }
   const parts: Parts = {
     ...base,
+    ...(cut.query && { sources: [{ ...source, hasQuery: true }] }),
     scheme,
     ...where,
     primaryName: where.primaryName ?? options.primaryName,

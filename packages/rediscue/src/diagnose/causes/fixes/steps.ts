@@ -148,11 +148,16 @@ export function serverAt(at: EndpointView, as: 'application' | 'admin' = 'applic
   const container = containersOf(at).find((each) => each.pod !== null && each.state === 'running')?.pod;
   const inPod = at.get('kubernetes')?.pods.find(({ port }) => port !== null);
   const pod = container && inPod?.port != null ? container : null;
+  const { file, keyFile } = declared?.clientCertificate ?? {};
+  // A pod doesn't have the files of this machine.
+  const certificate = file && keyFile && !pod ? { options: ['--cert', file, '--key', keyFile] } : {};
   return {
     host: reached?.address ?? host,
     port: (pod && inPod?.port) ?? reached?.port ?? portOf(at) ?? 0,
     path,
-    tls: declared?.tls ? { authority: declared.authority.file, serverName: reached ? host : null } : null,
+    tls: declared?.tls
+      ? { authority: declared.authority.file, serverName: reached ? host : null, ...certificate }
+      : null,
     user: as === 'admin' ? null : user,
     password: isOpen ? 'none' : own,
     pod,

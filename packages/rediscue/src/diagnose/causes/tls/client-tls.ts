@@ -111,14 +111,12 @@ export function trustAuthority(at: EndpointView): Action {
     );
   // Clients of Python read it in the URL, and Celery takes no URL of TLS without the first of the two.
   const address = target.name.slice(target.name.lastIndexOf('@') + 1).replace(/^\w+:\/\//, '');
+  const added = `?${client?.library === 'celery' ? 'ssl_cert_reqs=required&' : ''}ssl_ca_certs=${file}`;
+  const exact = sourceOfPart(target)?.hasQuery
+    ? { from: `${address}?`, to: `${address}${added}&` }
+    : { from: address, to: address + added };
   if (client && advice?.authority === 'ssl_ca_certs' && sourceOfPart(target)?.part === undefined)
-    return after(
-      steps,
-      correct(target, `${first}: add it to the URL`, {
-        from: address,
-        to: `${address}?${client.library === 'celery' ? 'ssl_cert_reqs=required&' : ''}ssl_ca_certs=${file}`,
-      }),
-    );
+    return after(steps, correct(target, `${first}: add it to the URL`, exact));
   const option = advice === null ? '' : `. In code, \`${advice.authority}\` does the same`;
   return fix(`${first}${option}`, trustSteps(at));
 }
@@ -126,21 +124,22 @@ export function trustAuthority(at: EndpointView): Action {
 /** A client that the server's own files let in, where they are on this machine. */
 export const onThisMachine = (step: Step, ...options: string[]): Step =>
   step.do === 'command' && step.server.tls
-    ? { ...step, server: { ...step.server, tls: { ...step.server.tls, options } } }
+    ? {
+        ...step,
+        server: {
+          ...step.server,
+          tls: { ...step.server.tls, options: [...(step.server.tls.options ?? []), ...options] },
+        },
+      }
     : step;
 
-/** New files in the place of the old ones: the server loads them without a restart, once they are named again. */
+/** New files in the place of the old ones. Naming one again loads both, and Redis 6 takes only one setting at once. */
 export function renewCertificate(at: EndpointView, title: string): Action[] {
   const [certificate, key] = [tlsFileOf(at, 'tls-cert-file'), tlsFileOf(at, 'tls-key-file')];
   const load =
     certificate === null || key === null
       ? []
-      : [
-          onThisMachine(
-            administer(at, 'CONFIG', 'SET', 'tls-cert-file', certificate, 'tls-key-file', key),
-            '--insecure',
-          ),
-        ];
+      : [onThisMachine(administer(at, 'CONFIG', 'SET', 'tls-cert-file', certificate), '--insecure')];
   return [
     fix(load.length > 0 ? `${title}: put the new files at ${certificate} and ${key}` : title),
     ...(load.length > 0 ? [fix('Then load them without a restart', load)] : []),

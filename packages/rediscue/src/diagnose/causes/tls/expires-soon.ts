@@ -1,5 +1,8 @@
+import { dayMs } from '../../../common/duration.ts';
+import { plural } from '../../../common/plural.ts';
 import { defineCause } from '../define.ts';
 import { certificate, tls } from '../example-parts.ts';
+import { exampleNow } from '../examples.ts';
 import { thresholds } from '../thresholds.ts';
 import { dayOf, daysUntil, ownHandshake } from './certificate.ts';
 import { renewCertificate } from './client-tls.ts';
@@ -19,7 +22,7 @@ export default defineCause({
     const days = daysUntil(at, end);
     if (!(days >= 0 && days < thresholds.certificateDays)) return null;
     return {
-      summary: `The certificate of ${at.subject} expires on ${dayOf(end)}, in ${Math.floor(days)} days.`,
+      summary: `The certificate of ${at.subject} expires on ${dayOf(end)}, in ${plural(Math.floor(days), 'day')}.`,
       evidence: 'tls',
       remedies: renewCertificate(at, 'Renew the certificate'),
     };
@@ -31,6 +34,18 @@ export default defineCause({
         facts: {
           target: { tls: true },
           tls: tls({ certificate: certificate({ validTo: '2026-11-30T12:00:00.000Z' }) }),
+        },
+      },
+      {
+        name: 'the command for the server needs the client certificate',
+        says: 'in 1 day.',
+        offers: '/app.key',
+        facts: {
+          target: { tls: true, clientCertificate: { given: true, file: '/app.pem', keyFile: '/app.key' } },
+          config: { value: { values: { 'tls-cert-file': '/redis.pem', 'tls-key-file': '/redis.key' } } },
+          tls: tls({
+            certificate: certificate({ validTo: new Date(Date.parse(exampleNow) + 1.5 * dayMs).toISOString() }),
+          }),
         },
       },
     ],

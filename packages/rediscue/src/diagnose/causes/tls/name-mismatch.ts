@@ -27,7 +27,7 @@ export default defineCause({
     if (!tls?.nameMismatch || tls.verificationOff || isUntrusted(tls)) return null;
     const held = (tls.certificate?.altNames ?? []).map(bare);
     const names = held.length > 0 ? held.join(', ') : tls.certificate?.subject;
-    const exact = held.filter((name) => !name.startsWith('*'));
+    const exact = (tls.certificate?.altNames ?? []).filter((name) => /^(DNS|IP Address|IP):[^*]/.test(name)).map(bare);
     const usable = isOwnMachine(hostOf(at)) && exact.includes('localhost') ? 'localhost' : exact[0];
     return {
       ...hurt(at, 'critical'),
@@ -35,7 +35,9 @@ export default defineCause({
       why: `the certificate does not contain ${hostOf(at)}`,
       evidence: 'tls',
       remedies: [
-        usable &&
+        // The application has no setting for an address that another server announces.
+        at.isEntry &&
+          usable &&
           correct(at.target, `Connect to ${usable}, which the certificate contains`, {
             part: 'host',
             from: hostOf(at),
@@ -63,6 +65,18 @@ export default defineCause({
         name: 'the certificate does not contain the address',
         facts: {
           endpoints: { '192.0.2.10:6379': { ...notSpoken, target: { tls: true }, tls: tls({ nameMismatch: true }) } },
+        },
+      },
+      {
+        name: 'its first name is a URI',
+        offers: 'Connect to cache.internal',
+        facts: {
+          ...notSpoken,
+          target: { tls: true },
+          tls: tls({
+            nameMismatch: true,
+            certificate: certificate({ altNames: ['URI:spiffe://shop/cache', 'DNS:cache.internal'] }),
+          }),
         },
       },
     ],
