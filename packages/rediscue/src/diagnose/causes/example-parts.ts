@@ -335,3 +335,10 @@ export const takenApart = (login: string, options: string, scheme = 'redis'): Re
     "const Redis = require('ioredis');\nconst url = new URL(process.env.REDIS_URL);\n" +
     `new Redis({ host: url.hostname, port: url.port, ${options} });\n`,
 });
+
+/** Seen from its own machine, a server in protected mode that others try to reach. */
+export const deniesOthers: EndpointExample = {
+  auth: { openWithoutLogin: true },
+  rates: { value: { delta: { rejected_connections: 4 } } },
+  config: { value: { values: { 'protected-mode': 'yes', bind: '* -::*' } } },
+};

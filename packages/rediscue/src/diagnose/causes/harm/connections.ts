@@ -1,10 +1,10 @@
 import { numberText } from '../../../common/number-text.ts';
-import { isLoopback } from '../../../common/own-machine.ts';
 import { plural } from '../../../common/plural.ts';
 import { isTooManyClients } from '../../../redis/errors/reply.ts';
 import type { EndpointView } from '../define.ts';
 import { call, fix } from '../fixes/index.ts';
 import { connectFailure, cutOff, eventAge, isSentinel } from '../live/index.ts';
+import { isProtected } from '../network/protection.ts';
 import { duringCheck, type HarmLine, isFew, whenText } from './line.ts';
 
 /** Something answers at the app's address, but no server behind it takes the app's commands. */
@@ -32,11 +32,6 @@ export function refusedConnections(at: EndpointView): HarmLine | null {
   const isOngoing = now > 0 || isTooManyClients(at.get('speak')?.reply ?? '');
   if (!isOngoing && isFew(at, count)) return null;
   const limit = at.infoNumber('maxclients');
-  const isLocalOnly = at
-    .config('bind')
-    ?.split(' ')
-    .every((host) => isLoopback(host.replace(/^-/, '')));
-  const isProtected = at.config('protected-mode') === 'yes' && at.get('auth')?.openWithoutLogin && !isLocalOnly;
   const what = count === 0 ? 'connections' : `${plural(count, 'connection')} ${whenText(at)}`;
   return {
     kind: 'connections-refused',
@@ -46,7 +41,7 @@ export function refusedConnections(at: EndpointView): HarmLine | null {
     summary:
       `${at.subject} refused ${what}.${isOngoing ? ' It still does.' : ''}` +
       (limit === undefined ? '' : ` Its limit is ${numberText(limit)} (maxclients).`) +
-      (isProtected ? ' Protected mode also refuses clients on other machines.' : ''),
+      (isProtected(at) ? ' Protected mode also refuses clients on other machines.' : ''),
     next: fix('See who holds connections', call(at, 'CLIENT', 'LIST')),
     evidence: ['speak', 'info', 'rates'],
   };

@@ -1,7 +1,8 @@
 import { defineCause, type EndpointView } from '../define.ts';
-import { answered, notSpoken, serverProcess } from '../example-parts.ts';
+import { answered, deniesOthers, notSpoken, serverProcess } from '../example-parts.ts';
 import { changeSettings, fix, type Step, through } from '../fixes/index.ts';
 import { directive, hurt, portOf } from '../live/index.ts';
+import { whyRefusing } from './protection.ts';
 
 /** Names the clients with the most connections, as far as our credentials can see them. */
 function holders(at: EndpointView): string {
@@ -49,7 +50,7 @@ export default defineCause({
     const refused =
       speak?.state === 'resp' &&
       /max number of (clients|cluster connections|clients \+ cluster connections) reached/i.test(speak.reply ?? '');
-    const rejecting = (at.rate('rejected_connections') ?? 0) > 0;
+    const rejecting = whyRefusing(at) === 'limit';
     const process = at.get('process');
     const starved =
       speak?.state === 'silent' &&
@@ -116,6 +117,7 @@ export default defineCause({
       },
     ],
     good: [
+      { name: 'protected mode refuses them', facts: deniesOthers },
       { name: 'connections were refused once, long ago', facts: { info: { value: { rejected_connections: '31' } } } },
       { name: 'many clients, but room for more', facts: { info: { value: { connected_clients: '9000' } } } },
     ],

@@ -53,7 +53,7 @@ export function namelessOnBridge(
 ): CauseFinding | null {
   const resolve = at.get('resolve');
   const shared = app.networks.filter((network) => server.networks.some(({ name }) => name === network));
-  if (resolve?.from === undefined || resolve.state === 'ok' || shared.length === 0) return null;
+  if (resolve?.from === undefined || ['ok', 'literal'].includes(resolve.state) || shared.length === 0) return null;
   if (!shared.every(isDefaultNetwork)) return null;
   const host = hostOf(at);
   const service = composeService(at.target.project, app.service);

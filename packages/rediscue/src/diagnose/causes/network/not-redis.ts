@@ -23,6 +23,8 @@ const names: Record<string, string> = {
 const passesOn = anyPattern(
   /^(haproxy|envoy|nginx|traefik|stunnel4?|ghostunnel|ssh|sshd|autossh|socat|kubectl)$/,
   /^(twemproxy|nutcracker|predixy|cloud_sql_proxy|tailscaled|systemd|xinetd|inetd)$/,
+  // Linux cuts a name after 15 characters.
+  /^(session-manager.*|toxiproxy.*|cloudflared|fly|flyctl|tsh|boundary|telepresence|k9s|oc|ngrok)$/,
 );
 
 /** The name of the process that listens, when it is known to be no Redis and to pass nothing on. */
@@ -148,6 +150,14 @@ export default defineCause({
       },
     ],
     good: [
+      {
+        name: 'a tunnel to a cloud is silent',
+        facts: {
+          ...notSpoken,
+          speak: { state: 'silent', reply: null, error: null, protocol: null, firstBytes: null },
+          process: serverProcess({ isServer: false, name: 'session-manager' }),
+        },
+      },
       {
         name: 'a stopped Redis is silent',
         facts: {

@@ -112,7 +112,7 @@ const script = (redis: string, app: string): Record<string, string> => ({
   'start.sh': `docker run -d --name shop-redis ${redis} redis:7.2\ndocker run --rm ${app} -e REDIS_HOST=redis shop:1\n`,
 });
 
-const inBoth = (network: string, state: 'ok' | 'not-found') => ({
+const inBoth = (network: string, state: 'ok' | 'literal' | 'not-found') => ({
   endpoints: {
     'redis:6379': {
       resolve: { host: 'redis', state, from: 'shop-app-1' },
@@ -343,6 +343,7 @@ export default defineCause({
         },
       },
       { name: 'a link gives the name in the default network', facts: inBoth('bridge', 'ok') },
+      { name: 'an IP address needs no name', facts: inBoth('bridge', 'literal') },
       { name: 'DNS fails in a network that both share', facts: inBoth('shop', 'not-found') },
     ],
   },

@@ -287,9 +287,6 @@ export default defineCause({
   },
 });
 
-/**
- * The only compose server that can be meant, and that the host can't reach. Null if something else may answer there.
- */
 /** A guide of the project has this server started by itself, for an application on the host. */
 const isStartedApart = ({ name }: ProgramView, project: ProjectView): boolean =>
   project.objects('started-apart').some((each) => each.name === name);
@@ -301,6 +298,9 @@ function publishing(server: ProgramView, port: number): ExactChange | null {
   return server.ports.length === 0 && hasOwnLines(server) ? { insertBelow: `  ports: ["${ports}"]` } : null;
 }
 
+/**
+ * The only compose server that can be meant, and that the host can't reach. Null if something else may answer there.
+ */
 function hiddenServer(project: ProjectView, port: number): ProgramView | null {
   const candidates = declaredServers(project).filter(
     ({ format, variant }) => /^(?:compose|docker-run)$/.test(format) && variant === null,

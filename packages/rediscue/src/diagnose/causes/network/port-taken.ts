@@ -8,7 +8,8 @@ function holder(at: EndpointView): string | null {
   const process = at.get('process');
   if (process?.tiedBy === 'listener') return `${process.name} (pid ${process.pid})`;
   const listener = at.get('listeners')?.onPort[0];
-  return listener?.name ? `${listener.name}${listener.pid === null ? '' : ` (pid ${listener.pid})`}` : null;
+  if (listener === undefined) return null;
+  return `${listener.name ?? "another user's process"}${listener.pid === null ? '' : ` (pid ${listener.pid})`}`;
 }
 
 /** Stops the process that holds the port, and waits until the port is free. */
@@ -71,6 +72,15 @@ export default defineCause({
             { kind: 'bind-in-use', text: 'bind: Address already in use', detail: { port: '6379' } },
           ),
         },
+      },
+      {
+        name: "another user's process uses the port",
+        facts: {
+          ...notSpoken,
+          listeners: { onPort: [{ address: '0.0.0.0', port: 6379, pid: null, name: null }], servers: [] },
+          log: logOf('exited', { kind: 'bind-in-use', text: 'bind: Address already in use' }),
+        },
+        says: 'uses port 6379',
       },
       {
         name: 'the other process is gone, but the server did not come back',

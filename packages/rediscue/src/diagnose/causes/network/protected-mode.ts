@@ -4,26 +4,15 @@ import { placeOf } from '../declared/places.ts';
 import { passedLiveCheck } from '../declared/purpose.ts';
 import { bindsLoopback, imageFamily, isOpen, majorVersion, placeOfSetting } from '../declared/server.ts';
 import { defineCause, type EndpointView, type ProgramView } from '../define.ts';
-import { answered } from '../example-parts.ts';
+import { answered, deniesOthers } from '../example-parts.ts';
 import { fix, type Step, setPassword } from '../fixes/index.ts';
 import { hostOf, hurt, isOtherwiseUnseen } from '../live/index.ts';
+import { isProtected, whyRefusing } from './protection.ts';
 
-/**
- * A forwarded port begins at the pod's own loopback, from which such a server takes everybody. Before version 7 a
- * `bind` of its own switches the protection off.
- */
+/** A forwarded port begins at the pod's own loopback, from which such a server takes everybody. */
 function wouldDeny(at: EndpointView): boolean {
   const cluster = at.get('kubernetes');
-  if (
-    !cluster ||
-    cluster.leads === 'own-pod' ||
-    at.config('protected-mode') !== 'yes' ||
-    at.get('auth')?.openWithoutLogin !== true ||
-    !isOtherwiseUnseen(at)
-  )
-    return false;
-  const major = Number(at.info('redis_version')?.split('.')[0]);
-  return major >= 7 || at.config('bind') === '';
+  return cluster !== undefined && cluster.leads !== 'own-pod' && isProtected(at) && isOtherwiseUnseen(at);
 }
 
 /** It takes commands from its own machine alone. */
@@ -44,8 +33,8 @@ export default defineCause({
     'an error and are disconnected.',
   detection:
     'The first reply is `-DENIED`. Or, seen through a port forwarded into its pod, protected mode is on and ' +
-    'the default user has no password. The server still works for clients on its own machine, so a test ' +
-    'there shows nothing.',
+    'the default user has no password. On its own machine the server works, so there it is only found while ' +
+    '`rejected_connections` grows, far below `maxclients`.',
   advice:
     'Set a password on the server, and give it to the application. Turning protected mode off opens the data ' +
     'to everybody who can reach the port.',
@@ -54,12 +43,13 @@ export default defineCause({
   explains: ['replication/link-down', 'replication/stale-refused'],
   detect: (at) => {
     const speak = at.get('speak');
-    if (speak?.error !== 'DENIED' && !wouldDeny(at)) return null;
+    const isDenied = speak?.error === 'DENIED' || wouldDeny(at);
+    if (!isDenied && whyRefusing(at) !== 'protected-mode') return null;
     return {
-      ...hurt(at, 'critical'),
+      ...hurt(at, isDenied ? 'critical' : 'error'),
       summary: `${at.subject} rejects clients from other hosts: it has no password, and protected mode is on.`,
       why: `the server at ${at.subject} answers -DENIED to clients from other hosts`,
-      evidence: at.get('kubernetes') ? ['kubernetes', 'config', 'auth'] : 'speak',
+      evidence: speak?.error === 'DENIED' ? 'speak' : [isDenied ? 'kubernetes' : 'rates', 'config', 'auth'],
       remedies: fix(
         'Set a password on the server, and the same in the ' +
           `application.${at.get('kubernetes') ? '' : ` Run this on ${hostOf(at)}`}`,
@@ -93,6 +83,7 @@ export default defineCause({
   }),
   examples: {
     bad: [
+      { name: 'this machine gets in, while others are refused', facts: deniesOthers },
       {
         name: 'a client from another host',
         facts: answered(
