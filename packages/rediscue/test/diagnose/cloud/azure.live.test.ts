@@ -79,7 +79,7 @@ describe.skipIf(!isPossible)('rediscue diagnose --cloud azure finds', () => {
     const { codes } = await finds(
       { resources: [cache(), firewallRule('203.0.113.1', '203.0.113.9'), ...uses(url)] },
       'cloud/firewall-closed',
-      `az redis firewall-rules create --name shop-cache ${scope} --rule-name shopapi2 --start-ip 20.76.1.11 --end-ip`,
+      `az redis firewall-rules create --name shop-cache ${scope} --rule-name shopapi_20_76_1_11 --start-ip 20.76.1.11`,
     );
     expect(codes).toEqual(['cloud/firewall-closed']);
   });

@@ -2,7 +2,7 @@ import { deadEnds, defineCause, type ProjectView, type Verdict, wrongTls } from 
 import { fix } from '../fixes/index.ts';
 import { notAllowed } from './allowed-addresses.ts';
 import { clientOf } from './clients/index.ts';
-import { concerning, describe, instanceFor, isSeenWorking, look, targetsOf, titleOf } from './cloud.ts';
+import { concerning, describe, instanceFor, isOfProject, isSeenWorking, look, targetsOf, titleOf } from './cloud.ts';
 import { closedFirewalls, openFirewalls } from './firewall-examples.ts';
 import { closedByRules } from './firewall-rules.ts';
 
@@ -13,7 +13,8 @@ const withoutEntrance = (project: ProjectView): Verdict =>
     if (reach !== 'network' || network !== null || privateEndpoints === null) return null;
     if (privateEndpoints.some(({ state }) => state === 'approved')) return null;
     const targets = targetsOf(project, instance);
-    if (targets.some(isSeenWorking)) return null;
+    const isOfOthers = project.cloud.instances.length > 1 && !isOfProject(project, instance);
+    if (isOfOthers || targets.some(isSeenWorking)) return null;
     const users = project.cloud.services.filter(
       (service) => instanceFor(project.cloud, service)?.instance === instance,
     );

@@ -119,6 +119,10 @@ export const openFirewalls = [
       services: [containerApp({ access: 'direct' })],
     }),
   },
+  {
+    name: 'another instance of the account is closed',
+    facts: aside(subject, { instances: [azureCache(), azureCache({ ...shut, name: 'old', endpoints: [] })] }),
+  },
   { name: 'no firewall', facts: aside(subject, { instances: [azureCache()], services: [containerApp()] }) },
   { name: 'everybody may connect', facts: restricted({ allowed: null }) },
   { name: 'this machine is in the list', facts: { ...restricted(), endpoints: { [host]: {} } } },

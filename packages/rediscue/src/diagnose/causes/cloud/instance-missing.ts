@@ -105,7 +105,7 @@ function notListed(project: ProjectView): Verdict {
     const whole =
       managed &&
       listOf(project, managed.provider, (region) =>
-        region === null ? !clientOf(managed).isRegional : isOfRegion(host, region),
+        region === null ? !clientOf(managed).isRegional : managed.region === region || host.includes(`.${region}.`),
       );
     if (
       name === null ||
@@ -170,16 +170,6 @@ function notApplied(project: ProjectView): Verdict {
       }),
     };
   });
-}
-
-/** ElastiCache host names contain a short form of the region: `use1` is us-east-1. */
-function isOfRegion(host: string, region: string | null): boolean {
-  const short = region?.replace(
-    /^([a-z]{2})-(?:gov-)?([a-z])[a-z]*?(?:(north|south)?(e|w)(?:ast|est))?-(\d)$/,
-    (_, land: string, first: string, _side, second: string | undefined, count: string) =>
-      `${land}${first}${second ?? ''}${count}`,
-  );
-  return region !== null && (host.includes(`.${short}.`) || host.includes(`.${region}.`));
 }
 
 /** What stands for a Redis in each platform's list. */

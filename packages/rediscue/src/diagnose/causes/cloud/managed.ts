@@ -1,3 +1,4 @@
+import { regionInHost } from '../../../common/aws/region.ts';
 import { type ManagedService, type ServerKind, serverKind, serviceNamed } from '../../../facts/server-kind.ts';
 import { allOf, type TargetView } from '../define.ts';
 import { type Action, diagnoseTarget, fix, type Step } from '../fixes/index.ts';
@@ -20,8 +21,9 @@ export function managedBy(target: TargetView): ManagedServer | null {
   const instance = instanceOf(target);
   if (instance) return { ...instance, service: serviceNamed(instance.provider, instance.product), basis: 'seen' };
   const at = target.entries.find((each) => each.value('info') !== undefined) ?? target.entries[0];
+  const host = target.declared?.addresses[0]?.host;
   const kind = serverKind({
-    host: target.declared?.addresses[0]?.host,
+    host,
     info: at?.value('info') && { get: at.info },
     replies: [at?.get('speak'), at?.get('role'), at?.get('config'), at?.get('slowlog')].flatMap((fact) =>
       fact && 'reply' in fact && fact.reply ? fact.reply : [],
@@ -29,7 +31,7 @@ export function managedBy(target: TargetView): ManagedServer | null {
   });
   if (kind?.service == null) return null;
   const { service } = kind;
-  return { ...kind, service, provider: service.provider, name: null, region: null, project: null };
+  return { ...kind, service, provider: service.provider, name: null, region: regionInHost(host ?? ''), project: null };
 }
 
 /** It doesn't work, and may lead to an instance of this provider that the facts don't show. */

@@ -7,8 +7,8 @@ import type { CloudService } from './cloud.ts';
 type Variable = CloudService['variables'][number];
 type Secret = SecretAt & { provider: CloudService['provider'] };
 
-/** Why nobody can read it. `empty`: it has no value that could be used. */
-export type SecretFault = 'missing' | 'deleted' | 'disabled' | 'empty';
+/** Why nobody can read it. `empty`: it has no value that could be used. `incomplete`: its JSON lacks a key. */
+export type SecretFault = 'missing' | 'deleted' | 'disabled' | 'empty' | 'incomplete';
 
 /** A secret's location: the account and region of the service that reads it, unless its own description says more. */
 export function secretAt(service: CloudService, name: string, { secrets }: CloudFact): Secret {
@@ -44,6 +44,7 @@ export function repairSecret(secret: Secret, fault: SecretFault, services: reado
     ['missing', `Create the secret ${name}, without a line break`, client.createSecret(secret)],
     ['deleted', `Restore the secret ${name}`, client.restoreSecret(secret)],
     ['disabled', `Enable the secret ${name}`, client.enableSecret(secret)],
+    ['incomplete', `Write the whole JSON of the secret ${name}, with all its other keys`, client.writeSecret(secret)],
     [null, `Write a value to the secret ${name}, without a line break`, client.writeSecret(secret)],
   ];
   const [, title = '', steps = null] =

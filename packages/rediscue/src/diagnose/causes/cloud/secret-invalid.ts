@@ -287,7 +287,7 @@ function inKeys({ cloud, ...project }: ProjectView): Verdict {
         why: `the key ${ref.key} of the secret ${ref.name} ${wrong}`,
         where: secret?.place ?? service.place,
         remedies: fix(
-          `Write the secret ${ref.name} again, with the right value of ${ref.key}, and deploy again`,
+          `Write the whole JSON of the secret ${ref.name}, with the right value of ${ref.key}, and deploy again`,
           rewriteSecret(secretAt(service, ref.name, cloud), [service]),
         ),
       });

@@ -166,7 +166,7 @@ function referred(project: ProjectView): Verdict {
         says: isOff(project, service) ? "cannot be read, because the API for secrets isn't enabled" : 'does not exist',
       };
       const lacksKey: Wrong | null =
-        ref.key !== null && shape?.set === false ? { fault: 'empty', says: `has no key ${ref.key}` } : null;
+        ref.key !== null && shape?.set === false ? { fault: 'incomplete', says: `has no key ${ref.key}` } : null;
       const wrong = (secret ? wrongWith(secret, ref.version) : absent) ?? lacksKey;
       if (wrong === null) return null;
       return {

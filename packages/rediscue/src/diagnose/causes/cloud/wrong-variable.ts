@@ -69,6 +69,17 @@ export default defineCause({
         says: 'in staging',
       },
       {
+        name: 'the port of another environment, at a proxy that both share',
+        facts: outside({
+          instances: [
+            railwayInstance({ endpoints: [{ host: 'maglev.proxy.rlwy.net', port: 31456 }] }),
+            railwayInstance({ region: 'staging', endpoints: [{ host: 'maglev.proxy.rlwy.net', port: 20123 }] }),
+          ],
+          services: [ledTo('maglev.proxy.rlwy.net', 20123)],
+        }),
+        says: 'in staging',
+      },
+      {
         name: 'a private name that no service has',
         facts: outside({
           instances: [railwayInstance()],
@@ -124,8 +135,8 @@ function lost(refersTo: NonNullable<Variable['refersTo']>): CloudService {
   return railwayService({ variables: [cloudVariable({ name: 'REDIS_URL', host: null, refersTo })] });
 }
 
-function ledTo(host: string): CloudService {
-  return railwayService({ variables: [cloudVariable({ name: 'REDIS_URL', host })] });
+function ledTo(host: string, port: number | null = null): CloudService {
+  return railwayService({ variables: [cloudVariable({ name: 'REDIS_URL', host, port })] });
 }
 
 function judged(service: CloudService, variable: Variable, project: ProjectView): Verdict {
@@ -164,7 +175,7 @@ function redisIn({ cloud }: ProjectView, { provider, region }: CloudService): Cl
 
 /** The problem with the address in a variable; null if there is no evidence of one. */
 export function whyWrong(service: CloudService, variable: Variable, project: ProjectView): string | null {
-  const { host, refersTo } = variable;
+  const { host, port, refersTo } = variable;
   const { region } = service;
   if (refersTo?.is === 'no-service')
     return (
@@ -178,9 +189,11 @@ export function whyWrong(service: CloudService, variable: Variable, project: Pro
     );
   if (host === null) return null;
   if (isOwnMachine(host)) return `leads to ${service.name} itself (${host}), where no Redis is running`;
+  // Many services share the host of a public proxy.
+  const isUsed = (each: CloudInstance['endpoints'][number]) => each.host === host && (port ?? each.port) === each.port;
   // Instances of other providers are in no environment.
   const there = project.cloud.instances.filter(
-    (each) => each.provider === service.provider && each.endpoints.some((endpoint) => endpoint.host === host),
+    (each) => each.provider === service.provider && each.endpoints.some(isUsed),
   );
   const [other] = there;
   if (other !== undefined && !there.some((each) => each.region === region))

@@ -74,7 +74,9 @@ async function reportEnvironment(
       says: serviceFacts({ service, values: written, environment }, values, staged, place),
     });
   }
-  const known = new Set(instances.flatMap(({ endpoints = [] }) => endpoints.map(({ host }) => host)));
+  const known = new Set(
+    instances.flatMap(({ endpoints = [] }) => endpoints.flatMap(({ host, port }) => [host, `${host}:${port}`])),
+  );
   const unknown = [...hosts].filter((host) => !known.has(host));
   const isPrivate = (host: string) => host.endsWith('.internal');
   // An app that lacks its variable goes to localhost. Images are mostly databases and tools.
@@ -86,8 +88,8 @@ async function reportEnvironment(
   ]);
 }
 
-/** Private names, and the proxies by which the internet reaches a service. */
-const own = /[\w-]+\.(?:railway\.internal|proxy\.rlwy\.net)\b/g;
+/** Private names, and the public proxies. Services share a proxy, so its port counts. */
+const own = /[\w-]+\.(?:railway\.internal|proxy\.rlwy\.net(?::\d+)?)\b/g;
 
 async function valuesOf(services: Environment['services'], { login, place, signal, listener }: RailwayContext) {
   const rendered = new Map<string, Values>();

@@ -132,12 +132,14 @@ function grant({ kind, name, identity, project, region, permission }: Refusal): 
     const isParameter = permission?.startsWith('ssm:') ?? false;
     // The ARN of a secret ends with six characters that AWS chooses.
     const resource = isParameter
-      ? `ssm:${region}:${project}:parameter/${name}`
+      ? `ssm:${region}:${project}:parameter/${name.replace(/^\//, '')}`
       : `secretsmanager:${region}:${project}:secret:${name}-??????`;
     const Action = permission ?? 'secretsmanager:GetSecretValue';
     const Statement = [{ Effect: 'Allow', Action, Resource: `arn:${partition}:${resource}` }];
+    // A policy replaces one of the same name.
+    const policy = `read-redis-secret-${name.replace(/[^\w-]/g, '.').slice(-100)}`;
     return run(
-      ...words`aws iam put-role-policy --role-name ${role} --policy-name read-redis-secret --policy-document`,
+      ...words`aws iam put-role-policy --role-name ${role} --policy-name ${policy} --policy-document`,
       JSON.stringify({ Version: '2012-10-17', Statement }),
     );
   }

@@ -185,14 +185,14 @@ export const azure: ProviderClient = {
   showRights: ({ identity }) =>
     run('az', 'role', 'assignment', 'list', ...(identity === null ? [] : ['--assignee', identity]), '--all'),
 
-  // One rule for each address.
+  // One rule for each address, and named after it: a rule replaces one of the same name.
   letIn: (instance, who, addresses) =>
     instance.group === null
       ? null
-      : addresses.map((address, index) =>
+      : addresses.map((address) =>
           run(
             ...words`az redis firewall-rules create --name ${instance.name} ${where(instance)}`,
-            ...words`--rule-name ${who.replace(/[^a-z0-9]/gi, '')}${index + 1}`,
+            ...words`--rule-name ${who.replace(/[^a-z0-9]/gi, '')}_${address.replace(/\W/g, '_')}`,
             ...words`--start-ip ${address} --end-ip ${address}`,
           ),
         ),

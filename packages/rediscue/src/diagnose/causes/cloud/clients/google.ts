@@ -62,10 +62,17 @@ export const google: ProviderClient = {
   otherAccount: 'set cloud.google.project in rediscue.yaml to the project that has it',
 
   // Without a name, list the instances of all regions.
-  show: ({ name, project, region }) =>
-    name === null
-      ? run('gcloud', 'redis', 'instances', 'list', ...where({ region: '-', project: project ?? null }))
-      : run('gcloud', 'redis', 'instances', 'describe', name, ...where({ region: region ?? null, project })),
+  show: ({ name, product, project, region }) => {
+    const what = name === null ? ['list'] : ['describe', name];
+    const there = name === null ? '-' : region;
+    if (product === 'Memorystore for Valkey')
+      return run(
+        ...words`gcloud memorystore instances ${what} ${there ? ['--location', there] : []}`,
+        ...ofProject({ project }),
+      );
+    const kind = product === 'Memorystore for Redis Cluster' ? 'clusters' : 'instances';
+    return run('gcloud', 'redis', kind, ...what, ...where({ region: there, project }));
+  },
   create: ({ name, network, ...at }, cloud) => [
     enableApi(cloud, 'instance'),
     run(
