@@ -71,6 +71,7 @@ test.each<[string, Info, Info]>([
   ['keys expire', { db0: db(50_000, 50_000) }, { db0: db(3, 3), expired_keys: 49_997 }],
   ['keys expire where nobody counts that', { ...managed, db0: db(50_000, 50_000) }, { db0: undefined }],
   ['the fields of hashes expire', {}, { db0: undefined, expired_subkeys: 50_000 }],
+  ['they do so in Valkey', {}, { db0: undefined, expired_fields: 50_000 }],
   ['an app deletes its keys', {}, { db0: undefined, cmdstat_unlink: calls(50) }],
   ['a queue is worked off', {}, { db0: undefined, total_commands_processed: 60_000 }],
   ['an empty database is flushed', {}, { cmdstat_flushdb: calls(1) }],

@@ -108,6 +108,7 @@ const renamedCounters = {
   total_net_repl_output_bytes: 'net_repl_output_bytes_total',
   expired_keys: 'expired_keys_total',
   expired_subkeys: 'expired_subkeys_total',
+  expired_fields: 'expired_subkeys_total', // Valkey's name
   expired_time_cap_reached_count: 'expired_time_cap_reached_total',
   expire_cycle_cpu_milliseconds: 'expire_cycle_cpu_time_ms_total',
   cached_keys: 'cached_keys_total',

@@ -84,7 +84,8 @@ test('a report is written within seconds of the end, gets better for minutes, an
   expect((await document()).markdown).toMatch(/## Notes\n\n- The import job did it \(ana, \d\d:\d\d:\d\d\)\n/);
   expect((await document()).markdown).not.toContain('primary');
 
-  clock.set(3 * 1440 * minute);
+  // Reminders come by day, in the time zone of the machine.
+  clock.set(Date.parse('2026-12-24T13:00') - clock.now());
   await pass(2 * minute);
   expect(told.map(({ event: kind, wake }) => `${wake} ${kind}`)).toEqual(['ticket opened']);
   await send(world.folder, { type: 'done', incident: open.id, number: 1, isDone: true, by: 'ana', at: clock.now() });
