@@ -108,6 +108,13 @@ test.each([
   expect(textOf({ commands: { unit } }, {}, { ...sources, Makefile: text })).toContain(unit);
 });
 
+test('a stack without restart.sh has to be rendered again', () => {
+  const stepsWith = (file: string) =>
+    rendered({ runsOn: 'compose' }, {}, { ...sources, [`deploy/compose/${file}`]: '' }).byHand.join();
+  expect(stepsWith('compose.yaml')).toContain('restart.sh too: rediscue render compose');
+  expect(stepsWith('restart.sh')).not.toContain('rediscue render compose');
+});
+
 test('rights are the least', () => {
   const { jobs } = workflowOf(textOf());
   expect(Object.fromEntries(Object.entries(jobs).map(([name, { permissions }]) => [name, permissions]))).toEqual({

@@ -100,7 +100,9 @@ const accounts = {
 
 function byHand({ app, cloud, project }: Deployment): string[] {
   const { runsOn = 'kubernetes', name = 'app', image } = app;
-  const missing = `deploy/${runsOn}`;
+  // The workflow runs restart.sh, which a folder of Rediscue 0.1.0 doesn't have.
+  const isRendered = runsOn === 'compose' && project.files().kind('deploy/compose') !== null;
+  const missing = isRendered ? 'deploy/compose/restart.sh' : `deploy/${runsOn}`;
   const isOwnRegistry = image !== undefined && !image.startsWith('ghcr.io/');
   return [
     'Create the environment `production` in the settings of the repository, and say who must approve.',
