@@ -40,12 +40,12 @@ export const variable = (
 /** Separates the user's directives that this provider supports from the others, which are listed in a sentence. */
 export function directivesAt(who: string, { directives, cache }: Deployment, settable: ReadonlySet<string>) {
   const policy = cache ? 'allkeys-lru' : 'noeviction';
-  const all = Object.entries({ 'maxmemory-policy': policy, ...directives }).map(
-    ([name, value]) => [name, plainValues([name, value])] as const,
-  );
+  const all = Object.entries({ 'maxmemory-policy': policy, ...directives });
   const others = all.filter(([name]) => !settable.has(name)).map(([name]) => name);
   return {
-    settings: Object.fromEntries(all.filter(([name]) => settable.has(name))),
+    settings: Object.fromEntries(
+      all.filter(([name]) => settable.has(name)).map((each) => [each[0], plainValues(each)]),
+    ),
     byHand:
       others.length === 0
         ? []
