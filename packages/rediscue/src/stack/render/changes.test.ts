@@ -115,3 +115,10 @@ test("compose: Grafana doesn't take the port of the app", () => {
   const { files } = folderOf('compose', { deploy: { monitoring: true, app: { runsOn: 'compose', port: 3000 } } });
   expect(files.get('compose.yaml')).toContain('127.0.0.1:3001:3000');
 });
+
+test('systemd: a machine keeps its place in the list, because that names its data folders', () => {
+  const on = (names: string): StackSettings => ({ topology: 'cluster', tls: true, deploy: { hosts: [...names] } });
+  const change = (names: string) => () => folderOf('systemd', on('abcd')).render(on(names));
+  for (const names of ['bcda', 'eabcd', 'acd']) expect(change(names)).toThrow('stack.deploy.hosts');
+  for (const names of ['abcd', 'abcde', 'ebcd', 'abc', 'adc']) expect(change(names)).not.toThrow();
+});

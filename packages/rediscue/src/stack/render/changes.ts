@@ -60,7 +60,7 @@ const stopFirst = 'Add --stopped. It prints the commands that stop the stack and
 /** The first reason why the servers can't restart one by one, and what to do instead. */
 function obstacleOf(
   earlier: Shape,
-  { topology, primaries, replicas, tls }: Deployment,
+  { topology, primaries, replicas, tls, hosts }: Deployment,
   { revoked }: PasswordChanges,
 ): { why: string; right: string } | null {
   const servers = primaries * (1 + replicas);
@@ -73,6 +73,15 @@ function obstacleOf(
     };
   if (topology === 'cluster' && servers < earlier.servers)
     return { why: 'stack.replicas: the removed servers may hold all copies of some keys', right: moveData };
+  // A machine's place in the list names its servers, and so their data folders.
+  const moved = earlier.hosts?.slice(0, hosts.length).find((host, at) => hosts.includes(host) && hosts[at] !== host);
+  if (moved !== undefined)
+    return {
+      why: `stack.deploy.hosts: ${moved} has another place in the list, so its servers would start without their data`,
+      right:
+        `Keep the order ${earlier.hosts?.join(', ')}. Add new machines at the end, and fill a gap with a new machine ` +
+        'or the last one. If this stack has never run, add --stopped.',
+    };
   // A single server can't restart without an outage anyway.
   if (earlier.servers === 1) return null;
   if (earlier.tls !== tls)

@@ -68,4 +68,6 @@ export interface EarlierStack {
   servers: number;
   tls: boolean;
   passwordsVersion?: number;
+  /** Its machines in their order, if the format places the servers on machines. */
+  hosts?: readonly string[];
 }

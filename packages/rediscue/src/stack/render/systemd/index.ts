@@ -70,7 +70,8 @@ export const systemd: Format = {
       const [, nodes] = /^REDISCUE_NODES="(.*)"$/m.exec(existing(`machines/${first}/node-1.env`) ?? '') ?? [];
       const unit = existing(`${name}-node@.service`);
       if (nodes === undefined || unit === null) return null;
-      return { servers: nodes.split(' ').length, tls: unit.includes('REDISCUE_TLS=%d') };
+      const machines = nodes.split(' ').map((node) => node.replace(/:\d+$/, ''));
+      return { servers: machines.length, tls: unit.includes('REDISCUE_TLS=%d'), hosts: [...new Set(machines)] };
     },
     stop: ({ name, hosts }) => {
       const stop = `sudo systemctl stop '${name}-sentinel@sentinel-*' '${name}-node@*'`;
