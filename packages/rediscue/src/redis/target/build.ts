@@ -92,8 +92,14 @@ export function shownName(parts: Parts): string {
   }).replace(/%2A%2A%2A|\*\*\*(?=@)/, '***');
 }
 
+/** File names are shown in reports and messages. A private key in their place, as PEM or its base64, must not be. */
+function withoutKeys(files: TlsFiles): TlsFiles {
+  const name = (file: string | null) => (/PRIVATE.KEY-----|LS0tLS1CRUdJT/.test(file ?? '') ? '***' : file);
+  return { ...files, certificateFile: name(files.certificateFile), keyFile: name(files.keyFile) };
+}
+
 export function buildTarget(parts: Parts): Target {
-  const tls = parts.scheme.tls ? { ...noTlsFiles, ...parts.tls } : null;
+  const tls = parts.scheme.tls ? withoutKeys({ ...noTlsFiles, ...parts.tls }) : null;
   const fact: TargetFact = {
     name: shownName(parts),
     kind: parts.scheme.kind,

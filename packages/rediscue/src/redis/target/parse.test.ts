@@ -317,3 +317,9 @@ test.each([
   expect(read(text)).toMatchObject({ fact: { name }, credentials: { password } });
   expect(problems(text).filter(({ tolerated }) => !tolerated)).toEqual([]);
 });
+
+test('a private key in place of its file is not kept', () => {
+  const pem = '-----BEGIN PRIVATE KEY-----\nabc';
+  for (const key of [pem, btoa(pem)])
+    expect(read(`rediss://cache?keyfile=${encodeURIComponent(key)}`).tls?.keyFile).toBe('***');
+});
