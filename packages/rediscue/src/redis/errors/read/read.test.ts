@@ -332,6 +332,8 @@ test.each([
     lines(refused, text),
   ),
   lines(refused, 'Postgres connected, Redis unavailable'),
+  lines(refused, 'Postgres connected, Redis was unavailable'),
+  lines(refused, 'Postgres connected, running without Redis'),
   lines('Redis service connection refused', 'Database connection established'),
   ofServer('+sdown master a 10.0.0.2 6379', '-sdown slave 10.0.0.3:6379 10.0.0.3 6379 @ a 10.0.0.2 6379'),
   ofServer('+odown master a 10.0.0.2 6379 #quorum 2/2', '+switch-master b 10.0.0.5 6379 10.0.0.6 6379'),
@@ -341,6 +343,9 @@ test.each([
 
 test.each([
   lines(`{"Message":"${refused}"}`, '{"Message":"Redis connected"}'),
+  lines(refused, 'Redis reconnected after being down for 5s'),
+  lines(refused, 'Redis connected, flushing offline queue'),
+  lines(refused, 'Connected to Redis, warming up cache'),
   ofServer("Can't open or create append-only dir appendonlydir: Permission denied", 'Ready to accept connections'),
   ofServer('+odown master a 10.0.0.2 6379 #quorum 2/2', '+switch-master a 10.0.0.2 6379 10.0.0.6 6379'),
 ])('%j is over', (text) => {

@@ -27,6 +27,14 @@ const isOpen = new RegExp(
     String.raw`\b(?:if|whether|until|ensur\w+|make sure|(?:gave|\w+ing) up)\b`,
   'i',
 );
+/** What follows a plain statement is about the past or the next step: `Redis reconnected after being down`. */
+const remark = /(?:\bafter\b|\(was\b|(?<=[,;.] )(?!giving)\w+ing\b)(?!.*(?:redis|valkey)).*/i;
+
+function saysWorking(text: string): boolean {
+  if (!works.test(text)) return false;
+  const statement = text.replace(remark, '');
+  return !isOpen.test(works.test(statement) ? statement : text);
+}
 
 /** Checks whether a log entry reports a recovery of Redis, or of the named dependency. */
 export function recoveryIn({
@@ -34,7 +42,7 @@ export function recoveryIn({
   module,
 }: Entry): ((dependency: string | null) => Recovery['kind'] | null) | null {
   const text = message.slice(0, 2000);
-  const [isStart, isWorking] = [started.test(text), works.test(text) && !isOpen.test(text)];
+  const [isStart, isWorking] = [started.test(text), saysWorking(text)];
   if (!(isStart || isWorking) || fails.test(text)) return null;
   return (dependency) => {
     const isAboutIt =
