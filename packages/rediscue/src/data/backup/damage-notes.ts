@@ -1,9 +1,9 @@
-import { signalWithin } from '../../common/deadline.ts';
 // `diagnose` only knows the store of rediscue.yaml. So a project notes each other store in which damage was found.
 
 import { existsSync, readFileSync } from 'node:fs';
 import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
+import { signalWithin } from '../../common/deadline.ts';
 import { jsonText } from '../../common/json-text.ts';
 import { writeWhole } from '../../common/whole-file.ts';
 import { damagedIn } from './condition.ts';
