@@ -9,7 +9,7 @@ import {
   type Verdict,
   wrongTls,
 } from '../define.ts';
-import { configFile, loginRefused, serverProcess } from '../example-parts.ts';
+import { configFile, containers, exampleContainer, loginRefused, serverProcess } from '../example-parts.ts';
 import {
   type Action,
   administer,
@@ -128,7 +128,8 @@ function notRestarted(at: EndpointView): Verdict {
   if (password) return password;
   const file = ownFile(at);
   if (!file || changedAfterStart(at, file.modifiedAt) !== true) return null;
-  const all = differences(at, file);
+  // A password without a line in the file may come from hidden arguments or CONFIG SET, and must not be removed.
+  const all = differences(at, file).filter(({ place }) => place !== null);
   const harmful = withTooLittleMemory(at, all);
   const different = all.filter((each) => !harmful.includes(each));
   if (different.length > 0)
@@ -293,6 +294,26 @@ export default defineCause({
           ...loginRefused('rejected', 'WRONGPASS'),
           process: serverProcess(),
           configFile: configFile([['requirepass', '***']], after),
+        },
+      },
+      {
+        name: 'the file has no password, which a hidden command line may set',
+        facts: { process: serverProcess(), configFile: configFile([['port', '6379']], after) },
+      },
+      {
+        name: "the container's command overrides the file",
+        facts: {
+          process: serverProcess(),
+          containers: containers(
+            exampleContainer({ command: ['sh', '-c', 'redis-server /redis.conf --maxmemory 1gb'] }),
+          ),
+          configFile: configFile(
+            [
+              ['maxmemory', '4gb'],
+              ['requirepass', '***'],
+            ],
+            after,
+          ),
         },
       },
     ],

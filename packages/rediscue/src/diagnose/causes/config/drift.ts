@@ -34,7 +34,8 @@ export default defineCause({
     const harmful = withTooLittleMemory(at, different);
     const isNewer = changedAfterStart(at, file.modifiedAt);
     // CONFIG REWRITE makes a file newer, too. In either case, values that the data doesn't fit must not be applied.
-    if (isNewer === true ? harmful.length < different.length : isNewer === undefined || wasNeverSet(at)) return null;
+    const written = isNewer ? different.filter(({ place }) => place !== null) : [];
+    if (written.length > 0 ? harmful.length < written.length : isNewer === undefined || wasNeverSet(at)) return null;
     return {
       summary:
         `The settings of ${at.subject} differ from ${file.file}, and a restart would change them: ` +
@@ -112,6 +113,14 @@ export default defineCause({
           config: { state: 'refused', reply: 'NOPERM' },
           process: serverProcess(),
           configFile: configFile([['maxmemory', '100mb']], before),
+        },
+      },
+      {
+        name: 'CONFIG GET does not show the event `n` beside `A`',
+        facts: {
+          process: serverProcess(),
+          config: { value: { values: { 'notify-keyspace-events': 'AKE' } } },
+          configFile: configFile([...lines, ['notify-keyspace-events', 'KEAn']], before),
         },
       },
     ],

@@ -1,7 +1,7 @@
 import type { ConfigFileFact } from '../../../facts/index.ts';
 import { placeText } from '../declared/places.ts';
 import type { EndpointView, FilePlace } from '../define.ts';
-import { atLeast } from '../live/index.ts';
+import { atLeast, runningContainer } from '../live/index.ts';
 
 const units: Record<string, number> = { '': 1, b: 1, k: 1e3, kb: 1024, m: 1e6, mb: 1024 ** 2, g: 1e9, gb: 1024 ** 3 };
 
@@ -15,7 +15,11 @@ export function bytesIn(text: string): number | null {
 export const eventsIn = (text: string): string => [...new Set(text.replace('A', 'g$lshzxetd'))].toSorted().join('');
 
 function plain(name: string, text: string): string {
-  if (name === 'notify-keyspace-events') return eventsIn(text);
+  if (name === 'notify-keyspace-events') {
+    // CONFIG GET leaves these out beside `A`, although they are on.
+    const events = eventsIn(text);
+    return [...eventsIn('A')].every((event) => events.includes(event)) ? events.replace(/[noc]/g, '') : events;
+  }
   // A server takes `hz 1000` for the most that it can.
   return name === 'hz' ? String(Math.min(500, Number(text))) : String(bytesIn(text) ?? text.toLowerCase());
 }
@@ -114,9 +118,10 @@ export function unitCommand(at: EndpointView): string[] {
 /** The settings on a server's command line, which override the file. */
 const setByCommand = (at: EndpointView): ReadonlySet<string> =>
   new Set(
-    [...(at.get('process')?.arguments ?? []), ...unitCommand(at)]
+    [...(at.get('process')?.arguments ?? []), ...unitCommand(at), ...(runningContainer(at)?.command ?? [])]
+      .flatMap((word) => word.split(/\s+/))
       .filter((word) => word.startsWith('--'))
-      .map((word) => today(word.slice(2).split(/[ =]/)[0] ?? '')),
+      .map((word) => today(word.slice(2).split('=')[0] ?? '')),
   );
 
 /**
