@@ -10,7 +10,7 @@ export function wrongPortInFiles(connection: DeclaredConnection): CauseFinding |
   const { server, link, target } = connection;
   const port = target.declared?.addresses[0]?.port;
   if (port === undefined || !server?.server?.isComplete || link === null) return null;
-  const ports = listensOn(server);
+  const ports = listensOn(server, target.declared?.tls);
   if (ports.length === 0) return null;
   return link.by === 'name'
     ? inNetwork(connection, server, port, ports)

@@ -2,16 +2,17 @@ import { addressText } from '../../../common/address.ts';
 import { runsOnce } from '../../../common/one-off.ts';
 import { isOwnMachine } from '../../../common/own-machine.ts';
 import { workloadName } from '../../../facts/program-name.ts';
+import { compose } from '../compose-examples.ts';
 import { declaredServers } from '../declared/connections.ts';
 import { inSharedConnections, programs } from '../declared/faults.ts';
 import { localhostOnPlatforms } from '../declared/hosted.ts';
 import { meets, sharesLoopback } from '../declared/neighbours.ts';
 import { declarationsOf, inSettingsFiles, isSetting, placeOf, sourceText } from '../declared/places.ts';
-import { listed } from '../declared/server.ts';
+import { listed, listensOn } from '../declared/server.ts';
 import { defineCause, type ProgramView, type ProjectView } from '../define.ts';
 import { application, containers, exampleContainer, lookedFrom, unconnected } from '../example-parts.ts';
 import { type Action, composeUp, correct, giveAddress, setVariables } from '../fixes/index.ts';
-import { containersOf, cutOff, hostOf, isReachedInPlace, isTargetReachedInPlace } from '../live/index.ts';
+import { containersOf, cutOff, hostOf, isReachedInPlace, isTargetReachedInPlace, portOf } from '../live/index.ts';
 import { joinHost } from '../network/default-bridge.ts';
 import { stacksWithoutServer } from './stack-without-server.ts';
 import { withoutServer, withServer } from './two-stacks-examples.ts';
@@ -52,7 +53,9 @@ export default defineCause({
     const server = all.find((each) => each.part === 'server' && each.id !== consumer?.id && each.name !== look?.from);
     const who = look === undefined ? consumer?.name : look.from;
     if (who === undefined || look?.networks.includes('host') || !server) return null;
-    const inside = server.published[0]?.containerPort ?? server.exposed[0] ?? 6379;
+    const ports = [...server.published.map(({ containerPort }) => containerPort), ...server.exposed];
+    const used = server.published.find(({ hostPort }) => hostPort === portOf(at))?.containerPort ?? portOf(at);
+    const inside = ports.find((port) => port === used) ?? ports[0] ?? 6379;
     const name = server.service ?? server.name;
     return {
       which: at.target.name,
@@ -93,9 +96,18 @@ export default defineCause({
       // Containers of one pod, and those that share one network namespace, share their loopback too.
       const workload = workloadName(program.name);
       if (servers.some(({ name }) => workloadName(name) === workload && name !== program.name)) return null;
-      const server = servers[0];
+      // The address works on the host, so its port shows which server is meant.
+      const isMeant = ({ variant, ports }: ProgramView) =>
+        variant === servers[0]?.variant && ports.some(({ outside }) => outside === address.port);
+      const server = servers.find(isMeant) ?? servers[0];
       if (!server || servers.some((each) => sharesLoopback(program, each, project))) return null;
-      const port = server.ports[0]?.inside ?? 6379;
+      const port =
+        server.ports.find(({ outside }) => outside === address.port)?.inside ??
+        (server.format === 'compose' && server.server?.isComplete
+          ? listensOn(server, target.declared?.tls)[0]
+          : undefined) ??
+        server.ports[0]?.inside ??
+        6379;
       const name = server.reachedAs[0] ?? server.name;
       const isApart = program.format === 'docker-run' && !meets(program, server);
       const place = consumer.unset.length > 0 ? program.place : placeOf(target, 'host');
@@ -231,6 +243,35 @@ export default defineCause({
         },
         at: 'compose.yaml:2',
         says: 'REDASH_REDIS_URL',
+      },
+      {
+        name: 'compose: the port shows which of two servers is meant',
+        files: compose({
+          app: 'image: shop:1\nenvironment: [REDIS_URL=redis://localhost:6380]',
+          redis: '',
+          tasks: 'image: redis:7.2\ncommand: --port 6400\nports: ["8001:8001", "6380:6400"]',
+        }),
+        says: 'tasks:6400',
+      },
+      {
+        name: 'the container also publishes a web page',
+        facts: {
+          endpoints: {
+            'localhost:6379': {
+              containers: containers(
+                exampleContainer({
+                  published: [8001, 6379].map((port) => ({
+                    hostAddress: '127.0.0.1',
+                    hostPort: port,
+                    containerPort: port,
+                  })),
+                }),
+                application(),
+              ),
+            },
+          },
+        },
+        offers: 'port 6379',
       },
     ],
     good: [

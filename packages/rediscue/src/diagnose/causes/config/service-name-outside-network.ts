@@ -1,13 +1,15 @@
 import { addressText } from '../../../common/address.ts';
 import { isEveryAddress, isOwnMachine } from '../../../common/own-machine.ts';
 import { lineText, logOf } from '../app/health-checks.ts';
+import { compose } from '../compose-examples.ts';
 import type { DeclaredConnection } from '../declared/connections.ts';
 import { about, inConnections, programs } from '../declared/faults.ts';
 import { declarationsOf, isSetting, placeOf, sourceText } from '../declared/places.ts';
+import { listensOn } from '../declared/server.ts';
 import { type CauseFinding, defineCause, type ProgramView, type ProjectView, type TargetView } from '../define.ts';
 import { containers, exampleContainer, notConnected } from '../example-parts.ts';
 import { change, correct, fix, useAddress } from '../fixes/index.ts';
-import { containersOf, hostOf } from '../live/index.ts';
+import { containersOf, hostOf, portOf } from '../live/index.ts';
 import { nameWithoutService, serviceNameOnRunner } from '../network/on-runner.ts';
 
 /** The compose file is in the application's folder, or in one above it: another project's network is irrelevant. */
@@ -64,6 +66,17 @@ function startedByHand(
   };
 }
 
+/** Where the host reaches this port of the server, or else one that it listens on. Null if neither is published. */
+function addressOnHost(server: ProgramView, port: number): { host: string; port: number } | null {
+  if (server.hostNetwork) return { host: '127.0.0.1', port };
+  const [published] = [port, ...listensOn(server)].flatMap((each) =>
+    server.ports.filter(({ inside, outside }) => inside === each && outside !== null),
+  );
+  if (published?.outside == null) return null;
+  const { address, outside } = published;
+  return { host: address === null || isEveryAddress(address) ? '127.0.0.1' : address, port: outside };
+}
+
 /** A service with `network_mode: host` uses the names of the host, and not those of its project. */
 function onHostNetwork({ target, consumer, program, server, link, address }: DeclaredConnection, project: ProjectView) {
   if (!program || !server || !address || link?.by !== 'name') return null;
@@ -74,10 +87,7 @@ function onHostNetwork({ target, consumer, program, server, link, address }: Dec
   if (host.includes('.') || isOwnMachine(host) || isInHostsFile(host, program, project)) return null;
   // The hosts file of this machine may have the name, and the container gets a copy of it.
   if (project.look === 'live' && target.entries[0]?.get('resolve')?.state === 'ok') return null;
-  const published = server.ports.find(({ inside, outside }) => inside === address.port && outside !== null);
-  const port = server.hostNetwork ? address.port : published?.outside;
-  const bound = server.hostNetwork ? null : published?.address;
-  const right = port == null ? null : { host: bound == null || isEveryAddress(bound) ? '127.0.0.1' : bound, port };
+  const right = addressOnHost(server, address.port);
   const instead = right ? `There, the address is ${addressText(right)}` : 'The port is not published there';
   const place = placeOf(target, 'host');
   return {
@@ -143,7 +153,8 @@ export default defineCause({
         each.published.length > 0 &&
         (each.service === host || each.name === host || each.tiedBy.includes('name')),
     );
-    const published = server?.published[0];
+    const published =
+      server?.published.find(({ containerPort }) => containerPort === portOf(at)) ?? server?.published[0];
     if (!server || !published) return null;
     const address = addressText({
       host: isEveryAddress(published.hostAddress) ? '127.0.0.1' : published.hostAddress,
@@ -184,15 +195,15 @@ export default defineCause({
         isBeside(each.place.file, consumer.folder) &&
         each.reachedAs.some((name) => name.toLowerCase() === host),
     );
-    const published = server?.ports.find(({ outside }) => outside !== null);
     if (!server) return null;
+    const published = addressOnHost(server, declared.port);
     // Modules with the same address share one target, and each has its own line.
     const isOwn = (each: TargetView) => placeOf(each, 'host')?.file.startsWith(`${consumer.folder}/`);
     const own = declarationsOf(target).find(isOwn) ?? target;
     const place = placeOf(own, 'host');
     if (!isByHand && program === null && isGivenByHand.test(place?.file ?? '')) return null;
     const isUrl = target.declared?.sources.some(({ name }) => name?.endsWith('_HOST')) !== true;
-    const address = `127.0.0.1:${published?.outside ?? 6379}`;
+    const address = published ? addressText(published) : '127.0.0.1:6379';
     if (isByHand) return startedByHand(target, server, log, { host, address, isUrl });
     // No file starts this module, other modules run in containers, and on the host it could reach no Redis anyway.
     const mayRunInContainer =
@@ -212,10 +223,7 @@ export default defineCause({
       evidence: ['target', programs(server)],
       where: place,
       remedies: published
-        ? useAddress(target, `Use ${address} on the host`, declared, {
-            host: '127.0.0.1',
-            port: published.outside ?? 6379,
-          })
+        ? useAddress(target, `Use ${address} on the host`, declared, published)
         : change('Publish the port with `ports: ["127.0.0.1:6379:6379"]`, and use 127.0.0.1 on the host', server.place),
     };
   }),
@@ -262,6 +270,19 @@ export default defineCause({
             '      REDIS_URL: redis://redis:6379/0\n    steps:\n      - run: npm test\n',
         },
         at: '.github/workflows/ci.yml:10',
+      },
+      {
+        name: 'the server publishes several ports',
+        files: {
+          '.env': 'REDIS_URL=redis://redis:6379\n',
+          ...compose({ redis: 'ports: ["8001:8001", "127.0.0.2:6380:6379"]' }),
+        },
+        says: '127.0.0.2:6380',
+      },
+      {
+        name: 'only the server has `network_mode: host`',
+        files: { '.env': 'REDIS_URL=redis://redis:6379\n', ...compose({ redis: 'network_mode: host' }) },
+        says: '127.0.0.1:6379',
       },
     ],
     good: [

@@ -21,7 +21,7 @@ export function wrongTargetPort(
   );
   if (!stray || !server?.server?.isComplete) return null;
   const { port, targetPort, place } = stray;
-  const ports = listensOn(server);
+  const ports = listensOn(server, target.declared?.tls);
   // A container need not declare its ports.
   if (ports.length === 0 || (typeof targetPort === 'number' && ports.includes(targetPort))) return null;
   const instead = typeof targetPort === 'number' ? `listens on ${ports.join(' and ')}` : 'has no port of that name';

@@ -1,3 +1,4 @@
+import { compose } from '../compose-examples.ts';
 import { inConnections } from '../declared/faults.ts';
 import { placeOf, sourceText } from '../declared/places.ts';
 import { type CauseFinding, deadEnds, defineCause, type EndpointView, wrongTls } from '../define.ts';
@@ -346,6 +347,13 @@ export default defineCause({
         },
       },
       ...targetPortExamples.good,
+      {
+        name: 'compose: `tls-port` leaves the default port open',
+        files: compose({
+          app: 'image: shop:1\nenvironment: [REDIS_URL=redis://redis:6379]',
+          redis: 'command: redis-server --tls-port 6380',
+        }),
+      },
     ],
   },
 });

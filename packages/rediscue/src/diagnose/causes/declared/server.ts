@@ -143,10 +143,13 @@ export function isOlderThan({ image }: ProgramView, major: number, minor: number
   return Number(first) < major || (Number(first) === major && second !== undefined && Number(second) < minor);
 }
 
-/** Ports that it listens on. */
-export function listensOn(server: ProgramView): number[] {
-  const own = ['port', 'tls-port'].flatMap((name) => server.setting(name) ?? []).map(Number);
-  return own.length > 0 ? own.filter((port) => port > 0) : [server.kind === 'sentinel' ? 26379 : 6379];
+/** Ports that it listens on. Only `port 0` closes the plain one. `isTls`: only the one for TLS, if it has one. */
+export function listensOn(server: ProgramView, isTls = false): number[] {
+  const plain = Number(server.setting('port') ?? (server.kind === 'sentinel' ? 26379 : 6379));
+  const tls = Number(server.setting('tls-port') ?? 0);
+  // A port that a script fills in may be any.
+  if (Number.isNaN(tls) && server.setting('port') === undefined) return [];
+  return isTls && tls > 0 ? [tls] : [...new Set([plain, tls])].filter((port) => port > 0);
 }
 
 /** The ports that its host publishes on more than loopback. */
