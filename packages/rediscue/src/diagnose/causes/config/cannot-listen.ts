@@ -49,6 +49,8 @@ export default defineCause({
     const unit = ownUnit(at);
     const conf = at.get('configFile');
     const bind = conf?.directives.findLast(({ name }) => name === 'bind');
+    // The server logs an optional address that it lacks, and goes on.
+    if ((bind?.values ?? (conf ? ['-::*'] : [])).includes(`-${address}`)) return null;
     const isInFile = address !== undefined && bind?.values.includes(address) === true;
     // The file was corrected since.
     if (!isInFile && conf?.modifiedAt && log.modifiedAt && conf.modifiedAt > log.modifiedAt) return null;
@@ -89,6 +91,9 @@ export default defineCause({
         facts: { ...failed('10.9.0.5'), unit: failedUnit({ exitCode: 1 }, { addresses: ['10.9.0.5'] }) },
       },
     ],
-    good: [{ name: 'it has started since', facts: { log: failed('127.0.0.1').log } }],
+    good: [
+      { name: 'it has started since', facts: { log: failed('127.0.0.1').log } },
+      { name: 'the address is optional', facts: failed('127.0.0.1 -10.9.0.5') },
+    ],
   },
 });

@@ -3,7 +3,7 @@ import { inServers, programs } from '../declared/faults.ts';
 import { covers } from '../declared/server.ts';
 import { declaredReplicas, sentinelsBeside, sourceOfReplica } from '../declared/topology.ts';
 import { defineCause, type EndpointView, type ProgramView, type Severity } from '../define.ts';
-import { configFile, serverProcess } from '../example-parts.ts';
+import { configFile, logOf, serverProcess } from '../example-parts.ts';
 import { type Action, declaredStart, edit, fix, run } from '../fixes/index.ts';
 import { hasReplicas, isSentinel, lastEvent } from '../live/index.ts';
 import { ownFile } from './own-file.ts';
@@ -24,13 +24,14 @@ function hindrance(
   at: EndpointView,
 ): { reason: string; severity: Severity; evidence: 'configFile' | 'info' | 'log' } | null {
   const failed = lastEvent(at, 'config-rewrite-failed');
-  if (failed)
+  const file = ownFile(at);
+  const isWrittenSince = Date.parse(file?.modifiedAt ?? '') > Date.parse(failed?.at ?? '');
+  if (failed && !isWrittenSince)
     return {
       reason: `its last attempt failed (${failed.detail.reason ?? failed.text.slice(0, 100)})`,
       severity: 'warning',
       evidence: 'log',
     };
-  const file = ownFile(at);
   if (file?.singleFileMount)
     return {
       reason: `${file.file} is mounted as a single file, which cannot be replaced`,
@@ -193,6 +194,17 @@ export default defineCause({
             'services:\n  redis:\n    image: redis:7.2\n  replica:\n    image: redis:7.2\n    command: ' +
             'redis-server /etc/redis/redis.conf\n    volumes:\n      - ./conf:/etc/redis\n',
           'conf/redis.conf': 'replicaof redis 6379\n',
+        },
+      },
+      {
+        name: 'the file was written after an attempt that failed',
+        facts: {
+          log: logOf('ready', {
+            kind: 'config-rewrite-failed',
+            text: 'CONFIG REWRITE failed',
+            at: '2026-11-18T08:00:00.000Z',
+          }),
+          configFile: configFile(lines, { foundBy: 'info', modifiedAt: '2026-11-19T08:00:00.000Z' }),
         },
       },
     ],

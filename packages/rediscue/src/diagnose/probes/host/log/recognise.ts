@@ -130,7 +130,9 @@ export function recognise(text: string, firstLine: number | null = 1): LogEvent[
       continue;
     }
     if (isEcho(found.kind, previous?.kind)) continue;
-    if (previous?.kind === found.kind && several.has(found.kind) && events.length > start) {
+    // Each socket has its own reason, and an optional address may fail before the one that ends the start.
+    const isOtherSocket = found.kind === 'bind-failed' && found.detail.reason !== undefined;
+    if (previous?.kind === found.kind && !isOtherSocket && several.has(found.kind) && events.length > start) {
       previous.detail = { ...found.detail, ...previous.detail };
       continue;
     }
