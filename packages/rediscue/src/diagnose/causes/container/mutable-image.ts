@@ -7,11 +7,11 @@ import { containers, exampleContainer } from '../example-parts.ts';
 import { changeStart, fix, keepingData } from '../fixes/index.ts';
 import { runningContainer } from '../live/index.ts';
 
-/** The image names no version that stays: `latest`, or nothing. */
+/** The image names no version that stays: `latest`, only its base system, or nothing. */
 function isMutableImage(image: string): boolean {
   if (image.includes('@sha256:') || /^(sha256:)?[0-9a-f]{12,64}$/.test(image)) return false;
   const tag = tagOf(image);
-  return tag === null || tag === 'latest';
+  return tag === null || /^(latest|alpine[\d.]*|bullseye|bookworm|trixie)$/.test(tag);
 }
 
 export default defineCause({
@@ -20,7 +20,7 @@ export default defineCause({
   meaning:
     'The next download may bring another major version. An older version cannot read data files that a newer one ' +
     'has written, so you cannot go back.',
-  detection: "The container's image has no tag or the tag `latest`, and no digest.",
+  detection: "The container's image has no tag or one without a version (`latest`, `alpine`), and no digest.",
   advice: 'Set a version with at least major and minor numbers, or a digest.',
   source: 'docs.docker.com, "Building best practices", pin base image versions',
   needs: ['containers'],
@@ -28,20 +28,24 @@ export default defineCause({
     const container = runningContainer(at);
     if (!container || !isMutableImage(container.image)) return null;
     const version = at.info('valkey_version') ?? at.info('redis_version');
-    const repository = container.image.replace(/:latest$/, '');
-    const title = `Set the version that is running now${version ? `: ${repository}:${version}` : ''}`;
+    // Other images, such as Redis Stack or your own, don't have the server's version as a tag.
+    const [, repository, base] =
+      /^((?:docker\.io\/)?redis|(?:.*\/)?(?:library\/redis|valkey\/valkey))(?::latest|:(.+))?$/.exec(container.image) ??
+      [];
+    const pinned = version && repository && `${repository}:${version}${base ? `-${base}` : ''}`;
+    const title = `Set the version that is running now${pinned ? `: ${pinned}` : ''}`;
     return {
       summary:
         `The container ${container.name} runs ${container.image}, without a fixed version. The next download ` +
         `may replace ${version ?? 'it'} with another major version.`,
       evidence: ['containers'],
       remedies:
-        (version &&
-          changeStart(at, title, ({ image }) => image?.place, {
-            find: container.image,
-            replace: `${repository}:${version}`,
-          })) ||
-        keepingData(at, 'new container', fix(title)),
+        changeStart(
+          at,
+          title,
+          ({ image }) => image?.place,
+          pinned ? { find: container.image, replace: pinned } : undefined,
+        ) ?? keepingData(at, 'new container', fix(title)),
     };
   },
   inFiles: inServers((server) => {
@@ -74,6 +78,14 @@ export default defineCause({
         },
       },
       { name: 'compose: redis:latest', files: compose({ redis: 'image: redis:latest' }), at: 'docker-compose.yml:3' },
+      { name: 'compose: redis:alpine', files: compose({ redis: 'image: redis:alpine' }) },
+      {
+        name: 'Redis Stack, whose tags are not the versions of Redis',
+        facts: {
+          endpoints: { '127.0.0.1:6379': { containers: containers(exampleContainer({ image: 'redis/redis-stack' })) } },
+        },
+        offers: 'running now"',
+      },
     ],
     good: [
       { name: 'a version', facts: { endpoints: { '127.0.0.1:6379': { containers: containers(exampleContainer()) } } } },

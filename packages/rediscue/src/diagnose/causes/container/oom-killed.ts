@@ -45,12 +45,15 @@ export default defineCause({
       wanted === null
         ? null
         : changeStart(at, `Raise its memory limit to ${wanted} MiB`, ({ memoryLimitBytes }) => memoryLimitBytes?.place);
-    const size = container.memoryLimitBytes === null ? '' : ` of ${bytes(container.memoryLimitBytes)}`;
+    const reason =
+      container.memoryLimitBytes === null
+        ? 'although it has no limit of its own'
+        : `because it used more than its limit of ${bytes(container.memoryLimitBytes)}`;
     return {
       severity: answersRedis(at) && 'error',
       summary:
         `The container ${container.name} (${at.subject}) ran out of memory. The kernel killed it ` +
-        `${ago(at, container.finishedAt)}, because it used more than its limit${size}.`,
+        `${ago(at, container.finishedAt)}, ${reason}.`,
       evidence: ['containers', 'log', 'connect'],
       remedies: [
         lasting,
@@ -107,6 +110,18 @@ export default defineCause({
             },
           },
         },
+      },
+      {
+        name: 'the container has no limit of its own',
+        facts: {
+          endpoints: {
+            '127.0.0.1:6379': {
+              ...dead,
+              containers: containers(exampleContainer({ state: 'exited', exitCode: 137, oomKilled: true, pid: null })),
+            },
+          },
+        },
+        says: 'no limit',
       },
     ],
     good: [

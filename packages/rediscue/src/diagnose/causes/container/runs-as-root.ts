@@ -1,7 +1,7 @@
 import { compose } from '../compose-examples.ts';
 import { inServers } from '../declared/faults.ts';
 import { isThrowaway } from '../declared/purpose.ts';
-import { imageFamily, isContainer } from '../declared/server.ts';
+import { imageFamily, isContainer, isGiven } from '../declared/server.ts';
 import { defineCause, type FilePlace, type ProgramView } from '../define.ts';
 import { containers, exampleContainer, serverProcess } from '../example-parts.ts';
 import { changeStart, fix, keepingData } from '../fixes/index.ts';
@@ -14,7 +14,7 @@ export default defineCause({
   title: 'The server in the container runs as root',
   meaning:
     'If somebody breaks into the server, they are root in the container and may reach the host. The official ' +
-    'image gives up root rights when it starts. With another entry point, or with `user: root`, it does not.',
+    'image gives up root rights when it starts. With another entry point, or behind a shell, it does not.',
   detection:
     "The server's process runs as user ID 0. If the process cannot be seen: the container is configured to run " +
     'as root and does not use the entry point of the official images.',
@@ -66,7 +66,11 @@ export default defineCause({
           },
         },
       },
-      { name: 'compose: the user is root', files: compose({ redis: 'user: root' }), at: 'docker-compose.yml:4' },
+      {
+        name: 'compose: the user is root',
+        files: compose({ redis: 'image: redis/redis-stack:7.4.0-v8\nuser: root' }),
+        at: 'docker-compose.yml:4',
+      },
       {
         name: 'compose: a shell starts the server, so the entry point keeps root rights',
         files: compose({ redis: "command: sh -c 'exec redis-server --maxmemory 256mb'" }),
@@ -107,6 +111,10 @@ export default defineCause({
         name: 'an application that runs as root, which Rediscue does not check',
         files: compose({ app: 'image: shop:1\nuser: root' }),
       },
+      {
+        name: 'compose: the official image gives up the rights of `user: root`, too',
+        files: compose({ redis: 'user: root' }),
+      },
     ],
   },
 });
@@ -117,11 +125,15 @@ export default defineCause({
  */
 function rootOf(server: ProgramView): { because: string; place: FilePlace } | null {
   const { user, command } = server;
+  const [first = ''] = command?.value ?? [];
+  // In Kubernetes, `command` replaces the entry point.
+  const isDirect =
+    /^$|^-|\.conf$/.test(first) || (server.format === 'compose' && /^(redis|valkey)-server$/.test(first));
+  if (isDirect && imageFamily(server) === 'official' && !isGiven(server, 'SKIP_DROP_PRIVS')) return null;
   if (user !== null)
     return /^(0|root)(:|$)/.test(user.value)
       ? { because: `its user is set to ${user.value}`, place: user.place }
       : null;
-  const [first = ''] = command?.value ?? [];
   const isShell = /^(\/(usr\/)?bin\/)?(ba|da|a)?sh$/.test(first);
   if (
     command === null ||
