@@ -16,13 +16,14 @@ import { causes } from './generated/index.ts';
 
 type Texts = Record<string, string>;
 
-async function editsFor(texts: Texts, codes: readonly CauseCode[]) {
+async function findingsOf(texts: Texts, codes: readonly CauseCode[]) {
   const facts = await factsOfFiles(filesOf(texts));
   const own = causes.filter(({ code }) => codes.includes(code));
-  return detectAll(facts, projectView(facts), own).findings.map(({ found }) =>
-    (found.remedies ?? []).flatMap(({ edits = [] }) => edits),
-  );
+  return detectAll(facts, projectView(facts), own).findings.map(({ found }) => found);
 }
+
+const editsFor = async (texts: Texts, codes: readonly CauseCode[]) =>
+  (await findingsOf(texts, codes)).map(({ remedies = [] }) => remedies.flatMap(({ edits = [] }) => edits));
 
 /** The files after the exact changes, which must leave nothing to find. */
 async function fixed(texts: Texts, ...codes: CauseCode[]): Promise<Texts> {
@@ -182,4 +183,47 @@ test('new rights come after the rules that take them away', async () => {
   const server = compose(['image: redis:7.2', 'command: redis-server /etc/redis.conf', mounted]);
   const texts = { 'compose.yaml': server, 'redis.conf': 'user default on >u8Zr2Kq0pLw5 ~* resetchannels -@all\n' };
   expect((await fixed(texts, 'auth/command-denied'))['redis.conf']).toContain('-@all +@all');
+});
+
+test.each([
+  ['--appendonly yes', 'redis-server --appendonly yes --requirepass'],
+  ['redis-server --appendonly yes --save ""', 'redis-server --appendonly yes --save "" --requirepass'],
+  ['sh -c "redis-server --appendonly yes"', 'redis-server … --requirepass'],
+])('the command with a password keeps the options of `%s`', async (command, kept) => {
+  const [found] = await findingsOf({ 'compose.yaml': compose(['image: redis:7.2', `command: ${command}`, variable]) }, [
+    password[0],
+  ]);
+  expect(found?.remedies?.[0]?.title).toContain(kept);
+});
+
+test.each([
+  ['container/no-restart-policy', 'services:\n  redis: { image: "redis:7.2" }\n'],
+  ['container/no-health-check', compose(['image: redis:6.0'])],
+  ['container/no-health-check', compose(['image: redis:7.2', 'command: redis-server /srv/unknown.conf'])],
+] as const)('%s inserts no line that may break %j', async (code, text) => {
+  expect(await editsFor({ 'compose.yaml': text }, [code])).toEqual([[]]);
+});
+
+test('the quotes around a log file are not doubled', async () => {
+  const line = 'logfile "/var/log/redis/redis.log"\n';
+  const texts = {
+    'compose.yaml': compose(['image: redis:7.2', 'command: /etc/redis.conf', mounted]),
+    'redis.conf': line,
+  };
+  const edits = (await editsFor(texts, ['config/fatal-directive'])).flat();
+  expect(edits.map((edit) => edited(Buffer.from(line), edit)).join()).not.toContain('"""');
+});
+
+test.each([
+  ['redis', 1],
+  ['redis.shop.svc.cluster.local', 1],
+  ['redis.abc.cache.amazonaws.com', 0],
+])('%s is replaced by the Service of a release %i times', async (host, count) => {
+  const texts = {
+    'install.sh': 'helm install redis bitnami/redis --version 20.1.0\n',
+    'web.yaml':
+      'apiVersion: apps/v1\nkind: Deployment\nmetadata: { name: web }\nspec:\n  template:\n    spec:\n' +
+      `      containers: [{ name: web, image: shop, env: [{ name: REDIS_HOST, value: ${host} }] }]\n`,
+  };
+  expect(await editsFor(texts, ['network/name-not-found'])).toHaveLength(count);
 });

@@ -4,8 +4,9 @@ import { defineCause, type EndpointView, type TargetView } from '../define.ts';
 import { correct } from '../fixes/index.ts';
 import { quoted } from '../live/index.ts';
 
-/** The last empty database; 0 if all others have keys. */
+/** The last empty database; 0 if all others have keys, or may have. */
 function freeDatabase(at: EndpointView, last: number): number {
+  if (at.value('info') === undefined) return 0;
   for (let index = last; index > 0; index -= 1) if (at.info(`db${index}`) === undefined) return index;
   return 0;
 }
@@ -94,6 +95,15 @@ export default defineCause({
             'redis:\n    image: redis:7.2\n    command: ["redis-server", "--databases", "4"]\n',
         },
         at: 'docker-compose.yml:5',
+      },
+      {
+        name: 'INFO is refused, so no database is known to be empty',
+        facts: {
+          info: { state: 'refused', reply: 'NOPERM' },
+          config: { value: { values: { databases: '16' } } },
+          select: { database: 20, state: 'refused', reply: 'ERR DB index is out of range' },
+        },
+        offers: 'with a prefix',
       },
     ],
     good: [

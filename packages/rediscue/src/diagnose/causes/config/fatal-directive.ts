@@ -372,6 +372,14 @@ export default defineCause({
         name: 'a file includes another one that Rediscue cannot read',
         files: { 'redis.conf': 'port 6379\ninclude */*/*/*/*.conf\n' },
       },
+      {
+        name: 'a log in a folder that was made for the server',
+        files: { 'redis.conf': 'dir /var/lib/redis\nlogfile /usr/local/redis/logs/redis.log\n' },
+      },
+      {
+        name: 'compose: the engine creates the working folder',
+        files: { 'compose.yaml': `${withConf}    working_dir: /var/lib/redis\n`, 'redis.conf': 'dir /var/lib/redis\n' },
+      },
     ],
   },
 });

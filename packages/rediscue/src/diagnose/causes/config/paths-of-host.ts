@@ -13,8 +13,9 @@ const opened: Readonly<Record<string, { noun: string; folderOf: (user: string) =
   logfile: { noun: 'log', folderOf: (user) => `/var/log/${user}` },
 };
 
-/** Folders in which only root creates files. */
-const ofRoot = /^\/(?:$|(?:var\/)?run$|var$|var\/(?:log|lib)$|(?:etc|usr|root|bin|sbin|boot)(?:\/|$))/;
+/** Folders in which only root creates files. One below /etc or /usr may have been made for the server. */
+const ofRoot =
+  /^\/(?:|(?:var\/)?run|var(?:\/log|\/lib)?|etc|usr(?:\/local)?(?:\/s?bin|\/etc|\/lib)?|(?:root|s?bin|boot)(?:\/.*)?)$/;
 
 /** Paths that the packages of Debian, Ubuntu, Fedora and others configure. They run the server as its own user. */
 const ofPackage = /^\/(?:var\/)?(?:run|log|lib)\/(redis|valkey)(?:\/|$)/;
@@ -86,7 +87,8 @@ export const hostSettings = inServers((server) => {
   const isMissing = (folder: string) =>
     folder.startsWith('/') &&
     !inImage.test(folder) &&
-    // The engine makes the folders above a mount, too.
+    // The engine makes the working folder and the folders above a mount, too.
+    !covers({ target: folder }, server.workingFolder ?? '/') &&
     !server.mounts.some((mount) => covers(mount, folder) || covers({ target: folder }, mount.target));
   const lost = ['dir', ...Object.keys(opened)].flatMap((name) => {
     const setting = settingOf(server, name);
@@ -117,7 +119,8 @@ export const hostSettings = inServers((server) => {
         why: `the image has no folder ${folder}`,
         where: setting.place,
         fix: `Write \`${name} ${right}\`, or mount a volume at ${folder}`,
-        exact: { find: path, replace: right },
+        // A path in quotes must not get a second pair.
+        exact: name === 'logfile' ? { find: `logfile ${path}`, replace: 'logfile ""' } : { find: path, replace: right },
       };
     }),
   ];

@@ -1,7 +1,7 @@
 import { groupName } from '../../../facts/program-name.ts';
 import { defineCause } from '../define.ts';
 import { containers, exampleContainer, unconnected } from '../example-parts.ts';
-import { fix, run } from '../fixes/index.ts';
+import { composeUp, fix, run } from '../fixes/index.ts';
 import { answersRedis, containersOf, engine, servingContainers, works } from '../live/index.ts';
 
 const plannedByFile = {
@@ -68,7 +68,8 @@ export default defineCause({
       where: plan.place,
       remedies: fix(
         `Start the containers of the project${image ? ". If the image can't be downloaded, correct its name" : ''}`,
-        run(program, 'compose', '-f', plan.place.file, 'up', '-d', ...(declared ? [declared.name] : [])),
+        // With `-f`, Compose leaves out the override file.
+        declared ? composeUp(declared, program) : run(program, 'compose', '-f', plan.place.file, 'up', '-d'),
       ),
     };
   },

@@ -3,7 +3,7 @@ import { declaredServers } from '../declared/connections.ts';
 import { endpointsOf, programs } from '../declared/faults.ts';
 import { ignoredPassword } from '../declared/ignored-password.ts';
 import { isThrowaway } from '../declared/purpose.ts';
-import { hasOwnLines, imageFamily, listed } from '../declared/server.ts';
+import { hasOwnLines, imageFamily, isKnown, isOlderThan, listed } from '../declared/server.ts';
 import { defineCause, type FilePlace, type ProgramView, type ProjectView } from '../define.ts';
 import { containers, exampleContainer } from '../example-parts.ts';
 import { change, changeStart, fix, keepingData } from '../fixes/index.ts';
@@ -57,7 +57,11 @@ export default defineCause({
             `Add a health check to \`${server.name}\` that reads the reply. If it needs a password, set ` +
               'REDISCLI_AUTH from a secret',
             placeOfCheck(server),
-            server.healthCheck === null && hasOwnLines(server) && !needsLogin(server, project)
+            // `redis-cli -e` came with 6.2.
+            server.healthCheck === null &&
+              hasOwnLines(server) &&
+              !isOlderThan(server, 6, 2) &&
+              !needsLogin(server, project)
               ? {
                   insertBelow:
                     '  healthcheck: { test: ["CMD-SHELL", "redis-cli -e ping | grep -qx PONG"], interval: ' +
@@ -107,8 +111,9 @@ export default defineCause({
   },
 });
 
-/** The health check needs a password or TLS, or will need it once another fix is made: no standard line fits. */
+/** The health check may need a password or TLS, or will need it once another fix is made: no standard line fits. */
 const needsLogin = (server: ProgramView, { programs: all }: ProjectView): boolean =>
+  !isKnown(server) ||
   ignoredPassword(server, all) !== null ||
   ['requirepass', 'aclfile', 'user', 'port', 'tls-port'].some((name) => server.setting(name) !== undefined) ||
   imageFamily(server) !== 'official';

@@ -1,6 +1,6 @@
 import { compose } from '../compose-examples.ts';
 import { inServers } from '../declared/faults.ts';
-import { savesNothing } from '../declared/server.ts';
+import { hasOwnLines, savesNothing } from '../declared/server.ts';
 import { declaredReplicas } from '../declared/topology.ts';
 import { defineCause } from '../define.ts';
 import { containers, exampleContainer } from '../example-parts.ts';
@@ -54,7 +54,10 @@ export default defineCause({
           summary: `\`${name}\` has no restart policy, so it stays down after a crash or a reboot.`,
           where: restart?.place ?? place,
           fix: `Add \`restart: unless-stopped\` to \`${name}\`${isRisky ? `. ${persistFirst}` : ''}`,
-          exact: restart === null && !isRisky ? { insertBelow: '  restart: unless-stopped' } : null,
+          exact:
+            restart === null && !isRisky && (server.image === null || hasOwnLines(server))
+              ? { insertBelow: '  restart: unless-stopped' }
+              : null,
         };
   }),
   examples: {

@@ -79,7 +79,9 @@ export function stopCrashes(at: EndpointView, container: Container): Action | nu
   const isDamaged = /Bad file format|Wrong RDB checksum|Short read|Unexpected EOF/.test(pod.lastLine ?? '');
   const hasPrimary = at.target.endpoints.some((each) => isUsable(each) && roleOf(each) === 'primary');
   // A node of a Redis Cluster would come back as a stranger.
-  if (claim === undefined || !isDamaged || !hasPrimary || at.target.declared?.kind === 'cluster') return null;
+  const isCluster =
+    at.target.declared?.kind === 'cluster' || at.target.endpoints.some((each) => each.info('cluster_enabled') === '1');
+  if (claim === undefined || !isDamaged || !hasPrimary || isCluster) return null;
   return losingData(
     fix('If it is a replica, give it an empty volume, so that it copies the data from the primary', [
       kubectlStep(pod, 'delete', 'pvc', claim, '--wait=false'),

@@ -125,7 +125,9 @@ export const lostReleaseHosts = (project: ProjectView): CauseFinding[] =>
     const consumer = target.consumers.find(({ runs }) => runs === 'pod');
     // If the server was checked, DNS has already given the answer.
     if (!address || !consumer || (project.look === 'live' && consumer.looked !== 'not')) return [];
-    const host = address.host.split('.')[0] ?? '';
+    // Other names with dots are outside the cluster.
+    const host = /^([^.]+)(?:\.[^.]+(?:\.svc(?:\..*)?)?)?$/.exec(address.host)?.[1];
+    if (host === undefined) return [];
     const releases = project.objects('chart-services');
     const isDeclared =
       releases.some(({ data }) => data.services.includes(host)) ||

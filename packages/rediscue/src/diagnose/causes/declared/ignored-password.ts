@@ -67,10 +67,16 @@ function ignoredVariable(server: ProgramView): IgnoredPassword | null {
 const serverOf = ({ image }: ProgramView): string =>
   image?.value.includes('valkey') ? 'valkey-server' : 'redis-server';
 
-/** The server's current start arguments, if they need no quotes. */
+/** The server's current start arguments. `…` stands for those that a person has to copy. */
 function argumentsOf({ command }: ProgramView): string[] {
-  const [first = '', ...more] = command?.value ?? [];
-  return /^(redis|valkey)-server$/.test(first) && more.every((word) => /^[\w./:=,@%+-]+$/.test(word)) ? more : [];
+  const words = command?.value ?? [];
+  const [first = '-', ...more] = words;
+  const isNamed = /(^|\/)(redis|valkey)-server$/.test(first);
+  if (!isNamed && !/^-|\.conf$/.test(first)) return ['…'];
+  return (isNamed ? more : words).map((word) => {
+    if (/[^\w ./:=,@%+-]/.test(word)) return '…';
+    return /^$| /.test(word) ? `"${word}"` : word;
+  });
 }
 
 /** A command that only starts the server is replaced; where there is none, a line is added. */
@@ -80,7 +86,7 @@ function editOf(server: ProgramView, command: string): Edit | null {
   if (own === null && place.line !== undefined && hasOwnLines(server))
     return { file: place.file, line: place.line, insertBelow: `  command: ${command}` };
   const [first = '', ...more] = own?.value ?? [];
-  const isPlain = /^(redis|valkey)-server$/.test(first) && more.length === argumentsOf(server).length;
+  const isPlain = /^(redis|valkey)-server$/.test(first) && more.join() === argumentsOf(server).join();
   return isPlain && own?.place.line !== undefined
     ? {
         file: own.place.file,
