@@ -105,9 +105,9 @@ export const HookEvent = z.discriminatedUnion('event', [
   event('replied', { connection: id, command, count: id.positive().optional() }),
   /**
    * An error reply, without its `-`, cut to 300 characters. No `command`: the server sent it unasked. The stack is
-   * that of the app's call. After the first 20 of one command on a connection, a hook may leave some out. A null
-   * in reply to `SENTINEL GET-MASTER-ADDR-BY-NAME` is reported as `ERR No such master with that name`, as Sentinel
-   * says it to its other commands.
+   * that of the app's call. After the first 20 of one command on a connection, a hook may leave some out, but not the
+   * first after a good reply. A null in reply to `SENTINEL GET-MASTER-ADDR-BY-NAME` is reported as `ERR No such master
+   * with that name`, as Sentinel says it to its other commands.
    */
   event('refused', { connection: id, command: command.optional(), reply: z.string(), stack: stack.optional() }),
   /**
@@ -121,7 +121,7 @@ export const HookEvent = z.discriminatedUnion('event', [
    * a read of `*`. A few frames are enough.
    */
   event('variable', { name: z.string().max(200), action: z.enum(['read', 'set']), wasSet: z.boolean(), stack }),
-  /** The app's HTTP server got a request. After the first 1,000, a hook leaves them out. */
+  /** The app's HTTP server got a request. */
   event('request', {}),
   /** `1`: a request has waited for 3 s in an idle app. `-1`: it was answered after all. `isPage`: it asks for HTML. */
   event('request-overdue', { isPage: z.boolean(), change: z.literal([1, -1]) }),

@@ -275,8 +275,9 @@ class RespReader:
                 self.on_value(self.first, [part[:-2].decode('utf-8', 'replace') for part in self.parts])
 
 
-with_subcommands = 'ACL CLIENT CLUSTER COMMAND CONFIG FUNCTION MEMORY OBJECT PUBSUB SCRIPT SENTINEL XGROUP XINFO'
-with_subcommands = with_subcommands.split()
+with_subcommands = ('ACL CLIENT CLUSTER COMMAND CONFIG FUNCTION LATENCY MEMORY MODULE OBJECT PUBSUB SCRIPT SENTINEL '
+                    'SLOWLOG XGROUP XINFO').split()
+pubsub_kinds = {prefix + kind for prefix in ('', 'P', 'S') for kind in ('SUBSCRIBE', 'UNSUBSCRIBE', 'MESSAGE')}
 # OpenSSL's numbers for what is wrong with a certificate, with the names that Node.js has for them.
 certificate_codes = {
     9: 'CERT_NOT_YET_VALID',
@@ -317,7 +318,7 @@ class Connection:
         self.tried, self.waiting, self.replied, self.refusals = [], deque(), {}, {}
         self.commands, self.replies = RespReader(self.on_command, 7), RespReader(self.on_reply, 1)
         self.is_followed, self.has_sent, self.has_reply, self.is_encrypted = True, False, False, False
-        self.call = ()
+        self.call, self.has_subscribed, self.confirmed = (), False, 0
         client, tls, stack = origin or find_origin()
         self.report('connect', client=client, host=host, port=port, path=path, tls=tls, stack=stack)
 
@@ -418,7 +419,11 @@ class Connection:
             self.report('login', user=words[3], password=words[4])
         elif name == 'SELECT' and len(words) > 1 and words[1].isdigit():
             self.report('select', database=int(words[1]))
-        self.waiting.append((name, self.call))
+        elif name == 'CLIENT REPLY':
+            # Replies can no longer be paired with commands, and none may be due.
+            self.is_followed, self.has_reply = False, True
+        self.has_subscribed |= name in pubsub_kinds
+        self.waiting.append((name, self.call, int(first[1:]) - 1))
 
     def on_received(self, data):
         if not data:
@@ -435,14 +440,22 @@ class Connection:
                 self.report('not-resp', looksLike=looks_like)
 
     def on_reply(self, first, words):
-        if first[:1] == b'>' and not (self.waiting and self.waiting[0][0].endswith('SUBSCRIBE')):
-            return
-        self.has_reply = True
-        name, call = self.waiting.popleft() if self.waiting else (None, ())
+        kind = words[0].upper() if words and self.has_subscribed and first[0] in b'>*' else ''
+        if first[:1] == b'>' or kind in pubsub_kinds:
+            if self.awaited() != kind:
+                return
+            # Each channel is confirmed by itself.
+            self.confirmed += 1
+            if self.confirmed < self.waiting[0][2]:
+                return
+        self.has_reply, self.confirmed = True, 0
+        name, call, _ = self.waiting.popleft() if self.waiting else (None, (), 0)
+        if name == 'SENTINEL GET-MASTER-ADDR-BY-NAME' and first in (b'*-1', b'_'):
+            first = b'-ERR No such master with that name'
         if first[0] in b'-!':
-            self.replied.pop(name, None)
+            has_worked = self.replied.pop(name, None)
             self.refusals[name] = count = self.refusals.get(name, 0) + 1
-            if count <= 20 or count % 100 == 0:
+            if has_worked or count <= 20 or count % 100 == 0:
                 reply = words[0] if words else first[1:].decode('utf-8', 'replace')
                 self.report('refused', command=name, reply=reply[:300], stack=as_stack(call))
         elif name is not None:

@@ -12,8 +12,9 @@ module RediscueHook
   PIPE_PATH = ENV['REDISCUE_OBSERVE_PIPE']
   RECORD_KEY = PIPE_PATH && (IO.binread(ENV['REDISCUE_OBSERVE_KEY_FILE']) rescue nil)
   PROJECT = File.join(ENV['REDISCUE_OBSERVE_PROJECT'], '').b
-  WITH_SUBCOMMANDS =
-    %w[ACL CLIENT CLUSTER COMMAND CONFIG FUNCTION MEMORY OBJECT PUBSUB SCRIPT SENTINEL XGROUP XINFO].freeze
+  WITH_SUBCOMMANDS = %w[ACL CLIENT CLUSTER COMMAND CONFIG FUNCTION LATENCY MEMORY MODULE OBJECT PUBSUB SCRIPT SENTINEL
+                        SLOWLOG XGROUP XINFO].freeze
+  PUBSUB_KIND = /\A[PS]?(?:(?:UN)?SUBSCRIBE|MESSAGE)\z/.freeze
 
   # RFC 8439. Ruby's own ciphers and digests are in gems.
   module ChaCha20
@@ -175,15 +176,15 @@ module RediscueHook
   end
 
   class Connection
-    attr_accessor :is_dialing
+    attr_accessor :is_dialing, :call
     attr_reader :phase, :has_sent
 
     def initialize(fields)
       @reporter = RediscueHook.reporter
       @id, @phase, @since, @is_followed = @reporter.next_id, :connect, now, true
       @tried, @waiting, @replied, @refusals = [], [], {}, Hash.new(0)
-      @has_sent = @has_reply = @is_encrypted = @has_bytes = @is_dialing = false
-      @commands = RespReader.new(7) { |first, words| on_command(first.start_with?('*') ? words : []) }
+      @has_sent = @has_reply = @is_encrypted = @has_bytes = @is_dialing = @has_subscribed = false
+      @commands = RespReader.new(7) { |first, words| on_command(first.start_with?('*') ? words : [], first[1..].to_i) }
       @replies = RespReader.new(1) { |first, words| on_value(first, words) }
       report(:connect, fields.merge(stack: RediscueHook.stack))
     end
@@ -271,7 +272,7 @@ module RediscueHook
       @has_reply = true
     end
 
-    def on_command(words, call = @call)
+    def on_command(words, size = words.size)
       name, second = words.first(2).map { |word| word.to_s.b.upcase }
       raise ArgumentError unless name&.match?(/\A[A-Z][\w.-]{0,39}\z/) && @waiting.size < 200_000
 
@@ -286,17 +287,29 @@ module RediscueHook
         report(:login, user: words[3].to_s, password: words[4].to_s)
       elsif name == 'SELECT' && second&.match?(/\A\d+\z/)
         report(:select, database: second.to_i)
+      elsif name == 'CLIENT REPLY'
+        # Replies can no longer be paired with commands, and none may be due.
+        @is_followed, @has_reply = false, true
       end
-      @waiting << [name, call]
+      @has_subscribed ||= PUBSUB_KIND.match?(name)
+      @waiting << [name, @call, size - 1]
     end
 
-    def on_reply(error)
+    # `word` is the first one of a list.
+    def on_reply(error, is_null, word, is_push = false)
+      return unless @is_followed
+
+      kind = @has_subscribed && word.is_a?(String) ? word.b.upcase : ''
+      # Each channel is confirmed by itself.
+      return if (is_push || PUBSUB_KIND.match?(kind)) && (awaited != kind || (@waiting[0][2] -= 1).positive?)
+
       @has_reply = true
       name, call = @waiting.shift
+      error = 'ERR No such master with that name' if is_null && name == 'SENTINEL GET-MASTER-ADDR-BY-NAME'
       if error
-        @replied.delete(name)
+        has_worked = @replied.delete(name)
         count = @refusals[name] += 1
-        return if count > 20 && count % 100 != 0
+        return if !has_worked && count > 20 && count % 100 != 0
 
         report(:refused, command: name, reply: error.b[0, 300], stack: RediscueHook.stack(call || []))
       elsif name
@@ -311,9 +324,8 @@ module RediscueHook
     private
 
     def on_value(first, words)
-      return if first.start_with?('>') && !@waiting.dig(0, 0)&.end_with?('SUBSCRIBE')
-
-      on_reply(first.start_with?('-', '!') ? words.first || first[1..-1] : nil)
+      error = words.first || first[1..-1] if first.start_with?('-', '!')
+      on_reply(error, %w[*-1 _].include?(first), first.start_with?('*', '>') && words.first, first.start_with?('>'))
     end
 
     def on_collected(id)
@@ -641,14 +653,16 @@ module RediscueHook
     { write: ->(command) { [command] }, write_multi: :itself.to_proc }.each do |name, commands_of|
       wrap(driver, name) do |instance, args, original|
         connection = connection_of(instance)
-        quietly { commands_of.call(args.first).each { |words| connection.on_command(words.flatten, caller_locations) } }
+        connection&.call = caller_locations
+        quietly { commands_of.call(args.first).each { |words| connection.on_command(words.flatten) } }
         watch(connection, :itself.to_proc, &original)
       end
     end
     wrap(driver, :read) do |instance, _, original|
       connection = connection_of(instance)
       error_of = ->(reply) { reply.message.sub(%r{ \(\w+://.*\)\z}, '') if reply.is_a?(Exception) }
-      watch(connection, ->(reply) { connection.on_reply(error_of.call(reply)) }, &original)
+      on_result = ->(reply) { connection.on_reply(error_of.call(reply), reply.nil?, reply.is_a?(Array) && reply.first) }
+      watch(connection, on_result, &original)
     end
     wrap(driver, close) do |instance, _, original|
       quietly { connection_of(instance)&.on_closed }

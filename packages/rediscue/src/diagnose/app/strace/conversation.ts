@@ -6,9 +6,11 @@ export interface Chunk {
   missing: number;
 }
 
-const withSubcommands = new Set(
-  'ACL CLIENT CLUSTER COMMAND CONFIG FUNCTION MEMORY OBJECT PUBSUB SCRIPT SENTINEL XGROUP XINFO'.split(' '),
-);
+const withSubcommands = new Set([
+  ...'ACL CLIENT CLUSTER COMMAND CONFIG FUNCTION LATENCY MEMORY MODULE'.split(' '),
+  ...'OBJECT PUBSUB SCRIPT SENTINEL SLOWLOG XGROUP XINFO'.split(' '),
+]);
+const pubsubKind = /^[PS]?(?:(?:UN)?SUBSCRIBE|MESSAGE)$/;
 const maxWaiting = 100_000;
 
 /** Finds the values in a stream of RESP that has gaps. It keeps the first line of each, and its first strings. */
@@ -91,7 +93,9 @@ export class Conversation {
   #hasAnswer = false;
   /** After a gap, commands or replies are skipped until a write starts a command while no reply is due. */
   #lost: 'commands' | 'replies' | null = null;
-  #waiting: string[] = [];
+  #hasSubscribed = false;
+  /** Each channel of a subscription is confirmed by itself. */
+  #waiting: { command: string; confirmations: number }[] = [];
   #commands = new ValueReader((first, words) => this.#onCommand(first, words));
   #replies = new ValueReader((first, words) => this.#onReply(first, words));
   readonly #connection: number;
@@ -111,7 +115,7 @@ export class Conversation {
 
   /** The oldest command without a reply, if commands and replies can still be paired. */
   get awaited(): string | undefined {
-    return this.#protocol === 'resp' && this.#lost === null ? this.#waiting[0] : undefined;
+    return this.#protocol === 'resp' && this.#lost === null ? this.#waiting[0]?.command : undefined;
   }
 
   sent(chunk: Chunk): void {
@@ -175,15 +179,26 @@ export class Conversation {
       this.#send({ event: 'login', connection, password, ...(user === undefined ? {} : { user }) });
     if (name === 'SELECT' && /^\d{1,9}$/.test(second))
       this.#send({ event: 'select', connection, database: Number(second) });
-    this.#waiting.push(command);
+    // Replies can no longer be paired with commands, and none may be due.
+    if (command === 'CLIENT REPLY') [this.#protocol, this.#hasAnswer] = ['other', true];
+    this.#hasSubscribed ||= pubsubKind.test(name);
+    this.#waiting.push({ command, confirmations: Number(first.slice(1)) - 1 });
   }
 
   #onReply(first: string, words: string[]): void {
     const connection = this.#connection;
-    if (first.startsWith('>') && !this.#waiting[0]?.endsWith('SUBSCRIBE')) return;
+    const [call] = this.#waiting;
+    const kind = this.#hasSubscribed && /^[>*]/.test(first) ? (words[0] ?? '').toUpperCase() : '';
+    if (first.startsWith('>') || pubsubKind.test(kind)) {
+      if (call?.command !== kind) return;
+      this.#hasAnswer = true;
+      if (--call.confirmations > 0) return;
+    }
     this.#hasAnswer = true;
-    const command = this.#waiting.shift();
-    if (!/^[-!]/.test(first)) {
+    const command = this.#waiting.shift()?.command;
+    if (command === 'SENTINEL GET-MASTER-ADDR-BY-NAME' && ['*-1', '_'].includes(first))
+      this.#send({ event: 'refused', connection, command, reply: 'ERR No such master with that name' });
+    else if (!/^[-!]/.test(first)) {
       if (command !== undefined) this.#send({ event: 'replied', connection, command });
     } else if (command !== undefined || this.#lost === null) {
       const reply = (words[0] ?? first.slice(1)).slice(0, 300);

@@ -122,7 +122,7 @@ class Talk {
     if (wasGood) this.flush();
     this.counts.delete(call?.command);
     this.flushSoon();
-    if (++this.refusals > maxRefusalsPerFlush && call?.command === this.lastRefused) return;
+    if (++this.refusals > maxRefusalsPerFlush && call?.command === this.lastRefused && !wasGood) return;
     this.lastRefused = call?.command;
     const stack = call?.trace && stackOf(framesOf(call.trace));
     this.send('refused', { command: call?.command, reply: reply.slice(0, 300), stack });
