@@ -11,7 +11,8 @@ const packageFolders = [
   /(?:^|\/)(?:site|dist)-packages\/([^/.]+)/,
   /^(?:.*\/)?gems\/([^/]+?)-\d[^/]*\//,
   /\/vendor_ruby\/([^/.]+)/,
-  /(?:^|\/)vendor\/([^/]+\/[^/]+)\//,
+  // A shop has its own code about vendors, as in src/app/vendor/orders/new/page.tsx.
+  /^(?!(?:src|app)\/.*\.(?:[jt]sx?|py)$)(?:.*?\/)??vendor\/([^/]+\/[^/]+)\//,
 ];
 
 /** Nobody edits the files in these folders, so they are no places. */

@@ -252,3 +252,23 @@ test('garbage and events in any order give a valid fact without secrets (seeded)
   }
   expect(kept).toBeGreaterThan(150);
 });
+
+test('a client that only asks what kind of server it has does not fail', () => {
+  const asks = [
+    connect(1, 6379),
+    refused(1, 'SENTINEL MASTERS', "ERR unknown command 'SENTINEL', with args beginning with: 'MASTERS'"),
+    refused(1, 'CLUSTER NODES', 'ERR This instance has cluster support disabled'),
+  ];
+  expect(isFailing(...asks, replied(1, 'SUBSCRIBE'))).toBe(true);
+  expect(collect([...asks, replied(1)])).toMatchObject({ failingSinceMs: null, connections: [{ isSentinel: false }] });
+});
+
+test("a folder named vendor among the app's sources has no packages", () => {
+  expect(readStack('/app', [['/app/src/app/vendor/orders/new/page.tsx', 3]]).site.frames).toHaveLength(1);
+});
+
+test('it is enough that the next Sentinel knows the name', () => {
+  const ask = 'SENTINEL GET-MASTER-ADDR-BY-NAME';
+  const first = [connect(1, 26379), refused(1, ask, 'ERR No such master with that name')];
+  expect([isFailing(...first), isFailing(...first, connect(2, 26380), replied(2, ask))]).toEqual([true, false]);
+});

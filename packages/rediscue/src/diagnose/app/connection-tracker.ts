@@ -4,6 +4,7 @@ import { readStack } from './call-site.ts';
 import {
   addRefusal,
   type Connection,
+  excuseProbes,
   hasFailed,
   ipAddresses,
   isHandshake,
@@ -296,6 +297,7 @@ export class ConnectionTracker {
     if (!open.isWorking) open.earlierServerReply = connection.owner.serverReply;
     const { commands } = connection;
     if (isOwnCommand(command) && !commands.includes(command) && commands.length < maxCommands) commands.push(command);
+    excuseProbes(connection);
     const added = Math.min(count, 1e9);
     if (isHandshake(command)) connection.handshakeReplies += added;
     else connection.goodReplies += added;
@@ -334,6 +336,7 @@ export class ConnectionTracker {
     const times = { firstAtMs: connection.lastAtMs, lastAtMs: connection.lastAtMs, last: this.#order };
     const key = JSON.stringify([command, read.prefix, read.error, calledAt?.frames[0]]);
     addRefusal(connection.refusals, key, { command, ...read, calledAt, count: 1, ...times, owner: connection.owner });
+    excuseProbes(connection);
   }
 
   #markAsAnswered(open: OpenConnection, command: string): void {

@@ -118,6 +118,23 @@ export function addRefusal(refusals: Map<string, Refusal>, key: string, refusal:
   });
 }
 
+const probe = /^(?:SENTINEL MASTERS|CLUSTER (?:NODES|INFO|SLOTS|SHARDS))$/;
+
+/**
+ * Clients such as StackExchange.Redis ask every server whether it is a Sentinel or a cluster node. If the connection is
+ * used for data too, the refusal was only the answer "no".
+ */
+export function excuseProbes(connection: Connection): void {
+  for (const refusal of connection.refusals.values()) {
+    if (!refusal.isFault || refusal.healedBy !== 'nothing' || !probe.test(refusal.command ?? '')) continue;
+    if (connection.commands.every((command) => command.endsWith('SUBSCRIBE'))) return;
+    refusal.isFault = false;
+    if (refusal.command !== 'SENTINEL MASTERS') continue;
+    connection.isSentinel = false;
+    connection.owner.usesSentinel = false;
+  }
+}
+
 /** These say something about the address. The others may come from the settings of one client. */
 const ofAddress = new Set<ConnectionResult>(['refused', 'name-not-found', 'timed-out', 'unreachable', 'no-socket']);
 
@@ -138,6 +155,8 @@ export function isRefusalHealed(
 ): boolean {
   const hasWorked = ({ commands }: Successes): boolean => (commands.get(command ?? '') ?? 0) > last;
   if (healedBy === 'login') return owner.login > last;
+  // Each Sentinel may have a client object of its own, and one that answers is enough.
+  if (healedBy === 'command' && command?.startsWith('SENTINEL') && [...places].some(hasWorked)) return true;
   if (healedBy === 'command') return hasWorked(owner) || hasWorked(place);
   if (healedBy === 'nothing') return false;
   // While a slot moves, a cluster's client is redirected at any time.

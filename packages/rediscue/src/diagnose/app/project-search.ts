@@ -52,7 +52,9 @@ export class ProjectSearch {
   }
 
   withDatabase(database: number): FilePlace | null {
-    const asSetting = String.raw`(?:db|database)\w*["']?\s*(?:=>|[=:])\s*["']?${database}\b`;
+    // DB_POOL_SIZE is no number of a database, but REDIS_DB_CACHE is.
+    const name = String.raw`(?:redis|valkey)\w*(?:db|database)\w*|(?:db|database)_?(?:index|num|number|id)?`;
+    const asSetting = String.raw`(?:${name})["']?\s*(?:=>|[=:])\s*["']?${database}\b`;
     const inUrl = String.raw`(?:redis|valkey)s?://[^\s"']*/${database}\b`;
     const number = new RegExp(`${asSetting}|${inUrl}`, 'i');
     return this.#matching(this.#paths, (line) => number.test(line))[0] ?? null;

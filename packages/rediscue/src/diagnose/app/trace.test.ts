@@ -44,3 +44,8 @@ test('a password that was sent to one server is not tried at the server of an in
   const there = [...used, ...unused.values()].filter(({ fact }) => fact.addresses[0]?.host === 'cache.example');
   expect(there.map(({ credentials }) => credentials.password)).toEqual(['Zk3#pQ9vLm2']);
 });
+
+test('another setting with the same number is not the place of the database', () => {
+  const search = new ProjectSearch({ paths: ['.env'], text: () => 'DB_POOL_SIZE=20\nREDIS_DB=20' }, observed({}));
+  expect(search.withDatabase(20)).toEqual({ file: '.env', line: 2 });
+});
