@@ -8,6 +8,7 @@ import { BoundedText } from './bounded-text.ts';
 /** Where Laravel, Rails, Symfony and most other apps keep their logs. */
 const folders = ['storage/logs', 'log', 'var/log', 'logs', '.'];
 const maxBytes = 64 * 1024 * 1024;
+const startBytes = 4096;
 const pieceBytes = 1024 * 1024;
 
 /** These logs are a guess: most of the folders don't exist, and a file may be rotated away at any time. */
@@ -24,7 +25,8 @@ function logsIn(project: string): Map<string, Stats> {
   const files = folders
     .flatMap((folder) => ifThere(() => readdirSync(join(project, folder)).map((name) => join(folder, name))))
     .filter((file) => file.endsWith('.log'));
-  return new Map(files.flatMap((file) => ifThere(() => [[file, statSync(resolve(project, file))] as const])));
+  const found = files.flatMap((file) => ifThere(() => [[file, statSync(resolve(project, file))] as const]));
+  return new Map(found.filter(([, status]) => status.isFile()));
 }
 
 function textOf(path: string, from: number, to: number): BoundedText {
@@ -48,14 +50,20 @@ export type LogReader = () => { texts: LogText[]; unread: UnreadLog[] };
 
 /** Returns a function that reads what the project's log files have gained since now. */
 export function followLogs(project: string): LogReader {
+  const startOf = (file: string, size: number) =>
+    ifThere(() => [textOf(join(project, file), 0, Math.min(size, startBytes)).text])[0];
   // By inode, as rotation gives an old log a new name.
-  const before = new Map([...logsIn(project).values()].map(({ ino, size }) => [ino, size]));
+  const before = new Map(
+    [...logsIn(project)].map(([file, { ino, size }]) => [ino, { size, start: startOf(file, size) }]),
+  );
   return () => {
     const read: ReturnType<LogReader> = { texts: [], unread: [] };
     for (const [file, now] of logsIn(project)) {
-      const known = before.get(now.ino) ?? 0;
-      const gained = known <= now.size ? now.size - known : now.size;
-      if (!now.isFile() || gained === 0) continue;
+      const known = before.get(now.ino);
+      // An app that empties its log when it starts may write as much as was there before.
+      const isContinued = known !== undefined && known.size <= now.size && known.start === startOf(file, known.size);
+      const gained = isContinued ? now.size - known.size : now.size;
+      if (gained === 0) continue;
       try {
         const { text, mayLackErrors } = textOf(join(project, file), now.size - Math.min(gained, maxBytes), now.size);
         read.texts.push({ file, text });
