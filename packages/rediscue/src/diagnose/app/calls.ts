@@ -24,9 +24,17 @@ const wrappers = /^(?:sudo|env|cross-env|exec|nohup|nice|time|timeout|p?npx|bunx
 /** These are wrappers with `run`. */
 const runners = /^(?:uv|poetry|pipenv|pdm|hatch|coverage)$/;
 const packageManagers = /^(?:npm|yarn|pnpm|bun)$/;
+const shells = /^(?:ba|da|z)?sh$/;
 const verbs = /^(?:run|run-script|exec|dlx)$/;
 const folderOptions = /^(?:--prefix|--cwd|--dir|--directory|-C)$/;
 const valuedOptions = /^(?:-[efpuF]|--(?:package|env-file|filter|with|python|group|extra|project))$/;
+/** With these programs, the same letters mean something else. */
+const ownValuedOptions: readonly (readonly [program: RegExp, options: RegExp])[] = [
+  [shells, /^-[a-z]*o$/i],
+  [/^time$/, /^-[fo]$/],
+  [/^dotenv$/, /^-[cef]$|^--file$/],
+  [/^npm$/, /^(?:-w|--workspace|--package)$/],
+];
 /** Scripts may call each other without end. */
 const maxCalls = 500;
 const maxTextBytes = 2 ** 20;
@@ -47,7 +55,7 @@ export function callsIn(command: readonly string[], folder: string): Call[] {
     const program = basename(path).replace(/@.*|\.(?:exe|cmd)$/, '');
     const call = { path, program, words, cwd, isConditional, script };
     calls.push(call);
-    const rest = afterOptions(words);
+    const rest = afterOptions(call);
     const [first = ''] = rest;
     const home = resolve(cwd, optionValues(words, folderOptions)[0] ?? '');
     if (wrappers.test(program) || (runners.test(program) && words.includes('run'))) add(rest, cwd, isConditional);
@@ -62,9 +70,9 @@ export function callsIn(command: readonly string[], folder: string): Call[] {
       for (const line of recipeLines(text, goals)) addScript(line, { ...call, cwd: home });
     } else if (packageManagers.test(program)) {
       const scripts = scriptsIn(smallText(resolve(home, 'package.json')));
-      if (!Object.hasOwn(scripts, first)) add(rest, home, isConditional);
+      if (!Object.hasOwn(scripts, first) || isForWorkspace(call, rest)) add(rest, home, isConditional);
       else for (const when of ['pre', '', 'post']) addScript(scripts[when + first], { ...call, cwd: home });
-    } else if (/^(?:ba|da|z)?sh$/.test(program))
+    } else if (shells.test(program))
       addScript(optionValues(words, /^-\w*c$/)[0] ?? smallText(resolve(cwd, first)), call);
     else if (path.includes('/')) {
       const text = smallText(resolve(cwd, path)) ?? '';
@@ -75,13 +83,20 @@ export function callsIn(command: readonly string[], folder: string): Call[] {
   return calls;
 }
 
-const isOperand = (word: string, previous = ''): boolean =>
-  !/^(?:-|\w+=|\d+[sm]?$)/.test(word) && !valuedOptions.test(previous) && !folderOptions.test(previous);
+const isOperand = (word: string, previous = '', valued = valuedOptions): boolean =>
+  !/^(?:-|\w+=|\d+[smh]?$)/.test(word) && !valued.test(previous) && !folderOptions.test(previous);
 
 /** The words from the program or script that a wrapper is given. */
-function afterOptions(words: readonly string[]): readonly string[] {
-  const start = words.findIndex((word, index) => isOperand(word, words[index - 1]) && !verbs.test(word));
+function afterOptions({ program, words }: Call): readonly string[] {
+  const valued = ownValuedOptions.find(([name]) => name.test(program))?.[1];
+  const start = words.findIndex((word, index) => isOperand(word, words[index - 1], valued) && !verbs.test(word));
   return start === -1 ? [] : words.slice(start);
+}
+
+/** The script is that of another package. Only npm takes options after the script's name. */
+function isForWorkspace({ program, words }: Call, rest: readonly string[]): boolean {
+  if (program !== 'npm') return optionValues(words.slice(0, -rest.length), /^(?:-F|--filter)$/).length > 0;
+  return optionValues(words.slice(0, [...words, '--'].indexOf('--')), /^(?:-w|--workspace)$/).length > 0;
 }
 
 /** The values of `--name value` and `--name=value`. */

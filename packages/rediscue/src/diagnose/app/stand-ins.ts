@@ -11,7 +11,7 @@ own=${quoted(`${folder}:`)}
 while case $PATH in *"$own"*) ;; *) false ;; esac; do PATH=\${PATH%%"$own"*}\${PATH#*"$own"}; done`;
 
 export const setsVariable = (calls: readonly Call[], name: string): boolean =>
-  calls.some(({ script }) => new RegExp(`\\b${name}\\s*:*=`).test(script));
+  calls.some(({ script, words }) => new RegExp(`\\b${name}\\s*:*=`).test([script, ...words].join(' ')));
 
 interface Hook {
   variable: string;

@@ -107,3 +107,9 @@ test.each([
   const project = { machine: new Map([['observed', fact]]), targets: [], unused: [] } as unknown as ProjectView;
   expect(unseenOfApp(project, true)[0]?.why).toContain(why);
 });
+
+test('a command that sets the variable with env keeps the hook', async () => {
+  await using world = new World();
+  const command = ['env', 'NODE_OPTIONS=--no-deprecation', 'node', 'app.js'];
+  expect((await observed(appFolder(world, { 'app.js': '' }), { command })).fact.run.seenBy).toContain('node');
+});

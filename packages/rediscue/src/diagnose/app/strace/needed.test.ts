@@ -12,7 +12,8 @@ const files = {
   'web.sh': '#!/bin/sh\n# go\nexec gunicorn web:app',
   'server.sh': '#!/bin/bash\nexec java -jar shop.jar',
   artisan: '#!/usr/bin/env php\n',
-  'package.json': JSON.stringify({ scripts: { start: 'next start', api: 'go run .' } }),
+  'package.json': JSON.stringify({ scripts: { start: 'next start', api: 'go run .', dev: 'npm run api' } }),
+  Makefile: 'run:\n\tgo run .\nimage:\n\tdocker build .\n',
 };
 for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
 
@@ -27,6 +28,10 @@ it.each([
   ['env PORT=1 node server.js', false],
   ['sudo ./app', false],
   ['docker compose up', false],
+  ['make image', false],
+  ['make run', true],
+  ['npm run dev', true],
+  ['python3 -u -I main.py', true],
   ['./app', true],
   ['./artisan queue:work', true],
   ['./server.sh', true],

@@ -1,5 +1,6 @@
-import { constants, open, readFile } from 'node:fs/promises';
+import { constants, open } from 'node:fs/promises';
 import { basename, join } from 'node:path';
+import { callsIn } from '../calls.ts';
 
 const naming = (names: string) => new RegExp(`(?:^|[\\s/"'(;&|=])(?:${names})(?=$|[\\s"');&|])`);
 const hooked = naming(
@@ -8,7 +9,7 @@ const hooked = naming(
 );
 const withoutHook = naming('java|mvnw?|gradlew?|go|air|php[\\d.]*|php-fpm[\\d.]*|dotnet|cargo|bun|deno|mix|perl');
 /** Python ignores PYTHONPATH with these options. */
-const isolatedPython = /python[\d.]* +-[A-Za-z]*[IES]/;
+const isolatedPython = /python[\d.]*(?: +-[bBOqsu]+)* +-[A-Za-z]*[IES]/;
 /** A traced program can't gain privileges, and what these start runs outside their own processes anyway. */
 const untraceable = naming('sudo|doas|su|ssh|docker|docker-compose|podman|podman-compose|kubectl|strace|gdb|dlv');
 const starters = /^(?:(?:ba|da|z)?sh|env|time|timeout|nice|nohup|exec|dotenv|make|foreman|honcho)$/;
@@ -27,9 +28,14 @@ export async function needsStrace(
   const [name, words] = [basename(program), command.slice(1)];
   const start = await startOf(program);
   const [firstLine = ''] = start.startsWith('#!') ? start.split('\n', 1) : [];
+  const calls = callsIn(command, cwd);
   let text = `${name} ${firstLine}`;
-  if (/^(?:npm|yarn|pnpm)$/.test(name)) text += ` ${await scriptsNamed(words, cwd)}`;
-  else if (name.startsWith('python')) text = `${name} ${words[0]}`;
+  if (/^(?:npm|yarn|pnpm)$/.test(name))
+    text += ` ${[...new Set(calls.map(({ script }) => script))].map(shellLines).join(' ')}`;
+  else if (name.startsWith('python')) text = `${name} ${words.join(' ')}`.replace(/ [^-].*/s, '');
+  // Most Makefiles use docker or sudo for some other goal.
+  else if (name === 'make' && calls.length > 1 && calls.every(({ path }) => path !== ''))
+    text = calls.flatMap((call) => [call.path, ...call.words]).join(' ');
   else if (starters.test(name)) {
     const files = [...words, ...(commandFiles.get(name) ?? [])];
     const scripts = await Promise.all(files.map((file) => startOf(file.startsWith('/') ? file : join(cwd, file))));
@@ -54,14 +60,5 @@ async function startOf(path: string): Promise<string> {
     return read?.buffer.toString('utf8', 0, read.bytesRead) ?? '';
   } finally {
     await file?.close();
-  }
-}
-
-async function scriptsNamed(words: readonly string[], cwd: string): Promise<string> {
-  try {
-    const { scripts } = JSON.parse(await readFile(join(cwd, 'package.json'), 'utf8'));
-    return words.map((word) => (typeof scripts[word] === 'string' ? scripts[word] : '')).join(' ');
-  } catch {
-    return '';
   }
 }
