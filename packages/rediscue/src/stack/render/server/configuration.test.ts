@@ -13,6 +13,6 @@ test.each([
   expect(usersOf('node', deploymentOf({ topology: 'cluster', deploy: { image } })).includes('syncslots')).toBe(has);
 });
 
-test('redis:6 gets no directive of Redis 7', () => {
-  expect(serverConfiguration(deploymentOf({ deploy: { image: 'redis:6' } }))).not.toContain('shutdown-timeout');
+test.each(['redis:6', 'acme/redis:1.4.0'])('%s gets no directive of Redis 7', (image) => {
+  expect(serverConfiguration(deploymentOf({ deploy: { image } }))).not.toContain('shutdown-timeout');
 });
