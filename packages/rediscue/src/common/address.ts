@@ -7,6 +7,9 @@ export interface Address {
 /** `redis.example:6379`, `[::1]:6379`. */
 export const addressText = ({ host, port }: Address): string => `${host.includes(':') ? `[${host}]` : host}:${port}`;
 
+/** `redis-cli --cluster` takes the brackets of `[::1]:6379` for a part of the host name. */
+export const withoutBrackets = (address: string): string => address.replace(/^\[(.+)\]/, '$1');
+
 /** How a setting takes an address: a URL, host and port, or the host alone. */
 export type AddressForm = 'url' | 'address' | 'host';
 

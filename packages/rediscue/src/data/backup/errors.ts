@@ -1,3 +1,4 @@
+import { withoutBrackets } from '../../common/address.ts';
 import { defineErrors } from '../../common/errors.ts';
 import { plural } from '../../common/plural.ts';
 import { quoted } from '../../common/quoted.ts';
@@ -149,7 +150,8 @@ export const backupErrors = defineErrors({
         ? 'a reshard is moving slots'
         : `slot ${slot} is open on ${server}: a reshard is running, or was interrupted`,
     hint: ({ server }: OpenSlot) =>
-      `Try again when it is done. If none is running, close the slot: redis-cli --cluster fix ${quoted(server)}`,
+      'Try again when it is done. If none is running, close the slot: ' +
+      `redis-cli --cluster fix ${quoted(withoutBrackets(server))}`,
   },
   slotsHidden: {
     code: 'backup/slots-hidden',

@@ -1,3 +1,4 @@
+import { withoutBrackets } from '../../../common/address.ts';
 import { numberText } from '../../../common/number-text.ts';
 import type { CauseFinding, EndpointView } from '../define.ts';
 import { type Action, administer, fix, words } from '../fixes/index.ts';
@@ -79,7 +80,7 @@ export function introduced(views: readonly NodeView[]): Action {
   if (others.length === 0)
     return fix(
       'If there are other nodes, run `rediscue diagnose` with all their addresses. Only if there are none, assign ' +
-        `the free slots: \`redis-cli --cluster fix ${first.at.subject}\``,
+        `the free slots: \`redis-cli --cluster fix ${withoutBrackets(first.at.subject)}\``,
     );
   const ranges = views.flatMap(ownRanges);
   if (countOf(ranges) > countOf(without(ranges, [])))

@@ -1,3 +1,4 @@
+import { withoutBrackets } from '../../../common/address.ts';
 import { cite, defineCause } from '../define.ts';
 import { administer, fix } from '../fixes/index.ts';
 import { clusterNodeAt, nodeId, nodeSeen } from '../topology-examples.ts';
@@ -54,7 +55,7 @@ export default defineCause({
       evidence: cite('cluster', ...nodes),
       remedies: fix(
         'Make sure that no reshard is running. Then bring the keys together on one node',
-        administer(still.at, '--cluster', 'fix', still.at.subject),
+        administer(still.at, '--cluster', 'fix', withoutBrackets(still.at.subject)),
         { keepsData: true },
       ),
     };

@@ -1,4 +1,4 @@
-import { addressText } from '../../../common/address.ts';
+import { addressText, withoutBrackets } from '../../../common/address.ts';
 import { numberText } from '../../../common/number-text.ts';
 import { defineCause, type EndpointView, lostServer } from '../define.ts';
 import { unconnected } from '../example-parts.ts';
@@ -263,7 +263,13 @@ function created(views: readonly NodeView[]): Action[] {
     return [
       fix(
         'Join the nodes to a cluster',
-        administer(at, '--cluster', 'create', ...views.map((each) => each.at.subject), '--cluster-yes'),
+        administer(
+          at,
+          '--cluster',
+          'create',
+          ...views.map((each) => withoutBrackets(each.at.subject)),
+          '--cluster-yes',
+        ),
       ),
     ];
   if (atLeast(at, 7, 0) === false) return [fix(several)];
@@ -285,7 +291,9 @@ const maxRanges = 10;
 function assigned({ at, view }: NodeView): Action[] {
   const free = withoutOwner(view.nodes);
   if (free.length > maxRanges)
-    return [fix(`If no node is missing, assign the free slots: \`redis-cli --cluster fix ${at.subject}\``)];
+    return [
+      fix(`If no node is missing, assign the free slots: \`redis-cli --cluster fix ${withoutBrackets(at.subject)}\``),
+    ];
   const steps = free.flatMap((range) => {
     const beside =
       view.nodes.find(({ ranges }) => ranges.some(([first]) => first === range[1] + 1)) ??

@@ -1,3 +1,4 @@
+import { withoutBrackets } from '../../../common/address.ts';
 import { bytes, mebibyte } from '../../../common/bytes.ts';
 import { defineCause, type EndpointView } from '../define.ts';
 import { administer, fix, showKeys } from '../fixes/index.ts';
@@ -63,7 +64,10 @@ export default defineCause({
       remedies: [
         isTag && fix(`Remove {${tag.tag}} from the names, or use a tag with many values, such as the ID of a user`),
         hasMoreSlots &&
-          fix('Spread the slots evenly over the primaries', administer(at, '--cluster', 'rebalance', at.subject)),
+          fix(
+            'Spread the slots evenly over the primaries',
+            administer(at, '--cluster', 'rebalance', withoutBrackets(at.subject)),
+          ),
         !isTag && !hasMoreSlots && fix('Spread what fills this shard over more keys, without a common hash tag'),
         fix('See what uses the memory', showKeys(at)),
       ],
