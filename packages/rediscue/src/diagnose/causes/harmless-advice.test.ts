@@ -255,9 +255,9 @@ test('commands about keys name the database of those keys', () => {
   expect(adviceOf(bigKey, example)).toContain('-n 2 STRLEN big');
 });
 
-test('the jobs of a broker must not be evicted', () => {
-  const target = { use: 'celery_broker' };
-  expect(adviceOf(policyMisfit, { target, ...memory(1, 100, lru) })).toContain('declared as celery_broker');
+test.each(['celery_broker', 'bullmq', 'resque'])('the jobs of %s must not be evicted', (use) => {
+  const target = { use };
+  expect(adviceOf(policyMisfit, { target, ...memory(1, 100, lru) })).toContain(`declared as ${use}`);
   expect(adviceOf(fullNoeviction, { target, ...memory(99, 100, { errorstat_OOM: 'count=9' }) })).not.toContain('lru');
 });
 

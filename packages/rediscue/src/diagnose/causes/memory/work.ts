@@ -14,7 +14,8 @@ function workKeys(at: EndpointView): string[] {
 export const hasWorkBelow = (at: EndpointView, prefix: string): boolean =>
   isQueueName(prefix) || workKeys(at).some((key) => key.startsWith(prefix));
 
-const durableUse = /(^|_)(queues?|jobs?|brokers?|celery|sidekiq|bull|rq|sessions?|locks?|state)(_|$)/;
+const durableUse =
+  /(^|_)(queues?|jobs?|brokers?|celery|sidekiq|bull(mq)?|resque|a?rq|dramatiq|huey|asynq|sessions?|locks?|state)(_|$)/;
 
 /** By the name of its variable, such as CELERY_BROKER_URL, a target holds data that must stay. */
 export const isDurableUse = (use: string | null | undefined): boolean => durableUse.test(use ?? '');
