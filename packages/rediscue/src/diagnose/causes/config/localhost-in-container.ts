@@ -145,7 +145,7 @@ export default defineCause({
             : declarationsOf(inSettingsFiles(target)).flatMap((each) => placeOf(each, 'host') ?? []),
         isSetForEach: unset.length > 0,
         remedy: (applications) =>
-          recreated(project, program, isApart ? joinHost(program, server) : pointed(applications)),
+          recreated(project, program, isApart ? joinHost(program, server, address.port) : pointed(applications)),
       };
     }),
   ],

@@ -76,9 +76,9 @@ export function namelessOnBridge(
   };
 }
 
-/** Lets a container that looks for Redis on `localhost` find it there, if its port is published. */
-export const joinHost = (program: ProgramView, server: ProgramView): Action =>
-  server.ports.some(({ outside }) => outside !== null)
+/** Lets a container that looks for Redis on `localhost` find it there, if it is published on that port. */
+export const joinHost = (program: ProgramView, server: ProgramView, port: number): Action =>
+  server.ports.some(({ outside }) => outside === port)
     ? change('Add `--network host`: then `localhost` is the host, which publishes Redis', program.place, {
         find: 'docker run ',
         replace: 'docker run --network host ',
