@@ -26,3 +26,8 @@ test('a linked replica, a hidden threshold and a clean stop are no faults', () =
     logs: { state: 'healthy' },
   });
 });
+
+test('without a diagnosis, it is unknown whether backups are configured', () => {
+  const checked = checkedFor({ now: 0, members: [], report: null, first: {}, past: [] } as never);
+  expect(checked.find(({ topic }) => topic === 'backup')?.says).toBe('Waiting for the first diagnosis');
+});

@@ -153,7 +153,8 @@ function slowCommands(input: CheckInput): CheckResult {
 }
 
 function backup({ report, now }: CheckInput): CheckResult {
-  const found = report?.evidence.find(({ probe }) => probe === 'backups')?.data as FactData<'backups'> | undefined;
+  if (report === null) return unknown('Waiting for the first diagnosis');
+  const found = report.evidence.find(({ probe }) => probe === 'backups')?.data as FactData<'backups'> | undefined;
   if (found === undefined) return unknown('No place for backups is set in rediscue.yaml');
   const { unreadable, newest, proven, newestWithinMs, damaged } = found;
   if (unreadable !== null) return unknown(`The backups can't be read: ${unreadable}`);
