@@ -31,7 +31,7 @@ export async function buildProgram(root, folder) {
     // users are readable. Shorter lines compress worse.
     minifySyntax: true,
     minifyWhitespace: true,
-    lineLimit: 2000,
+    lineLimit: 4000,
     legalComments: 'none',
     metafile: true,
     // A file that is imported only for what it does must be in `sideEffects` of package.json.

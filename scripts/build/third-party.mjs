@@ -9,9 +9,13 @@ const readJson = async (file) => JSON.parse(await readFile(file, 'utf8'));
 /** Writes the licences and the list (SBOM) of the packages that have code in the results of esbuild. */
 export async function writeThirdParty(root, results, folder) {
   const packages = await bundledPackages(root, results);
-  const licences = await Promise.all(
-    packages.map(async (each) => `${each.name} ${each.version}\n\n${(await licenceOf(root, each)).trim()}\n`),
-  );
+  // Many packages have the same text, so each text is written once, below their names.
+  const namesOf = new Map();
+  for (const each of packages) {
+    const text = (await licenceOf(root, each)).trim();
+    namesOf.set(text, `${namesOf.get(text) ?? ''}${each.name} ${each.version}\n`);
+  }
+  const licences = [...namesOf].map(([text, names]) => `${names}\n${text}\n`);
   await writeFile(join(folder, 'third-party-licences.txt'), licences.join(`\n${'-'.repeat(80)}\n\n`));
   const own = await readJson(join(root, 'packages/rediscue/package.json'));
   await writeFile(join(folder, 'sbom.cdx.json'), `${JSON.stringify(sbomOf(own, packages), null, 2)}\n`);
