@@ -1,8 +1,9 @@
-// Runs `npm test` and `npm run unit`. Ends on the line `N passed, N failed`.
-// usage: npm test [FOLDER …] | npm test -- --all | npm test CHECK … | npm run unit [FOLDER …]
-import { writeFileSync } from 'node:fs';
+// Runs `npm test`, `npm run check` and `npm run unit`. Ends on the line `N passed, N failed`.
+// usage: npm test [FOLDER …] | npm test -- --all | npm test CHECK … | npm run check|unit [FOLDER …]
+import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Capability, can, capabilities } from '../testbed/capabilities.ts';
+import { changedFiles } from './check/changed.ts';
 import { type Choice, choose, UsageError } from './check/choose.ts';
 import { runAgain } from './check/run-again.ts';
 import { type Check, type Outcome, runCheck } from './check/run-check.ts';
@@ -10,9 +11,12 @@ import { Scratch } from './check/scratch.ts';
 import { summary } from './check/summary.ts';
 import { kindOf, onlyFilesIn, testFiles } from './check/test-kinds.ts';
 
+const isShort = process.argv.includes('--changed');
+const changed = isShort ? changedFiles() : [];
+
 function readArguments(): Choice {
   try {
-    return choose(process.argv.slice(2), testFiles());
+    return choose(process.argv.slice(2), testFiles(), changed);
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
     console.error(error.message);
@@ -34,7 +38,7 @@ const gauntlet = (only: string, jobs: number): Check => ({
 /** With one thread, it takes half the processor time. */
 const types = (project: string): Check => ({
   name: 'types',
-  command: [npmBin('tsc'), '-p', project, '--singleThreaded'],
+  command: [npmBin('tsc'), '-p', project, '--singleThreaded', ...(isShort ? ['--incremental'] : [])],
   isPatient: true,
 });
 /**
@@ -49,6 +53,20 @@ function tests(which: 'unit' | 'others'): Check[] {
   const command = [process.execPath, 'node_modules/vitest/vitest.mjs', 'run'];
   return [{ name: 'tests', command, environment: onlyFilesIn(list), hasTests: true }];
 }
+const lintAll: Check = { name: 'lint', command: [npmBin('biome'), 'ci', '--error-on-warnings', '.'], isPatient: true };
+/** It also formats the files, so it runs before anything reads them. Without any file, Biome would take all. */
+const lintChanged: Check = {
+  name: 'lint',
+  command: [
+    npmBin('biome'),
+    'check',
+    '--write',
+    '--error-on-warnings',
+    '--files-ignore-unknown=true',
+    'package.json',
+    ...changed.filter((file) => existsSync(file)),
+  ],
+};
 /** Checks that run one after another. */
 type Lane = Check[];
 /** The first two lanes mostly wait for servers. The others use the rest of the processor time. */
@@ -63,12 +81,12 @@ const beside: Lane[] = [
     types('packages/rediscue/oldest-node'),
   ],
   [
-    { name: 'lint', command: [npmBin('biome'), 'ci', '--error-on-warnings', '.'], isPatient: true },
+    ...(isShort ? [] : [lintAll]),
     { name: 'exports', command: [npmBin('knip')], isPatient: true },
     { name: 'docs', command: [process.execPath, 'scripts/docs.ts', '--check'], isPatient: true },
   ],
 ];
-const stages: Lane[][] = [[[build]], beside, [[gauntlet('alone', 1)]]];
+const stages: Lane[][] = [[[isShort ? lintChanged : build]], beside, [[gauntlet('alone', 1)]]];
 
 const stop = new AbortController();
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => stop.abort());

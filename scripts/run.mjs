@@ -20,6 +20,10 @@ const tasks = {
     // Single checks, such as `types`, need a build too.
     run: [...(args.some((word) => word !== '--all') ? [built] : []), ['scripts/check.ts', ...args]],
   },
+  check: {
+    needs: [installTestPackages, installServer],
+    run: [['scripts/build.mjs'], ['scripts/docs.ts'], ['scripts/check.ts', '--changed', ...args]],
+  },
   unit: { needs: [], run: [['scripts/check.ts', '--unit', ...args]] },
   gauntlet: { needs: [installTestPackages, installServer], run: [['scripts/build.mjs'], ['gauntlet/run.ts', ...args]] },
   'real-apps': { needs: [installServer], run: [['scripts/build.mjs'], ['gauntlet/real-apps/run.ts', ...args]] },

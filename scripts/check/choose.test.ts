@@ -38,6 +38,16 @@ test('npm run unit builds nothing', () => {
   expect(choose(['--unit', 'data'], files).files).toEqual([unit]);
 });
 
+test('npm run check runs the conventions, the tests of changed files, and named ones', () => {
+  const convention = 'scripts/check/imports.test.ts';
+  const causes = 'packages/rediscue/src/diagnose/causes/causes.test.ts';
+  const all = [...files, convention, causes, 'scripts/check/check.live.test.ts'];
+  const chosen = (changed: string[], ...named: string[]) => choose(['--changed', ...named], all, changed).files;
+  expect(chosen(['README.md', 'deleted.test.ts'])).toEqual([convention]);
+  expect(chosen([unit, live.replace('.live.test', '')], 'test/data')).toEqual([unit, live, convention, built]);
+  expect(chosen([causes.replace('causes.test', 'tls/expired')])).toEqual([convention, causes]);
+});
+
 test('named checks run alone', () => {
   expect(choose(['lint', 'types'], files).checks).toEqual(['lint', 'types']);
   expect(choose(['tests', 'data'], files).files).toEqual([unit, live, built]);

@@ -4,7 +4,7 @@ const staticChecks = ['build', 'lint', 'types', 'exports', 'docs'] as const;
 const allChecks = [...staticChecks, 'tests', 'gauntlet'] as const;
 type CheckName = (typeof allChecks)[number];
 
-/** What one run of `npm test` or `npm run unit` does. */
+/** What one run of `npm test`, `npm run check` or `npm run unit` does. */
 export interface Choice {
   checks: readonly CheckName[];
   files: readonly string[];
@@ -16,11 +16,24 @@ export class UsageError extends Error {}
 
 const isCheck = (word: string): word is CheckName => (allChecks as readonly string[]).includes(word);
 
-/** Reads the arguments: `--all`, `--unit`, folders, or the names of checks. `files` are all test files. */
-export function choose(args: readonly string[], files: readonly string[]): Choice {
+/** `a/b.ts`, `a/b.test.ts` and `a/b.live.test.ts` are all about `a/b`. */
+const subjectOf = (file: string): string => file.replace(/((\.live|\.journey)?\.test)?\.\w+$/, '');
+
+/** The tests of the conventions, those named like a changed file, and those of the causes' examples. */
+function testsFor(changed: readonly string[], files: readonly string[]): string[] {
+  const subjects = new Set(changed.map(subjectOf));
+  const causes = 'packages/rediscue/src/diagnose/causes/';
+  if (changed.some((file) => file.startsWith(causes))) subjects.add(`${causes}causes`);
+  return files.filter(
+    (file) => subjects.has(subjectOf(file)) || (file.startsWith('scripts/') && kindOf(file) === 'unit'),
+  );
+}
+
+/** Reads the arguments: `--all`, `--unit`, `--changed`, folders, or the names of checks. `files` are all test files. */
+export function choose(args: readonly string[], files: readonly string[], changed: readonly string[] = []): Choice {
   const options = args.filter((word) => word.startsWith('-'));
   const words = args.filter((word) => !word.startsWith('-'));
-  const wrong = options.find((option) => option !== '--all' && option !== '--unit');
+  const wrong = options.find((option) => !['--all', '--unit', '--changed'].includes(option));
   if (wrong !== undefined) throw new UsageError(`There is no option ${wrong}. To run everything: npm test -- --all`);
   if (options.includes('--all')) {
     if (args.length > 1) throw new UsageError('--all runs everything, and takes no other argument.');
@@ -46,6 +59,11 @@ export function choose(args: readonly string[], files: readonly string[]): Choic
   }
   if (named.length > 0)
     return { checks: folders.length === 0 ? named : [...named, 'tests'], files: inFolders, leftOut: null };
+  if (options.includes('--changed')) {
+    const near = [...new Set([...testsFor(changed, files), ...files.filter(isWanted)])];
+    const leftOut = `${files.length - near.length} test files, and the fault scenarios`;
+    return { checks: ['lint', 'types', 'exports', 'tests'], files: near, leftOut };
+  }
   const chosen = files.filter((file) => kindOf(file) !== 'live' || isWanted(file));
   return {
     checks: [...staticChecks, 'tests'],
