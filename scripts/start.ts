@@ -1,12 +1,13 @@
-// `npm start`: a demo. It starts Redis with replicas and Sentinels in the folder `demo`, and kills the primary to show
-// what an app notices of that. Ctrl-C removes everything. With a target, it runs `rediscue diagnose` for that instead.
+// `npm start`: a demo, on a stack in the folder `demo`. It diagnoses and fixes a broken app, and then kills the primary
+// while apps write. Ctrl-C removes everything. With a target, it runs `rediscue diagnose` for that instead.
 import { spawn } from 'node:child_process';
-import { existsSync } from 'node:fs';
-import { join } from 'node:path';
+import { existsSync, readFileSync } from 'node:fs';
+import { delimiter, dirname, join } from 'node:path';
 import { text } from 'node:stream/consumers';
-import { styleText } from 'node:util';
+import { parseEnv, styleText } from 'node:util';
 import { clockTime } from '../packages/rediscue/src/common/local-time.ts';
 import { followEvents, journalEnd } from '../packages/rediscue/src/stack/events.ts';
+import { brokenShop, startCommand } from './demo/shop.ts';
 
 const root = join(import.meta.dirname, '..');
 const program = join(root, 'packages', 'rediscue', 'bin', 'rediscue.js');
@@ -29,6 +30,26 @@ async function onDemo(command: string, ...args: string[]): Promise<{ status: num
   return { stdout: await text(child.stdout), status: await status };
 }
 
+const bold = (line: string): string => styleText('bold', line, { stream: process.stdout });
+
+/** Returns whether the fault was found and fixed. */
+async function diagnoseAndFix(signal: AbortSignal): Promise<boolean> {
+  using shop = brokenShop(parseEnv(readFileSync(join(demo, 'connect.env'), 'utf8')).REDIS_URL ?? '');
+  const env = { ...environment, PATH: [dirname(process.execPath), environment.PATH].join(delimiter) };
+  const diagnose = (title: string, ...options: string[]): Promise<number | null> => {
+    const args = ['diagnose', ...options, '--', ...startCommand];
+    console.log(`\n${bold(title)}\n\n$ rediscue ${args.join(' ')}`);
+    const child = spawn(process.execPath, [program, ...args], {
+      cwd: shop.folder,
+      env,
+      stdio: ['ignore', 'inherit', 'inherit'],
+    });
+    return new Promise((resolve) => child.once('exit', resolve));
+  };
+  if ((await diagnose('1. A small shop fails with a timeout. Why?')) !== 1 || signal.aborted) return false;
+  return (await diagnose('2. Fix it, and check that the shop works.', '--fix', '--yes')) === 0;
+}
+
 async function show(signal: AbortSignal): Promise<number> {
   // It may hold somebody's data, and the demo deletes everything when it ends.
   if (existsSync(demo)) {
@@ -36,24 +57,26 @@ async function show(signal: AbortSignal): Promise<number> {
   npx rediscue down --delete-data --dir ${folder}`);
     return 2;
   }
-  const bold = (line: string) => styleText('bold', line, { stream: process.stdout });
   try {
+    console.log('Starting a Redis with replicas and Sentinels for this demo …');
     const up = await onDemo('up', '--detach', '--yes');
     if (up.status !== 0) process.stdout.write(up.stdout);
     if (up.status !== 0 || signal.aborted) return signal.aborted ? 0 : up.status;
-    console.log(`${bold(up.stdout.split('\n', 1)[0] ?? '')}
-
-  Try it in another terminal:
-    npx rediscue status --watch --dir ${folder}   see all servers, live
-    npx rediscue cli --dir ${folder}              open a shell
-    npx rediscue connect node --dir ${folder}     get client code
-`);
-    console.log(bold('Now its primary is killed, while apps write to it …'));
+    const isFixed = await diagnoseAndFix(signal);
+    if (signal.aborted) return 0;
+    if (!isFixed) return 1;
+    console.log(`\n${bold('3. Kill the primary while apps write to it.')}\n\n$ rediscue drill failover`);
     const drill = await onDemo('drill failover', '--yes');
     if (signal.aborted) return 0;
-    console.log(drill.stdout.replace(/^(?=.)/gm, '  '));
+    console.log(drill.stdout);
     if (!process.stdin.isTTY || !process.stdout.isTTY) return drill.status;
-    console.log('Ctrl-C stops the demo and removes it. To start your own Redis: npx rediscue up\n');
+    console.log(`Try it in another terminal:
+  npx rediscue status --watch --dir ${folder}   see all servers, live
+  npx rediscue cli --dir ${folder}              open a shell
+  npx rediscue connect node --dir ${folder}     get client code
+
+Ctrl-C stops the demo and removes it. To start your own Redis: npx rediscue up
+`);
     for await (const { at, text } of followEvents(demo, await journalEnd(demo), signal))
       console.log(`  ${clockTime(Date.parse(at))}  ${text}.`);
     return 0;

@@ -45,16 +45,16 @@ describe.runIf(canImitateMac())('without /proc', () => {
     expect(stdout).toContain('the process behind 127.0.0.1:6379');
   });
 
-  test('the demo of npm start fails over, and leaves nothing', async () => {
+  test('the demo of npm start fixes an app, fails over, and leaves nothing', async () => {
     await using world = new World();
     const mac = await Mac.start(world);
     // The demo makes its folder beside `scripts`, which must not be in this checkout.
     mkdirSync(join(world.folder, 'scripts'));
     world.run('cp', [join(root, 'scripts/start.ts'), 'scripts/start.mts']);
-    symlinkSync(join(root, 'packages'), join(world.folder, 'packages'));
+    for (const path of ['packages', 'scripts/demo']) symlinkSync(join(root, path), join(world.folder, path));
     const { status, stdout, stderr } = await mac.run([mac.node, 'scripts/start.mts']);
     expect(status, stdout + stderr).toBe(0);
-    expect(stdout).toMatch(/node-[23]/);
+    expect(stdout).toMatch(/Your app can't.*TLS.*\+REDIS_URL=redis:.*Your app works.*node-[23]/s);
     expect(readdirSync(world.folder)).not.toContain('demo');
   });
 
