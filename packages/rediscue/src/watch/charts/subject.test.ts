@@ -21,3 +21,12 @@ test('charts show the server that is named, or has a problem, or is the primary'
   expect(chosen({ instance: 's:26379' })).toBe('s:26379');
   expect(chosen({ group: 'other' })).toBeUndefined();
 });
+
+test('after a failover, charts show the server that took over', () => {
+  const failover = (successor: string) =>
+    problem.map((incident) => ({ ...incident, details: { story: { kind: 'failover', successor } } }));
+  expect(chosen({ group: 'shop' }, failover('new:6379'))).toBe('new:6379');
+  expect(chosen({ instance: 'old:6379' }, failover('new:6379'))).toBe('old:6379');
+  // That one has died too.
+  expect(chosen({}, failover('old:6379'))).toBe('new:6379');
+});
