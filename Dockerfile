@@ -4,8 +4,9 @@
 # the same modules. That image has to be one with Alpine.
 ARG SERVER_IMAGE=redis:8.10.2-alpine
 
-# The result is JavaScript and WebAssembly, so one build serves all platforms.
-FROM --platform=$BUILDPLATFORM node:24-slim AS build
+# The result is JavaScript and WebAssembly, so one build serves all platforms. Only BuildKit sets BUILDPLATFORM: for
+# the classic builder, `linux` means this machine's processor.
+FROM --platform=${BUILDPLATFORM:-linux} node:24-slim AS build
 WORKDIR /source
 COPY . .
 RUN npm ci --ignore-scripts --no-audit --no-fund && node scripts/build.mjs
