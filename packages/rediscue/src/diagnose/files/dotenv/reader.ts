@@ -190,9 +190,18 @@ function shellVariables({ file, text }: EnvFile, files: Files, problems: Reading
   return read.variables;
 }
 
+/** The variables of a single file that a command names, as `program` reads them. */
+export function namedFileVariables(file: string, text: string, program: EnvProgram, files: Files): Variable[] {
+  const syntax = syntaxes[program.syntax];
+  const [assignments, meant] = [byName(parseDotenv(text, syntax)), byName(parseDotenv(text))];
+  const resolver = resolverOf([assignments], files.environment, syntax);
+  const meaning = syntax === usual ? resolver : resolverOf([meant], files.environment);
+  return fileVariables({ file, assignments, meant }, resolver, meaning, program);
+}
+
 /** `meaning` resolves the values as a person means them. */
 function fileVariables(
-  { file, assignments, meant }: EnvFile,
+  { file, assignments, meant }: Pick<EnvFile, 'file' | 'assignments' | 'meant'>,
   resolver: Resolver,
   meaning: Resolver,
   program: EnvProgram,

@@ -88,8 +88,16 @@ describe('programs', () => {
       ['dev', 'env file .env.dev', 'env file .env'],
     ]);
     expect(programs[1]?.layers[0]?.variables).toMatchObject([
-      { value: 'redis://${HOST}', unset: ['HOST'], place: { file: '.env.dev', line: 1 } },
+      { value: 'redis://${HOST}', place: { file: '.env.dev', line: 1 } },
     ]);
+  });
+
+  test.each([
+    ['node --env-file=.env x', 'redis://${HOST}'],
+    ['dotenv -e .env -- node x', 'redis://cache'],
+  ])('`%s` gives the app %s', (start, value) => {
+    const { programs } = read({ 'package.json': json({ start }), '.env': 'HOST=cache\nREDIS_URL=redis://${HOST}' });
+    expect(programs[0]?.layers[0]?.variables.at(-1)?.value).toBe(value);
   });
 
   test('servers that scripts start', () => {

@@ -1,6 +1,6 @@
 import { join } from 'node:path/posix';
-import { type Assignment, parseDotenv } from '../dotenv/parse.ts';
-import { resolverOf } from '../dotenv/resolve.ts';
+import { anyProgram, envProgramOf } from '../dotenv/programs.ts';
+import { namedFileVariables } from '../dotenv/reader.ts';
 import { makeProgram } from '../program.ts';
 import type { Files, Program, VariableLayer } from '../reading.ts';
 import {
@@ -119,19 +119,10 @@ function layersOf(script: Script, calls: readonly ShellCall[], own: PackageFile,
     // A missing file usually just isn't committed, and the tools skip it.
     const text = path.startsWith('/') || file.startsWith('..') ? null : files.text(file);
     if (text === null) continue;
-    const assignments = new Map(parseDotenv(text).map((each): [string, Assignment] => [each.name, each]));
-    const resolver = resolverOf([assignments], files.environment);
+    const isNode = calls.some((call) => literalOf(call.words[0]) === 'node' && envFilesOf(call).includes(path));
     layers.push({
       origin: { kind: 'env-file', file, setting: 'env file' },
-      variables: [...assignments.values()].map((each) => {
-        const { value, unset } = resolver.meant(each);
-        return {
-          name: each.name,
-          value,
-          place: { file, line: each.line, column: each.column },
-          ...(unset.length === 0 ? {} : { unset }),
-        };
-      }),
+      variables: namedFileVariables(file, text, isNode ? envProgramOf(own.folder, files) : anyProgram, files),
     });
   }
   return layers;
