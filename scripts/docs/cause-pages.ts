@@ -46,7 +46,7 @@ function index(): string {
     notice,
     '# Causes',
     'Every code that a report can name. A code is never renamed, and a retired one is never used again. `rediscue ' +
-      'explain CODE` prints a page.',
+      'explain CODE` prints a page. If a probe that a cause needs is refused, the report says so.',
     ...sections,
   ].join('\n\n')}\n`;
 }

@@ -17,14 +17,12 @@ export function causePage(cause: Cause, all: readonly Cause[], example: string |
       items: allOf([
         `Severity: ${cause.severity}`,
         `Checked for: ${recorded ? judgedFor[cause.scope] : "the project's files"}`,
+        cause.needs.length > 0 && `Probes: ${cause.needs.join(', ')}`,
         cause.source !== undefined && `Source: ${cause.source}`,
       ]),
     },
     { heading: 'How it is detected' },
     { text: cause.detection },
-    cause.needs.length > 0 && {
-      items: [`Needs the results of these probes: ${cause.needs.join(', ')}. If they are refused, the report says so.`],
-    },
     { heading: 'What to do' },
     { text: cause.advice },
     example !== null &&
