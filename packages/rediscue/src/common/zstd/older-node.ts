@@ -11,26 +11,17 @@ const level = 1;
 const stepBytes = 4096;
 
 /** Without a checksum: the callers store a digest of the result. */
-export const createZstdCompress = (): Transform => transform(packed);
-
-async function* packed(content: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
+export function createZstdCompress(): Transform {
   const state = new State();
   const stream: Zstd = Object.assign(Object.create(zstd), { _zstd: state });
-  try {
-    stream.setCompressionLevel(level);
-    for await (const piece of content) {
-      const bytes = stream.compressChunk(piece);
-      if (bytes.length > 0) yield asBuffer(bytes);
-    }
-    yield asBuffer(stream.compressEnd());
-  } finally {
-    state.delete();
-  }
+  stream.setCompressionLevel(level);
+  return transform((piece) => {
+    const bytes = piece === null ? stream.compressEnd() : stream.compressChunk(piece);
+    return bytes.length > 0 ? [asBuffer(bytes)] : [];
+  }).once('close', () => state.delete());
 }
 
-export const createZstdDecompress = (): Transform => transform(unpacked);
-
-async function* unpacked(content: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
+export function createZstdDecompress(): Transform {
   let blocks: Buffer[] = [];
   const stream = new Decompress((block) => {
     if (block.length > 0) blocks.push(asBuffer(block));
@@ -46,13 +37,34 @@ async function* unpacked(content: AsyncIterable<Buffer>): AsyncGenerator<Buffer>
     blocks = [];
     return done;
   };
-  for await (const piece of content) {
-    for (let at = 0; at < piece.length; at += stepBytes) yield* push(piece.subarray(at, at + stepBytes), false);
-  }
-  yield* push(new Uint8Array(), true);
+  return transform(function* (piece) {
+    if (piece === null) yield* push(new Uint8Array(), true);
+    else for (let at = 0; at < piece.length; at += stepBytes) yield* push(piece.subarray(at, at + stepBytes), false);
+  });
 }
 
 const asBuffer = ({ buffer, byteOffset, length }: Uint8Array): Buffer => Buffer.from(buffer, byteOffset, length);
 
-const transform = (work: (content: AsyncIterable<Buffer>) => AsyncGenerator<Buffer>): Transform =>
-  Duplex.from(work) as Transform;
+/**
+ * `convert` gets null at the end. `Duplex.from` won't do: if it is destroyed while its generator waits for input, its
+ * reader waits forever.
+ */
+function transform(convert: (piece: Buffer | null) => Iterable<Buffer>): Transform {
+  let resume = (): void => undefined;
+  const send = async (piece: Buffer | null): Promise<void> => {
+    for (const bytes of convert(piece))
+      if (!stream.push(bytes))
+        await new Promise<void>((resolve) => {
+          resume = resolve;
+        });
+    if (piece === null) stream.push(null);
+  };
+  const stream: Duplex = new Duplex({
+    readableObjectMode: true,
+    readableHighWaterMark: 1,
+    read: () => resume(),
+    write: (piece: Buffer, _encoding, done) => void send(piece).then(() => done(), done),
+    final: (done) => void send(null).then(() => done(), done),
+  });
+  return stream as Transform;
+}

@@ -37,3 +37,10 @@ test('what is cut off or no zstd at all is refused, as by Node.js itself', async
     for (const { createZstdDecompress } of [here, older])
       await expect(through(createZstdDecompress({}), damaged)).rejects.toThrow();
 });
+
+test('the reader gets the error of a stream that is destroyed while it waits for input', async () => {
+  for (const stream of [older.createZstdCompress(), older.createZstdDecompress()]) {
+    setTimeout(() => stream.destroy(new Error('the source failed')), 20);
+    await expect(buffer(stream)).rejects.toThrow('the source failed');
+  }
+});
