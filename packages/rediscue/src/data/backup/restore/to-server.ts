@@ -18,7 +18,7 @@ import { countMissing } from './missing-keys.ts';
 import { type WriteCounts, writeCountsOf } from './other-writers.ts';
 import { findStrays, type StrayKeys, strayDocument } from './stray-keys.ts';
 import { loseLibrary, planTransfer, type Transfer } from './transfer.ts';
-import { proveAndSample } from './trial.ts';
+import { assertMayReplace, proveAndSample } from './trial.ts';
 import { type Destination, writeBackup } from './write-backup.ts';
 import { KeyWriter, type Placement } from './writer.ts';
 
@@ -91,6 +91,7 @@ export async function restoreToServer({
       haveMoved(groups, await settledSources(target, signal, { empties: true }))
     )
       throw backupErrors.slotOpen({ server: destinations[0]?.server ?? target.fact.name, slot: null });
+    await assertMayReplace(destinations, signal);
     const before = await Promise.all(destinations.map(({ connection }) => writeCountsOf(connection, signal)));
     onProgress({ step: 'deleting the current data', keys: 0 });
     for (const { connection } of destinations) {

@@ -1,5 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { mebibyte } from '../../../common/bytes.ts';
+import { restoreCommand } from '../../../common/restore-commands.ts';
 import { isErrorOf, isUnknownCommand } from '../../../redis/errors/reply.ts';
 import { type Command, type Connection, parseConfig, RedisError, slotOf } from '../../../redis/index.ts';
 import { DumpReader, type KeyRecord, moduleTypeOf, moduleWith, type ValueType } from '../../../redis/rdb/index.ts';
@@ -167,15 +168,40 @@ const isRefusal = (reply: RedisError): boolean =>
   (reply.code === 'ERR' || reply.code === 'NOPERM') &&
   !isErrorOf(reply, 'quota', 'busy', 'unavailable', 'writes-blocked');
 
+/**
+ * FLUSHALL ignores a user's key patterns, and each cluster node has its own users. So a restore could delete keys that
+ * it can't write again, or empty only some shards. Throws `backup/not-cleared`.
+ */
+export async function assertMayReplace(servers: readonly TriedServer[], signal: AbortSignal): Promise<void> {
+  const options = { timeoutMs: answerMs, signal };
+  for (const { server, connection, slots } of servers) {
+    // Only `~*` allows a random name without a prefix.
+    const deleted = await connection.call(['DEL', unusedKey(slots, '')], options);
+    if (deleted instanceof RedisError && deleted.code === 'NOPERM' && /to access/.test(deleted.text))
+      throw backupErrors.notCleared({ server, reply: 'the user may write only some of its keys' });
+    if (servers.length === 1 || !(await beginTransaction(connection, signal))) continue;
+    const [queued] = await connection.pipeline([[restoreCommand.flushAll], ['DISCARD']], options);
+    if (queued instanceof RedisError && queued.code === 'NOPERM')
+      throw backupErrors.notCleared({ server, reply: queued.text });
+  }
+}
+
+/** Begins a transaction, but only if it can be discarded. */
+async function beginTransaction(connection: Connection, signal: AbortSignal): Promise<boolean> {
+  const options = { timeoutMs: answerMs, signal };
+  const discarded = await connection.call(['DISCARD'], options);
+  return (
+    discarded instanceof RedisError &&
+    /without MULTI/i.test(discarded.text) &&
+    !((await connection.call(['MULTI'], options)) instanceof RedisError)
+  );
+}
+
 /** A transaction checks each command as it is queued, and runs none if it is discarded. */
 async function whyRefused(connection: Connection, commands: Command[], signal: AbortSignal): Promise<string | null> {
   const options = { timeoutMs: answerMs, signal };
   // Without a transaction that can be left, only the names are tried: each of these commands needs arguments.
-  const discarded = await connection.call(['DISCARD'], options);
-  const canQueue =
-    discarded instanceof RedisError &&
-    /without MULTI/i.test(discarded.text) &&
-    !((await connection.call(['MULTI'], options)) instanceof RedisError);
+  const canQueue = await beginTransaction(connection, signal);
   const tried = canQueue ? [...commands, ['DISCARD']] : commands.map((command) => command.slice(0, 1));
   const replies = await connection.pipeline(tried, options);
   for (const [index, [name]] of commands.entries()) {
@@ -198,9 +224,9 @@ function reasonFor(reply: RedisError, dump: Buffer): string {
   return type !== null && /bad data format/i.test(text) ? `it lacks ${moduleWith(type)}, or has an older one` : text;
 }
 
-function unusedKey(slots: Shard['slots']): Buffer {
+function unusedKey(slots: Shard['slots'], prefix = 'rediscue:trial:'): Buffer {
   for (;;) {
-    const key = Buffer.from(`rediscue:trial:${randomUUID()}`);
+    const key = Buffer.from(`${prefix}${randomUUID()}`);
     if (slots === null || isIn(slots, slotOf(key))) return key;
   }
 }
