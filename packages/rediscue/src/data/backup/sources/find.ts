@@ -1,15 +1,19 @@
 import { isOwnMachine } from '../../../common/own-machine.ts';
 import { openAny } from '../../../diagnose/probes/open-server.ts';
+import { isErrorOf } from '../../../redis/errors/reply.ts';
 import {
   type Connection,
+  namedFields,
   parseClusterSlots,
   parseInfo,
   parseInfoReplicas,
   parseKeyspace,
   parseSentinelAddress,
   parseSentinelReplicas,
+  text,
 } from '../../../redis/index.ts';
 import { announcedAt, type Endpoint, type Target } from '../../../redis/target/index.ts';
+import { createErrors } from '../create/errors.ts';
 import { backupErrors } from '../errors.ts';
 import { clusterGroups } from './cluster-groups.ts';
 import type { Candidate, LostSlots, SourceGroup } from './source-group.ts';
@@ -31,10 +35,11 @@ export async function findSources(
   try {
     if (speaks === 'sentinel') return [await ofSentinel(connection, endpoint, target, signal)];
     const info = parseInfo(await connection.call(['INFO'], { timeoutMs: answerMs, signal }));
+    const isCluster = info ? info.get('cluster_enabled') === '1' : await greetsAsCluster(connection, target, signal);
+    if (isCluster) return await ofCluster(connection, endpoint, target, signal, onLost);
     // An account that may only replicate sees nothing else: what was named is saved.
     if (info === undefined)
       return [{ candidates: [{ endpoint, role: 'primary' }], slots: null, isWatched: false, replicationId: null }];
-    if (info.get('cluster_enabled') === '1') return await ofCluster(connection, endpoint, target, signal, onLost);
     const holdsKeys = parseKeyspace(info).length > 0;
     if (info.get('role') === 'slave')
       return [
@@ -55,6 +60,12 @@ export async function findSources(
   } finally {
     connection.close();
   }
+}
+
+/** Every user may send HELLO, also one that may not run INFO. */
+async function greetsAsCluster(connection: Connection, target: Target, signal: AbortSignal): Promise<boolean> {
+  const mode = text(namedFields(await connection.call(['HELLO'], { timeoutMs: answerMs, signal }))?.get('mode'));
+  return (mode ?? target.fact.kind) === 'cluster';
 }
 
 async function ofSentinel(
@@ -89,7 +100,9 @@ async function ofCluster(
   signal: AbortSignal,
   onLost: ((lost: LostSlots) => void) | undefined,
 ): Promise<SourceGroup[]> {
-  const ranges = parseClusterSlots(await connection.call(['CLUSTER', 'SLOTS'], { timeoutMs: answerMs, signal })) ?? [];
+  const reply = await connection.call(['CLUSTER', 'SLOTS'], { timeoutMs: answerMs, signal });
+  if (isErrorOf(reply, 'no-right')) throw createErrors.shardsHidden({ server: entry.subject });
+  const ranges = parseClusterSlots(reply) ?? [];
   const { groups, lost } = clusterGroups(ranges, entry);
   if (lost !== null && (onLost === undefined || groups.length === 0))
     throw backupErrors.noPrimary({
