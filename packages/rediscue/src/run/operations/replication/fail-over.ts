@@ -6,7 +6,7 @@ import { clientsLeftOn } from '../../guard/readonly.ts';
 import { defineOperation, losesNothing } from '../../operation.ts';
 import { steadily } from '../../steadily.ts';
 import type { Tools } from '../../tools.ts';
-import { disconnectByHand, disconnectClients } from './clients.ts';
+import { demote, disconnectByHand, disconnectClients } from './clients.ts';
 import { hostAndPort, keepRole, primaryOf } from './role.ts';
 
 const Input = z.object({
@@ -16,6 +16,10 @@ const Input = z.object({
 
 /** How long the primary pauses writes for a replica that lags. Then it continues as if nothing had happened. */
 const pauseMs = 10_000;
+/** How long the primary may take to connect to a replica that has all writes. */
+const handoverMs = 5000;
+/** A request that is already on its way arrives within this time. */
+const lateMs = 500;
 
 /**
  * A running primary and its replica exchange their roles. The primary itself does it: it stops writes, waits until the
@@ -66,6 +70,7 @@ async function exchange(from: string, to: string, tools: Tools): Promise<string>
       await old.all([['CLIENT', 'PAUSE', String(pauseMs), 'WRITE']]);
       await old.call('FAILOVER', 'TO', ...hostAndPort(to), 'TIMEOUT', String(pauseMs));
       await settled(from, tools);
+      await abortIfStuck(from, to, tools);
     }
     if ((await primaryOf(next)) !== null)
       throw runErrors.notPossible({
@@ -82,9 +87,32 @@ async function exchange(from: string, to: string, tools: Tools): Promise<string>
   return `${to} is the primary now, and ${from} copies it${kept}${connected}`;
 }
 
-/** Waits until no failover is going on: the old primary knows how it ended. */
+/**
+ * The TIMEOUT of FAILOVER only limits the wait for the replica. A primary that can't log in to it afterwards tries
+ * forever, and no server takes writes meanwhile.
+ */
+async function abortIfStuck(from: string, to: string, tools: Tools): Promise<void> {
+  const old = await tools.server(from);
+  const isPromoted = async () => (await steadily(to, tools, primaryOf)) === null;
+  if ((await old.info()).get('master_failover_state') !== 'failover-in-progress' || (await isPromoted())) return;
+  // The replica may take over at this very moment, so writes wait until that is known.
+  await old.all([
+    ['CLIENT', 'PAUSE', String(pauseMs), 'WRITE'],
+    ['FAILOVER', 'ABORT'],
+  ]);
+  if (!(await until(isPromoted, lateMs, tools)))
+    throw runErrors.notPossible({
+      why:
+        `${from} can't connect to ${to} as a replica, so it stays the primary. Check its log, and its ` +
+        '`masteruser`, `masterauth` and `tls-replication`',
+      instead: null,
+    });
+  await demote(old, to);
+}
+
+/** Waits until no failover is going on, or one is stuck: the old primary knows how it ended. */
 async function settled(primary: string, tools: Tools): Promise<void> {
-  const isOver = () =>
-    steadily(primary, tools, async (server) => (await server.info()).get('master_failover_state') === 'no-failover');
-  await until(isOver, pauseMs * 2, tools);
+  const state = () => steadily(primary, tools, async (server) => (await server.info()).get('master_failover_state'));
+  await until(async () => (await state()) !== 'waiting-for-sync', pauseMs * 2, tools);
+  await until(async () => (await state()) === 'no-failover', handoverMs, tools);
 }

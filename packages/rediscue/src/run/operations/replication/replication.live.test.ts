@@ -95,3 +95,14 @@ test('a stopped primary starts as a replica, and its file is as it was after the
   );
   await old.start();
 });
+
+test("a primary that can't log in to its replica takes writes again", async () => {
+  const { primary, replicas } = await startReplicated(world, { replicas: 1 });
+  await primary.call('CONFIG', 'SET', 'masterauth', 'wrong');
+  const [from, to] = [`127.0.0.1:${primary.port}`, `127.0.0.1:${replicas[0]?.port}`];
+  const nothing = async () => undefined;
+  const run = { target: targetAt(`redis://${from}`), operations: [failOver({ from, to })] };
+  await expect(doAndUndo(run, nothing, nothing)).rejects.toThrow();
+  expect(String(await primary.call('INFO', 'replication'))).toContain('role:master');
+  expect(String(await primary.call('SET', 'order:1', 'paid'))).toBe('OK');
+});
