@@ -89,7 +89,11 @@ export async function announcedOn(
   if (isSentinel) {
     const primary = target.fact.primaryName ?? 'mymaster';
     const address = parseSentinelAddress(await call('SENTINEL', 'GET-MASTER-ADDR-BY-NAME', primary));
-    const replicas = parseSentinelReplicas(await call('SENTINEL', 'SLAVES', primary)) ?? [];
+    // A user may have the right to only one of the two names.
+    const replicas =
+      parseSentinelReplicas(await call('SENTINEL', 'SLAVES', primary)) ??
+      parseSentinelReplicas(await call('SENTINEL', 'REPLICAS', primary)) ??
+      [];
     const peers = withSentinels ? (parseSentinelPeers(await call('SENTINEL', 'SENTINELS', primary)) ?? []) : [];
     return [...(address ? [address] : []), ...replicas, ...peers].map(({ host, port }) =>
       announcedAt(host, port, endpoint),

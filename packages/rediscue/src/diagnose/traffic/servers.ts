@@ -42,7 +42,11 @@ async function announcedBy(
     const primary = parseSentinelAddress(await ask('SENTINEL', 'GET-MASTER-ADDR-BY-NAME', name));
     const why = `it doesn't know a primary named ${name}`;
     if (!primary) throw probeErrors.unusable({ server: endpoint.subject, target: target.fact.name, why });
-    return [primary, ...(parseSentinelReplicas(await ask('SENTINEL', 'SLAVES', name)) ?? [])].map(announced);
+    // A user may have the right to only one of the two names.
+    const replicas =
+      parseSentinelReplicas(await ask('SENTINEL', 'SLAVES', name)) ??
+      parseSentinelReplicas(await ask('SENTINEL', 'REPLICAS', name));
+    return [primary, ...(replicas ?? [])].map(announced);
   }
   const info = parseInfo(await ask('INFO')) ?? new Map<string, string>();
   if (info.get('cluster_enabled') === '1') {

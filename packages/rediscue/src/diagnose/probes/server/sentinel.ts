@@ -26,7 +26,14 @@ export async function askSentinel(asker: Asker, server: ServerView): Promise<Fac
     ['SENTINEL', 'MYID'],
     ['SENTINEL', 'CONFIG', 'GET', '*-hostnames'],
   ]);
-  const primaries = answer(listed, parseSentinelPrimaries);
+  let primaries = answer(listed, parseSentinelPrimaries);
+  const { primaryName } = server.target.fact;
+  // The user that the Sentinel manual recommends for clients may only ask for a primary by its name.
+  if (primaries.state === 'refused' && primaryName !== null) {
+    const [named] = await asker.ask([['SENTINEL', 'MASTER', primaryName]]);
+    const one = answer(named, (reply) => parseSentinelPrimaries([reply]));
+    if (one.state === 'ok') primaries = one;
+  }
   if (primaries.state !== 'ok') return primaries;
   const chosen = choose(primaries.value, server);
   // SENTINEL REPLICAS exists since 5.0. The old name works everywhere, also in Valkey 9.

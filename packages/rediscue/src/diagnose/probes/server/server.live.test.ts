@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { type Server, startServer, World } from '../../../../../../testbed/index.ts';
+import { type Server, startSentinels, startServer, World } from '../../../../../../testbed/index.ts';
 import { isBefore7, type Login, open, probe, value } from './probed.fixture.ts';
 
 describe('a server', () => {
@@ -241,4 +241,14 @@ describe('a server', () => {
     });
     expect(seen.states).toMatchObject({ info: 'ok', config: 'ok', rates: 'failed', keys: 'failed' });
   });
+});
+
+it('asks a Sentinel for its primary by name if the user may not list them', async () => {
+  await using world = new World();
+  const [sentinel] = (await startSentinels(world, { sentinels: 1, replicas: 0, quorum: 1 })).sentinels;
+  const rights = ['master', 'replicas', 'sentinels', 'get-master-addr-by-name'].map((name) => `+sentinel|${name}`);
+  await sentinel?.call('ACL', 'SETUSER', 'app', 'on', '>secret', ...rights);
+  const login = { username: 'app', password: 'secret' };
+  const { get } = await probe(sentinel?.port ?? 0, { login, speaks: 'sentinel', primaryName: 'mymaster' });
+  expect(value(get('sentinel')).primaries).toMatchObject([{ name: 'mymaster' }]);
 });
