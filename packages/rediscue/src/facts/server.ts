@@ -62,6 +62,8 @@ export const AclFact = z.object({
         noPassword: z.boolean(),
         allCommands: z.boolean(),
         allKeys: z.boolean(),
+        /** It is off, and has no commands or no keys either. */
+        noAccess: z.boolean().exactOptional(),
         hasPassword: z.boolean(),
       }),
     ),

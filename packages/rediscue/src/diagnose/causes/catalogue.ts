@@ -307,6 +307,7 @@ const rows = {
     follows: ['lost-keys'],
   },
   'persistence/files-missing': { severity: 'error', urgency: 'now', effect: 'other', failsProbe: false },
+  'persistence/replay-denied': { severity: 'error', urgency: 'now', effect: 'other', failsProbe: false },
   'persistence/restart-loses-data': { severity: 'error', urgency: 'now', effect: 'other', failsProbe: false },
   'persistence/flushed': {
     severity: 'warning',

@@ -33,3 +33,7 @@ it('is undefined for what is no list of users', () => {
   expect(parseAclList([1, null, 'userx'])).toBeUndefined();
   expect(parseAclList([])).toEqual([]);
 });
+
+it.each(['resetchannels -@all', '~* &* -@all', '+@all'])('a user that is off has no access with %s', (rules) => {
+  expect(parseAclList([`user default off ${rules}`])).toMatchObject([{ noAccess: true }]);
+});

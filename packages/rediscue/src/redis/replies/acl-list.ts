@@ -9,6 +9,8 @@ export interface AclUser {
   /** `+@all` without anything taken away again. */
   allCommands: boolean;
   allKeys: boolean;
+  /** It is off, and has no commands or no keys either. */
+  noAccess?: boolean;
 }
 
 const maxUsers = 1000;
@@ -64,5 +66,7 @@ function parseAclLine(line: string): AclUser | undefined {
     else if (rule === '+@all' || rule === 'allcommands') user.allCommands = true;
     else if (rule.startsWith('-')) user.allCommands = false;
   }
+  const hasAccess = [/^(\+|allcommands)/, /^([~%]|allkeys)/].every((grant) => rules.some((rule) => grant.test(rule)));
+  if (!user.enabled && !hasAccess) user.noAccess = true;
   return user;
 }

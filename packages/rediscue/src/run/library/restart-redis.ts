@@ -11,6 +11,7 @@ import { runningContainer, stoppedContainer } from '../../diagnose/causes/live/c
 import { portOf } from '../../diagnose/causes/live/reach.ts';
 import { directive, isDown } from '../../diagnose/causes/live/server.ts';
 import { roleOf } from '../../diagnose/causes/live/topology.ts';
+import { isReplayDenied } from '../../diagnose/causes/persistence/denied-replay.ts';
 import { otherStart } from '../../diagnose/causes/persistence/next-start.ts';
 import { intrudersPlace, wasFolderChanged } from '../../diagnose/causes/security/save-place.ts';
 import type { EndpointView } from '../../diagnose/causes/view.ts';
@@ -114,6 +115,7 @@ export async function restartOf(
   if (!canLogIn) refuseForgetful(at);
   refuseOldRole(at, project);
   refuseOtherFiles(at);
+  refuseDeniedReplay(at);
   const by = await runnerOf(at, project, tools);
   if (!canLogIn && by.kind === 'nobody') refuseOtherStart(at);
   const file = ownFile(at);
@@ -176,6 +178,14 @@ function refuseOldRole(at: EndpointView, project: string): void {
   throw runErrors.notPossible({
     why: `${at.subject} is a primary now, but its file makes it a replica of ${source.replace(' ', ':')}`,
     instead: `Remove replicaof from ${at.get('configFile')?.file} first: a restart would replace its data.`,
+  });
+}
+
+function refuseDeniedReplay(at: EndpointView): void {
+  if (!isReplayDenied(at)) return;
+  throw runErrors.notPossible({
+    why: `a restart of ${at.subject} can lose what transactions and scripts wrote: its user default may not write`,
+    instead: "Give it the rights first. It stays off: rediscue acl apply default '~*' '&*' +@all",
   });
 }
 

@@ -161,6 +161,7 @@ import persistenceLogNotLoaded from '../persistence/log-not-loaded.ts';
 import persistenceLogTruncated from '../persistence/log-truncated.ts';
 import persistenceOff from '../persistence/off.ts';
 import persistencePermissionDenied from '../persistence/permission-denied.ts';
+import persistenceReplayDenied from '../persistence/replay-denied.ts';
 import persistenceRestartLosesData from '../persistence/restart-loses-data.ts';
 import persistenceRestoreShadowed from '../persistence/restore-shadowed.ts';
 import persistenceSnapshotCorrupt from '../persistence/snapshot-corrupt.ts';
@@ -328,6 +329,7 @@ export const causes: readonly Cause[] = [
   containerRunsAsRoot as Cause<Scope>,
   persistenceDataMissing as Cause<Scope>,
   persistenceFilesMissing as Cause<Scope>,
+  persistenceReplayDenied as Cause<Scope>,
   persistenceRestartLosesData as Cause<Scope>,
   persistenceFlushed as Cause<Scope>,
   persistenceLogNotLoaded as Cause<Scope>,
