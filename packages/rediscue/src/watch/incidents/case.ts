@@ -77,10 +77,12 @@ export function casesOfAlerts(
   });
 }
 
-/** With a restricted user, the agent's own commands are denied, too. The account of harm leaves those out. */
+/** With a restricted user, the agent's own commands are denied, too. The account of harm doesn't count those. */
 const countsOwnProbes = ({ rule, affected }: Case, diagnosis: Diagnosis | null): boolean =>
   rule === 'commands-refused' &&
-  !diagnosis?.report.harm?.some(({ reason, server }) => reason === 'NOPERM' && affected.includes(server));
+  !diagnosis?.report.harm?.some(
+    ({ reason, server, count }) => reason === 'NOPERM' && count !== 0 && affected.includes(server),
+  );
 
 /** After a failover, writes may be refused for some seconds, until a replica has its copy. */
 const refusingMs = 6_000;

@@ -294,6 +294,8 @@ test('denied commands get a ticket only if some are not our own', () => {
   const { sent } = pager();
   const denied = [alert('commands-refused', on(6379), ticket)];
   expect(sent(30, denied, found(29))).toEqual([]);
+  const ownTest = { ...found(59).report, harm: [{ reason: 'NOPERM', server: 'cache:6379', count: 0 }] } as Report;
+  expect(sent(60, denied, { at: 59_000, report: ownTest })).toEqual([]);
   const report = { ...found(89).report, harm: [{ reason: 'NOPERM', server: 'cache:6379' }] } as Report;
   expect(sent(90, denied, { at: 89_000, report })).toEqual(['opened security/denied-attempts']);
 });

@@ -89,6 +89,8 @@ export function deniedByRights(at: EndpointView): CauseFinding | null {
   if (refused.length === 0 && logged.length === 0 && write === null && !select) return null;
   const user = userOf(at);
   const isOnce = !select && write === null && logged.length === 0 && !isRepeated(refused);
+  // ioredis logs this, and works without INFO.
+  const isSkipped = !select && logged.length > 0 && logged.every(({ text }) => /Skipping the ready check/.test(text));
   const commands = [
     ...new Set([
       ...(select ? ['select'] : []),
@@ -117,7 +119,7 @@ export function deniedByRights(at: EndpointView): CauseFinding | null {
   const seen = refused.length > 0 ? 'acl' : unlisted;
   const by = select ? 'select' : seen;
   return {
-    ...hurt(at, isOnce ? 'warning' : 'error'),
+    ...hurt(at, isOnce || isSkipped ? 'warning' : 'error'),
     which: user,
     summary: denied[by],
     evidence: by,
