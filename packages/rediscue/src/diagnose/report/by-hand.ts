@@ -21,7 +21,7 @@ export const isInTitle = ({ title, places, edits = [] }: ReportedFix): boolean =
 
 const sentences: Partial<Record<ReportedFix['needs'][number], string>> = {
   password: "Set REDISCLI_AUTH to the application's password first.",
-  'admin-password': "Set REDISCLI_AUTH to an administrator's password first.",
+  'admin-password': "Set REDISCLI_AUTH to an administrator's password (add --user if needed).",
   root: 'Run this as root.',
 };
 

@@ -8,6 +8,12 @@ import { listFiles, onThisMachine, tlsFileOf } from './client-tls.ts';
 /** Alerts that judge a certificate of ours: bad, unsupported, revoked, expired, unknown, its authority unknown. */
 const aboutCertificates = new Set([42, 43, 44, 45, 46, 48]);
 
+/** With these alerts, the right CA may well have signed the certificate. */
+const fixByAlert: Readonly<Record<number, string>> = {
+  43: 'Give the application a certificate that clients may use (extendedKeyUsage=clientAuth)',
+  45: "Renew the application's certificate: it has expired, or that of its CA has",
+};
+
 /** Everyone who can read the files of the server can log in with its own certificate. */
 function letInWithout(at: EndpointView): Step[] {
   const [certificate, key] = [tlsFileOf(at, 'tls-cert-file'), tlsFileOf(at, 'tls-key-file')];
@@ -68,8 +74,9 @@ export default defineCause({
       remedies: [
         correct(
           at.target,
-          `Give the application a certificate that ${tlsFileOf(at, 'tls-ca-cert-file') ?? "the server's CA"} has ` +
-            'signed',
+          fixByAlert[tls.alert ?? 0] ??
+            `Give the application a certificate that ${tlsFileOf(at, 'tls-ca-cert-file') ?? "the server's CA"} has ` +
+              'signed',
           { part: 'certificate' },
         ),
         fix('If passwords are enough, let clients in without a certificate', letInWithout(at)),
