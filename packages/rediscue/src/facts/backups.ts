@@ -14,6 +14,8 @@ export const BackupsFact = z.object({
   unreadable: z.string().nullable(),
   oldest: backupReference,
   newest: backupReference,
+  /** In a shared store: the newest backup of the target in rediscue.yaml that has waited longest for one. */
+  stalest: z.object({ id: z.string(), at: z.string(), target: z.string() }).optional(),
   /** The backup that was last restored into a scratch server and found equal, and when. */
   proven: backupReference,
   /** The last try to make one, where it failed and none came after it. */
@@ -21,8 +23,8 @@ export const BackupsFact = z.object({
   /** Backups that were checked and are damaged. */
   damaged: z.array(z.object({ id: z.string(), at: z.string() })),
   /**
-   * Servers whose newest backup is empty, and the last one of each that holds data. Facts of earlier versions don't
-   * have it.
+   * Servers whose newest backup is empty or nearly so, and the last one of each that holds data. Facts of earlier
+   * versions don't have it.
    */
   emptied: z
     .array(
@@ -30,6 +32,7 @@ export const BackupsFact = z.object({
         target: z.string(),
         id: z.string(),
         at: z.string(),
+        keys: z.number().optional(),
         full: z.object({ id: z.string(), at: z.string(), keys: z.number() }),
       }),
     )

@@ -66,9 +66,7 @@ export async function listBackups(store: BackupStore, signal: AbortSignal): Prom
     if (name !== manifestOf(id) || timeOf(id) === null) continue;
     try {
       const backup = await read(store, id, sizes, signal);
-      let why = missing(backup.manifest, sizes);
-      // It may have been finished while the list was read.
-      if (why !== null) why = missing(backup.manifest, await sizesOf(store, `${id}/`, signal));
+      let why = await whyIncomplete(store, backup.manifest, sizes, signal);
       if (sizes.has(damageOf(id))) why = 'a restore found that it is not what was saved';
       if (why === null) listed.backups.push(backup);
       else listed.damaged.push({ id, why, manifest: backup.manifest });
@@ -140,15 +138,20 @@ const asLocalhost = (target: string): string => target.replace(/(?<=\/\/)(127\.0
 export const namesOf = (origin: string, targets: ReadonlySet<string>): string[] =>
   targets.has(origin) ? [origin] : [...targets].filter((each) => asLocalhost(each) === asLocalhost(origin));
 
+/** The backups of this server, also those that were made through another of its addresses. */
+export function manifestsOf(origin: string, all: readonly Manifest[]): Manifest[] {
+  const own = all.filter(({ target }) => asLocalhost(target) === asLocalhost(origin));
+  const histories = new Set(own.flatMap(historiesOf));
+  const related = all.filter((each) => historiesOf(each).some((id) => histories.has(id)));
+  const targets = new Set([...own, ...related].map(({ target }) => target));
+  return all.filter(({ target }) => targets.has(target));
+}
+
 /** The targets of the other servers that share a store with this one. None if it has no backup there. */
 export function otherTargets({ backups }: BackupListing, origin: string): string[] {
   const all = backups.map(({ manifest }) => manifest);
-  const own = all.filter(({ target }) => asLocalhost(target) === asLocalhost(origin));
-  const histories = new Set(own.flatMap(historiesOf));
-  const others = new Set(own.length === 0 ? [] : all.map(({ target }) => target));
-  for (const each of all)
-    if (own.includes(each) || historiesOf(each).some((id) => histories.has(id))) others.delete(each.target);
-  return [...others];
+  const own = new Set(manifestsOf(origin, all));
+  return own.size === 0 ? [] : [...new Set(all.filter((each) => !own.has(each)).map(({ target }) => target))];
 }
 
 /** Throws `backup/unknown`. */
@@ -264,6 +267,17 @@ async function sizesOf(
   const sizes = new Map<string, number>();
   for await (const { name, bytes } of store.list(prefix, { signal, onDenied })) sizes.set(name, bytes);
   return sizes;
+}
+
+/** Null if all files of the backup are there, with their sizes. */
+export async function whyIncomplete(
+  store: BackupStore,
+  manifest: Manifest,
+  sizes: Sizes,
+  signal: AbortSignal,
+): Promise<string | null> {
+  // It may have been finished while the list was read.
+  return missing(manifest, sizes) && missing(manifest, await sizesOf(store, `${manifest.id}/`, signal));
 }
 
 /** The first file that is not there as it was put; known without reading it. */

@@ -1,4 +1,4 @@
-import { readdirSync } from 'node:fs';
+import { readdirSync, truncateSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterEach, beforeEach, expect, it } from 'vitest';
@@ -62,4 +62,21 @@ it.each([
   await recordFailure(store, backupErrors.noPrimary({ target: failed, why: 'none is known' }), signal, failed);
   storeBackup(world.folder, 0, { target: saved });
   expect((await conditionOf(store, signal)).failure !== null).toBe(isReported);
+});
+
+it("one server's backups don't hide the age of another's, unless it is retired or has another address", async () => {
+  const store = await openStore(world.folder, {});
+  const replicationId = 'a'.repeat(40);
+  storeBackup(world.folder, 9, { target: 'retired' });
+  storeBackup(world.folder, 5, { target: 'shop', replicationId });
+  storeBackup(world.folder, 0, { target: 'shop-replica', replicationId });
+  const id = storeBackup(world.folder, 3, { target: 'queue' });
+  const servers = new Map(Object.entries({ main: 'shop', jobs: 'queue' }));
+  expect((await conditionOf(store, signal, servers)).stalest).toMatchObject({ id, target: 'jobs' });
+});
+
+it('a newest backup that was cut short is damaged, although `verify latest` skips it', async () => {
+  const id = storeBackup(world.folder, 0);
+  truncateSync(join(world.folder, id, 'shard-1.rdb.zst'), 1);
+  expect((await conditionOf(await openStore(world.folder, {}), signal)).damaged).toMatchObject([{ id }]);
 });

@@ -2,10 +2,11 @@ import { signalWithin } from '../../common/deadline.ts';
 import { dayMs } from '../../common/duration.ts';
 import { isRediscueError } from '../../common/errors.ts';
 import { isInFuture } from '../../common/is-in-future.ts';
-import { listBackups, otherTargets, readManifest } from './catalogue.ts';
+import { listBackups, manifestsOf, otherTargets, readManifest, whyIncomplete } from './catalogue.ts';
 import { type EmptiedServer, emptiedServers } from './emptied.ts';
 import { damageOf, isRegular, manifestOf, timeOf, verificationOf } from './identity.ts';
 import { jsonContent } from './objects.ts';
+import { recentManifests } from './recent-manifests.ts';
 import type { BackupStore, StoredObject } from './stores/store.ts';
 
 const failureName = 'last-failure.json';
@@ -23,27 +24,27 @@ interface DatedBackup {
 export interface BackupCondition {
   oldest: DatedBackup | null;
   newest: DatedBackup | null;
+  /** The newest backup of the server that has waited longest for one. `target` is its name in rediscue.yaml. */
+  stalest?: (DatedBackup & { target: string }) | undefined;
   /** The backup that was verified last, and when. */
   proven: DatedBackup | null;
   /** The last failed backup, if none of that server succeeded since. */
   failure: { at: string; code: string; why: string } | null;
   damaged: DatedBackup[];
-  /** Servers whose newest backup is empty, though an older one holds data. */
+  /** Servers whose newest backup is empty or nearly so, though an older one holds data. */
   emptied: EmptiedServer[];
 }
 
-/** An empty backup is smaller, even with users' functions. */
-const maxEmptyBytes = 64 * 1024;
-
-/**
- * Known from the names, sizes and times in the store, so that it is quick however many backups there are. Manifests are
- * only read if a backup is so small that it may be empty.
- */
-export async function conditionOf(store: BackupStore, signal: AbortSignal): Promise<BackupCondition> {
+/** `servers`: the origin of each server that is in use, by its name. Others in the store may be retired. */
+export async function conditionOf(
+  store: BackupStore,
+  signal: AbortSignal,
+  servers: ReadonlyMap<string, string> = new Map(),
+): Promise<BackupCondition> {
   const dated: Record<'whole' | 'proven' | 'damaged', DatedBackup[]> = { whole: [], proven: [], damaged: [] };
   const now = Date.now();
   const made: DatedBackup[] = [];
-  const bytesOf = new Map<string, number>();
+  const sizes = new Map<string, number>();
   for await (const { name, bytes, modifiedAt } of readableFiles(store, signal)) {
     const id = name.slice(0, name.indexOf('/'));
     const createdAt = timeOf(id);
@@ -52,7 +53,7 @@ export async function conditionOf(store: BackupStore, signal: AbortSignal): Prom
       dated.whole.push({ id, at: createdAt.toISOString() });
       made.push({ id, at: modifiedAt.toISOString() });
     }
-    if (name.includes('.rdb.')) bytesOf.set(id, (bytesOf.get(id) ?? 0) + bytes);
+    sizes.set(name, bytes);
     if (name === verificationOf(id)) dated.proven.push({ id, at: modifiedAt.toISOString() });
     if (name === damageOf(id)) dated.damaged.push({ id, at: modifiedAt.toISOString() });
   }
@@ -63,7 +64,17 @@ export async function conditionOf(store: BackupStore, signal: AbortSignal): Prom
   const whole = usable(dated.whole).toSorted((one, other) => (one.at < other.at ? -1 : 1));
   const [oldest = null, newest = null] = [whole.at(0), whole.at(-1)];
   const regular = whole.map(({ id }) => id).filter(isRegular);
-  const mayBeEmpty = regular.some((id) => (bytesOf.get(id) ?? 0) <= maxEmptyBytes);
+  const recent = await recentManifests(store, regular.toReversed(), [...servers.values()], signal);
+  const byTarget = [...Map.groupBy(recent, ({ target }) => target).values()];
+  for (const [last] of byTarget)
+    if (last && !sizes.has(damageOf(last.id)) && (await whyIncomplete(store, last, sizes, signal)) !== null)
+      dated.damaged.push({ id: last.id, at: new Date(now).toISOString() });
+  const [stalest] = [...servers]
+    .flatMap(([target, origin]) => {
+      const [last] = manifestsOf(origin, recent);
+      return last === undefined ? [] : { id: last.id, at: last.createdAt, target };
+    })
+    .toSorted((one, other) => one.at.localeCompare(other.at));
   const { failure = null, others = [] } = await readFailure(store, signal);
   // Both times come from the clock of the store: the machine that failed may have another time.
   let failedAt = '';
@@ -76,10 +87,11 @@ export async function conditionOf(store: BackupStore, signal: AbortSignal): Prom
   return {
     oldest,
     newest,
+    ...(byTarget.length > 1 && stalest && { stalest }),
     proven: latest(usable(dated.proven)),
     damaged: dated.damaged,
     failure: isOver ? null : failure,
-    emptied: mayBeEmpty ? await emptiedServers(store, regular.toReversed(), signal) : [],
+    emptied: await emptiedServers(store, byTarget, signal),
   };
 }
 

@@ -65,3 +65,15 @@ it('a store says which servers were emptied, until they are full again', async (
   rmSync(join(world.folder, full), { recursive: true });
   expect(await emptied()).toEqual([]);
 });
+
+it.each([
+  ['has new keys after a loss', [30, 1, 2000, 1900], false, true],
+  ['is a cache', [1, 2000, 1900], true, false],
+  ['had a backlog', [3, 2000, 1900, 5], false, false],
+  ['has been small for more than a week', [1, 1, 1, 1, 1, 1, 1, 1, 2000, 1900], false, false],
+])('whether a server counts as emptied if it %s', async (_, nights, haveTtl, isEmptied) => {
+  for (const [age, keys] of nights.entries())
+    keep(age, [keys], { databases: [{ database: 0, keys, expiring: haveTtl ? keys : 0, types: {} }] });
+  const { emptied } = await conditionOf(store, signal);
+  expect(emptied).toMatchObject(isEmptied ? [{ keys: 30, full: { keys: 2000 } }] : []);
+});

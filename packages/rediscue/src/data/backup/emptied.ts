@@ -1,4 +1,5 @@
-import { olderBackups, readManifest } from './catalogue.ts';
+import { dayMs } from '../../common/duration.ts';
+import { olderBackups } from './catalogue.ts';
 import { type Contents, canReplace, contentsOf } from './contents.ts';
 import type { Manifest } from './manifest.ts';
 import type { BackupStore } from './stores/index.ts';
@@ -35,39 +36,59 @@ export function pickFullerBackup(manifest: Manifest, older: readonly Manifest[])
   return older.slice(0, maxManifestsFor(own)).find((each) => !canReplace(own, contentsOf(each), noteworthy)) ?? null;
 }
 
-/** A server whose newest backup is empty, though an older one holds data. */
+/** A server whose newest backup is empty or nearly so, though an older one holds data. */
 export interface EmptiedServer {
   target: string;
   id: string;
   at: string;
+  keys: number;
   full: { id: string; at: string; keys: number };
 }
 
+/** A server that has had no backup while this many were made is probably retired. */
 const maxNewest = 32;
 
-/** `ids`: those of regular backups, the newest first. */
+/** `byTarget`: the regular backups of each server, the newest first. */
 export async function emptiedServers(
   store: BackupStore,
-  ids: readonly string[],
+  byTarget: readonly Manifest[][],
   signal: AbortSignal,
 ): Promise<EmptiedServer[]> {
-  const read = await Promise.all(ids.slice(0, maxNewest).map((id) => readManifest(store, id, signal)));
-  // IDs don't show which of two backups of the same second is newer.
-  const inOrder = read
-    .filter((manifest) => manifest !== null)
-    .toSorted((one, other) => other.createdAt.localeCompare(one.createdAt));
-  const newest = Map.groupBy(inOrder, ({ target }) => target);
   const emptied: EmptiedServer[] = [];
-  for (const [target, [last]] of newest) {
-    if (last === undefined) continue;
-    const own = contentsOf(last);
-    if (own.keys > 0 || own.isUncounted) continue;
-    const full = await findFullerBackup(store, last, signal);
-    if (full === null) continue;
-    const { id, createdAt } = full;
-    emptied.push({ target, id: last.id, at: last.createdAt, full: { id, at: createdAt, keys: contentsOf(full).keys } });
+  const all = byTarget.flat();
+  for (const [last, ...older] of byTarget) {
+    if (last === undefined || all.filter(({ createdAt }) => createdAt > last.createdAt).length >= maxNewest) continue;
+    const { keys, isUncounted } = contentsOf(last);
+    if (isUncounted) continue;
+    const found = keys === 0 ? await findFullerBackup(store, last, signal) : lastBeforeLoss(last, older);
+    if (found === null) continue;
+    const full = { id: found.id, at: found.createdAt, keys: contentsOf(found).keys };
+    emptied.push({ target: last.target, id: last.id, at: last.createdAt, keys, full });
   }
   return emptied;
+}
+
+const minLostKeys = 100;
+/** After this time, the smaller size counts as the usual one. */
+const lossMs = 7 * dayMs;
+
+/**
+ * An app writes new keys as soon as its server was emptied. Caches and queues shrink too, so only keys without a TTL
+ * count, and only if all backups of the week before had them, at least two: a backlog is in just some.
+ */
+function lastBeforeLoss(last: Manifest, older: readonly Manifest[]): Manifest | null {
+  const permanentKeys = (manifest: Manifest) =>
+    [...(contentsOf(manifest).permanent?.values() ?? [])].reduce((sum, keys) => sum + keys, 0);
+  const needed = Math.max(minLostKeys, permanentKeys(last) / noteworthy);
+  const isFull = (manifest: Manifest) => permanentKeys(manifest) >= needed;
+  const isWithin = (one: Manifest, of: Manifest) => Date.parse(of.createdAt) - Date.parse(one.createdAt) <= lossMs;
+  const index = older.findIndex(isFull);
+  const full = older[index];
+  if (full === undefined || !(index === 0 || isWithin(full, last))) return null;
+  // Keys that were given a TTL are still there.
+  if (contentsOf(full).keys - contentsOf(last).keys < permanentKeys(full) / 2) return null;
+  const before = older.slice(index + 1).filter((each, nth) => nth === 0 || isWithin(each, full));
+  return before.length > 0 && before.every(isFull) ? full : null;
 }
 
 export const fullerDocument = (fuller: Manifest | null): { id: string; keys: number } | null =>

@@ -10,6 +10,7 @@ interface StoredBackupOptions {
   replicationId?: string;
   /** Keys of each part. */
   parts?: readonly number[];
+  databases?: Manifest['shards'][number]['databases'];
 }
 
 export const daysAgo = (days: number) => new Date(Date.now() - days * 86_400_000);
@@ -25,6 +26,7 @@ export function storeBackup(
     incident = false,
     target = 'redis://127.0.0.1:6379',
     parts = [0],
+    databases = [],
     replicationId = '0'.repeat(40),
   }: StoredBackupOptions = {},
 ): string {
@@ -41,7 +43,7 @@ export function storeBackup(
     sourceBytes: 100 + 20 * keys,
     keys,
     functions: 0,
-    databases: [],
+    databases,
     slots: parts.length === 1 ? null : [[index * 1000, index * 1000 + 999]],
   }));
   const manifest: Manifest = {

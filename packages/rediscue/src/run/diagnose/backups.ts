@@ -5,8 +5,11 @@ import { signalWithin } from '../../common/deadline.ts';
 import { dayMs, parseDuration } from '../../common/duration.ts';
 import { isRediscueError } from '../../common/errors.ts';
 import type { Config } from '../../config/read.ts';
+import { targetOf } from '../../config/targets.ts';
+import { variablesOf } from '../../config/variables.ts';
 import { conditionOf, damagedIn } from '../../data/backup/condition.ts';
 import { notedStores } from '../../data/backup/damage-notes.ts';
+import { originOf } from '../../data/backup/identity.ts';
 import { openProjectStore } from '../../data/backup/project-store.ts';
 import type { BackupStore } from '../../data/backup/stores/index.ts';
 import type { BackupsFact, OtherStoresFact } from '../../facts/index.ts';
@@ -16,11 +19,12 @@ import type { BackupsFact, OtherStoresFact } from '../../facts/index.ts';
  * wrong is part of the answer.
  */
 export async function readBackups(
-  { settings, place }: Config,
+  config: Config,
   project: string,
   withinMs: number,
   context: Context,
 ): Promise<BackupsFact> {
+  const { settings, place } = config;
   const { newestWithin = '24h', provenWithin = '7d' } = settings.backup ?? {};
   const { store = '', unreadable } = ownStore(settings);
   const declared = {
@@ -31,7 +35,9 @@ export async function readBackups(
   };
   const nothing = { oldest: null, newest: null, proven: null, failure: null, damaged: [], emptied: [] };
   if (unreadable !== undefined) return { ...declared, store: 'backup.store', unreadable, ...nothing };
-  const found = await readStore(store, project, withinMs, context, conditionOf);
+  const found = await readStore(store, project, withinMs, context, (opened, signal) =>
+    conditionOf(opened, signal, originsOf(config, project, context)),
+  );
   return { ...declared, store: found.store, unreadable: found.unreadable, ...(found.value ?? nothing) };
 }
 
@@ -56,6 +62,17 @@ export async function readOtherStores(
     .map(({ store, unreadable, value }) => ({ store, unreadable, damaged: value ?? [] }))
     .filter(({ unreadable, damaged }) => unreadable !== null || damaged.length > 0);
   return stores.length === 0 ? undefined : { stores };
+}
+
+/** The targets of rediscue.yaml that need backups: one that is only read has a copy of another's data. */
+function originsOf(config: Config, folder: string, { environment }: Context): Map<string, string> {
+  const variables = variablesOf(folder, environment);
+  const origins = new Map<string, string>();
+  for (const name of Object.keys(config.settings.targets ?? {})) {
+    const target = targetOf(name, config, { folder, environment, variable: (each) => variables[each] });
+    if (target !== null && !target.fact.readOnly) origins.set(name, originOf(target));
+  }
+  return origins;
 }
 
 /** A variable in its path may have no value. That must not stop a diagnosis. */

@@ -1,3 +1,4 @@
+import { withGrace } from '../../diagnose/causes/backup/backups.ts';
 import type { Evidence } from '../../diagnose/report/contract.ts';
 import type { FactData } from '../../facts/index.ts';
 import { Containers } from '../containers/index.ts';
@@ -41,10 +42,11 @@ function backupSamples(evidence: readonly Evidence[]): Sample[] {
   const found = evidence.find(({ probe }) => probe === 'backups')?.data as FactData<'backups'> | undefined;
   const sample = (name: string, moment: { at: string } | null | undefined, laterMs = 0) =>
     moment ? [{ name, value: (Date.parse(moment.at) + laterMs) / 1000 }] : [];
+  const newest = found?.stalest ?? found?.newest;
   return [
-    ...sample('rediscue_backup_last_success_timestamp_seconds', found?.newest),
+    ...sample('rediscue_backup_last_success_timestamp_seconds', newest),
     ...sample('rediscue_backup_last_verified_timestamp_seconds', found?.proven),
-    ...sample('rediscue_backup_due_timestamp_seconds', found?.newest, found?.newestWithinMs),
+    ...sample('rediscue_backup_due_timestamp_seconds', newest, found && withGrace(found.newestWithinMs)),
     ...sample('rediscue_backup_verification_due_timestamp_seconds', found?.proven, found?.provenWithinMs),
   ];
 }

@@ -156,11 +156,11 @@ function backup({ report, now }: CheckInput): CheckResult {
   if (report === null) return unknown('Waiting for the first diagnosis');
   const found = report.evidence.find(({ probe }) => probe === 'backups')?.data as FactData<'backups'> | undefined;
   if (found === undefined) return unknown('No place for backups is set in rediscue.yaml');
-  const { unreadable, newest, proven, newestWithinMs, damaged } = found;
+  const { unreadable, newest, stalest, proven, newestWithinMs, damaged } = found;
   if (unreadable !== null) return unknown(`The backups can't be read: ${unreadable}`);
   if (newest === null) return { state: 'risk', says: 'There is none' };
-  const age = now - Date.parse(newest.at);
-  const made = `The newest is ${duration(age)} old`;
+  const age = now - Date.parse((stalest ?? newest).at);
+  const made = `The newest${stalest ? ` of ${stalest.target}` : ''} is ${duration(age)} old`;
   if (proven === null) return { state: 'risk', says: `${made}, and none was ever verified` };
   const state: State = age > newestWithinMs || damaged.length > 0 ? 'risk' : 'healthy';
   return { state, says: `${made}, the last verified one ${duration(now - Date.parse(proven.at))}` };

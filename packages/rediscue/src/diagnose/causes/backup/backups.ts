@@ -39,6 +39,9 @@ export function agedText(ms: number): string {
 
 export const ageOf = (at: string, nowMs: number): number => nowMs - Date.parse(at);
 
+/** The age at which a backup is late: the next one takes time, and the day on which summer time ends has 25 hours. */
+export const withGrace = (limitMs: number): number => limitMs + Math.min(limitMs / 12, 2 * hourMs);
+
 export const makeOne: Action = fix('Make a backup now', run('rediscue', 'backup', 'create'));
 
 export const proveOne: Action = fix(

@@ -26,7 +26,8 @@ export default defineCause({
     'backups in the same store may be damaged too.',
   detection:
     '`rediscue backup verify` or a drill found the damage, and the backup is still in the store: that of ' +
-    'rediscue.yaml, the folder `redis-backups`, or any other one that was checked from this project.',
+    'rediscue.yaml, the folder `redis-backups`, or any other one that was checked from this project. In the store ' +
+    "of rediscue.yaml, it also counts if a file of a server's newest backup is missing or has the wrong size.",
   advice:
     'Make a new backup, verify the others, and check the disk. Delete the damaged backup when you need nothing ' +
     'from it.',

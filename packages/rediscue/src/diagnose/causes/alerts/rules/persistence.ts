@@ -40,8 +40,9 @@ export const persistence = defineRules([
     about: 'group',
     measure: { kind: 'age', metric: 'rediscue_backup_last_success_timestamp_seconds' },
     unit: 'seconds',
-    // Between daily backups, the last one is older than a day while the next one runs.
-    levels: [warning(days(1), hours(1))],
+    // Between daily backups, the last one is older than a day while the next one runs, and for another hour
+    // when summer time ends. The margin is in the limit, because each `watch --once` adds only a minute to the wait.
+    levels: [warning(hours(26), minutes(5))],
     except: { kind: 'time-left', metric: 'rediscue_backup_due_timestamp_seconds' },
     says: 'The last backup of {subject} is {value} old.',
     cause: 'backup/stale',
