@@ -35,7 +35,7 @@ import { Agent } from './agent.ts';
 import { agentClock } from './clock.ts';
 import { prepareHome, takeAcknowledged } from './home.ts';
 import type { AgentEnvironment } from './options.ts';
-import { BusyProblem, StoreProblem } from './own-problems.ts';
+import { BackupStoreProblem, BusyProblem, StoreProblem } from './own-problems.ts';
 import { groupOfTarget } from './plan.ts';
 import { Session } from './session.ts';
 import { settingsOf, withFallback } from './session-fallback.ts';
@@ -205,6 +205,7 @@ export async function assembleAgent(
     ...(rota && { onCall: (at) => rota.at(at).order[0] ?? null }),
     link,
   });
+  await schedule?.load();
   await reports.start();
   await procedure?.start();
   const end = async () => {
@@ -247,10 +248,11 @@ const scheduleOfShard = ({ summary, timeZone, ...tasks }: ScheduleSettings, shar
 });
 
 function problemsOf(store: Store, schedule: AgentParts['schedule'], now: () => number, agent: () => Agent) {
-  const [ofStore, ofProcess] = [new StoreProblem(), new BusyProblem()];
+  const [ofStore, ofProcess, ofBackups] = [new StoreProblem(), new BusyProblem(), new BackupStoreProblem()];
   return () => [
     ...ofProcess.at(now(), { servers: [...agent().members].length, isBehind: agent().isBehind }),
     ...ofStore.at(now(), store.state),
+    ...ofBackups.at(now(), agent()),
     ...(schedule?.problems() ?? []).map(({ task, ...problem }) => ({ id: task, ...problem })),
   ];
 }

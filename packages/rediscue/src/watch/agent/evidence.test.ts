@@ -5,9 +5,12 @@ import type { Report } from '../../diagnose/report/contract.ts';
 import { Series } from '../series/series.ts';
 import { Watch } from '../series/simulated.fixture.ts';
 import { DiagnosedFacts } from './evidence.ts';
+import { BackupStoreProblem } from './own-problems.ts';
 
 test.each([
   ['the next daily backup is running', 1, dayMs + 20 * minuteMs, []],
+  ['it runs an hour later, because summer time has ended', 1, dayMs + 80 * minuteMs, []],
+  ['the next weekly backup is running', 7, 7 * dayMs + 20 * minuteMs, []],
   ['the settings allow this age', 30, 9 * dayMs, []],
   ['the backup is too old', 8, 9 * dayMs, ['backup-old', 'backup-unverified']],
 ])('the alerts on backups when %s', (_, limitDays, ageMs, expected) => {
@@ -21,4 +24,17 @@ test.each([
     watch.judge(at);
   }
   expect(watch.judge(ageMs).flatMap(({ state, rule }) => (state === 'firing' ? rule : []))).toEqual(expected);
+});
+
+test("a store of backups that can't be read is reported after an hour, and stays so after a restart", () => {
+  const seen = (unreadable: string | null) => ({
+    at: 0,
+    report: { evidence: [{ probe: 'backups', data: { store: '/backups', unreadable } }] } as unknown as Report,
+  });
+  const problem = new BackupStoreProblem();
+  const at = (now: number, why: string | null) => problem.at(now, { diagnosis: seen(why), open: [] });
+  expect([at(0, 'denied'), at(hourMs, 'denied'), at(hourMs, null)].map(({ length }) => length)).toEqual([0, 1, 0]);
+  const open = [{ subject: 'backup-store', opened: 0, headline: 'denied' }];
+  for (const diagnosis of [null, seen('denied')])
+    expect(new BackupStoreProblem().at(2 * hourMs, { diagnosis, open })).toHaveLength(1);
 });

@@ -1,8 +1,11 @@
 import { hostname } from 'node:os';
+import { hourMs } from '../../common/duration.ts';
 import { ownTime } from '../../common/own-time.ts';
-import type { OwnProblem } from '../incidents/index.ts';
+import type { FactData } from '../../facts/index.ts';
+import type { Diagnosis, OwnProblem } from '../incidents/index.ts';
 import { ownDelay } from '../probes/own-delay.ts';
 import type { StoreState } from '../store/store.ts';
+import type { Incident } from '../store/tables/incidents.ts';
 
 const reasons: Readonly<Record<NonNullable<StoreState['problem']>, string>> = {
   full: 'the disk is full',
@@ -54,6 +57,28 @@ export class StoreProblem {
     const headline = `\`rediscue watch\` can't store what it sees: ${reasons[problem]}.`;
     const next = 'Free some space, or check the folder .rediscue/watch.';
     return [{ id: 'store', since: this.#since, headline, cause: null, next }];
+  }
+}
+
+interface AgentState {
+  diagnosis: Diagnosis | null;
+  open: readonly Pick<Incident, 'subject' | 'opened' | 'headline'>[];
+}
+
+/** While the store of backups can't be read, the alerts on their age have no data. */
+export class BackupStoreProblem {
+  #since: number | null = null;
+
+  at(now: number, { diagnosis, open }: AgentState): OwnProblem[] {
+    const id = 'backup-store';
+    const evidence = diagnosis?.report.evidence.find(({ probe }) => probe === 'backups');
+    const found = evidence?.data as FactData<'backups'> | undefined;
+    const before = open.find(({ subject }) => subject === id);
+    const isUnreadable = diagnosis === null ? before !== undefined : Boolean(found?.unreadable);
+    this.#since = isUnreadable ? (this.#since ?? before?.opened ?? now) : null;
+    if (this.#since === null || (before === undefined && now - this.#since < hourMs)) return [];
+    const headline = before?.headline ?? `\`rediscue watch\` can't check the backups: ${found?.unreadable}.`;
+    return [{ id, since: this.#since, headline, cause: null, next: 'rediscue backup list', isCommand: true }];
   }
 }
 

@@ -59,13 +59,19 @@ export class Scheduler {
     this.#options = { clock: systemClock, log: () => undefined, isPaused: () => false, ...options };
   }
 
-  /** Goes on where the last agent stopped. */
-  async start(): Promise<void> {
+  /** Reads what the last agent left, and runs nothing. Without its problems, their incidents would be resolved. */
+  async load(): Promise<void> {
     const { tasks, memory, clock } = this.#options;
     const entry = (await memory.entries()).find(({ id }) => id === entryId)?.entry as SavedSchedule | undefined;
     const now = clock.now();
     this.#seen = entry?.seen ?? now;
     this.#all = tasks.map((task) => ({ task, state: stateOf(task, entry?.tasks[task.name], now), isBusy: false }));
+  }
+
+  /** Goes on where the last agent stopped. */
+  async start(): Promise<void> {
+    await this.load();
+    const now = this.#options.clock.now();
     for (const { task, state } of this.#all) {
       if (state.running !== null) this.#ended(task, state, state.running, { ok: false, summary: killed });
       if (state.runAt !== null) state.runAt = Math.max(state.runAt, now + settleMs);

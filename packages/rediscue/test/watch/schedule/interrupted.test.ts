@@ -21,6 +21,18 @@ describe('an agent that was killed', () => {
     ]);
   });
 
+  it('knows of a failed backup before its schedule starts again', async () => {
+    const agent = new Agent({ backup: '02:00' }, '2026-12-21T00:59Z');
+    agent.result = () => ({ ok: false, summary: 'The disk is full.' });
+    await agent.start();
+    await agent.clock.pass(12 * minute);
+    agent.kill();
+    await agent.load();
+    await agent.clock.pass(day);
+    expect(agent.headlines).toEqual(['The backup failed: The disk is full.']);
+    expect(agent.begun).toHaveLength(1);
+  });
+
   it('does not try for ever what kills it', async () => {
     const agent = new Agent({ backup: '02:00' }, '2026-12-21T00:59Z');
     await agent.start();

@@ -38,6 +38,12 @@ export class Agent {
     await this.scheduler.start();
   }
 
+  /** A new agent, before its schedule starts. */
+  async load(): Promise<void> {
+    this.scheduler = this.#made();
+    await this.scheduler.load();
+  }
+
   /** Nothing that it began goes on. */
   kill(): void {
     this.#life.isOver = true;
