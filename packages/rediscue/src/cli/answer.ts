@@ -156,7 +156,7 @@ async function perform(command: Command, read: Call, rest: readonly string[], be
   if (!read.options.quiet || command.options.quiet !== undefined) return start(command, read, rest, world);
   const quiet = { ...world, progress: () => ({ [Symbol.dispose]: () => undefined }) };
   const outcome = await start(command, read, rest, quiet);
-  return outcome.status === 0 && !read.options.json ? { status: 0, stdout: '' } : outcome;
+  return outcome.status === 0 && !outcome.hasWarning && !read.options.json ? { status: 0, stdout: '' } : outcome;
 }
 
 async function start(command: Command, read: Call, words: readonly string[], world: World): Promise<Outcome> {

@@ -117,6 +117,8 @@ export interface Outcome {
   stdout: string;
   /** Notes for the person, such as where a report was written. */
   stderr?: string;
+  /** The command worked, but not everything is fine, so `--quiet` prints its output too. */
+  hasWarning?: boolean;
 }
 
 export interface Command<O extends Options = Options> {

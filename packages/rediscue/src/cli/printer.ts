@@ -65,7 +65,7 @@ export class Printer {
     if (this.#format === 'data') this.#format = 'json';
   }
 
-  end({ status, stdout, stderr = '' }: Outcome): Required<Outcome> {
+  end({ status, stdout, stderr = '' }: Outcome): Outcome & { stderr: string } {
     return { status, stdout: this.#stdout(stdout), stderr: this.#text(stderr, this.#world.stderr) };
   }
 

@@ -3,7 +3,7 @@ import type { Context, Progress } from '../../common/context.ts';
 import { milliseconds } from '../../common/text/layout.ts';
 import { oneTarget } from '../../stack/one-target.ts';
 import { chosenStore } from '../backup/chosen-store.ts';
-import { recordFailure } from '../backup/condition.ts';
+import { conditionOf, recordFailure } from '../backup/condition.ts';
 import { total } from '../backup/contents.ts';
 import { createBackup } from '../backup/create/index.ts';
 import { letServerGoFirst } from '../backup/create/server-first.ts';
@@ -35,6 +35,8 @@ interface CreatedBackup {
   store: string;
   /** An older backup with far more data. */
   fuller: Manifest | null;
+  /** The server seems to have lost that data, and didn't just shrink as caches and queues do. */
+  isEmptied: boolean;
 }
 
 /** `rediscue backup create` */
@@ -65,7 +67,9 @@ export async function backUp(request: CreateRequest, context: Context): Promise<
   );
   // The backup is there, whether or not others can be read.
   const fuller = incident ? null : await findFullerBackup(store, manifest, signal).catch(() => null);
-  return { document: documentOf(manifest, fuller), manifest, store: store.address, fuller };
+  const condition = fuller && (await conditionOf(store, signal).catch(() => null));
+  const isEmptied = condition?.emptied.some(({ id }) => id === manifest.id) ?? false;
+  return { document: documentOf(manifest, fuller), manifest, store: store.address, fuller, isEmptied };
 }
 
 /** What the contract promises, and each part of a cluster. */

@@ -21,7 +21,7 @@ export async function runCreate(
   { arguments: [text], options }: Call<typeof createOptions>,
   world: World,
 ): Promise<Outcome> {
-  const { document, manifest, store, fuller } = await backUp(
+  const { document, manifest, store, fuller, isEmptied } = await backUp(
     {
       target: text,
       store: options.store,
@@ -47,7 +47,7 @@ export async function runCreate(
       `rediscue backup verify ${[shortId(manifest.id), ...whereAndKey(options)].join(' ')}`,
     '',
   ];
-  return { status: 0, stdout: sentences(lines.join('\n'), world.stdout) };
+  return { status: 0, stdout: sentences(lines.join('\n'), world.stdout), hasWarning: isEmptied };
 }
 
 /** Options that a later command needs as well. */

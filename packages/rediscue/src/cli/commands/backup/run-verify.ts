@@ -29,5 +29,5 @@ export async function runVerify(
     ...shrunkWarning(backup.manifest, fuller),
     '',
   ].join('\n');
-  return { status: 0, stdout: sentences(text, world.stdout) };
+  return { status: 0, stdout: sentences(text, world.stdout), hasWarning: backup.skipped.length > 0 };
 }
