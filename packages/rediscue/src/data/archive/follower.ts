@@ -7,7 +7,7 @@ import { backupErrors } from '../backup/errors.ts';
 import { originOf } from '../backup/identity.ts';
 import { attach } from '../backup/sources/attach.ts';
 import { findSources, type SourceGroup } from '../backup/sources/find.ts';
-import { assertNoneLost, assertNotPlanted } from '../backup/sources/own-snapshot.ts';
+import { assertNoneLost, assertSafeToSync } from '../backup/sources/own-snapshot.ts';
 import { withoutReplicas } from '../backup/sources/source-group.ts';
 import type { BackupStore } from '../backup/stores/index.ts';
 import { askOffset, positionOf } from './ask-offset.ts';
@@ -292,7 +292,7 @@ export class Follower {
       const position = await positionOf(connection, signal);
       // The first replica makes the server write a snapshot. A shard may stay empty, and must not hold up the others.
       if (position === null && group.slots === null) await assertNoneLost(target, [source], signal);
-      if (position === null) await assertNotPlanted(target, [source], signal);
+      if (position === null) await assertSafeToSync(target, [source], signal);
       from ??= position;
       return { from };
     });

@@ -2,6 +2,7 @@ import { deadline } from '../../common/deadline.ts';
 import { isRediscueError } from '../../common/errors.ts';
 import type { Target } from '../../redis/target/index.ts';
 import type { ContentTransform } from '../backup/encryption/index.ts';
+import { guardSpace } from '../backup/server-disk.ts';
 import { findSources, type SourceGroup } from '../backup/sources/find.ts';
 import type { BackupStore } from '../backup/stores/index.ts';
 import { Bases } from './bases.ts';
@@ -81,6 +82,12 @@ async function keepGroups(
   isResumed: boolean,
   { target, store, encrypt, everyMs, backupEveryMs, test, reportEveryMs, onEvent, signal }: ArchiveRequest,
 ): Promise<SourceGroup[] | null> {
+  const assertSpace = await guardSpace(store.address, target, signal, { groups, keepsGrowing: true });
+  // The archive waits for space, as on a full disk, while the server can still save.
+  const put: BackupStore['put'] = async (name, content, options) => {
+    await assertSpace?.(options.expectedBytes ?? 0);
+    return store.put(name, content, options);
+  };
   const changed = new AbortController();
   // When one part cannot be followed from the start, the others are not either.
   const failed = new AbortController();
@@ -106,7 +113,7 @@ async function keepGroups(
   const followers = shards.map(
     ({ group, slot }) =>
       new Follower({
-        store,
+        store: assertSpace === null ? store : { ...store, put },
         encrypt,
         target,
         group,

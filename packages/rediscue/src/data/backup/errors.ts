@@ -1,4 +1,5 @@
 import { withoutBrackets } from '../../common/address.ts';
+import { bytes } from '../../common/bytes.ts';
 import { defineErrors } from '../../common/errors.ts';
 import { plural } from '../../common/plural.ts';
 import { quoted } from '../../common/quoted.ts';
@@ -115,6 +116,12 @@ interface OpenSlot {
   /** Null: some have just moved. */
   slot: number | null;
 }
+interface DiskShortage {
+  server: string;
+  freeBytes: number;
+  neededBytes: number;
+  work: 'snapshot' | 'restore';
+}
 interface NotRestored {
   server: string;
   why: string;
@@ -173,6 +180,26 @@ export const backupErrors = defineErrors({
     hint:
       "Copy the files in the server's data folder first. After `CONFIG SET repl-diskless-sync yes`, backups no " +
       'longer touch them.',
+  },
+  sharedDisk: {
+    code: 'backup/shared-disk',
+    exit: 3,
+    when: 'A backup or a copy of keys would take the disk space that the server needs to save its data.',
+    say: ({ server, path }: { server: string; path: string }) =>
+      `writing more to ${path} would leave ${server} too little disk space to save its data`,
+    hint: 'Free some space, or use a folder on another disk.',
+  },
+  noDiskSpace: {
+    code: 'backup/no-disk-space',
+    exit: 3,
+    when: "The server's disk is too small for the restored data, or for the snapshot file that it writes for a backup.",
+    say: ({ server, freeBytes, neededBytes, work }: DiskShortage) =>
+      `the disk of ${server} has ${bytes(freeBytes)} free, and the ${work} needs about ${bytes(neededBytes)} there`,
+    hint: ({ work }: DiskShortage) =>
+      work === 'snapshot'
+        ? 'After `CONFIG SET repl-diskless-sync yes`, a backup writes no file there.'
+        : 'Nothing was deleted. Free some space first. To try it anyway, add --accept-data-loss to ' +
+          '`backup restore`, `run resume` or `undo`.',
   },
   plantedFile: {
     code: 'backup/planted-file',

@@ -5,6 +5,7 @@ import { z } from 'zod';
 import { errors } from '../../common/errors.ts';
 import { giveBack } from '../../common/os/file-owner.ts';
 import { isSystemError, reason } from '../../common/system-error.ts';
+import { guardSpace } from '../../data/backup/server-disk.ts';
 import { keysErrors } from '../../data/keys/index.ts';
 import type { Tools } from '../tools.ts';
 
@@ -23,9 +24,9 @@ const listOf = ({ file }: Copy, { folder }: Folders): string => join(folder, `${
 /**
  * A new file in which a step saves what it is about to change. One that stays empty is removed. Whoever continues a
  * step after a crash gets another one, in the run's folder: the end of the first may be cut off. Throws
- * `output/not-written`.
+ * `output/not-written` and `backup/shared-disk`.
  */
-export async function newCopy(copy: Copy, folders: Folders, begin: Buffer) {
+export async function newCopy(copy: Copy, folders: Folders & Partial<Pick<Tools, 'target' | 'signal'>>, begin: Buffer) {
   const failed = (error: unknown) =>
     isSystemError(error)
       ? errors.notWritten(
@@ -33,7 +34,7 @@ export async function newCopy(copy: Copy, folders: Folders, begin: Buffer) {
           { cause: error },
         )
       : error;
-  const { folder, project } = folders;
+  const { folder, project, target, signal } = folders;
   const before = await copiesOf(copy, folders);
   const path =
     before.length === 0
@@ -42,6 +43,7 @@ export async function newCopy(copy: Copy, folders: Folders, begin: Buffer) {
   // The project may be moved before an undo.
   const inProject = relative(project, path);
   const entry = `${JSON.stringify(inProject.startsWith('..') ? path : inProject)}\n`;
+  const assertSpace = target && signal && (await guardSpace(path, target, signal));
   let file: FileHandle;
   try {
     // Only this run writes to its folder. An empty file elsewhere may be that of another command.
@@ -58,6 +60,7 @@ export async function newCopy(copy: Copy, folders: Folders, begin: Buffer) {
       return isEmpty;
     },
     add: async (content: Buffer) => {
+      await assertSpace?.(content.length);
       try {
         if (isEmpty) await appendFile(listOf(copy, folders), entry, { mode: 0o600, flush: true });
         const whole = isEmpty ? Buffer.concat([begin, content]) : content;

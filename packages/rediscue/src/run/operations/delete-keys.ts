@@ -1,7 +1,9 @@
 import { z } from 'zod';
 import { bytes } from '../../common/bytes.ts';
+import { isRediscueError, RediscueError } from '../../common/errors.ts';
 import { plural } from '../../common/plural.ts';
 import { quoted } from '../../common/quoted.ts';
+import { fullDisk } from '../../data/backup/no-room.ts';
 import { lostRulesText } from '../../data/compaction-rules.ts';
 import { writeNotes } from '../../data/keys/change/delete-notes.ts';
 import { type DeleteResult, deleteKeys, grouped, keysErrors, restoreKeys } from '../../data/keys/index.ts';
@@ -71,12 +73,12 @@ export const deleteKeysStep = defineOperation('delete-keys', Input, {
         }
       });
     } catch (error) {
-      if (!tools.signal.aborted) throw error;
       const saved = isSaved() ? `, and saved in ${copy?.file}` : '';
-      throw keysErrors.interrupted(
-        { done: `${plural(total.deleted + sofar, 'key')} deleted${saved}` },
-        { cause: error },
-      );
+      const done = `${plural(total.deleted + sofar, 'key')} deleted${saved}`;
+      if (tools.signal.aborted) throw keysErrors.interrupted({ done }, { cause: error });
+      if (!isRediscueError(error) || total.deleted + sofar === 0) throw error;
+      const hint = fullDisk(error) === null ? error.hint : 'Free some space before you continue or undo it.';
+      throw new RediscueError(error.code, error.exit, `${error.message}. Before that: ${done}`, hint, { cause: error });
     }
     const { deleted, tooBig, failed, firstFailure } = total;
     const text =

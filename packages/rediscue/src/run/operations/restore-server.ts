@@ -13,6 +13,7 @@ import {
   restoreToServer,
 } from '../../data/backup/restore/to-server.ts';
 import { deletedIndexLines, indexesText, readIndexes } from '../../data/backup/search-indexes.ts';
+import { assertDiskTakes } from '../../data/backup/server-disk.ts';
 import { openStore } from '../../data/backup/stores/index.ts';
 import { BackupSource, dataName, keysIn, keysOf, openBackup, restoreCommands } from '../backup-source.ts';
 import { typedTarget } from '../by-hand.ts';
@@ -131,9 +132,11 @@ function undoText(isSaved: boolean, isEmpty: boolean, name: string): string | nu
 async function restore(
   from: Pick<RestoreToServerRequest, 'readable' | 'manifest' | 'keptAs' | 'acceptsLosses'>,
   name: string,
-  { target, signal, progress }: Tools,
+  { target, signal, progress, acceptsDataLoss }: Tools,
 ): Promise<RestoredData> {
   const { manifest, keptAs } = from;
+  // The copy of the current data may have taken space since the plan.
+  if (!acceptsDataLoss) await assertDiskTakes(manifest, target, signal);
   const all = manifest.shards.reduce((sum, shard) => sum + shard.keys, 0);
   const onProgress = ({ step, keys }: { step: string; keys: number }) =>
     progress(`Restoring ${manifest.id}: ${keys === 0 ? step : `${step}, ${keys} of ${all} keys`}`);

@@ -6,8 +6,9 @@ import { type Manifest, sealed } from '../manifest.ts';
 import { notDumped } from '../not-dumped.ts';
 import { discard, jsonContent, sweep } from '../objects.ts';
 import { Pace } from '../pace.ts';
+import { guardSpace } from '../server-disk.ts';
 import { findSources, type SourceGroup } from '../sources/find.ts';
-import { assertNotPlanted } from '../sources/own-snapshot.ts';
+import { assertSafeToSync } from '../sources/own-snapshot.ts';
 import type { BackupStore } from '../stores/index.ts';
 import { watchSlots } from './moved-slots.ts';
 import { openShard, saveShard } from './shard.ts';
@@ -48,7 +49,8 @@ export async function createBackup({
   const started = performance.now();
   const id = newId(createdAt, incident);
   const sources = known ?? (await findSources(target, signal));
-  await assertNotPlanted(target, sources, signal);
+  await assertSafeToSync(target, sources, signal);
+  const assertSpace = await guardSpace(store.address, target, signal, { groups: sources });
   const { groups, assertStill } = await watchSlots(sources, target, signal);
   // When one part fails, the others are not waited for.
   const failed = new AbortController();
@@ -68,6 +70,7 @@ export async function createBackup({
         file: files[index] as string,
         encrypt,
         pace,
+        assertSpace,
         onBytes: (bytes, expected) => {
           const own = progress[index] as (typeof progress)[number];
           own.bytes += bytes;

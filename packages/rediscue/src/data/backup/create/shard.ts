@@ -6,6 +6,7 @@ import type { ContentTransform } from '../encryption/index.ts';
 import { backupErrors } from '../errors.ts';
 import type { Manifest, Shard } from '../manifest.ts';
 import type { Pace } from '../pace.ts';
+import type { SpaceGuard } from '../server-disk.ts';
 import type { SourceGroup } from '../sources/find.ts';
 import { openSnapshot } from '../sources/open-snapshot.ts';
 import type { BackupStore } from '../stores/index.ts';
@@ -20,6 +21,7 @@ export interface ShardOptions {
   encrypt: ContentTransform | null;
   /** Null: as fast as it comes. */
   pace: Pace | null;
+  assertSpace: SpaceGuard | null;
   /** Called with the bytes of the snapshot so far, and with its size if the server says it. */
   onBytes: (bytes: number, expected: number | null) => void;
   signal: AbortSignal;
@@ -47,7 +49,7 @@ export async function openShard(group: SourceGroup, target: Target, signal: Abor
 /** Stores the snapshot of one group of servers. It is checked while it streams, and refused if it is damaged. */
 export async function saveShard(
   opened: Promise<OpenedShard>,
-  { store, file, encrypt, pace, onBytes, signal }: ShardOptions,
+  { store, file, encrypt, pace, assertSpace, onBytes, signal }: ShardOptions,
 ): Promise<SavedShard> {
   const { replica, endpoint, role, notSaved, usedBytes, slots } = await opened;
   using _ = replica;
@@ -63,17 +65,19 @@ export async function saveShard(
       yield chunk;
     }
   }
+  async function* packed() {
+    for await (const chunk of compressed(examined())) {
+      await assertSpace?.(chunk.length);
+      yield chunk;
+    }
+  }
   // A server that sends its snapshot without a file doesn't know how long it will be, but it is rarely longer than the
   // data in memory.
   const expectedBytes = replica.snapshotBytes ?? usedBytes;
-  const { bytes, sha256 } = await store.put(
-    file,
-    encrypt === null ? compressed(examined()) : encrypt(compressed(examined())),
-    {
-      signal,
-      ...(expectedBytes === undefined ? {} : { expectedBytes }),
-    },
-  );
+  const { bytes, sha256 } = await store.put(file, encrypt === null ? packed() : encrypt(packed()), {
+    signal,
+    ...(expectedBytes === undefined ? {} : { expectedBytes }),
+  });
   const { damage, server, ...contents } = examination.end();
   if (damage !== null) throw backupErrors.snapshotDamaged({ server: endpoint.subject, why: damage });
   return {

@@ -38,7 +38,8 @@ export const saveCurrentData = ({ target, store, keys, safety, signal }: SafetyC
           "program of that server's version with `backup restore --safety-server`. If you don't need that data, add " +
           '--no-backup.',
       );
-    if (!isRediscueError(error) || error.code !== storeErrors.table.failed.code) throw error;
+    const notStored = [storeErrors.table.failed, backupErrors.table.sharedDisk];
+    if (!isRediscueError(error) || !notStored.some(({ code }) => code === error.code)) throw error;
     throw withHint(
       error,
       `${target.fact.name} is unchanged: its current data has to be saved there first. If you don't need that data, ` +

@@ -5,6 +5,7 @@ import { infoNumber, isAbove } from '../../../facts/info.ts';
 import { ConnectionLost, parseConfig, parseInfo } from '../../../redis/index.ts';
 import type { Target } from '../../../redis/target/index.ts';
 import { backupErrors } from '../errors.ts';
+import { diskOf } from '../server-disk.ts';
 import { askPrimaries } from './ask-primaries.ts';
 import type { SourceGroup } from './source-group.ts';
 
@@ -66,8 +67,11 @@ async function hasIgnoredSnapshot(target: Target, signal: AbortSignal): Promise<
   return report.findings.some(({ code }) => code === 'persistence/restore-shadowed');
 }
 
-/** Such a server would also write an intruder's file. Throws `backup/planted-file`, unless a replica can be used. */
-export async function assertNotPlanted(
+/**
+ * Such a server would also write an intruder's file, or fill its disk and then refuse all writes. Throws
+ * `backup/planted-file` and `backup/no-disk-space`, unless a replica can be used.
+ */
+export async function assertSafeToSync(
   target: Target,
   groups: readonly SourceGroup[],
   signal: AbortSignal,
@@ -75,15 +79,20 @@ export async function assertNotPlanted(
   const names = ['dir', 'dbfilename', 'repl-diskless-sync'];
   const alone = groups.filter(({ candidates }) => candidates.length === 1);
   try {
-    for await (const { endpoint, replies } of askPrimaries(
+    for await (const { endpoint, replies, ask } of askPrimaries(
       target,
       names.map((name) => ['CONFIG', 'GET', name]),
       signal,
       alone,
     )) {
       const [folder = '', file = '', diskless] = names.map((name, at) => parseConfig(replies[at] ?? null)?.get(name));
-      if (diskless === 'no' && isPlanted(folder, file))
+      if (diskless !== 'no') continue;
+      if (isPlanted(folder, file))
         throw backupErrors.plantedFile({ server: endpoint.subject, file: `${folder}/${file}` });
+      const disk = await diskOf(parseInfo((await ask([['INFO']]))[0] ?? null), ask);
+      if (disk === null || disk.snapshotBytes <= disk.freeBytes) continue;
+      const { freeBytes, snapshotBytes: neededBytes } = disk;
+      throw backupErrors.noDiskSpace({ server: endpoint.subject, freeBytes, neededBytes, work: 'snapshot' });
     }
   } catch (error) {
     // Some proxies close the connection for CONFIG.

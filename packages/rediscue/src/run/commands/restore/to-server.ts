@@ -12,6 +12,7 @@ import { shortageOf } from '../../../data/backup/restore/shortage.ts';
 import { shortageLines } from '../../../data/backup/restore/shortage-lines.ts';
 import { assertWritable, type RestoredData } from '../../../data/backup/restore/to-server.ts';
 import { indexWarning, readIndexes } from '../../../data/backup/search-indexes.ts';
+import { assertDiskTakes } from '../../../data/backup/server-disk.ts';
 import { mayChangeData } from '../../consent.ts';
 import { refuseShortage } from '../../guard/harms.ts';
 import { restoreServer } from '../../operations/restore-server.ts';
@@ -43,6 +44,7 @@ export async function restoreAllData(
     });
   const databases = manifest.shards.flatMap((shard) => shard.databases.map((each) => each.database));
   await assertWritable(target, signal, databases);
+  if (!request.acceptsDataLoss) await assertDiskTakes(manifest, target, signal);
   const { keys: present, libraries } = await readCurrentData(target, signal);
   const shortage = await shortageOf(target, readable, manifest, signal);
   const isInUse = await isWrittenTo(target, signal);

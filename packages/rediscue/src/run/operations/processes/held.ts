@@ -1,7 +1,9 @@
 import { stat } from 'node:fs/promises';
 import { join } from 'node:path';
+import { bytes } from '../../../common/bytes.ts';
 import { plural } from '../../../common/plural.ts';
 import { until } from '../../../common/wait.ts';
+import { diskOf } from '../../../data/backup/server-disk.ts';
 import { infoNumber } from '../../../facts/info.ts';
 import { namedFields, text, totalKeys } from '../../../redis/index.ts';
 import { redisCli } from '../../by-hand.ts';
@@ -69,6 +71,10 @@ export async function keepData(
   tools.progress(`${server.name} saves ${heldText(now)}`);
   const isOver = async () => (await server.info()).get('rdb_bgsave_in_progress') === '0';
   await until(isOver, saveMs, tools);
+  // After a failed save, it would refuse all writes.
+  const disk = await diskOf(await server.info(), (commands) => server.all(commands));
+  if (disk !== null && disk.snapshotBytes > disk.freeBytes)
+    throw refuse(`its disk has ${bytes(disk.freeBytes)} free, and a snapshot needs about ${bytes(disk.snapshotBytes)}`);
   await server.call('BGSAVE');
   if (!(await until(isOver, saveMs, tools))) throw refuse('it takes too long');
   if ((await server.info()).get('rdb_last_bgsave_status') !== 'ok') throw refuse('its log says why');

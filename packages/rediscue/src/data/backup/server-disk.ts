@@ -1,0 +1,182 @@
+import { createReadStream } from 'node:fs';
+import { readdir, stat, statfs } from 'node:fs/promises';
+import { dirname, isAbsolute, join } from 'node:path';
+import { isRediscueError } from '../../common/errors.ts';
+import { procPath, statOf } from '../../common/os/proc.ts';
+import { isOwnMachine } from '../../common/own-machine.ts';
+import { infoNumber, sumOfReported } from '../../facts/info.ts';
+import { type Ask, ConnectionLost, parseConfig, parseInfo } from '../../redis/index.ts';
+import type { Target } from '../../redis/target/index.ts';
+import { total } from './contents.ts';
+import { backupErrors } from './errors.ts';
+import type { Manifest } from './manifest.ts';
+import { askPrimaries } from './sources/ask-primaries.ts';
+import { findSources, type SourceGroup } from './sources/find.ts';
+
+type Info = ReadonlyMap<string, string>;
+
+/** The disk of a server on this machine. The server refuses all writes once it can't save there. */
+interface ServerDisk {
+  folder: string;
+  snapshot: string;
+  device: number;
+  freeBytes: number;
+  /** A low estimate of its next snapshot, which is written beside the last one. 0 if the last one can't be read. */
+  snapshotBytes: number;
+  /** The size of its snapshot file; null if that is unknown. */
+  lastBytes: number | null;
+  hasSavePoints: boolean;
+  hasLog: boolean;
+}
+
+const startToleranceMs = 10_000;
+/** Left free for new writes, but no more than a quarter of the spare space. */
+const marginBytes = 64 * 1024 ** 2;
+/** What a RESTORE takes in the append-only file, beside the name and value of its key. */
+const commandBytes = 60;
+
+/** Null unless the server's process and folder can be seen from here. */
+export async function diskOf(info: Info | undefined, ask: Ask): Promise<ServerDisk | null> {
+  const [pid, uptime] = [infoNumber(info, 'process_id'), infoNumber(info, 'uptime_in_seconds')];
+  if (info === undefined || pid === undefined || uptime === undefined) return null;
+  // Tunnels and containers have local addresses, too.
+  const found = statOf(pid);
+  if (found?.startedAtMs == null || !/redis|valkey/.test(found.name)) return null;
+  if (Math.abs(Date.now() - uptime * 1000 - found.startedAtMs) > startToleranceMs) return null;
+  const names = ['dir', 'dbfilename', 'save'];
+  const replies = await ask(names.map((name) => ['CONFIG', 'GET', name]));
+  const [dir, file, save] = names.map((name, at) => parseConfig(replies[at] ?? null)?.get(name));
+  // Only root and the server's user may follow the link.
+  for (const folder of [procPath(pid, 'cwd'), dir ?? '']) {
+    const space = await spaceOf(folder);
+    if (space === null) continue;
+    const path = join(folder, file ?? '');
+    const lastBytes = await sizeOf(path);
+    const snapshotBytes = lastBytes ? Math.round(lastBytes * (await shareLeft(path, info).catch(() => 0))) : 0;
+    const freeBytes = space.freeBytes + (info.get('rdb_bgsave_in_progress') === '1' ? await draftBytes(folder) : 0);
+    const hasLog = info.get('aof_enabled') === '1';
+    return {
+      folder,
+      snapshot: path,
+      device: space.device,
+      freeBytes,
+      snapshotBytes,
+      lastBytes,
+      hasSavePoints: Boolean(save),
+      hasLog,
+    };
+  }
+  return null;
+}
+
+/** Some file systems report no size. */
+const spaceOf = (folder: string) =>
+  Promise.all([stat(folder), statfs(folder)]).then(
+    ([{ dev }, { blocks, bavail, bsize }]) => (blocks === 0 ? null : { device: dev, freeBytes: bavail * bsize }),
+    () => null,
+  );
+
+const sizeOf = (file: string): Promise<number | null> =>
+  stat(file).then(
+    (found) => (found.isFile() ? found.size : null),
+    ({ code }: NodeJS.ErrnoException) => (code === 'ENOENT' ? 0 : null),
+  );
+
+/** 1, or less if the server's data has shrunk since this snapshot. */
+async function shareLeft(file: string, info: Info): Promise<number> {
+  const { SnapshotReader } = await import('../../redis/rdb/index.ts');
+  const reader = new SnapshotReader();
+  for await (const chunk of createReadStream(file, { end: 4095 })) reader.write(chunk);
+  const share = sumOfReported(info, 'used_memory') / Number(reader.snapshot.auxiliary.get('used-mem'));
+  return Math.min(1, share) || 0;
+}
+
+/** What a running save has written so far. About as much is free again when it ends. */
+async function draftBytes(folder: string): Promise<number> {
+  let sum = 0;
+  for (const name of await readdir(folder).catch(() => []))
+    if (/^temp-\d+\.rdb$/.test(name)) sum += (await sizeOf(join(folder, name))) ?? 0;
+  return sum;
+}
+
+async function disksOf(
+  target: Target,
+  groups: readonly SourceGroup[],
+  isWanted: (info: Info) => boolean,
+  signal: AbortSignal,
+): Promise<(ServerDisk & { server: string })[]> {
+  const local = groups.filter(({ candidates }) =>
+    candidates.some(({ endpoint }) => endpoint.path !== null || isOwnMachine(endpoint.host)),
+  );
+  const disks = [];
+  try {
+    for await (const { endpoint, replies, ask } of askPrimaries(target, [['INFO']], signal, local)) {
+      const info = parseInfo(replies[0] ?? null);
+      const disk = info !== undefined && isWanted(info) ? await diskOf(info, ask) : null;
+      if (disk?.hasLog || disk?.hasSavePoints) disks.push({ ...disk, server: endpoint.subject });
+    }
+  } catch (error) {
+    unlessUnreachable(error, signal);
+  }
+  return disks;
+}
+
+/** The work itself reports a server that can't be used, or does without it. */
+function unlessUnreachable(error: unknown, signal: AbortSignal): never[] {
+  if (signal.aborted || !(isRediscueError(error) || error instanceof ConnectionLost)) throw error;
+  return [];
+}
+
+/** Call it before you write that many bytes. Throws `backup/shared-disk`. */
+export type SpaceGuard = (bytes: number) => Promise<void>;
+
+/** Keeps a copy of a target's data from taking the disk space that its primaries need. `path` may not exist yet. */
+export async function guardSpace(
+  path: string,
+  target: Target,
+  signal: AbortSignal,
+  { groups: known, keepsGrowing = false }: { groups?: readonly SourceGroup[]; keepsGrowing?: boolean } = {},
+): Promise<SpaceGuard | null> {
+  // The address of a bucket is no path.
+  if (!isAbsolute(path)) return null;
+  let folder = path;
+  while (folder !== dirname(folder) && (await stat(folder).catch(() => null)) === null) folder = dirname(folder);
+  const space = await spaceOf(folder);
+  if (space === null) return null;
+  const groups = known ?? (await findSources(target, signal).catch((error) => unlessUnreachable(error, signal)));
+  // Neither a copy nor a snapshot is much larger than the data in memory.
+  const isTight = (info: Info) =>
+    keepsGrowing || space.freeBytes < 3 * groups.length * sumOfReported(info, 'used_memory') + marginBytes;
+  const [disk] = (await disksOf(target, groups, isTight, signal))
+    .filter(({ device }) => device === space.device)
+    .sort((a, b) => b.snapshotBytes - a.snapshotBytes);
+  if (disk === undefined) return null;
+  // If its next snapshot fails anyway, a copy is needed all the more.
+  const saves = disk.hasSavePoints && disk.snapshotBytes <= disk.freeBytes;
+  if (!saves && !disk.hasLog) return null;
+  let forSnapshot = saves ? disk.snapshotBytes : 0;
+  const margin = Math.min(marginBytes, Math.round((disk.freeBytes - forSnapshot) / 4));
+  return async (bytes) => {
+    const latest = saves ? await sizeOf(disk.snapshot) : null;
+    if (latest && latest !== disk.lastBytes) forSnapshot = latest;
+    const spare = ((await spaceOf(folder))?.freeBytes ?? Number.POSITIVE_INFINITY) - bytes - margin;
+    if (spare >= forSnapshot || (spare >= 0 && spare + (await draftBytes(disk.folder)) >= forSnapshot)) return;
+    throw backupErrors.sharedDisk({ server: disk.server, path });
+  };
+}
+
+/** Throws `backup/no-disk-space` if the primaries couldn't save the data of a backup in place of their own. */
+export async function assertDiskTakes(manifest: Manifest, target: Target, signal: AbortSignal): Promise<void> {
+  const { keys, source } = total(manifest);
+  const groups = await findSources(target, signal);
+  const byDevice = new Map<number, number>();
+  for (const disk of await disksOf(target, groups, () => true, signal)) {
+    // Emptying a server empties its snapshot, but its append-only file only grows.
+    const forLog = disk.hasLog ? (source + keys * commandBytes) / groups.length : 0;
+    const forSnapshot = disk.hasSavePoints ? source / groups.length - (disk.lastBytes ?? source / groups.length) : 0;
+    const neededBytes = (byDevice.get(disk.device) ?? 0) + Math.round(forLog + forSnapshot);
+    byDevice.set(disk.device, neededBytes);
+    if (neededBytes > disk.freeBytes)
+      throw backupErrors.noDiskSpace({ server: disk.server, freeBytes: disk.freeBytes, neededBytes, work: 'restore' });
+  }
+}

@@ -1,0 +1,61 @@
+import { randomBytes } from 'node:crypto';
+import { mkdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { can, eventually, smallDisk, startServer, World } from '../../../../testbed/index.ts';
+import { runCommand } from '../run.ts';
+
+let world: World;
+beforeEach(() => {
+  world = new World();
+});
+afterEach(() => world.end());
+
+/** A server with 2 MB of data, and a project on the same disk. */
+async function onDisk(diskBytes: number, config: Record<string, string>) {
+  const disk = join(world.folder, 'disk');
+  smallDisk(world, disk, diskBytes);
+  const project = join(disk, 'project');
+  mkdirSync(project);
+  const server = await startServer(world, { config: { dir: disk, ...config } });
+  const client = await server.client();
+  for (let index = 0; index < 100; index++) await client.call('SET', `key:${index}`, randomBytes(20_000));
+  if (config.save) await client.call('SAVE');
+  const run = async (folder: string, ...words: string[]) => {
+    const { stdout, stderr } = await runCommand(world, words, { folder });
+    return `${stdout}${stderr}`.replaceAll(/\s+/g, ' ');
+  };
+  return { client, project, run, url: `redis://127.0.0.1:${server.port}` };
+}
+
+describe.runIf(can('mounts'))('a server with little disk space', () => {
+  it('keeps the space for its next snapshot', async () => {
+    const { client, project, run, url } = await onDisk(5_000_000, { save: '3600 1' });
+    expect(await run(project, 'backup', 'create', url)).toContain('backup/shared-disk');
+    expect(String(await client.call('SAVE'))).toBe('OK');
+  });
+
+  it("isn't asked for a snapshot that can't fit, until its data has shrunk", async () => {
+    const { client, run, url } = await onDisk(3_500_000, { save: '3600 1', 'repl-diskless-sync': 'no' });
+    expect(await run(world.folder, 'backup', 'create', url)).toContain('backup/no-disk-space');
+    expect(await run(world.folder, 'run', 'restart-redis', '--target', url, '--yes')).toContain('a snapshot needs');
+    await client.call('DEL', ...Array.from({ length: 95 }, (_, index) => `key:${index}`));
+    expect(await run(world.folder, 'backup', 'create', url)).toContain('Saved backup');
+  });
+
+  it("isn't emptied for a backup that its append-only file can't take", async () => {
+    const { client, run, url } = await onDisk(3_000_000, { appendonly: 'yes' });
+    await run(world.folder, 'backup', 'create', url);
+    const report = await run(world.folder, 'backup', 'restore', 'latest', '--to', url, '--yes');
+    expect(report).toContain('backup/no-disk-space');
+    expect(await client.call('DBSIZE')).toBe(100);
+  });
+
+  it('takes writes after a deletion has run out of space, which says how far it came', async () => {
+    const { client, project, run, url } = await onDisk(3_000_000, { appendonly: 'yes' });
+    const report = await run(project, 'keys', 'delete', 'key:*', url, '--yes');
+    expect(report).toContain(`Before that: ${100 - Number(await client.call('DBSIZE'))} keys deleted`);
+    await client.call('SET', 'new', randomBytes(50_000));
+    await eventually('the write is logged', async () => (await client.info('aof_buffer_length')) === '0');
+  });
+});
