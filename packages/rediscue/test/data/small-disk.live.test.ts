@@ -55,6 +55,7 @@ describe.runIf(can('mounts'))('a server with little disk space', () => {
     const { client, project, run, url } = await onDisk(3_000_000, { appendonly: 'yes' });
     const report = await run(project, 'keys', 'delete', 'key:*', url, '--yes');
     expect(report).toContain(`Before that: ${100 - Number(await client.call('DBSIZE'))} keys deleted`);
+    expect(await run(project, 'undo', '--target', url, '--yes')).toContain('the restore needs about');
     await client.call('SET', 'new', randomBytes(50_000));
     await eventually('the write is logged', async () => (await client.info('aof_buffer_length')) === '0');
   });

@@ -88,8 +88,9 @@ it('spares the snapshot of an empty server, outlasts a slow script, and knows wh
   const server = await startServer(world, { config });
   const proxy = await startProxy(world, server.port);
   const starting = startArchive(world, proxy.port);
+  // The first three calls are about the server's disk.
   await eventually('it has asked twice', async () =>
-    /cmdstat_config(\|get)?:calls=([2-9]|\d\d)/.test(String(await server.call('INFO', 'commandstats'))),
+    /cmdstat_config(\|get)?:calls=([5-9]|\d\d)/.test(String(await server.call('INFO', 'commandstats'))),
   );
   await server.call('SET', 'a', '1');
   const archive = await starting;

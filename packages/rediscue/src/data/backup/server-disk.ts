@@ -166,15 +166,28 @@ export async function guardSpace(
 }
 
 /** Throws `backup/no-disk-space` if the primaries couldn't save the data of a backup in place of their own. */
-export async function assertDiskTakes(manifest: Manifest, target: Target, signal: AbortSignal): Promise<void> {
+export function assertDiskTakes(manifest: Manifest, target: Target, signal: AbortSignal): Promise<void> {
   const { keys, source } = total(manifest);
-  const groups = await findSources(target, signal);
+  return assertRoom(target, signal, ({ hasLog, hasSavePoints, lastBytes }, shards) => {
+    // Emptying a server empties its snapshot, but its append-only file only grows.
+    const forLog = hasLog ? (source + keys * commandBytes) / shards : 0;
+    return forLog + (hasSavePoints && lastBytes !== null ? source / shards - lastBytes : 0);
+  });
+}
+
+/** Throws `backup/no-disk-space` if the append-only files of the primaries couldn't take commands of this size. */
+export const assertLogTakes = (bytes: number, target: Target, signal: AbortSignal): Promise<void> =>
+  assertRoom(target, signal, ({ hasLog }, shards) => (hasLog ? bytes / shards : 0));
+
+async function assertRoom(
+  target: Target,
+  signal: AbortSignal,
+  growthOf: (disk: ServerDisk, shards: number) => number,
+): Promise<void> {
+  const groups = await findSources(target, signal).catch((error) => unlessUnreachable(error, signal));
   const byDevice = new Map<number, number>();
   for (const disk of await disksOf(target, groups, () => true, signal)) {
-    // Emptying a server empties its snapshot, but its append-only file only grows.
-    const forLog = disk.hasLog ? (source + keys * commandBytes) / groups.length : 0;
-    const forSnapshot = disk.hasSavePoints ? source / groups.length - (disk.lastBytes ?? source / groups.length) : 0;
-    const neededBytes = (byDevice.get(disk.device) ?? 0) + Math.round(forLog + forSnapshot);
+    const neededBytes = (byDevice.get(disk.device) ?? 0) + Math.round(growthOf(disk, groups.length));
     byDevice.set(disk.device, neededBytes);
     if (neededBytes > disk.freeBytes)
       throw backupErrors.noDiskSpace({ server: disk.server, freeBytes: disk.freeBytes, neededBytes, work: 'restore' });

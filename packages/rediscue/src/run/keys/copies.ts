@@ -97,6 +97,13 @@ export async function* savedIn(copy: Copy, folders: Folders): AsyncGenerator<Asy
   for (const path of paths.toReversed()) yield createReadStream(path);
 }
 
+/** The size of what a step has saved. `savedIn` reports a file that is gone. */
+export async function savedBytes(copy: Copy, folders: Folders): Promise<number> {
+  let sum = 0;
+  for (const path of await copiesOf(copy, folders)) sum += (await stat(path).catch(() => null))?.size ?? 0;
+  return sum;
+}
+
 async function copiesOf(copy: Copy, folders: Folders): Promise<string[]> {
   const text = await readFile(listOf(copy, folders), 'utf8').catch(() => '');
   // A line that was cut off names a file that is still empty.

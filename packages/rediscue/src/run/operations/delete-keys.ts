@@ -4,13 +4,14 @@ import { isRediscueError, RediscueError } from '../../common/errors.ts';
 import { plural } from '../../common/plural.ts';
 import { quoted } from '../../common/quoted.ts';
 import { fullDisk } from '../../data/backup/no-room.ts';
+import { assertLogTakes } from '../../data/backup/server-disk.ts';
 import { lostRulesText } from '../../data/compaction-rules.ts';
 import { writeNotes } from '../../data/keys/change/delete-notes.ts';
 import { type DeleteResult, deleteKeys, grouped, keysErrors, restoreKeys } from '../../data/keys/index.ts';
 import { encodeCommands } from '../../redis/index.ts';
 import { runErrors } from '../errors.ts';
 import { evictionFor } from '../guard/harms.ts';
-import { Copy, newCopy } from '../keys/copies.ts';
+import { Copy, newCopy, savedBytes } from '../keys/copies.ts';
 import { withPrimaries } from '../keys/primaries.ts';
 import { restoreSaved } from '../keys/restore-saved.ts';
 import { defineOperation } from '../operation.ts';
@@ -98,6 +99,7 @@ export const deleteKeysStep = defineOperation('delete-keys', Input, {
   check: async () => null,
   undo: async ({ database, copy }, tools) => {
     if (copy === null) throw runErrors.notPossible({ why: "the deleted keys weren't saved", instead: null });
+    if (!tools.acceptsDataLoss) await assertLogTakes(await savedBytes(copy, tools), tools.target, tools.signal);
     return restoreSaved(copy, database, restoreKeys, tools);
   },
 });
