@@ -28,6 +28,14 @@ name="'redis://:***@redis:6379'"
 works "diagnose $name" 'Redis is working'
 works 'top --once --window 1s'
 works keys '1 key'
+works "status --target $name" primary
+works incidents
+works 'watch --once'
+# The later checks fail, because this app never connects.
+dev 'rediscue verify --category foundation --yes'
+says '✔ instance' || failed+=" [verify]"
+dev 'timeout -s INT 20 rediscue archive --store archived; rediscue backup list --store archived' && says '1 backup' ||
+  failed+=" [archive]"
 works 'backup create'
 inside del order:1
 works "backup restore latest --to $name --yes"

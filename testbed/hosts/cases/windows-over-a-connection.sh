@@ -6,7 +6,8 @@ server 6379 --requirepass $REDISCLI_AUTH
 redis-cli set order:1 a
 write .env "REDIS_URL=redis://:$REDISCLI_AUTH@localhost:6379"
 works() { dev "env -u REDISCLI_AUTH rediscue $1" && ! says $REDISCLI_AUTH || wrong "$1 fails, or shows the password"; }
-for line in diagnose 'top --once --window 1s' keys 'backup create' 'backup list' \
+for line in diagnose 'top --once --window 1s' keys 'backup create' 'backup list' incidents 'acl plan default -keys' \
+  "status --target 'redis://:***@localhost:6379'" 'verify --category foundation --yes' \
   'config apply maxmemory=100mb --yes'; do
   works "$line"
 done
