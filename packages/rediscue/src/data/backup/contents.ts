@@ -47,10 +47,14 @@ const fewKeys = 10;
  * what is kept, not for warnings, because a queue is empty at times, too.
  */
 export const canReplaceEachDatabase = (one: Contents, other: Contents): boolean =>
-  canReplace(one, other) &&
-  [...(other.permanent ?? [])].every(
-    ([database, keys]) => keys < fewKeys || (one.permanent?.get(database) ?? 0) > keys / 4,
-  );
+  canReplace(one, other) && lostKeys(other, one) === 0;
+
+/** How many keys without a TTL are gone from the databases that have at most a quarter of them left. */
+export const lostKeys = (before: Contents, after: Contents): number =>
+  [...(before.permanent ?? [])].reduce((lost, [database, keys]) => {
+    const left = after.permanent?.get(database) ?? 0;
+    return keys < fewKeys || left > keys / 4 ? lost : lost + keys - left;
+  }, 0);
 
 /** All parts of a backup together: keys, bytes in the store, bytes as the servers sent them. */
 export function total({ shards }: Manifest): { keys: number; stored: number; source: number } {

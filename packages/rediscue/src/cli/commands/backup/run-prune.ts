@@ -93,6 +93,7 @@ const reasons: Readonly<Record<NonNullable<Decision['keptAs']>, string>> = {
   'dated in the future': 'dated in the future',
   'among the newest': 'one of the newest',
   'newer ones lack its data': 'newer backups lack its data',
+  'next to a loss of keys': 'just before or after a loss of keys',
   daily: 'daily backup',
   weekly: 'weekly backup',
   monthly: 'monthly backup',

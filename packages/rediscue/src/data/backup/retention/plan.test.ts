@@ -87,6 +87,27 @@ describe('retention', () => {
     expect(kept([withKeys(1, 0), withKeys(2, 3)], rules)).toHaveLength(1);
   });
 
+  /** Backs up and prunes each night. Returns the nights whose backups are left. */
+  function afterNights(nights: number, keysIn: (night: number) => number): string[] {
+    let backups: Candidate[] = [];
+    for (let night = 0; night < nights; night++) {
+      const contents = { ...holding(keysIn(night)), permanent: new Map([[0, keysIn(night)]]) };
+      const made = backup(nights - night, { id: `${night}`, contents });
+      backups = planRetention([made, ...backups], few, made.createdAt).flatMap((each) => (each.keptAs ? each.backup : []));
+    }
+    return backups.map(({ id }) => id);
+  }
+
+  it('keeps the last full backup for a month, although the emptied server fills up again', () => {
+    const keysIn = (night: number) => (night <= 3 ? 5000 : (night - 3) * 600);
+    expect(afterNights(33, keysIn).slice(7)).toEqual(['4', '3']);
+    expect(afterNights(36, keysIn)).toHaveLength(7);
+  });
+
+  it('keeps only two more backups of a queue that is emptied again and again', () => {
+    expect(afterNights(25, (night) => (night % 2) * (5000 - night))).toHaveLength(9);
+  });
+
   it('keeps everything while nothing recent is proven', () => {
     const all = [backup(1, { isProven: false }), backup(9), backup(10), backup(11), backup(12)];
     expect(kept(all)).toHaveLength(5);

@@ -1,9 +1,11 @@
 import { dayMs } from '../../../common/duration.ts';
 import { isInFuture } from '../../../common/is-in-future.ts';
-import { type Contents, canReplaceEachDatabase } from '../contents.ts';
+import { type Contents, canReplaceEachDatabase, lostKeys } from '../contents.ts';
 
 /** If no backup was verified for longer, something is wrong, so no old backup may be deleted. */
 const minProofDays = 7;
+/** The time to notice that a server was emptied, if new keys hide that. */
+const lossDays = 30;
 
 /** How long backups stay. Days, weeks, months and years are those of UTC. */
 export interface RetentionRules {
@@ -39,6 +41,7 @@ type Reason =
   | 'dated in the future'
   | 'among the newest'
   | 'newer ones lack its data'
+  | 'next to a loss of keys'
   | 'daily'
   | 'weekly'
   | 'monthly'
@@ -96,7 +99,23 @@ function reasonsOf(newestFirst: readonly Candidate[], rules: RetentionRules, now
     regular.filter(({ createdAt }) => !isRecent || createdAt > newestProven),
   );
   keep('newer ones lack its data', [...irreplaceable(regular, 1), ...irreplaceable(provenFirst, least)]);
+  keep('next to a loss of keys', aroundLargestLoss(regular, (backup) => isYounger(backup, lossDays)));
   return reasons;
+}
+
+/**
+ * A server that was emptied fills up again, but with other keys. The backup after the loss stays too, because it shows
+ * the loss to the next prune. Only the largest loss counts: a queue is emptied every day.
+ */
+function aroundLargestLoss(newestFirst: readonly Candidate[], isRecent: (backup: Candidate) => boolean): Candidate[] {
+  let largest = { keys: 0, backups: [] as Candidate[] };
+  for (const [index, after] of newestFirst.entries()) {
+    const before = newestFirst[index + 1];
+    if (before === undefined || !isRecent(after)) break;
+    const keys = lostKeys(before.contents, after.contents);
+    if (keys > largest.keys) largest = { keys, backups: [after, before] };
+  }
+  return largest.backups;
 }
 
 /**
