@@ -14,6 +14,7 @@ export const targetAt = (url: string): Target => parseTarget(url, { kind: 'argum
 
 /** One run of a test, in a folder of its own. */
 export interface Trial {
+  signal?: AbortSignal;
   target: Target;
   operations: readonly Operation[];
   /** Of the project, by path. */
@@ -86,7 +87,7 @@ export async function doAndUndo(trial: Trial, expectAfter: Expect, expectBefore:
 }
 
 async function inProject(
-  { target, operations, files = {} }: Trial,
+  { target, operations, files = {}, signal = new AbortController().signal }: Trial,
   work: (journal: Journal, open: () => Tools & AsyncDisposable) => Promise<boolean>,
 ): Promise<boolean> {
   const project = mkdtempSync(join(tmpdir(), 'rediscue-run-'));
@@ -95,7 +96,6 @@ async function inProject(
   try {
     using journal = Journal.begin(runsOf(project), { ...start, causes: [] });
     const { folder } = journal;
-    const { signal } = new AbortController();
     const given = { project, folder, target, signal, environment: process.env, progress: () => undefined };
     return await work(journal, () => openTools(given));
   } finally {

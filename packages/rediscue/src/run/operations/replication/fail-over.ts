@@ -5,7 +5,7 @@ import { runErrors } from '../../errors.ts';
 import { clientsLeftOn } from '../../guard/readonly.ts';
 import { defineOperation, losesNothing } from '../../operation.ts';
 import { steadily } from '../../steadily.ts';
-import type { Tools } from '../../tools.ts';
+import { openTools, type Tools } from '../../tools.ts';
 import { demote, disconnectByHand, disconnectClients } from './clients.ts';
 import { hostAndPort, keepRole, primaryOf } from './role.ts';
 
@@ -78,6 +78,9 @@ async function exchange(from: string, to: string, tools: Tools): Promise<string>
         instead: null,
       });
     connected = await steadily(from, tools, disconnectClients);
+  } catch (error) {
+    if (tools.signal.aborted) await leaveOnePrimary(from, to, tools);
+    throw error;
   } finally {
     // Without the signal, because an interruption must end the pause, too.
     await old.connection.call(['CLIENT', 'UNPAUSE'], { timeoutMs: 1000 }).catch(() => undefined);
@@ -85,6 +88,13 @@ async function exchange(from: string, to: string, tools: Tools): Promise<string>
   const kept =
     [await steadily(to, tools, keepRole), await steadily(from, tools, keepRole)].find((text) => text !== '') ?? '';
   return `${to} is the primary now, and ${from} copies it${kept}${connected}`;
+}
+
+/** People press Ctrl-C when a failover is stuck, and it would stay so. */
+async function leaveOnePrimary(from: string, to: string, interrupted: Tools): Promise<void> {
+  await using tools = openTools({ ...interrupted, signal: AbortSignal.timeout(2 * pauseMs) });
+  await settled(from, tools);
+  await abortIfStuck(from, to, tools);
 }
 
 /**

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { linkUp, type Server, startReplicated, World } from '../../../../../../testbed/index.ts';
+import { eventually, linkUp, type Server, startReplicated, World } from '../../../../../../testbed/index.ts';
 import { crashEverywhere, doAndUndo, targetAt } from '../../crashes.fixture.ts';
 import { failOver } from './fail-over.ts';
 import { replicate } from './replicate.ts';
@@ -96,13 +96,17 @@ test('a stopped primary starts as a replica, and its file is as it was after the
   await old.start();
 });
 
-test("a primary that can't log in to its replica takes writes again", async () => {
+test.each([false, true])("a primary that can't log in to its replica stays one (Ctrl-C: %s)", async (interrupts) => {
   const { primary, replicas } = await startReplicated(world, { replicas: 1 });
   await primary.call('CONFIG', 'SET', 'masterauth', 'wrong');
   const [from, to] = [`127.0.0.1:${primary.port}`, `127.0.0.1:${replicas[0]?.port}`];
   const nothing = async () => undefined;
   const run = { target: targetAt(`redis://${from}`), operations: [failOver({ from, to })] };
-  await expect(doAndUndo(run, nothing, nothing)).rejects.toThrow();
+  const stop = new AbortController();
+  const failed = expect(doAndUndo({ ...run, signal: stop.signal }, nothing, nothing)).rejects.toThrow();
+  await eventually('it is stuck', async () => String(await primary.call('INFO')).includes('failover-in-progress'));
+  if (interrupts) stop.abort();
+  await failed;
   expect(String(await primary.call('INFO', 'replication'))).toContain('role:master');
   expect(String(await primary.call('SET', 'order:1', 'paid'))).toBe('OK');
 });
