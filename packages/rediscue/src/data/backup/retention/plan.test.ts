@@ -93,7 +93,9 @@ describe('retention', () => {
     for (let night = 0; night < nights; night++) {
       const contents = { ...holding(keysIn(night)), permanent: new Map([[0, keysIn(night)]]) };
       const made = backup(nights - night, { id: `${night}`, contents });
-      backups = planRetention([made, ...backups], few, made.createdAt).flatMap((each) => (each.keptAs ? each.backup : []));
+      backups = planRetention([made, ...backups], few, made.createdAt).flatMap((each) =>
+        each.keptAs ? each.backup : [],
+      );
     }
     return backups.map(({ id }) => id);
   }

@@ -99,7 +99,10 @@ function reasonsOf(newestFirst: readonly Candidate[], rules: RetentionRules, now
     regular.filter(({ createdAt }) => !isRecent || createdAt > newestProven),
   );
   keep('newer ones lack its data', [...irreplaceable(regular, 1), ...irreplaceable(provenFirst, least)]);
-  keep('next to a loss of keys', aroundLargestLoss(regular, (backup) => isYounger(backup, lossDays)));
+  keep(
+    'next to a loss of keys',
+    aroundLargestLoss(regular, (backup) => isYounger(backup, lossDays)),
+  );
   return reasons;
 }
 
