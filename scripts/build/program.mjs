@@ -22,6 +22,8 @@ export async function buildProgram(root, folder) {
     outdir: folder,
     write: false,
     plugins: [...plugins, ownSources(files)],
+    // The AWS SDK loads it only in a browser.
+    external: ['bowser'],
     absWorkingDir: root,
     // Some packages have another version that loads its own files by name, which cannot be bundled.
     mainFields: ['module', 'main'],
