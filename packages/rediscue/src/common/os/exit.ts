@@ -47,6 +47,8 @@ export function endNow(status: number): never {
   const mayReplace = process.execve !== undefined && process.permission?.has('child') !== false;
   if (isHeld && mayReplace && process.platform !== 'win32') {
     process.removeAllListeners('warning');
+    // Its listeners clean up, and execve doesn't call them.
+    process.emit('exit', status);
     process.execve?.('/bin/sh', ['sh', '-c', `exit ${status}`], {});
   }
   process.exit(status);

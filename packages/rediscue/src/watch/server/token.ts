@@ -1,5 +1,6 @@
 import { randomBytes } from 'node:crypto';
-import { chmod, mkdir, open, readFile } from 'node:fs/promises';
+import { writeFileSync } from 'node:fs';
+import { chmod, mkdir, readFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { reason } from '../../common/system-error.ts';
 import { serverErrors } from './errors.ts';
@@ -12,10 +13,9 @@ export async function tokenIn(file: string): Promise<string> {
   try {
     await mkdir(dirname(file), { recursive: true, mode: 0o700 });
     try {
-      await using handle = await open(file, 'wx', 0o600);
       const token = newToken();
-      await handle.writeFile(`${token}\n`);
-      await handle.sync();
+      // In one step: an interrupted start must leave no empty file.
+      writeFileSync(file, `${token}\n`, { flag: 'wx', mode: 0o600, flush: true });
       return token;
     } catch (error) {
       if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error;
