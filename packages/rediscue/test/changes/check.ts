@@ -131,9 +131,11 @@ class Check {
     const isInterrupted = last.status === null;
     if (isInterrupted && next !== 'undo') {
       await this.#app.writesMore(50, 1000);
-      last = await this.#rediscue(`${next === 'again' ? this.#scene.command : 'run resume'} --yes`);
+      // After the end of a run, the same command would be a second change, which one undo doesn't take back.
+      const repeats = next === 'again' && !(await this.#isNewestDone());
+      last = await this.#rediscue(`${repeats ? this.#scene.command : 'run resume'} --yes`);
       printed += last.text;
-      this.events.push(next === 'again' ? 'repeated' : 'resumed');
+      this.events.push(repeats ? 'repeated' : 'resumed');
     }
     // A run may be interrupted before its first step or after its last one, and undo itself after Ctrl-C.
     if (last.status !== null && !(isInterrupted && hasNothingToDo(last)))
@@ -145,6 +147,10 @@ class Check {
     const { status, text, seen } = await this.#undo(undo, printed);
     // What somebody had set by hand is unsaved again.
     if (this.#stage.setByHand.size === 0) await this.#restart(seen, status === 0 ? text : printed + text);
+  }
+
+  async #isNewestDone(): Promise<boolean> {
+    return /^RUN.*\n.* done\n/.test((await this.#rediscue('history')).text);
   }
 
   get #props(): Props {
