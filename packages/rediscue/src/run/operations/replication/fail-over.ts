@@ -1,9 +1,12 @@
 import { z } from 'zod';
+import { addressText } from '../../../common/address.ts';
 import { until } from '../../../common/wait.ts';
+import { parseInfoReplicas } from '../../../redis/index.ts';
 import { redisCli } from '../../by-hand.ts';
 import { runErrors } from '../../errors.ts';
 import { clientsLeftOn } from '../../guard/readonly.ts';
 import { defineOperation, losesNothing } from '../../operation.ts';
+import type { RunServer } from '../../server.ts';
 import { steadily } from '../../steadily.ts';
 import { openTools, type Tools } from '../../tools.ts';
 import { demote, disconnectByHand, disconnectClients } from './clients.ts';
@@ -63,8 +66,7 @@ async function exchange(from: string, to: string, tools: Tools): Promise<string>
   let connected: string;
   try {
     if ((await primaryOf(next)) !== null) {
-      const isLinked = async () => (await next.info()).get('master_link_status') === 'up';
-      await until(isLinked, pauseMs, tools);
+      await until(() => isSynced(old, next, to), pauseMs, tools);
       // The pause of FAILOVER ends before we can disconnect the clients, and their writes would get READONLY. Since 7.0
       // this one outlasts it.
       await old.all([['CLIENT', 'PAUSE', String(pauseMs), 'WRITE']]);
@@ -88,6 +90,14 @@ async function exchange(from: string, to: string, tools: Tools): Promise<string>
   const kept =
     [await steadily(to, tools, keepRole), await steadily(from, tools, keepRole)].find((text) => text !== '') ?? '';
   return `${to} is the primary now, and ${from} copies it${kept}${connected}`;
+}
+
+/** A replica knows before its primary that a full sync is over, and the primary refuses FAILOVER until then. */
+async function isSynced(primary: RunServer, replica: RunServer, address: string): Promise<boolean> {
+  if ((await replica.info()).get('master_link_status') !== 'up') return false;
+  const listed = parseInfoReplicas(await primary.info()).find((each) => addressText(each) === address);
+  // If the primary knows it by another address, waiting doesn't help, and FAILOVER says so.
+  return listed === undefined || listed.state === 'online';
 }
 
 /** People press Ctrl-C when a failover is stuck, and it would stay so. */

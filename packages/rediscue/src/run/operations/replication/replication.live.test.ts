@@ -96,6 +96,18 @@ test('a stopped primary starts as a replica, and its file is as it was after the
   await old.start();
 });
 
+test('a replica takes over right after its first sync', async () => {
+  // With this `hz`, the primary notices up to a second later than the replica that the sync is over.
+  const { primary, replicas } = await startReplicated(world, { primary: { config: { hz: '1' } } });
+  const replica = replicas[0] as Server;
+  const [from, to] = [`127.0.0.1:${primary.port}`, `127.0.0.1:${replica.port}`];
+  await doAndUndo(
+    { target: targetAt(`redis://${from}`), operations: [failOver({ from, to })] },
+    async () => expect(String(await replica.call('INFO', 'replication'))).toContain('role:master'),
+    async () => expect(String(await primary.call('INFO', 'replication'))).toContain('role:master'),
+  );
+});
+
 test.each([false, true])("a primary that can't log in to its replica stays one (Ctrl-C: %s)", async (interrupts) => {
   const { primary, replicas } = await startReplicated(world, { replicas: 1 });
   await primary.call('CONFIG', 'SET', 'masterauth', 'wrong');
@@ -103,10 +115,12 @@ test.each([false, true])("a primary that can't log in to its replica stays one (
   const nothing = async () => undefined;
   const run = { target: targetAt(`redis://${from}`), operations: [failOver({ from, to })] };
   const stop = new AbortController();
-  const failed = expect(doAndUndo({ ...run, signal: stop.signal }, nothing, nothing)).rejects.toThrow();
-  await eventually('it is stuck', async () => String(await primary.call('INFO')).includes('failover-in-progress'));
-  if (interrupts) stop.abort();
-  await failed;
+  const isStuck = async () => String(await primary.call('INFO')).includes('failover-in-progress');
+  const why = interrupts ? 'it was interrupted' : `can't connect to ${to}`;
+  await Promise.all([
+    expect(doAndUndo({ ...run, signal: stop.signal }, nothing, nothing)).rejects.toThrow(why),
+    interrupts && eventually('it is stuck', isStuck).then(() => stop.abort()),
+  ]);
   expect(String(await primary.call('INFO', 'replication'))).toContain('role:master');
   expect(String(await primary.call('SET', 'order:1', 'paid'))).toBe('OK');
 });
