@@ -132,13 +132,28 @@ function onTarget(at: EndpointView, command: string, options: readonly string[])
   return run('rediscue', command, ...(isOnlyOne ? [] : [name]), ...all);
 }
 
+/**
+ * The user for an administrator's commands where `default` is off: the application's if it may run all commands, or
+ * else the only one that may. Null: `default` is on, or the person has to choose.
+ */
+function namedAdmin(at: EndpointView, user: string | null, isRefused: boolean): string | null {
+  const users = at.get('acl')?.users;
+  if (users?.state !== 'ok' || !users.value.some(({ name, enabled }) => name === 'default' && !enabled)) return null;
+  const able = users.value.filter(({ enabled, allCommands, hasPassword }) => enabled && allCommands && hasPassword);
+  if (!isRefused && able.some(({ name }) => name === user)) return user;
+  const [other, ...more] = able.filter(({ name }) => name !== user);
+  return other !== undefined && more.length === 0 ? other.name : null;
+}
+
 /** How to reach the server from here. `admin`: for commands that an application's own user should not have. */
 export function serverAt(at: EndpointView, as: 'application' | 'admin' = 'application'): ServerAddress {
   const { declared } = at.target;
   const user = declared?.username ?? null;
   // A password that the server refuses opens nothing.
   const isRefused = at.get('auth')?.outcome === 'rejected';
-  const own = (user === null || user === 'default') && !(isRefused && as === 'admin') ? 'application' : as;
+  const login = as === 'admin' ? namedAdmin(at, user, isRefused) : user;
+  const isOwnUser = (login ?? 'default') === (user ?? 'default');
+  const own = isOwnUser && !(isRefused && as === 'admin') ? 'application' : as;
   const isOpen = at.get('auth')?.openWithoutLogin ?? declared?.password.set !== true;
   const path = isSocket(at) ? at.subject : null;
   const reached = at.get('resolve')?.standIn
@@ -158,7 +173,7 @@ export function serverAt(at: EndpointView, as: 'application' | 'admin' = 'applic
     tls: declared?.tls
       ? { authority: declared.authority.file, serverName: reached ? host : null, ...certificate }
       : null,
-    user: as === 'admin' ? null : user,
+    user: login,
     password: isOpen ? 'none' : own,
     pod,
   };

@@ -3,12 +3,14 @@ import { changeUser, fix } from '../fixes/index.ts';
 import { isReplayDenied, replayRules } from './denied-replay.ts';
 
 const off = { name: 'default', enabled: false, noPassword: false, hasPassword: false };
+const app = { name: 'app', enabled: true, noPassword: false, hasPassword: true, allCommands: true, allKeys: true };
 const server = (info: Record<string, string>, hasRights = false) => ({
+  target: { username: 'app' },
   info: { value: { aof_enabled: '1', redis_version: '7.2.4', cmdstat_exec: 'calls=3,usec=9', ...info } },
   acl: {
     users: {
       state: 'ok' as const,
-      value: [{ ...off, allCommands: hasRights, allKeys: hasRights, noAccess: !hasRights }],
+      value: [{ ...off, allCommands: hasRights, allKeys: hasRights, noAccess: !hasRights }, app],
     },
   },
 });
