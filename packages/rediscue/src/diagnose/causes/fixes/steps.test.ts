@@ -31,3 +31,12 @@ test.each([
   const at = projectView(facts).targets[0]?.endpoints[0];
   expect(at && serverAt(at, 'admin')).toMatchObject({ user: name, password });
 });
+
+test("no other user is named if some users weren't read", () => {
+  const facts = exampleFacts({
+    target: { username: 'app' },
+    acl: { users: { state: 'ok', value: [off, narrowApp, user('ops')] }, usersLeftOut: 1 },
+  });
+  const at = projectView(facts).targets[0]?.endpoints[0];
+  expect(at && serverAt(at, 'admin')).toMatchObject({ user: null, password: 'admin' });
+});

@@ -137,12 +137,12 @@ function onTarget(at: EndpointView, command: string, options: readonly string[])
  * else the only one that may. Null: `default` is on, or the person has to choose.
  */
 function namedAdmin(at: EndpointView, user: string | null, isRefused: boolean): string | null {
-  const users = at.get('acl')?.users;
+  const { users, usersLeftOut = 0 } = at.get('acl') ?? {};
   if (users?.state !== 'ok' || !users.value.some(({ name, enabled }) => name === 'default' && !enabled)) return null;
   const able = users.value.filter(({ enabled, allCommands, hasPassword }) => enabled && allCommands && hasPassword);
   if (!isRefused && able.some(({ name }) => name === user)) return user;
   const [other, ...more] = able.filter(({ name }) => name !== user);
-  return other !== undefined && more.length === 0 ? other.name : null;
+  return other !== undefined && more.length + usersLeftOut === 0 ? other.name : null;
 }
 
 /** How to reach the server from here. `admin`: for commands that an application's own user should not have. */
@@ -152,8 +152,7 @@ export function serverAt(at: EndpointView, as: 'application' | 'admin' = 'applic
   // A password that the server refuses opens nothing.
   const isRefused = at.get('auth')?.outcome === 'rejected';
   const login = as === 'admin' ? namedAdmin(at, user, isRefused) : user;
-  const isOwnUser = (login ?? 'default') === (user ?? 'default');
-  const own = isOwnUser && !(isRefused && as === 'admin') ? 'application' : as;
+  const isAppsPasswordEnough = as === 'application' || (!isRefused && (login ?? 'default') === (user ?? 'default'));
   const isOpen = at.get('auth')?.openWithoutLogin ?? declared?.password.set !== true;
   const path = isSocket(at) ? at.subject : null;
   const reached = at.get('resolve')?.standIn
@@ -174,7 +173,7 @@ export function serverAt(at: EndpointView, as: 'application' | 'admin' = 'applic
       ? { authority: declared.authority.file, serverName: reached ? host : null, ...certificate }
       : null,
     user: login,
-    password: isOpen ? 'none' : own,
+    password: isOpen ? 'none' : isAppsPasswordEnough ? 'application' : 'admin',
     pod,
   };
 }
