@@ -152,7 +152,8 @@ export function serverAt(at: EndpointView, as: 'application' | 'admin' = 'applic
   // A password that the server refuses opens nothing.
   const isRefused = at.get('auth')?.outcome === 'rejected';
   const login = as === 'admin' ? namedAdmin(at, user, isRefused) : user;
-  const isAppsPasswordEnough = as === 'application' || (!isRefused && (login ?? 'default') === (user ?? 'default'));
+  const isAppsLogin = !isRefused && (login ?? 'default') === (user ?? 'default');
+  const whosePassword = isAppsLogin ? 'application' : as;
   const isOpen = at.get('auth')?.openWithoutLogin ?? declared?.password.set !== true;
   const path = isSocket(at) ? at.subject : null;
   const reached = at.get('resolve')?.standIn
@@ -173,7 +174,7 @@ export function serverAt(at: EndpointView, as: 'application' | 'admin' = 'applic
       ? { authority: declared.authority.file, serverName: reached ? host : null, ...certificate }
       : null,
     user: login,
-    password: isOpen ? 'none' : isAppsPasswordEnough ? 'application' : 'admin',
+    password: isOpen ? 'none' : whosePassword,
     pod,
   };
 }
