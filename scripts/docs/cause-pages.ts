@@ -7,6 +7,8 @@ import type { Generated } from './generated.ts';
 import { notice, text } from './markdown.ts';
 
 const folder = 'docs/reference/causes';
+/** The overview of a working server, and the hint that ends a report. */
+const sameInAll = /\n\n {2}Target {4}.*(\n {2}[A-Z]\w+ {2,}.*)*|\n+ {2}Details: rediscue diagnose -v$/g;
 
 /** A page for each code of this version, and the list of all codes. */
 export function causePages(): Generated[] {
@@ -18,7 +20,9 @@ export function causePages(): Generated[] {
 
 function page(cause: Cause): string {
   const example = exampleReport(cause, { colour: false, unicode: true, width: 100 });
-  const blocks = causePage(cause, causes, example).map((block) => render(block, cause.code));
+  const blocks = causePage(cause, causes, example?.replace(sameInAll, '') ?? null).map((block) =>
+    render(block, cause.code),
+  );
   return `${[notice, `# ${cause.code}`, `**${text(cause.title)}**`, ...blocks].join('\n\n')}\n`;
 }
 

@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import { type SchemaNode, settingsSchema } from '../../packages/rediscue/src/config/schema/index.ts';
 import type { Generated } from './generated.ts';
 import { notice, text } from './markdown.ts';
@@ -50,18 +51,27 @@ function section(name: string, node: SchemaNode): string[] {
     text(node.description ?? ''),
     ...(intro === null ? [] : [intro]),
     table(keys),
-    ...Object.entries(keys).flatMap(([key, { items }]) => (items?.oneOf ?? []).flatMap((form) => kind(key, form))),
+    ...Object.entries(keys).flatMap(([key, { items }]) => kinds(key, items?.oneOf ?? [])),
   ];
 }
 
 const table = (keys: Record<string, SchemaNode>): string =>
   ['| setting | default | meaning |', '| --- | --- | --- |', ...rows(keys, '')].join('\n');
 
-/** An entry of a list whose settings depend on one of them, such as `service: slack`. */
-function kind(list: string, { properties = {} }: SchemaNode): string[] {
-  const [[key, name] = []] = Object.entries(properties).filter(([, node]) => node.const !== undefined);
-  const others = Object.entries(properties).filter(([other]) => other !== key);
-  return [`### ${list}, \`${key}: ${name?.const}\``, table(Object.fromEntries(others))];
+/** The entries of a list whose settings depend on one of them, such as `service: slack`. Shared ones come first. */
+function kinds(list: string, forms: readonly SchemaNode[]): string[] {
+  const settings = forms.map(({ properties = {} }) => Object.entries(properties));
+  const isShared = (setting: [string, SchemaNode]): boolean =>
+    settings.every((others) => others.some((other) => isDeepStrictEqual(other, setting)));
+  const shared = settings[0]?.filter(isShared) ?? [];
+  return [
+    ...(shared.length > 0 ? [`### ${list}, every entry`, table(Object.fromEntries(shared))] : []),
+    ...settings.flatMap((all) => {
+      const [key, name] = all.find(([, node]) => node.const !== undefined) ?? [];
+      const own = all.filter((setting) => setting[0] !== key && !isShared(setting));
+      return [`### ${list}, \`${key}: ${name?.const}\``, table(Object.fromEntries(own))];
+    }),
+  ];
 }
 
 function mapOf(node: SchemaNode): SchemaNode | undefined {

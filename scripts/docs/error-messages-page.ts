@@ -1,5 +1,5 @@
 import { checkFor, codesOf } from '../../packages/rediscue/src/diagnose/error-text/index.ts';
-import type { ErrorRow } from '../../packages/rediscue/src/redis/errors/row.ts';
+import { checks, type ErrorRow } from '../../packages/rediscue/src/redis/errors/row.ts';
 import { errorTable } from '../../packages/rediscue/src/redis/errors/table/index.ts';
 import type { Generated } from './generated.ts';
 import { notice, text } from './markdown.ts';
@@ -17,6 +17,8 @@ const sections = {
 
 const span = (words: string): string => (words.includes('`') ? `\`\` ${words} \`\`` : `\`${words}\``);
 const link = (code: string): string => `[${code}](causes/${code}.md)`;
+const isUsualCheck = ({ check }: ErrorRow): boolean =>
+  [checks.path, checks.server, checks.project].some((usual) => usual === check);
 
 function entry(row: ErrorRow): string[] {
   const { what, command } = checkFor(row);
@@ -29,7 +31,7 @@ function entry(row: ErrorRow): string[] {
     ['```text', ...row.examples, '```'].join('\n'),
     text(row.meaning),
     row.causes.map((cause, index) => `${index + 1}. ${text(cause)}`).join('\n'),
-    `${what} ${span(command)}`,
+    ...(isUsualCheck(row) ? [] : [`${what} ${span(command)}`]),
     ...(wordings.length > 0 ? [`Other wordings: ${wordings.join(', ')}.`] : []),
     `ID: ${span(row.id)}.${codes.length > 0 ? ` Related causes: ${codes.map(link).join(', ')}.` : ''}`,
   ];
@@ -39,7 +41,8 @@ function entry(row: ErrorRow): string[] {
 export function errorMessagesPage(): Generated {
   const intro =
     `What ${errorTable.length} errors of Redis, Valkey and their clients mean, with their usual causes in order. ` +
-    'Search this page for a few words of your message, or let [`rediscue explain`](../explain.md) find it.';
+    'Search this page for a few words of your message, or let [`rediscue explain`](../explain.md) find it. ' +
+    'Unless an entry names another way, `rediscue diagnose` finds the cause: run it where your app runs, in its folder.';
   const parts = Object.entries(sections).flatMap(([family, heading]) => [
     `## ${heading}`,
     ...errorTable.filter(({ id }) => id.startsWith(`${family}/`)).flatMap(entry),

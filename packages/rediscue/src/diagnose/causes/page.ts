@@ -11,12 +11,13 @@ export function causePage(cause: Cause, all: readonly Cause[], example: string |
     .filter((other) => other.code !== cause.code && other.explains.some((pattern) => covers(pattern, cause.code)))
     .map(({ code }) => code);
   const recorded = cause.examples.bad.find(isRecorded);
+  const checkedFor = recorded ? judgedFor[cause.scope] : "the project's files";
   return allOf<Block>([
     { text: cause.meaning },
     {
       items: allOf([
         `Severity: ${cause.severity}`,
-        `Checked for: ${recorded ? judgedFor[cause.scope] : "the project's files"}`,
+        checkedFor !== null && `Checked for: ${checkedFor}`,
         cause.needs.length > 0 && `Probes: ${cause.needs.join(', ')}`,
         cause.source !== undefined && `Source: ${cause.source}`,
       ]),
@@ -46,7 +47,8 @@ export function causePage(cause: Cause, all: readonly Cause[], example: string |
 const names = (heading: string, examples: readonly { name: string }[]): Some<Block> =>
   examples.length > 0 && [{ heading }, { items: examples.map(({ name }) => sentence(name)) }];
 
-const judgedFor = { endpoint: 'each server', target: 'each target', project: 'all targets together' } as const;
+/** Most causes are checked for each server, which goes without saying. */
+const judgedFor = { endpoint: null, target: 'each target', project: 'all targets together' } as const;
 
 const covers = (pattern: string, code: string): boolean =>
   pattern === code || (pattern.endsWith('/*') && code.startsWith(pattern.slice(0, -1)));

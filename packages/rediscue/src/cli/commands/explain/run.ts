@@ -10,6 +10,7 @@ import { type Block, causePage } from '../../../diagnose/causes/page.ts';
 import { type CodeEntry, explainCode, listCodes } from '../../../diagnose/explain-code.ts';
 import { judge } from '../../../diagnose/judge.ts';
 import { renderText } from '../../../diagnose/report/text.ts';
+import { isSerious } from '../../../diagnose/report/verdict-line.ts';
 import { toReport } from '../../../diagnose/to-report.ts';
 import type { Call, Outcome, Terminal, World } from '../../command.ts';
 import type { options as known } from './options.ts';
@@ -35,9 +36,12 @@ export function exampleReport(cause: Cause, terminal: Pick<Terminal, 'colour' | 
   const example = cause.examples.bad.find(isRecorded);
   if (example === undefined) return null;
   const facts = exampleFacts(example.facts);
-  // The page is about one cause, and not about whether the app was checked.
+  // The page is about one cause, and not about other warnings or whether the app was checked.
   const { app: _, ...report } = toReport(judge(facts, causes), facts, 12);
-  return renderText(report, { ...terminal, verbose: false }).trimEnd();
+  const rootCauses = report.rootCauses.filter(
+    (root) => isSerious(root) || [root, ...root.chain].some(({ code }) => code === cause.code),
+  );
+  return renderText({ ...report, rootCauses }, { ...terminal, verbose: false }).trimEnd();
 }
 
 function list(entries: readonly CodeEntry[], terminal: Terminal): string {
