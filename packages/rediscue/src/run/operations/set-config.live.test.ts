@@ -1,5 +1,6 @@
+import { readFileSync } from 'node:fs';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { startServer, World } from '../../../../../testbed/index.ts';
+import { Authority, freePort, startServer, tlsOnly, World } from '../../../../../testbed/index.ts';
 import { crashEverywhere, doAndUndo, targetAt } from '../crashes.fixture.ts';
 import { setConfig } from './set-config.ts';
 
@@ -65,4 +66,29 @@ test('a value that somebody has chosen meanwhile stays, and an undo deletes no k
   const choose = async () => void (await client.call('CONFIG', 'SET', 'maxmemory', '50mb'));
   await expect(doAndUndo(raise(), choose, nothing)).rejects.toThrow(/is 50 MiB now, .* new one \(100 MiB\)/);
   client.close();
+});
+
+test('a TLS setting that locks everybody out is set back, and not saved', async () => {
+  const authority = new Authority(world);
+  const port = await freePort();
+  const server = await startServer(world, {
+    port,
+    tls: true,
+    config: tlsOnly(port, authority, authority.issue('server')),
+    login: { tls: { ca: authority.certificate } },
+  });
+  const change = (to: string) => ({
+    target: targetAt(`rediss://127.0.0.1:${port}?ssl_ca_certs=${authority.certificate}`),
+    operations: [
+      setConfig({
+        server: `127.0.0.1:${port}`,
+        settings: [{ name: 'tls-auth-clients', from: 'no', to }],
+        title: 'Ask for certificates',
+        lasting: true,
+      }),
+    ],
+  });
+  await expect(doAndUndo(change('yes'), nothing, nothing)).rejects.toThrow(/new connections failed/);
+  expect(readFileSync(server.configFile, 'utf8')).toContain('tls-auth-clients no');
+  await doAndUndo(change('optional'), nothing, nothing);
 });

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { isRediscueError } from '../../common/errors.ts';
 import { listed } from '../../diagnose/causes/declared/server.ts';
 import { affectsEviction, inSafeOrder } from '../../redis/eviction.ts';
 import { redisCli } from '../by-hand.ts';
@@ -15,7 +16,7 @@ import {
 import { refusedWith } from '../guard/harms.ts';
 import { nopassAhead, saveSettings, unsavedAhead } from '../guard/saving.ts';
 import { defineOperation, type State } from '../operation.ts';
-import type { RunServer } from '../server.ts';
+import { type RunServer, RunServers } from '../server.ts';
 import { isSameValue, shown } from '../settings/kinds.ts';
 import type { Tools } from '../tools.ts';
 import { untilLogged } from '../until-logged.ts';
@@ -79,6 +80,8 @@ export const setConfig = defineOperation('set-config', Input, {
     const isAccepted = 'deletes' in input || input.mayDelete === true;
     const harm = await withoutEviction([at], values, isAccepted, () => set(at, values));
     if (harm !== null) return { text: '', failure: harm };
+    const lockout = await revertIfLockedOut(at, settings, tools);
+    if (lockout !== null) return { text: '', failure: lockout };
     const { notKept, unsaved, failure } = await finish(at, values, lasting, tools);
     const evicted = isAccepted ? evictedText(await evictedSince(counts, [at])) : '';
     return {
@@ -116,6 +119,21 @@ export const setConfig = defineOperation('set-config', Input, {
 
 const valuesOf = (settings: Input['settings'], side: 'from' | 'to'): NewValues =>
   settings.map((setting) => [setting.name, setting[side]]);
+
+/** TLS settings apply only to new connections. If none gets in, only this open one can still set them back. */
+async function revertIfLockedOut(at: RunServer, settings: Input['settings'], tools: Tools): Promise<string | null> {
+  if (!settings.some(({ name }) => name.startsWith('tls-'))) return null;
+  const { target, folder, signal, project } = tools;
+  await using fresh = new RunServers({ target, folder, signal, project });
+  try {
+    await fresh.get(at.name);
+    return null;
+  } catch (error) {
+    await set(at, valuesOf(settings, 'from'));
+    if (!isRediscueError(error)) throw error;
+    return `new connections failed, so the old values are back: ${error.message}`;
+  }
+}
 
 /** Saves last: with `appendonly yes` in its file and no append-only file yet, a server that crashes starts empty. */
 async function finish(at: RunServer, values: NewValues, lasting: boolean, tools: Tools) {
