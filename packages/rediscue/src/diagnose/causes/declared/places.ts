@@ -1,8 +1,9 @@
 import type { TargetFact } from '../../../facts/index.ts';
 import { writtenAt, writtenName } from '../../../facts/source-name.ts';
+import { clusterViews, endpointOfNode } from '../cluster/nodes.ts';
 import type { EndpointView, FilePlace, TargetView } from '../define.ts';
 import { edit, type Step } from '../fixes/steps.ts';
-import { hurt } from '../live/reach.ts';
+import { hurt, isUsable } from '../live/reach.ts';
 
 export type Problem = TargetFact['problems'][number];
 
@@ -104,9 +105,18 @@ export function editDeclared(target: TargetView, part?: string): Step | null {
   return place ? edit(place) : null;
 }
 
+/** Each cluster node has its own users. The keys of a primary that refuses the login are on no other node. */
+const isRefusingShard = (at: EndpointView): boolean =>
+  at.target.declared?.kind === 'cluster' &&
+  ['rejected', 'missing'].includes(at.get('auth')?.outcome ?? '') &&
+  clusterViews(at.target).some(
+    ({ at: other, view }) =>
+      isUsable(other) && view.nodes.some((node) => node.slots > 0 && endpointOfNode(node, other) === at),
+  );
+
 /** The fields of a finding about one application's settings, as opposed to its server. */
 export const inSettings = (at: EndpointView, part?: string) => ({
-  ...hurt(at, 'critical'),
+  ...(isRefusingShard(at) ? { severity: 'error' as const } : hurt(at, 'critical')),
   which: at.target.name,
   where: placeOf(at.target, part),
 });
