@@ -86,14 +86,16 @@ export const keepUsers = (at: EndpointView): Step[] => {
 export const keepSettings = (at: EndpointView): Step[] =>
   canRewrite(at) === false ? [] : [administer(at, 'CONFIG', 'REWRITE')];
 
+/** Logs in with the password that was just asked for: the one in REDISCLI_AUTH may no longer be valid. */
+const withNewPassword = (step: Step): Step =>
+  step.do === 'command' ? { ...step, server: { ...step.server, password: { secret: 'NEW_PASSWORD' } } } : step;
+
 /** Gives the server a password, which is asked for, and keeps it. */
 export function setPassword(at: EndpointView): Step[] {
   const secret = { name: 'NEW_PASSWORD' };
-  const isKnown = (step: Step): Step =>
-    step.do === 'command' ? { ...step, server: { ...step.server, password: { secret: secret.name } } } : step;
   // With an ACL file, a server ignores `requirepass` when it starts.
   const keep = [...(hasAclFile(at) ? keepUsers(at) : []), ...keepSettings(at)];
-  return [{ ...administer(at, 'CONFIG', 'SET', 'requirepass'), secret }, ...keep.map(isKnown)];
+  return [{ ...administer(at, 'CONFIG', 'SET', 'requirepass'), secret }, ...keep.map(withNewPassword)];
 }
 
 /** Changes the rules of a user, and keeps them. With `password` it is asked for, and replaces others. */
@@ -102,7 +104,9 @@ export const changeUser = (at: EndpointView, user: string, rules: readonly strin
     ...administer(at, 'ACL', 'SETUSER', user, ...rules, ...(password ? ['resetpass'] : [])),
     ...(password && { secret: { name: 'NEW_PASSWORD', prefix: '>' } }),
   },
-  ...keepUsers(at),
+  ...(password && user === (serverAt(at, 'admin').user ?? 'default')
+    ? keepUsers(at).map(withNewPassword)
+    : keepUsers(at)),
 ];
 
 /**

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { projectView } from '../../view.ts';
 import { exampleFacts } from '../examples.ts';
+import { changeUser } from './server.ts';
 import { serverAt } from './steps.ts';
 
 const user = (name: string, more = {}) => ({
@@ -39,4 +40,19 @@ test("no other user is named if some users weren't read", () => {
   });
   const at = projectView(facts).targets[0]?.endpoints[0];
   expect(at && serverAt(at, 'admin')).toMatchObject({ user: null, password: 'admin' });
+});
+
+test.each([
+  ['its own', 'app', { secret: 'NEW_PASSWORD' }],
+  ["another user's", 'worker', 'application'],
+])('the login that saves users, after it replaced %s password', (_, name, password) => {
+  const facts = exampleFacts({
+    target: { username: 'app' },
+    acl: { users: { state: 'ok', value: [off, user('app')] } },
+  });
+  const at = projectView(facts).targets[0]?.endpoints[0];
+  expect(at && changeUser(at, name, [], true)).toMatchObject([
+    { server: { user: 'app', password: 'application' } },
+    { server: { user: 'app', password } },
+  ]);
 });

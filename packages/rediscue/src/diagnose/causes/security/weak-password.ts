@@ -5,7 +5,7 @@ import { editDeclared, placeOf, sourceText } from '../declared/places.ts';
 import { earnestServers, isEarnest, isForTrial, isOwn } from '../declared/purpose.ts';
 import { passwordOf } from '../declared/server.ts';
 import { cite, defineCause, type FilePlace, type ProgramView, type ProjectView } from '../define.ts';
-import { addPassword, fix, newPassword } from '../fixes/index.ts';
+import { addPassword, changeUser, fix, newPassword } from '../fixes/index.ts';
 
 const reasons = {
   short: 'it is short',
@@ -52,7 +52,7 @@ export default defineCause({
         ),
         fix(
           'When every client uses the new password, enter it again to remove the old one',
-          addPassword(at, user, 'resetpass'),
+          changeUser(at, user, [], true),
         ),
       ],
     };
