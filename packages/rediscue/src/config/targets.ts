@@ -46,6 +46,8 @@ export function targetOf(name: string, config: Config, context: TargetContext): 
       : fromVariable(settings.sentinelPasswordEnv, at('sentinelPasswordEnv'), 'sentinel-password', context);
   const username = settings.username ?? parts.username;
   const hasSentinelLogin = settings.sentinelUsername !== undefined || sentinelPassword !== null;
+  // `redis://app@host` is complete where the password has a setting of its own.
+  const isCompleted = parts.hideUsername && secret !== null;
   return buildTarget({
     ...parts,
     username,
@@ -59,7 +61,7 @@ export function targetOf(name: string, config: Config, context: TargetContext): 
     use: settings.use?.toLowerCase() ?? null,
     readOnly: settings.readOnly ?? false,
     problems: [
-      ...parts.problems,
+      ...parts.problems.filter(({ tolerated, part }) => !(isCompleted && tolerated && part === 'password')),
       ...(secret?.problems ?? []),
       ...(sentinelPassword?.problems ?? []),
       ...tlsProblems(settings, parts, at),

@@ -57,7 +57,8 @@ type Settings = FoundTarget['settings'];
 function settingsOf({ target }: DeclaredTarget): Settings {
   const { fact, credentials, tls } = target;
   const secret = credentials.password === null ? {} : secretOf(target.fact.sources);
-  const isHidden = fact.username === null && credentials.username !== null;
+  // A target without credentials gets those of the app's own declaration. With only a user, it would get no password.
+  const omitsUser = fact.username === null || (credentials.password !== null && secret.passwordEnv === undefined);
   const use = { ...(fact.use === null ? {} : { use: fact.use }), ...(fact.readOnly ? { readOnly: true } : {}) };
   const files = {
     ...(tls?.authorityFile ? { caFile: tls.authorityFile } : {}),
@@ -70,7 +71,7 @@ function settingsOf({ target }: DeclaredTarget): Settings {
     ...partsOfTarget(target),
     password: null,
     hideUsername: false,
-    username: isHidden ? null : credentials.username,
+    username: omitsUser ? null : credentials.username,
   }).fact;
   return { url: name, ...secret, ...encrypted, ...use };
 }
@@ -81,8 +82,9 @@ function settingsOf({ target }: DeclaredTarget): Settings {
  */
 function secretOf(sources: DeclaredTarget['target']['fact']['sources']): { urlEnv?: string; passwordEnv?: string } {
   const reached = sources.filter(
-    ({ name, place }) =>
+    ({ name, place, part }) =>
       name !== null &&
+      part !== 'sentinelPassword' &&
       /^[A-Za-z_]\w*$/.test(name) &&
       (place === null || place.file === '.env' || place.file === '.env.local'),
   );

@@ -57,6 +57,33 @@ it('writes what is declared, without secrets, so that a diagnosis checks the sam
     });
 });
 
+it.each([
+  ['has a variable', 'REDIS_URL=redis://app@HOST\nREDIS_PASSWORD=SECRET\n'],
+  ['is in a URL that other variables add to', 'REDIS_URL=redis://app:SECRET@HOST\nREDIS_DB=1\n'],
+])("still logs in as the app's user if its password %s", async (_, env) => {
+  const secret = world.secret();
+  const server = await startServer(world, { config: { user: `app on >${secret} ~* &* +@all` } });
+  const folder = projectFolder(world, {
+    '.env': env.replace('HOST', `127.0.0.1:${server.port}`).replace('SECRET', secret),
+  });
+  await runCommand(world, ['init'], { folder });
+  const { stdout } = await runCommand(world, ['diagnose'], { folder });
+  expect(stdout).toContain('Redis is working');
+  expect(stdout).toContain('redis://app:***@');
+  await server.call('ACL', 'SETUSER', 'app', 'resetpass', `>${world.secret()}`);
+  expect((await runCommand(world, ['diagnose', '-v'], { folder })).stdout).not.toContain('a name without a password');
+});
+
+it("doesn't take the password of the Sentinels for that of the servers", async () => {
+  const folder = projectFolder(world, {
+    '.env': `REDIS_URL=sentinel://:${world.secret()}@s1:26379/main\nREDIS_SENTINEL_PASSWORD=${world.secret()}\n`,
+  });
+  await runCommand(world, ['init'], { folder });
+  expect(readConfig(written(folder), 'rediscue.yaml').settings.targets).toEqual({
+    sentinel: { url: 'sentinel://s1:26379/main' },
+  });
+});
+
 it("writes no settings that it didn't find", async () => {
   const folder = projectFolder(world, {});
   const run = await runCommand(world, ['init'], { folder });
