@@ -53,11 +53,22 @@ function isRefusedBy(primary: EndpointView | undefined, replica: EndpointView): 
 const isAt = (at: EndpointView, host: string): boolean =>
   host !== '' && (hostOf(at) === host || at.get('connect')?.used === host);
 
+/** Without `masteruser`, a replica logs in as `default`: no password helps if that user is off. */
+function lacksUser(at: EndpointView, primary: EndpointView | undefined): boolean {
+  const users = primary?.get('acl')?.users;
+  const isOff = users?.state === 'ok' && users.value.some(({ name, enabled }) => name === 'default' && !enabled);
+  return isOff && at.config('masteruser') === '';
+}
+
 /** A replica that logs in gives up its own data. */
 function setPassword(at: EndpointView, primary: EndpointView | undefined): Action {
-  const title = "Set the primary's password on the replica";
-  const set = { ...administer(at, 'CONFIG', 'SET', 'masterauth'), secret: { name: 'PRIMARY_PASSWORD' } };
-  const plain = fix(title, [set, keepSettings(at)], { runbook: 'set-replica-password' });
+  const needsUser = lacksUser(at, primary);
+  const title = needsUser
+    ? "The primary's default user is off. Set its replication user and that user's password on the replica"
+    : "Set the primary's password on the replica";
+  const ask = (setting: string, name: string) => ({ ...administer(at, 'CONFIG', 'SET', setting), secret: { name } });
+  const set = [needsUser && ask('masteruser', 'REPLICATION_USER'), ask('masterauth', 'PRIMARY_PASSWORD')];
+  const plain = fix(title, [set, keepSettings(at)], { runbook: needsUser ? null : 'set-replica-password' });
   const keys = keysIn(infoOf(at));
   if (keys === 0) return plain;
   const replaced = `That replaces the replica's ${plural(keys, 'key')}`;
@@ -169,6 +180,33 @@ export default defineCause({
           endpoints: {
             '192.0.2.11:6379': { info: { value: noLink }, role: replicaRole },
             'redis.example:6379': { learned: { from: 'replication', by: '192.0.2.11:6379', as: 'primary' } },
+          },
+        },
+      },
+      {
+        name: "masteruser is empty, and the primary's default user is off",
+        offers: 'replication user',
+        facts: {
+          endpoints: {
+            '192.0.2.11:6379': { info: { value: noLink }, role: replicaRole },
+            'redis.example:6379': {
+              learned: { from: 'replication', by: '192.0.2.11:6379', as: 'primary' },
+              acl: {
+                users: {
+                  state: 'ok',
+                  value: [
+                    {
+                      name: 'default',
+                      enabled: false,
+                      noPassword: false,
+                      hasPassword: false,
+                      allCommands: false,
+                      allKeys: false,
+                    },
+                  ],
+                },
+              },
+            },
           },
         },
       },
