@@ -84,7 +84,7 @@ describe('backup prune', () => {
   });
 
   it('deletes only the link to a backup that is elsewhere', async () => {
-    const [young, old] = [keep(1), storeBackup(world.folder, 90)];
+    const [young, old] = [keep(1), storeBackup(world.folder, 20)];
     symlinkSync(join(world.folder, old), join(store, old));
     expect(JSON.parse((await prune('--least', '1', '--yes', '--json')).stdout).removed).toEqual([old]);
     expect(readdirSync(store)).toEqual([young]);

@@ -94,6 +94,7 @@ const reasons: Readonly<Record<NonNullable<Decision['keptAs']>, string>> = {
   'among the newest': 'one of the newest',
   'newer ones lack its data': 'newer backups lack its data',
   'next to a loss of keys': 'just before or after a loss of keys',
+  'before a long break': 'before a long break (is the clock right?)',
   daily: 'daily backup',
   weekly: 'weekly backup',
   monthly: 'monthly backup',

@@ -245,3 +245,17 @@ it("keeps backups that are dated in the future, and doesn't let them replace oth
     'age-10 among the newest',
   ]);
 });
+
+describe('a clock that jumps a year ahead', () => {
+  const before = [365, 366, 367, 371, 373].map((age) => backup(age));
+  const week = (from: number) => [365, 366, 367, 371].slice(from).map((age) => `age-${age} before a long break`);
+
+  it('costs none of the backups that were recent', () => {
+    expect(kept([backup(0), ...before], { least: 1 })).toEqual(['age-0 young', ...week(0)]);
+    expect(kept(before, { least: 1 })).toEqual(['age-365 among the newest', ...week(1)]);
+  });
+
+  it('was a real break, once backups have gone on for as long as they are kept', () => {
+    expect(kept([backup(0), backup(7), ...before], { least: 1 })).toEqual(['age-0 young']);
+  });
+});

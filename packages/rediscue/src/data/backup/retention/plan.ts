@@ -6,6 +6,8 @@ import { type Contents, canReplaceEachDatabase, lostKeys } from '../contents.ts'
 const minProofDays = 7;
 /** The time to notice that a server was emptied, if new keys hide that. */
 const lossDays = 30;
+/** A longer time without backups may be a clock that shows the wrong month or year. */
+const breakDays = 27;
 
 /** How long backups stay. Days, weeks, months and years are those of UTC. */
 export interface RetentionRules {
@@ -42,6 +44,7 @@ type Reason =
   | 'among the newest'
   | 'newer ones lack its data'
   | 'next to a loss of keys'
+  | 'before a long break'
   | 'daily'
   | 'weekly'
   | 'monthly'
@@ -103,7 +106,17 @@ function reasonsOf(newestFirst: readonly Candidate[], rules: RetentionRules, now
     'next to a loss of keys',
     aroundLargestLoss(regular, (backup) => isYounger(backup, lossDays)),
   );
+  keep('before a long break', beforeLongBreak(regular, rules.days, now));
   return reasons;
+}
+
+/** If the clock jumps ahead, all backups seem old at once. Those that were young before the jump stay. */
+function beforeLongBreak(newestFirst: readonly Candidate[], days: number, now: Date): Candidate[] {
+  const age = ({ createdAt }: Candidate) => (now.getTime() - createdAt.getTime()) / dayMs;
+  const old = newestFirst.filter((backup) => age(backup) >= days);
+  const [last, next] = [old[0], newestFirst.findLast((backup) => age(backup) < days)];
+  if (last === undefined || age(last) - (next ? age(next) : days) < breakDays) return [];
+  return old.filter((backup) => age(backup) - age(last) < days);
 }
 
 /**
