@@ -45,7 +45,8 @@ export function scheduleOf(options: Options): Scheduler {
       if (task.kind !== 'summary') {
         // Faults that a drill causes on purpose send no alerts.
         await using _ = task.isDisturbing && task.target !== null ? await silence?.(task.target) : undefined;
-        return await runTask(task, { folder, environment, ...commands, signal });
+        const earlier = task.kind === 'backup' ? await memory.runs({ name: task.name }).catch(() => []) : [];
+        return await runTask(task, { folder, environment, ...commands, signal }, earlier);
       }
       const part = morning && morning.last(planned) === planned ? 'morning' : 'evening';
       const upcoming = (until: number) => scheduler.upcoming(until);

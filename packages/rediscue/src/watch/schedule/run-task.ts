@@ -1,3 +1,4 @@
+import { isAbsolute } from 'node:path';
 import { bytes, parseBytes } from '../../common/bytes.ts';
 import { dayMs } from '../../common/duration.ts';
 import { isInFuture } from '../../common/is-in-future.ts';
@@ -5,27 +6,34 @@ import { quoted } from '../../common/quoted.ts';
 import { milliseconds, plural } from '../../common/text/layout.ts';
 import { type CallOptions, callInProcess } from '../calls/call.ts';
 import type { CallName, Reply, RequestOf, ScheduledDrill } from '../calls/contract.ts';
-import type { Json } from './record.ts';
+import type { Json, ScheduledRun } from './record.ts';
 import type { Result } from './result.ts';
 import type { CommandKind, Task } from './tasks.ts';
 
 type Words = readonly string[];
+type Runs = readonly ScheduledRun[];
 type Call = <Name extends CallName>(name: Name, request: RequestOf<Name>) => Promise<Reply<Name>>;
 type Failure = Exclude<Reply<CallName>, { kind: 'done' }>;
 
 /** Runs the command of a task, and says in one sentence what came of it. Never throws. */
-export function runTask(task: Task, options: Omit<CallOptions, 'timeoutMs'>): Promise<Result> {
+export function runTask(task: Task, options: Omit<CallOptions, 'timeoutMs'>, earlier: Runs = []): Promise<Result> {
   // Several commands share the time.
   const until = performance.now() + task.timeoutMs;
   const call: Call = (name, request) =>
     callInProcess(name, request, { ...options, timeoutMs: Math.max(0, until - performance.now()) });
-  return works[task.kind as CommandKind](task, call);
+  return works[task.kind as CommandKind](task, call, earlier);
 }
 
 /** In each of them, `typed` is the command that a person would type to do the same. */
-const works: Record<CommandKind, (task: Task, call: Call) => Promise<Result>> = {
-  async backup({ target, options }, call) {
+const works: Record<CommandKind, (task: Task, call: Call, earlier: Runs) => Promise<Result>> = {
+  async backup({ target, options, lane }, call, earlier) {
     const typed = ['backup', 'create', ...(target === null ? [] : [target]), ...flagsOf(options)];
+    const folder = isAbsolute(lane) ? lane : null;
+    const wasUsed = folder !== null && earlier.some(({ details }) => Object(details).folder === folder);
+    if (wasUsed && (await hasNoBackups(options.store, call))) {
+      const summary = `all earlier backups are gone from ${folder}. Is its disk mounted? If so, make one by hand.`;
+      return { ok: false, summary, cause: 'backup/failed', next: commandOf(typed) };
+    }
     const reply = await call('backup create', {
       target: target ?? undefined,
       store: options.store,
@@ -36,7 +44,7 @@ const works: Record<CommandKind, (task: Task, call: Call) => Promise<Result>> = 
     if (reply.kind !== 'done') return failure(reply, 'backup/failed', typed);
     const { id, keys, bytes: size } = reply.document;
     const summary = `${id} has ${plural(keys, 'key')} (${bytes(size)}).`;
-    return { ok: true, summary, details: singleValuesOf(reply.document) };
+    return { ok: true, summary, details: { ...singleValuesOf(reply.document), folder } };
   },
 
   verify: (task, call) =>
@@ -123,6 +131,12 @@ const missingStore = 'store/missing';
 const nothingYet: Result = { ok: true, summary: 'There is no backup yet.', details: { backups: [] } };
 /** Servers that were given up have old backups for a long time. */
 const currentMs = 31 * dayMs;
+
+async function hasNoBackups(store: string | undefined, call: Call): Promise<boolean> {
+  const listed = await call('backup list', { store });
+  if (listed.kind !== 'done') return codeOf(listed) === missingStore;
+  return listed.document.backups.length + listed.document.damaged.length === 0;
+}
 
 /** Does something with the newest backup of each server. The first failure counts, after all were tried. */
 async function withNewest(task: Task, call: Call, work: (id: string) => Promise<Result | null>): Promise<Result> {

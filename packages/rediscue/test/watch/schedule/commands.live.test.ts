@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync, readlinkSync, statSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, readlinkSync, renameSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { eventually } from '../../../../../testbed/eventually.ts';
@@ -82,6 +82,33 @@ it('backs up, verifies, rehearses and prunes at night, and says so in the mornin
   expect(told[0]?.headline).toBe(`A quiet night: no alerts. 2 backups made, 2 verified. ${next}`);
   await schedule.stop();
   expect(JSON.stringify([memory.all, told])).not.toContain(password);
+});
+
+it('makes no backup into a folder whose disk is not mounted, and goes on when it is back', async () => {
+  const folder = project(servers[0]);
+  const [store, disk] = [join(folder, 'backups'), join(folder, 'disk')];
+  const [clock, memory] = [new TestClock('2026-12-21T01:59Z'), new TestMemory()];
+  const schedule = scheduleOf({
+    settings: Schedule.parse({ backup: 'every 1h' }),
+    project: { backup: { store: 'backups' } },
+    ...{ folder, environment, commands, memory, clock, tell: () => undefined },
+  });
+  const outcomeAfter = async (minutes: number) => {
+    const index = memory.all.length;
+    await clock.pass(minutes * 60_000);
+    return await eventually('the backup ends', () => memory.all[index]?.outcome, { withinMs: 120_000 });
+  };
+  await schedule.start();
+  expect(await outcomeAfter(1)).toBe('succeeded');
+  renameSync(store, disk);
+  expect(await outcomeAfter(60)).toBe('failed');
+  expect(schedule.problems()).toMatchObject([{ headline: expect.stringContaining('Is its disk mounted?') }]);
+  mkdirSync(store);
+  expect(await outcomeAfter(5)).toBe('failed');
+  expect(readdirSync(store)).toEqual([]);
+  renameSync(disk, store);
+  expect(await outcomeAfter(30)).toBe('succeeded');
+  await schedule.stop();
 });
 
 describe('says why', () => {
