@@ -145,7 +145,7 @@ export class IncidentBook {
     const { at, diagnosis, planned, problems = [], hasErrors = () => false } = situation;
     const alerts = casesOfAlerts(situation.alerts, planned, diagnosis).map((each) => this.#explained(each, diagnosis));
     for (const key of this.#following) if (!alerts.some((each) => each.key === key)) this.#following.delete(key);
-    const causes = this.#causes.update({ at, diagnosis, planned, open: this.open, alerts, hasErrors });
+    const causes = this.#causes.update({ at, diagnosis, planned, open: this.open, alerts, hasErrors, problems });
     const faults = oneForEachFault(alerts, this.open);
     const cases = new Map([...faults, ...problems.map(caseOfOwnProblem), ...causes].map((each) => [each.key, each]));
     const news: News = { incidents: [], notices: [], isWaiting: false };

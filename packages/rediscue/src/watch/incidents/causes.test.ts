@@ -299,3 +299,13 @@ test('denied commands get a ticket only if some are not our own', () => {
   const report = { ...found(89).report, harm: [{ reason: 'NOPERM', server: 'cache:6379' }] } as Report;
   expect(sent(90, denied, { at: 89_000, report })).toEqual(['opened security/denied-attempts']);
 });
+
+test('a scheduled backup that fails is one incident, although diagnoses find the failure too', () => {
+  const failed = { ...cause('backup/failed', 'error'), target: null };
+  const problems = [{ id: 'backup', since: 0, headline: 'The backup failed.', cause: failed.code, next: null }];
+  const { sent } = pager();
+  const during = [0, 60, 120].flatMap((seconds) => sent(seconds, [], found(seconds, failed), { problems }));
+  expect(during).toEqual(['opened backup/failed']);
+  const after = [sent(130, [], found(125, failed)), sent(180, [], found(180)), sent(240, [], found(240))];
+  expect(after.flat()).toEqual(['resolved backup/failed']);
+});

@@ -1,6 +1,14 @@
 import type { PlannedServer } from '../agent/plan.ts';
 import type { Incident } from '../store/tables/incidents.ts';
-import { type Case, casesOfCauses, type HasErrors, hidesOthers, isAbout, silentRules } from './case.ts';
+import {
+  type Case,
+  casesOfCauses,
+  type HasErrors,
+  hidesOthers,
+  isAbout,
+  type OwnProblem,
+  silentRules,
+} from './case.ts';
 import { detailsOf } from './details.ts';
 import { canDoHarm, fitsKind, serverOf } from './explains.ts';
 import { isQueueUnchanged } from './queue-recovery.ts';
@@ -16,6 +24,7 @@ interface Situation {
   /** The current alerts. */
   alerts: readonly Case[];
   hasErrors: HasErrors;
+  problems: readonly OwnProblem[];
 }
 
 /** Two diagnoses that are so far apart show that an acute fault is over. */
@@ -54,7 +63,7 @@ export class FoundCauses {
   }
 
   /** Returns the confirmed causes. */
-  update({ at, diagnosis, planned, open, alerts, hasErrors }: Situation): Case[] {
+  update({ at, diagnosis, planned, open, alerts, hasErrors, problems }: Situation): Case[] {
     this.#startedAt ??= at;
     const reported = open.filter((each) => each.cause === 'latency/slow-command' && detailsOf(each).isTold);
     for (const { group } of [...alerts.filter(({ rule }) => silentRules.includes(rule)), ...reported])
@@ -102,9 +111,12 @@ export class FoundCauses {
     // Such an alert continues the incident.
     const isSame = (found: Case) => alerts.some((alert) => isAbout(alert, found));
     const isOpen = (key: string) => open.some((incident) => incident.key === key);
+    // The schedule reports its own failed backups.
+    const isReported = ({ cause }: Case) => cause === 'backup/failed' && problems.some((each) => each.cause === cause);
     // A cause that belongs to an alert ends with the alert, and not at the next diagnosis.
     for (const [key, found] of this.#found)
-      if ((!isOpen(key) && isCovered(found.group, found.cause)) || isSame(found)) this.#forget(key);
+      if ((!isOpen(key) && (isCovered(found.group, found.cause) || isReported(found))) || isSame(found))
+        this.#forget(key);
     return [...this.#found.values()].filter((each) => this.#isConfirmed(each) || isOpen(each.key));
   }
 
