@@ -23,6 +23,8 @@ interface ServerDisk {
   freeBytes: number;
   /** A low estimate of its next snapshot, which is written beside the last one. 0 if the last one can't be read. */
   snapshotBytes: number;
+  /** The same, but more if the data has grown since. That is too much if the new data compresses better. */
+  grownBytes: number;
   /** The size of its snapshot file; null if that is unknown. */
   lastBytes: number | null;
   hasSavePoints: boolean;
@@ -52,7 +54,7 @@ export async function diskOf(info: Info | undefined, ask: Ask): Promise<ServerDi
     if (space === null) continue;
     const path = join(folder, file ?? '');
     const lastBytes = await sizeOf(path);
-    const snapshotBytes = lastBytes ? Math.round(lastBytes * (await shareLeft(path, info).catch(() => 0))) : 0;
+    const grownBytes = lastBytes ? Math.round(lastBytes * (await growthSince(path, info).catch(() => 0))) : 0;
     const freeBytes = space.freeBytes + (info.get('rdb_bgsave_in_progress') === '1' ? await draftBytes(folder) : 0);
     const hasLog = info.get('aof_enabled') === '1';
     return {
@@ -60,7 +62,8 @@ export async function diskOf(info: Info | undefined, ask: Ask): Promise<ServerDi
       snapshot: path,
       device: space.device,
       freeBytes,
-      snapshotBytes,
+      snapshotBytes: Math.min(grownBytes, lastBytes ?? 0),
+      grownBytes,
       lastBytes,
       hasSavePoints: Boolean(save),
       hasLog,
@@ -82,13 +85,14 @@ const sizeOf = (file: string): Promise<number | null> =>
     ({ code }: NodeJS.ErrnoException) => (code === 'ENOENT' ? 0 : null),
   );
 
-/** 1, or less if the server's data has shrunk since this snapshot. */
-async function shareLeft(file: string, info: Info): Promise<number> {
+/** The server's data now, as a multiple of its data at the time of this snapshot. */
+async function growthSince(file: string, info: Info): Promise<number> {
   const { SnapshotReader } = await import('../../redis/rdb/index.ts');
   const reader = new SnapshotReader();
   for await (const chunk of createReadStream(file, { end: 4095 })) reader.write(chunk);
-  const share = sumOfReported(info, 'used_memory') / Number(reader.snapshot.auxiliary.get('used-mem'));
-  return Math.min(1, share) || 0;
+  const buffers = sumOfReported(info, 'mem_clients_normal', 'mem_clients_slaves', 'mem_replication_backlog');
+  const then = Number(reader.snapshot.auxiliary.get('used-mem'));
+  return then > 0 ? Math.max(0, sumOfReported(info, 'used_memory') - buffers) / then : 0;
 }
 
 /** What a running save has written so far. About as much is free again when it ends. */

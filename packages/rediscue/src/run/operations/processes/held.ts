@@ -46,10 +46,10 @@ export async function keepData(
 ): Promise<Held> {
   const now = await heldBy(server);
   const info = await server.info();
-  const refuse = (why: string) =>
+  const refuse = (why: string, more = '') =>
     runErrors.notPossible({
       why: `${server.name} can't save its data: ${why}. A restart would lose ${heldText(now)}`,
-      instead: 'Back it up first: rediscue backup create',
+      instead: `Back it up first: rediscue backup create${more}`,
     });
   const isLogged = info.get('aof_enabled') === '1';
   if (!isLogged && loadsLog === true) {
@@ -73,8 +73,11 @@ export async function keepData(
   await until(isOver, saveMs, tools);
   // After a failed save, it would refuse all writes.
   const disk = await diskOf(await server.info(), (commands) => server.all(commands));
-  if (disk !== null && disk.snapshotBytes > disk.freeBytes)
-    throw refuse(`its disk has ${bytes(disk.freeBytes)} free, and a snapshot needs about ${bytes(disk.snapshotBytes)}`);
+  if (disk !== null && disk.grownBytes > disk.freeBytes)
+    throw refuse(
+      `its disk has ${bytes(disk.freeBytes)} free, and a snapshot needs about ${bytes(disk.grownBytes)}`,
+      '\nThen free some space. If you know that it needs less, run BGSAVE, and try again.',
+    );
   await server.call('BGSAVE');
   if (!(await until(isOver, saveMs, tools))) throw refuse('it takes too long');
   if ((await server.info()).get('rdb_last_bgsave_status') !== 'ok') throw refuse('its log says why');
