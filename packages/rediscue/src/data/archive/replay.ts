@@ -5,6 +5,7 @@ import { until } from '../../common/wait.ts';
 import { CommandReader } from '../../redis/rdb/index.ts';
 import type { Manifest } from '../backup/manifest.ts';
 import { moduleLines } from '../backup/modules.ts';
+import { assertScratchTakes } from '../backup/no-room.ts';
 import { extractShard, type ReadableStore } from '../backup/shard-content.ts';
 import { SnapshotServer } from '../backup/snapshot-server.ts';
 import { archiveErrors } from './errors.ts';
@@ -67,6 +68,7 @@ export async function replayed(request: ReplayRequest): Promise<SnapshotServer> 
 
 async function replayedWith(modules: string, request: ReplayRequest): Promise<SnapshotServer> {
   const { readable, route, program, scratch, onStep, signal } = request;
+  await assertScratchTakes(scratch, route.shard.sourceBytes);
   const server = await SnapshotServer.prepare(program, scratch, signal);
   try {
     onStep('loading the backup');

@@ -1,4 +1,5 @@
 import { statfs } from 'node:fs/promises';
+import { bytes } from '../../common/bytes.ts';
 import { isRediscueError, RediscueError } from '../../common/errors.ts';
 import { isSystemError, reason } from '../../common/system-error.ts';
 import { backupErrors, scratchHint } from './errors.ts';
@@ -18,6 +19,14 @@ export const isFullFolder = (address: string): Promise<boolean> =>
     ({ blocks, bavail, bsize }) => blocks > 0 && bavail * bsize < minFreeBytes,
     () => false,
   );
+
+/** Throws `backup/not-written` before a snapshot fills the disk of the temporary files: a server may save there too. */
+export async function assertScratchTakes(scratch: string, neededBytes: number): Promise<void> {
+  const { blocks, bavail, bsize } = await statfs(scratch).catch(() => ({ blocks: 0, bavail: 0, bsize: 0 }));
+  if (blocks === 0 || neededBytes <= bavail * bsize) return;
+  const why = `the disk is too full for ${bytes(neededBytes)} (${bytes(bavail * bsize)} free)`;
+  throw backupErrors.notWritten({ folder: scratch, why, isScratch: true });
+}
 
 /** The same error, with advice that only the caller can give. */
 export const withHint = ({ code, message, exit, cause }: RediscueError, hint: string): RediscueError =>

@@ -9,7 +9,7 @@ import { backupErrors } from './errors.ts';
 import { Examination } from './examination.ts';
 import { damageOf, verificationOf } from './identity.ts';
 import type { Extra, KeptBackup, Shard, Verification } from './manifest.ts';
-import { fullDisk } from './no-room.ts';
+import { assertScratchTakes, fullDisk } from './no-room.ts';
 import { discard, jsonContent } from './objects.ts';
 import { assertSame, extractShard, type ReadableStore, shardContent } from './shard-content.ts';
 import { SnapshotServer } from './snapshot-server.ts';
@@ -144,6 +144,7 @@ async function verifyShard(
   signal: AbortSignal,
 ): Promise<Pick<Verification, 'server' | 'recoveryMs' | 'keys'> & { isCompared: boolean }> {
   const started = performance.now();
+  await assertScratchTakes(scratch, shard.sourceBytes);
   await using server = await SnapshotServer.prepare(program, scratch, signal);
   onStep('reading the snapshot');
   const [saved, loaded] = [new ContentDigest(), new ContentDigest()];
