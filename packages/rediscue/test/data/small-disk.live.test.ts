@@ -43,6 +43,29 @@ describe.runIf(can('mounts'))('a server with little disk space', () => {
     expect(await run(world.folder, 'backup', 'create', url)).toContain('Saved backup');
   });
 
+  it("isn't asked for a snapshot of data that has outgrown the disk", async () => {
+    const { client, run, url } = await onDisk(6_000_000, { save: '3600 1' });
+    for (let index = 0; index < 500; index++) await client.call('SET', `more:${index}`, randomBytes(20_000));
+    expect(await run(world.folder, 'run', 'restart-redis', '--target', url, '--yes')).toContain('a snapshot needs');
+    expect(String(await client.call('SET', 'new', '1'))).toBe('OK');
+  });
+
+  it('gets an append-only file only if that leaves room for its snapshots', async () => {
+    const { client, run, url } = await onDisk(5_000_000, { save: '3600 1' });
+    const apply = (...settings: string[]) =>
+      run(world.folder, 'config', 'apply', ...settings, '--target', url, '--yes');
+    expect(await apply('appendonly=yes')).toContain('for the append-only file and the next snapshot');
+    expect(String(await client.call('SAVE'))).toBe('OK');
+    await apply('appendonly=yes', 'save=');
+    expect(await client.info('aof_enabled')).toBe('1');
+  });
+
+  it("doesn't have its disk filled by a backup that is too large to verify there", async () => {
+    const { project, run, url } = await onDisk(3_000_000, { appendonly: 'yes' });
+    await run(world.folder, 'backup', 'create', url);
+    expect(await run(world.folder, 'backup', 'verify', 'latest', '--scratch', project)).toContain('is too full for');
+  });
+
   it("isn't emptied for a backup that its append-only file can't take", async () => {
     const { client, run, url } = await onDisk(3_000_000, { appendonly: 'yes' });
     await run(world.folder, 'backup', 'create', url);

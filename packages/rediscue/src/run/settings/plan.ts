@@ -1,3 +1,5 @@
+import { bytes } from '../../common/bytes.ts';
+import { diskOf } from '../../data/backup/server-disk.ts';
 import { clientOf } from '../../diagnose/causes/cloud/clients/index.ts';
 import { changeSetting, managedBy, wayOf } from '../../diagnose/causes/cloud/managed.ts';
 import { differences, differencesText, ownFile } from '../../diagnose/causes/config/own-file.ts';
@@ -28,6 +30,24 @@ export interface SettingsPlan extends Plan {
   expected: readonly string[];
 }
 
+/** A new append-only file begins with a snapshot. With save points, the next snapshot has to fit beside it. */
+async function diskShortages(servers: readonly PlannedServer[], { tools }: Situation): Promise<string[]> {
+  const found = [];
+  for (const { at, after } of servers) {
+    const server = await tools.server(at.subject);
+    const disk = await diskOf(await server.info(), (commands) => server.all(commands));
+    if (disk === null) continue;
+    const saves = after('save') !== '';
+    const needed = disk.grownBytes * (saves ? 2 : 1);
+    const what = `the append-only file${saves ? ' and the next snapshot' : ''}`;
+    if (needed > disk.freeBytes)
+      found.push(
+        `${at.subject} needs about ${bytes(needed)} for ${what}, but its disk has ${bytes(disk.freeBytes)} free`,
+      );
+  }
+  return found;
+}
+
 /** How settings are changed on all servers of a target, and where they last. Throws `run/not-possible`. */
 export async function planSettings(situation: Situation, text: string, mayDelete: boolean): Promise<SettingsPlan> {
   const asked = askedSettings(text);
@@ -40,11 +60,16 @@ export async function planSettings(situation: Situation, text: string, mayDelete
       why: deletes.map(({ text: why }) => why.replace(/\.$/, '')).join(', and '),
       instead: 'If you can lose these keys, add --accept-data-loss. See what uses the memory: rediscue keys',
     });
-  const replaced = servers
-    .filter(({ settings }) =>
-      settings.some(({ name, from, to }) => name === 'appendonly' && from !== to && to === 'yes'),
-    )
-    .flatMap(({ at }) => refuseSkippedLog(at));
+  const logging = servers.filter(({ settings }) =>
+    settings.some(({ name, from, to }) => name === 'appendonly' && from !== to && to === 'yes'),
+  );
+  const replaced = logging.flatMap(({ at }) => refuseSkippedLog(at));
+  const shortages = await diskShortages(logging, situation);
+  if (shortages.length > 0 && !mayDelete)
+    throw runErrors.notPossible({
+      why: shortages.join(', and '),
+      instead: 'A server that fails to save refuses all writes. Free some space first, or add --accept-data-loss.',
+    });
   const names = listed(asked.map(({ name }) => name));
   const everywhere = everyOne(servers);
   const { operations, byHand, unsaved } = await stepsFor(servers, mayDelete, situation);
@@ -69,6 +94,7 @@ export async function planSettings(situation: Situation, text: string, mayDelete
       ...effects.map(({ text: effect }) => effect),
       ...problemTexts(problems, effects),
       ...new Set(replaced),
+      ...shortages.map((why) => `${why}.`),
       ...alsoSaved(servers),
       ...byHand,
       ...left,

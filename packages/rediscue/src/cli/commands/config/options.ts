@@ -9,7 +9,10 @@ export const applyOptions = {
   target,
   'confirm-within': runOptions['confirm-within'],
   'break-clients': { type: 'boolean', what: 'Keep the change even if clients then get errors.' },
-  'accept-data-loss': { type: 'boolean', what: 'Change the settings even if Redis then deletes keys at once.' },
+  'accept-data-loss': {
+    type: 'boolean',
+    what: 'Change the settings even if Redis then deletes keys, or its disk may fill up.',
+  },
   budget,
   'dry-run': runOptions['dry-run'],
   yes: runOptions.yes,
