@@ -105,6 +105,23 @@ export default defineCause({
         },
       },
       {
+        name: 'a rewrite of the append-only file failed, and its file was removed',
+        facts: {
+          info: { value: { aof_enabled: '1', aof_last_bgrewrite_status: 'err' } },
+          config: { value: { values: { appendonly: 'yes' } } },
+          log: logOf(
+            'ready',
+            {
+              kind: 'aof-rewrite-failed',
+              text: 'Write error writing append only file on disk: No space left on device',
+              detail: { errno: 'ENOSPC' },
+            },
+            { kind: 'aof-rewrite-failed', text: 'Background AOF rewrite terminated with error' },
+          ),
+          data: dataOf({ freeBytes: 4194304, totalBytes: 8388608 }),
+        },
+      },
+      {
         name: "the server does not start, because it can't create the append-only file",
         facts: {
           ...deadServer,

@@ -110,13 +110,21 @@ export function failure(at: EndpointView): Pick<SaveFault, 'effect' | 'words'> |
   return null;
 }
 
+/** The process that rewrites the append-only file logs why it failed. Then the server logs only that it did. */
+function lastFailure(at: EndpointView): LogEvent | undefined {
+  const events = at.get('log')?.events.filter(({ kind, afterLastStart }) => afterLastStart && failures.includes(kind));
+  const [before, last] = [events?.at(-2), events?.at(-1)];
+  const isEcho = last?.kind === 'aof-rewrite-failed' && before?.kind === last.kind && last.detail.reason === undefined;
+  return isEcho && appendOnlyOn(at) === true ? before : last;
+}
+
 /** The server's reply counts first, then its log, then the state of its folder. */
 function reasonOf(at: EndpointView): { reason: SaveReason; event?: LogEvent } {
   const reply = at.get('write')?.reply ?? '';
   if (/No space left|quota exceeded/i.test(reply)) return { reason: 'space' };
   if (/Permission denied|Read-only file system|not permitted/i.test(reply)) return { reason: 'permission' };
   if (/No such file or directory/i.test(reply)) return { reason: 'directory' };
-  const event = lastEvent(at, ...failures);
+  const event = lastFailure(at);
   if (event !== undefined) {
     if (event.kind === 'fork-failed') return { reason: 'fork', event };
     const reason = reasons[event.detail.errno ?? ''];
