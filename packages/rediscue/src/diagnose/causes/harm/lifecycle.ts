@@ -57,8 +57,8 @@ export function restart(at: EndpointView): HarmLine | null {
   const { result = 'success' } = at.get('unit')?.lastStop ?? {};
   const isUnclean = lastEnding(at) !== undefined || result !== 'success';
   const lacking = `, ${isUnclean ? '' : 'perhaps '}without the writes after its last save`;
-  // A replica counts the keys of its last copy as loaded.
-  const isOwnData = roleOf(at) === 'primary' && !wasPromoted(at);
+  // A replica counts the keys of its last copy as loaded, and a server that is loading those that it has so far.
+  const isOwnData = roleOf(at) === 'primary' && !wasPromoted(at) && at.info('loading') !== '1';
   const loaded = isOwnData && at.info('aof_enabled') === '0' ? at.infoNumber('rdb_last_load_keys_loaded') : undefined;
   const loadedNothing = ending !== undefined && lastEvent(at, 'ready') !== undefined && !lastEvent(at, 'loaded');
   const isEmpty = isOwnData && (loaded === undefined ? loadedNothing || persists(at) === false : loaded === 0);
