@@ -10,12 +10,15 @@ const failing = {
   healthLast: { exitCode: 1, output: 'Could not connect to Redis at 127.0.0.1:6380: Connection refused' },
 };
 
+/** How Docker, Podman and Kubernetes say that they stopped waiting for a command. */
+const timedOut = /exceeded timeout|command .*timed out/;
+
 export default defineCause({
   code: 'container/unhealthy',
   title: 'The health check fails, but the server is healthy',
   meaning:
-    'The check itself is wrong: its port, password or command. Services that wait for "healthy" never start, and ' +
-    'orchestrators restart a server that works.',
+    'The check itself is wrong (its port, password or command), or has too little time. Services that wait for ' +
+    '"healthy" never start, and orchestrators restart a server that works.',
   detection: 'The container engine reports `unhealthy`, but the server accepts the login and answers Rediscue.',
   advice: 'Run the check by hand in the container, and correct it. Pass the password in a file or in REDISCLI_AUTH.',
   source: 'docs.docker.com, Dockerfile reference, HEALTHCHECK',
@@ -30,15 +33,20 @@ export default defineCause({
     const steps = containerSteps(at, container);
     const isShell = container.healthCommand[0] === 'CMD-SHELL';
     const check = container.healthCommand.slice(/^CMD(-SHELL)?$/.test(container.healthCommand[0] ?? '') ? 1 : 0);
-    const title = `Correct the health check of ${container.service ?? container.name}: its port, password or command`;
+    const said = container.healthLast?.output.trim();
+    const isLate = timedOut.test(said ?? '');
+    const name = container.service ?? container.name;
+    const title = isLate
+      ? `Give the health check of ${name} more time, or the container more CPU`
+      : `Correct the health check of ${name}: its port, password or command`;
     // Services send no requests to a pod that isn't ready.
     const isShut = at.isEntry && hasNoReadyPod(at);
     const inPod = correctProbe(container);
-    const said = container.healthLast?.output.trim();
     return {
       severity: isShut && 'critical',
       summary:
-        `The health check of ${container.name} is wrong: it fails${said ? ` ("${said.slice(0, 120)}")` : ''}, but ` +
+        `The health check of ${container.name} ${isLate ? 'takes too long' : 'is wrong: it fails'}` +
+        `${said ? ` ("${said.slice(0, 120)}")` : ''}, but ` +
         `${at.subject} works${isShut ? '. No Service sends requests to the pod until it is ready' : ''}.`,
       evidence: ['containers', 'auth', 'write'],
       remedies: [
@@ -56,6 +64,19 @@ export default defineCause({
       {
         name: 'the check uses the wrong port',
         facts: { endpoints: { '127.0.0.1:6379': { containers: containers(exampleContainer(failing)) } } },
+      },
+      {
+        name: 'the check times out',
+        offers: 'more time',
+        facts: {
+          endpoints: {
+            '127.0.0.1:6379': {
+              containers: containers(
+                exampleContainer({ ...failing, healthLast: { exitCode: -1, output: 'Health check exceeded timeout' } }),
+              ),
+            },
+          },
+        },
       },
     ],
     good: [
