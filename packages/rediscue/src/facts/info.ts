@@ -11,6 +11,15 @@ export function infoNumber(info: InfoFields | undefined, field: string): number 
   return text && Number.isFinite(Number(text)) ? Number(text) : undefined;
 }
 
+/**
+ * The second in which the server started, in ms since 1970. It is by the server's own clock if INFO has that: INFO may
+ * be read seconds before or after `nowMs`.
+ */
+export function serverStartMs(info: InfoFields, nowMs: number): number | undefined {
+  const [uptime, nowUs] = [infoNumber(info, 'uptime_in_seconds'), infoNumber(info, 'server_time_usec')];
+  return uptime === undefined ? undefined : (Math.floor((nowUs ?? nowMs * 1000) / 1e6) - uptime) * 1000;
+}
+
 /** The number is known, and above the limit. */
 export const isAbove = (value: number | undefined, limit: number): boolean => value !== undefined && value > limit;
 

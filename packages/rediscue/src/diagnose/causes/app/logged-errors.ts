@@ -1,6 +1,7 @@
 import { isIpAddress } from '../../../common/address.ts';
 import { isOwnMachine, plainAddress } from '../../../common/own-machine.ts';
 import type { AppLogEvent, AppLogFact, LoggedAddress } from '../../../facts/index.ts';
+import { serverStartMs } from '../../../facts/info.ts';
 import type { ErrorRow } from '../../../redis/errors/row.ts';
 import { errorRow } from '../../../redis/errors/table/index.ts';
 import { hostAndPort, usedAddress } from '../../../redis/errors/used-address.ts';
@@ -180,12 +181,7 @@ function isCurrent({ log, event, row, address, isOtherAddress }: Unjudged, proje
 /** The second in which the server of a working target started, in ms since 1970. */
 function serverStarts({ targets, isOtherAddress }: Unjudged): number[] {
   if (isOtherAddress || !targets.every((target) => stateOf(target) === 'healthy')) return [];
-  return targets
-    .flatMap(({ entries }) => entries)
-    .flatMap((at) => {
-      const [uptime, nowUs] = [at.infoNumber('uptime_in_seconds'), at.infoNumber('server_time_usec')];
-      return uptime === undefined ? [] : [(Math.floor((nowUs ?? at.nowMs * 1000) / 1e6) - uptime) * 1000];
-    });
+  return targets.flatMap(({ entries }) => entries).flatMap((at) => serverStartMs({ get: at.info }, at.nowMs) ?? []);
 }
 
 function hasRestartedSince(error: Unjudged, { nowMs }: ProjectView): boolean {

@@ -1,3 +1,4 @@
+import { serverStartMs } from '../../../facts/info.ts';
 // A container reads its variables once. A Secret that changes later doesn't reach it.
 import { logOf } from '../app/health-checks.ts';
 import { type CauseFinding, cite, type EndpointView } from '../define.ts';
@@ -41,8 +42,8 @@ function olderApp(at: EndpointView, app: PodApp): CauseFinding | null {
   const isIn = pods.every(({ addresses }) => isConnected(target, addresses) === true);
   const isOut = pods.some(({ addresses }) => isConnected(target, addresses) === false);
   const isRefused = logged?.some(({ kind }) => refusals.test(kind)) || wasRefused(at, pods, store.changedAt);
-  const uptime = at.infoNumber('uptime_in_seconds');
-  const isServerNewer = uptime !== undefined && at.nowMs - uptime * 1000 >= Date.parse(store.changedAt);
+  const startMs = serverStartMs({ get: at.info }, at.nowMs);
+  const isServerNewer = startMs !== undefined && startMs >= Date.parse(store.changedAt);
   // They have logged in since then, so what changed was something else.
   if (isIn && isServerNewer && !isRefused) return null;
   const fails = isRefused || (isOut && (logged?.length ?? 0) > 0);

@@ -1,4 +1,4 @@
-import { isAbove } from '../../../facts/info.ts';
+import { isAbove, serverStartMs } from '../../../facts/info.ts';
 import type { EndpointView } from '../define.ts';
 
 /** Files of a start are made within this many milliseconds of it. */
@@ -19,10 +19,10 @@ const isEmpty = ({ keys, bytes }: { keys: number | null; bytes: number }): boole
  */
 export function isSnapshotIgnored(at: EndpointView, live: number): boolean | undefined {
   const { snapshot, appendOnly: log } = at.get('data') ?? {};
-  const uptime = at.infoNumber('uptime_in_seconds');
-  if (!snapshot?.modifiedAt || !log || uptime === undefined || isEmpty(snapshot)) return false;
+  const startMs = serverStartMs({ get: at.info }, at.nowMs);
+  if (!snapshot?.modifiedAt || !log || startMs === undefined || isEmpty(snapshot)) return false;
   if (snapshot.state !== 'ok' && snapshot.state !== 'not-checked') return false;
-  const [startMs, savedMs] = [at.nowMs - uptime * 1000, Date.parse(snapshot.modifiedAt)];
+  const savedMs = Date.parse(snapshot.modifiedAt);
   // After FLUSHALL, the keys would be gone anyway.
   if (savedMs > startMs + 1000 || callsOf(at, 'flushall') > 0) return false;
 

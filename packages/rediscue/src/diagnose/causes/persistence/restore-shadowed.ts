@@ -102,6 +102,26 @@ export default defineCause({
         },
       },
       {
+        name: 'saved just before the start, and the server answered 4 s late',
+        facts: {
+          info: {
+            value: {
+              uptime_in_seconds: '604',
+              server_time_usec: `${Date.parse('2026-11-20T10:00:04.500Z')}000`,
+              db0: 'keys=3,expires=0,avg_ttl=0',
+            },
+          },
+          data: dataOf({
+            snapshot: fileOf({ modifiedAt: '2026-11-20T09:50:00.100Z' }),
+            appendOnly: {
+              present: true,
+              manifest: null,
+              parts: [fileOf({ file: 'appendonly.aof.1.base.rdb', keys: 0, modifiedAt: '2026-11-20T09:50:00.400Z' })],
+            },
+          }),
+        },
+      },
+      {
         name: 'restored beside an older append-only file',
         facts: {
           info: {

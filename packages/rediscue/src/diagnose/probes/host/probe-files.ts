@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import { dirname, isAbsolute, join, resolve } from 'node:path';
 import { argumentsOf, linkOf, procPath, readProc, statusOf } from '../../../common/os/proc.ts';
 import type { FactData, LogFact, ProcessFact } from '../../../facts/index.ts';
+import { serverStartMs } from '../../../facts/info.ts';
 import { isWanted, workingFolderOf } from '../../../facts/unit-state.ts';
 import { loadableBy } from '../../../redis/rdb/index.ts';
 import { type Endpoint, reachedPort, type Target } from '../../../redis/target/types.ts';
@@ -340,7 +341,6 @@ async function recordData(server: Server, log: LogFact | null): Promise<void> {
         afterLastStart && /^(rdb|aof)-(corrupt|truncated|too-new|manifest|unknown)|load-failed/.test(kind),
     ) ?? false;
   const yes = (value: string | undefined) => (value === undefined ? null : value.toLowerCase() === 'yes');
-  const uptime = settings.info.uptime_in_seconds;
   const fact = await dataFact({
     directory,
     // Only the file that the running server read says where its next start looks.
@@ -354,7 +354,7 @@ async function recordData(server: Server, log: LogFact | null): Promise<void> {
     appendFolderName: settings.get('appenddirname'),
     isSingleLog: !isValkey && Number.parseInt(version ?? '7', 10) < 7,
     logBytes: settings.info.aof_current_size === undefined ? undefined : Number(settings.info.aof_current_size),
-    startedMs: uptime === undefined ? undefined : Date.now() - Number(uptime) * 1000,
+    startedMs: serverStartMs({ get: (field) => settings.info[field] }, Date.now()),
     // Without the directive in the file, it is off.
     appendOnly: yes(settings.get('appendonly')) ?? (running === null ? false : null),
     loadTruncated: yes(settings.get('aof-load-truncated')) ?? (running === null ? true : null),
