@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { type Server, startCluster, World } from '../../../../../testbed/index.ts';
+import { parseAclLog } from '../../redis/replies/acl-log.ts';
 import { parseTarget } from '../../redis/target/index.ts';
 import { createBackup } from './create/index.ts';
 import { restoreToServer } from './restore/to-server.ts';
@@ -30,6 +31,16 @@ it('backs up all shards or none for a user without INFO', async () => {
   const { manifest } = await backUpWith('~* +@all -@dangerous');
   expect(manifest.shards.map(({ keys }) => keys)).toEqual([1, 1, 1]);
   await expect(backUpWith('+ping +replconf +psync')).rejects.toMatchObject({ code: 'backup/shards-hidden' });
+});
+
+it("leaves no refusal in ACL LOG that looks like an app's", async () => {
+  await nodes[0]?.call('ACL', 'LOG', 'RESET');
+  await backUpWith('+ping +replconf +psync +info +role +cluster|slots');
+  const log = parseAclLog((await nodes[0]?.call('ACL', 'LOG')) ?? []) ?? [];
+  expect(log.length).toBeGreaterThan(1);
+  expect(log.filter(({ clientName }) => clientName !== 'rediscue').map(({ object }) => object)).toEqual([
+    expect.stringMatching(/^client/),
+  ]);
 });
 
 it.each(['-flushall', 'resetkeys ~rediscue:*'])('empties no shard if the last one says %s', async (rules) => {

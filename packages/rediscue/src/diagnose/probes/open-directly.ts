@@ -1,3 +1,4 @@
+import { isErrorOf } from '../../redis/errors/reply.ts';
 import type { Connection } from '../../redis/index.ts';
 import { type Endpoint, endpointAt, endpointOfSocket, type Target } from '../../redis/target/index.ts';
 import { ProbeContext } from './context.ts';
@@ -31,16 +32,14 @@ export async function openDirectly(
   const route = given.via ?? target.routes?.[given.subject];
   const endpoint = route === undefined ? given : { ...given, via: route };
   const context = new ProbeContext(
-    { budgetMs: withinMs, windowMs: 0, write: false, project: '.', environment: {} },
+    { budgetMs: withinMs, windowMs: 0, write: false, onlyConnects: true, project: '.', environment: {} },
     signal,
   );
   const { connection, adminConnection, speaks } = await probeWire(endpoint, target, context);
   const usable = adminConnection ?? connection;
   if (usable !== connection) connection?.close();
   if (usable !== null && speaks !== 'nothing') {
-    // The name appears in the server's logs, so that our commands are not taken for the application's. If the server
-    // refuses it, the connection works without one.
-    await usable.call(['CLIENT', 'SETNAME', ownName], { timeoutMs: withinMs, signal }).catch(() => undefined);
+    await takeOwnName(usable, { timeoutMs: withinMs, signal }).catch(() => undefined);
     if (!usable.lost) return { connection: usable, speaks };
   }
   usable?.close();
@@ -52,6 +51,15 @@ export async function openDirectly(
     target: target.fact.name,
     why: whyNot(endpoint, target, context),
   });
+}
+
+/**
+ * The name appears in the server's logs, so that our commands are not taken for the application's. A user who may not
+ * run CLIENT can give it with HELLO. If the server refuses both, the connection works without one.
+ */
+async function takeOwnName(connection: Connection, call: { timeoutMs: number; signal: AbortSignal }): Promise<void> {
+  const reply = await connection.call(['CLIENT', 'SETNAME', ownName], call);
+  if (isErrorOf(reply, 'no-right')) await connection.call(['HELLO', '2', 'SETNAME', ownName], call);
 }
 
 /** The first stage that failed, in words. */

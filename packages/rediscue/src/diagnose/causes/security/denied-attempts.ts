@@ -1,4 +1,5 @@
 import { clientHost } from '../../../common/address.ts';
+import { isUpkeep } from '../../../common/command-kinds.ts';
 import { daySeconds } from '../../../common/duration.ts';
 import { isLoopback } from '../../../common/own-machine.ts';
 import { defineCause } from '../define.ts';
@@ -15,8 +16,8 @@ export default defineCause({
   meaning: 'Somebody guesses passwords or scans the server, or a forgotten client uses an old password.',
   detection:
     'ACL LOG has five or more refused logins from the last day, or as many refused commands of users other ' +
-    "than the application's own. Entries that this check caused are ignored. Refused logins of the " +
-    'application itself have a code of their own.',
+    "than the application's own. Entries that Rediscue caused are ignored, and so are routine commands such as " +
+    'CLIENT SETNAME. Refused logins of the application itself have a code of their own.',
   advice:
     'Check from which addresses they come. Close the port to them, or give the forgotten client its new password.',
   source: 'redis.io, "ACL LOG"',
@@ -33,8 +34,9 @@ export default defineCause({
       replicas.some((other) => hostOf(other) === host || other.get('connect')?.used === host);
     const own = acl.whoami.state === 'ok' ? acl.whoami.value : at.target.declared?.username;
     const entries = acl.log.value.filter(
-      ({ ageSeconds, reason, username, client }) =>
+      ({ ageSeconds, reason, username, client, object }) =>
         ageSeconds < daySeconds &&
+        !(reason === 'command' && isUpkeep(object)) &&
         (reason === 'auth' ? !isReplica(clientHost(client)) : own !== undefined && username !== own),
     );
     const sum = (reasons: (reason: string) => boolean) =>
@@ -192,6 +194,19 @@ export default defineCause({
                   offset: -1,
                 },
               },
+            },
+          },
+        },
+      },
+      {
+        name: 'a narrow user may not name its connections',
+        facts: {
+          acl: {
+            log: {
+              state: 'ok',
+              value: [
+                { count: 9, reason: 'command', object: 'client|setname', username: 'b', ageSeconds: 1, client: '' },
+              ],
             },
           },
         },

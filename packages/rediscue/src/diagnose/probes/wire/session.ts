@@ -63,7 +63,9 @@ export async function startSession(
   const role = roleBefore ?? (await askRoleUnlessLoading(connection, stage));
   if (role === 'loading') return { connection, adminConnection, speaks: 'data' };
   if (isSentinel(role)) return { connection: await measure(connection, stage), adminConnection, speaks: 'sentinel' };
-  const skip = (await select(connection, stage)) ? skipReason(role, stage) : "the application's database was refused";
+  const isSelected = await select(connection, stage);
+  if (stage.context.options.onlyConnects) return { connection, adminConnection, speaks: 'data' };
+  const skip = isSelected ? skipReason(role, stage) : "the application's database was refused";
   const usable = await writeOn(connection, skip, own, given, stage);
   return { connection: usable && (await measure(usable, stage)), adminConnection, speaks: 'data' };
 }
