@@ -1,12 +1,10 @@
 import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { openServer } from '../../../diagnose/probes/open-server.ts';
 import type { Credentials, Target } from '../../../redis/target/index.ts';
 import { beginRun, type PlannedRun } from '../../../run/commands/begin.ts';
 import { undoRun } from '../../../run/commands/continue.ts';
 import { targetOf } from '../../../run/commands/target-of-run.ts';
 import { isHarm } from '../../../run/document.ts';
-import { findMember } from '../../../run/members.ts';
 import { passwordFileOf } from '../../../run/passwords.ts';
 import { type RunRecord, runsOf } from '../../../run/records.ts';
 import { openTools } from '../../../run/tools.ts';
@@ -14,6 +12,7 @@ import type { RotationDrillDocument } from '../contract.ts';
 import type { DrillContext } from '../drill.ts';
 import { drillErrors } from '../errors.ts';
 import { groupOfTarget } from '../target-group.ts';
+import { acceptsLogin } from './accepts-login.ts';
 import { createDrillUser, deleteDrillUser } from './drill-user.ts';
 import { Refusals } from './refusals.ts';
 import { RotationWriter } from './writer.ts';
@@ -112,11 +111,6 @@ async function appLogin(
 /** Whether all servers accept what the app's files say now. */
 async function isAccepted(run: RunRecord | null, rotation: Rotation, context: DrillContext): Promise<boolean> {
   const app = { ...rotation.target, admin: null, credentials: await appLogin(run, rotation, context) };
-  for (const name of rotation.servers) {
-    const endpoint = await findMember(name, app, context.signal);
-    const opened = endpoint && (await openServer(endpoint, app, context.signal).catch(() => null));
-    opened?.connection.close();
-    if (!opened) return false;
-  }
+  for (const name of rotation.servers) if (!(await acceptsLogin(name, app, context.signal))) return false;
   return true;
 }

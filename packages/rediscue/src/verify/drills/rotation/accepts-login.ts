@@ -1,0 +1,19 @@
+import { detailOf } from '../../../common/define-errors.ts';
+import { retry } from '../../../common/wait.ts';
+import { probeErrors } from '../../../diagnose/probes/errors.ts';
+import { openServer } from '../../../diagnose/probes/open-server.ts';
+import type { Target } from '../../../redis/target/index.ts';
+import { findMember } from '../../../run/members.ts';
+
+const patienceMs = 10_000;
+
+/** Whether this server of the target takes its credentials. One that is only slow to answer is asked again. */
+export async function acceptsLogin(name: string, target: Target, signal: AbortSignal): Promise<boolean> {
+  const endpoint = await findMember(name, target, signal);
+  if (endpoint === null) return false;
+  const mayRetry = (error: unknown) => detailOf(error, probeErrors.table.unusable)?.needsCredentials === false;
+  const open = () => openServer(endpoint, target, signal);
+  const opened = await retry(open, patienceMs, { signal, mayRetry, everyMs: 500 }).catch(() => null);
+  opened?.connection.close();
+  return opened !== null;
+}
