@@ -1,7 +1,7 @@
 import { readdirSync, truncateSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { World } from '../../../../../testbed/index.ts';
 import { conditionOf, recordFailure } from './condition.ts';
 import { noteDamage, notedStores } from './damage-notes.ts';
@@ -73,6 +73,24 @@ it("one server's backups don't hide the age of another's, unless it is retired o
   const id = storeBackup(world.folder, 3, { target: 'queue' });
   const servers = new Map(Object.entries({ main: 'shop', jobs: 'queue' }));
   expect((await conditionOf(store, signal, servers)).stalest).toMatchObject({ id, target: 'jobs' });
+});
+
+it('a slow store is not searched to its end for a server that has no backup', async () => {
+  const store = await openStore(world.folder, {});
+  for (let hours = 0; hours < 260; hours++) storeBackup(world.folder, hours / 24, { target: 'shop' });
+  const id = storeBackup(world.folder, 20, { target: 'queue' });
+  let nowMs = 0;
+  const clock = vi.spyOn(performance, 'now').mockImplementation(() => nowMs);
+  onTestFinished(() => clock.mockRestore());
+  const get: typeof store.get = (name, options) => {
+    nowMs += 20;
+    return store.get(name, options);
+  };
+  const servers = new Map(Object.entries({ main: 'shop', jobs: 'queue', cache: 'cache' }));
+  const check = () => conditionOf({ ...store, get }, signal, servers);
+  expect((await check()).stalest).toBeUndefined();
+  // The agent's next check goes on from there.
+  expect((await check()).stalest).toMatchObject({ id });
 });
 
 it('a newest backup that was cut short is damaged, although `verify latest` skips it', async () => {
