@@ -1,3 +1,4 @@
+import { stat } from 'node:fs/promises';
 import { isAbsolute } from 'node:path';
 import { bytes, parseBytes } from '../../common/bytes.ts';
 import { dayMs } from '../../common/duration.ts';
@@ -29,8 +30,8 @@ const works: Record<CommandKind, (task: Task, call: Call, earlier: Runs) => Prom
   async backup({ target, options, lane }, call, earlier) {
     const typed = ['backup', 'create', ...(target === null ? [] : [target]), ...flagsOf(options)];
     const folder = isAbsolute(lane) ? lane : null;
-    const wasUsed = folder !== null && earlier.some(({ details }) => Object(details).folder === folder);
-    if (wasUsed && (await hasNoBackups(options.store, call))) {
+    const last = folder && earlier.map(({ details }) => Object(details)).find((each) => each.folder === folder);
+    if (last && (await hasNoBackups(options.store, call)) && last.folderId !== (await idOf(lane))) {
       const summary = `all earlier backups are gone from ${folder}. Is its disk mounted? If so, make one by hand.`;
       return { ok: false, summary, cause: 'backup/failed', next: commandOf(typed) };
     }
@@ -44,7 +45,8 @@ const works: Record<CommandKind, (task: Task, call: Call, earlier: Runs) => Prom
     if (reply.kind !== 'done') return failure(reply, 'backup/failed', typed);
     const { id, keys, bytes: size } = reply.document;
     const summary = `${id} has ${plural(keys, 'key')} (${bytes(size)}).`;
-    return { ok: true, summary, details: { ...singleValuesOf(reply.document), folder } };
+    const folderId = folder && (await idOf(folder));
+    return { ok: true, summary, details: { ...singleValuesOf(reply.document), folder, folderId } };
   },
 
   verify: (task, call) =>
@@ -131,6 +133,13 @@ const missingStore = 'store/missing';
 const nothingYet: Result = { ok: true, summary: 'There is no backup yet.', details: { backups: [] } };
 /** Servers that were given up have old backups for a long time. */
 const currentMs = 31 * dayMs;
+
+/** It changes if the folder's disk isn't mounted, but not if its backups are moved elsewhere. */
+const idOf = (folder: string): Promise<string> =>
+  stat(folder, { bigint: true }).then(
+    ({ dev, ino }) => `${dev}:${ino}`,
+    () => 'missing',
+  );
 
 async function hasNoBackups(store: string | undefined, call: Call): Promise<boolean> {
   const listed = await call('backup list', { store });

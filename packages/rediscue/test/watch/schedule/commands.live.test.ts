@@ -108,6 +108,10 @@ it('makes no backup into a folder whose disk is not mounted, and goes on when it
   expect(readdirSync(store)).toEqual([]);
   renameSync(disk, store);
   expect(await outcomeAfter(30)).toBe('succeeded');
+  // Some people move each backup off the machine.
+  mkdirSync(disk);
+  for (const name of readdirSync(store)) renameSync(join(store, name), join(disk, name));
+  expect(await outcomeAfter(60)).toBe('succeeded');
   await schedule.stop();
 });
 
