@@ -80,7 +80,7 @@ export async function measureRotation(rotation: Rotation, context: DrillContext)
     const isWriting = await client.nextWrite(signal, reconnectMs);
     return {
       ...{ schema: 1, outcome: 'done', user, isOwnUser, isRotated, why: ending.why ?? harm },
-      isAppValid: await isAccepted(state.run, rotation, context),
+      isAppValid: await isAccepted(state.run, rotation, { ...context, signal }),
       durationMs: performance.now() - began,
       ...{
         writes: client.acknowledged,
