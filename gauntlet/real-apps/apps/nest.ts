@@ -30,6 +30,8 @@ import type { Job, Queue } from 'bullmq';
 import { Redis } from 'ioredis';
 
 process.loadEnvFile();
+// BullMQ leaves a refusal at its start unhandled, and the crash would race with the requests.
+process.on('unhandledRejection', (error) => console.error(error));
 const cache = new Redis(process.env.REDIS_URL, { maxRetriesPerRequest: 1 });
 
 @Processor('orders')
