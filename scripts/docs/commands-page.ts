@@ -9,6 +9,8 @@ type Row = [label: string, meaning: string];
 /** An option that means the same in this many commands is explained only once. */
 const minSharing = 10;
 
+const ofAllCommands = ['`--help`', '`--no-color`'];
+
 const optionRows = (command: Command): Row[] =>
   Object.entries(optionsOf(command)).map(([name, spec]) => [optionLabel(name, spec), optionText(spec)]);
 
@@ -35,6 +37,7 @@ export function commandsPage(commands: readonly Command[]): Generated {
       'usage or configuration, 3 could not run, 130 interrupted.',
     '## Shared options',
     table([...shared]),
+    `Every command takes ${ofAllCommands.join(' and ')}.`,
     ...commands.flatMap((command) => section(command, shared)),
   ];
   return { file: 'docs/reference/commands.md', text: `${blocks.join('\n\n')}\n` };
@@ -47,7 +50,10 @@ function section(command: Command, shared: ReadonlyMap<string, string>): string[
     ...command.arguments.map(({ name, what }): Row => [name, what]),
     ...options.filter((row) => !isShared(row)),
   ];
-  const names = options.filter(isShared).map(([label]) => `\`${/--\S+/.exec(label)?.[0]}\``);
+  const names = options
+    .filter(isShared)
+    .map(([label]) => `\`${/--\S+/.exec(label)?.[0]}\``)
+    .filter((name) => !ofAllCommands.includes(name));
   return [
     `## rediscue ${command.name}`,
     text(command.what),
@@ -55,7 +61,7 @@ function section(command: Command, shared: ReadonlyMap<string, string>): string[
     ...aliasesOf(command.name).map((alias) => `\`rediscue ${alias}\` does the same.`),
     ...command.details.map(text),
     ...(own.length > 0 ? [table(own)] : []),
-    `[Shared options](#shared-options): ${names.join(', ')}.`,
+    ...(names.length > 0 ? [`[Shared options](#shared-options): ${names.join(', ')}.`] : []),
     command.examples.map(({ command: line, what }) => `${text(what)}\n\n\`\`\`sh\n${line}\n\`\`\``).join('\n\n'),
   ];
 }
