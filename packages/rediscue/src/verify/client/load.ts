@@ -68,6 +68,13 @@ export async function sendLoad(
   }
 }
 
+/** How often `sendLoad` sends each command at least. The last write of each connection may lack its read. */
+export function leastSent(redis: UsedRedis, shards: readonly Shard[], load: Load): Record<string, number> {
+  const half = Math.floor((load.perSecond * load.forMs) / 2000);
+  if (redis.target.fact.readOnly) return { get: 2 * half };
+  return { set: half, get: half - (shards.length * connectionsPerServer) / 2 };
+}
+
 /** The latency that this share of the commands stayed within. */
 export const percentile = ({ waits }: LoadResult, share: number): number =>
   waits[Math.ceil(waits.length * share) - 1] ?? Number.NaN;

@@ -4,7 +4,7 @@ import { milliseconds } from '../../../common/text/layout.ts';
 import type { Proof } from '../../../redis/checks/check.ts';
 import { CheckFailed } from '../../../redis/checks/check.ts';
 import { defineCheck } from '../../check.ts';
-import { type Load, type LoadResult, percentile, sendLoad } from '../../client/load.ts';
+import { type Load, type LoadResult, leastSent, percentile, sendLoad } from '../../client/load.ts';
 import { shardsOf } from '../../client/own-keys.ts';
 import { readFromEach } from '../../client/session.ts';
 import { forEachRedis } from '../../for-each-redis.ts';
@@ -40,10 +40,8 @@ async function checkLoad(redis: UsedRedis, subject: Subject): Promise<Proof> {
   const shards = await shardsOf(redis);
   await readFromEach(redis, shards, subject);
   const isFast = (measured: LoadResult) => percentile(measured, 0.99) <= withinMs;
-  const half = Math.floor((load.perSecond * load.forMs) / 2000);
-  const expected: Record<string, number> = redis.target.fact.readOnly ? { get: 2 * half } : { set: half, get: half };
   let measured: LoadResult = { waits: new Float64Array(), lateMs: 0 };
-  const servers = await redis.counted(expected, async () => {
+  const servers = await redis.counted(leastSent(redis, shards, load), async () => {
     for (let attempt = 0; attempt < attempts; attempt += 1) {
       measured = await sendLoad(redis, shards, load, subject);
       if (isFast(measured) || measured.lateMs < withinMs) return;
