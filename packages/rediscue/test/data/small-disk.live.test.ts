@@ -32,6 +32,7 @@ describe.runIf(can('mounts'))('a server with little disk space', () => {
   it('keeps the space for its next snapshot', async () => {
     const { client, project, run, url } = await onDisk(5_000_000, { save: '3600 1' });
     expect(await run(project, 'backup', 'create', url)).toContain('backup/shared-disk');
+    await eventually('its transfer has ended', async () => (await client.info('rdb_bgsave_in_progress')) === '0');
     expect(String(await client.call('SAVE'))).toBe('OK');
   });
 
