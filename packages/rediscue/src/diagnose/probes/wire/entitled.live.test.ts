@@ -47,6 +47,8 @@ test('nothing else logs in: except for our own stack, and a run that checks the 
   );
   const senders = files.filter((file) => /[[(]'(AUTH|HELLO)',/.test(readFileSync(new URL(file, sources), 'utf8')));
   expect(senders.toSorted()).toEqual([
+    // Its HELLO has only the connection's name.
+    'diagnose/probes/open-directly.ts',
     'diagnose/probes/wire/auth.ts',
     'diagnose/probes/wire/login.ts',
     // It only repeats the login of its connection, at the same address.
