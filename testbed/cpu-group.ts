@@ -1,5 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, rmdirSync, writeFileSync } from 'node:fs';
+import { owner } from './abandoned.ts';
 import { eventually } from './eventually.ts';
 import type { World } from './world.ts';
 
@@ -12,7 +13,7 @@ const firstVersion = '/sys/fs/cgroup/cpu';
 /** A control group for one process. It is removed with the world. */
 function groupOf(world: World, pid: number): { path: string; isFirst: boolean } {
   count += 1;
-  const name = `rediscue-${process.pid}-${count}`;
+  const name = `rediscue-${owner()}-${count}`;
   const isFirst = existsSync(`${firstVersion}/cpu.cfs_quota_us`);
   const path = isFirst ? `${firstVersion}/${name}` : `/sys/fs/cgroup/${name}`;
   mkdirSync(path);
@@ -67,7 +68,7 @@ function prefer({ path, isFirst }: ReturnType<typeof groupOf>, times: number): v
 /** Whether such a group can be created here. */
 export function canLimitCpu(): boolean {
   const parent = existsSync(`${firstVersion}/cpu.cfs_quota_us`) ? firstVersion : '/sys/fs/cgroup';
-  const group = `${parent}/rediscue-try-${process.pid}`;
+  const group = `${parent}/rediscue-try-${owner()}`;
   try {
     mkdirSync(group);
     const can = existsSync(`${group}/cpu.cfs_quota_us`) || existsSync(`${group}/cpu.max`);

@@ -1,12 +1,12 @@
 import { existsSync, readdirSync, rmdirSync, statSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { isAbandoned } from './abandoned.ts';
+import { isAbandoned, owner } from './abandoned.ts';
 
 /** Name of the control group for the containers of an engine in this process. */
-export const engineGroup = (number: number): string => `rediscue-engine-${process.pid}-${number}`;
+export const engineGroup = (number: number): string => `rediscue-engine-${owner()}-${number}`;
 
 /** All of our groups, including those that limit one process. */
-const ofProcess = /^rediscue-(?:engine-|try-)?(\d+)(?:-\d+)?$/;
+const prefixes = ['rediscue-', 'rediscue-engine-', 'rediscue-try-'];
 
 /**
  * Control groups outlive their processes, and cannot be removed before these have exited. Also removes those of killed
@@ -20,7 +20,7 @@ export function removeGroups(name?: string): true {
   );
   const groups = parents.flatMap((parent) =>
     readdirSync(parent).flatMap((group) =>
-      group === name || isAbandoned(group, ofProcess) ? join(parent, group) : [],
+      group === name || prefixes.some((prefix) => isAbandoned(group, prefix)) ? join(parent, group) : [],
     ),
   );
   for (const group of groups) inTree(group, thaw);

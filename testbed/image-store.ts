@@ -3,7 +3,7 @@ import { existsSync, mkdirSync, mkdtempSync, readdirSync, renameSync, rmSync } f
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { isAbandoned } from './abandoned.ts';
+import { isAbandoned, owner } from './abandoned.ts';
 import { importing, officialImage, serverImage } from './container-image.ts';
 import { eventually } from './eventually.ts';
 
@@ -57,10 +57,9 @@ async function sharedStore(folder: string): Promise<string> {
 }
 
 async function ownStore(): Promise<string> {
-  const pattern = /^rediscue-images-(\d+)-/;
   for (const name of readdirSync(tmpdir()))
-    if (isAbandoned(name, pattern)) rmSync(join(tmpdir(), name), { recursive: true, force: true });
-  const folder = mkdtempSync(join(tmpdir(), `rediscue-images-${process.pid}-`));
+    if (isAbandoned(name, 'rediscue-images-')) rmSync(join(tmpdir(), name), { recursive: true, force: true });
+  const folder = mkdtempSync(join(tmpdir(), `rediscue-images-${owner()}-`));
   process.once('exit', () => rmSync(folder, { recursive: true, force: true }));
   return make(folder, 'store');
 }

@@ -1,4 +1,5 @@
-import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { closeSync, existsSync, mkdirSync, openSync, rmSync, writeFileSync } from 'node:fs';
+import { owner } from './abandoned.ts';
 import type { World } from './world.ts';
 
 let count = 0;
@@ -25,17 +26,13 @@ export function namespace(
 ): Namespace {
   count += 1;
   const id = `${process.pid.toString(36)}${count.toString(36)}`;
-  const name = `rediscue-${process.pid}-${count}`;
+  const name = `rediscue-${owner()}-${count}`;
   const octet = 1 + ((process.pid + count * 7) % 250);
   const third = (count * 13 + process.pid) % 250;
   const outside = `10.${200 + (octet % 50)}.${third}.1`;
   const inside = `10.${200 + (octet % 50)}.${third}.2`;
   const exec = ['ip', 'netns', 'exec', name];
-  world.run('ip', ['netns', 'add', name]);
-  world.defer(() => {
-    world.run('ip', ['netns', 'del', name], { cwd: '/' });
-    rmSync(`/etc/netns/${name}`, { recursive: true, force: true });
-  });
+  addNamespace(world, name);
   world.run('ip', ['link', 'add', `v${id}a`, 'type', 'veth', 'peer', 'name', `v${id}b`]);
   world.run('ip', ['link', 'set', `v${id}b`, 'netns', name]);
   world.run('ip', ['addr', 'add', `${outside}/24`, 'dev', `v${id}a`]);
@@ -52,6 +49,28 @@ export function namespace(
     );
   if (hosts !== undefined) writeFileSync(`/etc/netns/${name}/hosts`, hosts);
   return { name, inside, outside, exec, run };
+}
+
+/**
+ * Without its namespace, a link disappears, and its addresses follow the machine's default route. So the namespace is
+ * held open until the world ends, and the test is stopped if somebody removes the name.
+ */
+function addNamespace(world: World, name: string): void {
+  const path = `/run/netns/${name}`;
+  world.run('ip', ['netns', 'add', name]);
+  const held = openSync(path, 'r');
+  const check = (): boolean => {
+    if (existsSync(path)) return true;
+    world.fail(new Error(`The network namespace ${name} was removed while its test ran.`));
+    return false;
+  };
+  const timer = setInterval(check, 250).unref();
+  world.defer(() => {
+    clearInterval(timer);
+    closeSync(held);
+    rmSync(`/etc/netns/${name}`, { recursive: true, force: true });
+    if (check()) world.run('ip', ['netns', 'del', name], { cwd: '/' });
+  });
 }
 
 /** A small file system in memory, to simulate full disks. Needs root. */

@@ -1,6 +1,7 @@
 import { existsSync, mkdirSync, rmdirSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname } from 'node:path';
+import { owner } from './abandoned.ts';
 import { eventually } from './eventually.ts';
 import { World } from './world.ts';
 
@@ -11,7 +12,7 @@ const firstVersion = '/sys/fs/cgroup/blkio';
 const onDisk = process.env.REDISCUE_SCRATCH === undefined ? tmpdir() : dirname(process.env.REDISCUE_SCRATCH);
 
 /** A world whose disk can be slowed down. If this process is killed, the next run removes its folder. */
-export const worldOnDisk = (): World => new World(`rediscue-run-${process.pid}-`, onDisk);
+export const worldOnDisk = (): World => new World(`rediscue-run-${owner()}-`, onDisk);
 
 /** The disk that holds a folder, as control groups name it: `254:0`. */
 function diskOf(folder: string): string {
@@ -22,7 +23,7 @@ function diskOf(folder: string): string {
 /** Lets a process write so many bytes a second to the disk of its world. Returns what takes the limit away. */
 export function slowDisk(world: World, pid: number, bytesPerSecond: number): () => void {
   count += 1;
-  const name = `rediscue-${process.pid}-${1000 + count}`;
+  const name = `rediscue-${owner()}-${1000 + count}`;
   const isFirst = existsSync(firstVersion);
   const path = isFirst ? `${firstVersion}/${name}` : `/sys/fs/cgroup/${name}`;
   mkdirSync(path);

@@ -23,6 +23,7 @@ export class World implements AsyncDisposable {
   readonly secrets: string[] = [];
   readonly #children = new Set<ChildProcess>();
   readonly #undo: (() => unknown)[] = [];
+  #failure: Error | undefined;
 
   constructor(label = 'rediscue-test-', parent = tmpdir()) {
     this.folder = mkdtempSync(join(parent, label));
@@ -54,6 +55,7 @@ export class World implements AsyncDisposable {
       onOutput,
     }: { cwd?: string; env?: NodeJS.ProcessEnv; onOutput?: (text: string) => void } = {},
   ): ChildProcess {
+    if (this.#failure) throw this.#failure;
     const child = spawn(command, args, { cwd, env: env ?? process.env, stdio: ['ignore', 'pipe', 'pipe'] });
     this.#children.add(child);
     child.once('exit', () => this.#children.delete(child));
@@ -76,6 +78,12 @@ export class World implements AsyncDisposable {
           `${done.error?.message ?? ''}${done.stderr}${done.stdout}`,
       );
     return done.stdout;
+  }
+
+  /** Stops the test: its processes are killed, and `spawn` and `end` throw this. */
+  fail(reason: Error): void {
+    this.#failure ??= reason;
+    this.killAll();
   }
 
   killAll(): void {
@@ -116,6 +124,7 @@ export class World implements AsyncDisposable {
       }
     }
     rmSync(this.folder, { recursive: true, force: true, maxRetries: 3 });
+    if (this.#failure) throw this.#failure;
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

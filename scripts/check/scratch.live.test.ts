@@ -2,7 +2,8 @@ import { spawn } from 'node:child_process';
 import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { can, World } from '../../testbed/index.ts';
+import { owner } from '../../testbed/abandoned.ts';
+import { can, namespace, World } from '../../testbed/index.ts';
 import { Scratch } from './scratch.ts';
 
 it('leaves nothing of a run, whatever its programs have left', async () => {
@@ -31,12 +32,24 @@ it('leaves nothing of a run, whatever its programs have left', async () => {
 it('removes the folders and network namespaces of processes that were killed', async () => {
   await using world = new World();
   // No process has such a high ID.
-  const left = join(world.folder, 'rediscue-run-99999999-abc');
+  const left = join(world.folder, `rediscue-run-${owner(99_999_999)}-abc`);
   mkdirSync(left);
   if (can('mounts')) world.run('mount', ['-t', 'tmpfs', 'tmpfs', left]);
-  const name = 'rediscue-99999999-1';
+  const name = `rediscue-${owner(99_999_999)}-1`;
   if (can('namespaces')) world.run('ip', ['netns', 'add', name]);
   await new Scratch(world.folder).remove();
   expect(readdirSync(world.folder)).toEqual([]);
   if (can('namespaces')) expect(world.run('ip', ['netns', 'list'])).not.toContain(name);
+});
+
+it.runIf(can('namespaces'))("keeps what a run has whose processes it can't see", async () => {
+  await using world = new World();
+  const { name } = namespace(world);
+  const folder = `rediscue-run-${owner()}-abc`;
+  mkdirSync(join(world.folder, folder));
+  const sweep = 'const { Scratch } = await import(process.argv[1]); await new Scratch(process.argv[2]).remove();';
+  const node = [process.execPath, '--input-type=module', '-e', sweep, join(import.meta.dirname, 'scratch.ts')];
+  world.run('unshare', ['--pid', '--fork', '--mount-proc', ...node, world.folder]);
+  expect(readdirSync(world.folder)).toEqual([folder]);
+  expect(world.run('ip', ['netns', 'list'])).toContain(name);
 });

@@ -3,7 +3,7 @@ import { chmodSync, existsSync, mkdtempSync, readdirSync, readFileSync, readlink
 import { freemem, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { isAbandoned, removeAbandonedNamespaces } from '../../testbed/abandoned.ts';
+import { isAbandoned, owner, removeAbandonedNamespaces } from '../../testbed/abandoned.ts';
 import { removeGroups } from '../../testbed/engine-groups.ts';
 
 /** Enough for the processes of a run, and for its files. */
@@ -17,9 +17,8 @@ export class Scratch {
   readonly folder: string;
 
   constructor(parent = tmpdir()) {
-    for (const name of readdirSync(parent))
-      if (isAbandoned(name, /^rediscue-run-(\d+)-/)) removeFolder(join(parent, name));
-    this.folder = mkdtempSync(join(parent, `rediscue-run-${process.pid}-`));
+    for (const name of readdirSync(parent)) if (isAbandoned(name, 'rediscue-run-')) removeFolder(join(parent, name));
+    this.folder = mkdtempSync(join(parent, `rediscue-run-${owner()}-`));
     keepInMemory(this.folder);
     // Like /tmp itself, because programs also run as other users.
     chmodSync(this.folder, 0o1777);
