@@ -60,15 +60,4 @@ const noClientMetrics = {
   },
 };
 
-/** The MCP server needs Ajv only for forms that it asks the user to fill in. We have none; zod checks our tools. */
-const noMcpForms = {
-  name: 'MCP without Ajv',
-  setup(bundle) {
-    bundle.onResolve({ filter: /^@modelcontextprotocol\/server\/_shims$/ }, ({ path }) => ({ path, namespace: 'mcp' }));
-    bundle.onLoad({ filter: /.*/, namespace: 'mcp' }, () => ({
-      contents: 'export class DefaultJsonSchemaValidator {}\nexport const { process } = globalThis;',
-    }));
-  },
-};
-
-export const plugins = [noClientMetrics, noMcpForms, lazyBuiltins, examplesAsData, englishOnly, credentialsOnce];
+export const plugins = [noClientMetrics, lazyBuiltins, examplesAsData, englishOnly, credentialsOnce];

@@ -9,13 +9,13 @@ const read = (path: string): string => readFileSync(join(root, path), 'utf8');
 const linksIn = (text: string): string[] =>
   [...text.matchAll(/\]\(([^)]+)\)|src="([^"]+)"/g)].map((at) => at[1] ?? at[2] ?? '');
 
-test('the packed release has at most 4 MB, with its README and the list of what it bundles', () => {
+test('the packed release has at most 6 MB, with its README and the list of what it bundles', () => {
   // Other tests run from the build at the same time: packing it must not build it again.
   const args = ['pack', '--dry-run', '--ignore-scripts', '--json', '--loglevel=error'];
   const [{ size, files }]: [{ size: number; files: { path: string }[] }] = JSON.parse(
     execFileSync('npm', args, { cwd: join(root, 'packages/rediscue'), encoding: 'utf8' }),
   );
-  expect(size).toBeLessThanOrEqual(4_000_000);
+  expect(size).toBeLessThanOrEqual(6_000_000);
   expect(files.map(({ path }) => path)).toEqual(expect.arrayContaining(['README.md', 'dist/sbom.cdx.json']));
 });
 
@@ -53,8 +53,8 @@ test('the SBOM has the bundled packages in their locked versions, and none that 
     ([path, each]) => `${path.split('node_modules/').at(-1)} ${each.version}`,
   );
   const bundled = components.map((each) => `${each.name} ${each.version}`);
-  // The MCP server has this built in, in a version of its own.
-  const builtIn = ['content-type'];
+  // The MCP server has these built in, in versions of its own.
+  const builtIn = ['ajv', 'content-type'];
   expect(names).toEqual(expect.arrayContaining(builtIn));
   const installed = bundled.filter((each) => !builtIn.some((name) => each.startsWith(`${name} `)));
   expect(installed.filter((each) => !locked.includes(each))).toEqual([]);
