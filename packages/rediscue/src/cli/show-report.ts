@@ -48,9 +48,11 @@ export async function fixAndShow(
   world: World,
   manual: RenderOptions['manual'],
 ): Promise<Outcome> {
-  const { report, text } = await (await import('./fix/index.ts')).fix(fixable, options, world);
+  const { report, text, tried } = await (await import('./fix/index.ts')).fix(fixable, options, world);
   const shown = await showReport(report, options, world, manual, []);
-  const outcome = isAppUnknown(report) ? { ...shown, status: 3 } : shown;
+  const isUnloaded = options['fail-on'] !== 'never' && tried.some(({ toLoad }) => toLoad.length > 0);
+  const status = isUnloaded ? 1 : shown.status;
+  const outcome = { ...shown, status: isAppUnknown(report) ? 3 : status };
   if (!options.json && options.format === undefined) return { ...outcome, stdout: `${text}\n${outcome.stdout}` };
   return { ...outcome, stderr: `${outcome.stderr ?? ''}${text}` };
 }

@@ -94,8 +94,13 @@ async function checkWithRivals(target: Target, declared: DeclaredTarget | null, 
     const subject = endpointsOf(target)[0]?.subject ?? fact.name;
     context.record('rivals', subject, fact.name, { overridden }, context.clock.tick());
   }
-  if ((await checkTarget(target, declared, run)) !== 'unusable') return;
-  await Promise.all(rivals.map((rival) => checkTarget(rival.target, rivalOf(declared, rival.target), run)));
+  const result = await checkTarget(target, declared, run);
+  if (result === 'usable') return;
+  // What a container's file says now can be checked, even if what the container has can't.
+  const checked = rivals.filter(
+    ({ by }) => result === 'unusable' || (by?.kind === 'running' && by.what === 'container'),
+  );
+  await Promise.all(checked.map((rival) => checkTarget(rival.target, rivalOf(declared, rival.target), run)));
 }
 
 /** The env file of the chosen environment beats the others on purpose: `.env.staging` beats `.env`. */

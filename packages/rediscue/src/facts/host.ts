@@ -329,10 +329,12 @@ export const ElsewhereFact = z.object({
       login: z.enum(['accepted', 'rejected', 'open', 'not-tried']),
       /** The redis.conf of the project that names this port; null where none does. */
       configInProject: z.string().nullable(),
-      /** Null where it was not asked. */
+      /** As that file says; null if it doesn't. */
       role: z.enum(['primary', 'replica']).nullable(),
     }),
   ),
+  /** A redis.conf of the project names the refused port too. */
+  hasOwnConfig: z.literal(true).optional(),
   /**
    * Ports of further servers of this machine that were not asked, or did not answer in time: nothing is known of them.
    */

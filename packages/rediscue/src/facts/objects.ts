@@ -131,6 +131,8 @@ const DeclaredObject = z.discriminatedUnion('kind', [
     /** The variables that the other clients read. `beside` is the place of one of those clients. */
     others: z.array(z.string()),
     beside: FilePlace,
+    /** They hold the address in another form than this client takes, such as a URL for its host. */
+    hasOtherForm: z.literal(true).optional(),
     /** The address of the other clients, if files show it. */
     elsewhere: z.string().nullable(),
     /** To a platform or an image where no Redis runs beside the application. */

@@ -156,10 +156,22 @@ test('--fix says that it runs the app again, and proves the change by a good rep
   expect([status, now()]).toEqual([0, `port = ${port}\n`]);
 });
 
-test('--fix undoes a change after which the app still fails', async () => {
-  const { folder, before, now } = await withOldPort(use.replace("incr('hits')", "keys('*')"));
+test('--fix keeps a change with which the app gets further, and names the next fault', async () => {
+  const { folder, port, now } = await withOldPort(use.replace("incr('hits')", "keys('*')"));
   const { status, stdout } = await rediscue(world, ['diagnose', '--fix', '--yes', ...budget, ...app], { folder });
-  expect(stdout.replace(/\s+/g, ' ')).toMatch(/It did not help, so cache\.port was restored\. With the change: .*KEYS/);
+  expect(stdout.replace(/\s+/g, ' ')).toMatch(/Changed cache\.port\. The next problem: [^✖]*KEYS/);
+  expect([status, now()]).toEqual([1, `port = ${port}\n`]);
+});
+
+test('--fix undoes a change after which the app gets no further', async () => {
+  const { folder, before, now } = await withOldPort(use);
+  // The app opens that file, but takes the same port from one outside the project.
+  writeFileSync(join(world.folder, 'first'), before);
+  const code = `${head}setting('cache.port');\nconst redis = new Redis(Number(setting('../first')), '127.0.0.1', once);`;
+  writeFileSync(join(folder, 'app.cjs'), `${code}\n${use}`);
+  const { status, stdout } = await rediscue(world, ['diagnose', '--fix', '--yes', ...budget, ...app], { folder });
+  expect(stdout).toContain('It did not help, so cache.port was restored.');
+  expect(stdout).not.toContain('diagnose --fix');
   expect([status, now()]).toEqual([1, before]);
 });
 

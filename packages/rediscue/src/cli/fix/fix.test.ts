@@ -25,8 +25,9 @@ const world = (answer: boolean | null): World =>
   }) as unknown as World;
 /** `--fix`, with the outcome of its correction. */
 async function fix(before: Report, project: string, options: FixOptions, person: World, again: () => Promise<Report>) {
-  const { correction, ...fixed } = await fixWithPerson({ report: before, project, again }, options, person);
-  if (correction?.outcome !== 'tried') return { ...fixed, outcome: correction?.outcome, kept: [] };
+  const fixed = await fixWithPerson({ report: before, project, again }, options, person);
+  const [correction] = fixed.tried;
+  if (correction === undefined) return { ...fixed, outcome: fixed.unmade?.outcome, kept: [] };
   return { ...fixed, outcome: correction.kept === null ? 'taken-back' : 'helped', kept: correction.kept ?? [] };
 }
 /** Without the journal. */
@@ -134,6 +135,32 @@ describe('changing files', () => {
       outcome: 'taken-back',
     });
     expect(text()).toBe(compose);
+  });
+
+  test('makes an edit once that two findings ask for', async () => {
+    put();
+    const edit = { file: 'compose.yml', line: 4, insertBelow: 'REDIS_PORT: 6379' };
+    await fix(report(root([edit]), root([edit], 'config/wrong-port')), folder, options, world(null), async () =>
+      report(),
+    );
+    expect(text().match(/REDIS_PORT/g)).toHaveLength(1);
+  });
+
+  test('asks for each further change, and keeps the first after a no', async () => {
+    put();
+    const answers = [true, false];
+    const person = { ...world(null), ask: async () => answers.shift() ?? null };
+    const next = report(root([{ ...hostEdit, find: 'redis', replace: 'cache' }], 'network/name-not-found'));
+    const fixed = await fix(report(root([hostEdit])), folder, { ...options, yes: false }, person, async () => next);
+    expect([answers, text(), fixed.report]).toEqual([[], compose.replace('localhost', 'redis'), next]);
+    expect(fixed.text).toMatch(/The next problem: x\.[\s\S]*Nothing else was changed/);
+    expect(fixed.text).not.toContain('helped');
+  });
+
+  test('stops if the next fix would take the last one back', async () => {
+    put();
+    const back = report(root([{ ...hostEdit, find: 'redis', replace: 'localhost' }], 'network/name-not-found'));
+    expect((await fix(report(root([hostEdit])), folder, options, world(null), async () => back)).tried).toHaveLength(1);
   });
 
   test('asks, and changes nothing without consent', async () => {

@@ -1,30 +1,31 @@
 import { clean } from '../../common/text/layout.ts';
 import { observedIn } from '../../diagnose/report/text-watched.ts';
-import { type Correction, type Fixed, type FixRequest, fixFiles, type PortChange } from '../../run/fix/fix-files.ts';
-import type { FileQuestion } from '../../run/fix/question.ts';
-import { notChecked } from '../../run/fix/try-out.ts';
+import { type Fixed, type FixRequest, fixFiles, type TriedChange } from '../../run/fix/fix-files.ts';
+import { type FileQuestion, filesOf } from '../../run/fix/question.ts';
 import type { World } from '../command.ts';
 import { sentences } from '../sentences.ts';
 import type { FixOptions } from './options.ts';
 
 export type Fixable = Pick<FixRequest, 'report' | 'project' | 'again'>;
 
-/** `--fix` with a person. `text` has the diff, the copies of old files, and whether it helped. */
+/** `--fix` with a person. `text` has the diffs, the copies of old files, and what each change has done. */
 export async function fix(fixable: Fixable, options: FixOptions, world: World): Promise<Fixed & { text: string }> {
   const { yes, 'dry-run': dryRun } = options;
   const ask: FixRequest['ask'] = (question, more) => world.ask(questionText(question), more);
   const fixed = await fixFiles({ ...fixable, yes, dryRun, ask }, world);
-  const { port, correction } = fixed;
-  // `undo` looks for runs of the folder that it is started in.
-  const undo = (id: string | null) =>
-    id === null || fixable.project !== world.folder ? '' : `To undo this: rediscue undo ${id}\n`;
-  const first = port === null ? '' : portText(port, undo(port.id), world);
-  if (correction === null) return { ...fixed, text: first };
+  const { tried, unmade, left } = fixed;
   // The question has shown it already.
-  const diff = !yes && !dryRun && world.stdout.isTerminal ? '' : correction.diff;
-  const result = correctionText(correction, observedIn(fixable.report) !== undefined, undo);
-  const left = correction.plan.left.map(({ code, why }) => `No automatic fix for ${code}: ${why}.\n`).join('');
-  return { ...fixed, text: first + sentences(`${diff}${result}${left}`, world.stdout) };
+  const shown = (diff = '') => (!yes && !dryRun && world.stdout.isTerminal ? '' : diff);
+  // `undo` looks for runs of the folder that it is started in.
+  const runs = fixable.project === world.folder ? tried.flatMap(({ kept, id }) => (kept && id) ?? []) : [];
+  const text = [
+    ...tried.map((each) => shown(each.question.diff) + lines(each.kept ? keptLines(each) : undoneLines(each))),
+    shown(unmade?.diff),
+    lines(unchangedLines(fixed)),
+    lines(runs.toReversed().map((id, index) => `${index === 0 ? 'To undo this' : 'And then'}: rediscue undo ${id}`)),
+    lines(left.map(({ code, why }) => `No automatic fix for ${code}: ${why}.`)),
+  ];
+  return { ...fixed, text: sentences(text.join(''), world.stdout) };
 }
 
 /** The report is printed later, so the question says why the files should change. */
@@ -33,34 +34,41 @@ const questionText = ({ reasons, diff, asks }: FileQuestion & { diff?: string })
 
 const lines = (all: readonly string[]): string => all.map((line) => `${line}\n`).join('');
 
-function portText({ port, files, after, kept, against, remaining }: PortChange, undo: string, world: World): string {
-  if (kept === null) {
-    const why = against.map(({ summary }) => clean(summary)).join(' ');
-    const state = remaining.length === 0 ? [`${files} was restored.`] : remaining;
-    return lines([`Port ${port} doesn't work either. ${why}`, ...state]);
-  }
-  const proof = after.app === 'works' && observedIn(after) ? 'your app got a good reply' : 'Redis works';
-  const saved = `The old file is saved as ${kept.join(', ')}.`;
-  return sentences(`The port is now ${port}, and ${proof} there.\n${saved}\n${undo}`, world.stdout);
+function unchangedLines({ tried, unmade }: Fixed): string[] {
+  if (unmade === null) return tried.length === 0 ? ['No file was changed.'] : [];
+  if (unmade.outcome === 'planned') return ['`--fix` would make this change. Nothing was changed.'];
+  return [tried.some(({ kept }) => kept !== null) ? 'Nothing else was changed.' : 'Nothing was changed.'];
 }
 
-const unchanged = {
-  'nothing-to-change': 'No file was changed.\n',
-  planned: '`--fix` would make this change. Nothing was changed.\n',
-  declined: 'Nothing was changed.\n',
-} as const;
+function undoneLines({ question, against, remaining }: TriedChange): string[] {
+  const reasons = against.map(({ summary }) => clean(summary));
+  const restored = `${filesOf(question)} ${question.changes.length === 1 ? 'was' : 'were'} restored.`;
+  const isRestored = remaining.length === 0;
+  if (question.port !== undefined)
+    return [
+      `Port ${question.port} doesn't work either. ${reasons.join(' ')}`,
+      ...(isRestored ? [restored] : remaining),
+    ];
+  return [`It did not help${isRestored ? `, so ${restored}` : '.'}`, `With the change: ${reasons[0]}`, ...remaining];
+}
 
-function correctionText(correction: Correction, isWatched: boolean, undo: (id: string | null) => string): string {
-  if (correction.outcome !== 'tried') return unchanged[correction.outcome];
-  const { plan, files, after, kept, against, remaining, id } = correction;
-  if (kept === null) {
-    const still = isWatched && against[0] ? `With the change: ${clean(against[0].summary)}\n` : '';
-    const restored = `, so ${files} ${plan.changes.length === 1 ? 'was' : 'were'} restored`;
-    return `It did not help${remaining.length === 0 ? restored : ''}.\n${still}${lines(remaining)}`;
-  }
-  const proof =
-    notChecked(after) ??
-    (isWatched ? 'Your app now gets good replies from Redis.' : 'A second check shows that it helped.');
-  const saved = `The old ${kept.length === 1 ? 'file is' : 'files are'} saved as ${kept.join(', ')}.`;
-  return `Changed ${files}. ${proof}\n${saved}\n${undo(id)}`;
+function keptLines(tried: TriedChange): string[] {
+  const { kept, toLoad } = tried;
+  return [
+    resultText(tried),
+    ...toLoad.map((command) => `    ${command}`),
+    `The old ${kept?.length === 1 ? 'file is' : 'files are'} saved as ${kept?.join(', ')}.`,
+  ];
+}
+
+function resultText({ question, after, toLoad, next: [next], notChecked }: TriedChange): string {
+  const changed = question.port === undefined ? `Changed ${filesOf(question)}` : `The port is now ${question.port}`;
+  if (toLoad.length > 0) return `${changed}. The change isn't in use until you load it:`;
+  if (next !== undefined) return `${changed}. The next problem: ${clean(next.summary)}`;
+  if (notChecked !== null) return `${changed}. ${notChecked}`;
+  const isWatched = observedIn(after) !== undefined;
+  if (question.port !== undefined)
+    return `${changed}, and ${isWatched ? 'your app got a good reply' : 'Redis works'} there.`;
+  if (isWatched) return `${changed}. Your app now gets good replies from Redis.`;
+  return `${changed}. A second check${after.look === 'files' ? ' of the files' : ''} shows that it helped.`;
 }

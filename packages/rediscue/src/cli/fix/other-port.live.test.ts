@@ -57,7 +57,7 @@ async function askForPort(
   again: () => Promise<Report>,
 ) {
   const fixed = await fix({ report: first, project, again }, given, user);
-  return fixed.port && fixed;
+  return fixed.tried.length > 0 ? fixed : null;
 }
 
 /** Answers, and keeps what was asked. */

@@ -109,6 +109,6 @@ async function askAndDo(
   const answer = isAgreed || ((await options.ask?.({ kind: 'fix', plan })) ?? null);
   if (answer === null) throw runErrors.noConsent({ runbook: fileFix.name });
   if (!answer) return declined(planDocument({ runbook: fileFix, plan }, 'declined', saved ?? null));
-  const { record, kept } = await tryOut(question, context.folder, report, context, again, saved);
-  return settled(record, kept === null ? 1 : 0);
+  const { record, kept, next } = await tryOut(question, context.folder, report, context, again, saved);
+  return settled(record, kept === null || next.length > 0 ? 1 : 0);
 }

@@ -7,9 +7,9 @@ import { edited } from '../../diagnose/fixes/edit.ts';
 import type { FilePlace } from '../../facts/index.ts';
 
 /** A compose service that an edit changes. */
-interface ChangedService {
+export interface ChangedService {
   program: Program;
-  /** The lines of its variables, ports and commands that get another value. */
+  /** The lines of its variables, ports and commands that get another value. None if it only gets a new one. */
   places: FilePlace[];
   usesRedis(): boolean;
 }
@@ -60,7 +60,8 @@ export async function composeModelOf(files: Files): Promise<ComposeModel> {
       const places = [...settingsOf(each)].flatMap(([name, { value, place }]) =>
         JSON.stringify(value) === JSON.stringify(now.get(name)?.value) ? [] : [place],
       );
-      return places.length === 0 ? [] : [{ program: each, places, usesRedis: () => usesRedis(subjectOf(each)) }];
+      const isSame = places.length === 0 && now.size === settingsOf(each).size;
+      return isSame ? [] : [{ program: each, places, usesRedis: () => usesRedis(subjectOf(each)) }];
     });
     changes.set(edit, changed);
     return changed;

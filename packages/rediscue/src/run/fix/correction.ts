@@ -2,33 +2,51 @@ import { clean } from '../../common/text/layout.ts';
 import type { Report } from '../../diagnose/report/contract.ts';
 import { isUnexplained } from '../../diagnose/report/status.ts';
 import { isSerious } from '../../diagnose/report/verdict-line.ts';
-import type { FixPlan } from './plan.ts';
-import { andRunAgain, type FileQuestion, filesOf, problemsIn, stillFailing } from './question.ts';
+import { exactFix, type FixPlan } from './plan.ts';
+import { getsFurther, wrongServers } from './progress.ts';
+import { andRunAgain, type FileQuestion, filesOf, problemsIn, stillFailing, type Verdict } from './question.ts';
+import { loadingCommands } from './unloaded.ts';
 
 // A target that can't be checked has no known problem left.
 const rank = { healthy: 0, unknown: 0, degraded: 1, down: 2 } as const;
 
 /** All exact fixes of a report at once, as one question. */
-export function correction(report: Report, { changes, codes }: FixPlan): FileQuestion {
-  const causes = report.rootCauses.filter(({ code }) => codes.includes(code));
+export function correction(report: Report, plan: FixPlan): FileQuestion {
+  const { changes, causes } = plan;
   return {
     asks: `Make this change in ${filesOf({ changes })}${andRunAgain(report)}`,
     reasons: [...new Set(causes.map(({ summary }) => clean(summary)))],
     changes,
     causes: problemsIn(causes),
-    against: (after) => {
-      const failing = stillFailing(after);
-      if (failing.length > 0) return failing;
-      const found = after.rootCauses.filter(
-        ({ code, key, where }) =>
-          (codes.includes(code) && where.some(({ file }) => changes.some((change) => change.file === file))) ||
-          // Nothing is found in a file that can't be read any more.
-          (code === 'config/unparsable-file' && !report.rootCauses.some((before) => before.key === key)),
-      );
-      const isWorse = rank[after.status] > rank[report.status] || (isUnexplained(after) && !isUnexplained(report));
-      if (found.length > 0 || !isWorse) return problemsIn(found);
-      const others = problemsIn(after.rootCauses.filter(isSerious));
-      return others.length > 0 ? others : [{ key: '', summary: 'Redis works worse with it.' }];
-    },
+    judge: (after) => judge(report, plan, after),
   };
+}
+
+function judge(before: Report, plan: FixPlan, after: Report): Verdict {
+  const { changes, causes } = plan;
+  const untouched = new Set(before.rootCauses.filter((root) => !causes.includes(root)).map(({ key }) => key));
+  const roots = after.rootCauses.filter(({ key }) => !untouched.has(key));
+  // Nothing is found in a file that can't be read any more.
+  const unreadable = roots.filter(({ code }) => code === 'config/unparsable-file');
+  const harm = [...problemsIn(unreadable), ...wrongServers(before, after)];
+  if (harm.length > 0) return { against: harm };
+
+  const same = roots.filter(
+    ({ code, where }) =>
+      causes.some((cause) => cause.code === code) &&
+      where.some(({ file }) => changes.some((change) => change.file === file)),
+  );
+  // A fix that has commands after its edit can't help before they have run.
+  const unfinished = causes.filter(({ code }) => after.look === 'live' && same.some((root) => root.code === code));
+  const ofApps = loadingCommands(plan, after);
+  const toLoad = ofApps.length > 0 ? ofApps : unfinished.flatMap((cause) => exactFix(cause)?.commands ?? []);
+  if (toLoad.length > 0) return { against: [], toLoad: [...new Set(toLoad)] };
+
+  if (getsFurther(before, after)) return { against: [] };
+  const failing = stillFailing(after);
+  if (failing.length > 0) return { against: failing };
+  const isWorse = rank[after.status] > rank[before.status] || (isUnexplained(after) && !isUnexplained(before));
+  if (same.length > 0 || !isWorse) return { against: problemsIn(same) };
+  const others = problemsIn(after.rootCauses.filter(isSerious));
+  return { against: others.length > 0 ? others : [{ key: '', summary: 'Redis works worse with it.' }] };
 }

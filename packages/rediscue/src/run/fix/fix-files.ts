@@ -1,11 +1,11 @@
 import { hasConsent, type Questions } from '../../common/consent.ts';
 import type { Context } from '../../common/context.ts';
-import { errors } from '../../common/errors.ts';
+import { errors, isRediscueError, RediscueError } from '../../common/errors.ts';
 import { unifiedDiff } from '../../common/text/diff.ts';
 import type { Report } from '../../diagnose/report/contract.ts';
 import { correction } from './correction.ts';
 import { otherPort } from './other-port.ts';
-import { type FixPlan, planIn } from './plan.ts';
+import { type FileChange, type FixPlan, planIn, withoutEdits } from './plan.ts';
 import { type FileQuestion, filesOf } from './question.ts';
 import { type TriedOut, tryOut } from './try-out.ts';
 
@@ -22,68 +22,97 @@ export interface FixRequest extends Questions<FileQuestion & { diff?: string }> 
 }
 
 /** A change that was made and checked. `kept` is null if it didn't help, and was undone. */
-interface TriedChange extends TriedOut {
-  /** The names of the files, for a sentence. */
-  files: string;
+export interface TriedChange extends TriedOut {
+  question: FileQuestion & { diff?: string; port?: number };
 }
-
-export type PortChange = TriedChange & { port: number };
-
-export type Correction = { plan: FixPlan; diff: string } & (
-  | { outcome: 'nothing-to-change' | 'planned' | 'declined' }
-  | ({ outcome: 'tried' } & TriedChange)
-);
 
 export interface Fixed {
   /** The report that holds now. */
   report: Report;
-  /** Null if no other port was tried. */
-  port: PortChange | null;
-  /** Null if nothing was left to correct after another port was tried. */
-  correction: Correction | null;
+  /** In their order. */
+  tried: TriedChange[];
+  /** A change that was only shown. */
+  unmade: { outcome: 'planned' | 'declined'; diff: string } | null;
+  left: FixPlan['left'];
 }
+
+/** More than the stages at which a client can be stopped. */
+const maxChanges = 10;
 
 /**
  * `--fix`: changes files as the report's fixes say, after a person confirms, and diagnoses again. A change that doesn't
- * help is undone. Throws `fix/no-consent` if there is nobody to ask, and `fix/not-changed`.
+ * help is undone. After one that does, it goes on with the next fault. Throws `fix/no-consent` if there is nobody to
+ * ask, and `fix/not-changed`.
  */
 export async function fixFiles(request: FixRequest, context: Context): Promise<Fixed> {
-  const port = request.dryRun ? null : await changePort(request, context);
-  const report = port?.kept ? port.after : request.report;
-  const hasEdits = report.rootCauses.some(({ remedies }) => remedies.some(({ edits = [] }) => edits.length > 0));
-  if (port !== null && !hasEdits) return { report, port, correction: null };
-  // After Ctrl-C at the second question, the person has to know what the first one changed.
-  const changed = port?.kept
-    ? `Only the port was changed. The old file is saved as ${port.kept.join(', ')}.`
-    : undefined;
-  const ask: FixRequest['ask'] = async (question) => (await request.ask?.(question, { changed })) ?? null;
-  const corrected = await correct({ ...request, report, ask }, context);
-  const hasHelped = corrected.outcome === 'tried' && corrected.kept !== null;
-  return { report: hasHelped ? corrected.after : report, port, correction: corrected };
+  const fixed: Fixed = { report: request.report, tried: [], unmade: null, left: [] };
+  // After Ctrl-C or an error, the person has to know what has been changed so far.
+  const ask: FixRequest['ask'] = async (question) =>
+    (await request.ask?.(question, { changed: changedSoFar(fixed) })) ?? null;
+  try {
+    await fixInTurn(fixed, { ...request, ask }, context);
+    return fixed;
+  } catch (error) {
+    const changed = changedSoFar(fixed);
+    if (changed === undefined || !isRediscueError(error) || error.message.includes(changed)) throw error;
+    throw new RediscueError(error.code, error.exit, error.message, `${error.hint ?? ''}\n${changed}`.trim(), {
+      cause: error,
+    });
+  }
 }
 
-async function changePort(request: FixRequest, context: Context): Promise<PortChange | null> {
-  const { report, project, again } = request;
-  const question = await otherPort(report, project, context.environment);
-  if (question === null || !(await request.ask?.(question))) return null;
-  return {
-    ...(await tryOut(question, project, report, context, again)),
-    files: filesOf(question),
-    port: question.port,
+async function fixInTurn(fixed: Fixed, request: FixRequest, context: Context): Promise<void> {
+  const { project, again, dryRun } = request;
+  const askedPorts = new Set<number>();
+  const agreedPort = async (): Promise<TriedChange['question'] | null> => {
+    const question = dryRun ? null : await otherPort(fixed.report, project, context.environment);
+    if (question === null || askedPorts.has(question.port)) return null;
+    askedPorts.add(question.port);
+    return (await request.ask?.(question)) ? question : null;
   };
+  while (fixed.tried.length < maxChanges) {
+    const question = (await agreedPort()) ?? (await agreedCorrection(fixed, request, context));
+    if (question === null) return;
+    const tried = await tryOut(question, project, fixed.report, context, again);
+    fixed.tried.push({ ...tried, question });
+    if (tried.kept !== null) fixed.report = tried.after;
+    // The report doesn't offer again what has just failed, or what only waits to be loaded.
+    if (tried.kept === null || tried.toLoad.length > 0) {
+      fixed.report = withoutEdits(fixed.report, question.causes);
+      if (question.port === undefined) return;
+    }
+  }
 }
 
-async function correct(request: FixRequest, context: Context): Promise<Correction> {
-  const { report, project, again, dryRun } = request;
-  const plan = await planIn(report, project, context.environment);
-  const diff = plan.changes.map(unifiedDiff).join('');
-  if (plan.changes.length === 0 && plan.unwritable !== undefined && !dryRun)
+/** Null if there is none. `fixed` then says why. */
+async function agreedCorrection(
+  fixed: Fixed,
+  request: FixRequest,
+  { environment }: Context,
+): Promise<TriedChange['question'] | null> {
+  const plan = await planIn(fixed.report, request.project, environment);
+  const isFirst = fixed.tried.length === 0;
+  const isEmpty = plan.changes.length === 0;
+  if (isEmpty && plan.unwritable !== undefined && isFirst && !request.dryRun)
     throw errors.notFixed({ ...plan.unwritable, left: [] });
-  if (plan.changes.length === 0) return { plan, diff, outcome: 'nothing-to-change' };
-  if (dryRun) return { plan, diff, outcome: 'planned' };
-  const question = correction(report, plan);
-  const files = filesOf(question);
-  if (!(await hasConsent({ ...question, diff }, request, errors.noConsent({ what: files }), request)))
-    return { plan, diff, outcome: 'declined' };
-  return { plan, diff, outcome: 'tried', files, ...(await tryOut(question, project, report, context, again)) };
+  if (isFirst || !isEmpty || fixed.tried.at(-1)?.kept) fixed.left = plan.left;
+  if (isEmpty || plan.changes.some((change) => goesBack(change, fixed))) return null;
+  const question = { ...correction(fixed.report, plan), diff: plan.changes.map(unifiedDiff).join('') };
+  const noConsent = errors.noConsent({ what: filesOf(question) });
+  if (!request.dryRun && (await hasConsent(question, request, noConsent, request))) return question;
+  fixed.unmade = { outcome: request.dryRun ? 'planned' : 'declined', diff: question.diff };
+  return null;
+}
+
+/** Two fixes may contradict each other. */
+const goesBack = ({ file, after }: FileChange, { tried }: Fixed): boolean =>
+  tried.some(({ question }) => question.changes.some((each) => each.file === file && each.before.equals(after)));
+
+function changedSoFar({ tried }: Fixed): string | undefined {
+  const sentences = tried.flatMap(({ question, kept }) =>
+    kept === null
+      ? []
+      : `The earlier change of ${filesOf(question)} stays. The old file is saved as ${kept.join(', ')}.`,
+  );
+  return sentences.join(' ') || undefined;
 }

@@ -1,10 +1,13 @@
 import type { Context } from '../../common/context.ts';
 import { clean } from '../../common/text/layout.ts';
+import type { Edit } from '../../diagnose/fixes/action.ts';
 import type { Report } from '../../diagnose/report/contract.ts';
 import { isUnexplained } from '../../diagnose/report/status.ts';
 import { isSerious } from '../../diagnose/report/verdict-line.ts';
 import { planIn } from './plan.ts';
-import { andRunAgain, type FileQuestion, filesOf, problemsIn, stillFailing } from './question.ts';
+import { newServers, wrongServers } from './progress.ts';
+import { andRunAgain, type FileQuestion, filesOf, type Problems, problemsIn, stillFailing } from './question.ts';
+import { loadingCommands } from './unloaded.ts';
 
 /**
  * Another Redis runs on this machine, and only a person knows whether it is the application's. After a yes, the port in
@@ -22,7 +25,7 @@ export async function otherPort(
   const { text, port, edits, sendsPassword } = root.question;
   const remedy = { title: text, commands: [], risk: 'safe' as const, runbook: null, verify: '', changes: true };
   const asFix = { ...root, remedies: [{ ...remedy, needs: [], places: [], edits }] };
-  const { changes } = await planIn({ ...report, rootCauses: [asFix] }, folder, environment);
+  const { changes, services } = await planIn({ ...report, rootCauses: [asFix] }, folder, environment);
   if (changes.length === 0) return null;
   const use = sendsPassword ? ' and log in there with your password' : '';
   return {
@@ -31,18 +34,30 @@ export async function otherPort(
     port,
     changes,
     causes: problemsIn([root]),
-    against: (after) => {
-      const failing = stillFailing(after);
-      if (failing.length > 0) return failing;
-      const fault = after.rootCauses.find(
-        (cause) =>
-          isSerious(cause) &&
-          cause.where.some(({ file, line }) => edits.some((edit) => edit.file === file && edit.line === line)),
-      );
-      if (fault !== undefined) return problemsIn([fault]);
-      // Without a known cause, a server may still not work.
-      const isWorking = after.status !== 'unknown' && !isUnexplained(after);
-      return isWorking ? [] : [{ key: '', summary: `No working Redis was found on port ${port}.` }];
+    judge: (after) => {
+      const wrong = wrongServers(report, after);
+      const toLoad = loadingCommands({ services }, after);
+      if (wrong.length > 0 || toLoad.length > 0) return { against: wrong, toLoad };
+      // Only the app's password shows that a server with a fault is the app's.
+      const isOwn = newServers(report, after).some(({ at }) => {
+        const login = at.get('auth');
+        return login?.outcome === 'accepted' && !login.acceptsAnything;
+      });
+      return { against: isOwn ? [] : faultsAt(port, edits, after) };
     },
   };
+}
+
+function faultsAt(port: number, edits: readonly Edit[], after: Report): Problems {
+  const failing = stillFailing(after);
+  if (failing.length > 0) return failing;
+  const fault = after.rootCauses.find(
+    (cause) =>
+      isSerious(cause) &&
+      cause.where.some(({ file, line }) => edits.some((edit) => edit.file === file && edit.line === line)),
+  );
+  if (fault !== undefined) return problemsIn([fault]);
+  // Without a known cause, a server may still not work.
+  const isWorking = after.status !== 'unknown' && !isUnexplained(after);
+  return isWorking ? [] : [{ key: '', summary: `No working Redis was found on port ${port}.` }];
 }

@@ -1,10 +1,11 @@
 import { join } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import { bytesOf } from '../../common/bytes-of.ts';
 import type { Context } from '../../common/context.ts';
 import type { Edit } from '../../diagnose/fixes/action.ts';
 import { edited } from '../../diagnose/fixes/edit.ts';
 import type { Report, RootCause } from '../../diagnose/report/contract.ts';
-import { type ComposeModel, composeModelIn, noServices } from './compose-model.ts';
+import { type ChangedService, type ComposeModel, composeModelIn, noServices } from './compose-model.ts';
 import { sharedAddress } from './shared-address.ts';
 import { sharedValue } from './shared-value.ts';
 import { type Unwritable, unwritableOf, unwritableText } from './unwritable.ts';
@@ -21,16 +22,27 @@ export interface FileChange {
 export interface FixPlan {
   changes: FileChange[];
   /** Root causes that the changes are for. */
-  codes: string[];
+  causes: RootCause[];
+  /** The compose services that get other settings. */
+  services: ChangedService[];
   /** Serious root causes without a known exact change, or whose lines have changed since they were read. */
   left: { code: string; why: string }[];
   /** The first file that is left because this user can't change it. */
   unwritable?: Unwritable;
 }
 
+/** The first fix that knows its edits. */
+export const exactFix = ({ remedies }: RootCause): RootCause['remedies'][number] | undefined =>
+  remedies.find(({ edits = [] }) => edits.length > 0);
+
+function whyInexact({ remedies, question }: RootCause): string {
+  if (question?.edits.length) return 'only you can answer its question, in a terminal';
+  return remedies[0]?.risk === 'destructive' ? 'its fix can delete data' : 'the exact change is not known';
+}
+
 /** The plan for the project in this folder. */
 export async function planIn(report: Report, folder: string, environment: Context['environment']): Promise<FixPlan> {
-  const hasEdits = report.rootCauses.some(({ remedies }) => remedies.some(({ edits = [] }) => edits.length > 0));
+  const hasEdits = report.rootCauses.some(exactFix);
   const compose = hasEdits ? await composeModelIn(folder, environment) : noServices;
   return planOf(
     report,
@@ -51,12 +63,13 @@ export function planOf(
   unwritableIn: (edits: readonly Edit[]) => Unwritable | null = () => null,
 ): FixPlan {
   const files = new Map<string, FileChange>();
-  const plan: FixPlan = { changes: [], codes: [], left: [] };
+  const plan: FixPlan = { changes: [], causes: [], services: [], left: [] };
+  // Two findings may ask for the same edit.
+  const made: Edit[] = [];
   for (const root of report.rootCauses) {
-    const edits = root.remedies.find((remedy) => remedy.edits !== undefined && remedy.edits.length > 0)?.edits;
+    const edits = exactFix(root)?.edits?.filter((edit) => !made.some((each) => isDeepStrictEqual(each, edit)));
     if (edits === undefined) {
-      const why =
-        root.remedies[0]?.risk === 'destructive' ? 'its fix can delete data' : 'the exact change is not known';
+      const why = whyInexact(root);
       if (root.severity === 'critical' || root.severity === 'error') plan.left.push({ code: root.code, why });
       continue;
     }
@@ -72,8 +85,10 @@ export function planOf(
       continue;
     }
     for (const [file, draft] of drafts) files.set(file, draft);
-    plan.codes.push(root.code);
+    made.push(...edits);
+    plan.causes.push(root);
   }
+  plan.services = made.flatMap((edit) => compose.changedBy(edit));
   plan.changes = [...files.values()].filter(({ before, after }) => !before.equals(after));
   return plan;
 }
@@ -113,7 +128,7 @@ export async function withoutRefused(
   };
   const offered = (root: RootCause): RootCause => {
     const { question, remedies } = root;
-    const first = remedies.find(({ edits = [] }) => edits.length > 0);
+    const first = exactFix(root);
     const why = refusal(first?.edits);
     const byHand = (remedy: RootCause['remedies'][number]) => {
       const { edits: _, ...rest } = remedy;
@@ -129,6 +144,16 @@ export async function withoutRefused(
   };
   return { ...report, rootCauses: report.rootCauses.map(offered) };
 }
+
+/** The report, in which `--fix` has nothing to do for these problems. */
+export const withoutEdits = (report: Report, problems: readonly { key: string }[]): Report => ({
+  ...report,
+  rootCauses: report.rootCauses.map((root) =>
+    problems.some(({ key }) => key === root.key)
+      ? { ...root, remedies: root.remedies.map(({ edits: _, ...byHand }) => byHand) }
+      : root,
+  ),
+});
 
 /** Where a line of the old file is after these edits: what is inserted above moves it. */
 const movedLine = (line: number, edits: readonly Edit[]): number =>

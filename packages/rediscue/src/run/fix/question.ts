@@ -4,7 +4,15 @@ import { isSerious } from '../../diagnose/report/verdict-line.ts';
 import type { RunStart } from '../records.ts';
 import type { FileChange } from './plan.ts';
 
-type Problems = RunStart['causes'];
+export type Problems = RunStart['causes'];
+
+/** What a diagnosis after a change says about it. */
+export interface Verdict {
+  /** Nothing if the change stays. */
+  against: Problems;
+  /** The commands that have to run before it takes effect. */
+  toLoad?: string[];
+}
 
 /** One question to a person, and what a yes changes in files. */
 export interface FileQuestion {
@@ -15,8 +23,7 @@ export interface FileQuestion {
   changes: readonly FileChange[];
   /** The problems that it is for. */
   causes: Problems;
-  /** What a diagnosis after the change says against it; nothing if it helped. */
-  against(after: Report): Problems;
+  judge(after: Report): Verdict;
 }
 
 export const problemsIn = (causes: Report['rootCauses']): Problems =>
@@ -28,7 +35,7 @@ export function andRunAgain(report: Report): string {
   return observed ? `, and run ${commandText(observed)} again` : '';
 }
 
-/** A change for a watched app hasn't helped if the app still fails, for whatever reason. */
+/** Why a watched app still fails; nothing if it doesn't. */
 export const stillFailing = (after: Report): Problems =>
   after.app === 'fails' && observedIn(after) !== undefined ? problemsIn(after.rootCauses.filter(isSerious)) : [];
 

@@ -1,16 +1,18 @@
 import type { Context } from '../../common/context.ts';
 import { errors, isRediscueError, RediscueError } from '../../common/errors.ts';
 import type { Report } from '../../diagnose/report/contract.ts';
+import { isUnexplained } from '../../diagnose/report/status.ts';
 import { observedIn } from '../../diagnose/report/text-watched.ts';
+import { isSerious } from '../../diagnose/report/verdict-line.ts';
 import { perform } from '../engine.ts';
 import { fileFix } from '../file-fix.ts';
 import type { Journal } from '../journal.ts';
 import { editFile, restoreOld } from '../operations/edit-file.ts';
-import type { RunRecord, RunStart } from '../records.ts';
+import type { RunRecord } from '../records.ts';
 import { openJournal } from '../single-step.ts';
 import { openTools } from '../tools.ts';
 import { editsFor } from './edits.ts';
-import { type FileQuestion, filesOf } from './question.ts';
+import { type FileQuestion, filesOf, type Problems, problemsIn } from './question.ts';
 
 export interface TriedOut {
   /** The report after the change. */
@@ -18,7 +20,13 @@ export interface TriedOut {
   /** The copies of the old files; null if the change was undone. */
   kept: string[] | null;
   /** What the second check says against the change. */
-  against: RunStart['causes'];
+  against: Problems;
+  /** For a change that stays: the commands that have to run before it takes effect. */
+  toLoad: string[];
+  /** The serious problems that are left with it. */
+  next: Problems;
+  /** What the second check could not show; null if it showed everything. */
+  notChecked: string | null;
   /** A sentence for each file that could not be restored. */
   remaining: string[];
   /** For `rediscue undo`; null if the journal is gone. */
@@ -27,7 +35,7 @@ export interface TriedOut {
 }
 
 /**
- * Changes files, all or none, and diagnoses again. Without proof that it helped, and after an interruption, the change
+ * Changes files, all or none, and diagnoses again. If that speaks against the change, and after an interruption, it
  * is undone. `plan`: the saved one that a person agreed to.
  */
 export async function tryOut(
@@ -55,20 +63,38 @@ export async function tryOut(
     const after = await again();
     const { record } = journal;
     const id = isLasting ? record.id : null;
-    const against = question.against(after);
-    if (against.length > 0) return { after, kept: null, against, remaining: undo(against), id, record };
-    journal.write({ event: 'ended', outcome: 'done', why: notChecked(after), checked: ['steps', 'diagnosis'] });
-    return { after, kept: edits.map(({ keptAs }) => keptAs), against, remaining: [], id, record };
+    const { against, toLoad = [] } = question.judge(after);
+    const next = toLoad.length > 0 ? toLoad.map(unloaded) : problemsLeft(report, after);
+    const tried = { after, against, toLoad, next, notChecked: notChecked(question, report, after), id, record };
+    if (against.length > 0) return { ...tried, toLoad: [], kept: null, remaining: undo(against) };
+    if (next.length > 0) journal.write({ event: 'ended', outcome: 'not-verified', why: null, remaining: next });
+    else journal.write({ event: 'ended', outcome: 'done', why: tried.notChecked, checked: ['steps', 'diagnosis'] });
+    return { ...tried, kept: edits.map(({ keptAs }) => keptAs), remaining: [] };
   } catch (error) {
     undo();
     throw error;
   }
 }
 
-/** What a second check could not show; null if it showed everything. */
-export function notChecked(after: Report): string | null {
-  if (observedIn(after) !== undefined && after.app !== 'works')
-    return "The error didn't come again, but no good reply to your app was seen, so the fix isn't proven.";
+const unloaded = (command: string): Problems[number] => ({
+  key: '',
+  summary: `The change isn't in use until you load it: ${command}`,
+});
+
+/** Those that the change has uncovered come first. */
+function problemsLeft(before: Report, after: Report): Problems {
+  if (isUnexplained(after)) return [{ key: '', summary: "Redis doesn't work, and no known cause explains it." }];
+  const age = ({ key }: Problems[number]) => Number(before.rootCauses.some((root) => root.key === key));
+  return problemsIn(after.rootCauses.filter(isSerious)).toSorted((one, other) => age(one) - age(other));
+}
+
+function notChecked({ causes }: FileQuestion, before: Report, after: Report): string | null {
+  if (observedIn(after) !== undefined)
+    return after.app === 'works'
+      ? null
+      : "The error didn't come again, but no good reply to your app was seen, so the fix isn't proven.";
+  if (before.rootCauses.some(({ key, basis }) => basis === 'inferred' && causes.some((each) => each.key === key)))
+    return "The files no longer show the problem. Your app wasn't run, so the fix isn't proven.";
   return after.status === 'unknown'
     ? 'No problem is left in these files. The server itself could not be checked from here.'
     : null;

@@ -189,7 +189,15 @@ export default defineCause({
     'Set the values on the running server too (CONFIG SET), or restart it at a quiet time. Never apply a memory ' +
     'limit that leaves no room for the data.',
   needs: ['config'],
-  explains: [...deadEnds, ...wrongTls, ...refusedLogins, 'config/drift', 'security/open-to-the-world'],
+  explains: [
+    ...deadEnds,
+    ...wrongTls,
+    ...refusedLogins,
+    'config/localhost-in-container',
+    'config/wrong-port',
+    'config/drift',
+    'security/open-to-the-world',
+  ],
   detect: (at) => [cacheNotRenewed(at), notRestarted(at)],
   examples: {
     bad: [

@@ -11,15 +11,18 @@ import { declarationsOf, inSettingsFiles, isSetting, placeOf, sourceText } from 
 import { listed, listensOn } from '../declared/server.ts';
 import { defineCause, type ProgramView, type ProjectView } from '../define.ts';
 import { application, containers, exampleContainer, lookedFrom, unconnected } from '../example-parts.ts';
-import { type Action, composeUp, correct, giveAddress, setVariables } from '../fixes/index.ts';
+import { type Action, composeUp, correct, fix, giveAddress, setVariables } from '../fixes/index.ts';
 import { containersOf, cutOff, hostOf, isReachedInPlace, isTargetReachedInPlace, portOf } from '../live/index.ts';
 import { joinHost } from '../network/default-bridge.ts';
+import { newerHost, sparingServers } from './not-renewed.ts';
 import { stacksWithoutServer } from './stack-without-server.ts';
 import { withoutServer, withServer } from './two-stacks-examples.ts';
 
 /** A running container keeps the variables that it started with until compose creates it again. */
-const recreated = ({ look }: ProjectView, program: ProgramView, fix: Action): Action =>
-  look === 'live' && program.format === 'compose' ? { ...fix, steps: [...fix.steps, composeUp(program)] } : fix;
+const recreated = ({ look }: ProjectView, program: ProgramView, action: Action): Action =>
+  look === 'live' && program.format === 'compose'
+    ? { ...action, steps: [...action.steps, composeUp(program)] }
+    : action;
 
 export default defineCause({
   code: 'config/localhost-in-container',
@@ -42,7 +45,7 @@ export default defineCause({
   detect: (at) => {
     const all = containersOf(at);
     // Containers that share one network share its loopback.
-    if (!at.isEntry || !isOwnMachine(hostOf(at)) || isReachedInPlace(at)) return null;
+    if (!at.isEntry || !isOwnMachine(hostOf(at)) || isReachedInPlace(at) || newerHost(at.target)) return null;
     const look = cutOff(at);
     const consumer = all.find(
       (each) =>
@@ -101,6 +104,24 @@ export default defineCause({
         variant === servers[0]?.variant && ports.some(({ outside }) => outside === address.port);
       const server = servers.find(isMeant) ?? servers[0];
       if (!server || servers.some((each) => sharesLoopback(program, each, project))) return null;
+      const newer = program.format === 'compose' ? newerHost(target) : null;
+      if (newer !== null)
+        return {
+          subject: newer.place.file,
+          which: program.place.file,
+          application,
+          summary: (applications, isOne) =>
+            `${applications} still ${isOne ? 'connects' : 'connect'} to ${addressText(address)}, which is the ` +
+            `container itself. ${newer.sentence}`,
+          evidence: ['target', 'rivals', programs(program, server)],
+          where: newer.place,
+          isSetForEach: false,
+          remedy: () =>
+            fix(
+              'Create the container again from the current file',
+              composeUp(program, 'docker', ...sparingServers(target, newer.place)),
+            ),
+        };
       const port =
         server.ports.find(({ outside }) => outside === address.port)?.inside ??
         (server.format === 'compose' && server.server?.isComplete

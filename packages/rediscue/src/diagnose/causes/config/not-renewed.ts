@@ -1,7 +1,9 @@
+import { isOwnMachine } from '../../../common/own-machine.ts';
+import { stageOfCheck, stages } from '../../../facts/stage.ts';
 import { placeOf, places, placeText, sourceText } from '../declared/places.ts';
-import type { CauseFinding, EndpointView } from '../define.ts';
+import type { CauseFinding, EndpointView, FilePlace, TargetView } from '../define.ts';
 import { composeUp, edit, fix, kubectlStep, objectAt } from '../fixes/index.ts';
-import { engine, hurt, isUsable } from '../live/index.ts';
+import { engine, hurt, isUsable, works } from '../live/index.ts';
 import { type RunningOrigin, workingRivals } from './rivals.ts';
 
 /** The running workload works, but its manifest differs, and takes effect the next time it is applied. */
@@ -58,7 +60,31 @@ function liveNotRenewed(
   };
 }
 
-/** The application's container runs with the variables of its start, while its file says others now, and those work. */
+/** The end of a sentence about a value that no container has yet. */
+function outlook(written: TargetView | undefined): string {
+  if (written !== undefined && works(written)) return ', and works.';
+  const isRefused = written?.entries.some((at) => stageOfCheck(at) === stages.login);
+  return isRefused ? '. It reaches Redis, which then refuses its credentials.' : '.';
+}
+
+/** The line with another host than this machine, if the target's container was created before it was written. */
+export function newerHost(target: TargetView): { place: FilePlace; sentence: string } | null {
+  for (const { name, place, by } of target.endpoints.flatMap((at) => at.get('rivals')?.overridden ?? [])) {
+    const written = target.shadows.find((each) => each.name === name);
+    if (by?.kind === 'running' && place && written?.declared?.addresses.every(({ host }) => !isOwnMachine(host)))
+      return { place, sentence: `${sourceText(written)} was changed after ${by.name} was created${outlook(written)}` };
+  }
+  return null;
+}
+
+/** Options of `compose up`. A Redis that has the changed variable too would be replaced along with the app. */
+export function sparingServers({ project }: TargetView, changed: FilePlace | null): string[] {
+  const variables = project.programs.flatMap(({ kind, variables }) => (kind === 'redis' ? variables : []));
+  const isShared = variables.some(({ place }) => place.file === changed?.file && place.line === changed.line);
+  return isShared ? ['--no-deps'] : [];
+}
+
+/** The application's container runs with the variables of its start, while its file says better ones now. */
 export function containerNotRenewed(at: EndpointView): CauseFinding | null {
   const drifted = at.isEntry && isUsable(at) && at.get('kubernetes') ? driftedFromManifest(at) : null;
   if (drifted) return drifted;
@@ -73,15 +99,15 @@ export function containerNotRenewed(at: EndpointView): CauseFinding | null {
   return {
     ...hurt(at, 'critical'),
     summary:
-      `The container ${container} still has old settings: it ${does}. ${sourceText(other)} was changed since, and ` +
-      'works.',
+      `The container ${container} still has old settings: it ${does}. ${sourceText(other)} was changed since` +
+      outlook(other),
     why: `${container} was not created again after ${rival.place?.file ?? 'its file'} was changed`,
     evidence: ['rivals', 'target'],
     where: rival.place,
     concerns: at.target.endpoints.map(({ subject }) => subject),
     remedies: fix(
       'Create the container again from the current file',
-      composeUp(program ?? { name: service }, engine(at)),
+      composeUp(program ?? { name: service }, engine(at), ...sparingServers(at.target, rival.place)),
       { runbook: 'recreate-container' },
     ),
   };

@@ -1,4 +1,5 @@
 import type { FactData, VariableOrigin } from '../../../facts/index.ts';
+import { stageOfCheck, stages } from '../../../facts/stage.ts';
 import type { EndpointView, TargetView } from '../define.ts';
 import { connectFailure, works } from '../live/index.ts';
 
@@ -26,7 +27,7 @@ export type RunningOrigin = Extract<VariableOrigin, { kind: 'running' }>;
 
 interface BeatenRival {
   rival: FactData<'rivals'>['overridden'][number];
-  /** The declaration that lost, and that works. */
+  /** The declaration that lost. */
   other: TargetView;
   /** The outcome of the winning value, as a clause. */
   does: string;
@@ -34,13 +35,19 @@ interface BeatenRival {
   outdated: RunningOrigin | null;
 }
 
-/** Declarations that were overridden and work, while the winning one doesn't. */
+const stageOf = ({ entries }: TargetView): number => Math.max(stages.address, ...entries.map(stageOfCheck));
+
+/**
+ * Declarations that were overridden and work, while the winning one doesn't. For the file of an outdated container, it
+ * is enough that it gets further.
+ */
 export function workingRivals(target: TargetView): BeatenRival[] {
   if (!isWrong(target)) return [];
   const overridden = target.endpoints.flatMap((at) => at.get('rivals')?.overridden ?? []);
   return overridden.flatMap((rival) => {
     const other = target.shadows.find(({ name }) => name === rival.name);
-    if (!other || !works(other)) return [];
+    const isNewer = rival.by?.kind === 'running' && rival.by.what === 'container';
+    if (!other || !(works(other) || (isNewer && stageOf(other) > stageOf(target)))) return [];
     const does =
       rival.differs === 'endpoint' ? 'points to a server that does not work' : 'has credentials that are refused';
     return [{ rival, other, does, outdated: rival.by?.kind === 'running' ? rival.by : null }];

@@ -56,7 +56,7 @@ function correction({ name, place, data }: SeparateClient): Action {
   }
   if (elsewhere !== null && !isOwnMachine(address))
     return change(`Set ${variable} in ${beside.file} as well, with the host ${elsewhere}`, beside);
-  return only === undefined
+  return only === undefined || data.hasOtherForm
     ? change(`Set ${variable} to the address that the others have`, place)
     : change(
         `Read ${others.join(' or ')} there, or set ${variable} as well`,

@@ -53,11 +53,22 @@ const warningFor = (replica: EndpointView, isEmpty: boolean): string =>
       'data, promote the replica instead'
     : `Its replica ${replica.subject} may have newer data, and would lose it. To keep it, promote the replica instead`;
 
+/** A replica that only its file in the project shows gets no password, so nothing is known about its keys. */
+function warningForUnread(primary: EndpointView): string | null {
+  const replica = primary.get('elsewhere')?.candidates.find((each) => each.role === 'replica' && each.configInProject);
+  if (replica === undefined || isOfStack(primary) || dataAtStart(primary) === 'all') return null;
+  return (
+    `The replica on port ${replica.port} may have newer data, and would lose it. To keep it, send that replica ` +
+    '`REPLICAOF NO ONE` first'
+  );
+}
+
 /** Notes for the plan of a runbook that starts this server. */
 export function notesOnStart(at: EndpointView): string[] {
   const replica = isDown(at) && !isOfStack(at) ? fullReplicaOf(at) : undefined;
   const data = dataAtStart(at);
-  if (replica === undefined || data === 'all') return [];
+  if (replica === undefined) return [warningForUnread(at) ?? []].flat();
+  if (data === 'all') return [];
   return [`${warningFor(replica, data === 'none')}: rediscue run promote-replica`];
 }
 
@@ -67,7 +78,10 @@ export function notesOnStart(at: EndpointView): string[] {
  */
 function spared(primary: EndpointView, actions: readonly Action[], starts: (action: Action) => boolean): Action[] {
   const replica = isOfStack(primary) || !actions.some(starts) ? undefined : fullReplicaOf(primary);
-  if (replica === undefined) return [...actions];
+  if (replica === undefined) {
+    const warning = warningForUnread(primary);
+    return actions.map((action) => (warning !== null && starts(action) ? losingData(action, warning) : action));
+  }
   const { subject } = replica;
   const data = dataAtStart(primary);
   const all = allKeys(keysOf(replica));

@@ -19,7 +19,7 @@ function answering(at: EndpointView) {
   const taken = new Set(
     at.target.project.targets.flatMap((target) => (target === at.target ? [] : target.entries)).map(portOf),
   );
-  // A replica is not what was meant where the application writes. Only earlier versions saved a candidate's role.
+  // A replica is not what was meant where the application writes.
   const replicas = at.target.endpoints.filter((each) => roleOf(each) === 'replica' && isOwnMachine(hostOf(each)));
   return (at.get('elsewhere')?.candidates ?? []).filter(({ port, role }) => {
     const isReplica = role === 'replica' || replicas.some((each) => portOf(each) === port);
@@ -48,6 +48,8 @@ function byPromotedReplica(at: EndpointView): Right | null {
 }
 
 function byConfiguration(at: EndpointView): Right | null {
+  // With a file for each port, the project has two servers, and this one is down.
+  if (at.get('elsewhere')?.hasOwnConfig) return null;
   const [own, ...others] = answering(at).filter(({ configInProject }) => configInProject !== null);
   return own === undefined || others.length > 0
     ? null

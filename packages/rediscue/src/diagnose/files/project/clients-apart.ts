@@ -3,6 +3,7 @@ import { isOwnMachine } from '../../../common/own-machine.ts';
 import type { DeclaredObject, FilePlace, ObjectOf } from '../../../facts/index.ts';
 import type { Target } from '../../../redis/target/index.ts';
 import type { Files, Use } from '../reading.ts';
+import { partsOfName } from '../settings/name-parts.ts';
 import { isWithin } from './app-root.ts';
 import { aboutOf } from './beside-variables.ts';
 import { searchedOnce } from './cached-search.ts';
@@ -45,46 +46,57 @@ export function clientsApart(
     const inChart = told.flatMap(({ variable }) => (variable === null ? [] : (setInChart(variable, files) ?? [])))[0];
     const [first] = told.toSorted((a, b) => Number(b.address !== null) - Number(a.address !== null));
     if (!first) return [];
-    return lost.flatMap(({ place, library, variable, readAt, address, isWritten, group }): SeparateClient[] => {
-      const others = [...new Set(told.flatMap((each) => each.variable ?? []))];
-      // The name of a service of Compose, which no cluster knows.
-      if (!isOwnMachine(address))
-        return inChart === undefined || inChart.value.startsWith(address)
-          ? []
-          : [
-              {
-                kind: 'client-apart',
-                name: library,
-                place: readAt,
-                data: {
-                  variable,
-                  address,
-                  isWritten,
-                  others,
-                  beside: inChart.place,
-                  elsewhere: inChart.value,
-                  isDeployed: true,
+    return lost.flatMap(
+      ({ place, library, variable, readAt, address, isWritten, group, addresses }): SeparateClient[] => {
+        const others = [...new Set(told.flatMap((each) => each.variable ?? []))];
+        // The name of a service of Compose, which no cluster knows.
+        if (!isOwnMachine(address))
+          return inChart === undefined || inChart.value.startsWith(address)
+            ? []
+            : [
+                {
+                  kind: 'client-apart',
+                  name: library,
+                  place: readAt,
+                  data: {
+                    variable,
+                    address,
+                    isWritten,
+                    others,
+                    beside: inChart.place,
+                    elsewhere: inChart.value,
+                    isDeployed: true,
+                  },
                 },
-              },
-            ];
-      // Another cause says it of a container beside its Redis.
-      if (told.some(({ isLocal }) => isLocal)) return [];
-      if (reported.some((other) => other.kind === 'localhost-client' && other.place === place)) return [];
-      // A fixed address may deliberately name another server, such as a cache beside each process.
-      if (isWritten && !told.some((each) => each.address !== null && each.group === group)) return [];
-      const data = {
-        variable,
-        address,
-        isWritten,
-        others,
-        beside: first.place,
-        elsewhere: first.address,
-        isDeployed: isDeployed(place),
-      };
-      return [{ kind: 'client-apart', name: library, place: readAt, data }];
-    });
+              ];
+        // Another cause says it of a container beside its Redis.
+        if (told.some(({ isLocal }) => isLocal)) return [];
+        if (reported.some((other) => other.kind === 'localhost-client' && other.place === place)) return [];
+        // A fixed address may deliberately name another server, such as a cache beside each process.
+        if (isWritten && !told.some((each) => each.address !== null && each.group === group)) return [];
+        const data = {
+          variable,
+          address,
+          isWritten,
+          others,
+          beside: first.place,
+          elsewhere: first.address,
+          isDeployed: isDeployed(place),
+          ...(told.some(({ form }) => !addresses.some((use) => formOf(use) === form)) && {
+            hasOtherForm: true as const,
+          }),
+        };
+        return [{ kind: 'client-apart', name: library, place: readAt, data }];
+      },
+    );
   });
   return found.filter(({ place }, index) => found.findIndex((each) => each.place === place) === index);
+}
+
+/** A URL, `host:port` or a host. */
+function formOf({ means }: Client['addresses'][number]): string | undefined {
+  const parts = partsOfName(means);
+  return parts?.isAddress ? 'ADDRESS' : parts?.setting;
 }
 
 const hostIn = (text: string): string =>
@@ -141,6 +153,7 @@ function addressOf(
   return {
     group: aboutOf(own).group,
     variable: own.variable,
+    form: formOf(own),
     place: own.variable === null ? own.place : place,
     address: address === undefined ? null : `${address.host}:${address.port}`,
     isLocal,

@@ -45,19 +45,28 @@ export const probeElsewhere: HostProbe = async (endpoint, target, reached, conte
   const candidates = asked.flatMap(({ port, answer }): Candidate | [] => {
     if (answer === null || answer === 'no answer') return [];
     const pid = servers.find((server) => server.port === port)?.pid ?? null;
+    const conf = projectConf(port, pid, found, context.options.project);
+    const source = conf?.setting('replicaof') ?? conf?.setting('slaveof');
     return {
       host: endpoint.host,
       port,
       login: answer,
-      role: null,
-      configInProject: projectConf(port, pid, found, context.options.project),
+      role: source === undefined || /^no\b/i.test(source) ? null : 'replica',
+      configInProject: conf?.file ?? null,
     };
   });
   const unknown = [
     ...asked.filter(({ answer }) => answer === 'no answer').map(({ port }) => port),
     ...ports.slice(maxCandidates),
   ];
-  context.record('elsewhere', endpoint.subject, name, { candidates, unknown }, tick);
+  const hasOwnConfig = projectConf(endpoint.port, null, found, context.options.project) !== null;
+  context.record(
+    'elsewhere',
+    endpoint.subject,
+    name,
+    { candidates, unknown, ...(hasOwnConfig && { hasOwnConfig }) },
+    tick,
+  );
 };
 
 interface ListeningPort {
@@ -125,7 +134,7 @@ function projectConf(
   pid: number | null,
   found: readonly CandidateConf[],
   project: string,
-): string | null {
+): CandidateConf['conf'] | null {
   const folder = pid === null ? null : linkOf(procPath(pid, 'cwd'));
   const own = found.find(({ conf, foundBy }) => {
     if (
@@ -138,7 +147,7 @@ function projectConf(
     const named = conf.setting('dir');
     return folder === null || named === undefined || !isAbsolute(named) || realFolder(named) === folder;
   });
-  return own?.conf.file ?? null;
+  return own?.conf ?? null;
 }
 
 /** Close enough to belong to the project, and not just somewhere below the home or root folder. */

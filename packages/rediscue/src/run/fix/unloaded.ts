@@ -1,0 +1,18 @@
+import { composeUp } from '../../diagnose/causes/fixes/steps.ts';
+import { shellLines } from '../../diagnose/fixes/shell.ts';
+import type { Report } from '../../diagnose/report/contract.ts';
+import { containersIn } from '../../diagnose/report/text-container.ts';
+import type { FixPlan } from './plan.ts';
+
+/** The commands that give the app's containers a change: a container keeps the variables that it was created with. */
+export function loadingCommands({ services }: Pick<FixPlan, 'services'>, after: Report): string[] {
+  const { containers = [], runtime } = containersIn(after) ?? {};
+  const outdated = [...new Set(services.map(({ program }) => program))].filter(({ name, place }) =>
+    containers.some((each) => each.service === name && each.place?.file === place.file && each.startedAt !== null),
+  );
+  // A service that has the changed value too, perhaps Redis, would be replaced too.
+  const options = services.some(({ program, places }) => places.length > 0 && !outdated.includes(program))
+    ? ['--no-deps']
+    : [];
+  return shellLines(outdated.map((service) => composeUp(service, runtime, ...options)));
+}
