@@ -16,8 +16,8 @@ const filesWith = (...patterns: RegExp[]): string[] =>
 test('HTTP is called with httpCall', () => {
   expect(filesWith(/(?<![\w#.`])fetch\(/, /import \{[^}]*\b(request|get)\b[^}]*\} from 'node:https?'/)).toEqual([
     'common/http.ts',
-    // It takes over the connection, to read the output of a container.
-    'diagnose/app/container/copy.ts',
+    // It takes over the connection, for the streams and the files of a container.
+    'diagnose/probes/runtime/engine-stream.ts',
   ]);
 });
 

@@ -1,3 +1,4 @@
+import type { ContainerAt } from '../diagnose/probes/runtime/engine.ts';
 import { requestEngine } from '../diagnose/probes/runtime/request.ts';
 import { type EngineAddress, engineAddresses } from '../diagnose/probes/runtime/sockets.ts';
 import { runErrors } from './errors.ts';
@@ -52,6 +53,11 @@ export class EngineClient {
     }
     signal.throwIfAborted();
     return null;
+  }
+
+  /** For `copyOut`, `copyIn` and `statIn`. */
+  container(id: string): ContainerAt {
+    return { address: this.#address, id };
   }
 
   /** By ID or name; null if there is no such container. */

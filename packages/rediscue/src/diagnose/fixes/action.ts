@@ -17,6 +17,8 @@ export interface ServerAddress {
   password: 'none' | 'application' | 'admin' | { secret: string };
   /** The server can only be reached from inside this pod. */
   pod: { context: string; namespace: string; pod: string; container: string } | null;
+  /** The client runs in this container of Docker or Podman. */
+  container?: { engine: string; name: string };
 }
 
 /** Something that only the person knows. It is asked for, never shown, and never part of an argument list. */

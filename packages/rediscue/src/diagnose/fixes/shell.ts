@@ -32,6 +32,9 @@ export function shellLines(steps: readonly Step[], losesData = false): string[] 
 export function shellLine(step: Step): string | null {
   switch (step.do) {
     case 'command': {
+      // The copy belongs on this machine.
+      if (step.server.container && step.words[0] === '--rdb')
+        return `${clientOf(step.server)} --rdb - > ${pastable(step.words[1] ?? '')}`;
       const client = `${clientOf(step.server, step.secret !== undefined)} ${step.words.map(pastable).join(' ')}`;
       return `${step.secret === undefined ? '' : `${printSecret(step.secret)} | `}${client}${piped(step.into)}`;
     }
@@ -80,8 +83,11 @@ const printSecret = ({ name, prefix = '' }: Secret): string => `printf ${pastabl
 const pattern = (text: string): string => text.replace(/[\\/$`"*?[\]&#%]/g, (mark) => `\\${mark}`);
 
 /** `redis-cli` with everything that leads to this server, ready for a command. */
-function clientOf({ host, port, path, tls, user, password, pod }: ServerAddress, takesLast = false): string {
+function clientOf({ host, port, path, tls, user, password, pod, container }: ServerAddress, takesLast = false): string {
   const words = pod === null ? ['redis-cli'] : inPod(pod, typeof password === 'object' || password !== 'none');
+  // Without need, `-i` would swallow the lines that are pasted after it.
+  const passed = [...(takesLast ? ['-i'] : []), ...(password === 'none' ? [] : ['-e', 'REDISCLI_AUTH'])];
+  if (container) words.unshift(container.engine, 'exec', ...passed, container.name);
   if (path !== null) words.push('-s', path);
   else words.push('-h', pod === null ? host : '127.0.0.1', '-p', String(port));
   if (tls !== null)

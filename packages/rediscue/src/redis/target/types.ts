@@ -118,6 +118,8 @@ export interface Endpoint extends Address {
     address: string;
     port: number;
     by: 'container-address' | 'published-port' | 'port-forward';
+    /** The ID of the container, if the port is forwarded through its engine. */
+    container?: string;
     /**
      * Nothing shows that what answers there is the declared server: the files publish the port, and no container engine
      * can be asked.

@@ -1,15 +1,14 @@
 import { randomBytes } from 'node:crypto';
-import { request as requestHttp } from 'node:http';
-import { request as requestHttps } from 'node:https';
 import { join } from 'node:path';
 import { PassThrough, type Readable } from 'node:stream';
 import { asObject } from '../../../common/json.ts';
 import { maskText } from '../../../common/secrets/index.ts';
 import type { FoundContainer } from '../../probes/runtime/app-containers.ts';
 import { callEngine, EngineUnavailable } from '../../probes/runtime/engine-api.ts';
+import { attach } from '../../probes/runtime/engine-stream.ts';
+import { frameReader } from '../../probes/runtime/frames.ts';
 import { variablesOf } from '../../probes/runtime/inspect.ts';
 import { type Fields, number, text } from '../../probes/runtime/json.ts';
-import { connectionTo } from '../../probes/runtime/request.ts';
 import type { EngineAddress } from '../../probes/runtime/sockets.ts';
 import type { AppProcess } from '../app-process.ts';
 import type { HookEvent } from '../events.ts';
@@ -20,7 +19,7 @@ import { containerErrors } from './errors.ts';
 import { hookArchive, withHooks } from './hook-archive.ts';
 import type { ContainerPaths } from './paths.ts';
 import { guardCopy, removeAbandoned, removeCopy } from './remove-copy.ts';
-import { decryptRecord, frameReader, RecordFilter, Reporters } from './streams.ts';
+import { decryptRecord, RecordFilter, Reporters } from './streams.ts';
 
 const answerMs = 60_000;
 
@@ -52,7 +51,7 @@ export const startCopy =
     const key = randomBytes(32);
     await call(address, 'PUT', `${own}/archive?path=%2F`, hookArchive(key));
 
-    const attached = await attach(address, own).catch(unavailable);
+    const attached = await attach(address, `${own}/attach?stream=1&stdout=1&stderr=1`, answerMs).catch(unavailable);
     context.defer(() => attached.destroy());
     const reporters = new Reporters(context.openSource, (event) => inProject(event, paths, context));
     const app = appOf(attached, reporters, key);
@@ -105,28 +104,6 @@ function inProject(event: HookEvent, paths: ContainerPaths, { project }: StartCo
   if (event.event === 'file') return { ...event, path: here(event.path) };
   if (!('stack' in event) || event.stack === undefined) return event;
   return { ...event, stack: event.stack.map(([file, line]) => [here(file), line]) };
-}
-
-/** All output from now on. Docker and Podman switch protocols; some proxies in between answer as usual. */
-function attach(address: EngineAddress, own: string): Promise<Readable> {
-  return new Promise((resolve, reject) => {
-    const path = `${own}/attach?stream=1&stdout=1&stderr=1`;
-    const headers = { host: 'docker', connection: 'Upgrade', upgrade: 'tcp' };
-    const request = address.tls ? requestHttps : requestHttp;
-    const sent = request({ ...connectionTo(address, path), method: 'POST', headers }, (response) => {
-      if (response.statusCode === 200) resolve(response);
-      else sent.destroy(new Error(`the engine answered ${response.statusCode}`));
-    });
-    const timer = setTimeout(() => sent.destroy(new Error('the engine did not answer in time')), answerMs).unref();
-    sent.on('response', () => clearTimeout(timer));
-    sent.on('upgrade', (_, socket, head) => {
-      clearTimeout(timer);
-      socket.unshift(head);
-      resolve(socket);
-    });
-    sent.on('error', (error) => reject(new EngineUnavailable(error.message)));
-    sent.end();
-  });
 }
 
 /** Throws `diagnose/copy-failed` with the engine's own words. */

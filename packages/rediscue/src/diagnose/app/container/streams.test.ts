@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
 import { seeded } from '../../../../../../testbed/index.ts';
+import { frameReader } from '../../probes/runtime/frames.ts';
 import type { HookEvent } from '../events.ts';
-import { frameReader, RecordFilter, Reporters } from './streams.ts';
+import { RecordFilter, Reporters } from './streams.ts';
 
 const record = (reporter: string, text: string) => `\x1erediscue ${reporter} ${Buffer.from(text).toString('hex')}\n`;
 

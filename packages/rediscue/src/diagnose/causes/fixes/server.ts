@@ -132,7 +132,7 @@ export const addPassword = (at: EndpointView, user: string, ...rules: string[]):
 
 /** Makes a server a replica. All that it holds is replaced. */
 export function replicate(replica: EndpointView, primary: EndpointView): Step[] {
-  const { host, port, password } = serverAt(primary);
+  const { host, port, password, container } = serverAt(primary);
   const masterauth = replica.value('config')?.secrets.masterauth;
   const login: Step[] =
     password === 'none' || masterauth?.set !== false
@@ -140,7 +140,7 @@ export function replicate(replica: EndpointView, primary: EndpointView): Step[] 
       : [{ ...administer(replica, 'CONFIG', 'SET', 'masterauth'), secret: { name: 'PRIMARY_PASSWORD' } }];
   return [
     ...login,
-    administer(replica, 'REPLICAOF', primary.get('connect')?.used ?? host, String(port)),
+    administer(replica, 'REPLICAOF', container?.name ?? primary.get('connect')?.used ?? host, String(port)),
     ...keepSettings(replica),
   ];
 }

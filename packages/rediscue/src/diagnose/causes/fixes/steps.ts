@@ -1,7 +1,7 @@
 import { withoutPassword } from '../../../common/secrets/without-password.ts';
 import type { Action, Edit, ServerAddress, Step } from '../../fixes/action.ts';
 import { allOf, type EndpointView, type FilePlace, type ProgramView, type Some, type TargetView } from '../define.ts';
-import { containersOf, serverContainer } from '../live/containers.ts';
+import { containersOf, engine, serverContainer } from '../live/containers.ts';
 import { hostOf, isSocket, portOf } from '../live/reach.ts';
 
 export type { Action, Edit, Step };
@@ -176,7 +176,17 @@ export function serverAt(at: EndpointView, as: 'application' | 'admin' = 'applic
     user: login,
     password: isOpen ? 'none' : whosePassword,
     pod,
+    // A forwarded port closes when this program exits.
+    ...(at.get('resolve')?.standIn === 'port-forward' && insideContainer(at)),
   };
+}
+
+/** The server as a client in its own container reaches it. Null: no engine runs it. */
+function insideContainer(at: EndpointView): Pick<ServerAddress, 'host' | 'port' | 'container'> | null {
+  const own = serverContainer(at);
+  if (own?.pod !== null) return null;
+  const port = at.infoNumber('tcp_port') || (portOf(at) ?? 0);
+  return { host: '127.0.0.1', port, container: { engine: engine(at), name: own.name } };
 }
 
 /** A command for this server, as the application's user. */

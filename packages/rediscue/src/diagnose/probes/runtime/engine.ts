@@ -28,3 +28,9 @@ export interface Engines {
   /** Why existing engines could not be used. */
   failed: { address: string; why: string }[];
 }
+
+/** A container, by its ID, and the engine that has it. */
+export interface ContainerAt {
+  address: EngineAddress;
+  id: string;
+}

@@ -203,6 +203,7 @@ function choose(
 ): ListedContainer[] {
   const weight = (one: ListedContainer): number => {
     if (
+      one.id === endpoint.via?.container ||
       one.hostPorts.includes(reachedPort(endpoint)) ||
       one.addresses.some((address) => addresses.includes(address)) ||
       one.names.includes(endpoint.host)

@@ -11,6 +11,7 @@ import type { ProbeContext } from '../context.ts';
 import { isMeant, namesOf } from './container-names.ts';
 import type { Engine } from './engine.ts';
 import { engineLimit, enginesFor } from './engines.ts';
+import { forwardTo } from './forward.ts';
 import type { InspectedContainer } from './inspect.ts';
 
 /** Port of this machine where the files publish a server. */
@@ -21,8 +22,9 @@ export interface PublishedAddress {
 
 /**
  * How to reach a server in the application's own network from here. `nowhere`: an engine answers, but no such container
- * is running. `apart`: it runs in a network that this machine cannot reach, and publishes no port. `here`: the name
- * means the same on this machine. `doubt`: why another server may be meant, as a clause.
+ * is running. `apart`: it runs in a network that this machine cannot reach, publishes no port, and can't be
+ * reached through the engine. `here`: the name means the same on this machine. `doubt`: why another server may be
+ * meant, as a clause.
  */
 export type ServerRoute =
   | { via: NonNullable<Endpoint['via']>; doubt?: string | undefined }
@@ -37,8 +39,8 @@ const lookupMs = 300;
 
 /**
  * Finds the address of a server whose name exists only in a container network: its container's address if this machine
- * can reach that network, or else its published port. Credentials are sent there, so only the project's own container
- * counts.
+ * can reach that network, or else its published port, or else a way through the engine. Credentials are sent there, so
+ * only the project's own container counts.
  */
 export async function findRoute(
   endpoint: Endpoint,
@@ -82,11 +84,29 @@ export async function findRoute(
   if (container && address) return { via: { address, port: endpoint.port, by: 'container-address' }, doubt };
   const live = container?.entry.published.find(({ containerPort }) => containerPort === endpoint.port);
   if (live) return { via: { address: here(live.hostAddress), port: live.hostPort, by: 'published-port' }, doubt };
-  if (container) return 'apart';
+  if (container) {
+    const via = await forwarded(container, endpoint.port, found?.engines ?? [], context);
+    return via === null ? 'apart' : { via, doubt };
+  }
   if (found !== null && found.engines.length > 0) return (await isKnownHere(endpoint.host)) ? 'here' : 'nowhere';
   return published === null
     ? 'unknown'
     : { via: { address: here(published.address), port: published.port, by: 'published-port', isUnproven: true } };
+}
+
+/** It leads to the address that the app uses, not to loopback, so that `bind` and protected mode apply. */
+async function forwarded(
+  { entry: { id, networks } }: InspectedContainer,
+  inside: number,
+  engines: readonly Engine[],
+  context: ProbeContext,
+): Promise<NonNullable<Endpoint['via']> | null> {
+  const engine = engines.find(({ listed }) => listed.some((each) => each.id === id));
+  const host = networks.find(({ address }) => address !== null)?.address;
+  if (engine === undefined || !host) return null;
+  const signal = signalWithin(engineLimit(context, engineMs), context.signal);
+  const port = await forwardTo({ address: engine.address, id }, host, inside, signal);
+  return port === null ? null : { address: '127.0.0.1', port, by: 'port-forward', container: id };
 }
 
 function doubtAbout(

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { readFile, stat } from 'node:fs/promises';
+import { readFile, realpath, stat } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { asObject } from '../../../common/json.ts';
@@ -84,8 +84,10 @@ export async function engineAddresses(
   const there = await Promise.all(
     usual.map(async (path) => ((await stat(path).catch(() => null))?.isSocket() ? path : null)),
   );
-  const sockets = there.filter((path) => path !== null && !usable.some((one) => one.socketPath === path)) as string[];
-  return { found: [...usable, ...sockets.map((socketPath) => ({ socketPath }))], unusable };
+  const all = [...usable, ...there.flatMap((socketPath) => (socketPath === null ? [] : [{ socketPath }]))];
+  // Docker Desktop links the usual socket to that of its context.
+  const real = await Promise.all(all.map(({ socketPath: path }) => path && realpath(path).catch(() => path)));
+  return { found: all.filter((_, index) => real.indexOf(real[index]) === index), unusable };
 }
 
 async function readJson(path: string): Promise<unknown> {

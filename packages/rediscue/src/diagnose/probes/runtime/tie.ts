@@ -54,7 +54,8 @@ export function tiesOf(container: InspectedContainer, view: EndpointView): Entry
   )
     ties.push('published');
   const own = entry.networks.flatMap(({ address }) => address ?? []);
-  if (own.some((address) => address === host || addresses.includes(address))) ties.push('address');
+  if (endpoint.via?.container === entry.id || own.some((address) => address === host || addresses.includes(address)))
+    ties.push('address');
   // The name resolves to another address where a Redis answers, so it is not this container's.
   const isNamed = host === entry.id.slice(0, 12) || namesOf(container).includes(host);
   if (!isOwnMachine(host) && isNamed && (!view.answers || ties.includes('address')) && view.isOwn(container))

@@ -1,0 +1,58 @@
+import { once } from 'node:events';
+import { type AddressInfo, createServer, type Socket } from 'node:net';
+import { outputIn, startIn } from './container-exec.ts';
+import type { ContainerAt } from './engine.ts';
+import { frameReader } from './frames.ts';
+
+/**
+ * It waits for both children: Redis is process 1, and would inherit them. A `cat` that splices keeps the pipe locked
+ * while it waits for more, which holds back a reply.
+ */
+const byBash = 'exec 3<>"/dev/tcp/$0/$1" || exit; dd bs=64k <&3 & a=$!; dd bs=64k <&0 >&3 & wait -n; kill $a $!; wait';
+/** Connects its input and output to host `$0` and port `$1`. Debian's images have bash, and Alpine's have nc. */
+const relay = `if command -v bash >/dev/null; then bash -c '${byBash}' "$0" "$1"; else nc "$0" "$1"; fi`;
+const startMs = 10_000;
+
+/** They last as long as this process, and don't keep it alive. */
+const ports = new Map<string, Promise<number>>();
+
+/**
+ * A loopback port of this machine that leads through the engine to an address as a container sees it. Null: nothing
+ * listens there, or the image has no program that can connect.
+ */
+export async function forwardTo(
+  container: ContainerAt,
+  host: string,
+  port: number,
+  signal: AbortSignal,
+): Promise<number | null> {
+  const command = (script: string) => ['sh', '-c', script, host, String(port)];
+  // Our own port accepts every connection, so a refusal would look like a server that hangs up.
+  const tried = await outputIn(container, command(`${relay} </dev/null && echo connected`), signal);
+  if (!/^connected$/m.test(tried ?? '')) return null;
+  const key = `${container.id} ${host} ${port}`;
+  const known = ports.get(key) ?? listen((socket) => carry(socket, container, command(relay)));
+  ports.set(key, known);
+  return known;
+}
+
+async function listen(serve: (socket: Socket) => Promise<void>): Promise<number> {
+  const server = createServer({ noDelay: true }, (socket) => {
+    socket.on('error', () => undefined);
+    serve(socket).catch(() => socket.destroy());
+  });
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  return (server.unref().address() as AddressInfo).port;
+}
+
+async function carry(socket: Socket, container: ContainerAt, command: readonly string[]): Promise<void> {
+  const inside = await startIn(container, command, { hasInput: true }, AbortSignal.timeout(startMs));
+  inside.on('error', () => socket.destroy()).on('end', () => socket.end());
+  if (socket.destroyed) return void inside.destroy();
+  const read = frameReader((stream, bytes) => {
+    if (stream === 'stdout' && !socket.write(bytes)) inside.pause();
+  });
+  inside.on('data', read);
+  socket.on('drain', () => inside.resume()).on('close', () => inside.destroy());
+  socket.pipe(inside);
+}
