@@ -186,6 +186,16 @@ test('on a terminal, an app that works keeps running after a no, and Ctrl-C then
   expect(status).toBe(0);
 });
 
+test('Ctrl-C at the question whether to stop the app brings the report', async () => {
+  const server = await startServer(world);
+  const folder = nodeProject(world, { 'app.cjs': `${head}new Redis(process.env.REDIS_URL).ping();\n` });
+  const { status, text } = await onTerminal(world, folder, ['diagnose', ...budget, ...app], { keys: '\x03' }, '[y/N]', {
+    environment: { REDIS_URL: `redis://127.0.0.1:${server.port}` },
+  });
+  expect(text).toMatch(/Stop it now\?[\s\S]*Your app connected to Redis/);
+  expect(status).toBe(0);
+});
+
 test('without --keep, Ctrl-C stops the app and gives no verdict', async () => {
   const folder = projectFolder(world, {
     'app.cjs':

@@ -46,12 +46,13 @@ export function appControls(options: DiagnoseCall['options'], world: World): App
   const mayStop = async (why: keyof typeof questions, withdrawn: AbortSignal): Promise<boolean> => {
     try {
       const asked = `${questions[why]} Stop it now?`;
-      endsByCtrlC = (await world.ask(asked, { withdrawn })) === false;
-      if (endsByCtrlC) world.note('Still watching, until it exits. Press Ctrl-C for the report.\n');
-      return !endsByCtrlC;
+      if ((await world.ask(asked, { withdrawn })) !== false) return true;
+      endsByCtrlC = true;
+      world.note('Still watching, until it exits. Press Ctrl-C for the report.\n');
+      return false;
     } catch (error) {
       if (!isRediscueError(error)) throw error;
-      isCancelled = true;
+      // Ctrl-C at this question means yes: the app has been watched for long enough to report.
       return true;
     }
   };
