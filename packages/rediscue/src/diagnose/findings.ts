@@ -8,6 +8,7 @@ import { forMac } from './causes/fixes/on-mac.ts';
 import { forWindows } from './causes/fixes/on-windows.ts';
 import { stacksWay } from './causes/fixes/own-stack.ts';
 import { clustersWay } from './causes/fixes/pods.ts';
+import { withProjectsLogin } from './causes/fixes/projects-login.ts';
 import { keepingSkippedLog } from './causes/persistence/skipped-log.ts';
 import { withoutIntrudersFile } from './causes/security/save-place.ts';
 import type { EndpointView, ProjectView, TargetView } from './causes/view.ts';
@@ -95,7 +96,7 @@ export function detectAll(facts: Facts, project: ProjectView, causes: readonly C
 
 /** An action as it is done where the target runs: at a provider, in a stack of ours, or in pods. */
 export const targetsWay = (action: Action, target: TargetView): Action =>
-  clustersWay(stacksWay(providersWay(action, target), target), target);
+  withProjectsLogin(clustersWay(stacksWay(providersWay(action, target), target), target), target);
 
 /** Endpoints that a finding is about: its own and those it names, or else all of its target. */
 function subjectsOf({ says, target, endpoint }: CauseAnswer<Finding>, project: ProjectView): Set<string> {

@@ -6,6 +6,7 @@ import { findBackup } from '../data/backup/catalogue.ts';
 import { originOf } from '../data/backup/identity.ts';
 import { storeAddress } from '../data/backup/project-store.ts';
 import { openStore } from '../data/backup/stores/index.ts';
+import { nameWithLogin } from '../stack/name-with-login.ts';
 import { wholeTarget } from './by-hand.ts';
 import type { Situation } from './runbook.ts';
 
@@ -17,7 +18,8 @@ export async function backupNotes({ project, target, view, tools }: Situation): 
     const { manifest } = await findBackup(store, 'latest', signal, originOf(target));
     const keys = manifest.shards.reduce((sum, shard) => sum + shard.keys, 0);
     const made = age(Math.max(0, (view.nowMs - Date.parse(manifest.createdAt)) / 1000));
-    const to = quoted(wholeTarget(target));
+    const known = await nameWithLogin(originOf(target), { folder: project, environment, signal });
+    const to = quoted(known ?? wholeTarget(target));
     return [
       `The newest backup is ${made} old and has ${plural(keys, 'key')}. ` +
         'To use that instead: rediscue run restore-backup',

@@ -40,12 +40,16 @@ export async function oneTarget(text: string | undefined, context: Context): Pro
   return stack;
 }
 
-/** `stack`: the one of ours in this folder, which shows that two seeds belong to one cluster. */
-async function declaredTarget(
+export type ProjectContext = Pick<Context, 'folder' | 'environment' | 'signal' | 'budgetMs'>;
+
+/** All that the project declares. */
+export const projectTargets = async (context: ProjectContext): Promise<readonly Target[]> =>
+  (await readTargets(undefined, context)).found.targets;
+
+async function readTargets(
   text: string | undefined,
-  { folder, environment, signal, budgetMs = readingMs }: Context,
-  stack: { target: Target; proxy: Address | null } | null = null,
-): Promise<Target> {
+  { folder, environment, signal, budgetMs = readingMs }: ProjectContext,
+) {
   const config = await loadConfig(folder);
   if (text !== undefined) refuseNearMiss(text, Object.keys(config?.settings.targets ?? {}));
   // Reports hide passwords. The project knows the one of a target that they name with `***`.
@@ -60,9 +64,19 @@ async function declaredTarget(
     config,
   };
   const found = await withTimeToRead(request.budgetMs, (ms) => targetsOf({ ...request, budgetMs: ms }, null, signal));
+  return { found, request, reported };
+}
+
+/** `stack`: the one of ours in this folder, which shows that two seeds belong to one cluster. */
+async function declaredTarget(
+  text: string | undefined,
+  context: Context,
+  stack: { target: Target; proxy: Address | null } | null = null,
+): Promise<Target> {
+  const { found, request, reported } = await readTargets(text, context);
   const meant = async (target: Target): Promise<Target> => {
     const isOfStack = stack !== null && isSame(target, stack.target);
-    const why = isOfStack ? null : await whyOtherServer(target, found.model, request, signal);
+    const why = isOfStack ? null : await whyOtherServer(target, found.model, request, context.signal);
     if (why === null) return target;
     throw probeErrors.unusable({ server: target.fact.addresses.map(addressText).join(','), target: null, why });
   };

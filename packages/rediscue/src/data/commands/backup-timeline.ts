@@ -1,6 +1,7 @@
 import type { Context, Progress } from '../../common/context.ts';
 import { clockTime } from '../../common/local-time.ts';
 import { keyPattern } from '../../redis/index.ts';
+import { nameWithLogin } from '../../stack/name-with-login.ts';
 import { oneTarget } from '../../stack/one-target.ts';
 import { archiveErrors } from '../archive/errors.ts';
 import { latestBeforeJump } from '../archive/repeated-times.ts';
@@ -89,8 +90,10 @@ export async function backupTimeline(request: TimelineRequest, context: Context)
     onProgress,
     signal,
   });
+  const isProjects = accidents.length > 0 && (text === undefined || text.includes('***'));
+  const whole = (isProjects ? await nameWithLogin(target, context) : null) ?? target;
   // A name of rediscue.yaml also has the password. What a URL has of it is never printed.
-  const server = text === undefined || /[@?]/.test(text) ? target : text;
+  const server = text === undefined || /[@?]/.test(text) ? whole : text;
   // Keys of one database would be restored into the one that the target names. A whole backup is refused there.
   const into = named?.fact.database || null;
   const meant = accidents.filter(({ kind }) => keys === undefined || deleting.has(kind));
@@ -102,7 +105,7 @@ export async function backupTimeline(request: TimelineRequest, context: Context)
       ...accident,
       ...(accident.kind === 'deleted' && keys !== undefined && { pattern: keys }),
       restore: restoreWords(first, {
-        target: into === null || into === accident.database ? server : target,
+        target: into === null || into === accident.database ? server : whole,
         isOneDatabase: into === accident.database,
         ...{ hasSeveralIds: replicationIds > 1, earlier, request },
       }),
