@@ -71,9 +71,12 @@ async function show(signal: AbortSignal): Promise<number> {
     console.log(drill.stdout);
     if (!process.stdin.isTTY || !process.stdout.isTTY) return drill.status;
     console.log(`Try it in another terminal:
-  npx rediscue status --watch --dir ${folder}   see all servers, live
-  npx rediscue cli --dir ${folder}              open a shell
-  npx rediscue connect node --dir ${folder}     get client code
+  See all servers, live:
+    npx rediscue status --watch --dir ${folder}
+  Open a shell:
+    npx rediscue cli --dir ${folder}
+  Get client code:
+    npx rediscue connect node --dir ${folder}
 
 Ctrl-C stops the demo and removes it. To start your own Redis: npx rediscue up
 `);

@@ -28,10 +28,9 @@ function ofCause(screen: string, title: string): PrintedFix {
   return { commands: commandsIn(paragraphs[at] ?? '', 4), text: paragraphs.slice(0, at + 1).join('\n\n') };
 }
 
-/** Sentences between the commands begin with a capital letter. */
+/** Every line with this indentation is pasted. */
 const commandsIn = (text: string, indent: number): string[] =>
   text
     .split('\n')
     .filter((line) => line.startsWith(' '.repeat(indent)))
-    .map((line) => line.slice(indent))
-    .filter((line) => !/^([A-Z][a-z]|… )/.test(line));
+    .map((line) => line.slice(indent));

@@ -54,7 +54,7 @@ damage_aof() {
     printf '%s\r\n' garbage '*1' '$4' PING >>"$(echo /var/lib/redis/appendonlydir/*.incr.aof)"
 }
 
-# Pastes the first fix of the last output into a root shell: the first block of indented lines that has a command.
+# Pastes the first fix of the last output into the user's shell: the first block of indented lines that has a command.
 paste_fix() {
   local line lines=""
   while IFS= read -r line; do
@@ -66,7 +66,7 @@ paste_fix() {
   done <$out
   [ -n "$lines" ] || wrong "the text has no command to paste"
   echo "$lines" >/tmp/pasted
-  dev 'sudo bash -v /tmp/pasted'
+  dev 'bash -v /tmp/pasted'
 }
 is_command() { local word; read -r word _ <<<"$1"; [[ $word =~ ^[A-Za-z_]+= ]] || type -- "$word" &>/dev/null; }
 unit_complaint() { journalctl -b -o cat | grep -m 1 'redis-server.service.d/'; }

@@ -84,7 +84,7 @@ describe('readCall', () => {
       ['a', '--password=hunter2'],
       'cli/unknown-option',
       'inspect has no option --password',
-      'rediscue inspect --help lists all options.',
+      'See all options: rediscue inspect --help',
     ],
     [['a', '--budget', '--json'], 'cli/missing-value', '--budget needs a value', 'For example: --budget 10s'],
     [['a', '--budget'], 'cli/missing-value', '--budget needs a value', 'For example: --budget 10s'],

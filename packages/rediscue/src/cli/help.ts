@@ -55,7 +55,7 @@ export function commandHelp(command: Command, commands: readonly Command[], term
     '',
     heading('Usage'),
     `  ${usage(command)}`,
-    ...aliasesOf(command.name).map((alias) => `  rediscue ${alias} does the same.`),
+    ...aliasesOf(command.name).map((alias) => `  ${usage({ ...command, name: alias })}`),
     ...command.details.flatMap((paragraph) => ['', ...wrap(paragraph, terminal.width)]),
     ...(below.length > 0 ? ['', heading('Commands'), ...table(below, terminal.width)] : []),
     ...(argumentRows.length > 0 ? ['', heading('Arguments'), ...table(argumentRows, terminal.width)] : []),
@@ -67,10 +67,7 @@ export function commandHelp(command: Command, commands: readonly Command[], term
     ),
     '',
     heading('Examples'),
-    ...command.examples.flatMap(({ command: line, what }) => [
-      `  ${line}`,
-      ...wrap(what, terminal.width - 6, '      '),
-    ]),
+    ...command.examples.flatMap(({ command: line, what }) => [...wrap(what, terminal.width - 2, '  '), `    ${line}`]),
     '',
   ]
     .map((line) => asciiIfNeeded(line, terminal))

@@ -66,7 +66,7 @@ test('JSON keeps its layout', async () => {
 const npx = { npm_lifecycle_event: 'npx', npm_lifecycle_script: "'rediscue'" };
 
 test.each([
-  ['    rediscue diagnose --fix   change it', '    npx rediscue diagnose --fix   change it'],
+  ['    rediscue diagnose --fix', '    npx rediscue diagnose --fix'],
   ['Next step: rediscue watch', 'Next step: npx rediscue watch'],
   ['  Open a shell      rediscue cli', '  Open a shell      npx rediscue cli'],
   ['  Details: \x1b[36mrediscue diagnose -v\x1b[39m', '  Details: \x1b[36mnpx rediscue diagnose -v\x1b[39m'],

@@ -13,7 +13,7 @@ test.each([
   [
     'keeps a command at the end whole',
     'Restore it: rediscue backup restore latest --to .rediscue',
-    'Restore it:\nrediscue backup restore latest --to .rediscue',
+    'Restore it:\n  rediscue backup restore latest --to .rediscue',
   ],
   ['keeps tables', '  node-1  primary    127.0.0.1:6379', '  node-1  primary    127.0.0.1:6379'],
   ['keeps a diff', '+a line of a file that is longer than that', '+a line of a file that is longer than that'],

@@ -2,7 +2,7 @@ import { wrap } from '../common/text/layout.ts';
 import type { Terminal } from './command.ts';
 
 /** Commands in a sentence. They stay on one line, so that people can copy them. */
-const command = /`[^`]*`|(?<=: )(?:npx )?rediscue .*/g;
+const command = /`[^`]*`/g;
 const joiner = '\u00a0';
 
 /**

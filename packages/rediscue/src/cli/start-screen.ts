@@ -31,14 +31,14 @@ export function startScreen({ width }: Pick<Terminal, 'width'>): string {
   return [
     ...wrap("Finds out why your app can't use Redis or Valkey, and how to fix it.", width),
     '',
-    'Start in your project folder:',
-    ...Object.entries(mainCommands).flatMap(([name, what]) => row(`rediscue ${name}`, what)),
+    'Start in your project folder: rediscue diagnose',
+    ...Object.entries(mainCommands).flatMap(([name, what]) => row(name, what)),
     '',
     'More commands:',
     ...Object.entries(commandsByPurpose).flatMap(([purpose, names]) => row(purpose, names.join(', '))),
     '',
-    '  rediscue help             what each command does',
-    '  rediscue COMMAND --help   its options, with examples',
+    'What each command does: rediscue help',
+    'Its options, with examples: rediscue COMMAND --help',
     '',
   ].join('\n');
 }

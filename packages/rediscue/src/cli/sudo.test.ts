@@ -13,5 +13,6 @@ test('sudo keeps what the command needs', () => {
   expect(withOwnSudo(line, { BROKER: 'redis://cache', REDIS_PASSWORD: 'secret' }, installed)).toBe(
     'sudo --preserve-env=BROKER,REDIS_PASSWORD rediscue diagnose',
   );
+  expect(withOwnSudo(`Set REDISCLI_AUTH first.\n${line}`, {}, installed)).toContain('--preserve-env=REDISCLI_AUTH ');
   expect(withOwnSudo(line, {}, ['/home/dev/.nvm/bin/node'])).toBe('sudo env "PATH=$PATH" rediscue diagnose');
 });

@@ -16,8 +16,10 @@ export function withOwnSudo(
   environment: World['environment'],
   programs: readonly string[] = process.argv.slice(0, 2),
 ): string {
-  return text.replace(/\bsudo (?=(?:npx )?rediscue (?:diagnose|run|undo|logs)\b)/g, () => {
-    const names = Object.keys(environment).filter(
+  return text.replace(/\bsudo (?=(?:npx )?rediscue (?:diagnose|run|undo|logs|backup|drill)\b)/g, () => {
+    // The text may ask the person to set a password first.
+    const asked = text.match(/(?<=Set\s+)REDIS(?:CLI_AUTH|_PASSWORD)/g) ?? [];
+    const names = [...new Set([...Object.keys(environment), ...asked])].filter(
       (name) => /^\w+$/.test(name) && (/REDIS|VALKEY/.test(name) || /^(redis|valkey)s?:/.test(environment[name] ?? '')),
     );
     const isFound = programs.every((path) => /^\/usr(\/local)?\/bin\/[^/]+$/.test(path));

@@ -34,7 +34,7 @@ export const errors = defineErrors({
     when: "The command doesn't exist.",
     say: ({ name }: NameSuggestion & { group?: string }) => `unknown command ${name}`,
     hint: (detail: NameSuggestion & { group?: string }) =>
-      didYouMean(detail, `rediscue ${detail.group === undefined ? '' : `${detail.group} `}--help lists all commands.`),
+      didYouMean(detail, `See all commands: rediscue ${detail.group === undefined ? '' : `${detail.group} `}--help`),
   },
   needsWsl: {
     code: 'cli/needs-wsl',
@@ -58,8 +58,8 @@ export const errors = defineErrors({
     hint: (detail: NameSuggestion & { command: string | null }) =>
       didYouMean(
         detail,
-        `rediscue ${detail.command === null ? '' : `${detail.command} `}--help lists all ` +
-          `${detail.command === null ? 'commands' : 'options'}.`,
+        `See all ${detail.command === null ? 'commands' : 'options'}: ` +
+          `rediscue ${detail.command === null ? '' : `${detail.command} `}--help`,
       ),
   },
   missingValue: {
@@ -102,7 +102,7 @@ export const errors = defineErrors({
     exit: 2,
     when: 'The command got more arguments than it takes.',
     say: ({ text }: { text: string; command: string }) => `unexpected argument "${text}"`,
-    hint: ({ command }: { text: string; command: string }) => `rediscue ${command} --help shows how to use it.`,
+    hint: ({ command }: { text: string; command: string }) => `See how to use it: rediscue ${command} --help`,
   },
   unknownCode: {
     code: 'explain/unknown-code',
@@ -110,7 +110,7 @@ export const errors = defineErrors({
     when: "`rediscue explain` doesn't know this code.",
     say: ({ code }: { code: string; nearest: readonly string[] }) => `unknown code ${code}`,
     hint: ({ nearest }: { code: string; nearest: readonly string[] }) =>
-      nearest.length === 0 ? 'rediscue explain --list shows all codes.' : `Did you mean ${nearest.join(', ')}?`,
+      nearest.length === 0 ? 'See all codes: rediscue explain --list' : `Did you mean ${nearest.join(', ')}?`,
   },
   configUnreadable: {
     code: 'config/unreadable',

@@ -39,7 +39,7 @@ test.each([
 test.each([
   ['See: rediscue cli CONFIG GET "*"', 'See: rediscue cli --target cache CONFIG GET "*"'],
   ['  \x1b[36mrediscue keys\x1b[39m', '  \x1b[36mrediscue keys cache\x1b[39m'],
-  ['  rediscue diagnose --fix     change the port', '  rediscue diagnose --fix cache     change the port'],
+  ['  rediscue diagnose --fix', '  rediscue diagnose --fix cache'],
   ['  rediscue keys --json | jq . > keys.json', '  rediscue keys --json cache | jq . > keys.json'],
   ['Find out why: rediscue diagnose.', 'Find out why: rediscue diagnose cache.'],
   ['Run `rediscue backup create`. Then go on.', 'Run `rediscue backup create cache`. Then go on.'],
@@ -74,8 +74,8 @@ test.each([
   ['rediscue exec -- npm start', "npx rediscue exec --project 'my shop' -- npm start"],
   ['rediscue explain memory/near-limit', 'npx rediscue explain memory/near-limit'],
   ['cd shop && rediscue audit', 'cd shop && npx rediscue audit'],
-  ['rediscue acl rotate app', "# `rediscue acl rotate` has no --context, so it can't reach this Redis"],
-  ['cd shop && rediscue archive', "# `rediscue archive` has no --context, so it can't reach this Redis"],
+  ['rediscue acl rotate app', `echo "'acl rotate' has no --context, so it can't reach this Redis"`],
+  ['cd shop && rediscue archive', `echo "'archive' has no --context, so it can't reach this Redis"`],
 ])('%s gets what it takes, once', (line, complete) => {
   expect(textFor(line, everything)).toBe(complete);
   expect(textFor(complete, everything)).toBe(complete);

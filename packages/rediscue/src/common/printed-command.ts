@@ -34,7 +34,7 @@ const onThisMachine = /^'?(?:\w+:\/\/(?:[^/]*@)?)?(?:127\.0\.0\.1|localhost)\b/;
 
 /**
  * A command line that means `redis`. What the line says itself stays: so this can be repeated. A command that can't
- * reach that Redis becomes a comment which says so.
+ * reach that Redis becomes an `echo` which says so: zsh would run a pasted comment.
  */
 export function commandFor(line: string, redis: WhichRedis): string {
   const [, own, rest = ''] = ownWords.exec(line) ?? [];
@@ -52,7 +52,7 @@ export function commandFor(line: string, redis: WhichRedis): string {
     const target = redis.target === null || (name === 'diagnose' && redis.target.includes('***')) ? null : redis.target;
     if (named === null && target !== null) added.push(...targetWords(quoted(target), given, shape));
     if (redis.context !== null && !has('--context') && !onThisMachine.test(named ?? target ?? '')) {
-      if (!shape.context) return `# \`rediscue ${name}\` has no --context, so it can't reach this Redis`;
+      if (!shape.context) return `echo "'${name}' has no --context, so it can't reach this Redis"`;
       added.push('--context', quoted(redis.context));
       if (redis.namespace !== null && !has('--namespace')) added.push('--namespace', quoted(redis.namespace));
     }
@@ -79,31 +79,26 @@ function targetWords(target: string, given: readonly string[], shape: CommandSha
 const colour = String.raw`(?:\x1b\[[\d;]+m)*`;
 /** A command to paste begins a line, or follows a colon, a label or `cd`. */
 const start = `(?<=(^${colour} *|: +|^ *[A-Z][A-Za-z ]* {2})${colour}(cd ${word} && )?(?:sudo )?)`;
-/** It ends its line, or one column of words explains it. Rows of a table have more. */
-const end = String.raw`(?=${colour}(?:$| {2,}[a-z]+(?: \S+)+$))`;
+/** It ends its line. */
+const end = `(?=${colour}$)`;
 const offered = new RegExp(`(?=rediscue )${start}rediscue(?: (?:${part}|[|&;<>])+)+${end}`, 'gm');
 /** In a sentence, a command is mostly a name. Only this form asks to run it as it stands. */
 const inSentence = /(?<=\b[Rr]un `)rediscue [^`\n]+(?=`(?:[.,]|$))/gm;
-/** A shell would wait for the command that follows these words. */
-const beforeComment = new RegExp(`(?:cd ${word} && (?:sudo )?|sudo )(?=# \`rediscue )`, 'g');
-
-/** With columns on both sides, it is a cell of a table, such as the name of a key. */
-const isCell = (text: string, from: number, to: number): boolean =>
-  text.startsWith('  ', to) && /\S {2}/.test(text.slice(text.lastIndexOf('\n', from) + 1, from));
+/** The `echo` in place of a command needs neither its folder nor root. */
+const beforeEcho = new RegExp(`(?:cd ${word} && (?:sudo )?|sudo )(?=echo "')`, 'g');
 
 /** A text whose commands mean `redis`. Sentences about a command, and rows of tables, stay as they are. */
 export function textFor(text: string, redis: WhichRedis): string {
   if (!text.includes('rediscue ')) return text;
   return text
-    .replace(offered, (line: string, before: string, cd: string | undefined, at: number) => {
-      if (before.startsWith(':') && isCell(text, at - before.length, at + line.length)) return line;
+    .replace(offered, (line: string, before: string, cd: string | undefined) => {
       const stop = before.startsWith(':') && /\w\.$/.test(line) ? '.' : '';
       const command = line.slice(0, line.length - stop.length);
       if (/\w[.,]( |$)/.test(command.replace(/'[^']*'/g, ''))) return line;
       return commandFor(command, cd === undefined ? redis : { ...redis, project: null }) + stop;
     })
-    .replace(beforeComment, '')
-    .replace(inSentence, (line) => commandFor(line, { ...redis, program: 'rediscue' }).replaceAll('`', ''));
+    .replace(beforeEcho, '')
+    .replace(inSentence, (line) => commandFor(line, { ...redis, program: 'rediscue' }));
 }
 
 /** Fields with our own advice. All others may hold what users wrote: keys, values, log lines. */

@@ -63,14 +63,14 @@ export function judgeHarm(project: ProjectView, findings: readonly JudgedFinding
 }
 
 /** A line in the words of the contract. */
-export function reportedHarm({ at, line, cause, finding }: JudgedHarm): ReportedHarm {
+export function reportedHarm({ at, line, cause, finding }: JudgedHarm, usesSudo = false): ReportedHarm {
   const { kind, reason = null, count, ageSeconds, isOngoing = false, commands = [], clients = [], summary } = line;
   const timeOf = (age: number | undefined) => {
     const time = new Date(at.nowMs - (age ?? Number.NaN) * 1000);
     return Number.isNaN(time.getTime()) ? null : time.toISOString();
   };
   const action = targetsWay(line.next, at.target);
-  const [next] = reportedFixes([action]);
+  const [next] = reportedFixes([action], undefined, usesSudo);
   return {
     kind,
     reason,

@@ -1,4 +1,5 @@
 import { addressText } from '../common/address.ts';
+import { usesSudo } from '../common/os/root.ts';
 import { stopwatch, wasLate } from '../common/own-time.ts';
 import { version } from '../common/version.ts';
 import type { Facts } from '../facts/index.ts';
@@ -48,6 +49,7 @@ export async function gather(
     budgetMs: options.budgetMs,
     look: 'live',
     platform: process.platform,
+    ...(usesSudo() && { usesSudo: true }),
     facts: context.facts.map((fact) => ({ ...fact })),
     notChecked: [...context.notChecked],
   };

@@ -83,5 +83,5 @@ export function judgeWindows(
       ? 'For the cause and its fix, run `rediscue diagnose`'
       : (finding.found.remedies?.[0]?.title ?? null),
   }));
-  return { findings, harm: harm.map(reportedHarm) };
+  return { findings, harm: harm.map((line) => reportedHarm(line)) };
 }

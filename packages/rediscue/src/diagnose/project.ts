@@ -1,3 +1,4 @@
+import { usesSudo } from '../common/os/root.ts';
 // Reads a project's files, with all readers and their parsers. Loaded only if no target was named: see decision 5.
 
 import { addressText } from '../common/address.ts';
@@ -44,6 +45,7 @@ export function factsOfModel(model: ProjectModel, files: Files): Facts {
     budgetMs: 0,
     look: 'files',
     platform: process.platform,
+    ...(usesSudo() && { usesSudo: true }),
     isCutShort: model.problems.some(({ isLeftOut }) => isLeftOut),
     filesRead: files.paths.length,
     facts: context.facts,

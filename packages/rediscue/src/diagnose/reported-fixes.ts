@@ -4,6 +4,7 @@ import { needsOf } from './fixes/needs.ts';
 import { powerShellLines } from './fixes/powershell.ts';
 import { riskOf } from './fixes/risk.ts';
 import { shellLine, shellLines } from './fixes/shell.ts';
+import { sudoLines } from './fixes/sudo.ts';
 import type { RootCause } from './report/contract.ts';
 
 type ReportedFix = RootCause['remedies'][number];
@@ -15,9 +16,9 @@ export type ReadFile = (file: string) => Buffer | null;
  * Fixes in the form of the contract. Those that change something come first. With `read`, a change is only exact if its
  * text is in the files.
  */
-export const reportedFixes = (fixes: readonly Action[], read?: ReadFile): ReportedFix[] =>
+export const reportedFixes = (fixes: readonly Action[], read?: ReadFile, usesSudo = false): ReportedFix[] =>
   fixes
-    .map((action) => shown(read ? withPossibleEdits(action, read) : action))
+    .map((action) => shown(read ? withPossibleEdits(action, read) : action, usesSudo))
     .toSorted((one, other) => Number(other.changes) - Number(one.changes));
 
 /** A value may be written otherwise than a cause expects: as a list, or as a host without a scheme. */
@@ -35,21 +36,24 @@ function withPossibleEdits(action: Action, read: ReadFile): Action {
   return isPossible ? action : byHand;
 }
 
-function shown(action: Action): ReportedFix {
+function shown(action: Action, usesSudo: boolean): ReportedFix {
   const { verify = '', title, runbook, given, rights, edits, save = [], steps } = action;
   const effect = riskOf(action);
+  const needs = needsOf(action);
+  const lineOf = usesSudo ? sudoLines(action) : shellLine;
   return {
     title,
-    commands: (action.shell && powerShellLines(action)) ?? shellLines([...save, ...steps], action.losesData),
+    commands: (action.shell && powerShellLines(action)) ?? shellLines([...save, ...steps], action.losesData, lineOf),
     risk: effect === 'none' ? 'safe' : effect,
     runbook,
     ...(given && { given }),
     ...(rights && { rights }),
-    verify: typeof verify === 'string' ? verify : (shellLine(verify) ?? ''),
+    verify: typeof verify === 'string' ? verify : (lineOf(verify) ?? ''),
     ...(typeof verify === 'string' && { verifyIsObservation: true as const }),
     ...(action.isConditional && { isConditional: true as const }),
     changes: effect !== 'none',
-    needs: needsOf(action),
+    needs,
+    ...(usesSudo && needs.includes('root') && { usesSudo }),
     places: steps.flatMap((step) => (step.do === 'edit' ? [step.place] : [])),
     ...(edits && { edits }),
   };

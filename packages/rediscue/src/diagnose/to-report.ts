@@ -54,7 +54,7 @@ export function toReport(
       })),
       evidence: finding.evidence,
       ...(finding.found.likely && { likely: [...finding.found.likely] }),
-      remedies: reportedFixes(finding.found.remedies ?? [], read),
+      remedies: reportedFixes(finding.found.remedies ?? [], read, facts.usesSudo),
       ...(finding.found.question && { question: finding.found.question }),
     })),
     findings: findings.map(({ finding, explainedBy }) => ({
@@ -68,7 +68,7 @@ export function toReport(
       evidence: finding.evidence,
       explainedBy: explainedBy?.cause.code ?? null,
     })),
-    ...(harm.length > 0 && { harm: harm.map(reportedHarm) }),
+    ...(harm.length > 0 && { harm: harm.map((line) => reportedHarm(line, facts.usesSudo)) }),
     evidence: facts.facts.map(({ id, probe, subject, target, at, durationMs: took, data }) => ({
       id,
       probe,

@@ -1,4 +1,5 @@
 import type { AskedProbe, NotChecked, ProbeName } from '../facts/index.ts';
+import { otherUserAdvice, probePart } from '../facts/not-checked.ts';
 import { kindText } from '../facts/server-kind.ts';
 import { managedBy } from './causes/cloud/managed.ts';
 import type { Cause } from './causes/define.ts';
@@ -36,7 +37,7 @@ export function unseen(project: ProjectView, causes: readonly Cause[]): NotCheck
         const blind = causes.filter((cause) => cause.needs.includes(probe)).map((cause) => cause.code);
         if (blind.length === 0) continue;
         const some = blind.slice(0, 3).join(', ') + (blind.length > 3 ? ` and ${blind.length - 3} more` : '');
-        notes.push({ what: `${probe} of ${endpoint.subject}: ${some}`, why });
+        notes.push({ what: `${probePart(probe, endpoint.subject)}: ${some}`, why });
       }
   return notes;
 }
@@ -64,6 +65,6 @@ function whyUnseen(endpoint: EndpointView, probe: AskedProbe, grant: string): st
 /** At a managed service, ACL rules can't be written into a file, and some commands are closed to every user. */
 function rightsHint({ target }: EndpointView, grant: string): string {
   const managed = managedBy(target);
-  if (managed === null) return `Use a user with ${grant} to check it`;
+  if (managed === null) return otherUserAdvice(grant);
   return `If ${managed.product} allows it at all, add ${grant} to the user in ${managed.service.users}`;
 }

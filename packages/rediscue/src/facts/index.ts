@@ -148,6 +148,8 @@ export const FactsFile = z.object({
    * for it.
    */
   platform: z.string().optional(),
+  /** The person who asked has no root shell, so fixes are written with sudo. */
+  usesSudo: z.boolean().optional(),
   /** Files, or parts of them, were left out: a fault may be there. */
   isCutShort: z.boolean().optional(),
   /** How many files the project has that may say something. */
@@ -165,6 +167,7 @@ export interface Facts {
   budgetMs: number;
   look: 'live' | 'files';
   platform?: string | undefined;
+  usesSudo?: boolean | undefined;
   isCutShort?: boolean | undefined;
   filesRead?: number | undefined;
   outOfTime?: OutOfTime | undefined;

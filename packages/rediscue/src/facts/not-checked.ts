@@ -29,3 +29,13 @@ export const unreadLogNote = ({ file, why }: UnreadLog): { what: string; why: st
 });
 
 export const runningAppPart = 'your running app';
+
+export const probePart = (probe: string, server: string): string => `${probe} of ${server}`;
+
+const otherUser = 'Use a user with ';
+
+export const otherUserAdvice = (grant: string): string => `${otherUser}${grant} to check it`;
+
+/** The probe of a note, if a user with more rights could run it. */
+export const deniedProbe = ({ what, why }: { what: string; why: string }): string | undefined =>
+  why.includes('NOPERM') && why.includes(otherUser) ? what.split(' ')[0] : undefined;

@@ -121,7 +121,7 @@ export const runErrors = defineErrors({
     when: 'There is no run with this ID in this project.',
     say: ({ id }: { id: string; nearest: string | null }) => `there is no run ${id}`,
     hint: ({ nearest }: { id: string; nearest: string | null }) =>
-      nearest === null ? 'rediscue history lists all runs.' : `Did you mean ${nearest}?`,
+      nearest === null ? 'See all runs: rediscue history' : `Did you mean ${nearest}?`,
   },
   unknownPlan: {
     code: 'run/unknown-plan',

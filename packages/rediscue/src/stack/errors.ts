@@ -10,7 +10,8 @@ export const stackErrors = defineErrors({
     say: ({ program, why }: { program: string | null; why: string }) =>
       program === null ? 'neither redis-server nor valkey-server is installed' : `can't run ${program}: ${why}`,
     hint:
-      'Install one (Debian, Ubuntu: apt-get install redis-server; macOS: brew install redis), or set its path in ' +
+      'Install one (Debian, Ubuntu: `sudo apt-get install redis-server`; macOS: `brew install redis`), or set ' +
+      'its path in ' +
       'rediscue.yaml: `stack.server`.',
   },
   oldServer: {

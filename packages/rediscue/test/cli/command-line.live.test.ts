@@ -59,7 +59,7 @@ describe('exit status', () => {
     ],
     [['diagnos', '--json'], 'cli/unknown-command', 'Did you mean rediscue diagnose?'],
     [['shell', '--json'], 'cli/unknown-command', 'Did you mean rediscue cli?'],
-    [['--foo', '--json'], 'cli/unknown-option', 'rediscue --help lists all commands.'],
+    [['--foo', '--json'], 'cli/unknown-option', 'See all commands: rediscue --help'],
     [['--detach', 'start', '--json'], 'cli/unknown-option', 'Did you mean rediscue start --detach?'],
   ])('is 2 for the wrong call %j, which is told in JSON too', async (args, code, hint) => {
     const run = await runCommand(world, args);
@@ -284,7 +284,7 @@ describe('help', () => {
   )('$args shows an example', async ({ args }) => {
     const run = await runCommand(world, args);
     expect(run.status).toBe(0);
-    expect(run.stdout).toMatch(/^ {2}(source <\()?rediscue \w/m);
+    expect(run.stdout).toMatch(/^( {2,4}|Start.*: )(source <\()?rediscue \w/m);
     expect(run.stdout).not.toContain('\x1b');
   });
 

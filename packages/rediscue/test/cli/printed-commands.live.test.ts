@@ -7,6 +7,7 @@ import { commandNames, loadCommand } from '../../src/cli/registry.ts';
 import { splitCall } from '../../src/cli/split-call.ts';
 import { fillMemory } from '../run/fill.ts';
 import { runCommand } from '../run.ts';
+import { commandLines, unpastable } from './unpastable.ts';
 
 let world: World;
 beforeEach(() => {
@@ -98,6 +99,7 @@ test.each([
         const { stdout, stderr } = await runCommand(world, words, options);
         expect(`${stdout}${stderr}`).not.toContain(password);
         expect(stderr).not.toMatch(/\((cli\/(unknown|unexpected|missing)|internal)/);
+        expect.soft(unpastable(commandLines(`${stdout}${stderr}`)), line).toEqual([]);
         const texts = format.length === 0 ? [stdout] : textsIn(JSON.parse(stdout));
         for (const command of [...texts, stderr].flatMap(commandsIn)) printed.set(command, `${line} ${format}`);
       }

@@ -1,4 +1,5 @@
 import { jsonText } from '../../common/json-text.ts';
+import { usesSudo } from '../../common/os/root.ts';
 import { clean, wrap } from '../../common/text/layout.ts';
 import { listRunbooks } from '../../run/commands/list.ts';
 import type { Listed } from '../../run/file-fix.ts';
@@ -13,25 +14,20 @@ export async function runList(
     world,
   );
   if (json) return { status: 0, stdout: jsonText(document) };
-  const width = Math.max(...(fitting.length > 0 ? fitting : others).map(({ name }) => name.length));
-  const line = (start: string) => (runbook: Listed) => {
-    const name = `  ${start}${runbook.name.padEnd(width)}  `;
-    const isRoots = needRoot.includes(runbook.name);
-    const what = `${runbook.what}${isRoots ? ' (as root)' : ''}`;
-    // The target is added at the end of a command, which then needs a line of its own.
-    if (start !== '' && target !== undefined)
-      return [...wrap(`${what}:`, world.stdout.width - 2, '  '), `  ${name.trimEnd()}`];
-    return wrap(what, world.stdout.width - name.length, ' '.repeat(name.length), name);
-  };
+  const width = Math.max(...others.map(({ name }) => name.length));
+  const row = ({ name, what }: Listed) =>
+    wrap(what, world.stdout.width - width - 4, ' '.repeat(width + 4), `  ${name.padEnd(width)}  `);
+  const command = (name = '') => `${needRoot.includes(name) && usesSudo() ? 'sudo ' : ''}rediscue run ${name}`;
+  const offer = ({ name, what }: Listed) => [...wrap(`${what}:`, world.stdout.width - 2, '  '), `    ${command(name)}`];
   const first = [...fitting, ...others].find(({ parameters }) =>
     Object.values(parameters).every(({ isRequired = false }) => !isRequired),
   );
-  const plan = `See a plan first: rediscue run ${first?.name} --dry-run`;
+  const plan = `See a plan first: ${command(first?.name)} --dry-run`;
   if (fitting.length === 0) {
     const title = hasSeriousProblem
       ? 'No runbook fits the present problem. See what is wrong: rediscue diagnose'
       : 'Runbooks:';
-    return { status: 0, stdout: `${[title, '', ...others.flatMap(line('')), '', plan].join('\n')}\n` };
+    return { status: 0, stdout: `${[title, '', ...others.flatMap(row), '', plan].join('\n')}\n` };
   }
   const { width: columns } = world.stdout;
   const more = document.problems.length - mainProblems.length;
@@ -41,7 +37,7 @@ export async function runList(
     '',
     'This can help:',
     '',
-    ...fitting.flatMap(line('rediscue run ')),
+    ...fitting.flatMap(offer),
     '',
     ...wrap(`Others: ${others.map(({ name }) => name).join(', ')}`, columns - 2, '  ', ''),
     '',

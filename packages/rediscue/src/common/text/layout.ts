@@ -1,20 +1,28 @@
 import { daySeconds, hourSeconds } from '../duration.ts';
 
+/** One of our commands behind a colon, unless another sentence follows it. */
+const lastCommand = /: ((?:sudo )?(?:npx )?rediscue (?!.*\w[.,] ).*)$/;
+
 /**
  * Lines of at most `width` columns, broken at spaces; a longer word keeps its line, so that an address can
  * be copied. Every line begins with `indent`, which does not count, the first one with `first` if given.
+ * A command at the end is never broken: if it doesn't fit, it gets an indented line of its own.
  */
 export function wrap(text: string, width: number, indent = '', first = indent): string[] {
   const lines: string[] = [];
   for (const paragraph of text.split('\n')) {
     let line = '';
-    for (const word of paragraph.split(/ +/)) {
+    const command = lastCommand.exec(paragraph)?.[1];
+    const sentence = command === undefined ? paragraph : paragraph.slice(0, -command.length - 1);
+    for (const word of sentence.split(/ +/)) {
       if (line !== '' && line.length + 1 + word.length > width) {
         lines.push(line);
         line = word;
       } else line = line === '' ? word : `${line} ${word}`;
     }
-    lines.push(line);
+    if (command === undefined) lines.push(line);
+    else if (line.length + 1 + command.length > width) lines.push(line, `  ${command}`);
+    else lines.push(`${line} ${command}`);
   }
   return lines.map((line, index) => `${index === 0 ? first : indent}${line}`.trimEnd());
 }

@@ -88,7 +88,7 @@ export const archiveErrors = defineErrors({
     when: "This machine doesn't have enough memory or disk space to test the archive.",
     say: ({ needed, what, free }: { needed: string; what: string; free: string }) =>
       `a test needs about ${needed} of ${what}, but only ${free} are free`,
-    hint: 'Test it on a larger machine: rediscue drill restore.',
+    hint: 'Test it on a larger machine: rediscue drill restore',
   },
   slotsMoving: {
     code: 'archive/slots-moving',

@@ -41,8 +41,18 @@ interface LoginLine {
 export type Step =
   /** A command of Redis. `secret` is its last argument. */
   | { do: 'command'; server: ServerAddress; words: readonly string[]; secret?: Secret; into?: Filters }
-  /** `needsPassword`: it logs in as the application, with the password in REDISCLI_AUTH. */
-  | { do: 'run'; argv: readonly string[]; into?: Filters; needsPassword?: true }
+  | {
+      do: 'run';
+      argv: readonly string[];
+      into?: Filters;
+      /**
+       * For a program that can't read a pipe: the first of these gets the URL of a file with the output, as its last
+       * argument. Each runs only if the one before it worked.
+       */
+      viaFile?: Filters;
+      /** It logs in as the application, with the password in REDISCLI_AUTH. */
+      needsPassword?: true;
+    }
   /** A call of a provider's API, for what its own client can't do or where it has none. */
   | {
       do: 'request';

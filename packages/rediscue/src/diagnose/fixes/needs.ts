@@ -9,7 +9,7 @@ export const needs = ['password', 'admin-password', 'root', 'editor', 'cluster',
 export type Need = (typeof needs)[number];
 
 /** Only the administrator may change files here, and often read them. */
-const systemFolder = /^\/(?:etc|proc|sys|usr|var\/lib)\//;
+export const systemFolder = /^\/(?:etc|proc|sys|usr|var\/lib)\//;
 
 export function needsOf({
   save = [],
@@ -56,11 +56,12 @@ function needsOfStep(step: Step): Need[] {
   }
 }
 
-const isRoots = (program: string, rest: readonly string[]): boolean =>
+export const isRoots = (program: string, rest: readonly string[]): boolean =>
   (program === 'sudo' && rest[0] !== 'rediscue') ||
   /^(sysctl|prlimit|chown|install|mount|setfacl|nsenter|runuser|swapoff|service|usermod|useradd|groupadd|chgrp)$/.test(
     program,
   ) ||
+  /^(swapon|iptables-save|dmesg)$/.test(program) ||
   (program === 'systemctl' && !/^(status|show|cat|--user)/.test(rest[0] ?? '')) ||
   (/^(cp|mv|rm|sed|tee|mkdir|rmdir|touch|chmod|redis-check-(aof|rdb))$/.test(program) &&
     rest.some((word) => systemFolder.test(word)));

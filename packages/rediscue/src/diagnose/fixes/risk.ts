@@ -36,7 +36,7 @@ export function effectOf(step: Step): Effect {
     case 'command':
       return effectOfCommand(step.words);
     case 'run':
-      return worst([step.argv, ...(step.into ?? [])].map(effectOfProgram));
+      return worst([step.argv, ...(step.into ?? []), ...(step.viaFile ?? [])].map(effectOfProgram));
     case 'request':
       if (step.method === 'GET') return 'none';
       // As with `maxmemory-policy`, keys are evicted as soon as the memory is full.

@@ -7,12 +7,12 @@ import { effectOf } from './risk.ts';
  * A step that destroys something is joined to the steps before it, and runs only if they worked, such as a copy.
  * With `losesData`, that holds for all steps.
  */
-export function shellLines(steps: readonly Step[], losesData = false): string[] {
+export function shellLines(steps: readonly Step[], losesData = false, lineOf = shellLine): string[] {
   const lines: string[] = [];
   const asked = new Set<string>();
   let isJoined = false;
   for (const step of steps) {
-    const line = shellLine(step);
+    const line = lineOf(step);
     if (line === null) continue;
     const secret = step.do === 'command' ? step.secret?.name : undefined;
     const isNew = secret !== undefined && !asked.has(secret);
@@ -38,16 +38,16 @@ export function shellLine(step: Step): string | null {
       const client = `${clientOf(step.server, step.secret !== undefined)} ${step.words.map(pastable).join(' ')}`;
       return `${step.secret === undefined ? '' : `${printSecret(step.secret)} | `}${client}${piped(step.into)}`;
     }
-    case 'run':
-      return `${step.argv.map(pastable).join(' ')}${piped(step.into)}`;
+    case 'run': {
+      const line = `${callOf(step.argv)}${piped(step.into)}`;
+      return step.viaFile === undefined ? line : viaFileLine(line, step.viaFile);
+    }
     case 'request':
       return requestLine(step);
     case 'write':
-      return `printf '%s\\n' ${step.text.split('\n').map(pastable).join(' ')} > ${pastable(step.file)}`;
-    case 'keep': {
-      const file = pastable(step.file);
-      return `{ [ ! -e ${file} ] || cp -pR ${file} ${file}.$(date +%s); }`;
-    }
+      return `${printLines(step.text)} > ${pastable(step.file)}`;
+    case 'keep':
+      return keepLine(step.file, false);
     case 'export': {
       const { variable, change } = step;
       if ('copyOf' in change) return `export ${variable}="$${change.copyOf}"`;
@@ -64,6 +64,26 @@ export function shellLine(step: Step): string | null {
   }
 }
 
+const callOf = (argv: readonly string[]): string => argv.map(pastable).join(' ');
+
+export const printLines = (text: string): string => `printf '%s\\n' ${callOf(text.split('\n'))}`;
+
+/** In a closed folder, only root sees whether the file exists. */
+export function keepLine(path: string, withSudo: boolean): string {
+  const [file, sudo] = [pastable(path), withSudo ? 'sudo ' : ''];
+  return `{ ${sudo}[ ! -e ${file} ] || ${sudo}cp -pR ${file} ${file}.$(date +%s); }`;
+}
+
+/** The file may hold secrets: only its owner can read it, and it is removed after a failure too. */
+const viaFileLine = (source: string, [reader = [], ...later]: Filters): string =>
+  `(${[
+    'file=$(mktemp)',
+    `trap 'rm -f "$file"' EXIT`,
+    `${source} >> "$file"`,
+    `${callOf(reader)} "file://$file"`,
+    ...later.map(callOf),
+  ].join(' && ')})`;
+
 /** curl reads the login from its input: no argument list holds it. */
 function requestLine({ method, url, login, body }: Extract<Step, { do: 'request' }>): string {
   const format = pastable(login.map((line) => `${line.format}\\n`).join(''));
@@ -74,7 +94,7 @@ function requestLine({ method, url, login, body }: Extract<Step, { do: 'request'
   return ['printf', format, ...values, '|', 'curl', '-sS', '-K', '-', ...verb, ...sent, pastable(url)].join(' ');
 }
 
-const piped = (filters: Filters = []): string => filters.map((argv) => ` | ${argv.map(pastable).join(' ')}`).join('');
+const piped = (filters: Filters = []): string => filters.map((argv) => ` | ${callOf(argv)}`).join('');
 
 /** `printf` is part of the shell: the secret is in no argument list. */
 const printSecret = ({ name, prefix = '' }: Secret): string => `printf ${pastable(`${prefix}%s`)} "$${name}"`;

@@ -31,5 +31,5 @@ export const notesOf = (fixes: readonly ReportedFix[]): string[] => [
   ...(fixes.some(({ risk }) => risk === 'destructive') ? ['Careful: this can delete data.'] : []),
 ];
 
-export const needed = ({ needs }: Pick<ReportedFix, 'needs'>): string[] =>
-  needs.flatMap((need) => sentences[need] ?? []);
+export const needed = ({ needs, usesSudo }: Pick<ReportedFix, 'needs' | 'usesSudo'>): string[] =>
+  needs.flatMap((need) => (need === 'root' && usesSudo ? [] : (sentences[need] ?? [])));

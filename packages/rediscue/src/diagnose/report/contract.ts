@@ -91,6 +91,9 @@ const ReportFix = z.object({
       'password of an administrator, in REDISCLI_AUTH. root: run it as root. editor: change something by hand. ' +
       'cluster, cloud: credentials for it.',
   }),
+  usesSudo: z.literal(true).optional().meta({
+    description: 'It needs root, and its commands have `sudo` where they need it. Start its runbook with `sudo` too.',
+  }),
   places: z.array(FilePlace).meta({ description: 'Where to edit files by hand, before you run the commands.' }),
   edits: edits.optional().meta({
     description:

@@ -18,10 +18,10 @@ function namedByHand(report: Report, { target }: RootCause): string | null {
 
 /** The command that runs a runbook on the Redis of a cause, from the folder where the report was asked for. */
 export function runCommand(report: Report, root: RootCause, runbook: string, { elsewhere }: RenderOptions): string {
-  const given = root.remedies.find((remedy) => remedy.runbook === runbook)?.given ?? {};
+  const { given = {}, usesSudo } = root.remedies.find((remedy) => remedy.runbook === runbook) ?? {};
   const target = namedByHand(report, root);
   const folder = elsewhere === undefined ? '' : `cd ${quoted(elsewhere)} && `;
-  return folder + runbookCommand(runbook, given, target && withoutPassword(target));
+  return folder + (usesSudo ? 'sudo ' : '') + runbookCommand(runbook, given, target && withoutPassword(target));
 }
 
 export function runbookCommand(

@@ -7,7 +7,8 @@ import { setIn } from './declared-at.ts';
 import { type RenderOptions, withOption } from './options.ts';
 import { queueTableOf } from './queue-table.ts';
 import { needsPassword, runCommand } from './run-command.ts';
-import { type CauseItem, firstFix } from './same-cause.ts';
+import { firstFix } from './same-cause.ts';
+import type { FixItem } from './same-fix.ts';
 import { likelyCauses } from './text-app.ts';
 
 /** More commands than this push the cause off the screen. */
@@ -16,23 +17,39 @@ const maxCommands = 6;
 /** Formats a cause: the problem, where it is set, and one fix. */
 export function cause(
   report: Report,
-  { root, others }: CauseItem,
+  item: FixItem,
   number: number | null,
   options: RenderOptions,
   paint: Paint,
 ): string[] {
   const width = options.width - 2;
   const text = (line: string) => wrap(clean(line), width, '  ');
-  const place = setIn(report, root) ?? onTarget(report, root);
+  const { root } = item;
+  const all = [item, ...item.also];
+  const said = new Set<string>();
+  const once = (line: string | null, start = '') => {
+    if (line === null || said.has(line)) return [];
+    said.add(line);
+    return text(start + line);
+  };
   return [
-    ...text(`${number === null ? '' : `${number}. `}${clean(root.summary)}`).map((line) => paint('bold', line)),
-    ...(others.length === 0 ? [] : text(`The same for ${others.map(({ name }) => name).join(', ')}.`)),
-    ...(place === null ? [] : text(place)),
+    ...all.flatMap(({ root: each, others }) => [
+      ...once(clean(each.summary), number === null || each !== root ? '' : `${number}. `).map((line) =>
+        paint('bold', line),
+      ),
+      ...(others.length === 0 ? [] : text(`The same for ${others.map(({ name }) => name).join(', ')}.`)),
+      ...once(setIn(report, each) ?? onTarget(report, each)),
+    ]),
     '',
     ...queueTableOf(report, root, options),
     ...likelyCauses(root, options),
     ...question(root, options, paint),
-    ...fix(report, [root, ...others.map((other) => other.root)], options, paint),
+    ...fix(
+      report,
+      all.flatMap((each) => [each, ...each.others]).map((each) => each.root),
+      options,
+      paint,
+    ),
   ];
 }
 
@@ -77,26 +94,26 @@ function fix(report: Report, roots: readonly RootCause[], options: RenderOptions
   const isSaid = (line: string) => !isEasier && notes.includes(line);
   const runNeeds = [
     ...(needsPassword(report, root) ? ['password' as const] : []),
-    ...(same.some(({ needs }) => needs.includes('root')) ? ['root' as const] : []),
+    ...(same.some(({ needs, usesSudo }) => needs.includes('root') && !usesSudo) ? ['root' as const] : []),
   ];
   const forRun = runs.length > 0 ? needed({ needs: runNeeds }).filter((line) => !isSaid(line)) : [];
   // Half of a fix could stop a server, and not start it again.
   const shown = Math.max(maxCommands, remedy.commands.length);
   const left = commands.length - shown;
+  // Only commands are indented further, so that a block of them can be pasted.
+  const prose = (line: string) => wrap(line, options.width - 2, '  ');
   return [
     ...wrap(`${title}${/[.?!:]$/.test(title) ? '' : end}`, options.width - 2, '  '),
-    ...hands.flatMap((line) => wrap(line, options.width - 4, '    ')),
+    ...hands.flatMap(prose),
     ...(files.length === 0
       ? []
-      : withFix(`changes ${files.length === 1 ? 'this file' : 'these files'}`, options, paint)),
-    ...(isEasier ? [] : notes.flatMap((line) => wrap(line, options.width - 4, '    '))).map((line) =>
-      paint('dim', line),
-    ),
+      : withFix(`change ${files.length === 1 ? 'this file' : 'these files'}`, options, paint)),
+    ...(isEasier ? [] : notes.flatMap(prose)).map((line) => paint('dim', line)),
     // Commands keep their lines whole, so that they can be copied.
     ...commands.slice(0, left > 1 ? shown : undefined).map((line) => `    ${paint('cyan', line)}`),
-    ...(left > 1 ? [`    … and ${left} more commands with -v`] : []),
+    ...(left > 1 ? [`  … and ${left} more commands with -v`] : []),
     ...(runs.length === 0 || isEasier ? [] : ['', '  Or let Rediscue do it, with a plan and an undo:']),
-    ...forRun.flatMap((line) => wrap(line, options.width - 4, '    ')).map((line) => paint('dim', line)),
+    ...forRun.flatMap(prose).map((line) => paint('dim', line)),
     ...runs.map((line) => `    ${paint('cyan', line)}`),
   ];
 }
@@ -113,10 +130,9 @@ function runsOf(report: Report, roots: readonly RootCause[], options: RenderOpti
   return [...new Set(runs)];
 }
 
-/** `rediscue diagnose --fix     change the port in .env` */
+/** The same call with `--fix`, below what that does. */
 function withFix(what: string, { again, width, canFix = true }: RenderOptions, paint: Paint): string[] {
   if (!canFix) return [];
-  const command = again ? withOption(again, '--fix') : 'add --fix';
-  const isShort = command.length + what.length + 9 <= width;
-  return [`    ${paint('cyan', command)}${isShort ? `     ${clean(what)}` : ''}`];
+  if (!again) return wrap(`To ${clean(what)}, add --fix.`, width - 2, '  ');
+  return [...wrap(`To ${clean(what)}:`, width - 2, '  '), `    ${paint('cyan', withOption(again, '--fix'))}`];
 }

@@ -90,9 +90,9 @@ function fixes(root: RootCause, { width }: RenderOptions, paint: Paint): string[
     lines.push(
       `  ${paint('bold', label.padEnd(3))}  ${risk(first)}`,
       ...more.map(risk),
-      ...byHand(remedy).map((line) => `    ${clean(line)}`),
+      ...byHand(remedy).map((line) => `  ${clean(line)}`),
     );
-    lines.push(...needed(remedy).map((line) => `    ${paint('dim', line)}`));
+    lines.push(...needed(remedy).map((line) => `  ${paint('dim', line)}`));
     // Commands keep their lines whole, so that they can be copied.
     for (const command of remedy.commands) lines.push(`    ${paint('cyan', clean(command))}`);
   }
@@ -104,7 +104,7 @@ function fixes(root: RootCause, { width }: RenderOptions, paint: Paint): string[
     // Commands are never broken, so that they can be copied.
     ...[...checks]
       .slice(0, 2)
-      .flatMap(([check, isSeen]) => (isSeen ? wrap(check, width - 4, '    ') : [`    ${paint('cyan', check)}`])),
+      .flatMap(([check, isSeen]) => (isSeen ? wrap(check, width - 2, '  ') : [`    ${paint('cyan', check)}`])),
   ];
 }
 
@@ -122,12 +122,12 @@ export function allWarnings(roots: readonly RootCause[], { width }: RenderOption
 /** The commands of a fix, or what a person has to do. */
 function commandsOf(remedy: RootCause['remedies'][number], width: number, paint: Paint): string[] {
   const hands = byHand(remedy);
-  if (hands.length + remedy.commands.length === 0) return wrap(clean(remedy.title), width - 6, '      ');
+  if (hands.length + remedy.commands.length === 0) return wrap(clean(remedy.title), width - 4, '    ');
   return [
-    ...hands.map((line) => paint('cyan', clean(line))),
+    ...hands.map(clean),
     ...notesOf([remedy]).map((line) => paint('dim', line)),
-    ...remedy.commands.map((line) => paint('cyan', clean(line))),
-  ].map((line) => `      ${line}`);
+    ...remedy.commands.map((line) => `  ${paint('cyan', clean(line))}`),
+  ].map((line) => `    ${line}`);
 }
 
 /** Everything that could not be checked, with its reason. */

@@ -1,5 +1,6 @@
 import { stripVTControlCharacters } from 'node:util';
 import { describe, expect, it } from 'vitest';
+import { otherUserAdvice, probePart } from '../../facts/not-checked.ts';
 import type { Report, RootCause } from './contract.ts';
 import { renderJunit } from './junit.ts';
 import { renderMarkdown } from './markdown.ts';
@@ -31,7 +32,39 @@ describe('the text of a report', () => {
       }),
     );
     expect(renderText({ ...healthySample, rootCauses }, { ...plain, verbose: true })).toContain(
-      "      Set REDISCLI_AUTH to the application's password first.\n      Careful: this can delete data.\n",
+      "\n    Set REDISCLI_AUTH to the application's password first.\n    Careful: this can delete data.\n",
+    );
+  });
+
+  it.each(['critical', 'warning'] as const)('shows %s findings with the same fix as one item', (severity) => {
+    const [root] = sample.rootCauses as [RootCause];
+    const [remedy] = root.remedies as [RootCause['remedies'][number]];
+    const finding = (summary: string, command: string): RootCause => ({
+      ...{ ...root, severity, summary },
+      remedies: [{ ...remedy, title: 'Start the cache', commands: [command] }],
+    });
+    const textOf = (command: string) => {
+      const rootCauses = [finding('Web fails.', 'docker start a'), finding('Jobs fail.', command)];
+      return renderText({ ...(severity === 'warning' ? healthySample : sample), rootCauses }, plain).replace(
+        /\s+/g,
+        ' ',
+      );
+    };
+    const parts = /Web|Jobs|Start the cache/g;
+    expect(textOf('docker start a').match(parts)).toEqual(['Web', 'Jobs', 'Start the cache']);
+    expect(textOf('docker start b').match(parts)).toEqual(['Web', 'Start the cache', 'Jobs', 'Start the cache']);
+  });
+
+  it('says once what the user may not ask on several servers', () => {
+    const denied = ['a:1', 'b:1'].flatMap((server) =>
+      ['config', 'slowlog'].map((probe) => ({
+        what: probePart(probe, server),
+        why: `NOPERM. ${otherUserAdvice('+x')}`,
+      })),
+    );
+    const notChecked = [...denied, { what: 'the log', why: 'it is gone' }];
+    expect(renderText({ ...healthySample, notChecked }, plain).replace(/\s+/g, ' ')).toContain(
+      'Checking settings and slow log needs an admin login. 1 other thing could not be checked.',
     );
   });
 
@@ -152,7 +185,8 @@ describe('the text of a report', () => {
         Set in .env, line 3: REDIS_URL=redis://app:***@cache.example:6379/0
 
         Redis is running on port 6390. Did you mean that one?
-          rediscue diagnose --fix     change the port in .env
+        To change the port in .env:
+          rediscue diagnose --fix
 
         What to do: rediscue explain network/nothing-listening
 
@@ -187,6 +221,7 @@ describe('the text of a report', () => {
     expect(one).toContain('The same for sentinels.conf:2, sentinels.conf:3.');
     expect(one).not.toContain('2. ');
     for (const port of [1, 2, 3]) expect(one).toContain(`    redis-server --port ${port}\n`);
-    expect(shown(down(1, 'Start it'), down(1, 'Start it'))).toContain('2. Nothing is running');
+    const second = { ...down(1, 'Start it'), remedies: down(2, 'Start it').remedies };
+    expect(shown(down(1, 'Start it'), second)).toContain('2. Nothing is running');
   });
 });

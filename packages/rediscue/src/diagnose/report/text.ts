@@ -1,14 +1,14 @@
 import { needsSudo } from '../../common/os/root.ts';
-
 import { ascii, clean, milliseconds, place, plural, wrap } from '../../common/text/layout.ts';
 import { upperFirst } from '../../common/text/letter-case.ts';
 import { type Paint, painter } from '../../common/text/paint.ts';
 import { isAboutApp } from '../../facts/not-checked.ts';
-import type { Report, RootCause } from './contract.ts';
+import type { Report } from './contract.ts';
 import { foldedLine, isFolded } from './folded.ts';
 import { type Render, type RenderOptions, withOption } from './options.ts';
 import { firstQueueTable } from './queue-table.ts';
 import { type CauseItem, firstFix, itemsOf } from './same-cause.ts';
+import { byFix, type FixItem } from './same-fix.ts';
 import { isUnexplained } from './status.ts';
 import { appNotSeen, loggedError } from './text-app.ts';
 import { cause } from './text-cause.ts';
@@ -17,6 +17,7 @@ import { details } from './text-details.ts';
 import { allUnchecked, allWarnings, fullCause } from './text-full.ts';
 import { harmText, notableHarm } from './text-harm.ts';
 import { health } from './text-health.ts';
+import { uncheckedSentences } from './text-unchecked.ts';
 import { observedIn, watchedApp } from './text-watched.ts';
 import { urgencyOf } from './urgency.ts';
 import { isAppUnknown, isSerious, verdictLine } from './verdict-line.ts';
@@ -59,11 +60,13 @@ function verdict(report: Report, options: RenderOptions, paint: Paint): string[]
 }
 
 function brief(report: Report, options: RenderOptions, paint: Paint): string[][] {
-  const serious = itemsOf(report, report.rootCauses.filter(isSerious));
+  const serious = byFix(itemsOf(report, report.rootCauses.filter(isSerious)));
   const folded = options.failsOnWarnings ? [] : report.rootCauses.filter((root) => isFolded(report, root));
-  const lesser = itemsOf(
-    report,
-    report.rootCauses.filter((root) => !isSerious(root) && !folded.includes(root)),
+  const lesser = byFix(
+    itemsOf(
+      report,
+      report.rootCauses.filter((root) => !isSerious(root) && !folded.includes(root)),
+    ),
   );
   // If no cause is known, the list of things that couldn't be checked is the answer.
   const isAnswer = report.status === 'unknown' || isUnexplained(report);
@@ -74,7 +77,9 @@ function brief(report: Report, options: RenderOptions, paint: Paint): string[][]
   // Beside an app whose fault wasn't found, standing advice would look like the answer.
   const fitting = isAppUnknown(report) ? lesser.filter(isHappening) : lesser;
   const warnings = serious.length === 0 && report.status !== 'down' ? fitting.slice(0, maxWarnings) : [];
-  const shown = [...serious, ...current, ...warnings].flatMap(({ root }) => root.chain.map(({ code }) => code));
+  const shown = [...serious, ...current, ...warnings]
+    .flatMap((item) => [item, ...item.also])
+    .flatMap(({ root }) => root.chain.map(({ code }) => code));
   const harm = notableHarm(report, shown);
   // A fault fits on one screen.
   const maxHarm = serious.some(isHappening) ? 1 : 3;
@@ -82,7 +87,8 @@ function brief(report: Report, options: RenderOptions, paint: Paint): string[][]
     warnings: lesser.length - warnings.length - current.length,
     folded: foldedLine(folded),
     // A server that the app can't use explains what could not be checked.
-    notChecked: report.status === 'down' && serious.length > 0 ? 0 : report.notChecked.length - reasons.length,
+    notChecked:
+      report.status === 'down' && serious.length > 0 ? [] : report.notChecked.filter((note) => !reasons.includes(note)),
     isMore:
       serious.length > 0 ||
       harm.length > maxHarm ||
@@ -91,14 +97,14 @@ function brief(report: Report, options: RenderOptions, paint: Paint): string[][]
   return [
     ...(serious.length === 0 ? [health(report, options)] : []),
     serious.some(isHappening) ? [] : harmText(harm, options.width, maxHarm),
-    current.flatMap(({ root, others }) => warning(root, others.length, options, paint)),
+    current.flatMap((item) => warning(item, options, paint)),
     firstQueueTable(report, current, options),
     ...serious.map((item, index) => cause(report, item, serious.length > 1 ? index + 1 : null, options, paint)),
     serious.some(isHappening) ? harmText(harm, options.width, maxHarm) : [],
     ...(isAppUnknown(report)
       ? reasons.map(({ why }) => wrap(asSentences(clean(why)), options.width - 2, '  '))
       : [reasons.flatMap(({ what, why }) => wrap(`${clean(what)}: ${clean(why)}`, options.width - 4, '    ', '  '))]),
-    warnings.flatMap(({ root, others }) => warning(root, others.length, options, paint)),
+    warnings.flatMap((item) => warning(item, options, paint)),
     firstQueueTable(report, warnings, options),
     appNotSeen(report, options),
     observedIn(report) === undefined ? copyHint(report, options) : [],
@@ -118,8 +124,8 @@ function rootHint({ status, notChecked, rootCauses, harm }: Report, { again }: R
 
 const asSentences = (clause: string): string => upperFirst(clause).replace(/\.?$/, '.');
 
-const isHappening = ({ root }: CauseItem): boolean =>
-  [root, ...root.chain].some(({ code }) => urgencyOf(code) === 'now');
+const isHappening = (item: FixItem): boolean =>
+  [item, ...item.also].flatMap(({ root }) => [root, ...root.chain]).some(({ code }) => urgencyOf(code) === 'now');
 
 /** Why targets could not be checked or used; where nothing is said of them, everything that was not checked. */
 function reasonsOf(report: Report): Report['notChecked'] {
@@ -130,19 +136,19 @@ function reasonsOf(report: Report): Report['notChecked'] {
 }
 
 /** `! Redis 7.0 is no longer maintained. Plan an upgrade.` */
-function warning(root: RootCause, others: number, { width }: RenderOptions, paint: Paint): string[] {
-  const title = clean(firstFix(root)?.title ?? '');
+function warning(item: FixItem, { width }: RenderOptions, paint: Paint): string[] {
+  const title = clean(firstFix(item.root)?.title ?? '');
   const fix = title === '' ? '' : ` ${title}${/[.?!]$/.test(title) ? '' : '.'}`;
+  const problems = [...new Set([item, ...item.also].map(problemOf))].join(' ');
+  const [head = '', ...rest] = wrap(`${problems}${fix}`, width - 4, '    ', '');
+  return [`  ${paint(['yellow', 'bold'], '!')} ${head}`, ...rest];
+}
+
+function problemOf({ root, others }: CauseItem): string {
   const [first] = root.where;
   const at = first === undefined || root.summary.includes(first.file) ? '' : ` (${clean(place(first))})`;
-  const more = others === 0 ? '' : ` (The same in ${plural(others, 'more place')}.)`;
-  const [head = '', ...rest] = wrap(
-    `${clean(root.summary).replace(/\.?$/, `${at}.`)}${more}${fix}`,
-    width - 4,
-    '    ',
-    '',
-  );
-  return [`  ${paint(['yellow', 'bold'], '!')} ${head}`, ...rest];
+  const more = others.length === 0 ? '' : ` (The same in ${plural(others.length, 'more place')}.)`;
+  return `${clean(root.summary).replace(/\.?$/, `${at}.`)}${more}`;
 }
 
 /** Counts what the screen leaves out, and names the command that shows it. */
@@ -152,14 +158,14 @@ function footer(
     folded,
     notChecked,
     isMore,
-  }: { warnings: number; folded: string | null; notChecked: number; isMore: boolean },
+  }: { warnings: number; folded: string | null; notChecked: Report['notChecked']; isMore: boolean },
   hasShown: boolean,
   { width, again }: RenderOptions,
   paint: Paint,
 ): string[] {
   const counts = [
     ...(warnings > 0 ? [`${plural(warnings, `${hasShown ? 'more ' : ''}warning`)}.`] : []),
-    ...(notChecked > 0 ? [`${plural(notChecked, 'thing')} could not be checked.`] : []),
+    ...uncheckedSentences(notChecked),
   ];
   const lines = [counts.join(' '), folded].flatMap((line) => (line ? wrap(line, width - 2, '  ') : []));
   if (lines.length === 0 && !isMore) return [];

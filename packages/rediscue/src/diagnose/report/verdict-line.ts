@@ -5,6 +5,7 @@ import { traitsOf } from '../causes/traits.ts';
 import type { Report, RootCause } from './contract.ts';
 import { isSwitchedOff } from './declared-at.ts';
 import { itemsOf } from './same-cause.ts';
+import { byFix } from './same-fix.ts';
 import { isOfAppContainer } from './text-container.ts';
 import { observedIn } from './text-watched.ts';
 
@@ -177,7 +178,7 @@ function ofTargets(report: Report): string {
 
 /** How many items keep the app from Redis, and how many others are serious. */
 function counts(report: Report): [number, number] {
-  const items = itemsOf(report, report.rootCauses.filter(isSerious));
+  const items = byFix(itemsOf(report, report.rootCauses.filter(isSerious)));
   const fatal = items.filter(({ root }) => root.severity === 'critical' && !leavesRedisUsable(root)).length;
   return [fatal, items.length - fatal];
 }

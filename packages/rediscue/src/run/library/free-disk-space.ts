@@ -82,7 +82,7 @@ function folderHere(at: EndpointView): string {
   if (folder?.startsWith('/')) return folder;
   throw runErrors.notPossible({
     why: `the data folder of ${at.subject} is inside of its container`,
-    instead: 'Free space on the disk of the container engine, such as with docker system prune.',
+    instead: 'Free space on the disk of the container engine, such as with `docker system prune`.',
   });
 }
 

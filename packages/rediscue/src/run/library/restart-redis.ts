@@ -250,7 +250,7 @@ function restartOnMac(at: EndpointView): string {
   const backUp = 'Back it up: rediscue backup create\n';
   if (formula !== null) return `${backUp}Then restart it: brew services restart ${formula}`;
   return isOfStack(at)
-    ? 'Restart the stack: rediscue down, then rediscue up'
+    ? 'Restart the stack: rediscue down && rediscue up'
     : `${backUp}Then stop it, and start it the way you did before.`;
 }
 

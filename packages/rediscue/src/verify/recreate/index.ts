@@ -50,8 +50,8 @@ const isUnsaved = ({ directives: { appendonly, save } }: Stack): boolean =>
 const savesNothing = (server: string): CheckFailed =>
   new CheckFailed(
     `${server} saves nothing: it has no save points and no append-only file. A restart would lose all its data.`,
-    'Turn on the append-only file: rediscue run enable-persistence. If the data may get lost, set ' +
-      '`verify.without.persistence` in rediscue.yaml to your reason.',
+    'If the data may get lost, set `verify.without.persistence` in rediscue.yaml to your reason. ' +
+      'Otherwise, turn on the append-only file: rediscue run enable-persistence',
   );
 
 /** Redis would start empty, and all data would be lost: that needs no proof. */

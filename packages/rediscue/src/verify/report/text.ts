@@ -36,7 +36,7 @@ function headline({ environment, status, checks, durationMs }: VerifyReport): st
 
 function failure(check: CheckResult, diagnosis: Report, options: RenderOptions, paint: Paint): string[] {
   const root = check.cause;
-  if (root !== null) return cause(diagnosis, { root, others: [] }, null, options, paint);
+  if (root !== null) return cause(diagnosis, { root, others: [], also: [] }, null, options, paint);
   const text = (sentence: string) => wrap(clean(sentence), options.width - 2, '  ');
   return [...text(check.summary).map((line) => paint('bold', line)), ...(check.hint === null ? [] : text(check.hint))];
 }

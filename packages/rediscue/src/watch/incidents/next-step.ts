@@ -25,6 +25,7 @@ export function nextStep(cause: Cause, servers: readonly PlannedServer[] = []): 
   if (runbook !== null) {
     const command = runbookCommand(runbook, given, target);
     const text = what.replace(/[.:]$/, '');
+    if (remedy.usesSudo) return advice(`${text}. Runbook`, `sudo ${command}`);
     return needs.includes('root') ? advice(`${text}. Runbook, as root`, command) : runbookStep(text, command);
   }
   // Unlike the fix's own commands, this one finds the password, and changes every server.

@@ -35,7 +35,7 @@ export async function runExplain(
 export function exampleReport(cause: Cause, terminal: Pick<Terminal, 'colour' | 'unicode' | 'width'>): string | null {
   const example = cause.examples.bad.find(isRecorded);
   if (example === undefined) return null;
-  const facts = exampleFacts(example.facts);
+  const facts = { ...exampleFacts(example.facts), usesSudo: true };
   // The page is about one cause, and not about other warnings or whether the app was checked.
   const { app: _, ...report } = toReport(judge(facts, causes), facts, 12);
   const rootCauses = report.rootCauses.filter(

@@ -5,7 +5,7 @@ export const options = {
   project,
   'allow-write': {
     type: 'boolean',
-    what: 'Also offer changes. Each needs your approval in a terminal: rediscue mcp approve.',
+    what: 'Also offer changes. Each needs your approval in a terminal, with `rediscue mcp approve`.',
   },
 } as const satisfies Options;
 

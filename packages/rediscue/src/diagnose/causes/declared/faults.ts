@@ -214,7 +214,7 @@ export const inCharts = (judge: (chart: Chart) => ChartFault | null) =>
 
 /** `rediscue render` takes the values over. */
 export const renderInstead =
-  'Let Rediscue write the manifests instead: rediscue render kubernetes --from, with these values';
+  'Let Rediscue write the manifests instead, with `rediscue render kubernetes --from` and these values';
 
 const maxPlaces = 20;
 

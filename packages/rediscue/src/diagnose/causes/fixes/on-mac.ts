@@ -94,7 +94,7 @@ function stepForMac(step: Step, isServerHere: boolean): Step | null {
   const parts = [step.argv, ...(step.into ?? [])].map((words) => commandForMac(words, isServerHere));
   if (parts.includes(null)) return null;
   const [argv = [], ...into] = parts.flatMap((part) => part ?? []);
-  return { do: 'run', argv, ...(into.length > 0 && { into }) };
+  return { ...step, argv, ...(into.length > 0 && { into }) };
 }
 
 function commandForMac(command: Words, isServerHere: boolean): Pipeline {

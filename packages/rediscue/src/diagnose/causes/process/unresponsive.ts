@@ -2,6 +2,7 @@ import { type CauseFinding, defineCause, type EndpointView, type Some, staleRepl
 import { noHandshake, serverProcess, tls } from '../example-parts.ts';
 import { silentServer } from '../example-servers.ts';
 import { type Action, administer, fix, run, through } from '../fixes/index.ts';
+import { isRootsData } from '../fixes/start.ts';
 import { hurt, isBetweenRuns, replicationNeighbours } from '../live/index.ts';
 
 /** It accepts and stays mute, whether spoken to in plain text or in TLS. */
@@ -46,7 +47,10 @@ function seen(at: EndpointView): { words: string; remedies: Some<Action> } | nul
     case 'T':
       return {
         words: `${who} is stopped (SIGSTOP, Ctrl-Z)`,
-        remedies: fix('Let the process continue', run('kill', '-CONT', String(pid)), { runbook: 'continue-process' }),
+        remedies: fix('Let the process continue', run('kill', '-CONT', String(pid)), {
+          runbook: 'continue-process',
+          needsRoot: isRootsData(at),
+        }),
       };
     case 't':
       return {

@@ -2,6 +2,7 @@ import { addressText } from '../../../common/address.ts';
 import { cite, defineCause, lostServer, type TargetView } from '../define.ts';
 import { unconnected } from '../example-parts.ts';
 import { type Action, administer, call, fix, run, sparingReplicas, startAgain } from '../fixes/index.ts';
+import { isRootsData } from '../fixes/start.ts';
 import { answeredBy, endpointAt, isFlaggedDown, type MonitoredPrimary, roleOf, watchersOf } from '../live/index.ts';
 import {
   learnedFrom,
@@ -171,7 +172,7 @@ export default defineCause({
 function resumed(target: TargetView): Action[] {
   const stopped = target.endpoints.flatMap((at) => {
     const process = at.get('process');
-    return process?.state === 'T' ? [{ name: at.subject, pid: String(process.pid) }] : [];
+    return process?.state === 'T' ? [{ name: at.subject, pid: String(process.pid), isRoots: isRootsData(at) }] : [];
   });
   if (stopped.length === 0) return [];
   const names = stopped.map(({ name }) => name).join(' and ');
@@ -179,6 +180,7 @@ function resumed(target: TargetView): Action[] {
     fix(
       `Resume ${names}: ${stopped.length === 1 ? 'its process is' : 'their processes are'} stopped`,
       run('kill', '-CONT', ...stopped.map(({ pid }) => pid)),
+      { needsRoot: stopped.some(({ isRoots }) => isRoots) },
     ),
   ];
 }

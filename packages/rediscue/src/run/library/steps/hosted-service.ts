@@ -45,6 +45,6 @@ async function cloudFrom(text: string | undefined, known: readonly CloudName[], 
       text === undefined
         ? `${named.length === 0 ? 'rediscue.yaml names no provider' : 'rediscue.yaml names several providers'} of apps`
         : `there is no provider ${printable(text)}`,
-    right: `For example: rediscue run ${runbook} --set cloud=${all[0] ?? 'railway'}. These run apps: ${all.join(', ')}`,
+    right: `These run apps: ${all.join(', ')}. For example: rediscue run ${runbook} --set cloud=${all[0] ?? 'railway'}`,
   });
 }

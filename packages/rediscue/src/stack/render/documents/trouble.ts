@@ -50,10 +50,10 @@ export function troublePage(deployment: Deployment): string {
 function production({ name, image, tls, sentinels, topology, cloud, app }: Deployment): string {
   const { runsOn = 'kubernetes', name: appName = 'app' } = app;
   if (cloud !== null)
-    return commands(
-      'terraform -chdir=deploy/terraform plan    # whether somebody has changed it by hand',
-      `rediscue audit                             # whether ${appName} is set up for it`,
-    );
+    return [
+      `See whether somebody has changed it by hand, and whether ${appName} is set up for it:`,
+      commands('terraform -chdir=deploy/terraform plan', 'rediscue audit'),
+    ].join('\n\n');
   const watcher = `${name}-sentinel`;
   const program = isValkey({ image }) ? 'valkey-cli' : 'redis-cli';
   const encrypted = tls ? ` --tls --cacert ${runsOn === 'compose' ? '/run/tls' : '/run/certificate'}/ca.crt` : '';

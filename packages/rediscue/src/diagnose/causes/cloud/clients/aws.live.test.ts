@@ -20,7 +20,10 @@ function pasted(name: string, steps: readonly Step[], answer: string): { words: 
   writeFileSync(join(folder, 'answer'), answer);
   const client =
     '#!/bin/bash\nprintf \'%s\\0\' "$@" > "$$.words"\n' +
-    'case "$*" in *file:///dev/stdin*) cat > "$$.typed";; *) cat answer;; esac\n';
+    // The real client reads the file of this option twice.
+    'case "$*" in *--cli-input-json*) for url; do :; done; file=$(echo "$url" | cut -c8-)\n' +
+    'cat "$file" > /dev/null; cat "$file" > "$$.typed"; grep -q family "$$.typed";;\n' +
+    '*file:///dev/stdin*) cat > "$$.typed";; *) cat answer;; esac\n';
   writeFileSync(join(folder, 'aws'), client, { mode: 0o755 });
   const env = { PATH: `${folder}:${process.env.PATH}` };
   const { stderr } = spawnSync('bash', ['--norc', '-c', shellLines(steps).join('\n')], { cwd: folder, env });
@@ -74,6 +77,13 @@ it.skipIf(!can('jq') && !process.env.CI)('a URL in a task definition gets TLS, a
   });
   expect(calls.map(({ words }) => words[1])).toContain('update-service');
   expect(riskOf({ steps })).toBe('disruptive');
+});
+
+it.skipIf(!can('jq') && !process.env.CI)('a refused task definition is not deployed, and leaves no file', () => {
+  const calls = pasted('refused', allOf(aws.setVariable(api, 'REDIS_PORT', '6379')), '{"containerDefinitions":[]}');
+  expect(calls.map(({ words }) => words[1]).sort()).toEqual(['describe-task-definition', 'register-task-definition']);
+  const files = calls.flatMap(({ words }) => words.filter((word) => word.startsWith('file://')));
+  expect(files.map((url) => existsSync(new URL(url)))).toEqual([false]);
 });
 
 it('a policy arrives as one word', () => {

@@ -27,7 +27,7 @@ const writeSecret = ({ name, isParameter, ...at }: SecretAt) =>
       )
     : run(...words`aws secretsmanager put-secret-value --secret-id ${name} ${where(at)} --secret-string ${typed}`);
 
-const update = (service: Service, ...options: string[]): Step => {
+const update = (service: Service, ...options: string[]) => {
   const cluster = service.group === null ? [] : ['--cluster', service.group];
   return run(...words`aws ecs update-service --service ${service.name} ${cluster} ${where(service)} ${options}`);
 };
@@ -45,15 +45,18 @@ function changeVariable(service: Service, name: string, filter: string): Step[] 
   if (service.product !== 'ECS service' || service.latest === null) return [];
   const chosen = `(.containerDefinitions[].environment[]? | select(.name == "${name}").value)`;
   return [
-    through(
-      run(
+    {
+      ...run(
         ...words`aws ecs describe-task-definition --task-definition ${service.latest} ${where(service)}`,
         ...words`--query taskDefinition --output json`,
       ),
-      ['jq', `${filledIn} | ${chosen} |= ${filter}`],
-      words`aws ecs register-task-definition ${where(service)} --cli-input-json ${typed}`,
-    ),
-    update(service, '--task-definition', service.latest.replace(/:\d+$/, '')),
+      into: [['jq', '-e', `${filledIn} | ${chosen} |= ${filter}`]],
+      // `--cli-input-json` reads its file twice, so a pipe is empty. The whole answer would show all variables.
+      viaFile: [
+        words`aws ecs register-task-definition ${where(service)} --query taskDefinition.revision --cli-input-json`,
+        update(service, '--task-definition', service.latest.replace(/:\d+$/, '')).argv,
+      ],
+    },
   ];
 }
 
