@@ -53,3 +53,8 @@ test('clients get the primary as soon as a replica follows it', async () => {
   await (await other.client()).call('CONFIG', 'SET', 'masteruser', 'default');
   expect(await eventually('clients get the primary', () => finder.find())).toMatchObject({ name: 'node-1' });
 });
+
+test("clients also wait for the replicas of a primary that the supervisor hasn't named", async () => {
+  writeState(layoutOf(world.folder).leader, { node: 'node-2' });
+  expect(await waitedMs()).toBeGreaterThan(5000);
+});

@@ -91,7 +91,8 @@ export class PrimaryFinder {
       // SCRIPT KILL has to reach a primary that is busy with a script.
       return role === 'busy' ? (this.#current?.member ?? null) : null;
     this.#foundAt = now;
-    return this.#current?.member ?? null;
+    // The Sentinels' choice may have to wait for its replicas too.
+    return isPrimary ? (this.#current?.member ?? null) : this.#check();
   }
 
   #joiningMs(): number {

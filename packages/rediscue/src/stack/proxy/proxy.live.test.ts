@@ -1,7 +1,10 @@
+import { readFileSync } from 'node:fs';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { Client, eventually, World } from '../../../../../testbed/index.ts';
 import type { NodeStatus, ProxyStatus, StackStatus } from '../contract.ts';
 import { RunningStack } from '../files/running.fixture.ts';
+import { layout } from '../layout.ts';
 import { processOf } from '../processes/find.ts';
 import { readStatus } from '../status.ts';
 import { ensureSupervisor } from '../supervisor/ensure.ts';
@@ -53,14 +56,15 @@ const open = (): Promise<Client> =>
 const leaderOf = ({ nodes, primary }: StackStatus) => nodes.find(({ name }) => name === primary?.name) as NodeStatus;
 
 /** Writes until `isOver`, on a new connection whenever the last one was closed. Returns each refusal. */
-async function keepWriting(isOver: () => boolean): Promise<string[]> {
+async function keepWriting(isOver: () => boolean, pauseMs = 0): Promise<string[]> {
   const refusals: string[] = [];
   while (!isOver()) {
     try {
       const client = await open();
       while (!isOver()) {
         const refusal = await client.refusal('INCR', 'written');
-        if (refusal !== null) refusals.push(refusal);
+        if (refusal !== null) refusals.push(`${new Date().toISOString()} ${refusal}`);
+        if (pauseMs > 0) await sleep(pauseMs);
       }
       client.close();
     } catch {
@@ -89,16 +93,17 @@ test('a client that reconnects after the primary was killed reaches the new one,
   expect(await writing).toEqual([]);
 });
 
-test('a planned failover refuses no write', async () => {
+test('a planned failover refuses no write', { repeats: 4 }, async () => {
   const before = leaderOf(await healthy());
   let isOver = false;
-  const writing = keepWriting(() => isOver);
+  // A write that the pause holds can't be refused. These arrive at any time.
+  const writing = Promise.all(Array.from({ length: 100 }, (_, pauseMs) => keepWriting(() => isOver, pauseMs)));
   const request = new Date().toISOString();
   writeWanted(running.folder, { state: 'up', failover: { to: null, request } });
   await eventually('it is done', () => answeredFailover(running.folder) === request);
   expect(leaderOf(await healthy()).name).not.toBe(before.name);
   isOver = true;
-  expect(await writing).toEqual([]);
+  expect((await writing).flat(), readFileSync(layout(running.folder).journal, 'utf8')).toEqual([]);
 });
 
 test.each(['SIGKILL', 'SIGSTOP'] as const)('a proxy that gets %s works again by itself', async (name) => {

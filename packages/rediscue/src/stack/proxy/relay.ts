@@ -22,6 +22,7 @@ export class Relay {
   readonly #host: string;
   readonly #finder: PrimaryFinder;
   readonly #connected = new Set<Socket>();
+  #replacements = 0;
   readonly #server = createServer(
     { allowHalfOpen: true, noDelay: true, keepAlive: true, keepAliveInitialDelay: keepAliveMs },
     (client) => void this.#serve(client),
@@ -31,6 +32,7 @@ export class Relay {
     this.#host = host;
     this.#finder = finder;
     finder.onReplaced = () => {
+      this.#replacements += 1;
       for (const socket of this.#connected) socket.destroy();
     };
   }
@@ -52,7 +54,10 @@ export class Relay {
     client.on('error', () => undefined);
     const end = performance.now() + patienceMs;
     for (;;) {
+      const replacements = this.#replacements;
       const primary = await this.#finder.find();
+      // The next check may have replaced it already. Nothing would disconnect a client that joins it after that.
+      if (primary && replacements !== this.#replacements) continue;
       const server = primary && (await this.#open(primary));
       if (server) return join(client, server);
       await sleep(everyMs);

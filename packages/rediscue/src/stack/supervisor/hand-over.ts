@@ -86,7 +86,7 @@ async function relieve({ primary, successor }: Pair, members: Members, leadershi
   try {
     if (!(await hasCaughtUp(successor, primary, started + pauseMs / 2)))
       return `${successor.member.name} didn't receive all writes within ${pauseMs / 2} ms`;
-    await promote(successor, members, leadership);
+    await promote(successor, members, leadership, primary);
     return null;
   } finally {
     const text =

@@ -5,17 +5,33 @@ import type { Members } from './members.ts';
 import type { NodeAnswer, SentinelAnswer } from './questions.ts';
 import type { Watch } from './watch.ts';
 
+/** A primary that hasn't stepped down by then loses its replicas, so that it takes no writes after its pause. */
+const stepDownMs = 500;
+
 /**
  * Makes a replica the primary. It takes writes as soon as it answers, and the other nodes and the Sentinels are
- * informed at once.
+ * informed at once. `outgoing`: the paused primary of a planned failover.
  */
-export async function promote(successor: Watch<NodeAnswer>, members: Members, leadership: Leadership): Promise<void> {
+export async function promote(
+  successor: Watch<NodeAnswer>,
+  members: Members,
+  leadership: Leadership,
+  outgoing?: Watch<NodeAnswer>,
+): Promise<void> {
   await successor.talk.send('REPLICAOF', 'NO', 'ONE');
   leadership.take(successor.member.name, epochOver(members, leadership));
   successor.forget();
   const others = members.nodes.filter((node) => node !== successor && node.process === 'running');
+  const { host } = members.stack;
+  // A primary without replicas answers NOREPLICAS even during a pause. So they stay until it has closed its clients.
+  const steppedDown = outgoing && follow(outgoing, successor, host);
+  const mayLeave = steppedDown && Promise.race([Promise.allSettled([steppedDown]), sleep(stepDownMs)]);
   await allOf([
-    ...others.map((node) => follow(node, successor, members.stack.host)),
+    ...others.map(async (node) => {
+      if (node === outgoing) return steppedDown;
+      if (mayLeave) await mayLeave;
+      return follow(node, successor, host);
+    }),
     announce(members.sentinels, members, leadership),
     successor.talk.send('CONFIG', 'REWRITE'),
   ]);
