@@ -1,4 +1,5 @@
 import { missingMethods } from '../clients/unsupported.ts';
+import { within } from '../common/within.ts';
 import { type QueueClient, queueClientOf } from './queue-client.ts';
 
 /**
@@ -42,6 +43,7 @@ interface Internals extends BullWorker, Connections {
   processFn?: unknown;
   childPool?: unknown;
   processJob(...args: unknown[]): Promise<unknown>;
+  waitUntilReady(): Promise<unknown>;
   toKey(type: string): string;
   emit(event: string, ...args: unknown[]): boolean;
   eventNames(): (string | symbol)[];
@@ -116,6 +118,8 @@ export function successorOf(worker: BullWorker): BullWorker {
   return next;
 }
 
+const startsWithinMs = 1000;
+
 /** Makes the old worker's methods control the current worker. */
 export function forward(worker: BullWorker, current: () => BullWorker, earlier: () => Promise<unknown>): void {
   const listen = (how: 'on' | 'off') => (event: string, listener: () => void) => {
@@ -129,6 +133,9 @@ export function forward(worker: BullWorker, current: () => BullWorker, earlier: 
     pause: (doNotWaitActive?: boolean) => current().pause(doNotWaitActive),
     resume: () => current().resume(),
     close: async (force?: boolean) => {
+      // BullMQ 5 has an unhandled rejection if a worker on node-redis is closed while it starts. The application can't
+      // know when its worker is replaced.
+      await within(startsWithinMs, inside(current()).waitUntilReady()).catch(() => undefined);
       await Promise.all([current().close(force), force || earlier()]);
     },
     isPaused: () => current().isPaused(),

@@ -69,7 +69,10 @@ describe.concurrent('guard', () => {
     const guarded = guard(worker, { stuckAfterMs: 1000, onRestart: () => undefined });
     worker.on('completed', (job) => done.push(job.name));
     worker.on('error', () => undefined);
-    own.defer(() => Promise.all([worker.close(true), queue.close()]));
+    own.defer(() => {
+      guarded.stop();
+      return Promise.all([worker.close(true), queue.close()]);
+    });
     const does = async (job: string) => {
       await queue.add(job, {});
       await eventually(`the job "${job}" is done`, () => done.includes(job));
