@@ -200,7 +200,9 @@ describe('no process is left behind', () => {
       },
     });
     const pids = () => readdirSync(folder).flatMap((name) => (name.startsWith('pid-') ? [Number(name.slice(4))] : []));
-    await eventually('all four processes run', () => output.includes('stdout all'));
+    // Without /proc and `ps`, only its hook shows a process. A busy watcher may print before it has read the hooks: it
+    // accepts one of them in each turn of its loop, and prints at most once in each.
+    await eventually('the watcher has heard of all four processes', () => output.split('stdout all').length > 8);
     expect(pids()).toHaveLength(4);
     const exit = once(watcher, 'exit');
     watcher.kill(signal);
@@ -208,7 +210,11 @@ describe('no process is left behind', () => {
     const left = async () => (await Promise.all(pids().map(isRunning))).filter(Boolean).length;
     if (signal === 'SIGINT') expect(await left()).toBe(0);
     const socket = readFileSync(join(folder, 'socket'), 'utf8');
-    await eventually('all is gone', async () => (await left()) === 0 && !existsSync(dirname(socket)));
+    await eventually('all is gone', async () => {
+      const running = (await processTable())?.filter(({ pid }) => pids().includes(pid));
+      if (running?.length !== 0) throw new Error(`of ${pids()}, these still run: ${JSON.stringify(running)}`);
+      return !existsSync(dirname(socket));
+    });
   });
 });
 
