@@ -54,7 +54,7 @@ test('the SBOM has the bundled packages in their locked versions, and none that 
   );
   const bundled = components.map((each) => `${each.name} ${each.version}`);
   // The MCP server has these built in, in versions of its own.
-  const builtIn = ['ajv', 'content-type'];
+  const builtIn = ['ajv', 'ajv-formats', 'content-type', 'fast-deep-equal', 'fast-uri', 'json-schema-traverse'];
   expect(names).toEqual(expect.arrayContaining(builtIn));
   const installed = bundled.filter((each) => !builtIn.some((name) => each.startsWith(`${name} `)));
   expect(installed.filter((each) => !locked.includes(each))).toEqual([]);
