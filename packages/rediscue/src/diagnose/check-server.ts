@@ -168,9 +168,10 @@ export async function checkInPlace(
  */
 const probeMachine: HostProbe = async (...asked) => {
   const [, , { speaks }] = asked;
-  const { probeElsewhere, probeHost, probeRuntime } = await import('./probes/machine.ts');
+  const { probeElsewhere, probeHost, probeInside, probeRuntime } = await import('./probes/machine.ts');
   const runtime = probeRuntime(...asked);
   if (speaks === 'nothing') await runtime;
   await Promise.all([runtime, probeHost(...asked)]);
+  await probeInside(...asked);
   await probeElsewhere(...asked);
 };

@@ -40,6 +40,15 @@ const PodTrouble = z
   .partial();
 export type PodTrouble = z.infer<typeof PodTrouble>;
 
+/** What has a port of the host that a container is to publish. */
+const PortHolder = z.object({
+  port: z.number(),
+  kind: z.enum(['container', 'unit', 'user-unit', 'process']),
+  name: z.string().nullable(),
+  pid: z.number().nullable(),
+});
+export type PortHolder = z.infer<typeof PortHolder>;
+
 /** One container as the runtime knows it. */
 export const ContainerEntry = z.object({
   id: z.string(),
@@ -76,6 +85,8 @@ export const ContainerEntry = z.object({
   finishedAt: z.string().nullable(),
   memoryLimitBytes: z.number().nullable(),
   published: z.array(z.object({ hostAddress: z.string(), hostPort: z.number(), containerPort: z.number() })),
+  /** Its start failed for a port that is still in use. */
+  portHolder: PortHolder.optional(),
   exposed: z.array(z.number()),
   networks: z.array(z.object({ name: z.string(), address: z.string().nullable() })),
   /** Containers of other services that run, and have the endpoint's name too in one of its networks. */

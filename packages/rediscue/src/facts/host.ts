@@ -211,6 +211,13 @@ export const DataFact = z.object({
   configuredMadeAt: z.string().nullable().optional(),
   /** Data files of a stopped server that have another owner than the folder, or that their owner may not use. */
   oddFiles: z.array(z.object({ file: z.string(), owner: z.string(), mode: z.string() })).optional(),
+  /**
+   * It was read through the engine, so paths and owners are those in the container. `user`: the ID of the running
+   * server's user. `usesLog`: `appendonly` of a stopped one. `paths`: the data files and folders that exist.
+   */
+  inContainer: z
+    .object({ user: z.string().nullable(), usesLog: z.boolean().nullable(), paths: z.array(z.string()) })
+    .optional(),
   snapshot: FileCheck.nullable(),
   appendOnly: z
     .object({

@@ -1,17 +1,24 @@
 import { againWithSudo, isRoot } from '../common/os/root.ts';
+import { inTemporaryFolder } from '../common/temporary-folder.ts';
 import { isThere } from '../data/backup/restore/aside.ts';
 import { type DataNames, defaultNames } from '../data/backup/restore/data-folder.ts';
 import { dataAtStart, fullReplicaOf } from '../diagnose/causes/fixes/full-replicas.ts';
 import { managerOf } from '../diagnose/causes/fixes/manager.ts';
 import { isOfStack } from '../diagnose/causes/fixes/own-stack.ts';
 import { dataDirectory, isRootsData } from '../diagnose/causes/fixes/start.ts';
+import { serverContainer } from '../diagnose/causes/live/containers.ts';
 import { appendOnlyOn, directive, isDown } from '../diagnose/causes/live/server.ts';
 import { type LoadFault, loadFault } from '../diagnose/causes/persistence/load-fault.ts';
 import type { EndpointView } from '../diagnose/causes/view.ts';
 import { runErrors } from './errors.ts';
 import type { Operation } from './operation.ts';
+import { repairVolume } from './operations/containers/repair-volume.ts';
+import { stopContainer } from './operations/containers/stop-container.ts';
+import { copyData, type NamedContainer } from './operations/containers/volume.ts';
 import { loadData } from './operations/load-data.ts';
+import { type RepairInput, repairData } from './operations/repair-data.ts';
 import type { Situation } from './runbook.ts';
+import { volumeOf } from './stopped-container.ts';
 
 /** The server whose data can't be loaded. Throws `run/not-possible` if there is none. */
 export function damagedServer(
@@ -45,11 +52,18 @@ export function damagedServer(
   throw runErrors.notPossible({ why: `the ${what} of ${other.at.subject} is not the problem`, instead });
 }
 
+interface StoppedData {
+  folder: string;
+  names: DataNames;
+  /** The folder is a path in this container. */
+  container?: NamedContainer;
+}
+
 /**
  * The data folder of a server that is down, with the names of its files. Throws `run/not-possible` if its files must
  * not be changed from here.
  */
-export async function dataOfStopped(at: EndpointView): Promise<{ folder: string; names: DataNames }> {
+export async function dataOfStopped(at: EndpointView, signal: AbortSignal): Promise<StoppedData> {
   // One whose link is up copies another server: of another shard, or the primary that has taken over.
   const replica = at.target.endpoints.find((other) => other.info('master_link_status') === 'down');
   const folder = dataDirectory(at);
@@ -63,6 +77,8 @@ export async function dataOfStopped(at: EndpointView): Promise<{ folder: string;
       `${replica.subject} is a replica of ${at.subject}, and still has all data`,
       'Make it the primary: rediscue run promote-replica',
     );
+  const container = serverContainer(at);
+  if (container?.pod === null) return volumeOf(container, signal);
   refuseClosedData(at);
   if (folder === undefined || !(await isThere(folder)))
     throw refuse(
@@ -80,6 +96,26 @@ export async function dataOfStopped(at: EndpointView): Promise<{ folder: string;
     },
   };
 }
+
+/** Gives `read` a folder of this machine with the data files: for a container, a copy. */
+export function readData<T>(
+  { container, ...data }: StoppedData,
+  read: (folder: string) => Promise<T>,
+  signal: AbortSignal,
+): Promise<T> {
+  if (container === undefined) return read(data.folder);
+  return inTemporaryFolder(async (copy) => {
+    await copyData({ ...data, container }, copy, signal);
+    return read(copy);
+  });
+}
+
+/** Stops a container that its engine may start by itself. */
+export const stopping = (at: EndpointView, container: NamedContainer): Operation[] =>
+  serverContainer(at)?.restartPolicy === 'no' ? [] : [stopContainer({ ...container, server: at.subject })];
+
+export const repairing = (at: EndpointView, { container, ...input }: RepairInput & StoppedData): Operation[] =>
+  container === undefined ? [repairData(input)] : [...stopping(at, container), repairVolume({ ...input, container })];
 
 /** Throws `run/not-possible` if only root may use the files of this server. */
 export function refuseClosedData(at: EndpointView): void {

@@ -319,7 +319,8 @@ function effectOfProgram(argv: readonly string[]): Effect {
   // A wrapped command is judged as if it ran directly.
   if (name === 'timeout') return effectOfProgram(rest.slice(1));
   if (name === 'nsenter') return effectOfProgram(rest.slice(rest.indexOf('-n') + 1));
-  if (/^(docker|podman)$/.test(name) && rest[0] === 'exec') return effectOfProgram(rest.slice(2));
+  if (/^(docker|podman)$/.test(name) && rest[0] === 'exec')
+    return effectOfProgram(rest.slice(rest[1] === '-u' ? 4 : 2));
   if (name === 'redis-cli' || name === 'valkey-cli') return effectOfCommand(rest);
   if (readers.has(name)) return 'none';
   return programs[name]?.find(([pattern]) => pattern.test(rest.join(' ')))?.[1] ?? 'destructive';

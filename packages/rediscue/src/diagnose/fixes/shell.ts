@@ -32,9 +32,8 @@ export function shellLines(steps: readonly Step[], losesData = false, lineOf = s
 export function shellLine(step: Step): string | null {
   switch (step.do) {
     case 'command': {
-      // The copy belongs on this machine.
-      if (step.server.container && step.words[0] === '--rdb')
-        return `${clientOf(step.server)} --rdb - > ${pastable(step.words[1] ?? '')}`;
+      const { container } = step.server;
+      if (container && step.words[0] === '--rdb') return snapshotOut(step.server, container, step.words[1] ?? '');
       const client = `${clientOf(step.server, step.secret !== undefined)} ${step.words.map(pastable).join(' ')}`;
       return `${step.secret === undefined ? '' : `${printSecret(step.secret)} | `}${client}${piped(step.into)}`;
     }
@@ -139,3 +138,13 @@ const inPod = ({ context, namespace, pod, container }: NonNullable<ServerAddress
   '--',
   'redis-cli',
 ];
+
+/** A client in a container writes the snapshot there. On standard output, it would end with a marker. */
+function snapshotOut(server: ServerAddress, { engine, name }: { engine: string; name: string }, file: string): string {
+  const draft = '/tmp/copy.rdb';
+  return [
+    `${clientOf(server)} --rdb ${draft}`,
+    `${engine} cp ${pastable(`${name}:${draft}`)} ${pastable(file)}`,
+    `${engine} exec ${pastable(name)} rm ${draft}`,
+  ].join(' && ');
+}

@@ -167,7 +167,12 @@ export class ProbeContext {
     if (!this.notChecked.some((entry) => entry.what === what && entry.why === why)) this.notChecked.push({ what, why });
   }
 
-  /** The same for what this user may not read. */
+  /** Takes that back: it was checked in another way. */
+  unskip(what: string): void {
+    this.notChecked.splice(0, this.notChecked.length, ...this.notChecked.filter((entry) => entry.what !== what));
+  }
+
+  /** `skip` for what this user may not read. */
   skipForRoot(what: string): void {
     this.skip(what, isRoot() ? "it can't be read here" : needsSudo);
   }

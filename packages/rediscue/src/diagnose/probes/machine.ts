@@ -7,3 +7,4 @@ export { type Consumers, probeFromContainers, type SeenFrom } from './from-conta
 export { probeHost } from './host/index.ts';
 export { findRoute, isHeldByOthers, openEngines, probeRuntime, runningServices } from './runtime/index.ts';
 export { throughEngine } from './runtime/own-container.ts';
+export { probeInside } from './runtime/probe-inside.ts';

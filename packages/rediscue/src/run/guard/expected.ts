@@ -51,6 +51,8 @@ export const expectations: Readonly<Record<string, (input: Settings, way: Way) =
   'restore-keys': () => ({ addsData: true }),
   'restore-server': () => ({ addsData: true, otherData: true }),
   'restore-folder': () => ({ otherData: true }),
+  'restore-volume': () => ({ otherData: true }),
+  'repair-volume': () => ({ otherData: true }),
   'repair-data': () => ({ otherData: true }),
 };
 

@@ -4,10 +4,18 @@ import { plural } from '../../common/plural.ts';
 import { examineLog } from '../../data/backup/repair/log.ts';
 import { runErrors } from '../errors.ts';
 import { backupNotes } from '../newest-backup.ts';
-import { repairData } from '../operations/repair-data.ts';
 import { saveData } from '../operations/save-data.ts';
 import { defineRunbook } from '../runbook.ts';
-import { damagedServer, dataOfStopped, secondsFor, stampOf, starting, startNote } from '../stopped-server.ts';
+import {
+  damagedServer,
+  dataOfStopped,
+  readData,
+  repairing,
+  secondsFor,
+  stampOf,
+  starting,
+  startNote,
+} from '../stopped-server.ts';
 
 export const repairLog = defineRunbook({
   name: 'repair-log',
@@ -33,8 +41,10 @@ export const repairLog = defineRunbook({
         ],
         notes: [`${at.subject} still has all its data in memory. Nothing is lost.`],
       };
-    const { folder, names } = await dataOfStopped(at);
-    const log = await examineLog(folder, names, situation.tools.signal);
+    const { signal } = situation.tools;
+    const data = await dataOfStopped(at, signal);
+    const { folder, names } = data;
+    const log = await readData(data, (here) => examineLog(here, names, signal), signal);
     if (log === null || log.kept.length === 0)
       throw runErrors.notPossible({
         why:
@@ -57,8 +67,8 @@ export const repairLog = defineRunbook({
     return {
       title: `Repair the append-only file of ${at.subject}`,
       operations: [
-        repairData({
-          ...{ folder, names, what: 'log', seconds: secondsFor(sizes) },
+        ...repairing(at, {
+          ...{ ...data, what: 'log', seconds: secondsFor(sizes) },
           keptIn: `before-repair-${stampOf(at.nowMs)}`,
           title: `Keep everything before the damage in ${join(folder, file)}`,
           from: kind === 'missing' ? 'incomplete' : 'damaged',

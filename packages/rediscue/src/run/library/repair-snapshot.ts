@@ -5,10 +5,18 @@ import { type ReadablePart, readablePart } from '../../redis/rdb/index.ts';
 import { runErrors } from '../errors.ts';
 import { loadIgnored } from '../ignored-snapshot.ts';
 import { backupNotes } from '../newest-backup.ts';
-import { repairData } from '../operations/repair-data.ts';
 import { saveData } from '../operations/save-data.ts';
 import { defineRunbook } from '../runbook.ts';
-import { damagedServer, dataOfStopped, secondsFor, stampOf, starting, startNote } from '../stopped-server.ts';
+import {
+  damagedServer,
+  dataOfStopped,
+  readData,
+  repairing,
+  secondsFor,
+  stampOf,
+  starting,
+  startNote,
+} from '../stopped-server.ts';
 
 export const repairSnapshot = defineRunbook({
   name: 'repair-snapshot',
@@ -29,9 +37,11 @@ export const repairSnapshot = defineRunbook({
         operations: [saveData({ server: at.subject, what: 'snapshot', runId: at.info('run_id') ?? null, seconds })],
         notes: [`${at.subject} still has all its data in memory. Nothing is lost.`],
       };
-    const { folder, names } = await dataOfStopped(at);
+    const { signal } = situation.tools;
+    const data = await dataOfStopped(at, signal);
+    const { folder, names } = data;
     const file = join(folder, names.snapshot);
-    const part = await readablePart(file, 'snapshot', situation.tools.signal);
+    const part = await readData(data, (here) => readablePart(join(here, names.snapshot), 'snapshot', signal), signal);
     if (part === null || part.isWhole || part.keys === 0)
       throw runErrors.notPossible({
         why: part?.isWhole ? `${file} can be read` : `nothing in ${file} can be read`,
@@ -42,8 +52,8 @@ export const repairSnapshot = defineRunbook({
     return {
       title: `Repair the snapshot of ${at.subject}`,
       operations: [
-        repairData({
-          ...{ folder, names, what: 'snapshot', seconds },
+        ...repairing(at, {
+          ...{ ...data, what: 'snapshot', seconds },
           keptIn: `before-repair-${stampOf(at.nowMs)}`,
           title: `Keep what can be read of ${file}`,
           from: announced === null ? bytes(fault.file?.bytes ?? 0) : plural(announced, 'key'),

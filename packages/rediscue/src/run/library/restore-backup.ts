@@ -1,5 +1,6 @@
 import { tmpdir } from 'node:os';
 import { resolve } from 'node:path';
+import { isRediscueError } from '../../common/errors.ts';
 import { plural } from '../../common/plural.ts';
 import { printable } from '../../common/printable.ts';
 import { age } from '../../common/text/layout.ts';
@@ -10,6 +11,7 @@ import { assertCertain, findBackup } from '../../data/backup/catalogue.ts';
 import { findFullerBackup } from '../../data/backup/emptied.ts';
 import { originOf } from '../../data/backup/identity.ts';
 import type { KeptBackup, Manifest } from '../../data/backup/manifest.ts';
+import { withHint } from '../../data/backup/no-room.ts';
 import { notDumpedLines } from '../../data/backup/not-dumped.ts';
 import { storeAddress } from '../../data/backup/project-store.ts';
 import { readCurrentData } from '../../data/backup/restore/current-data.ts';
@@ -21,17 +23,19 @@ import { indexWarning, readIndexes } from '../../data/backup/search-indexes.ts';
 import { skippedLines } from '../../data/backup/skipped-lines.ts';
 import { findSources } from '../../data/backup/sources/find.ts';
 import { openStore } from '../../data/backup/stores/index.ts';
-import { directive, isDown } from '../../diagnose/causes/live/server.ts';
+import { managerOf } from '../../diagnose/causes/fixes/manager.ts';
+import { directive, isDown, persists } from '../../diagnose/causes/live/server.ts';
 import { findServerProgram } from '../../stack/files/server-program.ts';
 import { type BackupSource, openBackup } from '../backup-source.ts';
 import { wholeTarget } from '../by-hand.ts';
 import { runErrors } from '../errors.ts';
 import { refuseShortage } from '../guard/harms.ts';
+import { restoreVolume } from '../operations/containers/restore-volume.ts';
 import { restoreFolder } from '../operations/restore-folder.ts';
 import { restoreServer } from '../operations/restore-server.ts';
 import { routeTo } from '../point-in-time.ts';
 import { defineRunbook, type Plan, type Situation } from '../runbook.ts';
-import { dataOfStopped, starting, startNote } from '../stopped-server.ts';
+import { dataOfStopped, stampOf, starting, startNote, stopping } from '../stopped-server.ts';
 
 export const restoreBackup = defineRunbook({
   name: 'restore-backup',
@@ -75,13 +79,19 @@ export const restoreBackup = defineRunbook({
 
 type Steps = Required<Pick<Plan, 'operations' | 'notes'>>;
 
-async function toServer({ target, project, tools }: Situation, source: BackupSource, keys: number): Promise<Steps> {
+async function toServer(
+  { target, project, tools, view }: Situation,
+  source: BackupSource,
+  keys: number,
+): Promise<Steps> {
   await assertWritable(target, tools.signal);
   const { keys: present, libraries } = await readCurrentData(target, tools.signal);
   const isEmpty = present === 0 && libraries === 0;
   const program = async () => (await findServerProgram(await namedProgram(project), tools.signal)).path;
   const backup = { ...(await openBackup(source, { ...tools, folder: '' })), signal: tools.signal };
-  const safety = isEmpty ? null : { program: await program(), scratch: tmpdir() };
+  const safety = isEmpty
+    ? null
+    : { program: await program().catch((error) => orStopped(error, view)), scratch: tmpdir() };
   return {
     operations: [
       restoreServer({ source, name: wholeTarget(target), keys, present, isEmpty, acceptsLosses: false, safety }),
@@ -95,6 +105,13 @@ async function toServer({ target, project, tools }: Situation, source: BackupSou
   };
 }
 
+/** A copy of a running server is verified by a Redis of this machine. The files of a stopped one are simply kept. */
+function orStopped(error: unknown, { entries: [at, ...others] }: Situation['view']): never {
+  const { kind, stop } = at && others.length === 0 && persists(at) ? managerOf(at) : { kind: null, stop: null };
+  if (kind !== 'container' || stop === null || !isRediscueError(error)) throw error;
+  throw withHint(error, `A stopped container needs no Redis here. Stop it, and run this again: ${stop.argv.join(' ')}`);
+}
+
 /** The size of a point in time is only known once it is rebuilt. */
 async function assertFits({ target, tools }: Situation, source: BackupSource): Promise<void> {
   if (source.point) return;
@@ -105,19 +122,23 @@ async function assertFits({ target, tools }: Situation, source: BackupSource): P
 
 const namedProgram = async (project: string) => (await loadConfig(project))?.settings.stack?.server;
 
-async function toFolder({ view }: Situation, source: BackupSource, keys: number): Promise<Steps> {
+async function toFolder({ view, tools }: Situation, source: BackupSource, keys: number): Promise<Steps> {
   const [at, ...others] = view.entries;
   if (at === undefined || others.length > 0)
     throw runErrors.notPossible({
       why: `${view.name} has several servers, and all of them are down`,
       instead: 'Restore the data of each: rediscue backup restore latest --dir DIR',
     });
-  const { folder, names } = await dataOfStopped(at);
+  const { folder, names, container } = await dataOfStopped(at, tools.signal);
   const file = at.get('configFile')?.file;
   const own = file === undefined ? null : { file, users: directive(at, 'aclfile') || null };
   const start = starting(at, 1 + Math.round(keys / 200_000));
+  const keptIn = `before-restore-${stampOf(at.nowMs)}`;
+  const restore = container
+    ? [...stopping(at, container), restoreVolume({ source, container, folder, names, keptIn, keys })]
+    : [restoreFolder({ source, folder, names, own, keys })];
   return {
-    operations: [restoreFolder({ source, folder, names, own, keys }), ...start],
+    operations: [...restore, ...start],
     notes: [`What was written after this ${source.point ? 'time' : 'backup'} is lost.`, ...startNote(start, at)],
   };
 }

@@ -3,8 +3,11 @@ import { callServer } from './call-server.ts';
 import { checkSaving } from './check-saving.ts';
 import { closeConnections } from './close-connections.ts';
 import { removeContainer } from './containers/remove-container.ts';
+import { repairVolume } from './containers/repair-volume.ts';
 import { replaceContainer } from './containers/replace-container.ts';
+import { restoreVolume } from './containers/restore-volume.ts';
 import { runContainer } from './containers/run-container.ts';
+import { stopContainer } from './containers/stop-container.ts';
 import { createFile } from './create-file.ts';
 import { deleteFiles } from './delete-files.ts';
 import { deleteKeysStep } from './delete-keys.ts';
@@ -70,6 +73,7 @@ export const operationKinds: readonly OperationKind[] = [
   readSnapshotStep,
   removeContainer,
   repairData,
+  repairVolume,
   replaceContainer,
   replicate,
   restartServer,
@@ -77,6 +81,7 @@ export const operationKinds: readonly OperationKind[] = [
   restoreFolder,
   restoreKeysStep,
   restoreServer,
+  restoreVolume,
   rewriteConfig,
   runContainer,
   runProgramStep,
@@ -94,6 +99,7 @@ export const operationKinds: readonly OperationKind[] = [
   stackFailover,
   startAsReplica,
   startServer,
+  stopContainer,
   trimStreamStep,
   updateSentinels,
   tryOldPasswords,

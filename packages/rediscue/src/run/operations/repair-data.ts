@@ -6,9 +6,9 @@ import { keepAside, putBack } from '../../data/backup/restore/aside.ts';
 import { DataNames, dataIn, namesOf } from '../../data/backup/restore/data-folder.ts';
 import { whenUnused } from '../../data/backup/restore/running-server.ts';
 import { readablePart } from '../../redis/rdb/index.ts';
-import { defineOperation } from '../operation.ts';
+import { type Description, defineOperation } from '../operation.ts';
 
-const Input = z.object({
+export const RepairInput = z.object({
   folder: z.string(),
   names: DataNames,
   what: z.enum(['snapshot', 'log']),
@@ -20,40 +20,49 @@ const Input = z.object({
   to: z.string(),
   seconds: z.number(),
 });
+export type RepairInput = z.infer<typeof RepairInput>;
+
+export const describeRepair = ({ folder, keptIn, title, from, to, what, seconds }: RepairInput): Description => ({
+  title,
+  changes: [{ what: what === 'snapshot' ? 'the snapshot' : 'the append-only file', from, to }],
+  effect: 'safe',
+  saves: `the damaged files, in ${join(folder, keptIn)}`,
+  undo: 'Put the damaged files back',
+  commands: [],
+  seconds,
+});
+
+/** `kept`: the names of the data files that the folder has. */
+export async function repairFiles(
+  { folder, names, what, keptIn }: RepairInput,
+  kept: readonly string[],
+  signal: AbortSignal,
+): Promise<void> {
+  const original = join(folder, keptIn);
+  await keepAside(folder, kept, original);
+  if (what === 'log') return repairLog(folder, original, names, signal);
+  const file = join(original, names.snapshot);
+  const part = await readablePart(file, 'snapshot', signal);
+  if (part !== null && !part.isWhole) await writeRepaired(file, part, join(folder, names.snapshot), signal);
+}
+
+export const isRepaired = async ({ folder, names, what }: RepairInput, signal: AbortSignal): Promise<boolean> =>
+  what === 'log'
+    ? (await examineLog(folder, names, signal)) === null
+    : (await readablePart(join(folder, names.snapshot), 'snapshot', signal))?.isWhole === true;
 
 /** Replaces damaged data of a stopped server by what can be read of it. The damaged files are kept beside it. */
-export const repairData = defineOperation<typeof Input, { kept: string[] }>('repair-data', Input, {
-  describe: ({ folder, keptIn, title, from, to, what, seconds }) => ({
-    title,
-    changes: [{ what: what === 'snapshot' ? 'the snapshot' : 'the append-only file', from, to }],
-    effect: 'safe',
-    saves: `the damaged files, in ${join(folder, keptIn)}`,
-    undo: 'Put the damaged files back',
-    commands: [],
-    seconds,
-  }),
+export const repairData = defineOperation<typeof RepairInput, { kept: string[] }>('repair-data', RepairInput, {
+  describe: describeRepair,
   // Both ways, the files that it replaces are kept.
   loses: () => ({ keys: 'own-copy' }),
   save: async ({ folder, names }) => ({ kept: await dataIn(folder, names) }),
-  do: async ({ folder, names, what, keptIn, to }, tools, { kept }) => {
-    await whenUnused(folder, tools.signal);
-    const original = join(folder, keptIn);
-    await keepAside(folder, kept, original);
-    if (what === 'log') await repairLog(folder, original, names, tools.signal);
-    else {
-      const file = join(original, names.snapshot);
-      const part = await readablePart(file, 'snapshot', tools.signal);
-      if (part !== null && !part.isWhole) await writeRepaired(file, part, join(folder, names.snapshot), tools.signal);
-    }
-    return `${to} can be loaded. The damaged files are in ${original}`;
+  do: async (input, { signal }, { kept }) => {
+    await whenUnused(input.folder, signal);
+    await repairFiles(input, kept, signal);
+    return `${input.to} can be loaded. The damaged files are in ${join(input.folder, input.keptIn)}`;
   },
-  check: async ({ folder, names, what }, { signal }) => {
-    const isWhole =
-      what === 'log'
-        ? (await examineLog(folder, names, signal)) === null
-        : (await readablePart(join(folder, names.snapshot), 'snapshot', signal))?.isWhole;
-    return isWhole ? null : 'it is still damaged';
-  },
+  check: async (input, { signal }) => ((await isRepaired(input, signal)) ? null : 'it is still damaged'),
   undo: async ({ folder, names, keptIn }, tools, { kept }) => {
     await whenUnused(folder, tools.signal);
     const to = join(tools.folder, 'repaired');

@@ -2,6 +2,7 @@ import { defineCause, type EndpointView, lostServer } from '../define.ts';
 import { containers, exampleContainer, unconnected } from '../example-parts.ts';
 import { containerSteps, fix, restartByDocker } from '../fixes/index.ts';
 import { ago, type Container, isUsable, stoppedContainer } from '../live/index.ts';
+import { heldPort } from './held-port.ts';
 import { stuckBeside, withoutPods } from './pods.ts';
 
 function endOf({ error, startedAt, finishedAt, exitCode, pod }: Container, at: EndpointView): string {
@@ -20,12 +21,15 @@ export default defineCause({
   detection:
     'The container engine lists the container for this address (by published port, name or network name) as ' +
     'exited or created, and nothing answers. If its log shows a reason, or the kernel killed it for memory, ' +
-    'Rediscue reports that cause instead. In Kubernetes also: the workload behind the Service has no pod.',
+    'Rediscue reports that cause instead. If its port is in use, the report names the unit, process or container ' +
+    'that has it. In Kubernetes also: the workload behind the Service has no pod.',
   advice: 'Read the end of its log, then start it.',
   source: 'docs.docker.com, "docker ps", exited containers',
   needs: ['containers'],
   explains: [...lostServer, 'network/resolver-unreachable', 'config/service-name-outside-network'],
   detect: (at) => {
+    const held = heldPort(at);
+    if (held !== null) return held;
     const container = stoppedContainer(at);
     if (!container || !['exited', 'dead', 'stopped', 'created', 'configured', 'removing'].includes(container.state))
       return [withoutPods(at), stuckBeside(at)];
@@ -67,6 +71,26 @@ export default defineCause({
                   pid: null,
                   finishedAt: '2026-11-20T09:56:00.000Z',
                   networks: [],
+                }),
+              ),
+            },
+          },
+        },
+      },
+      {
+        name: "this machine's own Redis has its port",
+        says: 'redis-server.service of this machine uses port 6379',
+        facts: {
+          endpoints: {
+            'redis:6379': {
+              containers: containers(
+                exampleContainer({
+                  state: 'created',
+                  pid: null,
+                  startedAt: null,
+                  tiedBy: ['name'],
+                  error: 'listen tcp4 0.0.0.0:6379: bind: address already in use',
+                  portHolder: { port: 6379, kind: 'unit', name: 'redis-server.service', pid: 412 },
                 }),
               ),
             },

@@ -26,7 +26,7 @@ export function restart(at: EndpointView): Step[] {
  */
 export function serverUser(at: EndpointView): string | null {
   const owner = at.get('data')?.owner ?? null;
-  const seen = at.get('process')?.user ?? ownUnit(at)?.user ?? null;
+  const seen = at.get('data')?.inContainer?.user ?? at.get('process')?.user ?? ownUnit(at)?.user ?? null;
   const inside = serverContainer(at)?.user || null;
   // A container that is just being started is still root's.
   if (seen !== null && (seen !== 'root' || inside === null)) return seen;

@@ -182,7 +182,7 @@ export function serverAt(at: EndpointView, as: 'application' | 'admin' = 'applic
 }
 
 /** The server as a client in its own container reaches it. Null: no engine runs it. */
-function insideContainer(at: EndpointView): Pick<ServerAddress, 'host' | 'port' | 'container'> | null {
+export function insideContainer(at: EndpointView): Pick<ServerAddress, 'host' | 'port' | 'container'> | null {
   const own = serverContainer(at);
   if (own?.pod !== null) return null;
   const port = at.infoNumber('tcp_port') || (portOf(at) ?? 0);

@@ -84,7 +84,8 @@ export function isBetweenRuns(at: EndpointView): boolean {
   const hasFailed = ({ state, restartCount }: Container) =>
     state === 'running' && restartCount > 0 && at.get('log')?.ended === 'exited';
   const container = restartingContainer(at) ?? servingContainers(at).find(hasFailed);
-  if (container === undefined || container.state === 'paused' || at.get('connect') === undefined) return false;
+  if (container === undefined || container.state === 'paused') return false;
+  if (at.get('connect') === undefined) return container.pod === null && hasFailed(container);
   if (container.state === 'running' && at.get('log')?.ended === 'ready') return false;
   const process = at.get('process');
   if (process !== undefined && !isEngineProcess(process)) return false;

@@ -62,6 +62,8 @@ export function directive(at: EndpointView, name: string): string | undefined {
 export function appendOnlyOn(at: EndpointView): boolean | undefined {
   const live = at.info('aof_enabled') ?? at.config('appendonly');
   if (live !== undefined) return live === '1' || live === 'yes';
+  const inContainer = at.get('data')?.inContainer?.usesLog;
+  if (inContainer != null) return inContainer;
   const written = directive(at, 'appendonly');
   if (written !== undefined) return written === 'yes';
   return at.get('configFile') === undefined ? undefined : false;

@@ -1,6 +1,7 @@
 import type { EndpointView } from '../define.ts';
 import { type Action, cutInPod, dataDirectory, fix, isRootsData, run, start, through } from '../fixes/index.ts';
 import { directive } from '../live/index.ts';
+import { isInContainer } from './in-container.ts';
 
 /**
  * The path to pass to redis-check-aof, and the path to copy first. Since 7.0 the log is a folder, and the tool wants
@@ -27,6 +28,8 @@ export function cutAndStart(
   const inPod = cutInPod(at, at.get('log')?.events.findLast(({ detail }) => detail.path)?.detail.path ?? '');
   if (inPod !== null)
     return fix(`${title}. A copy of the file is kept`, inPod, more.keepsData ? more : { losesData: true });
+  if (isInContainer(at))
+    return fix(title, [], { runbook: 'repair-log', ...(more.keepsData ? more : { losesData: true }) });
   return fix(title, [through(run('echo', 'y'), ['redis-check-aof', '--fix', repair]), start(at)], {
     save: [run('cp', '-a', copy, `${copy}.before-fix`)],
     runbook: 'repair-log',

@@ -34,6 +34,7 @@ function startWithout(at: EndpointView, file: string | undefined): Action | null
   const url = diagnose.do === 'run' ? diagnose.argv[2] : undefined;
   if (
     !file ||
+    at.get('data')?.inContainer ||
     !isDown(at) ||
     appendOnlyOn(at) !== false ||
     again.length === 0 ||

@@ -7,6 +7,7 @@ import { hurt, logPlace } from '../live/index.ts';
 import { appendOnlyPath, cutAndStart } from './append-only-path.ts';
 import { explainedByUnreadableData } from './consequences.ts';
 import { startWithDataLeft } from './data-left.ts';
+import { isInContainer, restoreInContainer } from './in-container.ts';
 import { damage, hasRepeatedKey, type LoadFault, loadFault } from './load-fault.ts';
 import { restoreBackup } from './recover.ts';
 
@@ -43,6 +44,14 @@ const correctList = (at: EndpointView, manifest: string): Action =>
     [edit({ file: manifest }), start(at)],
     { runbook: 'repair-log', needsRoot: isRootsData(at) },
   );
+
+/** `lost`: what the repair loses, as a clause. */
+const inContainer = (at: EndpointView, lost: string | null): (Action | null)[] => [
+  lost === null
+    ? fix('Remove the zeros, and start the container', [], { runbook: 'repair-log' })
+    : fix(`Keep what can be read, and start the container (${lost})`, [], { runbook: 'repair-log', losesData: true }),
+  restoreInContainer(at),
+];
 
 export default defineCause({
   code: 'persistence/log-corrupt',
@@ -119,6 +128,7 @@ export default defineCause({
             (isGone || isRepeated) && !backup && fix(`Put ${file} back from a backup, or copy the data of a replica`),
             !isList && fix('See how much of it can be read', run('redis-check-aof', repair)),
           ],
+      ...(!fault.isLive && isInContainer(at) && { remedies: inContainer(at, zeros > 0 ? null : lost) }),
     };
   },
   examples: {

@@ -10,6 +10,7 @@ import type { EndpointExample } from '../examples.ts';
 import { type Action, dataDirectory, fix, run, type Step, serverUser, start, through } from '../fixes/index.ts';
 import { logPlace, serverContainer } from '../live/index.ts';
 import { explainedByFailedSave } from './consequences.ts';
+import { ownInContainer } from './in-container.ts';
 import { mountedReadOnly, readOnlyOf } from './read-only.ts';
 import { saveAgain } from './recover.ts';
 import { type SaveFault, saveFault } from './save-fault.ts';
@@ -25,17 +26,20 @@ function dataPaths(at: EndpointView): string[] {
 function giveToServer(at: EndpointView, directory: string, isDown: boolean, again: readonly Step[]): Action {
   const user = serverUser(at);
   if (user === null) return fix(`Give ${directory} to the user that runs the server`);
-  // The commands run on the host, where the container's folder has another path.
   const container = serverContainer(at);
+  const title = (what: string) => `Give ${what} to ${user}, who runs the server, and ${isDown ? 'start it' : 'save'}`;
+  if (container?.pod === null && (at.get('data')?.inContainer || (!isDown && !hostPathOf(container, directory)))) {
+    // This machine has other names for the same IDs.
+    const inside = at.get('data')?.inContainer ? user : container.user || String(at.get('process')?.uid ?? user);
+    const steps = ownInContainer(at, container, { folder: directory, user: inside }, again);
+    return fix(title(`${directory} in ${container.name}`), steps);
+  }
+  // The commands run on the host, where the container's folder has another path.
   const folder = (container?.pod === null && hostPathOf(container, directory)) || directory;
   // A server that was started in a project's folder must not get the whole project.
   const isOwn = container !== undefined || /\/(redis|valkey|keydb)([-_/]?(\d+|data|server))?\/?$/.test(folder);
   const [deep, paths] = isOwn ? [['-R'], [folder]] : [[], [...new Set([folder, ...dataPaths(at)])]];
-  return fix(`Give ${folder} to ${user}, who runs the server, and ${isDown ? 'start it' : 'save'}`, [
-    run('chown', ...deep, user, ...paths),
-    run('chmod', ...deep, 'u+rwX', ...paths),
-    again,
-  ]);
+  return fix(title(folder), [run('chown', ...deep, user, ...paths), run('chmod', ...deep, 'u+rwX', ...paths), again]);
 }
 
 const refused: EndpointExample = {

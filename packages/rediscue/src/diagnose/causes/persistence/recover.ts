@@ -13,6 +13,7 @@ import {
   words,
 } from '../fixes/index.ts';
 import { appendOnlyOn, isDown, lastEvent, serverContainer } from '../live/index.ts';
+import { hasOwnBackup } from './in-container.ts';
 import { failure } from './save-fault.ts';
 
 /**
@@ -76,15 +77,7 @@ export const afterCopy = (at: EndpointView): string =>
 export function restoreBackup(at: EndpointView): Step[] | null {
   const directory = dataDirectory(at);
   const configuration = at.get('configFile')?.file;
-  const isOnly = at.target.project.targets.length === 1 && at.target.entries.length === 1;
-  if (
-    directory === undefined ||
-    serverContainer(at) !== undefined ||
-    isOfStack(at) ||
-    !isOnly ||
-    !at.machine.get('backups')?.newest
-  )
-    return null;
+  if (directory === undefined || serverContainer(at) !== undefined || isOfStack(at) || !hasOwnBackup(at)) return null;
   const configured = configuration === undefined ? [] : ['--config', configuration];
   return [run(...words`rediscue backup restore latest --dir ${directory} ${configured} --yes`), ...start(at)];
 }

@@ -4,6 +4,7 @@ import { beforeLastStart, configFileOf, dataOf, deadServer, expectedByFile, file
 import { administer, dataDirectory, fix, isRootsData, run } from '../fixes/index.ts';
 import { directive, hurt, logPlace } from '../live/index.ts';
 import { explainedByUnreadableData } from './consequences.ts';
+import { isInContainer, restoreInContainer } from './in-container.ts';
 import { damage, hasRepeatedKey, type LoadFault, loadFault } from './load-fault.ts';
 import { mergeRepeated, restoreBackup } from './recover.ts';
 import { unusedLog } from './unused-log.ts';
@@ -15,6 +16,11 @@ function stateOf(fault: LoadFault): string {
     return `has ${(event?.detail.reason ?? file?.reason ?? 'a key').replace(/ twice$/, '')} twice`;
   return file?.state === 'truncated' && file.bytes === 0 ? 'is empty (0 bytes)' : `is damaged${damage(fault)}`;
 }
+
+const salvage = fix('Keep the keys that can be read, and start the container. The damaged file is kept', [], {
+  runbook: 'repair-snapshot',
+  losesData: true,
+});
 
 export default defineCause({
   code: 'persistence/snapshot-corrupt',
@@ -76,6 +82,9 @@ export default defineCause({
             fix('Keep a copy of the damaged file', copy, { verify: run('cmp', file, `${file}.damaged`) }),
             fix('See what is damaged', run('redis-check-rdb', file)),
           ],
+      ...(!fault.isLive &&
+        !isRepeated &&
+        isInContainer(at) && { remedies: [log?.isBest && fix(log.words), restoreInContainer(at), salvage] }),
     };
   },
   examples: {

@@ -32,7 +32,10 @@ export interface ServerSettings {
  * command on top.
  */
 export function serverSettings(program: Program, files: Files, configMaps: readonly ConfigMap[] = []): ServerSettings {
-  const command = serverCommand(program);
+  const command = serverCommand(program, (path) => {
+    const source = sourceOf(program, path);
+    return source !== null && files.text(normalize(source)) !== null;
+  });
   const conf = parseRedisConf(program.place.file, '');
   let isComplete = command.isComplete;
   const named = command.file === null ? null : sourceOf(program, command.file);

@@ -29,6 +29,12 @@ export function directivesOfImage(image: string): Family | null {
   return name === 'valkey' ? 'valkey' : null;
 }
 
+/** If this file is mounted, Bitnami's script takes it as it is, and writes no variable into it. */
+export function confInsteadOfVariables(image: string): string | null {
+  const name = imageName(image).includes('valkey') ? 'valkey' : 'redis';
+  return directivesOfImage(image) === 'bitnami-server' ? `/opt/bitnami/${name}/mounted-etc/${name}.conf` : null;
+}
+
 /** Settings that come from the variables of an image, by the rules of its own start script. */
 export function imageVariables(image: string, variables: Variables): ImageVariables {
   const family = directivesOfImage(image);

@@ -122,6 +122,11 @@ describe('images', () => {
   test('the official one ignores variables', () => {
     expect(settings(program('redis:7', null, { REDIS_PASSWORD: 'x', REDIS_REPLICATION_MODE: 'slave' }))).toEqual([]);
   });
+  test('a mounted redis.conf replaces the variables of Bitnami', () => {
+    const file = '/opt/bitnami/redis/mounted-etc/redis.conf';
+    const command = serverCommand(program('bitnami/redis', null, { REDIS_PASSWORD: 'x' }), (path) => path === file);
+    expect(command).toMatchObject({ file, directives: [] });
+  });
   test('Bitnami’s follow theirs', () => {
     const primary = {
       REDIS_PASSWORD: 'x',

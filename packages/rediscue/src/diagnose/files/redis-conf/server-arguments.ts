@@ -6,7 +6,7 @@ import { splitWords } from '../../../redis/index.ts';
 import type { Program, Variable } from '../reading.ts';
 import { meaningOf, parseShell } from '../shell/index.ts';
 import type { Directive } from './conf.ts';
-import { directivesOfImage, imageVariables } from './image-variables.ts';
+import { confInsteadOfVariables, directivesOfImage, imageVariables } from './image-variables.ts';
 
 /** The settings in a declared server's command and variables, in the server's order: the last one wins. */
 export interface ServerCommand {
@@ -36,15 +36,25 @@ const takesArguments = (image: string): boolean =>
   isSentinelImage(image) ||
   directivesOfImage(image) !== null;
 
-/** Reads a server's command and options. For any other program, the result is empty. */
-export function serverCommand(program: Pick<Program, 'command' | 'image' | 'layers' | 'place'>): ServerCommand {
+type Layers = { layers: readonly { variables: readonly Variable[] }[] };
+
+/**
+ * Reads a server's command and options. For any other program, the result is empty. `isMounted`: whether a file is
+ * mounted at a path of its container.
+ */
+export function serverCommand(
+  program: Pick<Program, 'command' | 'image' | 'place'> & Layers,
+  isMounted: (path: string) => boolean = () => false,
+): ServerCommand {
   const image = program.image?.value ?? null;
   const variables = effectiveVariables(program);
   const lookup = (name: string) => variables.get(name)?.value ?? undefined;
   const result: ServerCommand = { file: null, directives: [], isComplete: true, unset: [] };
   if (image !== null) {
     const own = imageVariables(image, variables);
-    result.directives.push(...own.directives);
+    const file = confInsteadOfVariables(image);
+    if (file !== null && isMounted(file)) result.file = file;
+    else result.directives.push(...own.directives);
     result.isComplete = own.isComplete;
     for (const flags of own.flags) readWords(splitFlags(flags.value), flags.place, result);
   }
@@ -151,7 +161,7 @@ const splitFlags = (text: string): string[] =>
   splitWords(text)?.map((word) => word.text) ?? text.split(/\s+/).filter((word) => word !== '');
 
 /** The variables that it sees: the first layer that sets one wins. */
-function effectiveVariables({ layers }: Pick<Program, 'layers'>): Map<string, Variable> {
+function effectiveVariables({ layers }: Layers): Map<string, Variable> {
   const variables = new Map<string, Variable>();
   for (const layer of layers)
     for (const variable of layer.variables) if (!variables.has(variable.name)) variables.set(variable.name, variable);

@@ -100,7 +100,7 @@ function deadContainer(
   );
 }
 
-/** The path on this machine of a path inside a container; null when it is not mounted from here. */
+/** The path on this machine of a path inside a container; null when its mount isn't visible from here. */
 function pathOnHost({ mounts }: Container, path: string): string | null {
   const fitting = mounts
     .filter(
@@ -109,7 +109,8 @@ function pathOnHost({ mounts }: Container, path: string): string | null {
     )
     .toSorted((a, b) => b.destination.length - a.destination.length);
   const [mount] = fitting;
-  return mount === undefined ? null : mount.source + path.slice(mount.destination.replace(/\/$/, '').length);
+  if (mount === undefined || (mount.sourceIs !== 'missing' && !existsSync(mount.source))) return null;
+  return mount.source + path.slice(mount.destination.replace(/\/$/, '').length);
 }
 
 /** Checks the configuration, log and data of a server. When `process` is null, of the server that should be running. */
@@ -187,6 +188,8 @@ export async function probeFiles(
       'no log file was found that can be read here; let the account run CONFIG GET, or run this as the user of ' +
         'the server',
     );
+  // The engine is asked for files that aren't visible.
+  if (container && directory === null) return;
   await recordData(server, log ?? written ?? null);
 }
 

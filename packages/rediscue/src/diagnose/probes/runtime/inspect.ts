@@ -84,7 +84,8 @@ export function readInspect(value: unknown): InspectedContainer | null {
         const one = asObject(mount);
         return {
           type: text(one.Type) ?? 'unknown',
-          source: text(one.Source) ?? text(one.Name) ?? '',
+          // Docker Desktop's virtual machine has the folders of this one below /host_mnt.
+          source: text(one.Source)?.replace(/^\/host_mnt(?=\/)/, '') ?? text(one.Name) ?? '',
           destination: text(one.Destination) ?? '',
           sourceIs: null,
         };

@@ -1,5 +1,7 @@
+import { existsSync } from 'node:fs';
 import { readdir, stat } from 'node:fs/promises';
 import { networkInterfaces } from 'node:os';
+import { dirname } from 'node:path';
 import { signalWithin } from '../../../common/deadline.ts';
 import { isOwnMachine } from '../../../common/own-machine.ts';
 import type { FactData } from '../../../facts/index.ts';
@@ -17,6 +19,7 @@ import { EngineUnavailable, getLogs } from './engine-api.ts';
 import { engineLimit, enginesFor } from './engines.ts';
 import type { InspectedContainer } from './inspect.ts';
 import { neighboursOf } from './neighbours.ts';
+import { portHolder } from './port-holder.ts';
 import { type EndpointView, partOf, tiesOf } from './tie.ts';
 
 type Entry = FactData<'containers'>['containers'][number];
@@ -29,9 +32,9 @@ type Entry = FactData<'containers'>['containers'][number];
 const failedMs = 2500;
 const workingMs = 600;
 const maxInspected = 24;
-const logLines = 400;
+export const logLines = 400;
 /** A container that was restarted less than this time ago may still fail as it did before. */
-const youngMs = 15_000;
+export const youngMs = 15_000;
 
 /**
  * Containers that serve the endpoint, or should, from the engines on this machine. Only for endpoints where containers
@@ -41,7 +44,8 @@ export const probeRuntime: HostProbe = async (endpoint, target, reached, context
   const failed = reached.speaks === 'nothing' || reached.connection === null;
   if (endpoint.path !== null || !(failed || isNear(reached, endpoint))) return;
   const start = context.clock.tick();
-  const limit = signalWithin(engineLimit(context, failed ? failedMs : workingMs), context.signal);
+  const isTroubled = failed || cannotSave(context, endpoint.subject, target.fact.name);
+  const limit = signalWithin(engineLimit(context, isTroubled ? failedMs : workingMs), context.signal);
   try {
     const found = await Promise.race([enginesFor(context), ended(limit)]);
     if (found === null) return late(context);
@@ -70,6 +74,15 @@ export const probeRuntime: HostProbe = async (endpoint, target, reached, context
     if (!(error instanceof EngineUnavailable) && !limit.aborted) throw error;
   }
 };
+
+export function cannotSave(context: ProbeContext, subject: string, target: string): boolean {
+  const info = context.get('info', subject, target);
+  const fields = ['rdb_last_bgsave_status', 'aof_last_write_status', 'aof_last_bgrewrite_status'];
+  return (
+    context.get('write', subject, target)?.error === 'MISCONF' ||
+    (info?.state === 'ok' && fields.some((field) => info.value[field] === 'err'))
+  );
+}
 
 const late = (context: ProbeContext): void =>
   context.skip('containers of this machine', 'their engine did not answer in time');
@@ -138,7 +151,9 @@ async function kindAt(path: string): Promise<Mount['sourceIs']> {
     if (!found.isDirectory()) return 'file';
     return (await readdir(path)).length === 0 ? 'empty-folder' : 'folder';
   } catch (error) {
-    return (error as NodeJS.ErrnoException).code === 'ENOENT' ? 'missing' : null;
+    // If not even `/home/me` or `/run/desktop` is here, the path is one of the engine's own machine.
+    const top = dirname(path).split('/').slice(0, 3).join('/');
+    return (error as NodeJS.ErrnoException).code === 'ENOENT' && existsSync(top) ? 'missing' : null;
   }
 }
 
@@ -172,8 +187,10 @@ async function findContainers(
     containers: await Promise.all(
       related.map(async ({ container, ties, part }): Promise<Entry> => {
         const isDead = container.entry.exitCode === 137 || container.entry.restartCount > 0;
+        const holder = part === 'server' ? await portHolder(engine, container, signal) : null;
         return {
           ...container.entry,
+          ...(holder && { portHolder: holder }),
           mounts:
             engine.address.socketPath && part === 'server'
               ? await withSources(container.entry.mounts)

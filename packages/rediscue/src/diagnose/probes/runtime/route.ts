@@ -13,6 +13,7 @@ import type { Engine } from './engine.ts';
 import { engineLimit, enginesFor } from './engines.ts';
 import { forwardTo } from './forward.ts';
 import type { InspectedContainer } from './inspect.ts';
+import { youngMs } from './probe.ts';
 
 /** Port of this machine where the files publish a server. */
 export interface PublishedAddress {
@@ -86,7 +87,10 @@ export async function findRoute(
   if (live) return { via: { address: here(live.hostAddress), port: live.hostPort, by: 'published-port' }, doubt };
   if (container) {
     const via = await forwarded(container, endpoint.port, found?.engines ?? [], context);
-    return via === null ? 'apart' : { via, doubt };
+    if (via !== null) return { via, doubt };
+    // A container that fails at each start counts as running for a moment.
+    const { restartCount, startedAt } = container.entry;
+    return restartCount > 0 && context.clock.now() - Date.parse(startedAt ?? '') < youngMs ? 'nowhere' : 'apart';
   }
   if (found !== null && found.engines.length > 0) return (await isKnownHere(endpoint.host)) ? 'here' : 'nowhere';
   return published === null

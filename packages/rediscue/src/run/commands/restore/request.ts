@@ -54,6 +54,8 @@ export interface FolderPlan {
   /** The Sentinel group that the backup comes from. */
   group: string | null;
   newNodes: NewNode[];
+  /** Gives the folder to the user of the container that mounts it. */
+  ownerCommand: string | null;
 }
 
 interface TargetPlan {

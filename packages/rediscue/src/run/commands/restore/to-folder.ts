@@ -16,6 +16,7 @@ import { restoreFolder } from '../../operations/restore-folder.ts';
 import { namedConfiguration } from './configuration.ts';
 import type { FolderDocument } from './document.ts';
 import { limitLines } from './limits-in-file.ts';
+import { ownerCommand } from './mounted-folder.ts';
 import type { FolderPlan, RestoreRequest, RestoreResult } from './request.ts';
 import type { RestoreSource } from './source.ts';
 import { performRestore } from './step.ts';
@@ -48,7 +49,16 @@ export async function restoreIntoFolder(
     ...source.about,
   };
   const kind = 'folder';
-  const plan: FolderPlan = { kind, source, folder, names, limits, group, newNodes: nodes };
+  const plan: FolderPlan = {
+    kind,
+    source,
+    folder,
+    names,
+    limits,
+    group,
+    newNodes: nodes,
+    ownerCommand: await ownerCommand(folder, context),
+  };
   if (request.dryRun) return { kind, plan, outcome: 'planned', document: { ...document, restored: false } };
   if (!(await hasConsent(plan, request, errors.noConsent({ what: folder }), request)))
     return { kind, plan, outcome: 'declined' };

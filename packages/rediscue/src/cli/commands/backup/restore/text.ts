@@ -55,7 +55,7 @@ function folderPlan({ source, folder, limits, group }: FolderPlan): string {
 }
 
 function folderLines(
-  { source, names, limits, group, newNodes }: FolderPlan,
+  { source, names, limits, group, newNodes, ownerCommand }: FolderPlan,
   { folders: restored, written, left }: RestoredFolders,
   undoId: string | null,
 ): string[] {
@@ -84,6 +84,7 @@ function folderLines(
     ...shrunkWarning(manifest, fuller),
     ...undoLine(undoId),
     ...groupLines(group),
+    ...(ownerCommand === null ? [] : ["First give the files to the container's user:", `  ${ownerCommand}`]),
     ...(newNodes.length === 0 ? [start] : joinLines(newNodes)),
   ];
 }

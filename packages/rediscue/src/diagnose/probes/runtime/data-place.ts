@@ -1,0 +1,73 @@
+import { readFile } from 'node:fs/promises';
+import { join, posix } from 'node:path';
+import { imageName } from '../../../common/image-name.ts';
+import { inTemporaryFolder } from '../../../common/temporary-folder.ts';
+import type { Directive } from '../../files/redis-conf/conf.ts';
+import { directivesOfImage } from '../../files/redis-conf/image-variables.ts';
+import { parseRedisConf, serverCommand } from '../../files/redis-conf/index.ts';
+import { startsServer } from '../host/arguments.ts';
+import { copyOut } from './container-files.ts';
+import type { ContainerAt } from './engine.ts';
+import { EngineUnavailable } from './engine-api.ts';
+import { type InspectedContainer, variablesOf } from './inspect.ts';
+
+/** Where a server has its data, as its container sees it. */
+export interface DataPlace {
+  folder: string;
+  /** `usesLog` is null if a script starts the server: it may add settings. */
+  names: { snapshot: string; log: string; logFolder: string; usesLog: boolean | null };
+  loadsTruncated: boolean;
+}
+
+const maxConfBytes = 1024 * 1024;
+const maxIncludeDepth = 4;
+
+/** By the container's command, its variables and the configuration in it. Rejects with EngineUnavailable. */
+export async function dataPlaceOf(
+  container: ContainerAt,
+  inspected: InspectedContainer,
+  signal: AbortSignal,
+): Promise<DataPlace> {
+  const { entry, workingFolder } = inspected;
+  const place = { file: entry.name };
+  const variables = [...variablesOf(inspected)].map(([name, value]) => ({ name, value, place }));
+  const command = serverCommand({
+    place,
+    command: { value: entry.command, place },
+    image: { value: entry.image, place },
+    layers: [{ variables }],
+  });
+  const read = async (file: string, depth: number): Promise<Directive[]> => {
+    const text = depth > maxIncludeDepth ? null : await textOf(container, posix.resolve(workingFolder, file), signal);
+    if (text === null) throw new EngineUnavailable(`its configuration ${file} can't be read`);
+    const lines = parseRedisConf(file, text).directives.map((each) =>
+      each.name === 'include' ? read(each.values[0] ?? '', depth + 1) : [each],
+    );
+    return (await Promise.all(lines)).flat();
+  };
+  const all = [...(command.file === null ? [] : await read(command.file, 0)), ...command.directives];
+  const setting = (name: string) => all.findLast((each) => each.name === name)?.values[0];
+  const usesLog = setting('appendonly') ?? (command.isComplete && entry.command.some(startsServer) ? 'no' : null);
+  return {
+    folder: posix.resolve(workingFolder, setting('dir') ?? folderOfImage(entry.image)),
+    names: {
+      snapshot: setting('dbfilename') ?? 'dump.rdb',
+      log: setting('appendfilename') ?? 'appendonly.aof',
+      logFolder: setting('appenddirname') ?? 'appendonlydir',
+      usesLog: usesLog === null ? null : usesLog.toLowerCase() === 'yes',
+    },
+    loadsTruncated: setting('aof-load-truncated')?.toLowerCase() !== 'no',
+  };
+}
+
+function folderOfImage(image: string): string {
+  const family = directivesOfImage(image);
+  if (family?.startsWith('bitnami')) return `/bitnami/${imageName(image).includes('valkey') ? 'valkey' : 'redis'}/data`;
+  return family === 'stack' ? '/data' : '.';
+}
+
+const textOf = (container: ContainerAt, path: string, signal: AbortSignal): Promise<string | null> =>
+  inTemporaryFolder(async (folder) => {
+    await copyOut(container, path, folder, signal, maxConfBytes);
+    return readFile(join(folder, posix.basename(path)), 'utf8').catch(() => null);
+  });

@@ -1,0 +1,73 @@
+import { signalWithin } from '../../../common/deadline.ts';
+import { isSystemError } from '../../../common/system-error.ts';
+import type { DataFact, LogFact } from '../../../facts/index.ts';
+import { loadableBy } from '../../../redis/rdb/index.ts';
+import { isClosedToUs } from '../host/data-fact.ts';
+import { endedOf } from '../host/log/ended.ts';
+import { recognise } from '../host/log/recognise.ts';
+import { selectEvents } from '../host/log/select.ts';
+import type { HostProbe } from '../interface.ts';
+import { runningData, stoppedData } from './container-data.ts';
+import { EngineUnavailable, getLogs } from './engine-api.ts';
+import { engineLimit, enginesFor } from './engines.ts';
+import { cannotSave, logLines } from './probe.ts';
+
+const limitMs = 3000;
+
+/**
+ * Asks the engine for what this machine didn't show of a server that is down or can't save: its log and its data. It
+ * starts no container.
+ */
+export const probeInside: HostProbe = async ({ subject }, { fact: { name } }, reached, context) => {
+  const servers = (context.get('containers', subject, name)?.containers ?? []).filter(
+    ({ part, pod, tiedBy }) => part === 'server' && !pod && tiedBy.some((tie) => tie !== 'port' && tie !== 'image'),
+  );
+  const entry = servers.find(({ state }) => state === 'running') ?? servers[0];
+  if (entry === undefined) return;
+  const log = context.get('log', subject, name);
+  const hasFailed = reached.speaks === 'nothing' && (log?.ended === 'exited' || log?.ended === 'crashed');
+  if (!hasFailed && !(entry.state === 'running' && cannotSave(context, subject, name))) return;
+  // To read files, Docker would create a missing source of a mount.
+  if (hasFailed && entry.mounts.some(({ sourceIs }) => sourceIs === 'missing')) return;
+  const start = context.clock.tick();
+  const signal = signalWithin(engineLimit(context, limitMs), context.signal);
+  const engine = (await enginesFor(context)).engines.find(({ listed }) => listed.some(({ id }) => id === entry.id));
+  const inspected = await engine?.inspect(entry.id, signal);
+  if (!engine || !inspected) return;
+  const container = { address: engine.address, id: entry.id };
+  const ofRunning = async (): Promise<DataFact | null> => {
+    await context.known('config', subject, name, limitMs);
+    const [config, info] = [context.get('config', subject, name), context.get('info', subject, name)];
+    if (config?.state !== 'ok' || info?.state !== 'ok' || !config.value.values.dir) return null;
+    const { dir: folder, dbfilename, appendfilename, appenddirname } = config.value.values;
+    const names = [dbfilename, appendfilename, appenddirname].filter((each) => each !== undefined);
+    return runningData(container, { folder, names, pid: info.value.process_id ?? '1' }, signal);
+  };
+  const files = `the data files of ${subject}`;
+  try {
+    const events = log ? [] : selectEvents(recognise(await getLogs(engine.address, entry.id, logLines, signal), null));
+    if (events.length > 0) {
+      const source = { file: `${engine.runtime} logs ${entry.name}`, foundBy: 'stdout', modifiedAt: null } as const;
+      context.record('log', subject, name, { ...source, events, ended: endedOf(events) }, start);
+    }
+    const seen = context.get('data', subject, name);
+    if (seen !== undefined && !isClosedToUs(seen)) return;
+    const data = await (hasFailed ? stoppedData(container, inspected, versionIn(log), signal) : ofRunning());
+    if (data === null) return;
+    context.forget((fact) => fact.data === seen);
+    context.unskip(files);
+    context.record('data', subject, name, data, start);
+  } catch (error) {
+    if (!(error instanceof EngineUnavailable) && !isSystemError(error) && !signal.aborted) throw error;
+    context.skip(files, signal.aborted ? 'their engine did not answer in time' : (error as Error).message);
+  }
+};
+
+function versionIn({ events }: LogFact): Parameters<typeof stoppedData>[2] {
+  const started = events.findLast(({ kind }) => kind === 'started');
+  const version = started?.detail.version;
+  return {
+    loadable: version ? loadableBy(/valkey/i.test(started.text) ? 'valkey' : 'redis', version) : null,
+    isSingleLog: Number.parseInt(version ?? '7', 10) < 7,
+  };
+}

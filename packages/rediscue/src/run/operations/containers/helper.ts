@@ -1,0 +1,42 @@
+import { getLogs } from '../../../diagnose/probes/runtime/engine-api.ts';
+import { EngineClient } from '../../engine-client.ts';
+import { runErrors } from '../../errors.ts';
+
+const cleanUpMs = 30_000;
+const maxLines = 20;
+
+/**
+ * Runs a shell script as root on the volumes of a container. It gets a container of its own, with the same image and no
+ * network, which is removed. Throws `run/program-failed`.
+ */
+export async function runOnVolumes(
+  engine: EngineClient,
+  id: string,
+  script: string,
+  values: readonly string[],
+  signal: AbortSignal,
+): Promise<void> {
+  const owner = await engine.inspect(id);
+  if (owner === null) throw runErrors.notPossible({ why: 'its container was removed', instead: null });
+  const name = `rediscue-files-${owner.Id.slice(0, 12)}`;
+  // Also after Ctrl-C. Without `v`: the volumes are the other container's.
+  const remove = async () => {
+    const patient = await EngineClient.open(engine.name, AbortSignal.timeout(cleanUpMs));
+    await patient.send('DELETE', `/containers/${name}?force=1`, undefined, [404]);
+  };
+  // A run that was killed may have left one.
+  await remove();
+  try {
+    await engine.send('POST', `/containers/create?name=${name}`, {
+      ...{ Image: owner.Image, User: '0', Entrypoint: ['sh'], Cmd: ['-ec', script, 'sh', ...values] },
+      HostConfig: { VolumesFrom: [owner.Id], NetworkMode: 'none', CgroupParent: owner.HostConfig.CgroupParent },
+    });
+    await engine.send('POST', `/containers/${name}/start`);
+    const { StatusCode } = (await engine.send('POST', `/containers/${name}/wait`)) as { StatusCode: number };
+    if (StatusCode === 0) return;
+    const output = await getLogs(engine.container(name).address, name, maxLines, signal).catch(() => '');
+    throw runErrors.failed({ program: `sh in ${owner.Config.Image}`, why: output.trim() || `exit code ${StatusCode}` });
+  } finally {
+    await remove();
+  }
+}
