@@ -6,12 +6,18 @@ import { renderText } from '../report/text.ts';
 import { reportedFixes } from '../reported-fixes.ts';
 
 const start = run('systemctl', 'start', 'redis');
+const server = { host: 'a', port: 1, path: null, tls: null, user: null, password: 'admin', pod: null } as const;
 
 test.each<[Step, string]>([
   [{ do: 'write', file: '/etc/a.conf', text: 'a' }, "printf '%s\\n' a | sudo tee /etc/a.conf"],
   [{ do: 'write', file: 'a.conf', text: 'a' }, "printf '%s\\n' a > a.conf"],
   [{ do: 'keep', file: '/etc/a' }, '{ sudo [ ! -e /etc/a ] || sudo cp -pR /etc/a /etc/a.$(date +%s); }'],
   [through(run('echo', 'a'), ['xargs', 'chown', 'redis']), 'echo a | xargs sudo chown redis'],
+  [{ do: 'command', server, words: ['SAVE'] }, 'redis-cli -h a -p 1 SAVE'],
+  [
+    { do: 'command', server, words: ['--rdb', '/srv/a'] },
+    'sudo --preserve-env=REDISCLI_AUTH redis-cli -h a -p 1 --rdb /srv/a',
+  ],
   [run('sudo', 'rediscue', 'diagnose'), 'sudo rediscue diagnose'],
   [run('systemctl', '--user', 'start', 'app'), 'systemctl --user start app'],
   [run('redis-server', 'redis.conf'), 'redis-server redis.conf'],

@@ -40,6 +40,9 @@ export function sudoLines(action: Action): (step: Step) => string | null {
   return (step) => {
     if (step.do === 'run')
       return shellLine({ ...step, argv: withSudo(step.argv), into: (step.into ?? []).map(withSudo) });
+    // The client writes this snapshot into a folder of the server.
+    if (step.do === 'command' && isRootsFix && step.words[0] === '--rdb' && step.words[1]?.startsWith('/'))
+      return `sudo ${step.server.password === 'none' ? '' : '--preserve-env=REDISCLI_AUTH '}${shellLine(step)}`;
     if (!('file' in step) || !(action.needsRoot || systemFolder.test(step.file))) return shellLine(step);
     if (step.do === 'keep') return keepLine(step.file, true);
     // The user's own shell would open the file of a redirection.
