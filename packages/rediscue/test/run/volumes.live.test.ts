@@ -45,15 +45,19 @@ describe.runIf(can('containers'))("in a volume that this machine doesn't show", 
     await engine.official('redis:7');
   });
 
-  test('an append-only file is repaired, and put back with its owner', async () => {
+  test('an append-only file is repaired, and put back with its owner under a new container', async () => {
     const { volume, run, call, damage } = await serve('log', 'yes');
     const file = join(volume, 'appendonlydir/appendonly.aof.1.incr.aof');
     await damage(() => appendFileSync(file, Buffer.alloc(600)));
     const damaged = readFileSync(file);
-    expect((await call('diagnose')).stdout).toMatch(/600\s+B\s+of\s+zeros.*rediscue run repair-log/s);
+    expect((await call('diagnose', '--budget', '60s')).stdout).toMatch(
+      /600\s+B\s+of\s+zeros.*rediscue run repair-log/s,
+    );
     const { id } = await run('repair-log');
     expect(await engine.cli('log', 'DBSIZE')).toBe('1000');
     expect(await engine.cli('log', 'SET', 'later', '1')).toBe('OK');
+    await engine.remove('log');
+    await engine.serve('log', { image: 'redis:7' });
     await run('undo', id ?? '');
     expect(readFileSync(file).equals(damaged)).toBe(true);
     expect(statSync(file).uid).toBe(999);
@@ -78,7 +82,7 @@ describe.runIf(can('containers'))("in a volume that this machine doesn't show", 
     const { call } = await serve('owner', 'no');
     await engine.podman('exec', '-u', '0', 'owner', 'chown', '0:0', '/data');
     await engine.cli('owner', 'BGSAVE');
-    const { stdout } = await call('diagnose');
+    const { stdout } = await call('diagnose', '--budget', '60s');
     expect(stdout).toContain('podman logs owner');
     expect(stdout).toMatch(/podman exec -u 0 owner chown 999(:999)? \/data/);
     expect(stdout).not.toContain('can delete data');

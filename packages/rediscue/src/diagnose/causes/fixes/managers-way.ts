@@ -1,13 +1,18 @@
 import type { EndpointView } from '../define.ts';
+import { serverContainer } from '../live/containers.ts';
 import { isDown } from '../live/server.ts';
 import { managerOf } from './manager.ts';
 import { type Action, administer, type Step } from './steps.ts';
 
 function seesFiles(at: EndpointView): boolean {
   const [data, { needsRoot, pathHere }] = [at.get('data'), managerOf(at)];
+  if (data?.inContainer) return false;
   // The folder of a stopped container is recorded as this machine names it.
   return data === undefined ? needsRoot : isDown(at) || pathHere(data.directory) !== null;
 }
+
+/** A repair asks the engine itself, also for files that were too large for the diagnosis. */
+const reachesFiles = (at: EndpointView): boolean => serverContainer(at)?.pod === null || seesFiles(at);
 
 function controlsServer(at: EndpointView): boolean {
   const { kind, start } = managerOf(at);
@@ -19,8 +24,8 @@ function controlsServer(at: EndpointView): boolean {
 const needs = new Map([
   ['restart-redis', controlsServer],
   ['free-disk-space', seesFiles],
-  ['repair-log', seesFiles],
-  ['repair-snapshot', seesFiles],
+  ['repair-log', reachesFiles],
+  ['repair-snapshot', reachesFiles],
 ]);
 
 /** Whether a runbook can run from here for one of these servers, if need be with sudo. */

@@ -119,12 +119,30 @@ export function replaceIn(
   }, parent);
 }
 
+/** After `down` and `up`, a new container of the same name has the volume: the old files in it prove that. */
+async function containerNow(volume: Volume, keptIn: string, signal: AbortSignal): Promise<NamedContainer | null> {
+  const { container } = volume;
+  const engine = await EngineClient.open(container.engine, signal);
+  if ((await engine.inspect(container.id)) !== null) return container;
+  const id = (await engine.inspect(container.name))?.Id;
+  if (id === undefined) return null;
+  const next = { ...container, id };
+  return (await namesIn({ ...volume, container: next }, [keptIn], signal)).length > 0 ? next : null;
+}
+
+/** Why the old files can't be put back. An undo must know that before it stops the server. */
+export const whyNotBack = async (
+  volume: Volume & Pick<OldFiles, 'keptIn'>,
+  { signal }: { signal: AbortSignal },
+): Promise<string | null> =>
+  (await containerNow(volume, volume.keptIn, signal))
+    ? null
+    : `no container ${volume.container.name} has the old files`;
+
 /** Undoes `replaceIn`. Returns the folder in the container to which the newer files were moved. */
-export async function putBackIn(
-  { container, folder, names }: Volume,
-  { keptIn, kept }: OldFiles,
-  signal: AbortSignal,
-): Promise<string> {
+export async function putBackIn(volume: Volume, { keptIn, kept }: OldFiles, signal: AbortSignal): Promise<string> {
+  const { folder, names } = volume;
+  const container = (await containerNow(volume, keptIn, signal)) ?? volume.container;
   const to = `before-undo-${new Date().toISOString().replace(/[:.]/g, '-')}`;
   const marked = namesOf(names).map((name) => `${kept.includes(name) ? '+' : '-'}${name}`);
   const engine = await engineOfStopped(container, signal);
