@@ -84,3 +84,23 @@ test.skipIf(!isPossible || (!can('compose') && !process.env.CI))(
     await compose.run('undo', id ?? '');
   },
 );
+
+test.skipIf(!isPossible || (!can('compose') && !process.env.CI))('another volume gets the keys', async () => {
+  await using own = new World();
+  const before = file("ports: ['127.0.0.1:6379:6379']\n    container_name: shop-redis");
+  const folder = projectFolder(
+    world,
+    { 'docker-compose.yml': before, '.env': 'REDIS_URL=redis://127.0.0.1:6379\n' },
+    'moved',
+  );
+  await composeUp(world, engine, folder);
+  const cli = (...words: string[]) => engine.inside('shop-redis', ['redis-cli', ...words]);
+  await cli('SET', 'order', 'paid');
+  writeFileSync(join(folder, 'docker-compose.yml'), before.replaceAll('data:', 'other:'));
+  const compose = new Emergency(world, onMachineOf(engine), withPodmanCompose(own, engine), folder);
+  const { id } = await compose.run('recreate-container');
+  expect(await cli('GET', 'order')).toBe('paid');
+  expect(await engine.podman('ps', '--all', '--format', '{{.Names}}')).toBe('shop-redis');
+  await compose.run('undo', id ?? '');
+  expect(await cli('GET', 'order')).toBe('paid');
+});

@@ -7,6 +7,7 @@ import { runErrors } from '../errors.ts';
 import { defineRunbook } from '../runbook.ts';
 import { oneServer } from './one-server.ts';
 import { composeOf, replacement } from './recreate-container.ts';
+import { restartWaivers } from './restart-redis.ts';
 
 export const publishPort = defineRunbook({
   name: 'publish-port',
@@ -21,8 +22,9 @@ export const publishPort = defineRunbook({
       example: '127.0.0.1:6379',
       isServer: true,
     },
+    ...restartWaivers,
   },
-  plan: async (situation, { server }) => {
+  plan: async (situation, { server, ...waived }) => {
     const at = oneServer(situation, server, 'publish-port');
     const { container, hostPort, containerPort } = wanted(at);
     const port = `127.0.0.1:${hostPort}:${containerPort}`;
@@ -35,7 +37,7 @@ export const publishPort = defineRunbook({
     const publish = [{ hostAddress: '127.0.0.1', hostPort, containerPort }];
     return {
       title: `Publish port ${hostPort} of ${container.name}`,
-      operations: [await replacement(at, container, situation, { how, publish })],
+      operations: [await replacement(at, container, situation, { how, publish }, waived)],
     };
   },
 });

@@ -1,35 +1,48 @@
+import { join } from 'node:path';
+import { bytesOf } from '../../common/bytes-of.ts';
+import { differences, ownFile } from '../../diagnose/causes/config/own-file.ts';
 import { workingRivals } from '../../diagnose/causes/config/rivals.ts';
+import { covers, dataFolder } from '../../diagnose/causes/declared/server.ts';
+import { isCovered, isForData, namedMounts } from '../../diagnose/causes/fixes/keep-data.ts';
 import { composeUp } from '../../diagnose/causes/fixes/steps.ts';
 import { type Container, engine as engineName } from '../../diagnose/causes/live/containers.ts';
 import { shutContainer } from '../../diagnose/causes/network/shut-container.ts';
 import { unappliedPort } from '../../diagnose/causes/network/unapplied-port.ts';
-import type { EndpointView } from '../../diagnose/causes/view.ts';
+import type { EndpointView, ProgramView } from '../../diagnose/causes/view.ts';
 import { EngineClient } from '../engine-client.ts';
 import { runErrors } from '../errors.ts';
 import { refuseSkippedLog } from '../guard/skipped-log.ts';
+import { oldFileName } from '../old-files.ts';
+import type { Operation } from '../operation.ts';
+import { mountOf } from '../operations/containers/carry-data.ts';
 import { replaceContainer } from '../operations/containers/replace-container.ts';
-import { heldBy, heldText } from '../operations/processes/held.ts';
+import { editFile } from '../operations/edit-file.ts';
 import { defineRunbook, type Situation } from '../runbook.ts';
+import { volumeEdits } from '../settings/volume-edits.ts';
 import { canLogIn, oneServer } from './one-server.ts';
 import { containerOf } from './restart-container.ts';
-import { engineOf } from './restart-redis.ts';
+import { engineOf, restartWaivers } from './restart-redis.ts';
+import { dataOf, loadsLog, newLimits, refuseLockout } from './steps/new-container.ts';
+
+const notPersisted = 'container/data-not-persisted';
 
 export const recreateContainer = defineRunbook({
   name: 'recreate-container',
   what: 'Create a container again, with its data',
-  fits: ['container/data-not-persisted'],
+  fits: [notPersisted],
   minutes: 5,
   owner: 'the maintainers of Rediscue',
   reviewed: '2026-12-21',
   parameters: {
     server: { what: 'The server in it. Default: the one with the problem.', example: '127.0.0.1:6379', isServer: true },
+    ...restartWaivers,
   },
-  plan: async (situation, { server }) => {
+  plan: async (situation, { server, ...waived }) => {
     const at = oneServer(situation, server, 'recreate-container');
     const container = outdated(at) ?? shutContainer(at) ?? unappliedPort(at)?.container ?? containerOf(at);
     return {
       title: `Create the container ${container.name} again`,
-      operations: [await replacement(at, container, situation, {})],
+      operations: [...mounting(at, container, situation), await replacement(at, container, situation, {}, waived)],
     };
   },
 });
@@ -40,74 +53,112 @@ function outdated(at: EndpointView): Container | undefined {
   return at.get('containers')?.containers.find((each) => each.name === name);
 }
 
+/** Gives a service's data a named volume in its compose file, unless it has one there already. */
+function mounting(at: EndpointView, container: Container, { project, causes }: Situation): Operation[] {
+  const service = composeProgram(at, container);
+  const folder = service && (dataFolder(service) ?? at.config('dir'));
+  if (!service || !folder || container.part !== 'server' || !causes.some(({ code }) => code === notPersisted))
+    return [];
+  const mounts = service.mounts.filter((mount) => covers(mount, folder));
+  if (mounts.some(({ source }) => source !== null)) return [];
+  const stray = service.mounts.find(
+    ({ source, target, readOnly }) => source !== null && !readOnly && isForData(source, target),
+  );
+  const { file } = (stray ?? service).place;
+  const bytes = mounts.length === 0 ? bytesOf(join(project, file)) : null;
+  const edits = bytes && volumeEdits(bytes, service.name, folder, stray?.target ?? null);
+  if (edits !== null) return [editFile({ file, edits, keptAs: oldFileName(file, new Date().toISOString(), project) })];
+  // Another fault needs the new container in any case.
+  if (causes.some(({ code }) => code !== notPersisted)) return [];
+  throw runErrors.notPossible({
+    why: `the volumes of \`${service.name}\` in ${file} can't be changed automatically`,
+    instead: mountFirst(service, folder),
+  });
+}
+
+const mountFirst = ({ name, place }: ProgramView, folder: string): string =>
+  `Mount a named volume at ${folder} for \`${name}\` in ${place.file}, and run this again. It carries the keys over.`;
+
+type Replacement = Parameters<typeof replaceContainer>[0];
+
 /** Compose creates it from its file, which may have changed. Any other container is created as it was. */
 export async function replacement(
   at: EndpointView,
   container: Container,
-  { tools }: Situation,
-  { how, publish = [] }: { how?: string; publish?: Parameters<typeof replaceContainer>[0]['publish'] },
-) {
+  { tools: { signal } }: Situation,
+  { how, publish = [] }: { how?: string; publish?: Replacement['publish'] },
+  waived: Readonly<Record<string, string>>,
+): Promise<Operation> {
+  const { id, name } = container;
+  const engine = await EngineClient.open(await engineOf(id, name, signal), signal);
   const compose = composeOf(at, container);
-  const isOpened = compose === null && shutContainer(at)?.id === container.id;
-  const folder = container.part === 'server' ? at.config('dir') : undefined;
-  const isCovered = container.mounts.some(
-    ({ destination }) => folder === destination || folder?.startsWith(`${destination}/`),
-  );
-  if (compose !== null && folder && !isCovered) await refuseLoss(at, container, folder, tools);
-  const engine = await engineOf(container.id, container.name, tools.signal);
-  const volume =
-    compose === null && folder && !isCovered
-      ? { name: await freeVolume(engine, `${container.name}-data`, tools.signal), folder }
-      : null;
+  const isOpened = compose === null && shutContainer(at)?.id === id;
+  const ofServer = container.part === 'consumer' ? {} : await forServer(at, container, engine, waived, signal);
   const changes = [
     ...(how === undefined ? [] : [how]),
     ...(compose === null ? [] : ['from its compose file']),
     ...(isOpened ? ['listening on all its addresses'] : []),
-    ...(volume === null ? [] : [`with its data in the volume ${volume.name}`]),
+    ...(ofServer.volume ? [`with its data in the volume ${ofServer.volume.name}`] : []),
   ];
-  const appends = composeProgram(at, container)?.setting('appendonly');
-  if (appends?.toLowerCase() === 'yes') refuseSkippedLog(at);
   return replaceContainer({
-    engine,
-    id: container.id,
-    name: container.name,
-    server: at.subject,
+    ...{ engine: engine.name, id, name, server: at.subject, publish, isOpened, compose },
     how: changes.length === 0 ? 'as it was' : changes.join(', '),
-    publish: [...publish],
-    isOpened,
-    volume,
     canLogIn: container.part === 'server' && canLogIn(at),
-    compose,
-    loadsLog: appends === undefined ? null : appends.toLowerCase() === 'yes',
+    ...{ volume: null, loadsLog: null, ...ofServer },
   });
 }
 
+/** What keeps the data of a server's container. Throws `run/not-possible` for a harm that isn't waived. */
+async function forServer(
+  at: EndpointView,
+  container: Container,
+  engine: EngineClient,
+  waived: Readonly<Record<string, string>>,
+  signal: AbortSignal,
+): Promise<Partial<Pick<Replacement, 'volume' | 'loadsLog' | 'carried' | 'next'>>> {
+  const [mayDelete, mayLockOut] = [waived['accept-data-loss'] === 'yes', waived['break-clients'] === 'yes'];
+  const file = at.info('config_file') || null;
+  const next = { file, startedAt: container.startedAt ?? '', mayDelete, mayLockOut };
+  const data = await dataOf(at, container, engine, signal);
+  const service = composeProgram(at, container);
+  if (service === undefined) {
+    const own = ownFile(at);
+    const changed = own === null ? [] : differences(at, own);
+    const guarded = {
+      next: { ...next, settings: changed.map(({ name, live, file: to }) => ({ name, from: live, to })) },
+    };
+    if (data === null || !at.config('dir') || isCovered(namedMounts(container), data.folder)) return guarded;
+    const volume = { name: await freeVolume(engine, `${container.name}-data`), folder: data.folder };
+    const inspected = await engine.inspect(container.id);
+    // The engine itself fills a new volume with what is inside the container.
+    return { ...guarded, volume, ...(inspected && mountOf(inspected, data.folder) && { carried: data }) };
+  }
+  const appends = loadsLog(service);
+  if (appends) refuseSkippedLog(at);
+  if (!mayLockOut) refuseLockout(at, service);
+  const folder = dataFolder(service) ?? data?.folder ?? '';
+  const isInMemory = service.mounts.some((mount) => mount.kind === 'tmpfs' && covers(mount, folder));
+  if (isInMemory && container.state === 'running' && !data?.isEmpty && !mayDelete)
+    throw runErrors.notPossible({
+      why: `${folder} of \`${service.name}\` is a tmpfs, so a new container starts empty`,
+      instead: `${mountFirst(service, folder)}\nIf you can lose them, add --set accept-data-loss=yes`,
+    });
+  // The old server writes the append-only file that the new one needs.
+  const carried = data && appends && canLogIn(at) ? { ...data, names: { ...data.names, usesLog: true } } : data;
+  const hasSameFile = service.command?.value.some((word) => file !== null && word.includes(file));
+  return {
+    loadsLog: appends,
+    next: { ...next, file: hasSameFile ? file : null, settings: newLimits(at, service) },
+    ...(carried && !isInMemory && { carried }),
+  };
+}
+
 /** A volume that exists has other data, and the server would load that. */
-async function freeVolume(named: string, name: string, signal: AbortSignal): Promise<string> {
-  const engine = await EngineClient.open(named, signal);
+async function freeVolume(engine: EngineClient, name: string): Promise<string> {
   for (let number = 1; ; number += 1) {
     const volume = number === 1 ? name : `${name}-${number}`;
     if ((await engine.send('GET', `/volumes/${volume}`, undefined, [404])) === null) return volume;
   }
-}
-
-/** Compose deletes what is in the old container. */
-async function refuseLoss(
-  at: EndpointView,
-  container: Container,
-  folder: string,
-  tools: Situation['tools'],
-): Promise<void> {
-  const held = await heldBy(await tools.server(at.subject));
-  if (held.keys === 0) return;
-  throw runErrors.notPossible({
-    why:
-      `${container.name} has its data in ${folder}, which is on no volume: ` +
-      `a new container would lose ${heldText(held)}`,
-    instead:
-      `Back it up: rediscue backup create\nMount a volume at ${folder} in the compose file, and create the container ` +
-      'again with compose. Then: rediscue backup restore latest',
-  });
 }
 
 const composeProgram = (at: EndpointView, { service }: Container) =>
@@ -120,5 +171,5 @@ export function composeOf(at: EndpointView, container: Container): string[] | nu
   const program = composeProgram(at, container);
   return program === undefined
     ? null
-    : [...composeUp(program, engineName(at), '--force-recreate', '--timeout', '120').argv];
+    : [...composeUp(program, engineName(at), '--force-recreate', '--no-deps', '--timeout', '120').argv];
 }

@@ -19,7 +19,8 @@ import { sourceOfReplica } from '../declared/topology.ts';
 import { defineCause, type EndpointView, type ProgramView } from '../define.ts';
 import { containers, exampleContainer } from '../example-parts.ts';
 import { change, declaredStart, edit, fix, isCovered, saveSnapshot } from '../fixes/index.ts';
-import { type Container, runningContainer } from '../live/index.ts';
+import { anonymousVolume, isForData, namedMounts } from '../fixes/keep-data.ts';
+import { type Container, roleOf, runningContainer } from '../live/index.ts';
 
 const namedVolume = '/var/lib/docker/volumes/shop_redis/_data';
 const namelessVolume = `/var/lib/docker/volumes/${'0f'.repeat(32)}/_data`;
@@ -64,7 +65,7 @@ export default defineCause({
     'down`, or a change of any setting. It survives a simple restart, so nobody notices.',
   detection:
     'Persistence is on (an append-only file, save points that somebody set, or queues in the data), but no ' +
-    'volume or bind mount covers `dir`. If there are only the default save points, it is a warning. Or a volume for ' +
+    'named volume or bind mount covers `dir`. With only the default save points, it is a warning. Or a volume for ' +
     'the data is mounted where Redis does not save, such as /var/lib/redis in the official image, or /data if the ' +
     'command is `redis-stack-server` or the image is FalkorDB.',
   advice:
@@ -79,24 +80,26 @@ export default defineCause({
     const stray = container.mounts.find(
       (mount) => isForData(mount.source, mount.destination) && !isCovered([mount], folder),
     );
-    // The image makes a volume without a name: the next container gets another one.
-    const mounts = stray
-      ? container.mounts.filter(({ source }) => !/(^|\/)[0-9a-f]{64}(\/|$)/.test(source))
-      : container.mounts;
-    if (isCovered(mounts, folder)) return null;
+    if (isCovered(namedMounts(container), folder)) return null;
+    const anonymous = anonymousVolume(container, folder);
+    // A replica copies its data from its primary again.
+    if (anonymous && !stray && roleOf(at) !== 'primary') return null;
     const saves = (at.config('save') ?? '') !== '';
     const isMeant =
       (saves && stray !== undefined) ||
       at.config('appendonly') === 'yes' ||
       (saves && setOnPurpose(at, container)) ||
-      (saves && (at.value('keys')?.lasting ?? []).some(({ kind }) => kind === 'queue'));
+      (saves && !anonymous && (at.value('keys')?.lasting ?? []).some(({ kind }) => kind === 'queue'));
     if (!isMeant && !saves) return null;
     const start = declaredStart(at);
     return {
       severity: !isMeant && 'warning',
       summary:
-        `The data of the container ${container.name} is lost when the container is created again: ${folder} is ` +
-        `not on a volume${stray ? `. There is one at ${stray.destination}, where Redis doesn't save` : ''}.`,
+        `The data of the container ${container.name} is lost when the container is ` +
+        (anonymous
+          ? `removed: ${folder} is on an anonymous volume (${anonymous})`
+          : `created again: ${folder} is not on a volume`) +
+        `${stray ? `. There is one at ${stray.destination}, where Redis doesn't save` : ''}.`,
       evidence: ['containers', 'config'],
       remedies: fix(
         `Back up the data, mount a named volume at ${folder} in ${container.service ?? container.name}, and ` +
@@ -168,6 +171,18 @@ export default defineCause({
         name: 'compose: an append-only file, and no volume',
         files: compose({ redis: 'command: redis-server --appendonly yes' }),
         at: 'docker-compose.yml:4',
+      },
+      {
+        name: 'an append-only file on the anonymous volume of the image',
+        says: 'anonymous volume (0f0f0f0f0f0f)',
+        facts: {
+          config: { value: { values: { appendonly: 'yes', dir: '/data' } } },
+          containers: containers(
+            exampleContainer({
+              mounts: [{ type: 'volume', source: namelessVolume, destination: '/data', sourceIs: null }],
+            }),
+          ),
+        },
       },
       {
         name: 'a volume at /var/lib/redis, and the nameless one of the image at /data',
@@ -302,13 +317,6 @@ export default defineCause({
     ],
   },
 });
-
-/** Folders for data that people know from packages and from other images, or names that say it. */
-const dataFolders = /^\/var\/lib\/(redis|valkey)(\/|$)|^\/bitnami(\/|$)|(^|[/_-])(data|dump|rdb|aof)$/i;
-
-/** Somebody mounted this for the data of the server. */
-const isForData = (source: string | null, target: string): boolean =>
-  !/\.\w+$/.test(target) && (dataFolders.test(target) || /^[\w.-]*(redis|valkey)[_-]?data$/i.test(source ?? ''));
 
 /** Save points from the command or a file, not just the server's defaults. */
 const setOnPurpose = (at: EndpointView, container: Container): boolean =>

@@ -1,6 +1,6 @@
 import { numberText } from '../../../common/number-text.ts';
 import { isAbove } from '../../../facts/info.ts';
-import { savesNothing } from '../declared/server.ts';
+import { covers, savesNothing } from '../declared/server.ts';
 import type { EndpointView } from '../define.ts';
 import type { Container } from '../live/containers.ts';
 import { keyCounts, persists, roleOf, runningContainer, serverContainer } from '../live/index.ts';
@@ -17,6 +17,25 @@ export const isCovered = (mounts: Container['mounts'], folder: string): boolean 
     ({ type, destination }) =>
       type !== 'tmpfs' && (folder === destination || folder.startsWith(`${destination.replace(/\/$/, '')}/`)),
   );
+
+const anonymousId = ({ type, source }: Container['mounts'][number]): string | undefined =>
+  type === 'volume' ? /(?:^|\/)([0-9a-f]{12})[0-9a-f]{52}(?:\/|$)/.exec(source)?.[1] : undefined;
+
+/** Without the volumes that an image makes: the next container gets new ones. */
+export const namedMounts = ({ mounts }: Container): Container['mounts'] => mounts.filter((each) => !anonymousId(each));
+
+/** The short ID of the anonymous volume that has the folder. */
+export const anonymousVolume = (container: Container, folder: string): string | undefined =>
+  isCovered(namedMounts(container), folder)
+    ? undefined
+    : container.mounts.filter((each) => isCovered([each], folder)).map(anonymousId)[0];
+
+/** Folders for data that people know from packages and from other images, or names that say it. */
+const dataFolders = /^\/var\/lib\/(redis|valkey)(\/|$)|^\/bitnami(\/|$)|(^|[/_-])(data|dump|rdb|aof)$/i;
+
+/** Somebody mounted this for the data of the server. */
+export const isForData = (source: string | null, target: string): boolean =>
+  !/\.\w+$/.test(target) && (dataFolders.test(target) || /^[\w.-]*(redis|valkey)[_-]?data$/i.test(source ?? ''));
 
 /** `its only key`, `all 500 keys`. */
 export const allKeys = (count: number): string => (count === 1 ? 'its only key' : `all ${numberText(count)} keys`);
@@ -44,6 +63,13 @@ export function lossBy(at: EndpointView, stop: Stop, isSaved = false): string | 
   if (!isSaved && persists(at) === false) return `${all} Redis saves nothing`;
   if (container && folder && (stop === 'new container' || container.pod) && !isCovered(container.mounts, folder))
     return `${all} ${folder} is not on a volume`;
+  const anonymous = container && folder && stop === 'new container' && anonymousVolume(container, folder);
+  // `compose up` passes it on, unless the file has another mount there by now.
+  if (
+    anonymous &&
+    (container.service === null || declaredStart(at)?.mounts.some((each) => each.source && covers(each, folder)))
+  )
+    return `${all} it doesn't get the anonymous volume at ${folder} (${anonymous})`;
   if (saveFault(at) !== null) return "loses recent writes, because Redis can't save them";
   const other = isSaved ? null : otherStart(at);
   return other && `${all} ${otherStartText(other)}`;

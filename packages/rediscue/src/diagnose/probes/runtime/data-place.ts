@@ -47,7 +47,10 @@ export async function dataPlaceOf(
   };
   const all = [...(command.file === null ? [] : await read(command.file, 0)), ...command.directives];
   const setting = (name: string) => all.findLast((each) => each.name === name)?.values[0];
-  const usesLog = setting('appendonly') ?? (command.isComplete && entry.command.some(startsServer) ? 'no' : null);
+  // The official images put the server's name before an option or a file.
+  const isDirect =
+    entry.command.some(startsServer) || /docker-entrypoint\.sh (-|\S+\.conf)/.test(entry.command.join(' '));
+  const usesLog = setting('appendonly') ?? (command.isComplete && isDirect ? 'no' : null);
   return {
     folder: posix.resolve(workingFolder, setting('dir') ?? folderOfImage(entry.image)),
     names: {

@@ -35,7 +35,8 @@ export async function createLike(
     },
     HostConfig: {
       ...HostConfig,
-      Binds: [...bindsOf(old), ...(volume === null ? [] : [`${volume.name}:${volume.folder}`])],
+      Binds: bindsOf(old),
+      ...(volume && withVolume(old, volume)),
       PortBindings: {
         ...HostConfig.PortBindings,
         ...Object.fromEntries(
@@ -64,6 +65,16 @@ export async function createLike(
       Container: name,
       EndpointConfig: network.endpoint,
     });
+}
+
+/** The volume takes the place of a tmpfs, or of one without a name. */
+function withVolume(old: Inspected, { name, folder }: { name: string; folder: string }): object {
+  const { Tmpfs, Mounts } = old.HostConfig as { Tmpfs?: object | null; Mounts?: { Target: string }[] | null };
+  return {
+    Binds: [...bindsOf(old).filter((bind) => bind.split(':')[1] !== folder), `${name}:${folder}`],
+    Tmpfs: Tmpfs && Object.fromEntries(Object.entries(Tmpfs).filter(([path]) => path !== folder)),
+    Mounts: Mounts?.filter(({ Target }) => Target !== folder),
+  };
 }
 
 /** After a pull, its tag means another version, whose data files the old container couldn't read after an undo. */

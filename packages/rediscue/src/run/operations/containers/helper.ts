@@ -19,13 +19,8 @@ export async function runOnVolumes(
   const owner = await engine.inspect(id);
   if (owner === null) throw runErrors.notPossible({ why: 'its container was removed', instead: null });
   const name = `rediscue-files-${owner.Id.slice(0, 12)}`;
-  // Also after Ctrl-C. Without `v`: the volumes are the other container's.
-  const remove = async () => {
-    const patient = await EngineClient.open(engine.name, AbortSignal.timeout(cleanUpMs));
-    await patient.send('DELETE', `/containers/${name}?force=1`, undefined, [404]);
-  };
   // A run that was killed may have left one.
-  await remove();
+  await removeOwn(engine, name);
   try {
     await engine.send('POST', `/containers/create?name=${name}`, {
       ...{ Image: owner.Image, User: '0', Entrypoint: ['sh'], Cmd: ['-ec', script, 'sh', ...values] },
@@ -37,6 +32,12 @@ export async function runOnVolumes(
     const output = await getLogs(engine.container(name).address, name, maxLines, signal).catch(() => '');
     throw runErrors.failed({ program: `sh in ${owner.Config.Image}`, why: output.trim() || `exit code ${StatusCode}` });
   } finally {
-    await remove();
+    await removeOwn(engine, name);
   }
+}
+
+/** Removes a container of our own, also after Ctrl-C. Without `v`: the volumes are another container's. */
+export async function removeOwn(engine: EngineClient, name: string): Promise<void> {
+  const patient = await EngineClient.open(engine.name, AbortSignal.timeout(cleanUpMs));
+  await patient.send('DELETE', `/containers/${name}?force=1`, undefined, [404]);
 }

@@ -1,10 +1,13 @@
 import { z } from 'zod';
 import { quoted } from '../../../common/quoted.ts';
-import { EngineClient } from '../../engine-client.ts';
+import { EngineClient, type Inspected } from '../../engine-client.ts';
 import { runErrors } from '../../errors.ts';
+import { harmsOfFile } from '../../guard/next-start.ts';
+import { pauseWrites } from '../../guard/pause-writes.ts';
 import { defineOperation } from '../../operation.ts';
 import type { Tools } from '../../tools.ts';
 import { keepData, unsavedInContainer } from '../processes/held.ts';
+import { Carried, carryData, mountOf, putBackOthersData, saveMemory } from './carry-data.ts';
 import { createLike } from './create.ts';
 import {
   bringBack,
@@ -30,7 +33,7 @@ const Input = z.object({
   how: z.string(),
   publish: z.array(z.object({ hostAddress: z.string(), hostPort: z.number(), containerPort: z.number() })),
   isOpened: z.boolean(),
-  /** For data that is inside the container. */
+  /** For data that is on no named volume. */
   volume: z.object({ name: z.string(), folder: z.string() }).nullable(),
   /** Somebody can log in to the server now, so that it saves its data first. */
   canLogIn: z.boolean(),
@@ -38,6 +41,18 @@ const Input = z.object({
   compose: Words.nullable(),
   /** Whether the new server loads an append-only file, as its changed file says; null: like the old one. */
   loadsLog: z.boolean().nullable().default(null),
+  /** The data that the new container gets, if its own mounts don't have it. */
+  carried: Carried.exactOptional(),
+  /** What the guard compares with the running server. */
+  next: z
+    .object({
+      file: z.string().nullable(),
+      settings: z.array(z.object({ name: z.string(), from: z.string(), to: z.string() })),
+      startedAt: z.string(),
+      mayDelete: z.boolean(),
+      mayLockOut: z.boolean(),
+    })
+    .exactOptional(),
 });
 type Input = z.infer<typeof Input>;
 
@@ -45,7 +60,7 @@ const answerMs = 60_000;
 
 /** Creates a container again: with other ports or another command, or from its changed file. */
 export const replaceContainer = defineOperation('replace-container', Input, {
-  describe: ({ id, name, how, compose, publish, volume }) => ({
+  describe: ({ id, name, how, compose, publish, volume, carried }) => ({
     title: `Create the container ${name} again, ${how}`,
     changes: publish.map(({ hostAddress, hostPort, containerPort }) => ({
       what: `port ${containerPort} of ${name}`,
@@ -53,9 +68,12 @@ export const replaceContainer = defineOperation('replace-container', Input, {
       to: `${hostAddress}:${hostPort}`,
     })),
     effect: 'disruptive',
-    saves: `how ${name} was created, and its files as the image ${keptImage(name, id)}. Its volumes stay`,
+    saves:
+      `how ${name} was created, and its files as the image ${keptImage(name, id)}. Its volumes stay` +
+      (carried ? ', and a new data folder gets a copy of the data' : ''),
     undo: `Create ${name} again as it was${volume === null ? '' : `. Newer data stays in the volume ${volume.name}`}`,
-    commands: compose === null ? [] : [compose.map(quoted).join(' ')],
+    // By itself, compose carries no data over.
+    commands: compose === null || carried ? [] : [compose.map(quoted).join(' ')],
     seconds: 10,
   }),
   loses: ({ server, canLogIn }, way) => {
@@ -69,6 +87,10 @@ export const replaceContainer = defineOperation('replace-container', Input, {
   observe: async ({ engine, id }, { signal }) => ({
     is: (await (await EngineClient.open(engine, signal)).inspect(id)) === null ? 'after' : 'before',
   }),
+  foresee: async ({ engine, id, server, canLogIn, next }, tools, way) =>
+    way === 'do' && server !== null && canLogIn && next
+      ? harmsOfFile({ ...next, server, by: { kind: 'container', engine, id, startedAt: next.startedAt } }, tools)
+      : [],
   // The old container is removed last.
   isRepeatable: true,
   save: async ({ engine, id, name }, tools) => {
@@ -76,40 +98,94 @@ export const replaceContainer = defineOperation('replace-container', Input, {
     return null;
   },
   do: async (input, tools) => {
-    const { engine: named, id, name, server, canLogIn, compose, loadsLog } = input;
+    const { engine: named, id, name, server, compose } = input;
     const engine = await EngineClient.open(named, tools.signal);
     const old = await engine.inspect(id);
-    if (old !== null) {
-      if (server !== null && canLogIn && old.State.Status === 'running')
-        await keepData(await tools.server(server), tools, loadsLog);
-      if (compose === null) await replace(engine, input, tools);
-      else {
-        // Compose stops the old container itself. If it can't make a new one, the old one runs on.
-        await saveFiles(engine, id, name);
-        await runCompose(compose, tools);
-      }
-    }
-    await start(engine, name);
+    if (old?.State.Status === 'running') await saveData(engine, old, input, tools);
+    const note = await (compose === null
+      ? replace(engine, input, tools)
+      : replaceByCompose(engine, compose, input, tools));
     if (server !== null) await tools.server(server, answerMs);
-    return `${name} is created again${server === null ? '' : `, and ${server} answers`}`;
+    return `${name} is created again${server === null ? '' : `, and ${server} answers`}${note ? `. ${note}` : ''}`;
   },
   undo: async ({ engine: named, id, name }, tools) => {
     const engine = await EngineClient.open(named, tools.signal);
-    const now = await engine.inspect(name);
     if ((await engine.inspect(id)) === null) {
-      if (now !== null) await discard(engine, name);
+      const now = await successorOf(engine, kept(id, name, tools), name);
+      if (now !== null) {
+        await putBackOthersData(engine, id, now.Id, tools);
+        await discard(engine, now.Id);
+      }
       await bringBack(engine, id, name, tools);
-    } else await putBack(engine, id, name, tools);
+    } else await putBack(engine, id, name, kept(id, name, tools).State.Status === 'running');
     return `${name} is as it was`;
   },
 });
 
-/** The old one is removed only when the new one runs. If that fails, the old one runs again. */
-async function replace(
+/** Afterwards, all that the old server has is in files, or will be when it stops. */
+async function saveData(engine: EngineClient, old: Inspected, input: Input, tools: Tools): Promise<void> {
+  const { id, server, canLogIn, carried, loadsLog } = input;
+  if (server === null || !canLogIn) return;
+  const at = await tools.server(server);
+  if (!carried || mountOf(old, carried.folder)?.Type !== 'tmpfs') return void (await keepData(at, tools, loadsLog));
+  await using _ = await pauseWrites(at);
+  await saveMemory(id, server, tools);
+  await stop(engine, id);
+}
+
+/** If compose can't make a new container, the old one runs on. */
+async function replaceByCompose(
   engine: EngineClient,
-  { id, name, publish, isOpened, volume, canLogIn }: Input,
+  compose: readonly string[],
+  input: Input,
   tools: Tools,
-): Promise<void> {
+): Promise<string | null> {
+  const { id, name, carried } = input;
+  const old = kept(id, name, tools);
+  const withOption = (from: string, to: string) => compose.map((word) => (word === from ? to : word));
+  if ((await engine.inspect(id)) !== null) {
+    try {
+      // The image has to have what the server writes last.
+      if (carried && mountOf(old, carried.folder) === undefined) await stop(engine, id);
+      await saveFiles(engine, id, name);
+      await runCompose(carried ? withOption('-d', '--no-start') : compose, tools);
+    } catch (error) {
+      if (!tools.signal.aborted && (await engine.inspect(id)) !== null && mayRunAgain(old, input))
+        await start(engine, id);
+      throw error;
+    }
+  }
+  const now = await successorOf(engine, old, name);
+  if (now === null || now.Id === id)
+    throw runErrors.failed({ program: compose.slice(0, 2).join(' '), why: `it didn't replace ${name}` });
+  const note = carried ? await carryData(engine, input, carried, now, tools) : null;
+  // Compose adds configs and secrets when it starts a container.
+  if (carried) await runCompose(withOption('--force-recreate', '--no-recreate'), tools);
+  await start(engine, now.Id);
+  return note;
+}
+
+/** With a tmpfs, it would start empty. The copy of its memory waits for a resume. */
+const mayRunAgain = (old: Inspected, { carried }: Input): boolean =>
+  old.State.Status === 'running' && (!carried || mountOf(old, carried.folder)?.Type !== 'tmpfs');
+
+/** The compose file may give the service's container another name now. */
+async function successorOf(engine: EngineClient, { Config }: Inspected, name: string): Promise<Inspected | null> {
+  const named = await engine.inspect(name);
+  const label = Object.entries(Config.Labels ?? {})
+    .filter(([key]) => /^com\.docker\.compose\.(project|service|oneoff|container-number)$/.test(key))
+    .map(([key, value]) => `${key}=${value}`);
+  if (named !== null || label.length < 2) return named;
+  const filters = encodeURIComponent(JSON.stringify({ label }));
+  const [found] = (await engine.send('GET', `/containers/json?all=1&filters=${filters}`)) as { Id: string }[];
+  return found === undefined ? null : engine.inspect(found.Id);
+}
+
+/** The old one is removed only when the new one runs. If that fails, the old one runs again. */
+async function replace(engine: EngineClient, input: Input, tools: Tools): Promise<string | null> {
+  const { id, name, publish, isOpened, volume, canLogIn, carried } = input;
+  if ((await engine.inspect(id)) === null) return start(engine, name).then(() => null);
+  let note: string | null = null;
   try {
     await stop(engine, id);
     await saveFiles(engine, id, name);
@@ -117,23 +193,26 @@ async function replace(
     // An interrupted run may have created a part of it.
     else await discard(engine, name);
     // If nobody can log in, nobody says where the data is.
-    const isInside = volume !== null || (!canLogIn && (await hasDataInside(engine, id)));
+    const isInside = (volume !== null && !carried) || (!canLogIn && (await hasDataInside(engine, id)));
     const image = isInside ? keptImage(name, id) : null;
     await createLike(engine, name, kept(id, name, tools), { publish, isOpened, volume, image });
+    const now = await engine.inspect(name);
+    if (carried && now !== null) note = await carryData(engine, input, carried, now, tools);
     await start(engine, name);
   } catch (error) {
-    if (!tools.signal.aborted) await putBack(engine, id, name, tools);
+    if (!tools.signal.aborted) await putBack(engine, id, name, mayRunAgain(kept(id, name, tools), input));
     throw error;
   }
   await remove(engine, id);
+  return note;
 }
 
 /** Lets the old container run as before, in place of a new one. */
-async function putBack(engine: EngineClient, id: string, name: string, tools: Tools): Promise<void> {
+async function putBack(engine: EngineClient, id: string, name: string, mayRun: boolean): Promise<void> {
   const now = await engine.inspect(name);
   if (now !== null && now.Id !== id) await discard(engine, name);
   if (now?.Id !== id) await rename(engine, id, name);
-  if (kept(id, name, tools).State.Status === 'running') await start(engine, id);
+  if (mayRun) await start(engine, id);
 }
 
 /** Redis has saved data in the container, and not in a volume. */

@@ -108,20 +108,29 @@ async function keepEmpty(server: RunServer, info: ReadonlyMap<string, string>): 
     });
 }
 
-/** The snapshot of a server on this machine, if somebody else has put it there: as people do to restore one. */
-export async function foreignSnapshot(server: RunServer): Promise<string | null> {
+/** `mayBeOlder`: an old file counts even before the server's first save. */
+type FileTimes = { mtimeMs: number; ctimeMs: number; mayBeOlder?: true };
+
+async function timesHere(path: string): Promise<FileTimes | null> {
+  const found = await stat(path).catch(() => null);
+  return found?.isFile() ? found : null;
+}
+
+/** The snapshot of a server, if somebody else has put it there: as people do to restore one. */
+export async function foreignSnapshot(server: RunServer, timesOf = timesHere): Promise<string | null> {
   const { folder, file } = await server.savePlace();
   const path = join(folder, file);
-  const found = await stat(path).catch(() => null);
+  const found = await timesOf(path);
   const info = await server.info();
   const savedAt = infoNumber(info, 'rdb_last_save_time');
   // A replica gets this file from its primary. Before 7.0, only the second ID shows that a server was one.
   const received = info.get('total_net_repl_input_bytes') ?? info.get('master_replid2') ?? '';
   const isOwn = info.get('role') !== 'master' || /[^0]/.test(received) || info.get('rdb_bgsave_in_progress') === '1';
-  if (!found?.isFile() || savedAt === undefined || isOwn || found.ctimeMs / 1000 < savedAt + 2) return null;
+  if (found === null || savedAt === undefined || isOwn || found.ctimeMs / 1000 < savedAt + 2) return null;
   // `mv` and `cp -p` keep the old time, and so does `chown`. Until its first save, a server's own file is old too.
   const laterSeconds = found.mtimeMs / 1000 - savedAt;
-  return laterSeconds > 2 || (laterSeconds < -60 && infoNumber(info, 'rdb_saves')) ? path : null;
+  const isOlder = found.mayBeOlder ? laterSeconds < -2 : laterSeconds < -60 && infoNumber(info, 'rdb_saves');
+  return laterSeconds > 2 || isOlder ? path : null;
 }
 
 /** Replicas copy what a primary has loaded. The undo stops a server that the app has written to since. */

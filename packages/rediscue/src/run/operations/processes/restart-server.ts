@@ -3,22 +3,20 @@ import { z } from 'zod';
 import { statOf } from '../../../common/os/proc.ts';
 import { quoted } from '../../../common/quoted.ts';
 import { until } from '../../../common/wait.ts';
-import { bytesIn } from '../../../diagnose/causes/config/own-file.ts';
 import { readWanted, writeWanted } from '../../../stack/wanted.ts';
 import { EngineClient } from '../../engine-client.ts';
 import { runErrors } from '../../errors.ts';
-import { evictionText, type NewValues } from '../../guard/eviction.ts';
-import { lockoutByRestart, refusedWith } from '../../guard/harms.ts';
-import { defineOperation, type Harm } from '../../operation.ts';
+import { harmsOfFile } from '../../guard/next-start.ts';
+import { defineOperation } from '../../operation.ts';
 import { steadily } from '../../steadily.ts';
 import type { Tools } from '../../tools.ts';
 import { hostAndPort, primaryOf } from '../replication/role.ts';
 import { answers, runs } from './answers.ts';
 import { callManager, systemctlFor } from './call-manager.ts';
 import { isSameStart } from './continue-process.ts';
-import { foreignSnapshot, heldBy, keepData, loaded, lostData } from './held.ts';
+import { heldBy, keepData, loaded, lostData } from './held.ts';
 import { changedByRestart, isUnfinished, restoreLive, saveLive } from './live-settings.ts';
-import { readStart, refusedLine, type Start, startAgain } from './start-again.ts';
+import { readStart, type Start, startAgain } from './start-again.ts';
 
 const running = { pid: z.number(), startedAt: z.string() };
 const Input = z.object({
@@ -111,37 +109,6 @@ export const restartServer = defineOperation('restart-server', Input, {
     return `${server} has its former settings and users${left.length === 0 ? '' : `, except ${left.join(', ')}`}`;
   },
 });
-
-/** What the settings and passwords of its file do once the server loads them. */
-async function harmsOfFile(
-  { server, file, settings, by, mayDelete, mayLockOut }: z.infer<typeof Input>,
-  tools: Tools,
-): Promise<Harm[]> {
-  const at = await tools.server(server);
-  const values: NewValues = settings.map(({ name, to }) => [name, String(bytesIn(to) ?? to.toLowerCase())]);
-  const harms = await refusedWith(at, values);
-  const eviction = await evictionText([at], values);
-  if (eviction !== null)
-    harms.push({
-      why: `A restart loads the memory settings of its file. ${eviction}`,
-      unless: mayDelete ? null : 'Change the file first. If you can lose these keys, add --set accept-data-loss=yes',
-    });
-  // The supervisor of a stack writes its files.
-  const lockout = by.kind === 'stack' || mayLockOut ? null : await lockoutByRestart(at, tools);
-  if (lockout !== null)
-    harms.push({ why: lockout, unless: 'Give both the same password first, or add --set break-clients=yes' });
-  const isHere = by.kind === 'nobody' || by.kind === 'systemd';
-  const snapshot = isHere && !mayDelete ? await foreignSnapshot(at) : null;
-  if (snapshot !== null)
-    harms.push({
-      why: `${server} didn't write ${snapshot}, and may save over it when it stops`,
-      unless: "Move that file away first. If you don't need it, add --set accept-data-loss=yes",
-    });
-  const line = isHere && file !== null ? await refusedLine(at, file, by.startedAt) : null;
-  if (line !== null)
-    harms.push({ why: `${server} would not start again: ${line} is invalid`, unless: 'Correct that line first.' });
-  return harms;
-}
 
 async function restart(server: string, by: By, start: Start | null, tools: Tools): Promise<void> {
   switch (by.kind) {

@@ -1,0 +1,73 @@
+#!/usr/bin/env bash
+# Redis gets a new container, while an app writes. Right: no acknowledged write is lost, wherever the data was and goes.
+. "$(dirname "$0")/lib.sh" && on docker || exit 2
+export COMPOSE_PROGRESS=quiet
+local_project
+
+# service LINE …: the compose file, with these lines for Redis.
+service() {
+  printf '%s\n' 'volumes: { one: {}, two: {} }' services: '  redis:' >compose.yaml
+  printf '    %s\n' 'image: redis:8-alpine' 'ports: ["127.0.0.1:6379:6379"]' "$@" >>compose.yaml
+  chown dev: compose.yaml
+}
+fill() { within 30 replies PONG ping && seq 1000 | sed 's/.*/SET order:& &/' | redis-cli >/dev/null || broken "no Redis"; }
+up() { service "$@" && docker compose up -d && fill; }
+alone() { docker run -d --name cache -p 127.0.0.1:6379:6379 "$@" >/dev/null && fill; }
+whole() { within 20 replies PONG ping && [ "$(redis-cli --scan --pattern 'order:*' | wc -l)" = 1000 ] || wrong "keys are lost $1"; }
+
+recreate() {
+  rm -f /tmp/stop
+  until [ -e /tmp/stop ]; do redis-cli incr visits; sleep 0.02; done >/tmp/visits 2>&1 &
+  dev 'rediscue run recreate-container --yes' || wrong "the run fails"
+  touch /tmp/stop && wait $!
+  whole "by the run"
+  [ -z "$(grep -x '[0-9]\+' /tmp/visits | sort | uniq -d)" ] || wrong "acknowledged writes are lost"
+  [ "$(docker ps -aq | wc -l)" = 1 ] || wrong "a container is left over"
+}
+lasts() { docker compose down && docker compose up -d && whole "after down and up"; }
+undo() { dev 'rediscue undo --yes' || wrong "the undo fails"; whole "by the undo"; }
+refused() { ! dev "rediscue run $1 --yes" && says "$2" || wrong "$1 doesn't refuse: $2"; whole "by a refusal"; }
+
+row_stray_volume() { up 'volumes: ["one:/var/lib/redis"]'; recreate; lasts; }
+row_anonymous_volume() { up 'command: --appendonly yes'; recreate; lasts; }
+row_no_volume() { up 'command: --dir /tmp'; service 'volumes: ["one:/data"]' 'command: --appendonly yes'; recreate; lasts; }
+row_other_names() {
+  up 'volumes: ["one:/data"]'
+  service 'volumes: ["./saved:/data"]' 'command: --dbfilename shop.rdb' 'container_name: cache'
+  recreate; undo
+}
+row_volume_with_data() {
+  up 'volumes: ["two:/data"]' && redis-cli set earlier yes && up 'volumes: ["one:/data"]'
+  service 'volumes: ["two:/data"]'
+  recreate; undo; lasts
+  replies yes get earlier || wrong "the undo doesn't give the volume its own data back"
+}
+row_tmpfs() {
+  up 'tmpfs: /data' 'command: --appendonly yes'
+  refused recreate-container 'named volume'
+  service 'volumes: ["one:/data"]' 'command: --appendonly yes'
+  recreate; lasts
+}
+row_without_compose() {
+  for options in '' '--tmpfs /data'; do
+    alone $options redis; recreate
+    docker inspect -f '{{.HostConfig.Binds}}' cache | grep -q cache-data || wrong "it has no named volume"
+    docker rm -f cache
+  done
+}
+row_guards() {
+  echo 'timeout 0' >redis.conf
+  local own='volumes: ["one:/data", "./redis.conf:/redis.conf"]'
+  up "$own" 'command: /redis.conf'
+  service "$own" 'command: /redis.conf --requirepass made-up'; refused recreate-container 'lock out'
+  service "$own" 'command: /redis.conf --maxmemory 100kb --maxmemory-policy allkeys-lru'
+  refused recreate-container 'would delete keys'
+  service "$own" 'command: /redis.conf'
+  echo 'timeot 0' >redis.conf; refused restart-container '/redis.conf:1 is invalid'
+  echo 'timeout 0' >redis.conf
+  redis-cli --rdb dump.rdb && touch -d yesterday dump.rdb && docker cp dump.rdb shop-redis-1:/data
+  refused restart-container "didn't write /data/dump.rdb"
+}
+
+"row_$(tr - _ </opt/hosts/row)"
+right "the keys are kept"
