@@ -38,6 +38,7 @@ export async function readProjectFiles(
   named?: { engines: Engines; running: RunningContainer[] },
 ): Promise<ProjectFiles> {
   const {
+    asStarted,
     envFileLayers,
     filesIn,
     projectModel,
@@ -59,6 +60,8 @@ export async function readProjectFiles(
     cluster === null
       ? withStackOf(ownStack, projectModel(files, readers, running))
       : projectModel(...(await besideCluster(cluster, files, readers)), running);
+  const engines = 'engines' in opened ? ((await opened.engines?.catch(() => null))?.engines ?? []) : [];
+  for (const each of model.programs) each.fact = asStarted(each.fact, engines, project);
   cluster?.takeFiles(model.targets);
   return {
     model: cluster === null ? withDevelopment(withoutTemplates(model), files) : withoutTemplates(model),

@@ -95,3 +95,5 @@ export function envFileLayers(files: Files): SettingsLayer[] {
     .toSorted((a, b) => depth(a.folder) - depth(b.folder) || Number(isOfMode(b)) - Number(isOfMode(a)))
     .map(({ folder, variables: own }) => ({ from: 'file', folder, variables: own }));
 }
+
+export { asStarted } from './started-projects.ts';

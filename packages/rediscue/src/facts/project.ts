@@ -16,6 +16,15 @@ const ShownValue = z.object({
   from: z.string().nullable(),
 });
 
+/** How compose is called for a project. Paths start at the folder that was checked. */
+const ComposeProject = z.object({
+  name: z.string(),
+  /** The base first, without those that they include. */
+  files: z.array(z.string()),
+  /** What stands between `docker compose` and its command. */
+  options: z.array(z.string()),
+});
+
 /** Something that a file of the project starts, from the file alone. Subject: `NAME in FILE`. */
 export const ProgramFact = z.object({
   name: z.string(),
@@ -23,6 +32,9 @@ export const ProgramFact = z.object({
   place: FilePlace,
   /** Programs in the same group can reach each other by name. */
   group: z.string(),
+  compose: ComposeProject.optional(),
+  /** The engine that has a container of this compose service, running or not: `docker` or `podman`. */
+  createdIn: z.string().optional(),
   runs: z.enum(['host', 'container', 'pod']),
   variant: z.string().nullable(),
   kind: z.enum(['redis', 'sentinel', 'neighbour', 'application']),
@@ -167,6 +179,8 @@ export const ConsumerFact = z.object({
   authorityAt: FilePlace.optional(),
   /** Variables of its published image that name the server. Nothing sets them, so the image's default counts. */
   unset: z.array(z.object({ name: z.string(), form: z.enum(['url', 'address', 'host']) })).default([]),
+  /** The variable from which it would take a password. Nothing sets it. */
+  passwordVariable: z.string().optional(),
   /** Env files that it, or the tool that starts it, reads. */
   envFiles: z.array(z.string()).default([]),
   /** Variables that are set for it and that its code does not read. */

@@ -3,6 +3,7 @@ import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { World } from '../../../../testbed/index.ts';
 import { filesIn, projectModel, readersFor } from '../diagnose/files/project/index.ts';
+import { savedModel } from './password-clients.ts';
 import { filesWith } from './password-in-files.ts';
 
 const random = 'u8Zr2Kq0pLw5xT';
@@ -239,4 +240,31 @@ test.each([
     'compose.yml': `services:\n  redis:\n    image: redis\n    ports: ["6379:6379"]\n    ${lines.replaceAll('%', password)}\n`,
   });
   expect(await after(files('redis'), 'redis')).toEqual(files(next));
+});
+
+test('a compose service and all its clients get one password, each in the variable that it reads', async () => {
+  await using world = new World();
+  const compose = (all: (text: string) => string) =>
+    'services:\n  cloud:\n    image: nextcloud\n    environment:\n      - REDIS_HOST=redis\n' +
+    all('      - REDIS_HOST_PASSWORD=#\n') +
+    '  photos:\n    image: ghcr.io/immich-app/immich-server\n' +
+    all('    environment: { REDIS_PASSWORD: "#" }\n') +
+    `  api:\n    image: shop\n    environment:\n      REDIS_URL: redis://${all(':#@')}redis:6379/1\n` +
+    '  other:\n    image: shop\n    environment:\n      REDIS_URL: redis://cache:6379\n  cache:\n    image: redis:8\n' +
+    `  redis:\n    image: redis:8\n${all('    command: redis-server --requirepass #\n')}`;
+  writeFileSync(
+    join(world.folder, 'compose.yaml'),
+    compose(() => ''),
+  );
+  writeFileSync(join(world.folder, '.env'), `REDIS_SECRET=${next}\n`);
+  const [first] = (await savedModel(world.folder)).targets;
+  if (first === undefined) throw new Error('no target is declared');
+  const { files, lacking } = await filesWith(
+    [{ user: 'default', old: null, next }],
+    world.folder,
+    { target: first.target, servers: [] },
+    { subject: 'redis in compose.yaml', command: { file: 'compose.yaml', service: 'redis', program: 'redis-server' } },
+  );
+  expect(files.map((each) => String(each.after))).toEqual([compose((text) => text.replace('#', '${REDIS_SECRET}'))]);
+  expect(lacking).toEqual([]);
 });

@@ -8,8 +8,11 @@ import { decodeText } from '../common/text-file.ts';
 import { configName } from '../config/load.ts';
 import { isForeign, isTemplateName } from '../diagnose/files/path-kinds.ts';
 import { cachedConfigFile } from '../diagnose/files/php/cached-config.ts';
-import { comparable, type Target } from '../redis/target/index.ts';
+import type { DeclaredTarget, ProjectModel } from '../diagnose/files/project/index.ts';
+import type { FilePlace } from '../facts/index.ts';
+import type { Target } from '../redis/target/index.ts';
 import { runErrors } from './errors.ts';
+import { clientsOf, declaredAt, lackingIn, type SharedServer, savedModel } from './password-clients.ts';
 import { type Group, type MarkedProject, type Occurrence, ownersIn } from './password-owners.ts';
 
 /** A part of its own: most commands that can change a password never do, and all readers take long to load. */
@@ -35,13 +38,15 @@ type Place = { file: string; lines: number[] };
 
 /**
  * The project's files with other passwords for this Redis, and the `others` that have the same text for something else
- * and stay. Nothing is written. Throws `run/not-possible` if one line is for both.
+ * and stay. Nothing is written. Throws `run/not-possible` if one line is for both. With `shared`, all clients of that
+ * server get the password, except those that are `lacking` it afterwards.
  */
 export async function filesWith(
   changes: readonly PasswordChange[],
   project: string,
   group: Group,
-): Promise<{ files: ChangedFile[]; others: Place[] }> {
+  shared?: SharedServer,
+): Promise<{ files: ChangedFile[]; others: Place[]; lacking: string[] }> {
   const { target } = group;
   const { filesIn, readersFor } = await projectPart();
   const found = filesIn(project);
@@ -57,14 +62,17 @@ export async function filesWith(
       // Each byte is a character: what doesn't change stays as it is, whatever the encoding.
       const before = readFileSync(join(project, file));
       const lines = before.toString('latin1').split('\n');
-      const sources = target.fact.sources.flatMap((source) =>
-        source.place?.file === file ? [{ ...source, line: lineOf(source, lines) }] : [],
-      );
-      return { file, before, lines, sourcesAt: (index) => sources.filter(({ line }) => line === index + 1) };
+      return { file, before, lines, sourcesAt: sourcesIn(file, lines, target) };
     });
   let left: Occurrence[] = [];
+  const lacking: string[] = [];
   for (const { user, old, next } of changes)
-    if (old && next !== null) {
+    if (shared !== undefined && next !== null) {
+      left = await giveToAll(drafts, { user, next }, project, group, shared);
+      lacking.push(
+        ...lackingIn(await savedModel(project), (await readDrafts(drafts, project)).model, shared, { user, next }),
+      );
+    } else if (old && next !== null) {
       const { own, others } = await replaceOwn(drafts, { user, old, next }, project, group);
       // Two users may have the same password.
       left = [
@@ -87,7 +95,102 @@ export async function filesWith(
     file,
     lines: [...new Set(some.map(({ line }) => line))],
   }));
-  return { files, others };
+  return { files, others, lacking: [...new Set(lacking)] };
+}
+
+function sourcesIn(file: string, lines: readonly string[], { fact }: Target): Draft['sourcesAt'] {
+  const sources = fact.sources.flatMap((source) =>
+    source.place?.file === file ? [{ ...source, line: lineOf(source, lines) }] : [],
+  );
+  return (index) => sources.filter(({ line }) => line === index + 1);
+}
+
+/** Gives a compose service and all its clients one password. Returns where an old one stays. */
+async function giveToAll(
+  drafts: readonly Draft[],
+  { user, next }: { user: string; next: string },
+  project: string,
+  group: Group,
+  shared: SharedServer,
+): Promise<Occurrence[]> {
+  const model = await savedModel(project);
+  const clients = clientsOf(model, shared, user);
+  const left: Occurrence[] = [];
+  for (const { target } of clients) {
+    const old = target.credentials.password;
+    if (!old || old === next) continue;
+    for (const draft of drafts) draft.sourcesAt = sourcesIn(draft.file, draft.lines, target);
+    left.push(...(await replaceOwn(drafts, { user, old, next }, project, group)).others);
+  }
+  // How the password is written depends on its place, so a marker stands in for it until the end.
+  const marker = `m${randomBytes(8).toString('hex')}X`;
+  for (const client of clients.filter(({ target }) => !target.credentials.password))
+    for (const draft of drafts) addTo(draft, client, model, { user, old: null, next: marker });
+  const ofServer = drafts.find(({ file }) => file === shared.command?.file);
+  if (ofServer && shared.command) {
+    const { commandOption, withEdits } = await import('./settings/yaml-directives.ts');
+    const option = { ...shared.command, name: 'requirepass', value: marker };
+    for (const edit of commandOption(ofServer.before.toString('latin1'), option) ?? []) {
+      const line = ofServer.lines[edit.line - 1] ?? '';
+      ofServer.lines[edit.line - 1] = withEdits(`${line}\n`, [{ ...edit, line: 1 }])?.slice(0, -1) ?? line;
+    }
+  }
+  const { compose } = model.programs.find(({ subject }) => subject === shared.subject)?.fact ?? {};
+  // A compose file is usually committed, so it refers to `.env` if that has the password.
+  const variable = drafts
+    .find(({ file }) => file === '.env' && compose?.options.length === 0)
+    ?.lines.flatMap((line) => line.split('\n'))
+    .map((line) => /^(\w*(?:REDIS|VALKEY)\w*)=(["']?)(.*)\2\r?$/.exec(line))
+    .find((found) => found?.[3] === next || found?.[3] === marker)?.[1];
+  for (const draft of drafts)
+    draft.lines = draft.lines.map((line) =>
+      line.replace(new RegExp(`${marker}(@?)`, 'g'), (_, at: string) => {
+        const needsQuotes = /(?<!\$)[[{]/.test(line) && !/["']/.test(line);
+        const fits = at ? encodeURIComponent(next) === next : !/[\s"'\\]/.test(next);
+        if (variable && fits && !needsQuotes && compose?.files.includes(draft.file)) return `\${${variable}}${at}`;
+        return at ? `${encodeURIComponent(next)}@` : plain(next);
+      }),
+    );
+  return left;
+}
+
+/** Gives a client without a password one, in the variable that it reads. */
+function addTo(
+  draft: Draft,
+  { target, consumers }: DeclaredTarget,
+  { programs }: ProjectModel,
+  change: PasswordChange & { next: string },
+): void {
+  const sourcesAt = sourcesIn(draft.file, draft.lines, target);
+  const programOf = (subject: string | null) => programs.find((each) => each.subject === subject)?.fact;
+  draft.lines = draft.lines.map((line, index) => {
+    if (line.includes(change.next)) return line;
+    const isHere = (place?: FilePlace) => place?.file === draft.file && place.line === index + 1;
+    const reader = consumers.find(({ program }) => programOf(program)?.variables.some(({ place }) => isHere(place)));
+    const changed = addedOrRemoved(
+      line,
+      change,
+      sourcesAt(index),
+      target,
+      draft,
+      (reader ?? consumers[0])?.passwordVariable,
+    );
+    if (changed !== line) return changed;
+    // The host may have no line of its own: it is an image's default, or all variables are in one line.
+    for (const { program, unset, passwordVariable: name } of consumers) {
+      const { variableLine, image, variables = [] } = programOf(program) ?? {};
+      if (!name || variables.some((each) => each.name === name)) continue;
+      const [pair, item] = [`${name}: "${change.next}"`, `${name}=${change.next}`];
+      const own = variables.find(({ place }) => place.file === image?.place.file);
+      const flow = /environment:\s*([[{])\s*/.exec(line);
+      if (flow && isHere(own?.place))
+        return line.replace(flow[0], `${flow[0]}${flow[1] === '{' ? pair : `"${item}"`}, `);
+      if (unset.length === 0 || !isHere((variableLine ?? (own ? null : image))?.place)) continue;
+      const entry = { item: `- ${item}`, pair, none: `environment: { ${pair} }` }[variableLine?.form ?? 'none'];
+      return `${line}\n${/^\s*/.exec(line)?.[0]}${entry}${line.endsWith('\r') ? '\r' : ''}`;
+    }
+    return line;
+  });
 }
 
 /** A sentence without its full stop. */
@@ -181,19 +284,23 @@ function addedOrRemoved(
   sources: Sources,
   target: Target,
   { file, lines }: Draft,
+  variable?: string,
 ): string {
   const { user, old, next } = change;
   if (old) return sources.length === 0 ? line : removed(line, user, old, sources);
   const isOwn = user === (target.credentials.username ?? 'default');
   if (next === null || !isOwn) return line;
   const hosts = target.fact.sources.flatMap(({ name, part }) => (part === 'host' && name !== null ? [name] : []));
-  const empty = (text: string) => hosts.map((name) => emptyPassword(text, name)).find((found) => found !== null);
+  const empty = (text: string) =>
+    hosts.map((name) => emptyPassword(text, variable ?? passwordName(name))).find((found) => found !== null);
   const found = empty(line);
   const isOther = (name: string) =>
     !target.fact.sources.some(({ place }) => place?.file === file) && namesOtherServer(lines, name, target);
   if (found && !hosts.some(isOther)) return `${found.before}${plain(next)}${found.after}`;
   const isElsewhere = sources.some(({ part }) => part === 'host') && lines.some((text) => empty(text));
-  return isElsewhere ? line : sources.reduce((text, source) => withPassword(text, source, next, target), line);
+  return isElsewhere
+    ? line
+    : sources.reduce((text, source) => withPassword(text, source, next, target, variable), line);
 }
 
 /** A file such as `.env.production` has the same variables, but only with another host or port. */
@@ -272,7 +379,13 @@ const removed = (line: string, user: string, old: string, sources: Sources): str
   }).replaceAll('://@', '://');
 
 /** Adds a password where there was none: to a URL, or as a line of its own below the host. */
-function withPassword(line: string, { name, part }: Sources[number], next: string, target: Target): string {
+function withPassword(
+  line: string,
+  { name, part }: Sources[number],
+  next: string,
+  target: Target,
+  variable?: string,
+): string {
   const user = target.credentials.username ?? '';
   if (part === undefined)
     return line.replace(
@@ -282,10 +395,10 @@ function withPassword(line: string, { name, part }: Sources[number], next: strin
   const [, start, opening, found, closing, between, quote] = assignment.exec(line) ?? [];
   // A line that goes on below, or an entry of JSON, can't simply be repeated.
   const isWhole = !/\\\s*$/.test(line) && (closing === '' || /,\s*$/.test(line));
-  if (part !== 'host' || found !== name || passwordName(found) === found || !isWhole) return line;
+  if (part !== 'host' || found !== name || (variable ?? passwordName(found)) === found || !isWhole) return line;
   const [end = ''] = /(?:(?<=["']),)?\r?$/.exec(line) ?? [];
   const value = `${quote}${plain(next)}${quote}${closing ? '' : opening}`;
-  return `${line}\n${start}${opening}${passwordName(found)}${closing}${between}${value}${end}`;
+  return `${line}\n${start}${opening}${variable ?? passwordName(found)}${closing}${between}${value}${end}`;
 }
 
 /** The start of a line that sets one variable, up to its value. A byte order mark is no part of it. */
@@ -296,14 +409,14 @@ const assignment =
 const passwordName = (host: string): string =>
   host.replace(/(?:host(?:name)?|server)$/i, (word) => (word === word.toUpperCase() ? 'PASSWORD' : 'password'));
 
-/** The two parts of a line that sets the password of this host to nothing, which Laravel writes as `null`. */
-function emptyPassword(line: string, host: string): { before: string; after: string } | null {
+/** The two parts of a line that sets this variable to nothing, which Laravel writes as `null`. */
+function emptyPassword(line: string, variable: string): { before: string; after: string } | null {
   const end = line.search(/(\s+#.*)?\r?$/);
   const [, before, name, closing] =
     /^(\W*(?:export\s+)?([\w.-]+)["']?\s*[=:]\s*["']??)(?:\(?(?:null|empty)\)?)?(["']?\s*)$/i.exec(
       line.slice(0, end),
     ) ?? [];
-  if (before === undefined || /[#;/]/.test(before) || ![name, `${name}WORD`].includes(passwordName(host))) return null;
+  if (before === undefined || /[#;/]/.test(before) || ![name, `${name}WORD`].includes(variable)) return null;
   return { before: before.replace(/:$/, ': '), after: `${closing}${line.slice(end)}` };
 }
 
@@ -324,13 +437,7 @@ export async function passwordsInFiles(
   project: string,
   target: Target,
 ): Promise<{ application: string; password: string | null }[]> {
-  const { filesIn, projectModel, readersFor } = await projectPart();
-  const files = filesIn(project);
-  const { targets } = projectModel(files, await readersFor(files.paths));
-  const addresses = JSON.stringify(comparable(target.fact.addresses));
-  return targets.flatMap(({ target: { fact, credentials }, consumers }) =>
-    JSON.stringify(comparable(fact.addresses)) === addresses
-      ? consumers.map(({ name }) => ({ application: name, password: credentials.password }))
-      : [],
+  return declaredAt(await savedModel(project), target).flatMap(({ target: { credentials }, consumers }) =>
+    consumers.map(({ name }) => ({ application: name, password: credentials.password })),
   );
 }

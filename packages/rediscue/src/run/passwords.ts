@@ -7,8 +7,11 @@ import { readSecretFile } from '../config/secret-file.ts';
 import type { Credentials, Target } from '../redis/target/index.ts';
 import { runErrors } from './errors.ts';
 
-/** Where a new password comes from: made here, what the application has now, or a file of the person. */
-export const PasswordSource = z.union([z.enum(['made', 'own']), z.object({ file: z.string() })]);
+/**
+ * Where a new password comes from: made here, what the application has now, what the project's files give the server,
+ * or a file of the person.
+ */
+export const PasswordSource = z.union([z.enum(['made', 'own', 'server']), z.object({ file: z.string() })]);
 export type PasswordSource = z.infer<typeof PasswordSource>;
 
 /** What `Tools` has of a run. */
@@ -39,6 +42,8 @@ export function newPassword({ folder, project, target }: Run, user: string, sour
 function chosen(source: PasswordSource, project: string, { password }: Credentials): string {
   // Letters and digits need no quotes in URLs, shells, YAML and redis.conf.
   if (source === 'made') return randomBytes(32).toString('hex');
+  if (source === 'server')
+    throw runErrors.notPossible({ why: "the project's files no longer have the server's password", instead: null });
   if (source !== 'own') return readSecretFile(source.file, project);
   if (!password) throw runErrors.notPossible({ why: 'the application has no password', instead: null });
   return password;

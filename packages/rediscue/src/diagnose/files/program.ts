@@ -1,4 +1,4 @@
-import type { FilePlace, VariableOrigin } from '../../facts/index.ts';
+import type { FilePlace, ProgramFact, VariableOrigin } from '../../facts/index.ts';
 
 /**
  * Something that a file starts: a service of compose, a container of a workload, a unit, a process of a Procfile, a
@@ -13,6 +13,7 @@ export interface Program {
   place: FilePlace;
   /** Programs of one group reach each other by name: a compose project, a namespace, a pipeline's job, a folder. */
   group: string;
+  compose?: ProgramFact['compose'];
   runs: 'host' | 'container' | 'pod';
   /**
    * `test`, `staging`, `production`, … when the file or an overlay is for one; null: for all. Profiles of compose are

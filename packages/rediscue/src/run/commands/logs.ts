@@ -6,7 +6,7 @@ import { quoted } from '../../common/quoted.ts';
 import { clean } from '../../common/text/layout.ts';
 import type { EndpointView } from '../../diagnose/causes/define.ts';
 import { managerOf } from '../../diagnose/causes/fixes/manager.ts';
-import { declaredStart } from '../../diagnose/causes/fixes/steps.ts';
+import { composeCall, declaredStart } from '../../diagnose/causes/fixes/steps.ts';
 import { engine, runningContainer } from '../../diagnose/causes/live/containers.ts';
 import { hostOf, portOf } from '../../diagnose/causes/live/reach.ts';
 import { shellLine } from '../../diagnose/fixes/shell.ts';
@@ -53,7 +53,7 @@ export async function targetLogs(request: InspectRequest & LogSelection, context
     }
     const [start] = chosen.filter((at) => at.get('speak') === undefined).map(declaredStart);
     if (start?.format !== 'compose') throw failure;
-    const command = ['docker', 'compose', '-f', start.place.file, 'logs', start.name].map(quoted).join(' ');
+    const command = [...composeCall(start), 'logs', start.name].map(quoted).join(' ');
     throw Object.assign(failure, { hint: `Its container has the log: ${clean(command)}` });
   }
   const entries = servers

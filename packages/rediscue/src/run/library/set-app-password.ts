@@ -3,13 +3,16 @@ import type { EndpointView } from '../../diagnose/causes/view.ts';
 import { endpointsOf, openServer } from '../../diagnose/probes/open-server.ts';
 import { runErrors } from '../errors.ts';
 import { setPasswords } from '../operations/set-passwords.ts';
+import { serverPassword } from '../password-clients.ts';
 import type { PasswordSource } from '../passwords.ts';
 import { defineRunbook, type Situation } from '../runbook.ts';
+import { recreateContainer } from './recreate-container.ts';
 import { refuseLockedOutCopies } from './set-replica-password.ts';
 import { refuseCachedSettings } from './steps/cached-settings.ts';
-import { secretIn, writtenToFiles } from './steps/passwords.ts';
+import { previewOf, secretIn, type Written, writtenToFiles } from './steps/passwords.ts';
 import { sentinelSteps } from './steps/sentinels.ts';
 import { dataServers, refuseOwnStack } from './steps/servers.ts';
+import { sharedServer, writtenForAll } from './steps/shared-password.ts';
 
 export const setAppPassword = defineRunbook({
   name: 'set-app-password',
@@ -33,7 +36,7 @@ export const setAppPassword = defineRunbook({
     },
   },
   plan: async (situation, { file }) => {
-    const { target } = situation;
+    const { target, project } = situation;
     const servers = dataServers(situation);
     refuseOwnStack(servers);
     await refuseLockedOutCopies(situation);
@@ -48,15 +51,25 @@ export const setAppPassword = defineRunbook({
     // The server lacks the password that the application has: a good one can stay.
     const { set, weak, placeholder, variable } = target.fact.password;
     const isGood = set && weak === null && placeholder === null && variable === null;
-    const best = isOpen && isGood ? 'own' : 'made';
-    const source: PasswordSource = file === undefined ? best : { file };
     refuseCachedSettings(situation, true);
-    const isAccepted = file !== undefined && !isOpen && (await accepts(situation, file));
+    const shared = user === 'default' && servers.length === 1 ? sharedServer(first, project) : null;
+    const isRefused = ['missing', 'rejected'].includes(first.get('auth')?.outcome ?? '');
+    const declared = shared && isRefused ? await serverPassword(project, shared) : null;
+    const known = file === undefined ? declared : secretIn(file, project);
+    const isAccepted = known !== null && !isOpen && (await accepts(situation, known));
+    const best = isOpen && isGood ? 'own' : 'made';
+    const source: PasswordSource = (file !== undefined && { file }) || (isAccepted ? 'server' : best);
     if (!isAccepted) await refuseWithoutRights(first, situation, file);
-    const { operations, notes, savedInProject } =
-      source === 'own'
+    const next = (source === 'own' ? target.credentials.password : known) ?? previewOf(source, project);
+    const written = async (): Promise<Written> => {
+      if (shared && (isOpen || isAccepted)) return writtenForAll(situation, shared, source, next);
+      return source === 'own'
         ? { operations: [], notes: [], savedInProject: [] }
-        : await writtenToFiles(situation, source, [user]);
+        : writtenToFiles(situation, source, [user]);
+    };
+    const { operations, notes, savedInProject } = await written();
+    // A container keeps its command, so a restart would take the password away again.
+    const renewal = shared?.command ? await recreateContainer.plan({ ...situation, causes: [] }, {}) : null;
     if (source !== 'own' && operations.length === 0)
       throw runErrors.notPossible({
         why: 'no file of this project has the address of this Redis',
@@ -70,17 +83,18 @@ export const setAppPassword = defineRunbook({
       operations: [
         ...(isAccepted ? [] : [...changes, ...(await sentinelSteps(names, [user], source, situation))]),
         ...operations,
+        ...(renewal?.operations ?? []),
       ],
       notes: isOpen ? [...notes, 'Other applications that use this Redis need the password, too.'] : notes,
     };
   },
 });
 
-/** The server knows the password in this file: only the application lacks it. */
-async function accepts({ target, project, tools }: Situation, file: string): Promise<boolean> {
+/** The server knows this password: only the application lacks it. */
+async function accepts({ target, tools }: Situation, password: string): Promise<boolean> {
   const [endpoint] = endpointsOf(target);
   if (endpoint === undefined) return false;
-  const credentials = { username: target.credentials.username, password: secretIn(file, project) };
+  const credentials = { username: target.credentials.username, password };
   try {
     const { connection } = await openServer(endpoint, { ...target, admin: null, credentials }, tools.signal);
     connection.close();

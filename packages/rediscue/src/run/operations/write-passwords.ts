@@ -1,11 +1,12 @@
 import { existsSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { z } from 'zod';
 import { changeFile } from '../../common/change-file.ts';
 import { runErrors } from '../errors.ts';
 import { defineOperation, losesNothing, type State } from '../operation.ts';
+import { SharedServer, serverPassword } from '../password-clients.ts';
 import { filesWith, othersText, passwordsInFiles } from '../password-in-files.ts';
-import { newPassword, PasswordSource, passwordsBefore, writePrivately } from '../passwords.ts';
+import { newPassword, PasswordSource, passwordFileOf, passwordsBefore, writePrivately } from '../passwords.ts';
 import type { Tools } from '../tools.ts';
 
 const Place = z.object({ file: z.string(), lines: z.array(z.number()) });
@@ -16,6 +17,7 @@ const Input = z.object({
   others: z.array(Place).exactOptional(),
   /** Addresses of the servers of the group, beside those that the target names. */
   servers: z.array(z.string()).exactOptional(),
+  shared: SharedServer.exactOptional(),
   /** The application had no password. */
   isFirst: z.boolean(),
   /** Null: the password is taken out. */
@@ -57,13 +59,15 @@ export const writePasswords = defineOperation('write-passwords', Input, {
   },
   // A part of the files may have been changed, or the application not restarted.
   isRepeatable: true,
-  save: async ({ source, users, servers = [] }, tools) => {
+  save: async ({ source, users, servers = [], shared }, tools) => {
+    const declared = source === 'server' && shared ? await serverPassword(tools.project, shared) : null;
+    if (declared !== null) writePrivately(tools.folder, basename(passwordFileOf(tools.folder, 'default')), declared);
     const changes = passwordsOf(tools, users).map(({ user, password }) => ({
       user,
       old: password,
       next: source === null ? null : newPassword(tools, user, source),
     }));
-    const { files } = await filesWith(changes, tools.project, { target: tools.target, servers });
+    const { files } = await filesWith(changes, tools.project, { target: tools.target, servers }, shared);
     for (const [index, { before, after }] of files.entries()) {
       writePrivately(tools.folder, `file-${index}.before`, before);
       writePrivately(tools.folder, `file-${index}.after`, after);
@@ -82,7 +86,7 @@ export const writePasswords = defineOperation('write-passwords', Input, {
     return `${files} ${source === null ? 'has no password' : 'has the new password'}${todo}${left}`;
   },
   check: async ({ source, users }, tools) => {
-    const old = passwordsOf(tools, users).map(({ password }) => password);
+    const old = (source === 'own' ? [] : passwordsOf(tools, users)).map(({ password }) => password);
     const inFiles = await passwordsInFiles(tools.project, tools.target);
     const left = inFiles.find(({ password }) => password !== null && old.includes(password));
     if (left !== undefined) return `${left.application} still has the old password. Change it by hand, and continue`;

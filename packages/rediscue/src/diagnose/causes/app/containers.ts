@@ -46,7 +46,7 @@ export function containerFindings(project: ProjectView, code: CauseCode): CauseF
         concerns: [],
         causedBy,
         explainsNothing: true,
-        remedies: fixFor(container, state, fact.runtime),
+        remedies: fixFor(container, state, fact.runtime, project),
       },
     ];
   });
@@ -72,8 +72,14 @@ function causesOfExit({ name }: AppContainer, project: ProjectView): string[] {
   return [...seen, ...ofApp, 'app/logged-error', 'app/readiness-timeout'];
 }
 
-function fixFor({ name, service, place, image }: AppContainer, state: AppContainerState, runtime: string): Action {
-  const up = service !== null && place !== null && composeUp({ name: service, place }, runtime);
+function fixFor(
+  { name, service, place, image }: AppContainer,
+  state: AppContainerState,
+  runtime: string,
+  { programs }: ProjectView,
+): Action {
+  const declared = programs.find((each) => each.name === service && each.place.file === place?.file);
+  const up = service !== null && place !== null && composeUp(declared ?? { name: service, place }, runtime);
   if (state === 'no-image') return fix(`Start it. If ${image} can't be downloaded, correct its name or log in`, up);
   if (name === null) return fix('Create and start it', up);
   if (state === 'paused') return fix('Let it continue', run(runtime, 'unpause', name));

@@ -1,8 +1,10 @@
 import { isOwnMachine } from '../../../common/own-machine.ts';
 import { hostAndPort } from '../../../redis/errors/used-address.ts';
-import { placeOf, placeText } from '../declared/places.ts';
+import { declaredConnections, declaredServers } from '../declared/connections.ts';
+import { hasUnknownNeighbours } from '../declared/neighbours.ts';
+import { placeOf, placeText, sourceOfPart } from '../declared/places.ts';
 import { type CauseFinding, defineCause, type ProjectView } from '../define.ts';
-import { type Action, change, fix, run } from '../fixes/index.ts';
+import { type Action, change, composeUp, fix, run } from '../fixes/index.ts';
 import { hasNoReadyPod } from '../live/index.ts';
 import { event, withLog } from './example-looks.ts';
 import { eventPlaces, eventText, follow, lineText, stateOf, usedEndpoints } from './health-checks.ts';
@@ -82,6 +84,33 @@ function localhostAtPlatform(error: LoggedError): Partial<CauseFinding> | null {
   };
 }
 
+/** A compose service looks for Redis in its own container, and its project has no Redis. */
+function localhostInService(
+  { log, row, address, targets }: LoggedError,
+  project: ProjectView,
+): Partial<CauseFinding> | null {
+  if (!log.container || row.kind !== 'refused' || !isOwnMachine(hostAndPort(address ?? '')?.host ?? '')) return null;
+  const { program, target } =
+    declaredConnections(project).find((one) => targets.includes(one.target) && one.program?.createdIn) ?? {};
+  if (!program || !target || program.hostNetwork || hasUnknownNeighbours(program, project)) return null;
+  const variable = sourceOfPart(target, 'host')?.name;
+  if (!variable || declaredServers(project).some(({ group }) => group === program.group)) return null;
+  return {
+    summary: `\`${program.name}\` connects to ${address}, which is its own container. The project has no Redis.`,
+    likely: false,
+    remedies: [
+      change(
+        `To use the Redis of this machine, write the host \`host.docker.internal\` in ${variable}, and add ` +
+          `\`extra_hosts: ["host.docker.internal:host-gateway"]\` to \`${program.name}\``,
+        placeOf(target, 'host'),
+        null,
+        composeUp(program, program.createdIn),
+      ),
+      change(`Or add a Redis service, and write its name in ${variable}`, program.place),
+    ],
+  };
+}
+
 function findingOf(error: LoggedError, project: ProjectView): CauseFinding {
   const { log, event, row, severity, address, looked, targets, isOtherAddress, doubt } = error;
   const [working] = targets.filter((target) => stateOf(target) === 'healthy');
@@ -118,7 +147,11 @@ function findingOf(error: LoggedError, project: ProjectView): CauseFinding {
       : fix(
           doubt === null ? (row.causes[0] ?? row.title) : 'If your app still fails, restart it and check its new log',
         ),
-    ...(isFailure(error) && (localhostAtPlatform(error) ?? ownReadTimeout(error, project) ?? startedTooEarly(error))),
+    ...(isFailure(error) &&
+      (localhostAtPlatform(error) ??
+        localhostInService(error, project) ??
+        ownReadTimeout(error, project) ??
+        startedTooEarly(error))),
   };
 }
 

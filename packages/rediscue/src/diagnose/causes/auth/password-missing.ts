@@ -132,6 +132,8 @@ export default defineCause({
     const from = sourceText(at.target, 'password');
     // A variable such as REDIS_HOST has no room for a password.
     const isHostAlone = sourceOfPart(at.target, 'password')?.part === 'host';
+    const variable = at.target.consumers[0]?.passwordVariable;
+    const beside = variable ? `Set ${variable} to the server's password, beside` : "Set the server's password beside";
     return {
       ...inSettings(at),
       summary:
@@ -140,14 +142,10 @@ export default defineCause({
       why: `${at.subject} answers -NOAUTH`,
       evidence: ['auth', 'speak', 'target'],
       remedies: [
-        correct(
-          at.target,
-          `${isHostAlone ? "Set the server's password beside" : "Add the server's password to"} ${from}`,
-          {
-            part: 'password',
-            runbook: 'set-app-password',
-          },
-        ),
+        correct(at.target, `${isHostAlone ? beside : "Add the server's password to"} ${from}`, {
+          part: 'password',
+          runbook: 'set-app-password',
+        }),
         seePassword(at.target),
       ],
     };

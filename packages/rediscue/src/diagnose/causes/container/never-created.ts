@@ -68,7 +68,6 @@ export default defineCause({
       where: plan.place,
       remedies: fix(
         `Start the containers of the project${image ? ". If the image can't be downloaded, correct its name" : ''}`,
-        // With `-f`, Compose leaves out the override file.
         declared ? composeUp(declared, program) : run(program, 'compose', '-f', plan.place.file, 'up', '-d'),
       ),
     };

@@ -46,15 +46,17 @@ export const words = (
     .split('\0')
     .filter((word) => word !== '');
 
-/** Starts a compose service with what its file says now. Compose finds a file with the usual name by itself. */
-export function composeUp(
-  { name, place }: { name: string; place?: FilePlace },
-  engine = 'docker',
-  ...options: string[]
-): Extract<Step, { do: 'run' }> {
+type Service = Pick<ProgramView, 'name' | 'compose'> & { place?: FilePlace };
+
+/** `docker compose` for the project of this service. Facts of earlier releases only have the service's file. */
+export function composeCall({ compose, place }: Service, engine = 'docker'): string[] {
   const isFound = place === undefined || /^(docker-)?compose\.ya?ml$/.test(place.file);
-  return run(engine, 'compose', ...(isFound ? [] : ['-f', place.file]), 'up', '-d', ...options, name);
+  return [engine, 'compose', ...(compose?.options ?? (isFound ? [] : ['-f', place.file]))];
 }
+
+/** Starts a compose service with what its files say now. */
+export const composeUp = (service: Service, engine = 'docker', ...options: string[]): Extract<Step, { do: 'run' }> =>
+  run(...composeCall(service, engine), 'up', '-d', ...options, service.name);
 
 /** Pipes what a step prints through other programs. */
 export const through = (step: Extract<Step, { do: 'run' | 'command' }>, ...into: string[][]): Step => ({

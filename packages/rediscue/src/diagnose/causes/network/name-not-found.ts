@@ -1,13 +1,15 @@
 import { imageName, repositoryOf } from '../../../common/image-name.ts';
 import { groupName } from '../../../facts/program-name.ts';
+import { newerHost } from '../config/not-renewed.ts';
 import { fixedChartHosts, lostChartHosts, lostReleaseHosts } from '../declared/charts.ts';
+import { type DeclaredConnection, declaredConnections } from '../declared/connections.ts';
 import { faultInFile, inConnections, programs } from '../declared/faults.ts';
 import { ipv4OnPlatforms } from '../declared/hosted.ts';
 import { placeOf, sourceText } from '../declared/places.ts';
-import { type CauseFinding, defineCause, type ProjectView } from '../define.ts';
+import { allOf, type CauseFinding, defineCause, type EndpointView, type ProjectView } from '../define.ts';
 import { notConnected } from '../example-parts.ts';
-import { change, correct, fix, kubectlStep, run, setVariables } from '../fixes/index.ts';
-import { engine, hostOf, hurt, isNamedOnlyByReplica, seenFrom } from '../live/index.ts';
+import { change, composeUp, correct, fix, kubectlStep, run, setVariables } from '../fixes/index.ts';
+import { engine, hostOf, hurt, isNamedOnlyByReplica, seenFrom, servingContainers } from '../live/index.ts';
 import { foundInCluster, lostInCluster } from './cluster-name-examples.ts';
 import { meantHost } from './unknown-host.ts';
 import { withoutService } from './without-service.ts';
@@ -72,6 +74,63 @@ const hostsInScripts = (project: ProjectView): CauseFinding[] =>
     };
   });
 
+/** The application uses a name that nothing around it has, and the files show which Redis it means. */
+function otherName({ target, program, consumer }: DeclaredConnection, project: ProjectView): CauseFinding | null {
+  const host = target.declared?.addresses[0]?.host;
+  const meant = host === undefined || program === null ? null : meantHost(host, program, project);
+  if (host === undefined || program === null || meant === null) return null;
+  const { server, name, namespace } = meant;
+  const place = placeOf(target, 'host');
+  const kind = program.format === 'kubernetes' ? 'Service' : 'service';
+  // A published image has a default host of its own. Then there is no line to correct, but a variable to set.
+  const [unset] = consumer.unset;
+  const called = name === 'localhost' ? 'its service is at `localhost`' : `the ${kind} is called \`${name}\``;
+  const but = namespace === null ? called : `that Service is in the namespace \`${namespace}\``;
+  const unless = unset ? ` unless ${unset.name} is set` : '';
+  return {
+    which: host,
+    summary: `\`${program.name}\` connects to \`${host}\`${unless}, but ${but}.`,
+    why: `no ${kind} is called ${host}${namespace === null ? '' : ' there'}`,
+    evidence: ['target', programs(program, server)],
+    where: place,
+    remedies:
+      unset && program.format === 'compose'
+        ? setVariables(
+            program,
+            consumer.unset,
+            { host: name, port: target.declared?.addresses[0]?.port ?? 6379 },
+            server,
+          )
+        : correct(target, `Use the name ${name}`, { part: 'host', from: host, to: name }),
+  };
+}
+
+/** The engine has no container of this name either, so the files have the answer, whatever DNS says here. */
+function otherService(at: EndpointView): CauseFinding | null {
+  const { project } = at.target;
+  if (!at.isEntry || servingContainers(at).length > 0) return null;
+  const all = declaredConnections(project).flatMap((one) => {
+    const { target, program, consumer } = one;
+    if (target !== at.target || program?.format !== 'compose' || consumer.looked !== 'absent') return [];
+    const found = otherName(one, project);
+    return found ? [{ found, program }] : [];
+  });
+  const actions = all.flatMap(({ found }) => allOf(found.remedies));
+  const [first] = all;
+  if (first === undefined) return null;
+  const edits = actions.flatMap((each) => each.edits ?? []);
+  const newer = newerHost(at.target);
+  const steps = [
+    ...actions.flatMap((each) => each.steps.filter((step) => step.do !== 'export')),
+    // A container keeps its variables. Redis may read the same file, and must not be replaced.
+    ...all.map(({ program }) => program.createdIn !== undefined && composeUp(program, program.createdIn, '--no-deps')),
+  ];
+  const title = newer
+    ? `${newer.sentence} Create the container again`
+    : [...new Set(actions.map((each) => each.title))].join('. ');
+  return { ...first.found, remedies: fix(title, steps, edits.length > 0 ? { edits } : {}) };
+}
+
 export default defineCause({
   code: 'network/name-not-found',
   title: 'The host name does not exist',
@@ -89,6 +148,8 @@ export default defineCause({
   needs: ['resolve'],
   explains: ['replication/link-down', 'replication/stale-refused'],
   detect: (at) => {
+    const other = otherService(at);
+    if (other !== null) return other;
     const resolve = at.get('resolve');
     if (resolve?.state !== 'not-found' || isNamedOnlyByReplica(at)) return null;
     const cluster = at.get('kubernetes');
@@ -130,37 +191,10 @@ export default defineCause({
     withoutService,
     hostsInScripts,
     shortNames,
-    inConnections(({ target, program, consumer }, project) => {
-      // If the server was checked, DNS has already given the answer.
-      if (project.look === 'live' && consumer.looked !== 'not') return null;
-      const host = target.declared?.addresses[0]?.host;
-      const meant = host === undefined || program === null ? null : meantHost(host, program, project);
-      if (host === undefined || program === null || meant === null) return null;
-      const { server, name, namespace } = meant;
-      const place = placeOf(target, 'host');
-      const kind = program.format === 'kubernetes' ? 'Service' : 'service';
-      // A published image has a default host of its own. Then there is no line to correct, but a variable to set.
-      const [unset] = consumer.unset;
-      const called = name === 'localhost' ? 'its service is at `localhost`' : `the ${kind} is called \`${name}\``;
-      const but = namespace === null ? called : `that Service is in the namespace \`${namespace}\``;
-      const unless = unset ? ` unless ${unset.name} is set` : '';
-      return {
-        which: host,
-        summary: `\`${program.name}\` connects to \`${host}\`${unless}, but ${but}.`,
-        why: `no ${kind} is called ${host}${namespace === null ? '' : ' there'}`,
-        evidence: ['target', programs(program, server)],
-        where: place,
-        remedies:
-          unset && program.format === 'compose'
-            ? setVariables(
-                program,
-                consumer.unset,
-                { host: name, port: target.declared?.addresses[0]?.port ?? 6379 },
-                server,
-              )
-            : correct(target, `Use the name ${name}`, { part: 'host', from: host, to: name }),
-      };
-    }),
+    // If the server was checked, DNS or the engine has already given the answer.
+    inConnections(
+      (one, project) => (project.look === 'files' || one.consumer.looked === 'not') && otherName(one, project),
+    ),
   ],
   examples: {
     bad: [

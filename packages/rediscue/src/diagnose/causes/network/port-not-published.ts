@@ -13,6 +13,14 @@ import { type Container, connectFailure, containersOf, engine, hostOf, portOf } 
 import { portOnRunner } from './on-runner.ts';
 import { type UnappliedPort, unappliedPort, unpublished } from './unapplied-port.ts';
 
+/** An override file may be newer than the container, whose labels then don't name it. */
+function withOverride(program: ProgramView, file: string): ProgramView {
+  const { compose } = program;
+  if (!compose?.options.includes('-f') || compose.files.includes(file) || !/\.override\.ya?ml$/.test(file))
+    return program;
+  return { ...program, compose: { ...compose, options: [...compose.options, '-f', file] } };
+}
+
 /** Its file publishes the port; the container was made before the file said so. */
 const madeBefore = ({ container, program, port }: UnappliedPort, at: EndpointView): CauseFinding => ({
   summary:
@@ -26,7 +34,7 @@ const madeBefore = ({ container, program, port }: UnappliedPort, at: EndpointVie
     'new container',
     fix(
       'Create the container again from the current file; its volumes stay',
-      composeUp(program, 'docker', '--force-recreate'),
+      composeUp(withOverride(program, port.place.file), 'docker', '--force-recreate'),
       { runbook: 'recreate-container' },
     ),
   ),

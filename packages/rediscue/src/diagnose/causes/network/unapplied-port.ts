@@ -38,8 +38,11 @@ export function unappliedPort(at: EndpointView): UnappliedPort | null {
   return found.length === 1 && one ? one : null;
 }
 
-const isFileOf = ({ format, variant, name, group }: ProgramView, { service, project }: Container): boolean =>
-  format === 'compose' && variant === null && name === service && (project === null || groupName(group) === project);
+const isFileOf = ({ format, variant, name, group, compose }: ProgramView, { service, project }: Container): boolean =>
+  format === 'compose' &&
+  variant === null &&
+  name === service &&
+  (project === null || (compose?.name ?? groupName(group)) === project);
 
 /** Running containers whose server listens on this port, and that publish none. */
 export const unpublished = (at: EndpointView, port: number): Container[] =>

@@ -3,6 +3,7 @@ import { isCompose, type LoadState, sectionOf } from './documents.ts';
 import { type EnvValue, envValues } from './env-file.ts';
 import { loadFiles } from './load.ts';
 import { composeName } from './names.ts';
+import { composeOptions } from './options.ts';
 import { environmentScope, firstOf, mapScope, type Scope } from './scope.ts';
 import { declareServices } from './service.ts';
 import { isTrue, quietText, type Session } from './session.ts';
@@ -23,6 +24,8 @@ export interface Stack {
   variant: string | null;
   /** Kept apart from the folder's own project, though compose would give both one name. */
   isApart: boolean;
+  /** Compose finds its files by itself, in the folder that is checked. */
+  isFound?: boolean;
 }
 
 /** The project's env files and the environment, which wins. */
@@ -83,6 +86,7 @@ export function declareProject(session: Session, { stack, root, project, scope, 
   ]);
   declareServices(session, {
     group,
+    compose: { name: project, files: stack.paths, options: composeOptions(stack) },
     variant: stack.variant,
     scope,
     services: sectionOf(root, 'services'),

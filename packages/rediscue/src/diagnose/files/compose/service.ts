@@ -17,6 +17,7 @@ import { childOf, entriesOf, itemsOf, type MapNode, mapOf, type Node, placeOf, t
 
 export interface Project {
   group: string;
+  compose: Program['compose'];
   variant: string | null;
   scope: Scope;
   services: MapNode;
@@ -62,6 +63,7 @@ function declareService(
     format: 'compose',
     place: placeOf(key),
     group,
+    compose: project.compose,
     runs: 'container',
     variant: project.variant,
     image: imageOf(session, service),

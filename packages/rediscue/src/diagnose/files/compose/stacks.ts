@@ -32,7 +32,8 @@ export function stacksOf(session: Session, paths: readonly string[]): { own: Sta
       byEnvFile?.paths ?? devcontainerFiles(session.files, folder) ?? [base, override].filter((path) => path !== null);
     if (main.length > 0 && byEnvFile === undefined) {
       const envFiles = [resolvePath(folder, '.env')];
-      own.push(asCalled({ paths: main, folder, envFiles, variant: null, isApart: false }, calls));
+      const isFound = folder === '.' && main.every((path) => path === base || path === override);
+      own.push(asCalled({ paths: main, folder, envFiles, variant: null, isApart: false, isFound }, calls));
     }
     const variants = names.filter(({ role, path }) => role === 'variant' && !main.includes(path));
     for (const { path, variant } of variants.slice(0, maxVariants)) {
@@ -72,7 +73,7 @@ function namedByEnvFiles(session: Session): Stack[] {
       if (!paths.every((each) => session.yaml(each) !== null)) return [];
       const at = dirname(paths[0] ?? path);
       const envFiles = [...new Set([path, resolvePath(at, '.env')])];
-      return [{ paths, folder: at, envFiles, variant: null, isApart: false }];
+      return [{ paths, folder: at, envFiles, variant: null, isApart: false, isFound: folder === '.' }];
     });
 }
 

@@ -18,6 +18,8 @@ export interface DeclaredTarget {
   isLoginUnknown: boolean;
   /** Variable from which the code takes a password that no file gives it. */
   askedPassword: string | null;
+  /** The `requirepass` that the files give its server. */
+  serverPassword?: string | undefined;
   /** The container that uses it, where no file says so. */
   container?: { id: string; name: string; networks: string[] };
 }

@@ -182,6 +182,7 @@ function declared(
   const behind = serverBehind(target, consumer, servers);
   const doubt = doubtAbout(target, consumer, files);
   const authorityAt = ownAuthority(target, consumer, files);
+  const passwordVariable = passwordVariableOf(target, consumer);
   const fact: Omit<ConsumerFact, 'looked'> = {
     name: consumer.name,
     runs: consumer.runs,
@@ -193,6 +194,7 @@ function declared(
     ...(doubt && { doubt }),
     ...(authorityAt && { authorityAt }),
     unset: unsetOf(target, consumer),
+    ...(passwordVariable && { passwordVariable }),
     envFiles: consumer.envFiles,
     given: givenServers(consumer.program, servers.keys()),
     server: behind && {
@@ -208,6 +210,7 @@ function declared(
     target: credentialsProvider === null ? target : { ...target, fact: { ...target.fact, credentialsProvider } },
     consumers: [fact],
     server: behind?.program ?? null,
+    serverPassword: behind ? servers.get(behind.program)?.conf.setting('requirepass') : undefined,
     runs: consumer.runs,
     variant: consumer.variant,
     format: consumer.program?.format ?? null,
@@ -218,6 +221,15 @@ function declared(
         ? (consumer.uses.find(({ means }) => means.endsWith('_PASSWORD'))?.variable ?? null)
         : null,
   };
+}
+
+/** The variable that would give this client a password, where it has none, and its address is no URL. */
+function passwordVariableOf({ credentials, fact }: Target, { uses }: Consumer): string | null {
+  const host = uses.find(
+    ({ variable, means }) => means.endsWith('_HOST') && fact.sources.some(({ name }) => name === variable),
+  );
+  if (credentials.password || host === undefined) return null;
+  return uses.find(({ means }) => means === host.means.replace(/HOST$/, 'PASSWORD'))?.variable ?? null;
 }
 
 /** The host may have a name that only the program in the container knows. */

@@ -32,6 +32,7 @@ export function programFact(program: Program, server: ServerSettings | null, fil
     format: program.format,
     place: program.place,
     group: program.group,
+    ...(program.compose && { compose: program.compose }),
     runs: program.runs,
     variant: program.variant,
     kind: kindOfProgram(program),

@@ -1,3 +1,4 @@
+import type { ContainerOrigin } from '../../../redis/target/compose-origin.ts';
 import type { InspectedContainer } from './inspect.ts';
 import type { EngineAddress } from './sockets.ts';
 
@@ -18,6 +19,8 @@ export interface ListedContainer {
   state: string;
   /** The compose service that it was created for. */
   service: string | null;
+  /** How compose was called for it. Absent for a container of `compose run`. */
+  call?: { origin: ContainerOrigin; files: string[]; envFiles: string[] };
   /** Host ports and addresses in the engine's list. A stopped container has none there. */
   hostPorts: number[];
   addresses: string[];

@@ -1,5 +1,6 @@
 import { signalWithin } from '../../../common/deadline.ts';
 import { asObject } from '../../../common/json.ts';
+import { containerOrigin } from '../../../redis/target/compose-origin.ts';
 import type { ProbeContext } from '../context.ts';
 import type { Engine, Engines, ListedContainer } from './engine.ts';
 import { EngineUnavailable, getJson } from './engine-api.ts';
@@ -82,13 +83,21 @@ function readListed(value: unknown): ListedContainer | null {
   const one = asObject(value);
   const id = text(one.Id);
   if (id === null) return null;
+  const label = (name: string) => composeLabel(asObject(one.Labels), name);
   return {
     id,
     names: texts(one.Names).map((name) => name.replace(/^\//, '')),
     image: text(one.Image) ?? '',
     command: text(one.Command) ?? '',
     state: text(one.State) ?? '',
-    service: composeLabel(asObject(one.Labels), 'service'),
+    service: label('service'),
+    ...(label('oneoff') !== 'True' && {
+      call: {
+        origin: containerOrigin(label),
+        files: label('project.config_files')?.split(',') ?? [],
+        envFiles: label('project.environment_file')?.split(',') ?? [],
+      },
+    }),
     hostPorts: list(one.Ports).flatMap((port) =>
       typeof asObject(port).PublicPort === 'number' ? [asObject(port).PublicPort as number] : [],
     ),

@@ -11,7 +11,7 @@ import type { Situation } from '../../runbook.ts';
 import { lastingOf, startOf } from '../../settings/lasting.ts';
 import { refuseCachedSettings, renewsCache } from './cached-settings.ts';
 
-interface Written {
+export interface Written {
   /** None if no file has the password. */
   operations: Operation[];
   /** What a person has to do. */
@@ -21,7 +21,7 @@ interface Written {
 }
 
 /** A password of a person is known before: what a file can't take is refused before anything is changed. */
-const previewOf = (source: PasswordSource, project: string): string =>
+export const previewOf = (source: PasswordSource, project: string): string =>
   typeof source === 'object' ? secretIn(source.file, project) : 'newPassword1';
 
 /**
@@ -91,7 +91,7 @@ const elsewhere = ({ target }: Situation): string => {
 };
 
 /** All addresses under which the diagnosis has met a server of this group, also those of other targets. */
-function addressesOf({ view, all }: Situation): string[] {
+export function addressesOf({ view, all }: Situation): string[] {
   const ids = view.endpoints.flatMap((at) => (roleOf(at) === 'sentinel' ? [] : (at.info('run_id') ?? [])));
   const same = all.targets.flatMap(({ endpoints }) => endpoints.filter((at) => ids.includes(at.info('run_id') ?? '')));
   return [...new Set([...view.endpoints, ...same].map(({ subject }) => subject))];

@@ -1,0 +1,45 @@
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { expect, test } from 'vitest';
+import { World } from '../../../../testbed/index.ts';
+import { realFolder } from '../redis/target/compose-origin.ts';
+import { composeUp } from './causes/fixes/steps.ts';
+import { filesIn, projectModel, readersFor } from './files/project/index.ts';
+import { asStarted } from './started-projects.ts';
+
+const redis = 'name: shop\nservices:\n  redis:\n    image: redis:8\n';
+const more = 'services:\n  redis:\n    restart: always\n';
+const both = { 'compose.yaml': redis, 'compose.override.yaml': more };
+type Started = [project: string, state: string, ...files: string[]];
+
+test.each<[string, Record<string, string>, Started[], string]>([
+  ['an included file', { 'compose.yaml': 'include: [infra/redis.yml]', 'infra/redis.yml': redis }, [], ''],
+  ['an override', both, [['shop', 'running', ...Object.keys(both)]], ''],
+  [
+    'an override in a folder',
+    { 'a/compose.yaml': redis, 'a/compose.override.yaml': more },
+    [],
+    '-f a/compose.yaml -f a/compose.override.yaml',
+  ],
+  ['an override that was left out', both, [['shop', 'running', 'compose.yaml']], '-p shop -f compose.yaml'],
+  ['another name', { 'compose.yaml': redis }, [['live', 'exited', 'compose.yaml']], '-p live'],
+  ['a stopped project for tests', { ...both, 'ci.yml': redis }, [['ci', 'exited', 'ci.yml']], ''],
+])('the command starts the same project: %s', async (_, texts, started, options) => {
+  await using world = new World();
+  const folder = realFolder(world.folder);
+  for (const [path, text] of Object.entries(texts)) {
+    mkdirSync(dirname(join(folder, path)), { recursive: true });
+    writeFileSync(join(folder, path), text);
+  }
+  const listed = started.map(([project, state, ...files]) => ({
+    ...{ id: '', names: [], image: '', command: '', state, service: 'redis', hostPorts: [], addresses: [] },
+    call: { origin: { project, folder, fileFolders: [] }, files, envFiles: [] },
+  }));
+  const found = filesIn(folder);
+  const commands = projectModel(found, await readersFor(found.paths)).programs.map(({ fact }) =>
+    composeUp(asStarted(fact, [{ runtime: 'docker', listed }], folder))
+      .argv.slice(2, -3)
+      .join(' '),
+  );
+  expect(commands).toEqual([options]);
+});

@@ -1,0 +1,56 @@
+import { z } from 'zod';
+import type { DeclaredTarget, ProjectModel } from '../diagnose/files/project/index.ts';
+import { comparable, type Target } from '../redis/target/index.ts';
+
+/** A compose service whose password all its clients get. */
+export const SharedServer = z.object({
+  /** The subject of its program. */
+  subject: z.string(),
+  /** Its command, if that has to get the password too. */
+  command: z.object({ file: z.string(), service: z.string(), program: z.string().nullable() }).nullable(),
+});
+export type SharedServer = z.infer<typeof SharedServer>;
+
+/** All that log in to this server as this user, by whatever address. */
+export const clientsOf = (model: ProjectModel, { subject }: SharedServer, user: string): DeclaredTarget[] =>
+  model.targets.filter(
+    ({ target, consumers, isLoginUnknown }) =>
+      consumers.some(({ server }) => server?.program === subject) &&
+      (target.credentials.username ?? 'default') === user &&
+      !isLoginUnknown,
+  );
+
+/** What the project's files declare for the address of this target. */
+export function declaredAt({ targets }: ProjectModel, { fact }: Target): DeclaredTarget[] {
+  const addresses = JSON.stringify(comparable(fact.addresses));
+  return targets.filter(({ target }) => JSON.stringify(comparable(target.fact.addresses)) === addresses);
+}
+
+/** The project as its files are now. */
+export async function savedModel(project: string): Promise<ProjectModel> {
+  const { filesIn, projectModel, readersFor } = await import('../diagnose/project.ts');
+  const files = filesIn(project);
+  return projectModel(files, await readersFor(files.paths));
+}
+
+/** The password that the project's files give this server. */
+export const serverPassword = async (project: string, server: SharedServer): Promise<string | null> =>
+  clientsOf(await savedModel(project), server, 'default')[0]?.serverPassword || null;
+
+/** The names of the clients, and of the server, that the changed files don't give the password. */
+export function lackingIn(
+  before: ProjectModel,
+  after: ProjectModel,
+  server: SharedServer,
+  { user, next }: { user: string; next: string },
+): string[] {
+  const namesOf = (some: DeclaredTarget[]) =>
+    some.flatMap(({ consumers }) =>
+      consumers.filter(({ doubt, variant }) => !doubt && variant === null).map(({ name }) => name),
+    );
+  const clients = clientsOf(after, server, user);
+  if (after.problems.length > before.problems.length || clients.length === 0)
+    return namesOf(clientsOf(before, server, user));
+  const lacking = namesOf(clients.filter(({ target }) => target.credentials.password !== next));
+  return server.command !== null && clients[0]?.serverPassword !== next ? [...lacking, server.subject] : lacking;
+}
