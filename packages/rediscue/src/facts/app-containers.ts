@@ -19,6 +19,7 @@ const AppContainer = z.object({
   restartCount: z.number(),
   startedAt: z.string().nullable(),
   finishedAt: z.string().nullable(),
+  networks: z.array(z.string()).optional(),
 });
 export type AppContainer = z.infer<typeof AppContainer>;
 

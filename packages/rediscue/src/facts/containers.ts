@@ -131,6 +131,8 @@ export const ContainerFact = z.object({
   containers: z.array(ContainerEntry),
   /** The declared server has no container, and the engine doesn't have this image of it. */
   missingImage: z.string().optional(),
+  /** No file declares the server. These Redis containers have its name, in networks that the app isn't given. */
+  elsewhere: z.array(z.object({ name: z.string(), network: z.string() })).optional(),
   /** Services around Redis, in its networks or project, whose image has a well-known login. */
   neighbours: z.array(
     z.object({

@@ -100,6 +100,7 @@ function fix(report: Report, roots: readonly RootCause[], options: RenderOptions
   // Half of a fix could stop a server, and not start it again.
   const shown = Math.max(maxCommands, remedy.commands.length);
   const left = commands.length - shown;
+  const offer = commands.length + files.length > 0 ? 'Or let Rediscue do it' : 'Let Rediscue do it';
   // Only commands are indented further, so that a block of them can be pasted.
   const prose = (line: string) => wrap(line, options.width - 2, '  ');
   return [
@@ -112,7 +113,7 @@ function fix(report: Report, roots: readonly RootCause[], options: RenderOptions
     // Commands keep their lines whole, so that they can be copied.
     ...commands.slice(0, left > 1 ? shown : undefined).map((line) => `    ${paint('cyan', line)}`),
     ...(left > 1 ? [`  … and ${left} more commands with -v`] : []),
-    ...(runs.length === 0 || isEasier ? [] : ['', '  Or let Rediscue do it, with a plan and an undo:']),
+    ...(runs.length === 0 || isEasier ? [] : ['', `  ${offer}, with a plan and an undo:`]),
     ...forRun.flatMap(prose).map((line) => paint('dim', line)),
     ...runs.map((line) => `    ${paint('cyan', line)}`),
   ];
@@ -128,6 +129,14 @@ function runsOf(report: Report, roots: readonly RootCause[], options: RenderOpti
     return runbook == null || isGiven ? [] : [runCommand(report, root, runbook, options)];
   });
   return [...new Set(runs)];
+}
+
+/** The command of a fix that is nothing but a runbook, and needs no remark. Its title alone leads nowhere. */
+export function onlyRun(report: Report, root: RootCause, options: RenderOptions): string[] {
+  const remedy = firstFix(root);
+  if (remedy === undefined || needsPassword(report, root)) return [];
+  const others = [...remedy.commands, ...byHand(remedy), ...notesOf([remedy])];
+  return others.length === 0 ? runsOf(report, [root], options) : [];
 }
 
 /** The same call with `--fix`, below what that does. */

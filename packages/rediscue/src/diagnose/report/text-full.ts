@@ -6,6 +6,7 @@ import { evidenceLine } from './evidence-line.ts';
 import type { RenderOptions } from './options.ts';
 import { queueTableOf } from './queue-table.ts';
 import { likelyCauses } from './text-app.ts';
+import { onlyRun } from './text-cause.ts';
 
 /** Everything known about one cause, for `-v`: its code, the chain with its evidence, and every fix with its risk. */
 export function fullCause(
@@ -108,13 +109,25 @@ function fixes(root: RootCause, { width }: RenderOptions, paint: Paint): string[
   ];
 }
 
-export function allWarnings(roots: readonly RootCause[], { width }: RenderOptions, paint: Paint): string[] {
+export function allWarnings(
+  report: Report,
+  roots: readonly RootCause[],
+  options: RenderOptions,
+  paint: Paint,
+): string[] {
+  const { width } = options;
   if (roots.length === 0) return [];
   return [
     paint(['yellow', 'bold'], `Warnings (${roots.length})`),
-    ...roots.flatMap(({ code, summary, where, remedies }) => [
-      ...wrap(`${clean(summary)} (${[code, ...where.map(place)].join(', ')})`, width - 4, '    ', '  - '),
-      ...(remedies[0] ? commandsOf(remedies[0], width, paint) : []),
+    ...roots.flatMap((root) => [
+      ...wrap(
+        `${clean(root.summary)} (${[root.code, ...root.where.map(place)].join(', ')})`,
+        width - 4,
+        '    ',
+        '  - ',
+      ),
+      ...(root.remedies[0] ? commandsOf(root.remedies[0], width, paint) : []),
+      ...onlyRun(report, root, options).map((line) => `      ${paint('cyan', line)}`),
     ]),
   ];
 }

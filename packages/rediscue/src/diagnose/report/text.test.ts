@@ -36,6 +36,18 @@ describe('the text of a report', () => {
     );
   });
 
+  it.each(['critical', 'warning'] as const)(
+    'leads from a %s finding to the runbook that is its only fix',
+    (severity) => {
+      const [root] = sample.rootCauses as [RootCause];
+      const only = { commands: [], places: [], edits: [], needs: [], runbook: 'recreate-container' };
+      const rootCauses = [{ ...root, severity, remedies: root.remedies.map((each) => ({ ...each, ...only })) }];
+      const text = renderText({ ...healthySample, rootCauses }, plain);
+      expect(text).toMatch(/^ {4,}rediscue run recreate-container/m);
+      expect(text).not.toContain('Or let');
+    },
+  );
+
   it.each(['critical', 'warning'] as const)('shows %s findings with the same fix as one item', (severity) => {
     const [root] = sample.rootCauses as [RootCause];
     const [remedy] = root.remedies as [RootCause['remedies'][number]];

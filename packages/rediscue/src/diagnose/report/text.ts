@@ -11,7 +11,7 @@ import { type CauseItem, firstFix, itemsOf } from './same-cause.ts';
 import { byFix, type FixItem } from './same-fix.ts';
 import { isUnexplained } from './status.ts';
 import { appNotSeen, loggedError } from './text-app.ts';
-import { cause } from './text-cause.ts';
+import { cause, onlyRun } from './text-cause.ts';
 import { copyHint, stoppedContainers } from './text-container.ts';
 import { details } from './text-details.ts';
 import { allUnchecked, allWarnings, fullCause } from './text-full.ts';
@@ -97,14 +97,14 @@ function brief(report: Report, options: RenderOptions, paint: Paint): string[][]
   return [
     ...(serious.length === 0 ? [health(report, options)] : []),
     serious.some(isHappening) ? [] : harmText(harm, options.width, maxHarm),
-    current.flatMap((item) => warning(item, options, paint)),
+    current.flatMap((item) => warning(report, item, options, paint)),
     firstQueueTable(report, current, options),
     ...serious.map((item, index) => cause(report, item, serious.length > 1 ? index + 1 : null, options, paint)),
     serious.some(isHappening) ? harmText(harm, options.width, maxHarm) : [],
     ...(isAppUnknown(report)
       ? reasons.map(({ why }) => wrap(asSentences(clean(why)), options.width - 2, '  '))
       : [reasons.flatMap(({ what, why }) => wrap(`${clean(what)}: ${clean(why)}`, options.width - 4, '    ', '  '))]),
-    warnings.flatMap((item) => warning(item, options, paint)),
+    warnings.flatMap((item) => warning(report, item, options, paint)),
     firstQueueTable(report, warnings, options),
     appNotSeen(report, options),
     observedIn(report) === undefined ? copyHint(report, options) : [],
@@ -136,12 +136,16 @@ function reasonsOf(report: Report): Report['notChecked'] {
 }
 
 /** `! Redis 7.0 is no longer maintained. Plan an upgrade.` */
-function warning(item: FixItem, { width }: RenderOptions, paint: Paint): string[] {
+function warning(report: Report, item: FixItem, options: RenderOptions, paint: Paint): string[] {
   const title = clean(firstFix(item.root)?.title ?? '');
   const fix = title === '' ? '' : ` ${title}${/[.?!]$/.test(title) ? '' : '.'}`;
   const problems = [...new Set([item, ...item.also].map(problemOf))].join(' ');
-  const [head = '', ...rest] = wrap(`${problems}${fix}`, width - 4, '    ', '');
-  return [`  ${paint(['yellow', 'bold'], '!')} ${head}`, ...rest];
+  const [head = '', ...rest] = wrap(`${problems}${fix}`, options.width - 4, '    ', '');
+  return [
+    `  ${paint(['yellow', 'bold'], '!')} ${head}`,
+    ...rest,
+    ...onlyRun(report, item.root, options).map((line) => `      ${paint('cyan', line)}`),
+  ];
 }
 
 function problemOf({ root, others }: CauseItem): string {
@@ -188,7 +192,7 @@ function full(report: Report, options: RenderOptions, paint: Paint): string[][] 
     ...(serious.length === 0 ? [health(report, options)] : []),
     ...serious.map((root, index) => fullCause(report, root, serious.length > 1 ? index + 1 : null, options, paint)),
     harmText(report.harm ?? [], options.width),
-    allWarnings(lesser, options, paint),
+    allWarnings(report, lesser, options, paint),
     appNotSeen(report, options),
     allUnchecked(report, options, paint),
     ...details(report, options, paint),

@@ -1,7 +1,7 @@
 import { isIpAddress } from '../../../common/address.ts';
 import { isOwnMachine, plainAddress } from '../../../common/own-machine.ts';
 import type { AppLogEvent, AppLogFact, LoggedAddress } from '../../../facts/index.ts';
-import { serverStartMs } from '../../../facts/info.ts';
+import { isAbove, serverStartMs } from '../../../facts/info.ts';
 import type { ErrorRow } from '../../../redis/errors/row.ts';
 import { errorRow } from '../../../redis/errors/table/index.ts';
 import { hostAndPort, usedAddress } from '../../../redis/errors/used-address.ts';
@@ -99,7 +99,7 @@ function judged(event: AppLogEvent, log: AppLogFact, project: ProjectView): Logg
     return { ...error, severity: isOver ? 'warning' : severity, doubt: isOver ? 'server-came-later' : null };
   }
   if (isOtherAddress && log.isBesideNamed) return null;
-  if (isOverForPod(error, project)) return null;
+  if (isOverForPod(error, project) || hasSavedSince(error)) return null;
   if (own.length > 0 && own.every((target) => problemsOf(target, 'disabled').length > 0)) return null;
   // Nobody has asked about this log, so a warning in it is not worth a line, and nor is an outage that is over.
   if (severity === 'warning' || (mayPass(row) && !hasStopped(log) && hasRestartedSince(error, project))) return null;
@@ -187,6 +187,18 @@ function serverStarts({ targets, isOtherAddress }: Unjudged): number[] {
 function hasRestartedSince(error: Unjudged, { nowMs }: ProjectView): boolean {
   const lastMs = error.event.at === null ? nowMs : Date.parse(error.event.at);
   return serverStarts(error).some((startMs) => lastMs < startMs + 1000);
+}
+
+/** MISCONF ends with the next good save. An app that has stopped still needs its reason. */
+function hasSavedSince({ log, event, targets }: Unjudged): boolean {
+  if (event.kind !== 'misconf' || event.at === null || targets.length === 0 || hasStopped(log)) return false;
+  const lastMs = Date.parse(event.at);
+  const hasSaved = (at: EndpointView) =>
+    at.info('rdb_last_bgsave_status') === 'ok' &&
+    at.info('aof_last_write_status') !== 'err' &&
+    // Redis counts whole seconds, and an app logs a little after the reply.
+    isAbove(at.infoNumber('rdb_last_save_time'), lastMs / 1000 - 2);
+  return targets.every((target) => stateOf(target) === 'healthy' && target.endpoints.every(hasSaved));
 }
 
 /** A file that is copied or saved is written in less time than this. */

@@ -101,12 +101,16 @@ export default defineCause({
           : `created again: ${folder} is not on a volume`) +
         `${stray ? `. There is one at ${stray.destination}, where Redis doesn't save` : ''}.`,
       evidence: ['containers', 'config'],
-      remedies: fix(
-        `Back up the data, mount a named volume at ${folder} in ${container.service ?? container.name}, and ` +
-          'restore the data there',
-        start === null ? [] : [edit(start.place)],
-        { save: saveSnapshot(at, 'redis-before-volume.rdb'), runbook: 'recreate-container' },
-      ),
+      remedies: [
+        container.pod === null &&
+          fix('Move the keys to a named volume. That restarts Redis', [], { runbook: 'recreate-container' }),
+        fix(
+          `Back up the data, mount a named volume at ${folder} in ${container.service ?? container.name}, and ` +
+            'restore the data there',
+          start === null ? [] : [edit(start.place)],
+          { save: saveSnapshot(at, 'redis-before-volume.rdb') },
+        ),
+      ],
     };
   },
   inFiles: [

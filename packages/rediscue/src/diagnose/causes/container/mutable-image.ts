@@ -4,7 +4,7 @@ import { compose } from '../compose-examples.ts';
 import { inServers } from '../declared/faults.ts';
 import { defineCause } from '../define.ts';
 import { containers, exampleContainer } from '../example-parts.ts';
-import { changeStart, fix, keepingData } from '../fixes/index.ts';
+import { changeStart, declaredStart, fix, keepingData } from '../fixes/index.ts';
 import { runningContainer } from '../live/index.ts';
 
 /** The image names no version that stays: `latest`, only its base system, or nothing. */
@@ -33,6 +33,8 @@ export default defineCause({
       /^((?:docker\.io\/)?redis|(?:.*\/)?(?:library\/redis|valkey\/valkey))(?::latest|:(.+))?$/.exec(container.image) ??
       [];
     const pinned = version && repository && `${repository}:${version}${base ? `-${base}` : ''}`;
+    // The file may have got a version since the container was created.
+    const isInFile = isMutableImage(declaredStart(at)?.image?.value ?? container.image);
     const title = `Set the version that is running now${pinned ? `: ${pinned}` : ''}`;
     return {
       summary:
@@ -44,7 +46,7 @@ export default defineCause({
           at,
           title,
           ({ image }) => image?.place,
-          pinned ? { find: container.image, replace: pinned } : undefined,
+          pinned && isInFile ? { find: container.image, replace: pinned } : undefined,
         ) ?? keepingData(at, 'new container', fix(title)),
     };
   },

@@ -12,7 +12,7 @@ import {
   type ProjectView,
 } from '../define.ts';
 import { application, containers, exampleContainer, lookedFrom, notConnected } from '../example-parts.ts';
-import { type Action, change, composeUp, edit, fix, run, type Step } from '../fixes/index.ts';
+import { type Action, change, composeUp, edit, fix, keepingData, run, type Step } from '../fixes/index.ts';
 import {
   type Container,
   containersOf,
@@ -26,6 +26,7 @@ import {
 } from '../live/index.ts';
 
 import { isOnBridge, namelessOnBridge, namesOnBridge } from './default-bridge.ts';
+import { missedName } from './missed-name.ts';
 
 const names = (networks: readonly string[]): string => networks.join(', ') || 'none';
 
@@ -67,24 +68,28 @@ const isInDefault = ({ networks: [first, ...others], place }: ProgramView): bool
   first?.name === 'default' && others.length === 0 && first.place.line === place.line;
 
 /** The service without networks of its own joins the other one's, and stays on the default network. */
-function join(program: ProgramView, server: ProgramView): Action {
+function join(program: ProgramView, server: ProgramView, at?: EndpointView): Action {
   const [one, other] = isInDefault(server) ? [server, program] : [program, server];
   const network = other.networks[0]?.name ?? 'default';
   const exact = isInDefault(one) && hasOwnLines(one) ? { insertBelow: `  networks: [default, ${network}]` } : null;
-  return change(
+  // A container keeps its networks until compose creates it again.
+  const isRunning = at !== undefined && one.format === 'compose' && containersOf(at).length > 0;
+  const action = change(
     `Add \`${one.name}\` to the network ${network}`,
     exact ? one.place : (one.networks[0]?.place ?? one.place),
     exact,
+    isRunning && composeUp(one, engine(at)),
   );
+  return isRunning && one === server ? keepingData(at, 'new container', action) : action;
 }
 
-const apart = (program: ProgramView, server: ProgramView) => ({
+const apart = (program: ProgramView, server: ProgramView, at?: EndpointView) => ({
   summary:
     `\`${program.name}\` (${names(program.networks.map(({ name }) => name))}) and \`${server.name}\` ` +
     `(${names(server.networks.map(({ name }) => name))}) share no network, so \`${program.name}\` can't find the ` +
     `name ${server.name}.`,
   evidence: programs(program, server),
-  remedies: join(program, server),
+  remedies: join(program, server, at),
 });
 
 /** Nothing shows where its code connects to, but it waits for a server that it can't reach. */
@@ -134,7 +139,8 @@ export default defineCause({
     'The container runtime lists the networks of both containers, and they have none in common. The application uses ' +
     'the name or address of the Redis container itself, not a published port. If it could be checked from inside the ' +
     "application's container, the connection fails there, even if it works from this machine. Or they " +
-    'share only the default network, and the name is not found from there.',
+    'share only the default network, and the name is not found from there. Without root, the log of a compose ' +
+    'service counts instead, also for a Redis of another compose project.',
   advice: 'Put both containers into one network.',
   needs: ['containers'],
   explains: [...deadEnds],
@@ -149,13 +155,13 @@ export default defineCause({
     // Several projects may have a service of one name.
     const servers = all.filter((each) => each.part === 'server' && each.state === 'running' && isNamed(each));
     const [server] = servers;
-    if (!server || isReachedInPlace(at)) return null;
-    const consumer = shutOut(at, server);
+    if (isReachedInPlace(at)) return null;
+    const consumer = server && shutOut(at, server);
+    if (!consumer) return missedName(at);
     const theirs = server.networks.map(({ name }) => name);
-    const nameless = consumer && namelessOnBridge(at, server, consumer);
+    const nameless = namelessOnBridge(at, server, consumer);
     if (nameless) return nameless;
     if (
-      !consumer ||
       consumer.networks.includes('host') ||
       consumer.networks.some((name) => servers.some((each) => isOf(each, name)))
     )
@@ -189,7 +195,7 @@ export default defineCause({
       return {
         // It was joined by hand, and is not when it is created again.
         severity: isTargetReachedInPlace(target) && 'warning',
-        ...apart(program, server),
+        ...apart(program, server, target.entries[0]),
         where: [program.networks[0]?.place ?? program.place, placeOf(target, 'host') ?? server.place],
       };
     }),

@@ -3,7 +3,17 @@ import { useWorkingImage } from '../container/pods.ts';
 import { defineCause, type EndpointView } from '../define.ts';
 import { logOf } from '../example-parts.ts';
 import { configFileOf, dataOf, deadServer, fileOf } from '../example-servers.ts';
-import { type Action, dataDirectory, diagnoseTarget, fix, run, serverAt, start } from '../fixes/index.ts';
+import {
+  type Action,
+  changeStart,
+  dataDirectory,
+  declaredStart,
+  diagnoseTarget,
+  fix,
+  run,
+  serverAt,
+  start,
+} from '../fixes/index.ts';
 import { appendOnlyOn, hurt, isDown, logPlace, serverContainer } from '../live/index.ts';
 import { explainedByUnreadableData } from './consequences.ts';
 import { loadFault } from './load-fault.ts';
@@ -49,6 +59,15 @@ function startWithout(at: EndpointView, file: string | undefined): Action | null
     { do: 'wait', server: serverAt(at, 'admin') },
     run('rediscue', 'backup', 'restore', aside, '--keys', '*', '--to', url),
   ]);
+}
+
+/** A compose service gets another version from its image. */
+function startNewer(at: EndpointView, title: string): Action {
+  const declared = declaredStart(at);
+  if (declared?.format !== 'compose' || !declared.image || declared.isBuilt) return fix(title);
+  return (
+    changeStart(at, `${title}: change the image of \`${declared.name}\``, ({ image }) => image?.place) ?? fix(title)
+  );
 }
 
 export default defineCause({
@@ -102,7 +121,7 @@ export default defineCause({
         container && useWorkingImage(container),
         isModule
           ? [fix(`Load ${module} with \`loadmodule\`, and start the server`), startWithout(at, fault.file?.file)]
-          : fix(`Start ${reader} on this data`),
+          : startNewer(at, `Start ${reader} on this data`),
         !isModule &&
           fix('To stay with this version, load the data in the newer server and copy the keys with a client'),
         !isModule && fix('See which version is installed', run('redis-server', '--version')),

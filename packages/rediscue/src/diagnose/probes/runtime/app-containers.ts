@@ -55,6 +55,7 @@ export function describeContainer({ entry }: InspectedContainer, declared: AppSe
     restartCount,
     startedAt,
     finishedAt,
+    networks: entry.networks.map((network) => network.name),
   };
 }
 

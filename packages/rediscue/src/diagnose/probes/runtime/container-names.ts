@@ -47,3 +47,11 @@ export function namesakesOf(server: InspectedContainer, all: readonly InspectedC
   );
   return namesakes.length > 0 && { namesakes };
 }
+
+/** The running containers that have this name, each with a network where they have it. */
+export const holdersOfName = (all: readonly InspectedContainer[], host: string): { name: string; network: string }[] =>
+  all.flatMap(({ entry, knownAs }) => {
+    // The default network has no DNS.
+    const known = knownAs.find(({ network, names }) => network !== 'bridge' && names.includes(host.toLowerCase()));
+    return known && entry.state === 'running' ? { name: entry.name, network: known.network } : [];
+  });

@@ -13,14 +13,14 @@ import { type LogEvent, recognise, withoutLastStart } from '../host/log/recognis
 import { selectEvents } from '../host/log/select.ts';
 import type { HostProbe, ReachedServer } from '../interface.ts';
 import { haveImage } from './app-containers.ts';
-import { isMeant, mayBelongTo, namesakesOf } from './container-names.ts';
+import { holdersOfName, isMeant, mayBelongTo, namesakesOf } from './container-names.ts';
 import type { Engine, ListedContainer } from './engine.ts';
 import { EngineUnavailable, getLogs } from './engine-api.ts';
 import { engineLimit, enginesFor } from './engines.ts';
 import type { InspectedContainer } from './inspect.ts';
 import { neighboursOf } from './neighbours.ts';
 import { portHolder } from './port-holder.ts';
-import { type EndpointView, partOf, tiesOf } from './tie.ts';
+import { type EndpointView, looksLikeRedis, partOf, tiesOf } from './tie.ts';
 
 type Entry = FactData<'containers'>['containers'][number];
 
@@ -57,6 +57,7 @@ export const probeRuntime: HostProbe = async (endpoint, target, reached, context
     if (limit.aborted) return late(context);
     const containers = byEngine.flatMap((one) => one.containers);
     const neighbours = byEngine.flatMap((one) => one.neighbours);
+    const elsewhere = byEngine.flatMap((one) => one.elsewhere);
     const { names = [], image: declared } = endpoint.declaredServer ?? {};
     const exists = containers.some(({ part, service }) => part === 'server' && names.includes(service ?? ''));
     const image = failed && !exists ? declared : null;
@@ -66,7 +67,7 @@ export const probeRuntime: HostProbe = async (endpoint, target, reached, context
       'containers',
       endpoint.subject,
       target.fact.name,
-      { runtime, containers, neighbours, ...missing },
+      { runtime, containers, neighbours, ...missing, ...(elsewhere.length > 0 && { elsewhere }) },
       start,
     );
     if (failed) await readLog(byEngine, endpoint, target, reached, context);
@@ -131,6 +132,7 @@ interface FoundContainers {
   engine: Engine;
   containers: Entry[];
   neighbours: FactData<'containers'>['neighbours'];
+  elsewhere: NonNullable<FactData<'containers'>['elsewhere']>;
 }
 
 type Mount = FactData<'containers'>['containers'][number]['mounts'][number];
@@ -203,6 +205,10 @@ async function findContainers(
       }),
     ),
     neighbours: neighboursOf(servers, inspected),
+    elsewhere:
+      failed && !isDeclared && servers.length === 0
+        ? holdersOfName(inspected.filter(looksLikeRedis), view.endpoint.host)
+        : [],
   };
 }
 
