@@ -27,10 +27,11 @@ within() {
 }
 
 # dev LINE: runs it as the user, in the project. Shows what it prints, and keeps that in $out.
-out=/tmp/out
+# `dev_prefix` is a command that starts the user's shell, to hide a part of the host from it.
+out=/tmp/out dev_prefix=()
 dev() {
   echo "\$ $1"
-  timeout -k 2 120 runuser -u dev -- bash -c "$1" >$out 2>&1
+  timeout -k 2 120 "${dev_prefix[@]}" runuser -u dev -- bash -c "$1" >$out 2>&1
   local status=$?
   cat $out
   return $status
@@ -54,18 +55,21 @@ damage_aof() {
     printf '%s\r\n' garbage '*1' '$4' PING >>"$(echo /var/lib/redis/appendonlydir/*.incr.aof)"
 }
 
-# Pastes the first fix of the last output into the user's shell: the first block of indented lines that has a command.
-paste_fix() {
+# The first fix of the last output: the first block of indented lines that has a command. Questions get a yes.
+first_fix() {
   local line lines=""
   while IFS= read -r line; do
     if [ -n "$(bash -n <<<"$lines" 2>&1)" ]; then lines+=${line#    }$'\n' # a command of several lines goes on
     elif [[ $line != '    '* ]]; then [ -z "$lines" ] || break
-    elif [[ $line =~ ^\ +(sudo\ )?rediscue\ (run|config) ]]; then lines+="$line --yes"$'\n'
+    elif [[ $line =~ ^\ +(sudo\ )?rediscue\ (run|config|diagnose.*--fix) ]]; then lines+="$line --yes"$'\n'
     elif is_command "$line"; then lines+=$line$'\n'
     fi
   done <$out
-  [ -n "$lines" ] || wrong "the text has no command to paste"
-  echo "$lines" >/tmp/pasted
+  printf %s "$lines"
+}
+paste_fix() {
+  first_fix >/tmp/pasted
+  [ -s /tmp/pasted ] || wrong "the text has no command to paste"
   dev 'bash -v /tmp/pasted'
 }
 is_command() { local word; read -r word _ <<<"$1"; [[ $word =~ ^[A-Za-z_]+= ]] || type -- "$word" &>/dev/null; }

@@ -35,7 +35,8 @@ add /usr/bin/{install,setpriv}
 cp -a /opt/hosts/redis/. usr/local
 libraries_of /opt/hosts/redis/bin/redis-{server,cli}
 install -d -o 999 -g 1000 data
-finish redis 'alpine 8 8-alpine 8.10.2-alpine' \
+version=$(/opt/hosts/redis/bin/redis-server --version | grep -oP ' v=\K\S+')
+finish redis "alpine 8 8-alpine 8.10.2-alpine $version" \
   -c 'CMD ["redis-server"]' -c 'VOLUME /data' -c 'WORKDIR /data' -c 'EXPOSE 6379' <<'END'
 #!/bin/sh
 case $1 in -* | *.conf) set -- redis-server "$@" ;; esac

@@ -53,7 +53,7 @@ guest() {
   for script in "${@:2}"; do
     boot=$((boot + 1))
     install -Dt "$root/opt/hosts/$boot" "$script"
-    [ ! -f "$(dirname "$script")/lib.sh" ] || cp "$(dirname "$script")/lib.sh" "$root/opt/hosts/$boot"
+    find "$(dirname "$script")/" -maxdepth 1 -name '*lib.sh' -exec cp -t "$root/opt/hosts/$boot" {} +
   done
   if [ -n "${HOSTS_FILES:-}" ]; then
     cp -a "$HOSTS_FILES/." "$root/home/dev/files"
