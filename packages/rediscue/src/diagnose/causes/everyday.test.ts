@@ -95,3 +95,15 @@ test.each([
   const facts = exampleFacts({ endpoints: { 'redis.example:6379': { info: { value } } }, machine: { appLog } });
   expect(detectAll(facts, projectView(facts), [loggedError]).findings).toHaveLength(count);
 });
+
+test.each([
+  [false, 'warning'],
+  [true, 'critical'],
+])('the log says that the server has no password, which is %s now: %s', (openWithoutLogin, severity) => {
+  const { appLog } = appLogs({ kind: 'no-password-configured', error: 'reply/no-password-configured', address: null });
+  const facts = exampleFacts({
+    endpoints: { 'redis.example:6379': { auth: { openWithoutLogin } } },
+    machine: { appLog },
+  });
+  expect(detectAll(facts, projectView(facts), [loggedError]).findings.map((each) => each.severity)).toEqual([severity]);
+});

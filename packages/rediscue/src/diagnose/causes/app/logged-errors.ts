@@ -103,7 +103,7 @@ function judged(event: AppLogEvent, log: AppLogFact, project: ProjectView): Logg
   if (own.length > 0 && own.every((target) => problemsOf(target, 'disabled').length > 0)) return null;
   // Nobody has asked about this log, so a warning in it is not worth a line, and nor is an outage that is over.
   if (severity === 'warning' || (mayPass(row) && !hasStopped(log) && hasRestartedSince(error, project))) return null;
-  const isRecent = isCurrent(error, project);
+  const isRecent = isCurrent(error, project) && !hasPasswordNow(error);
   return { ...error, severity: isRecent ? severity : 'warning', doubt: isRecent ? null : 'not-recent' };
 }
 
@@ -200,6 +200,16 @@ function hasSavedSince({ log, event, targets }: Unjudged): boolean {
     isAbove(at.infoNumber('rdb_last_save_time'), lastMs / 1000 - 2);
   return targets.every((target) => stateOf(target) === 'healthy' && target.endpoints.every(hasSaved));
 }
+
+/** The server had no password, and has the app's now. A client that has given up may still need a restart. */
+const hasPasswordNow = ({ log, event, targets }: Unjudged): boolean =>
+  event.kind === 'no-password-configured' &&
+  mayBeOver(log) &&
+  targets.length > 0 &&
+  targets.every(
+    (target) =>
+      stateOf(target) === 'healthy' && target.entries.every((at) => at.get('auth')?.openWithoutLogin === false),
+  );
 
 /** A file that is copied or saved is written in less time than this. */
 const atOnceMs = 250;

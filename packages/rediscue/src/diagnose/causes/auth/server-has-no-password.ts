@@ -39,8 +39,14 @@ function giveCredentials(at: EndpointView, user: string | null): Action[] {
   if (recreate !== null) return [recreate, now];
   const place = start.command?.place ?? start.image?.place ?? start.place;
   const ignored = ignoredPassword(start, at.target.project.programs);
+  // The runbook writes a compose service's command, and creates its container again.
+  const runbook = start.format === 'compose' && start.createdIn !== undefined ? now.runbook : null;
   return [
-    fix(startWith(start, ignored), edit(ignored?.edit ?? place), ignored?.edit ? { edits: [ignored.edit] } : {}),
+    fix(
+      startWith(start, ignored),
+      edit(ignored?.edit ?? place),
+      ignored?.edit ? { edits: [ignored.edit] } : { runbook },
+    ),
     now,
   ];
 }
