@@ -17,7 +17,7 @@ import {
   World,
 } from '../testbed/index.ts';
 
-type Name = 'ai-force' | 'beautifyai' | 'castmatch' | 'mestocker' | 'netra';
+type Name = 'ai-force' | 'beautifyai' | 'castmatch' | 'mestocker' | 'mestocker-compose' | 'netra';
 
 /** A copy of an example in a temporary folder, with its own ports. */
 export class Example implements AsyncDisposable {
@@ -91,7 +91,9 @@ const postgresql =
 export async function withEngine(name: Name, container: string): Promise<{ example: Example; engine: Engine }> {
   const world = new World('rediscue-example-');
   const engine = await startEngine(world);
-  const labels = [`--label=com.docker.compose.project=${name}`, '--label=com.docker.compose.service=redis'];
+  const labels = [`project=${name}`, `project.working_dir=${join(world.folder, name)}`, 'service=redis'].map(
+    (label) => `--label=com.docker.compose.${label}`,
+  );
   const env = {
     PORT: String(await freePort()),
     REDIS_PASSWORD: engine.password,

@@ -5,8 +5,8 @@ import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { Explanation } from '../packages/rediscue/src/diagnose/error-text/contract.ts';
 import type { Report } from '../packages/rediscue/src/diagnose/report/contract.ts';
-import { runCommand } from '../packages/rediscue/test/run.ts';
-import { can, type Engine, eventually } from '../testbed/index.ts';
+import { rediscue, runCommand } from '../packages/rediscue/test/run.ts';
+import { can, type Engine, eventually, startServer } from '../testbed/index.ts';
 import { copied, type Example, withEngine, withServer } from './example.ts';
 
 /** The first root cause with its chain, and the other findings at error or above. */
@@ -60,6 +60,27 @@ test('mestocker: payments fail, since the server has lost its password', async (
   await example.script('repair.mjs');
   expect(await pay('b')).toBe(201);
   expect(seen((await example.rediscue('diagnose')).report)).toMatchObject(sound);
+});
+
+test('mestocker with two clients: the fix for the one on the host keeps the other one working', async () => {
+  await using example = copied('mestocker-compose');
+  const { port } = await startServer(example.world, {});
+  const change = (file: string, from: string, to: string) => {
+    const path = join(example.folder, file);
+    writeFileSync(path, readFileSync(path, 'utf8').replace(from, to));
+  };
+  change('compose.yml', '127.0.0.1:6379', `127.0.0.1:${port}`);
+  change('app/config.py', 'localhost:6379', `localhost:${port}`);
+  const watched = async (): Promise<Report> => {
+    const words = ['diagnose', '--json', '--', 'python3', '-m', 'app.main'];
+    return JSON.parse((await rediscue(example.world, words, { folder: example.folder })).stdout);
+  };
+  const [cause] = (await watched()).rootCauses;
+  expect(cause?.summary).toContain('would lock out backend');
+  expect(cause?.remedies[0]?.title).toContain('Remove the password from app/config.py:3');
+
+  change('app/config.py', ':dev-redis-password@', '');
+  expect(seen(await watched())).toMatchObject(sound);
 });
 
 test("netra: the start-up in staging dies, since the host is the template's placeholder", async () => {
@@ -266,6 +287,7 @@ describe.skipIf(!can('containers') && !process.env.CI)('castmatch', () => {
   };
 
   test.each([
+    ['incident', 'network/port-not-published', 'down'],
     ['exited', 'container/exited', 'down'],
     ['unpublished', 'network/port-not-published', 'down'],
     ['duplicate', 'container/duplicate', 'healthy'],

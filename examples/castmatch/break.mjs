@@ -1,8 +1,14 @@
 #!/usr/bin/env node
-// break.mjs exited | unpublished | duplicate
-import { engine, leftOver, like, redis } from './engine.mjs';
+// break.mjs incident | exited | unpublished | duplicate
+import { engine, leftOver, like, redis, setPorts } from './engine.mjs';
 
 const faults = {
+  /** The service loses its `ports`, is created again, and stops. */
+  incident() {
+    setPorts(false);
+    faults.unpublished();
+    faults.exited();
+  },
   /** Someone frees memory on the machine. */
   exited: () => engine('stop', '--time', '2', redis),
   /** Someone creates it again by hand, and forgets the port. */

@@ -1,4 +1,5 @@
 import { execFileSync } from 'node:child_process';
+import { readFileSync, writeFileSync } from 'node:fs';
 
 /** `docker`, `podman`, or either with options before the command. */
 const [program, ...first] = (process.env.CONTAINER_ENGINE ?? 'docker').split(' ');
@@ -28,4 +29,12 @@ export function like(command, name, { isPublished }) {
     Config.Image,
     ...Config.Cmd,
   );
+}
+
+/** Writes the `ports` of Redis into compose.yml, or takes them out. */
+export function setPorts(isPublished) {
+  const file = new URL('compose.yml', import.meta.url);
+  const line = `    ports: ["${publish}"]\n`;
+  const without = readFileSync(file, 'utf8').replace(line, '');
+  writeFileSync(file, isPublished ? without.replace('    volumes: ["./redis', `${line}$&`) : without);
 }

@@ -1,9 +1,9 @@
 #!/usr/bin/env node
-// repair.mjs exited | unpublished | duplicate, and without one: makes the files that hold passwords.
+// repair.mjs incident | exited | unpublished | duplicate, and without one: makes the files that hold passwords.
 import { randomBytes } from 'node:crypto';
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { engine, leftOver, like, redis } from './engine.mjs';
+import { engine, leftOver, like, redis, setPorts } from './engine.mjs';
 
 const remedies = {
   files() {
@@ -25,6 +25,10 @@ const remedies = {
       join(folder, 'redis', 'redis.conf'),
       `dir /data\nappendonly yes\nmaxmemory 256mb\nmaxclients 900\nrequirepass ${ofRedis}\n`,
     );
+  },
+  incident() {
+    setPorts(true);
+    remedies.unpublished();
   },
   exited: () => engine('start', redis),
   unpublished: () => like(['run', '--detach'], redis, { isPublished: true }),

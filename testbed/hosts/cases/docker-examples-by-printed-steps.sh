@@ -10,12 +10,14 @@ has_data() { REDISCLI_AUTH=$(sed -n 's/^REDIS_PASSWORD=//p' .env) replies "${@}"
 cd ../files/castmatch
 dev 'node repair.mjs && docker compose --progress quiet up -d --wait redis' && has_data OK set chat king ||
   broken "CastMatch doesn't start"
-for fault in exited unpublished duplicate; do
+for fault in incident exited unpublished duplicate; do
   dev "node break.mjs $fault" || broken "no fault $fault"
   dev 'rediscue diagnose'
   says 'data (directory|folder) /data' && wrong "it takes this machine's /data for the container's"
   [ $fault != unpublished ] || install -d -m 750 /data
   if [ $fault = duplicate ]; then dev 'rediscue diagnose -v | grep -A 9 "same port"'; fi
+  [ $fault != incident ] || says 'castmatch-redis is not running.*publish port 6379' || wrong "the port isn't named"
+  sed -i 's/diagnose --fix$/& --yes/' $out
   paste_fix
   within 10 has_data king get chat && dev 'rediscue diagnose' && ! says redis-old || wrong "CastMatch: $fault stays"
 done
@@ -29,4 +31,25 @@ dev 'rediscue diagnose' && wrong "MeStocker: nothing found"
 sed -n 's/^REDIS_PASSWORD=//p' .env | paste_fix
 docker restart payments
 within 10 replies NOAUTH ping && has_data paid get order && dev 'rediscue diagnose' || wrong "MeStocker stays broken"
+docker rm -f payments
+
+# No image with Python can be pulled here, so redis-cli writes with the URL that each client has.
+cd ../mestocker-compose
+docker tag redis python:3.13-slim
+write='redis-cli --no-auth-warning -u "$(echo "$REDIS_URL" | sed "s,//:,//default:,")" incr payments'
+both_pay() {
+  [ "$(REDIS_URL=$(grep -o 'redis://[^"]*' app/config.py) sh -c "$write" 2>&1)" = "$1" ] &&
+    [ "$(docker compose exec -T backend sh -c "$write" 2>&1 </dev/null)" = $(($1 + 1)) ]
+}
+dev 'docker compose --progress quiet up -d' && within 10 replies PONG ping || broken "two clients don't start"
+dev 'rediscue diagnose'
+says 'app/config.py:3.*Remove the password' || wrong "the host's password isn't named"
+cp app/config.py /tmp && sed -i '3s/:dev-redis-password@//' app/config.py
+both_pay 1 || wrong "a client fails without the password"
+cp /tmp/config.py app
+dev 'rediscue run set-app-password --yes' && both_pay 3 || wrong "the run locks a client out"
+docker compose restart redis
+within 10 replies NOAUTH ping && both_pay 5 || wrong "the password doesn't survive a restart"
+docker compose down && docker compose up -d
+within 10 replies NOAUTH ping && both_pay 7 || wrong "the password doesn't survive down and up"
 right "the printed steps fix both"

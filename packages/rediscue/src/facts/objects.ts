@@ -103,6 +103,11 @@ const DeclaredObject = z.discriminatedUnion('kind', [
     /** The variable by which a published image sets that option. Nothing sets it. */
     unsetSwitch: z.string().nullable(),
   }),
+  /** A service without a password, to which the project's code sends one when it runs on the host. */
+  objectOf('unneeded-default-password', {
+    /** Those that use it without a password. */
+    clients: z.array(z.string()),
+  }),
   /** A client, by its library, that logs in with an empty password to a server that has none. */
   objectOf('empty-login', {
     /** The place that sets the empty password. */

@@ -13,7 +13,7 @@ export type SharedServer = z.infer<typeof SharedServer>;
 
 /** All that log in to this server as this user, by whatever address. */
 export const clientsOf = (model: ProjectModel, { subject }: SharedServer, user: string): DeclaredTarget[] =>
-  model.targets.filter(
+  [...model.targets, ...(model.hostDefaults ?? [])].filter(
     ({ target, consumers, isLoginUnknown }) =>
       consumers.some(({ server }) => server?.program === subject) &&
       (target.credentials.username ?? 'default') === user &&

@@ -1,9 +1,11 @@
+import { isOwnMachine } from '../../../common/own-machine.ts';
 import { goesOnWithoutPassword } from '../../clients/advice.ts';
 import { overriddenPassword } from '../config/own-file.ts';
+import { declaredServers } from '../declared/connections.ts';
 import { faultInFile, inCredentials } from '../declared/faults.ts';
 import { type IgnoredPassword, ignoredPassword } from '../declared/ignored-password.ts';
-import { placeOf, placeText, sourceText } from '../declared/places.ts';
-import { isContainer, isKnown } from '../declared/server.ts';
+import { isSetting, placeOf, placeText, sourceText } from '../declared/places.ts';
+import { isContainer, isKnown, listed } from '../declared/server.ts';
 import {
   type CauseFinding,
   defineCause,
@@ -15,7 +17,7 @@ import {
 import { consumer, loginRefused } from '../example-parts.ts';
 import type { ExampleFacts } from '../examples.ts';
 import { type Action, change, changeUser, correct, declaredStart, edit, fix, setPassword } from '../fixes/index.ts';
-import { hurt, isSentinel, quoted } from '../live/index.ts';
+import { hostOf, hurt, isSentinel, portOf, quoted } from '../live/index.ts';
 import { applicationRules } from './acl-rules.ts';
 import { filesThatAgree } from './auth-examples.ts';
 import { applyPassword } from './unapplied-password.ts';
@@ -55,6 +57,54 @@ const startWith = ({ name }: ProgramView, ignored: IgnoredPassword | null): stri
   ignored === null
     ? `Start \`${name}\` with the application's password: \`--requirepass\`, from a variable`
     : `Start \`${name}\` with its password: \`${ignored.command}\``;
+
+/** The project's clients that use this server without a password. */
+function clientsWithout(at: EndpointView): string[] {
+  const { project } = at.target;
+  // No file ties the address of a watched app to a server.
+  const isPublished = ({ ports }: ProgramView) =>
+    isOwnMachine(hostOf(at)) && ports.some(({ outside }) => outside === portOf(at));
+  const start = declaredStart(at) ?? declaredServers(project).find(isPublished);
+  const names = [...project.targets, ...project.unused]
+    .filter(({ declared }) => declared?.password.set === false)
+    .flatMap(({ consumers }) => consumers)
+    .filter(({ server }) => server !== null && server.program === start?.subject)
+    .map(({ name }) => name);
+  // The targets of containers aren't checked while an app on the host is watched.
+  const inContainers = project
+    .objects('unneeded-default-password')
+    .flatMap(({ name, data }) => (name === start?.name ? data.clients : []));
+  return [...new Set([...names, ...inContainers])];
+}
+
+/** A password on the server alone would lock these clients out. */
+function besideClients({ target }: EndpointView, others: readonly string[]): Action[] {
+  const place = placeOf(target, 'password');
+  const remove = correct(
+    target,
+    `Remove the password from ${sourceText(target, 'password')}. Do this only if nobody else can reach the server`,
+    { part: 'password' },
+  );
+  const set = fix(`Set one password for the server, your app and ${listed(others)}`, [], {
+    runbook: 'set-app-password',
+  });
+  // A password in the code is no secret.
+  return isSetting(place) ? [set, remove] : [remove, set];
+}
+
+/** Nothing shows that the code runs on the host, so this is a warning. */
+const defaultPasswords = (project: ProjectView): CauseFinding[] =>
+  project.objects('unneeded-default-password').map(({ name, place }) =>
+    faultInFile({
+      which: [name, place.file],
+      severity: 'warning',
+      summary:
+        `The application sends the password in ${placeText(place)} when it runs on the host, ` +
+        `but \`${name}\` has none, and refuses that login.`,
+      fix: 'Remove the password from that default',
+      places: [place],
+    }),
+  );
 
 /** Some libraries send whatever text they are given. */
 const emptyLogins = (project: ProjectView): CauseFinding[] =>
@@ -129,6 +179,12 @@ const withPredis = (version: string, setting: string) => ({
   'store.php':
     "<?php\n$store = new Predis\\Client(['host' => getenv('STORE_HOST'), 'password' => getenv('STORE_PASSWORD')]);\n",
 });
+const withDefault = (ports: string) => ({
+  'compose.yaml':
+    'services:\n  backend:\n    build: .\n    environment: [REDIS_URL=redis://redis:6379]\n' +
+    `  redis:\n    image: redis:7.2\n    ports: [${ports}]\n`,
+  'config.py': 'import os, redis\nredis.from_url(os.getenv("REDIS_URL", "redis://:u8Zr2Kq0pLw5@localhost:6379"))\n',
+});
 const withIoredis = consumer({ client: { library: 'ioredis', place: { file: 'app.js', line: 3 } } });
 
 export default defineCause({
@@ -163,28 +219,34 @@ export default defineCause({
       auth.tries.find((each) => !each.ok)?.reply;
     const start = declaredStart(at);
     const ignored = overriddenPassword(at) ?? (start && ignoredPassword(start, at.target.project.programs));
+    const others = isDefault ? clientsWithout(at) : [];
     return {
       ...hurt(at, isDefault && (passes || clientsGoOn(at.target)) ? 'error' : 'critical'),
       which: at.target.name,
       summary:
         `${at.subject} has no password, but ${sourceText(at.target, 'password')} sends ` +
         `one${reply ? `: ${quoted(reply.split('. ')[0])}` : '. The server accepts any password'}.` +
-        (ignored ? ` ${ignored.why}.` : ''),
+        (ignored ? ` ${ignored.why}.` : '') +
+        (others.length > 0 ? ` A password on the server alone would lock out ${listed(others)}.` : ''),
       why: `${at.subject} has no password, but the application sends one`,
       evidence: ['auth', 'target'],
       where: placeOf(at.target, 'password'),
-      remedies: [
-        giveCredentials(at, isDefault ? null : declared.username),
-        correct(
-          at.target,
-          'Remove the password from the application. Do this only if nobody else can reach the server',
-          { part: 'password', runbook: 'remove-app-password' },
-        ),
-      ],
+      remedies:
+        others.length > 0
+          ? besideClients(at, others)
+          : [
+              giveCredentials(at, isDefault ? null : declared.username),
+              correct(
+                at.target,
+                'Remove the password from the application. Do this only if nobody else can reach the server',
+                { part: 'password', runbook: 'remove-app-password' },
+              ),
+            ],
     };
   },
   inFiles: [
     emptyLogins,
+    defaultPasswords,
     inCredentials('server-has-none', (from, server, { programs }) => {
       // A start script may set a password.
       if (isContainer(server) && !isKnown(server)) return null;
@@ -247,6 +309,7 @@ export default defineCause({
         },
         at: 'docker-compose.yml:5',
       },
+      { name: 'the default for the host has a password', files: withDefault('"6379:6379"'), at: 'config.py:2' },
       {
         name: 'Jedis sends an empty password',
         files: withJedis('password', 'redis.password='),
@@ -322,6 +385,7 @@ export default defineCause({
           role: { state: 'ok', value: { role: 'sentinel', primaries: ['main'] } },
         },
       },
+      { name: 'the default for the host leads to another server', files: withDefault('') },
       ...filesThatAgree,
       {
         name: 'a start script may read REDIS_PASSWORD',

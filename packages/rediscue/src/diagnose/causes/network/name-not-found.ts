@@ -1,6 +1,5 @@
 import { imageName, repositoryOf } from '../../../common/image-name.ts';
 import { groupName } from '../../../facts/program-name.ts';
-import { newerHost } from '../config/not-renewed.ts';
 import { fixedChartHosts, lostChartHosts, lostReleaseHosts } from '../declared/charts.ts';
 import { type DeclaredConnection, declaredConnections } from '../declared/connections.ts';
 import { faultInFile, inConnections, programs } from '../declared/faults.ts';
@@ -119,14 +118,14 @@ function otherService(at: EndpointView): CauseFinding | null {
   const [first] = all;
   if (first === undefined) return null;
   const edits = actions.flatMap((each) => each.edits ?? []);
-  const newer = newerHost(at.target);
+  const isOutdated = first.program.createdIn !== undefined && placeOf(at.target, 'host') === undefined;
   const steps = [
-    ...actions.flatMap((each) => each.steps.filter((step) => step.do !== 'export')),
+    ...actions.flatMap((each) => each.steps.filter((step) => !isOutdated || step.do !== 'export')),
     // A container keeps its variables. Redis may read the same file, and must not be replaced.
     ...all.map(({ program }) => program.createdIn !== undefined && composeUp(program, program.createdIn, '--no-deps')),
   ];
-  const title = newer
-    ? `${newer.sentence} Create the container again`
+  const title = isOutdated
+    ? 'Only the container has this host. Create it again from the current files'
     : [...new Set(actions.map((each) => each.title))].join('. ');
   return { ...first.found, remedies: fix(title, steps, edits.length > 0 ? { edits } : {}) };
 }

@@ -8,7 +8,18 @@ import { passedLiveCheck } from '../declared/purpose.ts';
 import { hasOwnLines } from '../declared/server.ts';
 import { type CauseFinding, defineCause, type EndpointView, type ProgramView, type ProjectView } from '../define.ts';
 import { containers, exampleContainer, unconnected } from '../example-parts.ts';
-import { composeUp, type ExactChange, edit, fix, keepingData, run, type Step } from '../fixes/index.ts';
+import {
+  change,
+  composeUp,
+  declaredStart,
+  type ExactChange,
+  edit,
+  fix,
+  keepingData,
+  losingData,
+  run,
+  type Step,
+} from '../fixes/index.ts';
 import { type Container, connectFailure, containersOf, engine, hostOf, portOf } from '../live/index.ts';
 import { portOnRunner } from './on-runner.ts';
 import { type UnappliedPort, unappliedPort, unpublished } from './unapplied-port.ts';
@@ -39,6 +50,40 @@ const madeBefore = ({ container, program, port }: UnappliedPort, at: EndpointVie
     ),
   ),
 });
+
+/** The project's service doesn't run, and starting it as it is wouldn't help. */
+function stoppedWithoutPort(at: EndpointView, port: number): CauseFinding | null {
+  const { project, consumers, declared } = at.target;
+  if (!at.isEntry || declared?.kind !== 'server' || !consumers.some(({ runs }) => runs === 'host')) return null;
+  const hidden = hiddenServer(project, port);
+  const server = hidden ?? declaredStart(at);
+  if (server?.format !== 'compose') return null;
+  const container = containersOf(at).find(
+    ({ service, project: name }) => service === server.name && name === server.compose?.name,
+  );
+  const isStopped = container !== undefined && ['exited', 'stopped', 'created'].includes(container.state);
+  // Without a container, a default in the code or another Redis on this machine may be what is wrong.
+  const hasOther = at.get('expected') !== undefined || (at.get('listeners')?.servers.length ?? 0) > 0;
+  const isMeant = hidden !== null && isSetting(placeOf(at.target, 'port')) && !hasOther;
+  if (container === undefined ? !isMeant : !isStopped || container.published.length > 0) return null;
+  const up = composeUp(server, engine(at), ...(container ? ['--force-recreate'] : []));
+  const action = hidden
+    ? change('Publish the port on loopback, and start the service', server.place, publishing(server, port), up)
+    : fix('Create the container again from the current file; its volumes stay', up);
+  return {
+    summary: container
+      ? `The container ${container.name} is not running, and doesn't publish port ${port}, ` +
+        `which the application needs (${at.subject}).`
+      : `Nothing answers on ${at.subject}: \`${server.name}\` in ${server.place.file} doesn't publish that port.`,
+    why: `port ${port} of ${container?.name ?? server.name} is not published`,
+    evidence: ['containers', 'connect', programs(server)],
+    where: server.place,
+    remedies:
+      container?.mounts.length === 0
+        ? losingData(action, 'The old container has no volume, so copy its data out first')
+        : action,
+  };
+}
 
 /** A port can only be published when a container is created. */
 function publish(
@@ -90,7 +135,7 @@ export default defineCause({
     'host, nothing listens there.',
   detection:
     'The container runs and exposes the port, but does not publish it on the host. The application runs on ' +
-    'the host, and its connection is refused.',
+    'the host, and its connection is refused. The same for a compose service that is stopped.',
   advice: 'Publish the port, best on loopback only, and create the container again. Its volume keeps the data.',
   needs: ['connect', 'containers'],
   explains: ['network/nothing-listening', 'process/not-running'],
@@ -114,7 +159,7 @@ export default defineCause({
     if (unapplied) return madeBefore(unapplied, at);
     const candidates = unpublished(at, port);
     const [one] = candidates;
-    if (!one) return null;
+    if (!one) return stoppedWithoutPort(at, port);
     if (candidates.length > 1)
       return {
         undecided: `${candidates.map((each) => each.name).join(' and ')} run without a published port ${port}`,
@@ -319,8 +364,11 @@ function hiddenServer(project: ProjectView, port: number): ProgramView | null {
   };
   const [one, ...others] = candidates.filter(isInside);
   if (!one || others.length > 0 || one.hostNetwork || one.ports.some(({ outside }) => outside !== null)) return null;
+  const isItsFile = ({ format, place }: ProgramView) =>
+    format === 'redis-conf' && one.server?.settings.some((each) => each.place.file === place.file);
+  const rest = project.programs.filter((each) => !isItsFile(each));
   // One that the host runs itself, or whatever else publishes that port: a proxy, a variant of the same project.
-  const mayAnswer = project.programs.some(
+  const mayAnswer = rest.some(
     ({ kind, runs, hostNetwork, ports }) =>
       ports.some(({ outside }) => outside === port) ||
       ((runs === 'host' || hostNetwork) && (kind === 'redis' || kind === 'sentinel')),

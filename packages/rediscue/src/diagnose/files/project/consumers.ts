@@ -50,6 +50,8 @@ export interface Consumer {
   lacks: Use | null;
   /** Nothing shows how it is given its server, so that variables count by their names alone. */
   isUnknown: boolean;
+  /** Its code runs in a container. This is how it would run on the host, which nothing shows that it does. */
+  isOnlyPossible?: true;
 }
 
 /** A container that runs for a service of compose, with the variables that its process has. */
@@ -232,12 +234,11 @@ function ofFolders(
   return [...folders].flatMap((folder) => {
     const uses = reading.uses.filter((use) => rootOf(use.place.file) === folder && !isForContainers(use));
     const own = reading.variables.filter((each) => each.folder === folder);
-    if (
+    const isElsewhere =
       !isApart &&
       (isStartedElsewhere(folder, own, uses, codes, { ...reading, files }) ||
-        isDeployed(uses, own, applications, files))
-    )
-      return [];
+        isDeployed(uses, own, applications, files));
+    if (isElsewhere && (own.length > 0 || !uses.some(hasDefaultPassword))) return [];
     const name = folder === '.' ? 'the application' : `the application in ${folder}`;
     const consumer = (variant: string | null, ofFiles: string | null = variant): Consumer => {
       const layers = withFiles(
@@ -266,6 +267,7 @@ function ofFolders(
       };
     };
     const mode = modeIn(own, files.environment);
+    if (isElsewhere) return [{ ...consumer(null), isOnlyPossible: true as const }];
     const variants = variantsOf(own, uses);
     // An env file that compose gives to a container says nothing of what runs on the host.
     const isOfContainer = (variant: string) => {
@@ -289,6 +291,9 @@ function ofFolders(
     ];
   });
 }
+
+const hasDefaultPassword = ({ means, fallback }: Use): boolean =>
+  !!fallback && (means.endsWith('_PASSWORD') || /:\/\/[^/]*:[^/]+@/.test(fallback));
 
 const environmentLayer = ({ environment }: Files): RawLayer => ({
   origin: { kind: 'environment' },

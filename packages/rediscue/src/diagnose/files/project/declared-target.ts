@@ -27,6 +27,8 @@ export interface DeclaredTarget {
 /** All that a project's files say of Redis. Holds secrets: lives in memory only. */
 export interface ProjectModel {
   targets: DeclaredTarget[];
+  /** The logins that the code of a container has as defaults, for when it runs on the host. They aren't contacted. */
+  hostDefaults?: DeclaredTarget[];
   programs: { subject: string; fact: ProgramFact; program: Program }[];
   dangling: (DanglingReference & { madeFrom: string | null; isOfFreshClone: boolean })[];
   objects: DeclaredObject[];

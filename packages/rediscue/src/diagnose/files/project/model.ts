@@ -87,7 +87,14 @@ function modelOf(files: Files, readers: readonly Reader[], running: readonly Run
   );
   const switches: DeclaredObject[] = [];
   const templates = deployedTemplates(files);
-  const consumers = consumersOf(reading, files, running, templates);
+  const possible = consumersOf(reading, files, running, templates);
+  const consumers = possible.filter(({ isOnlyPossible }) => !isOnlyPossible);
+  const hostDefaults = possible
+    .filter(({ isOnlyPossible }) => isOnlyPossible)
+    .flatMap((one) =>
+      one.stacks.flatMap((stack) => targetsFromLayers(stack)).map((target) => declared(target, one, servers, files)),
+    )
+    .filter(({ target, server }) => server !== null && target.credentials.password);
   for (const consumer of consumers)
     for (const stack of consumer.stacks) {
       const leftOut = leftOutIn(stack);
@@ -112,6 +119,7 @@ function modelOf(files: Files, readers: readonly Reader[], running: readonly Run
   const { refused, problems } = refusedFiles(withoutExplained(reading, consumers, files));
   return {
     targets,
+    hostDefaults,
     dangling: reading.dangling.map((each) => ({
       ...each,
       madeFrom: madeFrom(each, files),
@@ -120,6 +128,7 @@ function modelOf(files: Files, readers: readonly Reader[], running: readonly Run
     objects: [
       ...reading.objects.map((each) => withTemplate(each, files)),
       ...switches,
+      ...hostDefaults.flatMap((each) => unneededPassword(each, targets)),
       ...missingVariables(consumers, reading, files),
       ...hosted,
       ...badTemplateValues(
@@ -170,6 +179,18 @@ export const unreadable = ({ problems }: Pick<ProjectModel, 'problems'>): NotChe
 /** A port alone means this machine, unless an image whose code isn't here may take the host from elsewhere. */
 const isHostUnknown = ({ fact }: Target, { runs, uses }: Consumer): boolean =>
   runs !== 'host' && uses.length === 0 && fact.sources[0]?.part === 'port';
+
+function unneededPassword(
+  { target: { fact }, consumers, server }: DeclaredTarget,
+  all: readonly DeclaredTarget[],
+): DeclaredObject[] {
+  const place = (fact.sources.find(({ part }) => part === 'password') ?? fact.sources[0])?.place;
+  if (!place || !server || consumers[0]?.server?.password !== 'server-has-none') return [];
+  const clients = all
+    .filter((each) => each.server === server && !each.target.credentials.password)
+    .flatMap((each) => each.consumers.map(({ name }) => name));
+  return [{ kind: 'unneeded-default-password', name: server.name, place, data: { clients } }];
+}
 
 const isServer = (program: Program): boolean => ['redis', 'sentinel'].includes(kindOfProgram(program));
 

@@ -3,6 +3,7 @@ import { dirname, isAbsolute, join, resolve } from 'node:path';
 import { argumentsOf, linkOf, procPath, readProc, statusOf } from '../../../common/os/proc.ts';
 import type { FactData, LogFact, ProcessFact } from '../../../facts/index.ts';
 import { serverStartMs } from '../../../facts/info.ts';
+import { namedConf } from '../../../facts/source-name.ts';
 import { isWanted, workingFolderOf } from '../../../facts/unit-state.ts';
 import { loadableBy } from '../../../redis/rdb/index.ts';
 import { type Endpoint, reachedPort, type Target } from '../../../redis/target/types.ts';
@@ -100,6 +101,19 @@ function deadContainer(
   );
 }
 
+/** The files that only compose services start a server with. Their paths and ports are not this machine's. */
+function mountedConfs(context: ProbeContext): string[] {
+  const programs = context.facts.flatMap(
+    ({ probe, subject }) => (probe === 'program' && context.get(probe, subject, null)) || [],
+  );
+  const filesOf = (some: typeof programs) =>
+    some
+      .flatMap(({ server }) => server?.settings ?? [])
+      .map(({ place }) => resolve(context.options.project, place.file));
+  const onHost = filesOf(programs.filter(({ runs, format }) => runs === 'host' && format !== 'redis-conf'));
+  return filesOf(programs.filter(({ format }) => format === 'compose')).filter((file) => !onHost.includes(file));
+}
+
 /** The path on this machine of a path inside a container; null when its mount isn't visible from here. */
 function pathOnHost({ mounts }: Container, path: string): string | null {
   const fitting = mounts
@@ -128,7 +142,12 @@ export async function probeFiles(
   const container = running === null ? deadContainer(context, endpoint, name) : undefined;
   // This machine's own configuration says nothing about a container.
   const isContainers = container !== undefined || endpoint.via !== undefined;
-  const forPort = confsFor(shared.found, endpoint);
+  const mounted =
+    running === null && !isContainers && namedConf(target.fact.sources) === null ? mountedConfs(context) : [];
+  // A line that Redis refuses is wrong wherever it runs.
+  const forPort = confsFor(shared.found, endpoint).filter(
+    ({ conf }) => !mounted.includes(conf.file) || conf.problems.length > 0,
+  );
   const isProjects = isContainers || (running === null && (await ranFromProject(forPort, project)));
   const own = forPort.filter(({ foundBy }) => foundBy === 'project');
   const confs = own.map(({ conf }) => conf.file);
