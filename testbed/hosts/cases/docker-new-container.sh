@@ -39,8 +39,25 @@ row_other_names() {
 row_volume_with_data() {
   up 'volumes: ["two:/data"]' && redis-cli set earlier yes && up 'volumes: ["one:/data"]'
   service 'volumes: ["two:/data"]'
-  recreate; undo; lasts
+  recreate; lasts; undo; lasts
   replies yes get earlier || wrong "the undo doesn't give the volume its own data back"
+}
+row_owner_and_other_files() {
+  up 'command: --dir /tmp --appendonly yes'; recreate; lasts
+  docker compose exec redis sh -c 'mkdir /tmp/tls && echo key >/tmp/tls/key'
+  service 'volumes: ["one:/data"]' 'user: "1001"'; recreate; lasts
+  replies OK save && docker compose exec redis cat /data/tls/key || wrong "its user can't use the folder"
+}
+row_skipped_log() {
+  up 'volumes: ["one:/data"]' 'command: --appendonly yes --save ""'
+  service 'volumes: ["one:/data"]' && docker compose up -d && within 20 replies PONG ping
+  service 'volumes: ["one:/data"]' 'command: --appendonly yes'
+  dev 'rediscue run recreate-container --yes'; whole "that only the old append-only file had"
+}
+row_failed_copy() {
+  up 'volumes: ["one:/data"]'
+  service 'volumes: ["two:/data:ro"]'
+  refused recreate-container 'read-only'
 }
 row_tmpfs() {
   up 'tmpfs: /data' 'command: --appendonly yes'

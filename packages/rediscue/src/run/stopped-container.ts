@@ -2,11 +2,12 @@ import { posix } from 'node:path';
 import { namesOf } from '../data/backup/restore/data-folder.ts';
 import { hostPathOf } from '../diagnose/causes/container/host-path.ts';
 import type { Container } from '../diagnose/causes/live/containers.ts';
+import { directivesOfImage } from '../diagnose/files/redis-conf/image-variables.ts';
 import { dataPlaceOf } from '../diagnose/probes/runtime/data-place.ts';
 import { readInspect } from '../diagnose/probes/runtime/inspect.ts';
 import { EngineClient } from './engine-client.ts';
 import { runErrors } from './errors.ts';
-import { engineFailed, type Volume } from './operations/containers/volume.ts';
+import { engineFailed, namesIn, type Volume } from './operations/containers/volume.ts';
 
 /** Where a container has its data. Throws `run/not-possible` if it can't be replaced there. */
 export async function volumeOf(container: Container, signal: AbortSignal): Promise<Volume> {
@@ -29,5 +30,12 @@ export async function volumeOf(container: Container, signal: AbortSignal): Promi
       why: `${folder} of ${name} is in no volume`,
       instead: `Mount a copy at ${folder}, and run this again. To copy it: docker cp ${name}:${folder} redis-data`,
     });
-  return { container: { engine: engine.name, id, name }, folder, names };
+  const volume = { container: { engine: engine.name, id, name }, folder, names };
+  const isGuess = names.usesLog === null && directivesOfImage(container.image) === null;
+  if (isGuess && (await namesIn(volume, namesOf(names), signal)).length === 0)
+    throw runErrors.notPossible({
+      why: `a script starts Redis in ${name}, and ${folder} has no data files, so it may load others`,
+      instead: 'Start the container, and run this again. Redis then says where its data is.',
+    });
+  return volume;
 }

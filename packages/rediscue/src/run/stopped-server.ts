@@ -6,10 +6,12 @@ import { dataAtStart, fullReplicaOf } from '../diagnose/causes/fixes/full-replic
 import { managerOf } from '../diagnose/causes/fixes/manager.ts';
 import { isOfStack } from '../diagnose/causes/fixes/own-stack.ts';
 import { dataDirectory, isRootsData } from '../diagnose/causes/fixes/start.ts';
+import { composeUp, declaredStart } from '../diagnose/causes/fixes/steps.ts';
 import { serverContainer } from '../diagnose/causes/live/containers.ts';
 import { appendOnlyOn, directive, isDown } from '../diagnose/causes/live/server.ts';
 import { type LoadFault, loadFault } from '../diagnose/causes/persistence/load-fault.ts';
 import type { EndpointView } from '../diagnose/causes/view.ts';
+import { shellLine } from '../diagnose/fixes/shell.ts';
 import { runErrors } from './errors.ts';
 import type { Operation } from './operation.ts';
 import { repairVolume } from './operations/containers/repair-volume.ts';
@@ -79,6 +81,12 @@ export async function dataOfStopped(at: EndpointView, signal: AbortSignal): Prom
     );
   const container = serverContainer(at);
   if (container?.pod === null) return volumeOf(container, signal);
+  const service = declaredStart(at);
+  if (service?.format === 'compose' && folder === undefined)
+    throw refuse(
+      `\`${service.name}\` has no container`,
+      `Create it, and run this again: ${shellLine(composeUp(service))?.replace(' up -d', ' up --no-start')}`,
+    );
   refuseClosedData(at);
   if (folder === undefined || !(await isThere(folder)))
     throw refuse(

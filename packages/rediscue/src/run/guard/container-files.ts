@@ -17,9 +17,11 @@ export const foreignSnapshotIn = (
   signal: AbortSignal,
 ): Promise<string | null> =>
   foreignSnapshot(server, async (path) => {
-    const times = /^(\d+) (\d+)\s*$/.exec((await outputIn(container, ['stat', '-c', '%Y %Z', path], signal)) ?? '');
-    // `docker cp` keeps the old time.
-    return times && { mtimeMs: Number(times[1]) * 1000, ctimeMs: Number(times[2]) * 1000, mayBeOlder: true };
+    const output = await outputIn(container, ['stat', '-c', '%Y %Z %u', path, posix.dirname(path)], signal);
+    const [, modified, changed, owner, folderOwner] = /^(\d+) (\d+) (\d+)\n\d+ \d+ (\d+)/.exec(output ?? '') ?? [];
+    if (modified === undefined) return null;
+    // `docker cp` keeps the old time. So does `chown -R`, after which the file has the owner of its folder.
+    return { mtimeMs: Number(modified) * 1000, ctimeMs: Number(changed) * 1000, mayBeOlder: owner !== folderOwner };
   });
 
 /** `refusedLine` for the configuration file of a container. Null also if the engine can't read it. */

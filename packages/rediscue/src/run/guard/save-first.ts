@@ -17,8 +17,11 @@ import { saveSnapshot } from '../snapshot.ts';
 import type { Tools } from '../tools.ts';
 import { onlyCopyOn } from './only-copy.ts';
 import { ofOtherTarget } from './other-target.ts';
-import { pauseWrites } from './pause-writes.ts';
 import { isOfServer } from './reading.ts';
+
+/** Writes continue after this time, whatever happens to us. */
+const pauseMs = 10_000;
+const renewMs = 3000;
 
 const notAsked: Held = { keys: null, expiring: 0 };
 
@@ -153,6 +156,22 @@ async function savesOnStop(at: RunServer, info: ReadonlyMap<string, string>): Pr
   if (info.get('aof_enabled') === '1') return info.get('aof_last_write_status') !== 'err';
   const [reply = null] = await at.all([['CONFIG', 'GET', 'save']]);
   return Boolean(text(namedFields(reply)?.get('save'))) && info.get('rdb_last_bgsave_status') !== 'err';
+}
+
+/** Null if the server refuses. */
+async function pauseWrites(at: RunServer): Promise<AsyncDisposable | null> {
+  // Without the signal, because an interruption must end the pause, too. The step may have stopped the server.
+  const send = (...words: string[]) =>
+    at.connection.call(['CLIENT', ...words], { timeoutMs: pauseMs }).catch(() => null);
+  const pause = () => send('PAUSE', String(pauseMs), 'WRITE');
+  if (text(await pause()) !== 'OK') return null;
+  const renewal = setInterval(pause, renewMs);
+  return {
+    [Symbol.asyncDispose]: async () => {
+      clearInterval(renewal);
+      await send('UNPAUSE');
+    },
+  };
 }
 
 async function copyOf(server: string, way: Way, tools: Tools): Promise<{ file: string; keys: number }> {

@@ -16,6 +16,7 @@ import { oldFileName } from '../old-files.ts';
 import type { Operation } from '../operation.ts';
 import { mountOf } from '../operations/containers/carry-data.ts';
 import { replaceContainer } from '../operations/containers/replace-container.ts';
+import { namesIn } from '../operations/containers/volume.ts';
 import { editFile } from '../operations/edit-file.ts';
 import { defineRunbook, type Situation } from '../runbook.ts';
 import { volumeEdits } from '../settings/volume-edits.ts';
@@ -40,9 +41,13 @@ export const recreateContainer = defineRunbook({
   plan: async (situation, { server, ...waived }) => {
     const at = oneServer(situation, server, 'recreate-container');
     const container = outdated(at) ?? shutContainer(at) ?? unappliedPort(at)?.container ?? containerOf(at);
+    const edits = mounting(at, container, situation);
+    const replacing = await replacement(at, container, situation, {}, waived);
     return {
       title: `Create the container ${container.name} again`,
-      operations: [...mounting(at, container, situation), await replacement(at, container, situation, {}, waived)],
+      ...(typeof edits === 'string'
+        ? { operations: [replacing], notes: [edits] }
+        : { operations: [...edits, replacing] }),
     };
   },
 });
@@ -53,27 +58,30 @@ function outdated(at: EndpointView): Container | undefined {
   return at.get('containers')?.containers.find((each) => each.name === name);
 }
 
-/** Gives a service's data a named volume in its compose file, unless it has one there already. */
-function mounting(at: EndpointView, container: Container, { project, causes }: Situation): Operation[] {
+/** Gives a service's data a named volume in its compose file, unless it has one. A text says why it can't. */
+function mounting(at: EndpointView, container: Container, { project, causes }: Situation): Operation[] | string {
   const service = composeProgram(at, container);
   const folder = service && (dataFolder(service) ?? at.config('dir'));
   if (!service || !folder || container.part !== 'server' || !causes.some(({ code }) => code === notPersisted))
     return [];
   const mounts = service.mounts.filter((mount) => covers(mount, folder));
   if (mounts.some(({ source }) => source !== null)) return [];
+  const others = at.target.project.programs.filter((each) => each.name !== service.name).flatMap((each) => each.mounts);
+  // Only a volume that has no other use may move.
   const stray = service.mounts.find(
-    ({ source, target, readOnly }) => source !== null && !readOnly && isForData(source, target),
+    ({ kind, source, target }) =>
+      kind === 'volume' &&
+      source !== null &&
+      isForData(source, target) &&
+      /redis|valkey/i.test(source + target) &&
+      !service.command?.value.some((word) => word.includes(target)) &&
+      !others.some((each) => each.source === source),
   );
   const { file } = (stray ?? service).place;
   const bytes = mounts.length === 0 ? bytesOf(join(project, file)) : null;
   const edits = bytes && volumeEdits(bytes, service.name, folder, stray?.target ?? null);
-  if (edits !== null) return [editFile({ file, edits, keptAs: oldFileName(file, new Date().toISOString(), project) })];
-  // Another fault needs the new container in any case.
-  if (causes.some(({ code }) => code !== notPersisted)) return [];
-  throw runErrors.notPossible({
-    why: `the volumes of \`${service.name}\` in ${file} can't be changed automatically`,
-    instead: mountFirst(service, folder),
-  });
+  if (edits === null) return `The volumes in ${file} can't be changed automatically. ${mountFirst(service, folder)}`;
+  return [editFile({ file, edits, keptAs: oldFileName(file, new Date().toISOString(), project) })];
 }
 
 const mountFirst = ({ name, place }: ProgramView, folder: string): string =>
@@ -85,15 +93,16 @@ type Replacement = Parameters<typeof replaceContainer>[0];
 export async function replacement(
   at: EndpointView,
   container: Container,
-  { tools: { signal } }: Situation,
+  situation: Situation,
   { how, publish = [] }: { how?: string; publish?: Replacement['publish'] },
   waived: Readonly<Record<string, string>>,
 ): Promise<Operation> {
   const { id, name } = container;
+  const { signal } = situation.tools;
   const engine = await EngineClient.open(await engineOf(id, name, signal), signal);
   const compose = composeOf(at, container);
   const isOpened = compose === null && shutContainer(at)?.id === id;
-  const ofServer = container.part === 'consumer' ? {} : await forServer(at, container, engine, waived, signal);
+  const ofServer = container.part === 'consumer' ? {} : await forServer(at, container, engine, waived, situation);
   const changes = [
     ...(how === undefined ? [] : [how]),
     ...(compose === null ? [] : ['from its compose file']),
@@ -114,7 +123,7 @@ async function forServer(
   container: Container,
   engine: EngineClient,
   waived: Readonly<Record<string, string>>,
-  signal: AbortSignal,
+  { causes, tools: { signal } }: Situation,
 ): Promise<Partial<Pick<Replacement, 'volume' | 'loadsLog' | 'carried' | 'next'>>> {
   const [mayDelete, mayLockOut] = [waived['accept-data-loss'] === 'yes', waived['break-clients'] === 'yes'];
   const file = at.info('config_file') || null;
@@ -127,7 +136,9 @@ async function forServer(
     const guarded = {
       next: { ...next, settings: changed.map(({ name, live, file: to }) => ({ name, from: live, to })) },
     };
-    if (data === null || !at.config('dir') || isCovered(namedMounts(container), data.folder)) return guarded;
+    // Otherwise, the new container gets the same anonymous volume.
+    const mounts = causes.some(({ code }) => code === notPersisted) ? namedMounts(container) : container.mounts;
+    if (data === null || !at.config('dir') || isCovered(mounts, data.folder)) return guarded;
     const volume = { name: await freeVolume(engine, `${container.name}-data`), folder: data.folder };
     const inspected = await engine.inspect(container.id);
     // The engine itself fills a new volume with what is inside the container.
@@ -143,11 +154,17 @@ async function forServer(
       why: `${folder} of \`${service.name}\` is a tmpfs, so a new container starts empty`,
       instead: `${mountFirst(service, folder)}\nIf you can lose them, add --set accept-data-loss=yes`,
     });
-  // The old server writes the append-only file that the new one needs.
-  const carried = data && appends && canLogIn(at) ? { ...data, names: { ...data.names, usesLog: true } } : data;
+  // The old server writes the append-only file that the new one needs, but not over one that it didn't load.
+  const volume = data && { ...data, container: { ...container, engine: engine.name } };
+  const skipped =
+    appends && volume?.names.usesLog === false
+      ? await namesIn(volume, [volume.names.log, volume.names.logFolder], signal)
+      : [];
+  const writesLog = appends && skipped.length === 0;
+  const carried = data && writesLog && canLogIn(at) ? { ...data, names: { ...data.names, usesLog: true } } : data;
   const hasSameFile = service.command?.value.some((word) => file !== null && word.includes(file));
   return {
-    loadsLog: appends,
+    loadsLog: writesLog,
     next: { ...next, file: hasSameFile ? file : null, settings: newLimits(at, service) },
     ...(carried && !isInMemory && { carried }),
   };

@@ -31,12 +31,15 @@ export async function dataPlaceOf(
   const { entry, workingFolder } = inspected;
   const place = { file: entry.name };
   const variables = [...variablesOf(inspected)].map(([name, value]) => ({ name, value, place }));
-  const command = serverCommand({
-    place,
-    command: { value: entry.command, place },
-    image: { value: entry.image, place },
-    layers: [{ variables }],
-  });
+  const command = serverCommand(
+    {
+      place,
+      command: { value: entry.command, place },
+      image: { value: entry.image, place },
+      layers: [{ variables }],
+    },
+    (path) => entry.mounts.some(({ destination }) => destination === path),
+  );
   const read = async (file: string, depth: number): Promise<Directive[]> => {
     const text = depth > maxIncludeDepth ? null : await textOf(container, posix.resolve(workingFolder, file), signal);
     if (text === null) throw new EngineUnavailable(`its configuration ${file} can't be read`);

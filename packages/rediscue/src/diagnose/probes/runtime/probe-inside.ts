@@ -25,7 +25,9 @@ export const probeInside: HostProbe = async ({ subject }, { fact: { name } }, re
   const entry = servers.find(({ state }) => state === 'running') ?? servers[0];
   if (entry === undefined) return;
   const log = context.get('log', subject, name);
-  const hasFailed = reached.speaks === 'nothing' && (log?.ended === 'exited' || log?.ended === 'crashed');
+  // With `logfile`, the engine has no log.
+  const hasEnded = log ? log.ended === 'exited' || log.ended === 'crashed' : entry.exitCode === 1;
+  const hasFailed = reached.speaks === 'nothing' && hasEnded;
   if (!hasFailed && !(entry.state === 'running' && cannotSave(context, subject, name))) return;
   // To read files, Docker would create a missing source of a mount.
   if (hasFailed && entry.mounts.some(({ sourceIs }) => sourceIs === 'missing')) return;
@@ -63,8 +65,8 @@ export const probeInside: HostProbe = async ({ subject }, { fact: { name } }, re
   }
 };
 
-function versionIn({ events }: LogFact): Parameters<typeof stoppedData>[2] {
-  const started = events.findLast(({ kind }) => kind === 'started');
+function versionIn(log: LogFact | undefined): Parameters<typeof stoppedData>[2] {
+  const started = log?.events.findLast(({ kind }) => kind === 'started');
   const version = started?.detail.version;
   return {
     loadable: version ? loadableBy(/valkey/i.test(started.text) ? 'valkey' : 'redis', version) : null,

@@ -1,25 +1,28 @@
 import { posix } from 'node:path';
+import { namesOf } from '../../../data/backup/restore/data-folder.ts';
 import { bytesIn } from '../../../diagnose/causes/config/own-file.ts';
 import { imageFamily, isKnown, listed } from '../../../diagnose/causes/declared/server.ts';
 import type { ProgramView } from '../../../diagnose/causes/define.ts';
 import type { Container } from '../../../diagnose/causes/live/containers.ts';
 import { isUsable, keyCounts } from '../../../diagnose/causes/live/index.ts';
 import type { EndpointView } from '../../../diagnose/causes/view.ts';
+import { outputIn } from '../../../diagnose/probes/runtime/container-exec.ts';
 import type { EngineClient } from '../../engine-client.ts';
 import { runErrors } from '../../errors.ts';
-import { type Carried, dataPlaceIn } from '../../operations/containers/carry-data.ts';
+import { type Carried, dataPlaceIn, mountOf } from '../../operations/containers/carry-data.ts';
 
 /** Where a container has its data; null if nothing says so. */
 export async function dataOf(
   at: EndpointView,
-  { id }: Container,
+  { id, state }: Container,
   engine: EngineClient,
   signal: AbortSignal,
 ): Promise<Carried | null> {
   const folder = at.config('dir');
-  const isEmpty = keyCounts(at)?.keys === 0;
+  const isEmpty = !/^(running|paused)$/.test(state) || keyCounts(at)?.keys === 0;
   const read = await dataPlaceIn(engine, id, signal);
-  if (folder === undefined) return read && { folder: read.folder, names: read.names, others: ['nodes.conf'], isEmpty };
+  if (folder === undefined)
+    return read && { folder: read.folder, names: read.names, others: ['nodes.conf'], isEmpty, isInMemory: false };
   const others = [at.config('aclfile'), at.info('config_file'), at.config('cluster-config-file') ?? 'nodes.conf'];
   const names = {
     snapshot: at.config('dbfilename') ?? read?.names.snapshot ?? 'dump.rdb',
@@ -28,7 +31,14 @@ export async function dataOf(
     usesLog: at.info('aof_enabled') === '1',
   };
   const inFolder = others.flatMap((path) => (path ? posix.relative(folder, posix.resolve(folder, path)) : []));
-  return { folder, names, others: inFolder.filter((name) => !name.includes('/')), isEmpty };
+  const inspected = await engine.inspect(id);
+  const type = inspected && mountOf(inspected, folder)?.Type;
+  // All that is in a volume moves. Another folder may be the whole project, or the whole container.
+  const listing = type === 'volume' ? await outputIn(engine.container(id), ['ls', '-1A', folder], signal) : null;
+  const all = new Set([...inFolder, ...(listing ?? '').split('\n')]);
+  const isOther = (name: string) =>
+    /^[^/]+$/.test(name) && !/^(temp|before)-/.test(name) && !namesOf(names).includes(name);
+  return { folder, names, others: [...all].filter(isOther), isEmpty, isInMemory: type === 'tmpfs' };
 }
 
 /** Whether the service loads an append-only file; null if its files don't say. */

@@ -1,11 +1,11 @@
 import { existsSync, readFileSync } from 'node:fs';
-import { copyFile, readdir, rename, rm } from 'node:fs/promises';
+import { copyFile, rename, rm } from 'node:fs/promises';
 import { join, posix } from 'node:path';
 import { z } from 'zod';
-import { inTemporaryFolder } from '../../../common/temporary-folder.ts';
+import { repositoryOf } from '../../../common/image-name.ts';
 import { writeWhole } from '../../../common/whole-file.ts';
 import { namesOf } from '../../../data/backup/restore/data-folder.ts';
-import { copyIn, copyOut, statIn } from '../../../diagnose/probes/runtime/container-files.ts';
+import { copyOut } from '../../../diagnose/probes/runtime/container-files.ts';
 import { dataPlaceOf } from '../../../diagnose/probes/runtime/data-place.ts';
 import { EngineUnavailable } from '../../../diagnose/probes/runtime/engine-api.ts';
 import { readInspect } from '../../../diagnose/probes/runtime/inspect.ts';
@@ -15,7 +15,8 @@ import { saveSnapshot } from '../../snapshot.ts';
 import type { Tools } from '../../tools.ts';
 import { removeOwn } from './helper.ts';
 import { kept, keptImage, stop } from './kept.ts';
-import { copyData, engineFailed, namesIn, putBackIn, replaceIn, type Volume } from './volume.ts';
+import { addFiles, giveTo, ownerFor } from './owner.ts';
+import { copyData, namesIn, putBackIn, replaceIn, type Volume, whyNotBack } from './volume.ts';
 
 /** Where the old container has the data that the new one has to start with. */
 export const Carried = z.object({
@@ -23,8 +24,10 @@ export const Carried = z.object({
   names: z.object({ snapshot: z.string(), log: z.string(), logFolder: z.string(), usesLog: z.boolean().nullable() }),
   /** Further files of the server in that folder, such as its users. */
   others: z.array(z.string()),
-  /** It has no keys. So data that the new place has is what the user wants back. */
+  /** It serves no keys: it has none, or is stopped. So data that the new place has is what the user wants back. */
   isEmpty: z.boolean(),
+  /** The folder is a tmpfs. */
+  isInMemory: z.boolean(),
 });
 export type Carried = z.infer<typeof Carried>;
 type DataPlace = Pick<Carried, 'folder' | 'names'>;
@@ -64,6 +67,8 @@ function lastingPath(container: Inspected, folder: string): string | null {
   return posix.join(mount.Name || mount.Source, posix.relative(mount.Destination, folder));
 }
 
+const startOf = ({ Config }: Inspected): string => String([Config.Cmd, ((Config.Env ?? []) as string[]).toSorted()]);
+
 /** Null if the container's configuration can't be read. */
 export async function dataPlaceIn(engine: EngineClient, id: string, signal: AbortSignal): Promise<DataPlace | null> {
   const inspected = readInspect(await engine.inspect(id));
@@ -75,7 +80,7 @@ export async function dataPlaceIn(engine: EngineClient, id: string, signal: Abor
   }
 }
 
-/** Files in a tmpfs end with the server, so its data is copied while it runs. The caller pauses its writes. */
+/** Files in a tmpfs end with the server, so its data is copied while it runs. The guard has paused its writes. */
 export async function saveMemory(id: string, server: string, tools: Tools): Promise<void> {
   const file = memoryFile(id, tools);
   await saveSnapshot(server, `${file}.unfinished`, tools);
@@ -97,16 +102,27 @@ export async function carryData(
   const old = kept(id, name, tools);
   const read = await dataPlaceIn(engine, now.Id, signal);
   // A start script may choose another folder than its arguments show, and the old server has said which.
-  const isGuess = read?.names.usesLog === null && String(now.Config.Cmd) === String(old.Config.Cmd);
-  const { folder, names } = read === null || isGuess ? from : read;
-  const to: Volume = { container: { engine: engine.name, id: now.Id, name }, folder, names };
+  const isGuess = read?.names.usesLog === null && startOf(now) === startOf(old);
+  const place = read === null || isGuess ? from : read;
+  const { folder } = place;
+  // Another image's script may turn the append-only file on.
+  const isOtherImage = repositoryOf(now.Config.Image) !== repositoryOf(old.Config.Image);
+  const names = { ...place.names, usesLog: place.names.usesLog ?? (isOtherImage || null) };
+  const to: Volume = {
+    container: { engine: engine.name, id: now.Id, name: now.Name.replace(/^\//, '') },
+    folder,
+    names,
+  };
   const path = lastingPath(now, folder);
+  const isSamePlace = path !== null && path === lastingPath(old, from.folder);
   const loadsSame = String(namesOf(names)) === String(namesOf(from.names)) && !needsLog(from, to);
   const earlier = progressOf(id, tools);
   // After a failed start, the old server has run again, and has newer data.
   const begun = earlier?.to.container.id === now.Id ? earlier : null;
-  if (begun?.isDone || (path !== null && path === lastingPath(old, from.folder) && loadsSame)) return null;
-  if (from.isEmpty && (await namesIn(to, namesOf(names), signal)).length > 0 && begun === null) return null;
+  if (begun?.isDone || (isSamePlace && loadsSame)) return null;
+  const loaded = isSamePlace && names.usesLog ? [names.log, names.logFolder] : namesOf(names);
+  if (from.isEmpty && (await namesIn(to, loaded, signal)).length > 0 && begun === null)
+    return `It has the data that was in its new ${folder} already`;
   await using source = await oldFiles(engine, old, name, from);
   const isFromMemory = existsSync(memoryFile(id, tools));
   if (!isFromMemory && (await namesIn(source, namesOf(from.names), signal)).length === 0) return null;
@@ -125,44 +141,33 @@ export async function carryData(
     else await copyData(source, here, signal);
     await adapt(here, isFromMemory ? { ...from, names: { ...from.names, usesLog: false } } : from, to);
   };
-  const add = (fill: typeof write) => addFiles(engine, now, folder, fill, tools);
+  const owner = await ownerFor(engine, now, source, signal);
+  const add = (fill: typeof write) => addFiles(to, owner, fill, tools);
   if (path === null) await add(write);
   else
-    await replaceIn(to, progress, write, tools).catch((error: unknown) => {
-      // An image may have no shell. Only old files need one.
-      if (progress.kept.length > 0 || signal.aborted) throw error;
-      return add(write);
-    });
+    await replaceIn(to, progress, write, tools)
+      .then(() => giveTo(engine, to, owner, signal))
+      .catch((error: unknown) => {
+        // An image may have no shell. Only old files need one.
+        if (progress.kept.length > 0 || signal.aborted) throw error;
+        return add(write);
+      });
   const present = await namesIn(to, from.others, signal);
   await add(async (here) => {
     for (const other of from.others.filter((each) => !present.includes(each)))
       await copyOut(engine.container(source.container.id), posix.join(from.folder, other), here, signal);
   });
   await writeWhole(progressFile(id, tools), JSON.stringify({ ...progress, isDone: true }));
-  const aside = `. The files that were there are in ${posix.join(folder, progress.keptIn)}`;
+  const aside =
+    `. The files that were there are in ${posix.join(folder, progress.keptIn)}. ` +
+    'To use those instead, undo this run, and create the container with compose';
   return `Its data was copied to the new ${folder}${progress.kept.length === 0 ? '' : aside}`;
 }
-
-/** Adds the files that `fill` puts into an empty folder. They belong to the container's user, or the folder's. */
-const addFiles = (
-  engine: EngineClient,
-  { Id, Config }: Inspected,
-  folder: string,
-  fill: (here: string) => Promise<void>,
-  tools: Tools,
-): Promise<void> =>
-  inTemporaryFolder(async (here) => {
-    await fill(here);
-    if ((await readdir(here)).length === 0) return;
-    const at = engine.container(Id);
-    const { uid = 0, gid = 0 } = (await statIn(at, folder, tools.signal)) ?? {};
-    await copyIn(at, here, folder, { uid: Number.parseInt(String(Config.User), 10) || uid, gid }, tools.signal);
-  }, tools.folder).catch(engineFailed);
 
 /** Before the new container is removed: its volume gets back the files that it had. */
 export async function putBackOthersData(engine: EngineClient, id: string, now: string, tools: Tools): Promise<void> {
   const progress = progressOf(id, tools);
-  if (progress?.to.container.id !== now || progress.kept.length === 0) return;
+  if (!progress?.kept.length || (await whyNotBack({ ...progress.to, keptIn: progress.keptIn }, tools)) !== null) return;
   await stop(engine, now);
   await putBackIn(progress.to, progress, tools.signal);
 }

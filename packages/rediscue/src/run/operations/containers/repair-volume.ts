@@ -4,7 +4,7 @@ import { namesOf } from '../../../data/backup/restore/data-folder.ts';
 import { runErrors } from '../../errors.ts';
 import { defineOperation } from '../../operation.ts';
 import { describeRepair, isRepaired, RepairInput, repairFiles } from '../repair-data.ts';
-import { copyData, NamedContainer, namesIn, putBackIn, replaceIn, whyNotBack } from './volume.ts';
+import { copyData, NamedContainer, namesIn, nothingBackText, putBackIn, replaceIn, whyNotBack } from './volume.ts';
 
 const Input = RepairInput.extend({ container: NamedContainer });
 
@@ -36,6 +36,7 @@ export const repairVolume = defineOperation<typeof Input, { kept: string[] }>('r
   objection: whyNotBack,
   undo: async (input, { signal }, { kept }) => {
     const to = await putBackIn(input, { keptIn: input.keptIn, kept }, signal);
+    if (to === null) return nothingBackText(input);
     return `The damaged files are back. The repaired ones, with any newer writes, are in ${to} of the container`;
   },
 });

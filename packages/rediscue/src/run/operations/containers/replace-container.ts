@@ -3,7 +3,6 @@ import { quoted } from '../../../common/quoted.ts';
 import { EngineClient, type Inspected } from '../../engine-client.ts';
 import { runErrors } from '../../errors.ts';
 import { harmsOfFile } from '../../guard/next-start.ts';
-import { pauseWrites } from '../../guard/pause-writes.ts';
 import { defineOperation } from '../../operation.ts';
 import type { Tools } from '../../tools.ts';
 import { keepData, unsavedInContainer } from '../processes/held.ts';
@@ -70,13 +69,15 @@ export const replaceContainer = defineOperation('replace-container', Input, {
     effect: 'disruptive',
     saves:
       `how ${name} was created, and its files as the image ${keptImage(name, id)}. Its volumes stay` +
-      (carried ? ', and a new data folder gets a copy of the data' : ''),
+      (carried ? ', and a new data folder gets a copy of the data. Data files that it has move to a subfolder' : ''),
     undo: `Create ${name} again as it was${volume === null ? '' : `. Newer data stays in the volume ${volume.name}`}`,
     // By itself, compose carries no data over.
     commands: compose === null || carried ? [] : [compose.map(quoted).join(' ')],
     seconds: 10,
   }),
-  loses: ({ server, canLogIn }, way) => {
+  loses: ({ server, canLogIn, carried }, way) => {
+    if (way === 'do' && server !== null && canLogIn && carried?.isInMemory)
+      return { keys: [{ server, by: 'removing' }], gone: 'closed connections' };
     if (way === 'do')
       return { keys: 'own-copy', gone: server !== null && canLogIn ? 'closed connections' : unsavedInContainer };
     // The old container comes back with its old files.
@@ -108,28 +109,34 @@ export const replaceContainer = defineOperation('replace-container', Input, {
     if (server !== null) await tools.server(server, answerMs);
     return `${name} is created again${server === null ? '' : `, and ${server} answers`}${note ? `. ${note}` : ''}`;
   },
-  undo: async ({ engine: named, id, name }, tools) => {
-    const engine = await EngineClient.open(named, tools.signal);
-    if ((await engine.inspect(id)) === null) {
-      const now = await successorOf(engine, kept(id, name, tools), name);
-      if (now !== null) {
-        await putBackOthersData(engine, id, now.Id, tools);
-        await discard(engine, now.Id);
-      }
-      await bringBack(engine, id, name, tools);
-    } else await putBack(engine, id, name, kept(id, name, tools).State.Status === 'running');
-    return `${name} is as it was`;
+  undo: async (input, tools) => {
+    await goBack(input, tools);
+    const { name, carried } = input;
+    const failure = carried?.isInMemory ? `${name} is empty, because its data was on a tmpfs. Restore the copy` : null;
+    return { text: `${name} is as it was`, failure };
   },
 });
+
+async function goBack({ engine: named, id, name }: Input, tools: Tools): Promise<void> {
+  const engine = await EngineClient.open(named, tools.signal);
+  const old = kept(id, name, tools);
+  if ((await engine.inspect(id)) !== null) return putBack(engine, id, name, old.State.Status === 'running');
+  const now = await successorOf(engine, old, name);
+  if (now !== null) {
+    await putBackOthersData(engine, id, now.Id, tools);
+    await discard(engine, now.Id);
+  }
+  await bringBack(engine, id, name, tools);
+}
 
 /** Afterwards, all that the old server has is in files, or will be when it stops. */
 async function saveData(engine: EngineClient, old: Inspected, input: Input, tools: Tools): Promise<void> {
   const { id, server, canLogIn, carried, loadsLog } = input;
   if (server === null || !canLogIn) return;
   const at = await tools.server(server);
-  if (!carried || mountOf(old, carried.folder)?.Type !== 'tmpfs') return void (await keepData(at, tools, loadsLog));
-  await using _ = await pauseWrites(at);
-  await saveMemory(id, server, tools);
+  if (!carried?.isInMemory) return void (await keepData(at, tools, loadsLog));
+  // If somebody has started it since the run began, it came up empty, and the first copy has the data.
+  if (old.State.StartedAt === kept(id, input.name, tools).State.StartedAt) await saveMemory(id, server, tools);
   await stop(engine, id);
 }
 
@@ -158,7 +165,19 @@ async function replaceByCompose(
   const now = await successorOf(engine, old, name);
   if (now === null || now.Id === id)
     throw runErrors.failed({ program: compose.slice(0, 2).join(' '), why: `it didn't replace ${name}` });
-  const note = carried ? await carryData(engine, input, carried, now, tools) : null;
+  if (now.Config.Image.endsWith(keptImage(name, id)))
+    throw runErrors.notPossible({
+      why: `${name} was put back, because its data couldn't be copied`,
+      instead: 'Begin again: rediscue run recreate-container',
+    });
+  let note: string | null = null;
+  try {
+    if (carried) note = await carryData(engine, input, carried, now, tools);
+  } catch (error) {
+    // Also after Ctrl-C: whoever starts the new container would get an empty Redis.
+    if (!carried?.isInMemory) await goBack(input, { ...tools, signal: AbortSignal.timeout(answerMs) });
+    throw error;
+  }
   // Compose adds configs and secrets when it starts a container.
   if (carried) await runCompose(withOption('--force-recreate', '--no-recreate'), tools);
   await start(engine, now.Id);
@@ -167,7 +186,7 @@ async function replaceByCompose(
 
 /** With a tmpfs, it would start empty. The copy of its memory waits for a resume. */
 const mayRunAgain = (old: Inspected, { carried }: Input): boolean =>
-  old.State.Status === 'running' && (!carried || mountOf(old, carried.folder)?.Type !== 'tmpfs');
+  old.State.Status === 'running' && !carried?.isInMemory;
 
 /** The compose file may give the service's container another name now. */
 async function successorOf(engine: EngineClient, { Config }: Inspected, name: string): Promise<Inspected | null> {

@@ -7,7 +7,7 @@ import { BackupSource, dataName, keysIn } from '../../backup-source.ts';
 import { runErrors } from '../../errors.ts';
 import { defineOperation } from '../../operation.ts';
 import { openData } from '../../point-in-time.ts';
-import { NamedContainer, namesIn, putBackIn, replaceIn, whyNotBack } from './volume.ts';
+import { NamedContainer, namesIn, nothingBackText, putBackIn, replaceIn, whyNotBack } from './volume.ts';
 
 const Input = z.object({
   source: BackupSource,
@@ -55,6 +55,7 @@ export const restoreVolume = defineOperation<typeof Input, { kept: string[] }>('
   objection: whyNotBack,
   undo: async (input, { signal }, { kept }) => {
     const to = await putBackIn(input, { keptIn: input.keptIn, kept }, signal);
+    if (to === null) return nothingBackText(input);
     return `The old data is back in ${input.container.name}. The restored data, with any newer writes, is in ${to}`;
   },
 });

@@ -130,6 +130,10 @@ async function containerNow(volume: Volume, keptIn: string, signal: AbortSignal)
   return (await namesIn({ ...volume, container: next }, [keptIn], signal)).length > 0 ? next : null;
 }
 
+/** The step had replaced nothing yet, or somebody has deleted that folder. */
+export const nothingBackText = ({ container, folder, keptIn }: Volume & Pick<OldFiles, 'keptIn'>): string =>
+  `Nothing was put back, because ${container.name} has no ${posix.join(folder, keptIn)}`;
+
 /** Why the old files can't be put back. An undo must know that before it stops the server. */
 export const whyNotBack = async (
   volume: Volume & Pick<OldFiles, 'keptIn'>,
@@ -139,10 +143,15 @@ export const whyNotBack = async (
     ? null
     : `no container ${volume.container.name} has the old files`;
 
-/** Undoes `replaceIn`. Returns the folder in the container to which the newer files were moved. */
-export async function putBackIn(volume: Volume, { keptIn, kept }: OldFiles, signal: AbortSignal): Promise<string> {
+/** Undoes `replaceIn`. Returns the folder in the container that has the newer files; null if no old ones were there. */
+export async function putBackIn(
+  volume: Volume,
+  { keptIn, kept }: OldFiles,
+  signal: AbortSignal,
+): Promise<string | null> {
   const { folder, names } = volume;
   const container = (await containerNow(volume, keptIn, signal)) ?? volume.container;
+  if (kept.length > 0 && (await namesIn({ ...volume, container }, [keptIn], signal)).length === 0) return null;
   const to = `before-undo-${new Date().toISOString().replace(/[:.]/g, '-')}`;
   const marked = namesOf(names).map((name) => `${kept.includes(name) ? '+' : '-'}${name}`);
   const engine = await engineOfStopped(container, signal);

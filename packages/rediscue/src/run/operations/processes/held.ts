@@ -109,7 +109,7 @@ async function keepEmpty(server: RunServer, info: ReadonlyMap<string, string>): 
 }
 
 /** `mayBeOlder`: an old file counts even before the server's first save. */
-type FileTimes = { mtimeMs: number; ctimeMs: number; mayBeOlder?: true };
+type FileTimes = { mtimeMs: number; ctimeMs: number; mayBeOlder?: boolean };
 
 async function timesHere(path: string): Promise<FileTimes | null> {
   const found = await stat(path).catch(() => null);
