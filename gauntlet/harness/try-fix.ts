@@ -156,7 +156,7 @@ async function paste({ commands, text }: PrintedFix, arranged: Arranged, folder:
   cutOff.addEventListener('abort', () => child.kill('SIGKILL'));
   child.stdin.on('error', () => {});
   // The users of scenarios may not use sudo: a command has the rights that its scenario gives it.
-  child.stdin.write('sudo() { "$@"; }\n');
+  child.stdin.write('sudo() { case $1 in --preserve-env*) shift ;; esac; "$@"; }\n');
   child.stdin.end(`${lines.join('\n')}\necho ${marker}; env -0\n`);
   // A server that the fix started in the background may keep the streams open.
   await new Promise((resolve) => child.on('exit', resolve));

@@ -34,7 +34,7 @@ export default scenario({
       expect: {
         root: 'config/change-not-applied',
         chain: ['auth/password-wrong', 'config/change-not-applied'],
-        says: ['shop-app-1', 'docker-compose.yml', 'compose up -d app'],
+        says: ['shop-app-1', 'docker-compose.yml', 'compose up -d --no-deps app'],
       },
       byHand: 'the containers of these tests are made without compose',
       heal: async () => {

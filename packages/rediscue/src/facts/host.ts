@@ -194,6 +194,8 @@ export const DataFact = z.object({
   writableByServer: z.boolean().nullable(),
   /** False if the user who ran the check may not change files here. */
   writableByUs: z.literal(false).optional(),
+  /** This check ran under sudo, and the folder isn't that of the user who typed it. */
+  needsSudo: z.literal(true).optional(),
   freeBytes: z.number().nullable(),
   totalBytes: z.number().nullable(),
   freeInodes: z.number().nullable(),

@@ -7,7 +7,7 @@ import { hasProc, procPath } from './proc.ts';
 const isRoot = (): boolean => process.getuid?.() === 0;
 
 /** The user who called sudo; null without it. */
-const sudoUser = (): number | null => (isRoot() && Number(process.env.SUDO_UID)) || null;
+export const sudoUser = (): number | null => (isRoot() && Number(process.env.SUDO_UID)) || null;
 
 /** For a file that the owner of its folder needs, whoever runs as root: a stack's supervisor has to read its state. */
 export function keepOwner(path: string): void {

@@ -39,7 +39,9 @@ function judge(before: Report, plan: FixPlan, after: Report): Verdict {
   // A fix that has commands after its edit can't help before they have run.
   const unfinished = causes.filter(({ code }) => after.look === 'live' && same.some((root) => root.code === code));
   const ofApps = loadingCommands(plan, after);
-  const toLoad = ofApps.length > 0 ? ofApps : unfinished.flatMap((cause) => exactFix(cause)?.commands ?? []);
+  const isRepeated = (command: string) => ofApps.some((each) => each.replace(' --no-deps', '') === command);
+  const ofFixes = unfinished.flatMap((cause) => exactFix(cause)?.commands ?? []);
+  const toLoad = [...ofFixes.filter((command) => !isRepeated(command)), ...ofApps];
   if (toLoad.length > 0) return { against: [], toLoad: [...new Set(toLoad)] };
 
   if (getsFurther(before, after)) return { against: [] };

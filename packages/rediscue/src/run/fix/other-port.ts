@@ -4,8 +4,9 @@ import type { Edit } from '../../diagnose/fixes/action.ts';
 import type { Report } from '../../diagnose/report/contract.ts';
 import { isUnexplained } from '../../diagnose/report/status.ts';
 import { isSerious } from '../../diagnose/report/verdict-line.ts';
+import { stageOfCheck, stages } from '../../facts/stage.ts';
 import { planIn } from './plan.ts';
-import { newServers, wrongServers } from './progress.ts';
+import { knowsPassword, newServers, wrongServers } from './progress.ts';
 import { andRunAgain, type FileQuestion, filesOf, type Problems, problemsIn, stillFailing } from './question.ts';
 import { loadingCommands } from './unloaded.ts';
 
@@ -36,14 +37,13 @@ export async function otherPort(
     causes: problemsIn([root]),
     judge: (after) => {
       const wrong = wrongServers(report, after);
+      if (wrong.length > 0) return { against: wrong };
       const toLoad = loadingCommands({ services }, after);
-      if (wrong.length > 0 || toLoad.length > 0) return { against: wrong, toLoad };
-      // Only the app's password shows that a server with a fault is the app's.
-      const isOwn = newServers(report, after).some(({ at }) => {
-        const login = at.get('auth');
-        return login?.outcome === 'accepted' && !login.acceptsAnything;
-      });
-      return { against: isOwn ? [] : faultsAt(port, edits, after) };
+      // An outdated container keeps the report from being healthy, whatever the new port does.
+      const isRight = newServers(report, after).some(
+        ({ at }) => knowsPassword(at) || (toLoad.length > 0 && stageOfCheck(at) === stages.none),
+      );
+      return { against: isRight ? [] : faultsAt(port, edits, after), toLoad };
     },
   };
 }

@@ -48,12 +48,17 @@ export function newServers(before: Report, after: Report): { target: TargetFact;
     .filter(({ at }) => !known.has(at.subject));
 }
 
+/** Only the app's password shows that a server is the app's, whoever runs it. */
+export const knowsPassword = (at: EndpointFacts): boolean =>
+  at.get('auth')?.outcome === 'accepted' && !at.get('auth')?.acceptsAnything;
+
 /** A replica, or another project's server, answers too. But it isn't the one that the app needs. */
 export const wrongServers = (before: Report, after: Report): Problems =>
   newServers(before, after).flatMap(({ target, at }) => {
     const isReplica = at.info('role') === 'slave' || at.get('write')?.error === 'READONLY';
     if (isReplica && target.kind === 'server' && !target.readOnly && at.info('cluster_enabled') !== '1')
       return { key: '', summary: `${at.subject} is a replica, and your app needs the primary.` };
+    if (knowsPassword(at)) return [];
     const holder = at
       .get('containers')
       ?.containers.find(({ state, tiedBy }) => state === 'running' && tiedBy.includes('published'));

@@ -2,23 +2,26 @@ import { composeUp } from '../../diagnose/causes/fixes/steps.ts';
 import { shellLines } from '../../diagnose/fixes/shell.ts';
 import type { Report } from '../../diagnose/report/contract.ts';
 import { containersIn } from '../../diagnose/report/text-container.ts';
+import { observedIn } from '../../diagnose/report/text-watched.ts';
 import type { ProgramFact } from '../../facts/index.ts';
 import type { FixPlan } from './plan.ts';
 
 /** The commands that give the app's containers a change: a container keeps the variables that it was created with. */
 export function loadingCommands({ services }: Pick<FixPlan, 'services'>, after: Report): string[] {
+  // An app that was watched runs outside them.
+  if (observedIn(after) !== undefined) return [];
   const { containers = [], runtime } = containersIn(after) ?? {};
-  const outdated = [...new Set(services.map(({ program }) => program))].filter(({ name, place }) =>
-    containers.some((each) => each.service === name && each.place?.file === place.file && each.startedAt !== null),
+  const inUse = containers.filter(
+    ({ state, startedAt }) => state === 'running' || (startedAt !== null && after.app === 'fails'),
   );
-  // A service that has the changed value too, perhaps Redis, would be replaced too.
-  const options = services.some(({ program, places }) => places.length > 0 && !outdated.includes(program))
-    ? ['--no-deps']
-    : [];
+  const outdated = [...new Set(services.map(({ program }) => program))].filter(({ name, place }) =>
+    inUse.some((each) => each.service === name && each.place?.file === place.file),
+  );
   // The report also knows how their containers were started.
   const checked = after.evidence.flatMap(({ probe, data }) => (probe === 'program' ? [data as ProgramFact] : []));
   const started = outdated.map(
     (one) => checked.find(({ name, group }) => name === one.name && group === one.group) ?? one,
   );
-  return shellLines(started.map((service) => composeUp(service, runtime, ...options)));
+  // Compose would also replace a Redis whose settings have changed, which may lose its data.
+  return shellLines(started.map((service) => composeUp(service, runtime, '--no-deps')));
 }

@@ -14,15 +14,19 @@ import { application, containers, exampleContainer, lookedFrom, unconnected } fr
 import { type Action, composeUp, correct, fix, giveAddress, setVariables } from '../fixes/index.ts';
 import { containersOf, cutOff, hostOf, isReachedInPlace, isTargetReachedInPlace, portOf } from '../live/index.ts';
 import { joinHost } from '../network/default-bridge.ts';
-import { newerHost, sparingServers } from './not-renewed.ts';
+import { newerHost } from './not-renewed.ts';
 import { stacksWithoutServer } from './stack-without-server.ts';
 import { withoutServer, withServer } from './two-stacks-examples.ts';
 
 /** A running container keeps the variables that it started with until compose creates it again. */
-const recreated = ({ look }: ProjectView, program: ProgramView, action: Action): Action =>
-  look === 'live' && program.format === 'compose'
-    ? { ...action, steps: [...action.steps, composeUp(program)] }
-    : action;
+function recreated(project: ProjectView, program: ProgramView, action: Action): Action {
+  if (project.look !== 'live' || program.format !== 'compose') return action;
+  // A Redis that has the changed variable too would be replaced along with the app.
+  const isShared = declaredServers(project)
+    .flatMap(({ variables }) => variables)
+    .some(({ place }) => action.edits?.some(({ file, line }) => place.file === file && place.line === line));
+  return { ...action, steps: [...action.steps, composeUp(program, 'docker', ...(isShared ? ['--no-deps'] : []))] };
+}
 
 export default defineCause({
   code: 'config/localhost-in-container',
@@ -117,10 +121,7 @@ export default defineCause({
           where: newer.place,
           isSetForEach: false,
           remedy: () =>
-            fix(
-              'Create the container again from the current file',
-              composeUp(program, 'docker', ...sparingServers(target, newer.place)),
-            ),
+            fix('Create the container again from the current file', composeUp(program, 'docker', '--no-deps')),
         };
       const port =
         server.ports.find(({ outside }) => outside === address.port)?.inside ??

@@ -77,13 +77,6 @@ export function newerHost(target: TargetView): { place: FilePlace; sentence: str
   return null;
 }
 
-/** Options of `compose up`. A Redis that has the changed variable too would be replaced along with the app. */
-export function sparingServers({ project }: TargetView, changed: FilePlace | null): string[] {
-  const variables = project.programs.flatMap(({ kind, variables }) => (kind === 'redis' ? variables : []));
-  const isShared = variables.some(({ place }) => place.file === changed?.file && place.line === changed.line);
-  return isShared ? ['--no-deps'] : [];
-}
-
 /** The application's container runs with the variables of its start, while its file says better ones now. */
 export function containerNotRenewed(at: EndpointView): CauseFinding | null {
   const drifted = at.isEntry && isUsable(at) && at.get('kubernetes') ? driftedFromManifest(at) : null;
@@ -107,7 +100,7 @@ export function containerNotRenewed(at: EndpointView): CauseFinding | null {
     concerns: at.target.endpoints.map(({ subject }) => subject),
     remedies: fix(
       'Create the container again from the current file',
-      composeUp(program ?? { name: service }, engine(at), ...sparingServers(at.target, rival.place)),
+      composeUp(program ?? { name: service }, engine(at), '--no-deps'),
       { runbook: 'recreate-container' },
     ),
   };

@@ -59,7 +59,7 @@ function warningForUnread(primary: EndpointView): string | null {
   if (replica === undefined || isOfStack(primary) || dataAtStart(primary) === 'all') return null;
   return (
     `The replica on port ${replica.port} may have newer data, and would lose it. To keep it, send that replica ` +
-    '`REPLICAOF NO ONE` first'
+    '`REPLICAOF NO ONE` and `CONFIG REWRITE` instead, and point your app to it'
   );
 }
 

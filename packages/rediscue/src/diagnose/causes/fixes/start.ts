@@ -36,7 +36,9 @@ export function serverUser(at: EndpointView): string | null {
 
 /** The user who ran the check was seen to lack the rights to change the files of this server. */
 export const isRootsData = (at: EndpointView): boolean =>
-  at.get('data')?.state === 'unreadable' || at.get('data')?.writableByUs === false;
+  at.get('data')?.state === 'unreadable' ||
+  at.get('data')?.writableByUs === false ||
+  at.get('data')?.needsSudo === true;
 
 /** The data directory: as seen, as the server says, or as its file says. */
 export const dataDirectory = (at: EndpointView): string | undefined =>

@@ -5,6 +5,7 @@ import type { DataFact } from '../../../facts/index.ts';
 import { defineCause, type EndpointView } from '../define.ts';
 import { dataOf, fileOf } from '../example-servers.ts';
 import { administer, fix, run } from '../fixes/index.ts';
+import { withLogin } from '../fixes/projects-login.ts';
 import { appendOnlyOn, isSocket, serverContainer } from '../live/index.ts';
 import { appendOnlyPath } from './append-only-path.ts';
 
@@ -78,7 +79,7 @@ export default defineCause({
       : `${at.target.declared?.tls ? 'rediss' : 'redis'}://${at.subject}`;
     // The data of the other databases is newer than the copy.
     const which = ['--before-command', command, ...(database ? ['--db', String(database.number)] : [])];
-    const restore = run('rediscue', 'backup', 'restore', copy, ...which, '--to', address);
+    const restore = run('rediscue', 'backup', 'restore', copy, ...which, '--to', withLogin(address, at.target));
     const rewrites = at.config('auto-aof-rewrite-percentage');
     return {
       summary:

@@ -2,6 +2,7 @@ import { constants, type Stats } from 'node:fs';
 import { access, realpath, stat, statfs } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { sudoUser } from '../../../common/os/file-owner.ts';
 import { procPath, statOf, userName } from '../../../common/os/proc.ts';
 import type { DataFact } from '../../../facts/index.ts';
 import {
@@ -88,6 +89,8 @@ export async function dataFact(search: DataSearch): Promise<DataFact> {
     if (mount?.readOnly && search.pid !== null)
       fact.readOnlyMount = { point: mount.point, isOnlyServers: await isWritableHere(search.directory, info) };
     fact.state = info.isDirectory() ? 'ok' : 'not-a-directory';
+    // The fixes go into the shell of the user who typed sudo.
+    if ((sudoUser() ?? info.uid) !== info.uid && (info.mode & 0o002) === 0) fact.needsSudo = true;
     if (search.identity)
       fact.writableByServer =
         fact.readOnly !== true && may(info, search.identity, 'write') && may(info, search.identity, 'enter');
