@@ -38,7 +38,7 @@ cd ../mestocker-compose
 docker tag redis python:3.13-slim
 write='redis-cli --no-auth-warning -u "$(echo "$REDIS_URL" | sed "s,//:,//default:,")" incr payments'
 both_pay() {
-  [ "$(REDIS_URL=$(grep -o 'redis://[^"]*' app/config.py) sh -c "$write" 2>&1)" = "$1" ] &&
+  [ "$(REDIS_URL=${host_url:-$(grep -o 'redis://[^"]*' app/config.py)} sh -c "$write" 2>&1)" = "$1" ] &&
     [ "$(docker compose exec -T backend sh -c "$write" 2>&1 </dev/null)" = $(($1 + 1)) ]
 }
 dev 'docker compose --progress quiet up -d' && within 10 replies PONG ping || broken "two clients don't start"
@@ -47,7 +47,10 @@ says 'app/config.py:3.*Remove the password' || wrong "the host's password isn't 
 cp app/config.py /tmp && sed -i '3s/:dev-redis-password@//' app/config.py
 both_pay 1 || wrong "a client fails without the password"
 cp /tmp/config.py app
-dev 'rediscue run set-app-password --yes' && both_pay 3 || wrong "the run locks a client out"
+dev 'rediscue run set-app-password --yes' && cmp /tmp/config.py app/config.py || wrong "the run fails, or changes code"
+says 'app/config.py stays.*password in REDIS_URL' || wrong "nothing says what the host needs"
+host_url=$(grep -o 'redis://.*' compose.yml | sed s/@redis/@localhost/)
+both_pay 3 || wrong "the run locks a client out"
 docker compose restart redis
 within 10 replies NOAUTH ping && both_pay 5 || wrong "the password doesn't survive a restart"
 docker compose down && docker compose up -d

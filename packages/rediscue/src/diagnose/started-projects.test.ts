@@ -12,7 +12,7 @@ const more = 'services:\n  redis:\n    restart: always\n';
 const both = { 'compose.yaml': redis, 'compose.override.yaml': more };
 type Started = [project: string, state: string, ...files: string[]];
 
-test.each<[string, Record<string, string>, Started[], string]>([
+test.each<[string, Record<string, string>, Started[], string, number?]>([
   ['an included file', { 'compose.yaml': 'include: [infra/redis.yml]', 'infra/redis.yml': redis }, [], ''],
   ['an override', both, [['shop', 'running', ...Object.keys(both)]], ''],
   [
@@ -24,7 +24,17 @@ test.each<[string, Record<string, string>, Started[], string]>([
   ['an override that was left out', both, [['shop', 'running', 'compose.yaml']], '-p shop -f compose.yaml'],
   ['another name', { 'compose.yaml': redis }, [['live', 'exited', 'compose.yaml']], '-p live'],
   ['a stopped project for tests', { ...both, 'ci.yml': redis }, [['ci', 'exited', 'ci.yml']], ''],
-])('the command starts the same project: %s', async (_, texts, started, options) => {
+  ['an override that is newer', both, [['shop', 'running', 'compose.yaml']], '', 60_000],
+  [
+    'a running project for tests',
+    { 'compose.yaml': redis, 'ci.yml': redis },
+    [
+      ['ci', 'running', 'ci.yml'],
+      ['shop', 'exited', 'compose.yaml'],
+    ],
+    '',
+  ],
+])('the command starts the same project: %s', async (_, texts, started, options, ageMs = -60_000) => {
   await using world = new World();
   const folder = realFolder(world.folder);
   for (const [path, text] of Object.entries(texts)) {
@@ -33,6 +43,7 @@ test.each<[string, Record<string, string>, Started[], string]>([
   }
   const listed = started.map(([project, state, ...files]) => ({
     ...{ id: '', names: [], image: '', command: '', state, service: 'redis', hostPorts: [], addresses: [] },
+    createdMs: Date.now() - ageMs,
     call: { origin: { project, folder, fileFolders: [] }, files, envFiles: [] },
   }));
   const found = filesIn(folder);

@@ -1,7 +1,8 @@
-import { existsSync } from 'node:fs';
+import { existsSync, statSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import type { ProgramFact } from '../facts/index.ts';
 import { isFrom, originOf, realFolder } from '../redis/target/compose-origin.ts';
+import { composeName } from './files/compose/names.ts';
 import { composeOptions } from './files/compose/options.ts';
 import type { Engine } from './probes/runtime/engine.ts';
 
@@ -16,14 +17,15 @@ export function asStarted(
   const own = originOf(fact.group, root);
   const top = realFolder(root);
   const candidates = engines.flatMap(({ listed, runtime }) =>
-    listed.flatMap(({ call, service, state }) => {
+    listed.flatMap(({ call, service, state, status = '', createdMs = 0 }) => {
       if (call?.origin.project == null || !isFrom(call.origin, own)) return [];
       const folder = call.origin.folder ?? own.folder;
       const shown = (file: string) => relative(top, join(realFolder(dirname(resolve(folder, file))), basename(file)));
       const exists = (file: string) => existsSync(join(top, file));
       const labelled = call.files.map(shown).filter(exists);
       // The files may have been renamed since.
-      const files = labelled.length > 0 ? labelled : compose.files;
+      const files =
+        labelled.length > 0 && !gotOverride(labelled, compose.files, top, createdMs) ? labelled : compose.files;
       const [isUp, isSame] = [state === 'running' || state === 'restarting', service === fact.name];
       // The folder may have another project, such as one for tests.
       const fits =
@@ -31,12 +33,16 @@ export function asStarted(
           ? files[0] === compose.files[0] || (isUp && isSame)
           : compose.files.every((file) => files.includes(file));
       const name = call.origin.project;
-      const rank = 4 * Number(isUp) + 2 * Number(name === own.name) + Number(isSame);
+      const projectRank = 4 * Number(files[0] === compose.files[0]) + 2 * Number(name === own.name) + Number(isUp);
+      const rank = 2 * Number(isUp) + Number(isSame);
+      const isActive = isUp || hasCrashed(status);
       const envFiles = call.envFiles.map(shown).filter(exists).toReversed();
-      return fits ? [{ name, files, envFiles, folder, runtime, isSame, rank }] : [];
+      return fits ? [{ name, files, envFiles, folder, runtime, isSame, isActive, projectRank, rank }] : [];
     }),
   );
-  const [best] = candidates.toSorted((a, b) => b.rank - a.rank);
+  const [chosen] = candidates.toSorted((a, b) => b.projectRank - a.projectRank || b.rank - a.rank);
+  const ofProject = candidates.filter(({ name }) => name === chosen?.name);
+  const [best] = ofProject.toSorted((a, b) => b.rank - a.rank);
   if (best === undefined) return fact;
   const { name, files, envFiles, folder, runtime } = best;
   const hasSameFiles = files.join() === compose.files.join() && folder === own.folder;
@@ -47,6 +53,27 @@ export function asStarted(
     isFound: hasSameFiles && !compose.options.includes('-f'),
     ...((name !== compose.name || !hasSameFiles || compose.options.includes('-p')) && { project: name }),
   });
-  const isCreated = candidates.some((each) => each.isSame && each.name === name);
-  return { ...fact, compose: { name, files, options }, ...(isCreated && { createdIn: runtime }) };
+  const created = ofProject.filter(({ isSame }) => isSame);
+  const activeContainers = created.filter(({ isActive }) => isActive).length;
+  return {
+    ...fact,
+    compose: { name, files, options },
+    ...(created.length > 0 && { createdIn: runtime, activeContainers }),
+  };
+}
+
+/** 130, 137 and 143 come from the signals that stop a container. */
+const hasCrashed = (status: string): boolean => /^Exited \((?!(?:0|130|137|143)\))/.test(status);
+
+/** The labels lack only the default override, and that is newer than the container: nobody left it out on purpose. */
+function gotOverride(
+  labelled: readonly string[],
+  declared: readonly string[],
+  top: string,
+  createdMs: number,
+): boolean {
+  const last = declared.at(-1) ?? '';
+  if (composeName(last)?.role !== 'override' || labelled.join() !== declared.slice(0, -1).join()) return false;
+  const stats = statSync(join(top, last), { throwIfNoEntry: false });
+  return stats !== undefined && (stats.birthtimeMs || stats.mtimeMs) > createdMs;
 }

@@ -35,6 +35,8 @@ export const ProgramFact = z.object({
   compose: ComposeProject.optional(),
   /** The engine that has a container of this compose service, running or not: `docker` or `podman`. */
   createdIn: z.string().optional(),
+  /** How many of its containers run or have crashed. The others have finished, or somebody stopped them. */
+  activeContainers: z.number().optional(),
   runs: z.enum(['host', 'container', 'pod']),
   variant: z.string().nullable(),
   kind: z.enum(['redis', 'sentinel', 'neighbour', 'application']),

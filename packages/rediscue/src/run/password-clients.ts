@@ -8,12 +8,16 @@ export const SharedServer = z.object({
   subject: z.string(),
   /** Its command, if that has to get the password too. */
   command: z.object({ file: z.string(), service: z.string(), program: z.string().nullable() }).nullable(),
+  /** Its health check runs redis-cli, which has to get the password too. */
+  needsCliAuth: z.boolean().exactOptional(),
 });
 export type SharedServer = z.infer<typeof SharedServer>;
 
+export const cliAuth = 'REDISCLI_AUTH';
+
 /** All that log in to this server as this user, by whatever address. */
 export const clientsOf = (model: ProjectModel, { subject }: SharedServer, user: string): DeclaredTarget[] =>
-  [...model.targets, ...(model.hostDefaults ?? [])].filter(
+  model.targets.filter(
     ({ target, consumers, isLoginUnknown }) =>
       consumers.some(({ server }) => server?.program === subject) &&
       (target.credentials.username ?? 'default') === user &&
@@ -52,5 +56,8 @@ export function lackingIn(
   if (after.problems.length > before.problems.length || clients.length === 0)
     return namesOf(clientsOf(before, server, user));
   const lacking = namesOf(clients.filter(({ target }) => target.credentials.password !== next));
+  const variables = after.programs.find(({ subject }) => subject === server.subject)?.fact.variables ?? [];
+  if (server.needsCliAuth && !variables.some(({ name }) => name === cliAuth))
+    lacking.push(`the health check of ${server.subject}`);
   return server.command !== null && clients[0]?.serverPassword !== next ? [...lacking, server.subject] : lacking;
 }

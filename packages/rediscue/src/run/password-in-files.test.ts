@@ -268,3 +268,27 @@ test('a compose service and all its clients get one password, each in the variab
   expect(files.map((each) => String(each.after))).toEqual([compose((text) => text.replace('#', '${REDIS_SECRET}'))]);
   expect(lacking).toEqual([]);
 });
+
+test("the server's secret goes neither into code nor over a wrong password in the compose file", async () => {
+  await using world = new World();
+  const compose = (password: string) =>
+    `services:\n  api:\n    build: .\n    environment:\n      - REDIS_URL=redis://:${password}@redis:6379\n` +
+    '  redis:\n    image: redis:8\n    ports: ["6379:6379"]\n    command: redis-server --requirepass ${REDIS_PASSWORD}\n';
+  const texts = {
+    'compose.yaml': compose(random),
+    '.env': `REDIS_PASSWORD=${next}\n`,
+    Dockerfile: 'FROM python\nCOPY . .\n',
+    'config.py': `import os\nURL = os.getenv("REDIS_URL", "redis://:${random}@localhost:6379")\n`,
+  };
+  for (const [path, text] of Object.entries(texts)) writeFileSync(join(world.folder, path), text);
+  const [first] = (await savedModel(world.folder)).targets;
+  if (first === undefined) throw new Error('no target is declared');
+  const { files, lacking } = await filesWith(
+    [{ user: 'default', old: random, next }],
+    world.folder,
+    { target: first.target, servers: [] },
+    { subject: 'redis in compose.yaml', command: null },
+  );
+  expect(files.map((each) => String(each.after))).toEqual([compose('${REDIS_PASSWORD}')]);
+  expect(lacking).toEqual([]);
+});

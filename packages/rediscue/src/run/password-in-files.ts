@@ -4,15 +4,16 @@ import { basename, join } from 'node:path';
 import { unescape as decoded } from 'node:querystring';
 import { isLoopback } from '../common/own-machine.ts';
 import { marks } from '../common/secrets/random-looking.ts';
+import { isSourceCode } from '../common/source-code.ts';
 import { decodeText } from '../common/text-file.ts';
 import { configName } from '../config/load.ts';
 import { isForeign, isTemplateName } from '../diagnose/files/path-kinds.ts';
 import { cachedConfigFile } from '../diagnose/files/php/cached-config.ts';
 import type { DeclaredTarget, ProjectModel } from '../diagnose/files/project/index.ts';
-import type { FilePlace } from '../facts/index.ts';
+import type { FilePlace, ProgramFact } from '../facts/index.ts';
 import type { Target } from '../redis/target/index.ts';
 import { runErrors } from './errors.ts';
-import { clientsOf, declaredAt, lackingIn, type SharedServer, savedModel } from './password-clients.ts';
+import { cliAuth, clientsOf, declaredAt, lackingIn, type SharedServer, savedModel } from './password-clients.ts';
 import { type Group, type MarkedProject, type Occurrence, ownersIn } from './password-owners.ts';
 
 /** A part of its own: most commands that can change a password never do, and all readers take long to load. */
@@ -68,7 +69,8 @@ export async function filesWith(
   const lacking: string[] = [];
   for (const { user, old, next } of changes)
     if (shared !== undefined && next !== null) {
-      left = await giveToAll(drafts, { user, next }, project, group, shared);
+      const settings = drafts.filter(({ file }) => !isSourceCode(file));
+      left = await giveToAll(settings, { user, next }, project, group, shared);
       lacking.push(
         ...lackingIn(await savedModel(project), (await readDrafts(drafts, project)).model, shared, { user, next }),
       );
@@ -116,14 +118,14 @@ async function giveToAll(
   const model = await savedModel(project);
   const clients = clientsOf(model, shared, user);
   const left: Occurrence[] = [];
+  // How the password is written depends on its place, so a marker stands in for it until the end.
+  const marker = `m${randomBytes(8).toString('hex')}X`;
   for (const { target } of clients) {
     const old = target.credentials.password;
     if (!old || old === next) continue;
     for (const draft of drafts) draft.sourcesAt = sourcesIn(draft.file, draft.lines, target);
-    left.push(...(await replaceOwn(drafts, { user, old, next }, project, group)).others);
+    left.push(...(await replaceOwn(drafts, { user, old, next: marker }, project, group)).others);
   }
-  // How the password is written depends on its place, so a marker stands in for it until the end.
-  const marker = `m${randomBytes(8).toString('hex')}X`;
   for (const client of clients.filter(({ target }) => !target.credentials.password))
     for (const draft of drafts) addTo(draft, client, model, { user, old: null, next: marker });
   const ofServer = drafts.find(({ file }) => file === shared.command?.file);
@@ -135,7 +137,17 @@ async function giveToAll(
       ofServer.lines[edit.line - 1] = withEdits(`${line}\n`, [{ ...edit, line: 1 }])?.slice(0, -1) ?? line;
     }
   }
-  const { compose } = model.programs.find(({ subject }) => subject === shared.subject)?.fact ?? {};
+  const server = model.programs.find(({ subject }) => subject === shared.subject)?.fact;
+  if (server && shared.needsCliAuth)
+    for (const draft of drafts)
+      draft.lines = draft.lines.map((line, index) =>
+        withVariable(line, { file: draft.file, line: index + 1 }, server, {
+          name: cliAuth,
+          value: marker,
+          mayAddLine: true,
+        }),
+      );
+  const compose = server?.compose;
   // A compose file is usually committed, so it refers to `.env` if that has the password.
   const variable = drafts
     .find(({ file }) => file === '.env' && compose?.options.length === 0)
@@ -178,19 +190,32 @@ function addTo(
     if (changed !== line) return changed;
     // The host may have no line of its own: it is an image's default, or all variables are in one line.
     for (const { program, unset, passwordVariable: name } of consumers) {
-      const { variableLine, image, variables = [] } = programOf(program) ?? {};
-      if (!name || variables.some((each) => each.name === name)) continue;
-      const [pair, item] = [`${name}: "${change.next}"`, `${name}=${change.next}`];
-      const own = variables.find(({ place }) => place.file === image?.place.file);
-      const flow = /environment:\s*([[{])\s*/.exec(line);
-      if (flow && isHere(own?.place))
-        return line.replace(flow[0], `${flow[0]}${flow[1] === '{' ? pair : `"${item}"`}, `);
-      if (unset.length === 0 || !isHere((variableLine ?? (own ? null : image))?.place)) continue;
-      const entry = { item: `- ${item}`, pair, none: `environment: { ${pair} }` }[variableLine?.form ?? 'none'];
-      return `${line}\n${/^\s*/.exec(line)?.[0]}${entry}${line.endsWith('\r') ? '\r' : ''}`;
+      const service = programOf(program);
+      if (!name || !service) continue;
+      const variable = { name, value: change.next, mayAddLine: unset.length > 0 };
+      const added = withVariable(line, { file: draft.file, line: index + 1 }, service, variable);
+      if (added !== line) return added;
     }
     return line;
   });
+}
+
+/** Gives a compose service another variable, if this line is the place for it. */
+function withVariable(
+  line: string,
+  here: FilePlace,
+  { variableLine, image, variables }: ProgramFact,
+  { name, value, mayAddLine }: { name: string; value: string; mayAddLine: boolean },
+): string {
+  if (variables.some((each) => each.name === name)) return line;
+  const isHere = (place?: FilePlace) => place?.file === here.file && place.line === here.line;
+  const [pair, item] = [`${name}: "${value}"`, `${name}=${value}`];
+  const own = variables.find(({ place }) => place.file === image?.place.file);
+  const flow = /environment:\s*([[{])\s*/.exec(line);
+  if (flow && isHere(own?.place)) return line.replace(flow[0], `${flow[0]}${flow[1] === '{' ? pair : `"${item}"`}, `);
+  if (!mayAddLine || !isHere((variableLine ?? (own ? null : image))?.place)) return line;
+  const entry = { item: `- ${item}`, pair, none: `environment: { ${pair} }` }[variableLine?.form ?? 'none'];
+  return `${line}\n${/^\s*/.exec(line)?.[0]}${entry}${line.endsWith('\r') ? '\r' : ''}`;
 }
 
 /** A sentence without its full stop. */

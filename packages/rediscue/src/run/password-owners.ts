@@ -78,12 +78,10 @@ export async function ownersIn(
     (target.fact.kind !== 'sentinel' || target.fact.primaryName === group.target.fact.primaryName);
   const servers = model.programs.filter(({ fact }) => fact.kind === 'redis');
   const ownServers = ownServersOf(servers, addresses, model, hasOwnAddress);
-  const clients = [...model.targets, ...(model.hostDefaults ?? []), ...(await configured(project))].map(
-    ({ target, server }) => ({
-      target,
-      isOwn: hasOwnAddress(target) || ownServers.some(({ program }) => program === server),
-    }),
-  );
+  const clients = [...model.targets, ...(await configured(project))].map(({ target, server }) => ({
+    target,
+    isOwn: hasOwnAddress(target) || ownServers.some(({ program }) => program === server),
+  }));
   const isOnlyRedis =
     clients.every(({ isOwn }) => isOwn) &&
     servers.every((each) => ownServers.includes(each) || each.program.format === 'redis-conf');

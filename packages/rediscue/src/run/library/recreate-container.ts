@@ -4,10 +4,10 @@ import { differences, ownFile } from '../../diagnose/causes/config/own-file.ts';
 import { workingRivals } from '../../diagnose/causes/config/rivals.ts';
 import { covers, dataFolder } from '../../diagnose/causes/declared/server.ts';
 import { isCovered, isForData, namedMounts } from '../../diagnose/causes/fixes/keep-data.ts';
-import { composeUp } from '../../diagnose/causes/fixes/steps.ts';
-import { type Container, engine as engineName } from '../../diagnose/causes/live/containers.ts';
+import { composeUp, declaredStart } from '../../diagnose/causes/fixes/steps.ts';
+import { type Container, engine as engineName, runningContainer } from '../../diagnose/causes/live/containers.ts';
 import { shutContainer } from '../../diagnose/causes/network/shut-container.ts';
-import { unappliedPort } from '../../diagnose/causes/network/unapplied-port.ts';
+import { isFileOf, stoppedUnpublished, unappliedPort } from '../../diagnose/causes/network/unapplied-port.ts';
 import type { EndpointView, ProgramView } from '../../diagnose/causes/view.ts';
 import { EngineClient } from '../engine-client.ts';
 import { runErrors } from '../errors.ts';
@@ -40,7 +40,8 @@ export const recreateContainer = defineRunbook({
   },
   plan: async (situation, { server, ...waived }) => {
     const at = oneServer(situation, server, 'recreate-container');
-    const container = outdated(at) ?? shutContainer(at) ?? unappliedPort(at)?.container ?? containerOf(at);
+    const stopped = runningContainer(at) ? undefined : stoppedUnpublished(at, declaredStart(at));
+    const container = outdated(at) ?? shutContainer(at) ?? unappliedPort(at)?.container ?? stopped ?? containerOf(at);
     const edits = mounting(at, container, situation);
     const replacing = await replacement(at, container, situation, {}, waived);
     return {
@@ -178,10 +179,8 @@ async function freeVolume(engine: EngineClient, name: string): Promise<string> {
   }
 }
 
-const composeProgram = (at: EndpointView, { service }: Container) =>
-  at.target.project.programs.find(
-    (each) => each.format === 'compose' && each.variant === null && each.name === service,
-  );
+const composeProgram = (at: EndpointView, container: Container) =>
+  at.target.project.programs.find((each) => isFileOf(each, container));
 
 /** The command that creates a container from its compose file; null if it has none in this project. */
 export function composeOf(at: EndpointView, container: Container): string[] | null {

@@ -69,7 +69,8 @@ export const setAppPassword = defineRunbook({
     };
     const { operations, notes, savedInProject } = await written();
     // A container keeps its command, so a restart would take the password away again.
-    const renewal = shared?.command ? await recreateContainer.plan({ ...situation, causes: [] }, {}) : null;
+    const hasNewCommand = shared?.command && savedInProject.length > 0;
+    const renewal = hasNewCommand ? await recreateContainer.plan({ ...situation, causes: [] }, {}) : null;
     if (source !== 'own' && operations.length === 0)
       throw runErrors.notPossible({
         why: 'no file of this project has the address of this Redis',

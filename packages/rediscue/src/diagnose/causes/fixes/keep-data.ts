@@ -1,7 +1,7 @@
 import { numberText } from '../../../common/number-text.ts';
 import { isAbove } from '../../../facts/info.ts';
-import { covers, savesNothing } from '../declared/server.ts';
-import type { EndpointView } from '../define.ts';
+import { covers, dataFolder, savesNothing } from '../declared/server.ts';
+import type { EndpointView, ProgramView } from '../define.ts';
 import type { Container } from '../live/containers.ts';
 import { keyCounts, persists, roleOf, runningContainer, serverContainer } from '../live/index.ts';
 import { otherStart, otherStartText } from '../persistence/next-start.ts';
@@ -29,6 +29,13 @@ export const anonymousVolume = (container: Container, folder: string): string | 
   isCovered(namedMounts(container), folder)
     ? undefined
     : container.mounts.filter((each) => isCovered([each], folder)).map(anonymousId)[0];
+
+/** Compose gives the next container of this service the data folder of this one. */
+export function passesDataOn(container: Container, service: ProgramView): boolean {
+  const folder = dataFolder(service) ?? '/data';
+  const isNamed = service.mounts.some((each) => each.source !== null && covers(each, folder));
+  return isNamed ? isCovered(namedMounts(container), folder) : anonymousVolume(container, folder) !== undefined;
+}
 
 /** Folders for data that people know from packages and from other images, or names that say it. */
 const dataFolders = /^\/var\/lib\/(redis|valkey)(\/|$)|^\/bitnami(\/|$)|(^|[/_-])(data|dump|rdb|aof)$/i;

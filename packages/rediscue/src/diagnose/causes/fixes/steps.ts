@@ -46,7 +46,7 @@ export const words = (
     .split('\0')
     .filter((word) => word !== '');
 
-type Service = Pick<ProgramView, 'name' | 'compose'> & { place?: FilePlace };
+type Service = Pick<ProgramView, 'name' | 'compose' | 'activeContainers'> & { place?: FilePlace };
 
 /** `docker compose` for the project of this service. Facts of earlier releases only have the service's file. */
 export function composeCall({ compose, place }: Service, engine = 'docker'): string[] {
@@ -54,9 +54,13 @@ export function composeCall({ compose, place }: Service, engine = 'docker'): str
   return [engine, 'compose', ...(compose?.options ?? (isFound ? [] : ['-f', place.file]))];
 }
 
+/** Without it, `up` removes the containers that an earlier `--scale` has added. */
+const scaleOf = ({ name, activeContainers = 0 }: Service): string[] =>
+  activeContainers > 1 ? ['--scale', `${name}=${activeContainers}`] : [];
+
 /** Starts a compose service with what its files say now. */
 export const composeUp = (service: Service, engine = 'docker', ...options: string[]): Extract<Step, { do: 'run' }> =>
-  run(...composeCall(service, engine), 'up', '-d', ...options, service.name);
+  run(...composeCall(service, engine), 'up', '-d', ...options, ...scaleOf(service), service.name);
 
 /** Pipes what a step prints through other programs. */
 export const through = (step: Extract<Step, { do: 'run' | 'command' }>, ...into: string[][]): Step => ({

@@ -16,21 +16,13 @@ import {
   edit,
   fix,
   keepingData,
-  losingData,
   run,
   type Step,
 } from '../fixes/index.ts';
+import { passesDataOn } from '../fixes/keep-data.ts';
 import { type Container, connectFailure, containersOf, engine, hostOf, portOf } from '../live/index.ts';
 import { portOnRunner } from './on-runner.ts';
 import { type UnappliedPort, unappliedPort, unpublished } from './unapplied-port.ts';
-
-/** An override file may be newer than the container, whose labels then don't name it. */
-function withOverride(program: ProgramView, file: string): ProgramView {
-  const { compose } = program;
-  if (!compose?.options.includes('-f') || compose.files.includes(file) || !/\.override\.ya?ml$/.test(file))
-    return program;
-  return { ...program, compose: { ...compose, options: [...compose.options, '-f', file] } };
-}
 
 /** Its file publishes the port; the container was made before the file said so. */
 const madeBefore = ({ container, program, port }: UnappliedPort, at: EndpointView): CauseFinding => ({
@@ -45,7 +37,7 @@ const madeBefore = ({ container, program, port }: UnappliedPort, at: EndpointVie
     'new container',
     fix(
       'Create the container again from the current file; its volumes stay',
-      composeUp(withOverride(program, port.place.file), 'docker', '--force-recreate'),
+      composeUp(program, 'docker', '--force-recreate'),
       { runbook: 'recreate-container' },
     ),
   ),
@@ -66,10 +58,18 @@ function stoppedWithoutPort(at: EndpointView, port: number): CauseFinding | null
   const hasOther = at.get('expected') !== undefined || (at.get('listeners')?.servers.length ?? 0) > 0;
   const isMeant = hidden !== null && isSetting(placeOf(at.target, 'port')) && !hasOther;
   if (container === undefined ? !isMeant : !isStopped || container.published.length > 0) return null;
-  const up = composeUp(server, engine(at), ...(container ? ['--force-recreate'] : []));
+  const needsCopy = container !== undefined && !passesDataOn(container, server);
+  const up = needsCopy
+    ? run('rediscue', 'run', 'recreate-container')
+    : composeUp(server, engine(at), ...(container ? ['--force-recreate'] : []));
+  const again = needsCopy
+    ? fix('Create the container again from the current file, and copy its data over', [], {
+        runbook: 'recreate-container',
+      })
+    : fix('Create the container again from the current file; its volumes stay', up);
   const action = hidden
     ? change('Publish the port on loopback, and start the service', server.place, publishing(server, port), up)
-    : fix('Create the container again from the current file; its volumes stay', up);
+    : again;
   return {
     summary: container
       ? `The container ${container.name} is not running, and doesn't publish port ${port}, ` +
@@ -78,10 +78,7 @@ function stoppedWithoutPort(at: EndpointView, port: number): CauseFinding | null
     why: `port ${port} of ${container?.name ?? server.name} is not published`,
     evidence: ['containers', 'connect', programs(server)],
     where: server.place,
-    remedies:
-      container?.mounts.length === 0
-        ? losingData(action, 'The old container has no volume, so copy its data out first')
-        : action,
+    remedies: action,
   };
 }
 

@@ -38,11 +38,25 @@ export function unappliedPort(at: EndpointView): UnappliedPort | null {
   return found.length === 1 && one ? one : null;
 }
 
-const isFileOf = ({ format, variant, name, group, compose }: ProgramView, { service, project }: Container): boolean =>
+/** The container was created for this service, and not for one of that name in another project. */
+export const isFileOf = (
+  { format, variant, name, group, compose }: ProgramView,
+  { service, project }: Container,
+): boolean =>
   format === 'compose' &&
   variant === null &&
   name === service &&
   (project === null || (compose?.name ?? groupName(group)) === project);
+
+/** The container of this service, if it is stopped and has no published port. */
+export const stoppedUnpublished = (at: EndpointView, server: ProgramView | null): Container | undefined =>
+  containersOf(at).find(
+    (each) =>
+      server !== null &&
+      isFileOf(server, each) &&
+      ['exited', 'stopped', 'created'].includes(each.state) &&
+      each.published.length === 0,
+  );
 
 /** Running containers whose server listens on this port, and that publish none. */
 export const unpublished = (at: EndpointView, port: number): Container[] =>

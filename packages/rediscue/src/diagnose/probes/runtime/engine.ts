@@ -17,6 +17,9 @@ export interface ListedContainer {
   image: string;
   command: string;
   state: string;
+  createdMs?: number;
+  /** Such as `Exited (1) 2 minutes ago`. */
+  status?: string;
   /** The compose service that it was created for. */
   service: string | null;
   /** How compose was called for it. Absent for a container of `compose run`. */

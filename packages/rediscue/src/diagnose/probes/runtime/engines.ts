@@ -90,6 +90,8 @@ function readListed(value: unknown): ListedContainer | null {
     image: text(one.Image) ?? '',
     command: text(one.Command) ?? '',
     state: text(one.State) ?? '',
+    ...(typeof one.Created === 'number' && { createdMs: one.Created * 1000 }),
+    status: text(one.Status) ?? '',
     service: label('service'),
     ...(label('oneoff') !== 'True' && {
       call: {

@@ -1,13 +1,15 @@
+import { isRediscueError } from '../../../common/errors.ts';
 import { runsOnce } from '../../../common/one-off.ts';
 import { declaredConnections } from '../../../diagnose/causes/declared/connections.ts';
 import { listed } from '../../../diagnose/causes/declared/server.ts';
 import { composeUp } from '../../../diagnose/causes/fixes/steps.ts';
 import { runningContainer } from '../../../diagnose/causes/live/containers.ts';
-import type { EndpointView } from '../../../diagnose/causes/view.ts';
+import type { EndpointView, ProgramView } from '../../../diagnose/causes/view.ts';
+import type { ProjectModel } from '../../../diagnose/files/project/index.ts';
 import { shellLines } from '../../../diagnose/fixes/shell.ts';
 import { runErrors } from '../../errors.ts';
 import { writePasswords } from '../../operations/write-passwords.ts';
-import type { SharedServer } from '../../password-clients.ts';
+import { cliAuth, type SharedServer, savedModel } from '../../password-clients.ts';
 import { filesWith, othersText } from '../../password-in-files.ts';
 import type { PasswordSource } from '../../passwords.ts';
 import type { Situation } from '../../runbook.ts';
@@ -18,15 +20,44 @@ import { addressesOf, restartCommand, type Written } from './passwords.ts';
 /** The compose service that answers here; null for any other server. */
 export function sharedServer(at: EndpointView, project: string): SharedServer | null {
   const start = startOf(at);
-  if (start?.format !== 'compose' || runningContainer(at)?.service !== start.name) return null;
+  const container = runningContainer(at);
+  if (start?.format !== 'compose' || container?.service !== start.name) return null;
+  if (container.project !== null && container.project !== start.compose?.name) return null;
   if (!at.target.consumers.some(({ server }) => server?.program === start.subject)) return null;
   const lasting = lastingOf(at, 'requirepass', project);
-  const needsOption = at.get('auth')?.openWithoutLogin === true && lasting.by === 'command';
+  const isOpen = at.get('auth')?.openWithoutLogin === true;
+  const needsOption = isOpen && lasting.by === 'command';
   return {
     subject: start.subject,
     command: needsOption ? { file: lasting.file, service: lasting.service, program: lasting.program } : null,
+    needsCliAuth: isOpen && lasting.by !== 'hand' && checksWithoutPassword(start),
   };
 }
+
+function checksWithoutPassword({ healthCheck, variables }: ProgramView): boolean {
+  const check = healthCheck?.value?.join(' ') ?? '';
+  const hasPassword = /\s(-a|--pass)\s|CLI_AUTH=/.test(check) || variables.some(({ name }) => name === cliAuth);
+  return /(redis|valkey)-cli/.test(check) && !hasPassword;
+}
+
+/** The `--env-file` that the project was started with, if its files were read without it. */
+function unreadEnvFile({ all }: Situation, model: ProjectModel, server: SharedServer): string | undefined {
+  const started = all.programs.find(({ subject }) => subject === server.subject)?.compose?.options ?? [];
+  const read = model.programs.find(({ subject }) => subject === server.subject)?.fact.compose?.options ?? [];
+  return started.find((word, index) => started[index - 1] === '--env-file' && word !== '.env' && !read.includes(word));
+}
+
+/** The defaults in source code that won't work with this password. */
+const defaultNotes = ({ hostDefaults = [] }: ProjectModel, { subject }: SharedServer, next: string): string[] =>
+  hostDefaults.flatMap(({ target: { credentials, fact }, consumers }) => {
+    const { name, place } = fact.sources.find(({ part }) => part === 'password') ?? fact.sources[0] ?? {};
+    if (!place || credentials.password === next || !consumers.some(({ server }) => server?.program === subject))
+      return [];
+    return [
+      `The default in ${place.file} stays, because a secret doesn't belong in code. ` +
+        `To run that code on this machine, give it the password in ${name ?? 'a variable'}.`,
+    ];
+  });
 
 /**
  * Writes the default user's password for a compose service and all its clients, and creates their containers again.
@@ -38,7 +69,33 @@ export async function writtenForAll(
   source: PasswordSource,
   next: string,
 ): Promise<Written> {
+  try {
+    return await written(situation, shared, source, next);
+  } catch (error) {
+    const changesService = shared.command !== null || shared.needsCliAuth;
+    if (!changesService || !isRediscueError(error) || error.code !== 'run/not-possible') throw error;
+    // The running server can take a password that its service can't.
+    const rest = await written(situation, { subject: shared.subject, command: null }, source, next);
+    const todo = [
+      ...(shared.command ? ['the password'] : []),
+      ...(shared.needsCliAuth ? [`${cliAuth} for its health check`] : []),
+    ];
+    return {
+      ...rest,
+      notes: [...rest.notes, `Before its next start, give ${shared.subject} ${listed(todo)} by hand.`],
+    };
+  }
+}
+
+async function written(
+  situation: Situation,
+  shared: SharedServer,
+  source: PasswordSource,
+  next: string,
+): Promise<Written> {
   const { project, target, all, view } = situation;
+  const model = await savedModel(project);
+  const envFile = unreadEnvFile(situation, model, shared);
   const servers = addressesOf(situation);
   const old = target.credentials.password;
   const { files, others, lacking } = await filesWith(
@@ -47,17 +104,25 @@ export async function writtenForAll(
     { target, servers },
     shared,
   );
+  if (envFile !== undefined && files.length + lacking.length > 0)
+    throw runErrors.notPossible({
+      why: `the project was started with --env-file ${envFile}, and Rediscue can't tell what that gives each service`,
+      instead: `Set the password in ${envFile}, for Redis and all its clients. Then check again: rediscue diagnose`,
+    });
   if (lacking.length > 0)
     throw runErrors.notPossible({
       why: `Rediscue finds no line where it can give ${listed(lacking)} the password`,
       instead: 'Set the password there by hand. Then check again: rediscue diagnose',
     });
-  if (files.length === 0) return { operations: [], notes: [], savedInProject: [] };
+  const defaults = defaultNotes(model, shared, next);
+  if (files.length === 0) return { operations: [], notes: defaults, savedInProject: [] };
   const clients = declaredConnections(all).filter(({ server }) => server?.subject === shared.subject);
   const services = [...new Set(clients.flatMap(({ program }) => program ?? []))].filter(
     (each) => each.createdIn !== undefined && !runsOnce(each, all.programs),
   );
-  const recreate = shellLines(services.map((each) => composeUp(each, each.createdIn, '--no-deps'))).join(' && ');
+  const stopped = services.filter((each) => !each.activeContainers);
+  const active = services.filter((each) => each.activeContainers);
+  const recreate = shellLines(active.map((each) => composeUp(each, each.createdIn, '--no-deps'))).join(' && ');
   const configured = await restartCommand(project);
   if (source !== 'own') refuseCachedSettings(situation, renewsCache(configured));
   const restart = [configured, recreate].filter(Boolean).join(' && ') || null;
@@ -78,6 +143,8 @@ export async function writtenForAll(
     ],
     notes: [
       `The password is for ${listed([...new Set(clients.map(({ consumer }) => consumer.name))])}.`,
+      ...stopped.map(({ name }) => `\`${name}\` stays stopped, and gets the password with its next \`compose up\`.`),
+      ...defaults,
       ...(others.length === 0 ? [] : [`${othersText(others)}.`]),
       ...(isOnHost && source !== 'own'
         ? ['Restart your application afterwards, so that it reads the new password.']
