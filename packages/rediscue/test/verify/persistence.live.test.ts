@@ -87,7 +87,7 @@ test.skipIf(!isPossible)('a container is created again, unless its data would be
   await engine.remove('cache');
   await engine.serve('cache', { options: { 'health-cmd': null, volume: '/data' } });
   const unnamed = await id();
-  expect((await verify(engine.url, seen))?.summary).toContain('on a volume without a name');
+  expect((await verify(engine.url, seen))?.summary).toContain('on an anonymous volume');
   expect(await id()).toBe(unnamed);
 
   if (!can('compose') && !process.env.CI) return;

@@ -18,6 +18,8 @@ const Input = z.object({
   /** Addresses of the servers of the group, beside those that the target names. */
   servers: z.array(z.string()).exactOptional(),
   shared: SharedServer.exactOptional(),
+  /** Sentences that say what is left to a person. With `--yes`, nobody sees the notes of the plan. */
+  remarks: z.array(z.string()).exactOptional(),
   /** The application had no password. */
   isFirst: z.boolean(),
   /** Null: the password is taken out. */
@@ -75,7 +77,7 @@ export const writePasswords = defineOperation('write-passwords', Input, {
     writePrivately(tools.folder, list, JSON.stringify(files.map(({ file }) => file)));
     return null;
   },
-  do: async ({ source, restart, others = [] }, tools) => {
+  do: async ({ source, restart, others = [], remarks = [] }, tools) => {
     for (const { file, before, after } of savedFiles(tools)) write(tools, file, before, after);
     await restarted(restart, tools);
     const files = savedFiles(tools)
@@ -83,7 +85,8 @@ export const writePasswords = defineOperation('write-passwords', Input, {
       .join(' and ');
     const todo = restart === null ? '. Restart your application, so that it reads the file again' : '';
     const left = others.length === 0 ? '' : `. ${othersText(others)}`;
-    return `${files} ${source === null ? 'has no password' : 'has the new password'}${todo}${left}`;
+    const more = remarks.length === 0 ? '' : `. ${remarks.join(' ')}`;
+    return `${files} ${source === null ? 'has no password' : 'has the new password'}${todo}${left}${more}`;
   },
   check: async ({ source, users }, tools) => {
     const old = (source === 'own' ? [] : passwordsOf(tools, users)).map(({ password }) => password);

@@ -139,6 +139,7 @@ async function written(
         servers,
         others,
         shared,
+        remarks: defaults,
       }),
     ],
     notes: [
