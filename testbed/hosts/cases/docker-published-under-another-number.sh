@@ -20,6 +20,7 @@ dev 'rediscue diagnose'
 says '127.0.0.1:6379:6379' && wrong "it advises another port"
 says 'run publish-port' && wrong "it offers a runbook that refuses"
 dev 'rediscue diagnose --fix --yes'
+says 'until you load it' || wrong "it doesn't say that the container has the old port"
 paste_fix
 within 10 replies PONG -p 6380 ping
 [ "$(docker port shop-redis-1)" = '6379/tcp -> 127.0.0.1:6380' ] && replies 1 -p 6380 get order || wrong "not fixed"
@@ -28,10 +29,9 @@ dev 'rediscue cli --target redis://redis:6379 GET order' || wrong "cli doesn't r
 # As with Docker Desktop, this machine has no address in the containers' network.
 ip address flush dev "br-$(docker network ls -qf name=shop_default)"
 sed -i /ports/d compose.yaml && dev 'docker compose --progress quiet up -d --wait'
-for line in keys 'config apply maxmemory-samples=7 --yes' 'run raise-memory-limit --yes'; do
-  dev "rediscue $line"
-  says 'ports:' || wrong "it doesn't say what helps where containers can't be reached"
+for line in keys 'config apply maxmemory-samples=7 --yes' 'run stop-writes --yes'; do
+  dev "rediscue $line" || wrong "it doesn't reach Redis through the engine"
 done
 dev 'rediscue logs --target redis://redis:6379'
-dev "$(grep -o 'docker compose.*' $out)" && says 'Ready to accept' || wrong "no way to the log"
+says 'Ready to accept' || wrong "no way to the log"
 right "the port keeps its number"

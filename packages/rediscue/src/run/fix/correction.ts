@@ -37,7 +37,10 @@ function judge(before: Report, plan: FixPlan, after: Report): Verdict {
       where.some(({ file }) => changes.some((change) => change.file === file)),
   );
   // A fix that has commands after its edit can't help before they have run.
-  const unfinished = causes.filter(({ code }) => after.look === 'live' && same.some((root) => root.code === code));
+  const unfinished = causes.filter(
+    ({ code, key }) =>
+      after.look === 'live' && (same.some((root) => root.code === code) || roots.some((root) => root.key === key)),
+  );
   const ofApps = loadingCommands(plan, after);
   const isRepeated = (command: string) => ofApps.some((each) => each.replace(' --no-deps', '') === command);
   const ofFixes = unfinished.flatMap((cause) => exactFix(cause)?.commands ?? []);
