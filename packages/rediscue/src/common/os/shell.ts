@@ -11,3 +11,6 @@ export const pidsStartedWith = (variable: string): string =>
 
 /** A shell command that prints the ID of a process's parent. It needs /proc. */
 export const parentOf = (pid: string): string => `sed -n 's/^PPid:[[:space:]]*//p' "/proc/${pid}/status"`;
+
+/** A shell command that prints the line with the user IDs of a process. It needs /proc, which a container has. */
+export const userLineOf = (pid: string): string => `grep Uid: "/proc/${pid}/status"`;

@@ -1,5 +1,6 @@
 import { mkdir } from 'node:fs/promises';
 import { posix } from 'node:path';
+import { userLineOf } from '../../../common/os/shell.ts';
 import { inTemporaryFolder } from '../../../common/temporary-folder.ts';
 import type { DataFact } from '../../../facts/index.ts';
 import type { Loadable } from '../../../redis/rdb/index.ts';
@@ -45,7 +46,7 @@ export async function stoppedData(
 }
 
 /** `$0` is the folder, `$1` the server's process, and the rest are paths. It only reads. */
-const describeFolder = `grep Uid: "/proc/$1/status"; shift
+const describeFolder = `${userLineOf('$1')}; shift
 stat -L -c 'folder %u %a' "$0"; stat -f -c 'room %S %a %b' "$0"
 for path; do [ ! -e "$path" ] || echo "has $path"; done`;
 
