@@ -6,6 +6,7 @@ import { eventually, type Server, seeded, serverBinary, startServer, World } fro
 import { findBackup, listBackups } from '../src/data/backup/catalogue.ts';
 import { manifestOf, newId, timeOf, verificationOf } from '../src/data/backup/identity.ts';
 import { sealed } from '../src/data/backup/manifest.ts';
+import { sweep } from '../src/data/backup/objects.ts';
 import { type BackupStore, openStore } from '../src/data/backup/stores/index.ts';
 import { verifyBackup } from '../src/data/backup/verify.ts';
 import { findServerProgram } from '../src/stack/files/server-program.ts';
@@ -173,6 +174,8 @@ it('prune leaves whole backups, and the newest that is proven', { timeout }, asy
     expect(damaged).toEqual([]);
     expect(backups.map((each) => each.manifest.id)).toContain(good);
     await run(prune);
+    // This test's old backups have new files, which a sweep leaves alone for a day: they may be a copy in progress.
+    await sweep(store, signal, new Date(Date.now() + 2 * 86_400_000));
     // What the killed one began is swept up; an empty folder may stay of it.
     const isOld = (name: string) => Date.now() - (timeOf(name)?.getTime() ?? 0) > 5 * 86_400_000;
     expect(
