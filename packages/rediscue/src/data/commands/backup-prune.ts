@@ -68,7 +68,8 @@ export async function pruneBackups(
   const refusal = errors.noConsent({ what: store.address });
   const isDone = !request.dryRun && (going.length === 0 || (await hasConsent(plan, request, refusal, request)));
   if (isDone) {
-    for (const id of going) await removeBackup(store, id, signal);
+    // The oldest first. Otherwise an interruption leaves a gap, which the next prune takes for a jump of the clock.
+    for (const id of going.toReversed()) await removeBackup(store, id, signal);
     await sweep(store, signal, now);
   }
   const kept = decisions.flatMap(({ backup: { id, contents }, keptAs }) =>
