@@ -80,6 +80,8 @@ row_guards() {
   service "$own" 'command: /redis.conf --maxmemory 100kb --maxmemory-policy allkeys-lru'
   refused recreate-container 'would delete keys'
   service "$own" 'command: /redis.conf'
+  # A file from the first seconds of a server counts as one that it has loaded.
+  sleep 4
   echo 'timeot 0' >redis.conf; refused restart-container '/redis.conf:1 is invalid'
   echo 'timeout 0' >redis.conf
   redis-cli --rdb dump.rdb && touch -d yesterday dump.rdb && docker cp dump.rdb shop-redis-1:/data
