@@ -1,4 +1,14 @@
-import { appendFileSync, chmodSync, readdirSync, readFileSync, statSync, truncateSync } from 'node:fs';
+import {
+  appendFileSync,
+  chmodSync,
+  cpSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  statSync,
+  symlinkSync,
+  truncateSync,
+} from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { can, type Engine, projectFolder, startEngine, World } from '../../../../testbed/index.ts';
@@ -8,9 +18,10 @@ import { Emergency } from './emergency.ts';
 
 const world = new World();
 let engine: Engine;
+let withoutRedis: string;
 afterAll(() => world.end());
 
-/** A server with 1,000 keys, and a user who can't see its volume. */
+/** A server with 1,000 keys, and a user who can't see its volume, and has no Redis. */
 async function serve(name: string, appendonly: string) {
   await engine.remove('--all');
   await engine.serve(name, { image: 'redis:7', config: { appendonly }, options: { restart: 'on-failure:1' } });
@@ -19,10 +30,10 @@ async function serve(name: string, appendonly: string) {
   const hide = ['unshare', '--mount', 'sh', '-c', 'mount -t tmpfs none "$0/.." && exec "$@"', volume];
   const through = [...onMachineOf(engine), ...hide];
   // Like Docker's client, this one only talks to the engine.
-  const remote = `#!/bin/sh\nPATH=\${PATH#*:} exec podman --url ${engine.host} "$@"\n`;
+  const remote = `#!/bin/sh\nPATH='${process.env.PATH}' exec podman --url ${engine.host} "$@"\n`;
   const programs = projectFolder(world, { podman: remote }, 'programs');
   chmodSync(join(programs, 'podman'), 0o755);
-  const environment = { DOCKER_HOST: engine.host, PATH: `${programs}:${process.env.PATH}` };
+  const environment = { DOCKER_HOST: engine.host, PATH: `${programs}:${withoutRedis}` };
   const emergency = new Emergency(world, through, environment, world.folder);
   return {
     volume,
@@ -43,6 +54,10 @@ describe.runIf(can('containers'))("in a volume that this machine doesn't show", 
   beforeAll(async () => {
     engine = await startEngine(world);
     await engine.official('redis:7');
+    withoutRedis = join(world.folder, 'without-redis');
+    mkdirSync(withoutRedis);
+    for (const name of readdirSync('/usr/bin'))
+      if (!/^(redis|valkey)-/.test(name)) symlinkSync(join('/usr/bin', name), join(withoutRedis, name));
   });
 
   test('an append-only file is repaired, and put back with its owner under a new container', async () => {
@@ -76,6 +91,20 @@ describe.runIf(can('containers'))("in a volume that this machine doesn't show", 
     expect(await engine.cli('snapshot', 'DBSIZE')).toBe('1000');
     const kept = readdirSync(volume).find((name) => name.startsWith('before-restore-')) ?? '';
     expect(statSync(join(volume, kept, 'dump.rdb'))).toMatchObject({ size: 9000, uid: 999 });
+  });
+
+  test('the keys of a running server are replaced, and their copy is verified with its image', async () => {
+    const { volume, run, call } = await serve('running', 'yes');
+    cpSync(join(volume, 'appendonlydir'), join(world.folder, 'appendonlydir'), { recursive: true });
+    expect((await call('backup', 'create')).status).toBe(0);
+    await engine.cli('running', 'SET', 'later', '1');
+    const { id } = await run('restore-backup');
+    expect(await engine.cli('running', 'DBSIZE')).toBe('1000');
+    await run('undo', id ?? '');
+    expect(await engine.cli('running', 'DBSIZE')).toBe('1001');
+    expect(await call('backup', 'restore', './appendonlydir', '--yes', '--to')).toMatchObject({ status: 0 });
+    expect(await engine.cli('running', 'DBSIZE')).toBe('1000');
+    await expect.poll(() => engine.podman('ps', '--all', '--format', '{{.Names}}')).toBe('running');
   });
 
   test("the log of a running server says why it can't save, and the fix runs in its container", async () => {

@@ -2,7 +2,9 @@ import { realpath } from 'node:fs/promises';
 import { delimiter } from 'node:path';
 import { isRediscueError } from '../../common/errors.ts';
 import { findProgram } from '../../common/find-program.ts';
+import type { Target } from '../../redis/target/index.ts';
 import { backupErrors } from './errors.ts';
+import { programServing } from './image-program.ts';
 import type { Verification } from './manifest.ts';
 import { type VerifyRequest, verifyBackup } from './verify.ts';
 
@@ -28,14 +30,18 @@ async function otherPrograms(tried: string, software: 'redis' | 'valkey'): Promi
 
 /**
  * Verifies a backup with the given program. If that can't load it, tries the other installed ones: Redis and Valkey
- * don't load each other's snapshots. Throws the first program's error if none does.
+ * don't load each other's snapshots. The last try is the image of the container that serves `origin`. Throws the first
+ * program's error if none does.
  */
-export async function verifyWithAnyProgram(request: VerifyRequest): Promise<Verification> {
+export async function verifyWithAnyProgram(request: VerifyRequest, origin?: Target): Promise<Verification> {
   try {
     return await verifyBackup(request);
   } catch (error) {
     if (!isNotLoaded(error)) throw error;
-    for (const program of await otherPrograms(request.program, request.backup.manifest.server.software))
+    const programs = await otherPrograms(request.program, request.backup.manifest.server.software);
+    const ofImage = origin && (await programServing(origin, request.signal));
+    if (ofImage && ofImage !== request.program) programs.push(ofImage);
+    for (const program of programs)
       try {
         return await verifyBackup({ ...request, program });
       } catch (next) {

@@ -1,5 +1,6 @@
 import { readdir, realpath } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
+import { containerIn, modulesFile } from './image-program.ts';
 
 /** Folders beside that of the program, and their files that are modules. */
 const places = [
@@ -26,4 +27,6 @@ async function modulesBeside(program: string): Promise<string[]> {
  * some modules write into every snapshot, which other servers then can't load.
  */
 export const moduleLines = async (program: string): Promise<string> =>
-  (await modulesBeside(program)).map((file) => `loadmodule "${file}"\n`).join('');
+  containerIn(program) !== null
+    ? `include ${modulesFile}\n`
+    : (await modulesBeside(program)).map((file) => `loadmodule "${file}"\n`).join('');

@@ -2,10 +2,10 @@ import { rename, stat, unlink } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { type Command, ConnectionLost, parseInfo, parseKeyspace, RedisError, type Reply } from '../../redis/index.ts';
 import { missingModuleType, moduleWith } from '../../redis/rdb/index.ts';
-import { ScratchServer } from '../../redis/scratch-server.ts';
 import { backupErrors } from './errors.ts';
 import { moduleLines } from './modules.ts';
 import { whyOtherSnapshot } from './other-format.ts';
+import { type AnyScratchServer, prepareScratch } from './prepare-scratch.ts';
 
 const snapshotName = 'dump.rdb';
 
@@ -35,10 +35,10 @@ const limitFor = (bytes: number): number => answerMs + bytes / slowestBytesPerMs
 export class SnapshotServer implements AsyncDisposable {
   readonly #program: string;
   readonly #signal: AbortSignal;
-  #server: ScratchServer;
+  #server: AnyScratchServer;
   #limitMs = 0;
 
-  private constructor(program: string, server: ScratchServer, signal: AbortSignal) {
+  private constructor(program: string, server: AnyScratchServer, signal: AbortSignal) {
     this.#program = program;
     this.#server = server;
     this.#signal = signal;
@@ -46,7 +46,7 @@ export class SnapshotServer implements AsyncDisposable {
 
   /** Makes its folder, below `parent`. */
   static async prepare(program: string, parent: string, signal: AbortSignal): Promise<SnapshotServer> {
-    return new SnapshotServer(program, await ScratchServer.prepare(program, parent, signal), signal);
+    return new SnapshotServer(program, await prepareScratch(program, parent, signal), signal);
   }
 
   /** The path to which the snapshot must be written before the server starts. */
@@ -82,7 +82,7 @@ export class SnapshotServer implements AsyncDisposable {
     const modules = await moduleLines(this.#program);
     if (modules === '') return false;
     const before = this.#server;
-    const next = await ScratchServer.prepare(this.#program, dirname(before.folder), this.#signal);
+    const next = await prepareScratch(this.#program, dirname(before.folder), this.#signal);
     this.#server = next;
     await rename(join(before.folder, snapshotName), this.snapshotFile);
     await before[Symbol.asyncDispose]();
@@ -99,6 +99,7 @@ export class SnapshotServer implements AsyncDisposable {
       const full = { folder: dirname(this.folder), why: 'the disk is full', isScratch: true };
       throw backupErrors.notWritten(full, { cause });
     });
+    if ('copyHere' in this.#server) await this.#server.copyHere(snapshotName);
     return this.snapshotFile;
   }
 
@@ -111,6 +112,7 @@ export class SnapshotServer implements AsyncDisposable {
       ['REPLICAOF', '127.0.0.1', String(port)],
     ])
       await this.#ask(command);
+    if ('letReach' in this.#server) await this.#server.letReach(port);
   }
 
   /** One field of its INFO, as a number. */

@@ -1,17 +1,13 @@
-import { tmpdir } from 'node:os';
 import { resolve } from 'node:path';
-import { isRediscueError } from '../../common/errors.ts';
 import { plural } from '../../common/plural.ts';
 import { printable } from '../../common/printable.ts';
 import { age } from '../../common/text/layout.ts';
 import { readTime } from '../../common/written-time.ts';
-import { loadConfig } from '../../config/load.ts';
 import { occurrenceNotes } from '../../data/archive/restore.ts';
 import { assertCertain, findBackup } from '../../data/backup/catalogue.ts';
 import { findFullerBackup } from '../../data/backup/emptied.ts';
 import { originOf } from '../../data/backup/identity.ts';
 import type { KeptBackup, Manifest } from '../../data/backup/manifest.ts';
-import { withHint } from '../../data/backup/no-room.ts';
 import { notDumpedLines } from '../../data/backup/not-dumped.ts';
 import { storeAddress } from '../../data/backup/project-store.ts';
 import { readCurrentData } from '../../data/backup/restore/current-data.ts';
@@ -19,13 +15,13 @@ import { leftBehindLines } from '../../data/backup/restore/left-behind.ts';
 import { shortageOf } from '../../data/backup/restore/shortage.ts';
 import { shardsOf, wholeClusterLines } from '../../data/backup/restore/slot-coverage.ts';
 import { assertWritable } from '../../data/backup/restore/to-server.ts';
+import { scratchOf } from '../../data/backup/scratch.ts';
 import { indexWarning, readIndexes } from '../../data/backup/search-indexes.ts';
 import { skippedLines } from '../../data/backup/skipped-lines.ts';
 import { findSources } from '../../data/backup/sources/find.ts';
 import { openStore } from '../../data/backup/stores/index.ts';
-import { managerOf } from '../../diagnose/causes/fixes/manager.ts';
-import { directive, isDown, persists } from '../../diagnose/causes/live/server.ts';
-import { findServerProgram } from '../../stack/files/server-program.ts';
+import { serverContainer } from '../../diagnose/causes/live/containers.ts';
+import { directive, isDown } from '../../diagnose/causes/live/server.ts';
 import { type BackupSource, openBackup } from '../backup-source.ts';
 import { wholeTarget } from '../by-hand.ts';
 import { runErrors } from '../errors.ts';
@@ -79,19 +75,13 @@ export const restoreBackup = defineRunbook({
 
 type Steps = Required<Pick<Plan, 'operations' | 'notes'>>;
 
-async function toServer(
-  { target, project, tools, view }: Situation,
-  source: BackupSource,
-  keys: number,
-): Promise<Steps> {
+async function toServer(situation: Situation, source: BackupSource, keys: number): Promise<Steps> {
+  const { target, tools } = situation;
   await assertWritable(target, tools.signal);
   const { keys: present, libraries } = await readCurrentData(target, tools.signal);
   const isEmpty = present === 0 && libraries === 0;
-  const program = async () => (await findServerProgram(await namedProgram(project), tools.signal)).path;
   const backup = { ...(await openBackup(source, { ...tools, folder: '' })), signal: tools.signal };
-  const safety = isEmpty
-    ? null
-    : { program: await program().catch((error) => orStopped(error, view)), scratch: tmpdir() };
+  const safety = isEmpty ? null : await scratchFor(situation);
   return {
     operations: [
       restoreServer({ source, name: wholeTarget(target), keys, present, isEmpty, acceptsLosses: false, safety }),
@@ -105,11 +95,10 @@ async function toServer(
   };
 }
 
-/** A copy of a running server is verified by a Redis of this machine. The files of a stopped one are simply kept. */
-function orStopped(error: unknown, { entries: [at, ...others] }: Situation['view']): never {
-  const { kind, stop } = at && others.length === 0 && persists(at) ? managerOf(at) : { kind: null, stop: null };
-  if (kind !== 'container' || stop === null || !isRediscueError(error)) throw error;
-  throw withHint(error, `A stopped container needs no Redis here. Stop it, and run this again: ${stop.argv.join(' ')}`);
+/** The diagnosis also knows the container of a server that is down. */
+function scratchFor({ project, target, view, tools }: Situation): ReturnType<typeof scratchOf> {
+  const container = view.endpoints.map(serverContainer).find((each) => each?.pod === null);
+  return scratchOf({}, { folder: project, signal: tools.signal }, target, container?.name);
 }
 
 /** The size of a point in time is only known once it is rebuilt. */
@@ -119,8 +108,6 @@ async function assertFits({ target, tools }: Situation, source: BackupSource): P
   const shortage = await shortageOf(target, readable, manifest, tools.signal);
   refuseShortage(wholeTarget(target), shortage, '--set accept-data-loss=yes');
 }
-
-const namedProgram = async (project: string) => (await loadConfig(project))?.settings.stack?.server;
 
 async function toFolder({ view, tools }: Situation, source: BackupSource, keys: number): Promise<Steps> {
   const [at, ...others] = view.entries;
@@ -145,9 +132,10 @@ async function toFolder({ view, tools }: Situation, source: BackupSource, keys: 
 
 /** The backup that was named; or the newest of this server, unless only an older one has data. */
 async function chosen(
-  { project, target, tools }: Situation,
+  situation: Situation,
   given: Readonly<Record<string, string>>,
 ): Promise<{ source: BackupSource; manifest: Manifest; notes: string[] }> {
+  const { project, target, tools } = situation;
   const { backup: id = 'latest', at, store: named, identity, 'passphrase-file': passphrase } = given;
   if (given.occurrence !== undefined && (at === undefined || !/^[1-9]\d{0,2}$/.test(given.occurrence)))
     throw runErrors.badParameter({
@@ -178,12 +166,10 @@ async function chosen(
       id === 'latest' ? manifest.target === newest.target && !manifest.incident : manifest.id === newest.id;
     const { route } = await routeTo({ at: time, occurrence }, sourceOf(newest), tools, isMeant);
     const { manifest } = route;
-    const { path: program } = await findServerProgram(await namedProgram(project), signal);
     const point = {
       at: time,
       ...(route.occurrence !== null && { occurrence: route.occurrence }),
-      program,
-      scratch: tmpdir(),
+      ...(await scratchFor(situation)),
     };
     return {
       manifest,

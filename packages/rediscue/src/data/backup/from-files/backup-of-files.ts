@@ -2,12 +2,12 @@ import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { hourMs } from '../../../common/duration.ts';
 import { RedisError } from '../../../redis/index.ts';
-import { ScratchServer } from '../../../redis/scratch-server.ts';
 import { backupErrors } from '../errors.ts';
 import type { Manifest } from '../manifest.ts';
 import { moduleLines } from '../modules.ts';
 import { ofScratch } from '../no-room.ts';
 import { backupOfSnapshot } from '../of-snapshot.ts';
+import { type AnyScratchServer, prepareScratch } from '../prepare-scratch.ts';
 import { isThere } from '../restore/aside.ts';
 import type { ReadableStore } from '../shard-content.ts';
 import { openStore } from '../stores/index.ts';
@@ -59,7 +59,7 @@ export const backupOfFiles = (request: FilesRequest): Promise<FilesBackup> => ba
 
 async function backupWith(modules: string, request: FilesRequest): Promise<FilesBackup> {
   const { files, program, scratch, onStep, signal } = request;
-  const server = await ScratchServer.prepare(program, scratch, signal);
+  const server = await prepareScratch(program, scratch, signal);
   try {
     const file = files.kind === 'snapshot' ? files.file : await loaded(server, files.files, modules, request);
     onStep('reading the data');
@@ -86,7 +86,7 @@ async function backupWith(modules: string, request: FilesRequest): Promise<Files
 
 /** Lets a scratch server load a copy of the log, and returns its snapshot. */
 async function loaded(
-  server: ScratchServer,
+  server: AnyScratchServer,
   files: readonly string[],
   modules: string,
   { beforeCommand, program, onStep, signal }: FilesRequest,
@@ -112,6 +112,7 @@ async function loaded(
   const failed = async (why: string) => backupErrors.notLoadable({ program, why });
   if (!(await server.start(configuration + modules, loadMs)))
     throw await failed((await server.output()).trim().split('\n').at(-1) ?? '');
+  if (!isOneFile && 'copyHere' in server) await server.copyHere(log);
   // It has ignored the folder, and begun an empty file.
   if (!isOneFile && (await isThere(join(server.folder, log))))
     throw await failed('an append-only file of several parts needs Redis 7.0');
@@ -119,5 +120,6 @@ async function loaded(
   if (lacksModule.test(await server.output())) throw backupErrors.moduleMissing({ program, module: 'a module' });
   const reply = await server.call(['SAVE'], loadMs);
   if (reply instanceof RedisError) throw await failed(reply.text);
+  if ('copyHere' in server) await server.copyHere(snapshot);
   return join(server.folder, snapshot);
 }

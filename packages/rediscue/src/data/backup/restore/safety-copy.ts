@@ -28,7 +28,7 @@ export const saveCurrentData = ({ target, store, keys, safety, signal }: SafetyC
     if (safety === null) return id;
     const readable = { store, decrypt: keys === null ? null : await createDecryption(keys) };
     const backup = await findBackup(store, id, signal);
-    await verifyWithAnyProgram({ ...safety, readable, backup, onStep: () => undefined, signal });
+    await verifyWithAnyProgram({ ...safety, readable, backup, onStep: () => undefined, signal }, target);
     return id;
   }).catch((error: unknown) => {
     if (isRediscueError(error) && error.code === backupErrors.table.notLoadable.code)

@@ -1,7 +1,9 @@
 import { once } from 'node:events';
-import { type AddressInfo, createServer, type Socket } from 'node:net';
+import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { outputIn, startIn } from './container-exec.ts';
 import type { ContainerAt } from './engine.ts';
+import { EngineUnavailable } from './engine-api.ts';
 import { frameReader } from './frames.ts';
 
 /**
@@ -11,6 +13,13 @@ import { frameReader } from './frames.ts';
 const byBash = 'exec 3<>"/dev/tcp/$0/$1" || exit; dd bs=64k <&3 & a=$!; dd bs=64k <&0 >&3 & wait -n; kill $a $!; wait';
 /** Connects its input and output to host `$0` and port `$1`. Debian's images have bash, and Alpine's have nc. */
 const relay = `if command -v bash >/dev/null; then bash -c '${byBash}' "$0" "$1"; else nc "$0" "$1"; fi`;
+const byPerl =
+  '$c = IO::Socket::INET->new(LocalAddr => "127.0.0.1:$ARGV[0]", Listen => 1, ReuseAddr => 1)->accept; $| = 1; ' +
+  '($from, $to) = fork() ? ($c, *STDOUT) : (*STDIN, $c); close STDOUT if $to eq $c; ' +
+  'print $to $bytes while sysread $from, $bytes, 65536';
+/** Accepts one connection on port `$0`. Bash can't listen, but Debian's images have Perl. */
+const listener = `if command -v perl >/dev/null; then exec perl -MIO::Socket::INET -e '${byPerl}' "$0"; fi
+exec nc -l -p "$0"`;
 const startMs = 10_000;
 
 /** They last as long as this process, and don't keep it alive. */
@@ -34,6 +43,25 @@ export async function forwardTo(
   const known = ports.get(key) ?? listen((socket) => carry(socket, container, command(relay)));
   ports.set(key, known);
   return known;
+}
+
+/**
+ * Leads one connection to a loopback port of a container without a network to the same port of this machine. Returns
+ * once its client has sent something. Rejects with EngineUnavailable.
+ */
+export async function forwardFrom(container: ContainerAt, port: number, signal: AbortSignal): Promise<void> {
+  const socket = connect({ host: '127.0.0.1', port, noDelay: true }).on('error', () => undefined);
+  try {
+    await carry(socket, container, ['sh', '-c', listener, String(port)]);
+    while (!socket.bytesWritten) {
+      if (!socket.writable) throw new EngineUnavailable('its image has neither perl nor an nc that can listen');
+      if (signal.aborted) throw new EngineUnavailable('it did not connect in time');
+      await sleep(20);
+    }
+  } catch (error) {
+    socket.destroy();
+    throw error;
+  }
 }
 
 async function listen(serve: (socket: Socket) => Promise<void>): Promise<number> {

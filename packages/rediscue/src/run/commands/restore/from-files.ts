@@ -17,6 +17,7 @@ import { storeAddress } from '../../../data/backup/project-store.ts';
 import { assertPresent, isPath } from '../../../data/backup/refuse-file.ts';
 import { scratchOf } from '../../../data/backup/scratch.ts';
 import { openStore } from '../../../data/backup/stores/index.ts';
+import type { Target } from '../../../redis/target/index.ts';
 import type { RestoreRequest } from './request.ts';
 import { type RestoreSource, sourceInJournal } from './source.ts';
 
@@ -49,6 +50,7 @@ async function namedFiles({ backup: id, store }: RestoreRequest, { folder }: Con
 export async function sourceFromFiles(
   request: RestoreRequest,
   context: Context,
+  target: Target | null,
 ): Promise<(RestoreSource & AsyncDisposable) | null> {
   const named = await namedFiles(request, context);
   if (named === null) return null;
@@ -66,7 +68,7 @@ export async function sourceFromFiles(
   const { signal } = context;
   const address = await storeAddress(isStore ? undefined : request.store, context.folder);
   const store = await openStore(address, context.environment);
-  const scratch = await scratchOf(request, context);
+  const scratch = await scratchOf(request, context, target);
   let step = '';
   using _ = request.progress?.(() => `${path}: ${step}`);
   const onStep = (next: string) => {

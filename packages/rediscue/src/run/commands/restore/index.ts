@@ -35,7 +35,7 @@ export async function restoreBackup(request: RestoreRequest, context: Context): 
     if (keys !== null) return restoreSomeKeys(into, source, keys, request, context);
     return restoreAllData(into, source, request, context);
   };
-  await using files = await sourceFromFiles(request, context);
+  await using files = await sourceFromFiles(request, context, target);
   // Awaited here, as below: what was made for this restore is deleted at the end of the block.
   if (files !== null) return await restore(files);
   const address = await storeAddress(request.store, context.folder);

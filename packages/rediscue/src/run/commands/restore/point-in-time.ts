@@ -98,7 +98,7 @@ export async function rebuiltAt(
 ): Promise<RebuiltBackup & { words: string } & PointNotes> {
   const { signal } = context;
   const id = request.backup;
-  const { program, scratch } = await scratchOf(request, context);
+  const { program, scratch } = await scratchOf(request, context, target);
   const usualName = usualNames(await namedConfiguration(request.config, context), target, signal);
   let step = 'finding the point in time';
   using _ = request.progress?.(() => `Restoring the point in time: ${step}`);

@@ -110,7 +110,7 @@ export async function restoreSomeKeys(
   const operation = restoreKeysStep({
     ...{ source: source.inJournal, name, overwrite, keys: count - lost, found: [...databases] },
     ...{ patterns, databases: given.databases, prefix, into },
-    safety: isKept ? await safetyScratchOf(request, context) : null,
+    safety: isKept ? await safetyScratchOf(request, context, to.target) : null,
   });
   const done = await performRestore<RestoredKeys>(operation, to, source, request, context);
   const { keys, left, keptAs } = done.data;

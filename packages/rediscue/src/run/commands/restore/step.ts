@@ -16,8 +16,12 @@ export interface NamedTarget {
 }
 
 /** The scratch server for the copy of the current data, which may be of another product than the backup. */
-export const safetyScratchOf = (request: RestoreRequest, context: Context): ReturnType<typeof scratchOf> =>
-  scratchOf({ server: request.safetyServer ?? request.server, scratch: request.scratch }, context);
+export const safetyScratchOf = (
+  request: RestoreRequest,
+  context: Context,
+  target: Target,
+): ReturnType<typeof scratchOf> =>
+  scratchOf({ server: request.safetyServer ?? request.server, scratch: request.scratch }, context, target);
 
 /** Restores as a run with a journal. `into` is null for a folder. `Data` is what the operation returns. */
 export async function performRestore<Data>(

@@ -101,7 +101,7 @@ export async function restoreAllData(
       request.note?.(`${line}\n`);
   const operation = restoreServer({
     ...{ source: source.inJournal, name, present, isEmpty, acceptsLosses, keys: total(manifest).keys },
-    safety: isKept ? await safetyScratchOf(request, context) : null,
+    safety: isKept ? await safetyScratchOf(request, context, into.target) : null,
   });
   const done = await performRestore<RestoredServer>(operation, into, source, request, context);
   const { keys, expired, missing, isCompared = true, keptAs, losses = [], strayKeys = null } = done.data;

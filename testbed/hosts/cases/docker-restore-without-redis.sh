@@ -1,0 +1,59 @@
+#!/usr/bin/env bash
+# Redis is only in a container. Right: restores work, and leave no container or volume behind.
+. "$(dirname "$0")/lib.sh" && on docker || exit 2
+export COMPOSE_PROGRESS=quiet
+mv "$(command -v redis-server)" /opt/old-server
+
+cli() { docker compose exec -T redis redis-cli "$@"; }
+has() { [ "$(cli dbsize)" = "$1" ]; }
+ends_with() { dev "rediscue $2 --yes" && within 10 has "$1" || wrong "$2 doesn't give $1 keys"; }
+is_tidy() { [ "$(docker ps -aq | wc -l) $(docker volume ls -q | wc -l)" = '1 1' ]; }
+has_scratch() { docker ps | grep -q rediscue-scratch; }
+
+# up IMAGE: no port is published.
+up() {
+  printf '%s\n' 'volumes: { data: {} }' services: "  redis: { image: '$1', volumes: ['data:/data'] }" \
+    "  app: { image: node, environment: ['REDIS_URL=redis://redis:6379'] }" >compose.yaml
+  docker compose up -d redis && within 20 has 0 && cli config set repl-diskless-sync-delay 0 &&
+    seq 1000 | sed 's/.*/SET order:& &/' | cli >/dev/null || broken "no Redis"
+}
+
+row_running() {
+  up redis:8
+  dev 'rediscue backup create' || wrong "no backup"
+  cli set later 1
+  ends_with 1000 'run restore-backup'
+  ends_with 1001 undo
+  ends_with 1000 'backup restore latest --to redis://redis:6379'
+  # Redis 7.0 can't load a snapshot of Redis 8.
+  mv /opt/old-server /usr/bin/redis-server && cli set later 1
+  ends_with 1000 'run restore-backup'
+  rediscue run restore-backup --yes &
+  for _ in $(seq 1000); do has_scratch && break; done
+  kill -KILL $! || broken "the restore was over too soon"
+}
+
+point_in_time() {
+  up "$1"
+  runuser -u dev -- timeout -s INT 12 rediscue archive &
+  sleep 6; seq 20000 | sed 's/.*/SET later:& &/' | cli --pipe; sleep 2
+  local at=$(date -u +%FT%TZ)
+  sleep 1; cli flushall; cli set stray 1; wait
+  ends_with 21000 'backup restore latest --before-command FLUSHALL --to redis://redis:6379'
+  cli flushall; docker compose stop
+  ends_with 21000 "run restore-backup --set at=$at"
+}
+row_point_in_time() { point_in_time redis:8; }
+# As in Debian's images: bash and Perl, and no nc.
+row_point_in_time_by_perl() {
+  docker run --name draft --entrypoint rm redis:8 /bin/nc
+  tar -chP /bin/bash /usr/bin/perl /usr/lib/*/perl-base $(ldd /bin/bash /usr/bin/perl | grep -o '/lib\S*' | sort -u) |
+    docker cp - draft:/ && docker commit -c 'ENTRYPOINT ["redis-server", "--protected-mode", "no"]' draft redis:debian &&
+    docker rm -v draft || broken "no image"
+  printf 'FROM redis:debian\nCMD []\n' | docker build -q -t redis:debian -
+  point_in_time redis:debian
+}
+
+"row_$(tr - _ </opt/hosts/row)"
+within 10 is_tidy || wrong "a container or a volume is left over"
+right "the keys are restored"
