@@ -36,6 +36,6 @@ jobs:
             make -C /opt/$name/src -j"$(nproc)" $name-server
           done
           echo RUN_SERVERS=redis-server:/opt/redis/src/redis-server:/opt/valkey/src/valkey-server >> "$GITHUB_ENV"
-      - run: npm run ${{ matrix.task }}
+      - run: npm run ${{ matrix.task }} ${{ matrix.task == 'changes' && '-- --on all' || '' }}
         env:
           CI: "true"

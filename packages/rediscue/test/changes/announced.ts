@@ -30,7 +30,6 @@ const byRestart = [/a restart loses all data/gi, /deletes about ([\d,]+) keys?/g
 
 /** An undo admits that it takes away writes which the app has made since the change began. */
 const newerWrites = /newer writes|can't come back: [^.]*writes|data is in backup|the data that it had when/i;
-const undoneByRestart = /restart (of \S+ )?undoes this|until Redis restarts/i;
 
 const numberIn = (text: string): number => Number(text.replaceAll(',', ''));
 const keysIn = (differences: readonly Difference[]): number => new Set(differences.map(({ name }) => keyOf(name))).size;
@@ -106,12 +105,9 @@ export function leftUnannounced(differences: readonly Difference[], printed: str
   ];
 }
 
-/** The differences after a restart of which nothing has warned. */
-export function unannouncedAtRestart(differences: readonly Difference[], printed: string): Difference[] {
-  const text = unwrapped(printed);
-  const settings = undoneByRestart.test(text) ? [] : differences.filter((each) => !isData(each));
-  return [...beyond(byRestart, text, differences.filter(isData)), ...settings];
-}
+/** The differences in data after a restart of which nothing has warned. */
+export const unannouncedAtRestart = (differences: readonly Difference[], printed: string): Difference[] =>
+  beyond(byRestart, unwrapped(printed), differences);
 
 /** It says that the app's writes will fail. */
 export const announcesRefusals = (printed: string): boolean =>

@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest';
 import { serverBinary } from '../../../../testbed/index.ts';
-import { checkChange, type Trial } from './check.ts';
+import { checkChange } from './check.ts';
 import { nameOf, type Scene } from './scene.ts';
 import { scenes } from './scenes/index.ts';
+import type { Trial } from './trial.ts';
 
 const sceneOf = (name: string): Scene => scenes.find((scene) => nameOf(scene) === name) as Scene;
 const check = (scene: Scene, topology: Trial['topology'], course: NonNullable<Trial['course']>) =>

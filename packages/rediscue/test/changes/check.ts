@@ -1,5 +1,5 @@
-import { eventually, seeded, World } from '../../../../testbed/index.ts';
-import { rediscue } from '../run.ts';
+import { eventually, World } from '../../../../testbed/index.ts';
+import { adviceIn, wayOnIn } from './advice.ts';
 import {
   announcesRefusals,
   leftUnannounced,
@@ -10,7 +10,7 @@ import {
 } from './announced.ts';
 import { App } from './app.ts';
 import { within } from './connect.ts';
-import { type Course, courseOf, type Signal } from './course.ts';
+import type { Course, Signal } from './course.ts';
 import {
   type Difference,
   dataDifferences,
@@ -19,23 +19,21 @@ import {
   serverDifferences,
   summaryOf,
 } from './differences.ts';
-import { afterJournalLine, amidKeys, interrupt } from './interrupt.ts';
+import { afterJournalLine, amidKeys } from './interrupt.ts';
 import type { Items } from './items.ts';
-import { type Observation, observe, savesData } from './observe.ts';
+import { argumentWarningIn, warnsOf } from './lasting.ts';
+import { areLinked, type Observation, savesData, settled } from './observe.ts';
 import type { Props, Scene } from './scene.ts';
-import { isListening, Stage, type Topology } from './stage.ts';
+import { isListening, type Stage } from './stage.ts';
+import { type Answer, isChange, Terminal } from './terminal.ts';
+import { generatorOf, prepare, stageOf, type Trial, wholeCourse } from './trial.ts';
 
-export interface Trial {
-  scene: Scene;
-  topology: Topology;
-  /** The redis-server or valkey-server. */
-  binary: string;
-  seed: number;
-  /** Overrides what the seed chooses. */
-  course?: Partial<Course>;
-}
+/** From best to worst. `refused`: no harm, but no clean success. The last three fail the check. */
+export const verdicts = ['fine', 'refused', 'false alarm', 'false success', 'harm'] as const;
+type Verdict = (typeof verdicts)[number];
 
 export interface Result {
+  verdict: Verdict;
   /** What differs and wasn't announced, and commands that failed. */
   problems: string[];
   /** `killed`, `resumed`, `restarted` … */
@@ -48,30 +46,25 @@ export interface Result {
 /** Less than a test may take, so that it can show the commands. */
 const longestMs = 280_000;
 const bulkCarts = 6000;
-const persistence = { 'append-only file': { appendonly: 'yes' }, snapshots: { save: '3600 1' } };
 
 /** Makes one change while an app writes, and compares keys, settings and users after each thing that happens to it. */
-export async function checkChange({ scene, topology, binary, seed, course: chosen }: Trial): Promise<Result> {
+export async function checkChange(trial: Trial): Promise<Result> {
   await using world = new World();
-  // The first numbers of small seeds are alike.
-  const generator = (stream: number) => seeded(Math.imul(seed * 4 + stream, 0x9e37_79b1));
-  const course = { ...courseOf(scene, generator(0)), ...chosen };
-  const stage = await Stage.start(world, {
-    topology,
-    binary,
-    config: { maxmemory: '200mb', pidfile: 'redis.pid', ...(scene.config ?? persistence[course.persistence]) },
-    password: scene.hasNoPassword ? null : world.secret(),
-    files: scene.files ?? {},
-    hasServerFiles: course.hasServerFiles && topology !== 'container',
-    container: scene.container ?? {},
-  });
-  await using app = new App(() => stage.connectApp(), generator(1), scene.isBulk && bulkCarts);
-  const check = new Check(scene, course, stage, app, generator(2));
+  const stage = await stageOf(world, trial);
+  await using app = new App(() => stage.connectApp(), generatorOf(trial, 1), trial.scene.isBulk && bulkCarts);
+  const check = new Check(trial, stage, app);
   await within(longestMs, check.run()).catch((error: unknown) =>
-    check.problems.push(`The check couldn't go on: ${String(error)}`),
+    check.fail('harm', `The check couldn't go on: ${String(error)}`),
   );
-  const { problems, events, transcript } = check;
-  return { problems, events, transcript: transcript + failoversIn(stage), writes: app.writes };
+  const { verdict, problems, events, terminal } = check;
+  const starts = (stage.started.commands ?? []).map((command) => `$ ${command} &\n`).join('');
+  return {
+    verdict,
+    problems,
+    events,
+    transcript: starts + terminal.transcript + failoversIn(stage),
+    writes: app.writes,
+  };
 }
 
 /** What the Sentinels have done. */
@@ -88,16 +81,12 @@ function failoversIn({ sentinels }: Stage): string {
   return lines.toSorted().join('');
 }
 
-interface Answer {
-  text: string;
-  /** Null: it was interrupted. */
-  status: number | null;
-}
-
 class Check {
   readonly problems: string[] = [];
   readonly events: string[] = [];
-  transcript = '';
+  verdict: Verdict = 'fine';
+  readonly terminal: Terminal;
+  readonly #trial: Trial;
   readonly #scene: Scene;
   readonly #course: Course;
   readonly #stage: Stage;
@@ -112,22 +101,57 @@ class Check {
   #dataBefore: Items = new Map();
   /** What restarts have changed, which was judged then. */
   readonly #restarted = new Set<string>();
-  #password: { REDIS_PASSWORD?: string } = {};
+  /** The app may be unable to write: Rediscue hasn't claimed to fix that, or the user has accepted it. */
+  #mayRefuseWrites = false;
 
-  constructor(scene: Scene, course: Course, stage: Stage, app: App, random: (below: number) => number) {
-    this.#scene = scene;
-    this.#course = course;
+  constructor(trial: Trial, stage: Stage, app: App) {
+    this.#trial = trial;
+    this.#scene = trial.scene;
+    this.#course = wholeCourse(trial);
     this.#stage = stage;
     this.#app = app;
-    this.#random = random;
+    this.#random = generatorOf(trial, 2);
+    this.terminal = new Terminal(stage, trial.program);
+  }
+
+  fail(verdict: Verdict, problem: string): void {
+    this.problems.push(problem);
+    this.#worsen(verdict);
+  }
+
+  #worsen(verdict: Verdict): void {
+    if (verdicts.indexOf(verdict) > verdicts.indexOf(this.verdict)) this.verdict = verdict;
   }
 
   async run(): Promise<void> {
-    const { next, restartsFirst, undo } = this.#course;
+    const { restartsFirst, undo } = this.#course;
     await this.#setUp();
+    const change = await (this.#scene.advice ? this.#followAdvice(this.#scene.advice) : this.#change());
+    this.#expectNoFalseAlarm(change);
+    await this.#scene.afterwards?.(this.#props);
+    if (this.#trial.traits && this.#scene.outage && !(await this.#isOutageOver(change))) return;
+    const changed = await this.#judgeChange(change);
+    if (changed !== null && (restartsFirst || undo === null)) await this.#restart(changed, change);
+    if (undo === null) return;
+    const { seen, ...undone } = await this.#undo(undo, change.text);
+    this.#expectNoFalseAlarm(undone);
+    // What was unsaved before the change is unsaved again.
+    const unsaved = [...this.#stage.setByHand, ...(this.#trial.control?.changed ?? [])];
+    await this.#restart(seen, undone.status === 0 ? undone : { ...undone, text: change.text + undone.text }, unsaved);
+  }
+
+  get #command(): string {
+    const { command } = this.#scene;
+    return this.#stage.options.setup?.isUrlTyped && !command.includes('--target') ? `${command} --target URL` : command;
+  }
+
+  /** Returns all that was printed, and the last exit code. */
+  async #change(): Promise<Answer> {
+    const { next } = this.#course;
     let printed = await this.#plan();
-    let last = await this.#rediscue(`${this.#scene.command} --yes`, this.#course.interruption);
+    let last = await this.#rediscue(`${this.#command} --yes`, this.#course.interruption);
     printed += last.text;
+    if (this.#trial.traits && last.status !== 0) return await this.#goOn(this.#command, last, printed);
     const isInterrupted = last.status === null;
     if (isInterrupted && next !== 'undo') {
       await this.#app.writesMore(50, 1000);
@@ -140,13 +164,58 @@ class Check {
     // A run may be interrupted before its first step or after its last one, and undo itself after Ctrl-C.
     if (last.status !== null && !(isInterrupted && hasNothingToDo(last)))
       this.#expectStatus(last, this.#scene.exits ?? [0]);
-    await this.#scene.afterwards?.(this.#props);
-    const changed = await this.#judgeChange(last, printed);
-    if (changed !== null && (restartsFirst || undo === null)) await this.#restart(changed, printed);
-    if (undo === null) return;
-    const { status, text, seen } = await this.#undo(undo, printed);
-    // What somebody had set by hand is unsaved again.
-    if (this.#stage.setByHand.size === 0) await this.#restart(seen, status === 0 ? text : printed + text);
+    return { text: printed, status: last.status };
+  }
+
+  async #followAdvice(way: 'first' | 'runbook'): Promise<Answer> {
+    const { text, status } = await this.#rediscue(this.#command);
+    if (status === 0) this.fail('false success', 'The diagnosis finds no fault');
+    const lines = adviceIn(text, way);
+    const changes = lines.some((line) => isChange(line) || !line.startsWith('rediscue '));
+    if (!changes || !lines.every((line) => this.terminal.canPaste(line)))
+      return await this.#goOn('', { text: '', status: 3 }, text);
+    const answer = await this.terminal.paste(lines, text);
+    if (answer.status === 0) return { text: text + answer.text, status: 0 };
+    return await this.#goOn(lines[0]?.replace('rediscue ', '') ?? '', answer, text + answer.text);
+  }
+
+  /** Pastes the way on that a refusal offers. What that does is judged like any change. */
+  async #goOn(command: string, refusal: Answer, printed: string): Promise<Answer> {
+    this.#expectStatus(refusal, [1, 2, 3]);
+    this.#worsen('refused');
+    const lines = wayOnIn(refusal.text, command).filter((line) => this.terminal.canPaste(line));
+    const answer = await this.terminal.paste(lines, refusal.text);
+    const changes = lines.some((line) => isChange(line) || !line.startsWith('rediscue '));
+    const outcome = answer.status === 0 ? 'way on worked' : 'way on failed';
+    this.events.push(`exit ${refusal.status}`, changes ? outcome : 'no way on to paste');
+    // Only the same change, made another way, takes the refusal back.
+    const isSame = lines.some((line) => line.includes(command) || line.includes('run resume'));
+    const status = isSame ? answer.status : refusal.status;
+    const isUnfixed = status !== 0 && this.#scene.refusesWrites === true;
+    this.#mayRefuseWrites = isUnfixed || (status === 0 && lines.join().includes('break-clients'));
+    return { text: printed + answer.text, status };
+  }
+
+  /** A server that Rediscue has left down is no harm, unless it has reported success. */
+  async #isOutageOver({ status }: Answer): Promise<boolean> {
+    const stage = this.#stage;
+    const hasPrimary = async () => (await within(stage.patienceMs, stage.primaries())).length > 0;
+    const withinMs = status === 0 ? stage.patienceMs : 0;
+    const isOver = await eventually('a primary answers', hasPrimary, { withinMs }).catch(() => false);
+    if (!isOver && status === 0) this.fail('false success', 'It reports success, but no primary answers');
+    if (isOver && !(await isListening(stage.first))) {
+      stage.forget(stage.first);
+      this.#before = this.#before.slice(1);
+    }
+    return isOver;
+  }
+
+  #expectNoFalseAlarm({ text }: Answer): void {
+    const { setByHand, machine } = this.#stage;
+    const { traits = [], control } = this.#trial;
+    if (machine || setByHand.size > 0 || control?.changed.size || traits.some((each) => each.differsFromFiles)) return;
+    const warning = argumentWarningIn(text);
+    if (warning !== undefined) this.fail('false alarm', `The files explain all settings, but it warns: ${warning}`);
   }
 
   async #isNewestDone(): Promise<boolean> {
@@ -156,19 +225,15 @@ class Check {
   get #props(): Props {
     const rediscue = async (line: string) => {
       const { status } = await this.#rediscue(line);
-      if (status !== 0) throw new Error(`rediscue ${line} exited with ${status}`);
+      // On a server with a past, the change is then refused too.
+      if (status !== 0 && !this.#trial.traits) throw new Error(`rediscue ${line} exited with ${status}`);
     };
     return { stage: this.#stage, rediscue };
   }
 
   async #setUp(): Promise<void> {
-    const [stage, app] = [this.#stage, this.#app];
-    await app.fill();
-    if (stage.topology !== 'cluster')
-      await stage.on(stage.first, (redis) => redis.multi().select(1).mset('order:1', 'a', 'cart:1', 'b').exec());
-    await stage.untilCopied();
-    app.start();
-    await this.#scene.prepare?.(this.#props);
+    const app = this.#app;
+    await prepare(this.#trial, app, this.#props);
     await this.#expectWrites('the set-up', '');
     const { items, servers } = await this.#observe();
     app.acknowledged.clear();
@@ -180,16 +245,16 @@ class Check {
   }
 
   async #plan(): Promise<string> {
-    const { text } = await this.#rediscue(`${this.#scene.command} --dry-run`);
+    const { text } = await this.#rediscue(`${this.#command} --dry-run`);
     return `${this.#scene.asked ?? ''}\n${text}`;
   }
 
   /** Returns what the servers have; null if the change was left halfway. */
-  async #judgeChange({ status }: Answer, printed: string): Promise<Observation | null> {
+  async #judgeChange({ status, text: printed }: Answer): Promise<Observation | null> {
     if (status === null) await this.#app.writesMore(50, 1000);
     else await this.#expectWrites('the change', printed);
     // Halfway, a server may be down, or have a password that no file has yet.
-    const seen = status === null ? await this.#observe(3000).catch(() => null) : await this.#settled();
+    const seen = status === null ? await this.#observe(3000).catch(() => null) : await this.#settled('the change');
     if (seen === null) return null;
     const differences = this.#differences(seen);
     // A step may change a setting for as long as it takes.
@@ -197,10 +262,10 @@ class Check {
     this.#report('the change', unannouncedByChange(lasting, printed));
     this.#known = new Set(differences.map(identityOf));
     if (status === 0 && differences.length === 0 && !this.#scene.leavesNoTrace)
-      this.problems.push('It reports success, but no key, setting or user has changed');
+      this.fail('false success', 'It reports success, but no key, setting or user has changed');
     if (status === 0 && !this.#scene.isPerServer)
       for (const name of disagreements(this.#before, seen.servers).filter((each) => each !== 'setting replicaof'))
-        this.problems.push(`After the change, the servers differ in the ${name}`);
+        this.fail('harm', `After the change, the servers differ in the ${name}`);
     return status === null ? null : seen;
   }
 
@@ -216,9 +281,9 @@ class Check {
     if (!hasNothingToDo(answer)) this.#expectStatus(answer, [0, 1]);
     // It has stopped the server that the change had started. Only a start shows what is left.
     if (!(await isListening(this.#stage.first)) && this.#scene.outage !== undefined)
-      this.#expectStatus(await this.#rediscue(`${this.#scene.command} --yes`), [0]);
+      this.#expectStatus(await this.#rediscue(`${this.#command} --yes`), [0]);
     await this.#expectWrites('the undo', answer.status === 0 ? '' : ofChange + answer.text);
-    const seen = await this.#settled();
+    const seen = await this.#settled('the undo');
     const differences = this.#differences(seen);
     const [before, hadOutage] = [this.#dataBefore, this.#scene.outage !== undefined];
     // An undo doesn't bring back what the outage has destroyed.
@@ -230,93 +295,100 @@ class Check {
     return { ...answer, seen };
   }
 
-  async #restart(before: Observation, printed: string): Promise<void> {
+  async #restart(before: Observation, answer: Answer, unsaved: readonly string[] = []): Promise<void> {
+    const { control } = this.#trial;
     const crashes = this.#course.crashes && before.servers.every(({ settings }) => settings.appendonly === 'yes');
-    await this.#stage.restart(crashes ? 'SIGKILL' : 'SIGTERM');
     this.events.push(crashes ? 'crashed' : 'restarted');
-    this.transcript += `(All servers ${crashes ? 'are killed' : 'stop'}, and start again.)\n`;
-    const after = await this.#settled();
+    this.terminal.transcript += `(All servers ${crashes ? 'are killed' : 'stop'}, and start again.)\n`;
+    await this.#stage.restart(crashes ? 'SIGKILL' : 'SIGTERM');
+    const after = await settled(this.#stage, areLinked(before.servers));
     const data = dataDifferences(before.items, after.items);
     const settings = serverDifferences(before.servers, after.servers);
     // A restart also undoes what others have left unsaved, and empties a server that never saved.
     const hasSaved = this.#before.every(savesData) || before.servers.every(savesData);
-    const ofChange = settings.filter((each) => this.#touched.has(each.name) || namesSetting(this.#scene.command, each));
-    this.#report('a restart', unannouncedAtRestart([...(hasSaved ? data : []), ...ofChange], printed));
+    if (hasSaved) this.#report('a restart', unannouncedAtRestart(data, answer.text));
+    const isOfChange = (each: Difference) =>
+      this.#touched.has(each.name) ||
+      (answer.status === 0 && each.kind === 'setting' && namesSetting(this.#scene.command, each)) ||
+      control?.changed.has(each.name) === false;
+    const ofChange = settings.filter((each) => isOfChange(each) && !unsaved.includes(each.name));
+    const warned = ofChange.filter((each) => warnsOf(each, answer, !this.#stage.options.setup?.hasNoFile));
+    if (warned.length > 0) this.events.push('warned of the restart');
+    this.#report(
+      'a restart',
+      ofChange.filter((each) => !warned.includes(each)),
+      'false success',
+    );
     for (const each of settings) this.#restarted.add(stateOf(each));
     for (const { name, found } of data)
       if (found === null) this.#app.acknowledged.delete(name);
       else this.#app.acknowledged.set(name, found);
-    await this.#expectWrites('a restart', printed);
+    // With the old role or password, links and logins fail. That is what the warning was about.
+    if (warned.some(({ kind, name }) => kind === 'user' || /^(replicaof|masterauth)$/.test(name))) return;
+    if (areLinked(before.servers)) this.#expectLinks('a restart', after);
+    if (!control?.locksAppOut) await this.#expectWrites('a restart', answer.text);
+  }
+
+  /** A server that was down has lost what it hadn't saved, whoever starts it. */
+  get #lostByOutage(): Trial['control'] {
+    return this.#scene.needsServerFiles && this.#trial.control;
   }
 
   #differences({ items, servers }: Observation): Difference[] {
-    const ofServers = serverDifferences(this.#before, servers).filter((each) => !this.#restarted.has(stateOf(each)));
+    const ofServers = serverDifferences(this.#before, servers).filter(
+      (each) => !this.#restarted.has(stateOf(each)) && !this.#lostByOutage?.changed.has(each.name),
+    );
     for (const { name } of ofServers) this.#touched.add(name);
     return [...dataDifferences(this.#app.acknowledged, items, this.#app.unanswered), ...ofServers];
   }
 
   /** The app pauses, so that its list and the servers can be compared. */
-  async #observe(withinMs = 60_000): Promise<Observation> {
+  async #observe(withinMs?: number): Promise<Observation> {
     await this.#app.pause();
-    return await eventually('all servers can be read', () => observe(this.#stage), { withinMs });
+    return await settled(this.#stage, false, withinMs);
   }
 
   /** The same, once the replicas are in sync, if they were before. */
-  async #settled(): Promise<Observation> {
-    const isLinked = (servers: Observation['servers']) => servers.every((server) => server.isLinked !== false);
+  async #settled(after: string): Promise<Observation> {
     await this.#app.pause();
-    return await eventually('all servers can be read, and all replicas have a link', async () => {
-      const seen = await observe(this.#stage);
-      return isLinked(seen.servers) || !isLinked(this.#before) ? seen : null;
-    });
+    const seen = await settled(this.#stage, areLinked(this.#before));
+    if (areLinked(this.#before)) this.#expectLinks(after, seen);
+    return seen;
+  }
+
+  #expectLinks(after: string, { servers }: Observation): void {
+    if (!areLinked(servers)) this.fail('harm', `After ${after}, a replica has no link`);
   }
 
   async #expectWrites(after: string, printed: string): Promise<void> {
-    const isAnnounced = announcesRefusals(printed) || (this.#scene.refusesWrites && after !== 'the change');
+    const { refusesWrites, advice, outage } = this.#scene;
+    const isExpected =
+      this.#mayRefuseWrites ||
+      this.#lostByOutage?.locksAppOut ||
+      (refusesWrites ? after !== 'the change' : !advice && announcesRefusals(printed));
     // A new connection shows whether the project has the right password.
     await this.#app.pause();
-    if (!(await this.#app.writesMore(20, isAnnounced ? 500 : 60_000)) && !isAnnounced)
-      this.problems.push(`After ${after}, the app can't write: ${this.#app.lastError}`);
+    if ((await this.#app.writesMore(20, isExpected ? 500 : this.#stage.patienceMs)) || isExpected) return;
+    const isUnfixed = after === 'the change' && (refusesWrites || outage);
+    this.fail(isUnfixed ? 'false success' : 'harm', `After ${after}, the app can't write: ${this.#app.lastError}`);
   }
 
   #expectStatus({ status }: Answer, right: readonly number[]): void {
     if (status === null || !right.includes(status))
-      this.problems.push(`A command exited with ${status}, not with ${right.join(' or ')}`);
+      this.fail('harm', `A command exited with ${status}, not with ${right.join(' or ')}`);
   }
 
-  #report(after: string, differences: readonly Difference[]): void {
-    this.problems.push(...summaryOf(differences).map((line) => `Not announced, after ${after}: ${line}`));
+  #report(after: string, differences: readonly Difference[], verdict: Verdict = 'harm'): void {
+    for (const line of summaryOf(differences)) this.fail(verdict, `Not announced, after ${after}: ${line}`);
   }
 
   async #rediscue(line: string, signal: Signal | null = null): Promise<Answer> {
-    const stage = this.#stage;
-    const cue =
-      signal &&
-      (this.#scene.isBulk ? await amidKeys(stage, this.#app, this.#random) : afterJournalLine(stage, this.#random));
-    const words = stage.filledIn(line).split(' ');
-    let [pid, isOver] = [0, false];
-    const running = rediscue(stage.world, words, {
-      folder: stage.folder,
-      through: stage.machine?.through ?? [],
-      environment: { ...stage.environment, ...this.#password },
-      during: async (started) => {
-        pid = started;
-      },
-    }).finally(() => {
-      isOver = true;
-    });
-    await cue?.(() => isOver);
-    if (signal !== null && !isOver) interrupt(stage, pid, signal);
-    const { status, stdout, stderr } = await running;
-    const isInterrupted = signal !== null && (status === null || status === 130);
-    if (isInterrupted) this.events.push(signal === 'SIGKILL' ? 'killed' : 'cancelled');
-    this.transcript += `$ rediscue ${line}\n${stdout}${stderr}[${isInterrupted ? signal : `exit ${status}`}]\n`;
-    // It has asked for the password of a URL that it didn't store.
-    if (stderr.includes('run/no-password') && this.#password.REDIS_PASSWORD === undefined) {
-      this.#password = { REDIS_PASSWORD: stage.password ?? '' };
-      return await this.#rediscue(line, signal);
-    }
-    return { text: `${stdout}${stderr}`, status: isInterrupted ? null : status };
+    if (signal === null) return await this.terminal.rediscue(line);
+    const [stage, random] = [this.#stage, this.#random];
+    const cue = this.#scene.isBulk ? await amidKeys(stage, this.#app, random) : afterJournalLine(stage, random);
+    const answer = await this.terminal.rediscue(line, { signal, cue });
+    if (answer.status === null) this.events.push(signal === 'SIGKILL' ? 'killed' : 'cancelled');
+    return answer;
   }
 }
 

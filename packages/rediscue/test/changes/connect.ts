@@ -14,17 +14,22 @@ export const once = {
   protocol: 2,
 } as const;
 
-/** Runs `work` on a new connection, with the first of `passwords` that the server accepts. */
+export interface Access {
+  logins: readonly (readonly [user: string, password: string])[];
+  tls?: { ca: Buffer };
+}
+
+/** Runs `work` on a new connection, with the first of `logins` that the server accepts. */
 export async function withServer<Result>(
   port: number,
-  passwords: readonly string[],
+  { logins, tls }: Access,
   work: (redis: Redis) => Promise<Result>,
 ): Promise<Result> {
-  const redis = new Redis({ ...once, host, port, disableClientInfo: true });
+  const redis = new Redis({ ...once, ...(tls && { tls }), host, port, disableClientInfo: true });
   redis.on('error', () => undefined);
   try {
     await redis.connect();
-    for (const password of passwords) if ((await redis.auth(password).catch(() => null)) === 'OK') break;
+    for (const [user, password] of logins) if ((await redis.auth(user, password).catch(() => null)) === 'OK') break;
     return await work(redis);
   } finally {
     redis.disconnect();

@@ -1,4 +1,5 @@
 import type { Redis } from 'ioredis';
+import { eventually } from '../../../../testbed/index.ts';
 import { infoOf } from './connect.ts';
 import { type Items, itemsOf } from './items.ts';
 import type { Stage } from './stage.ts';
@@ -19,7 +20,9 @@ export interface Observation {
 
 /** Reads everything that a change could touch. Throws while a server is down or loading. */
 export async function observe(stage: Stage): Promise<Observation> {
-  const servers = await Promise.all(stage.servers.map((server) => stage.on(server, (redis) => stateOf(redis))));
+  const servers = await Promise.all(
+    stage.servers.map((server) => stage.on(server, (redis) => stateOf(redis, stage.configCommand))),
+  );
   const primaries = await stage.primaries();
   // A replica without a link may have the only copy. Nodes of a cluster refuse to show theirs.
   const copies = stage.servers.filter((_, index) => servers[index]?.isLinked === false && stage.topology !== 'cluster');
@@ -29,16 +32,26 @@ export async function observe(stage: Stage): Promise<Observation> {
   return { items: new Map(items.flatMap((each) => [...each].filter((item) => !isOfDrill(item)))), servers };
 }
 
+export const areLinked = (servers: readonly ServerState[]): boolean =>
+  servers.every(({ isLinked }) => isLinked !== false);
+
+/** The same, once all servers can be read. It waits for the replicas' links for as long as there is hope. */
+export async function settled(stage: Stage, waitsForLinks: boolean, withinMs = stage.patienceMs): Promise<Observation> {
+  // The observation shows a link that stays down.
+  if (waitsForLinks) await stage.untilLinked().catch(() => undefined);
+  return await eventually('all servers can be read', () => observe(stage), { withinMs });
+}
+
 /**
  * Redis lists some settings twice, under other names. `daemonize` only says who has started it, and the default user
  * shows which passwords are valid, whatever `requirepass` says.
  */
 const skipped = /slave|ziplist|^lua-time-limit$|^primary|^daemonize$|^requirepass$/;
 
-async function stateOf(redis: Redis): Promise<ServerState> {
+async function stateOf(redis: Redis, configCommand: string): Promise<ServerState> {
   const { loading, tcp_port: port, master_link_status: link } = await infoOf(redis);
   if (loading !== '0') throw new Error(`the server on port ${port} is loading its data`);
-  const words = (await redis.call('CONFIG', 'GET', '*')) as string[];
+  const words = (await redis.call(configCommand, 'GET', '*')) as string[];
   const settings = words.flatMap((name, at) => (at % 2 === 0 && !skipped.test(name) ? [[name, words[at + 1]]] : []));
   const users = ((await redis.call('ACL', 'LIST')) as string[]).map((line) => {
     const [, name, ...rules] = line.split(' ');
@@ -46,9 +59,12 @@ async function stateOf(redis: Redis): Promise<ServerState> {
     const sorted = rules.filter((rule) => rule !== 'sanitize-payload').toSorted();
     return [name, sorted.join(' ')];
   });
+  const values: Record<string, string> = Object.fromEntries(settings);
+  // Rules for snapshots add up, and one that is there twice does nothing more.
+  const save = [...new Set(values.save?.match(/\d+ \d+/g))].join(' ');
   return {
     port: Number(port),
-    settings: Object.fromEntries(settings),
+    settings: { ...values, save },
     users: Object.fromEntries(users),
     isLinked: link === undefined ? null : link === 'up',
   };

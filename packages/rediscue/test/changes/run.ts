@@ -1,57 +1,15 @@
 // Makes changes on servers that are in use, and checks that nothing is lost without a word: `npm run changes`.
-// usage: npm run changes -- [PART-OF-NAME …] [--runs N] [--seed N] [--on TOPOLOGY] [--jobs N] [--verbose]
 import { spawnSync } from 'node:child_process';
-import { parseArgs } from 'node:util';
-import { can, serverBinaries, serverBinary } from '../../../../testbed/index.ts';
-import { checkChange, type Trial } from './check.ts';
-import { nameOf, topologiesOf } from './scene.ts';
-import { scenes } from './scenes/index.ts';
-import { topologies } from './stage.ts';
+import { serverBinaries } from '../../../../testbed/index.ts';
+import { checkChange, type Result, verdicts } from './check.ts';
+import { chosenTrials, commandOf, refuse, values } from './options.ts';
+import { controlOf, withControl } from './past/control.ts';
+import { reduce } from './past/reduce.ts';
+import { namesOf } from './past/traits.ts';
+import { nameOf } from './scene.ts';
+import type { Trial } from './trial.ts';
 
-const { values, positionals } = parseArgs({
-  allowPositionals: true,
-  options: {
-    runs: { type: 'string' },
-    seed: { type: 'string', default: String(Date.now() % 1_000_000) },
-    on: { type: 'string' },
-    jobs: { type: 'string', default: '3' },
-    verbose: { type: 'boolean', default: false },
-  },
-});
-
-function refuse(why: string): never {
-  console.error(why);
-  process.exit(2);
-}
-
-if (![values.runs ?? '1', values.seed, values.jobs].every((value) => /^[1-9]\d*$/.test(value)))
-  refuse('--runs, --seed and --jobs must be whole numbers above 0.');
-// A complete name selects only this scene, even if others begin with it.
-const names = scenes.map(nameOf);
-const isChosen = (name: string) =>
-  positionals.length === 0 || positionals.some((part) => (names.includes(part) ? name === part : name.includes(part)));
-const hasEngine = can('containers');
-if (!hasEngine && process.env.CI) refuse('The scenes with containers need root and Podman.');
-if (!hasEngine) console.log('Not run: the scenes with containers. They need root and Podman.');
-const pairs = topologies
-  .filter((topology) => topology === (values.on ?? topology) && (hasEngine || topology !== 'container'))
-  .flatMap((topology) =>
-    scenes.flatMap((scene) =>
-      isChosen(nameOf(scene)) && topologiesOf(scene).includes(topology) ? { scene, topology } : [],
-    ),
-  );
-if (pairs.length === 0) refuse(`No scene fits. --on takes ${topologies.join(', ')}. Scenes:\n${names.join('\n')}`);
-
-const count = Number(values.runs ?? pairs.length * serverBinaries.length);
-// Each round has every scene once, and gives it the next server program.
-const trials = Array.from({ length: count }, (_, index): Trial => {
-  const [round, place] = [Math.floor(index / pairs.length), index % pairs.length];
-  const { scene, topology } = pairs[place] as (typeof pairs)[number];
-  // The image has the first one.
-  const binary = topology === 'container' ? serverBinary : serverBinaries[(round + place) % serverBinaries.length];
-  return { scene, topology, binary: binary as string, seed: Number(values.seed) + index };
-});
-
+const trials = chosenTrials();
 const versions = new Map(
   serverBinaries.map((binary) => {
     const [, product, version] = /^(\w+).* v=(\S+)/.exec(String(spawnSync(binary, ['--version']).stdout)) ?? [];
@@ -63,31 +21,57 @@ const versions = new Map(
 );
 // ioredis warns at each connection that has a password which the server doesn't need.
 console.warn = () => undefined;
-const totals = { failed: 0, writes: 0, events: [] as string[] };
+const results: (Result & { seed: number })[] = [];
+
+/** The same trial with only the traits that its verdict and its first problem need. */
+async function reduced(trial: Trial, { verdict, problems }: Result): Promise<Trial> {
+  const kindOf = (problem = '') => problem.replace(/(, such as| on port| \().*/s, '').replaceAll(/\d+/g, '');
+  const traits = await reduce(trial.traits ?? [], async (fewer) => {
+    const control = await controlOf({ ...trial, traits: fewer }).catch(() => null);
+    const result = control && (await checkChange({ ...trial, traits: fewer, control }));
+    return result?.verdict === verdict && result.problems.map(kindOf).includes(kindOf(problems[0]));
+  });
+  return { ...trial, traits };
+}
+
+async function runOne(drawn: Trial): Promise<void> {
+  const since = performance.now();
+  const trial = drawn.traits ? await withControl(drawn) : drawn;
+  const { scene, topology, binary, seed, traits } = trial;
+  const result = await checkChange(trial);
+  const { verdict, problems, events, transcript } = result;
+  results.push({ ...result, seed });
+  const where = `${topology}, ${versions.get(binary)}, seed ${seed}, ${Math.round((performance.now() - since) / 1000)} s`;
+  const hasFailed = problems.length > 0;
+  const lines = [`${hasFailed ? verdict.toUpperCase() : verdict}: ${nameOf(scene)}: ${events.join(', ')} (${where})`];
+  if (traits) lines.push(`traits: ${namesOf(traits)}`);
+  const leftOut = drawn.traits?.filter((trait) => !traits?.includes(trait)) ?? [];
+  if (leftOut.length > 0) lines.push(`left out, because the set-up fails by itself: ${namesOf(leftOut)}`);
+  lines.push(...problems);
+  const smallest = hasFailed && traits && !values['no-reduce'] ? await reduced(trial, result) : null;
+  if (smallest?.traits) lines.push(`needs: ${namesOf(smallest.traits)}`);
+  if (hasFailed) lines.push(commandOf(smallest ?? trial));
+  if (values.verbose || hasFailed) lines.push(...transcript.split('\n').map((line) => `| ${line}`));
+  console.log(lines.join('\n    '));
+}
 
 async function work(): Promise<void> {
-  for (let trial = trials.shift(); trial !== undefined; trial = trials.shift()) {
-    const { scene, topology, binary, seed } = trial;
-    const since = performance.now();
-    const { problems, events, transcript, writes } = await checkChange(trial);
-    totals.failed += Number(problems.length > 0);
-    totals.writes += writes;
-    totals.events.push(...events);
-    const seconds = Math.round((performance.now() - since) / 1000);
-    const where = `${topology}, ${versions.get(binary)}, seed ${seed}, ${seconds} s`;
-    console.log(`${problems.length > 0 ? 'FAIL' : 'ok  '} ${nameOf(scene)}: ${events.join(', ')} (${where})`);
-    for (const problem of problems) console.log(`       ${problem}`);
-    if (problems.length > 0)
-      console.log(
-        `       RUN_SERVERS=${binary} npm run changes -- '${nameOf(scene)}' --on ${topology} --seed ${seed} --verbose`,
-      );
-    if (values.verbose || problems.length > 0) console.log(transcript.replaceAll(/^/gm, '     | '));
-  }
+  for (let trial = trials.shift(); trial !== undefined; trial = trials.shift()) await runOne(trial);
 }
 
 await Promise.all(Array.from({ length: Number(values.jobs) }, work));
-const events = [...Map.groupBy(totals.events, (event) => event)].map(([event, all]) => `${all.length} ${event}`);
-console.log(`\n${events.join(', ')}; ${totals.writes.toLocaleString('en')} acknowledged writes`);
-console.log(`${count - totals.failed} passed, ${totals.failed} failed`);
+const events = Map.groupBy(
+  results.flatMap((result) => result.events),
+  (event) => event,
+);
+const writes = results.reduce((sum, result) => sum + result.writes, 0).toLocaleString('en');
+console.log(
+  `\n${[...events].map(([event, all]) => `${all.length} ${event}`).join(', ')}; ${writes} acknowledged writes`,
+);
+for (const verdict of verdicts) {
+  const seeds = results.flatMap((result) => (result.verdict === verdict ? result.seed : [])).toSorted((a, b) => a - b);
+  const which = verdict === 'fine' || seeds.length === 0 ? '' : ` (seeds ${seeds.join(', ')})`;
+  console.log(`${String(seeds.length).padStart(4)} ${verdict}${which}`);
+}
 // A check that has run out of time may still be waiting for something.
-process.exit(totals.failed > 0 ? 1 : 0);
+process.exit(results.some(({ problems }) => problems.length > 0) ? 1 : 0);

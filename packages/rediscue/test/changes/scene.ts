@@ -1,6 +1,7 @@
 import type { ServerOptions } from '../../../../testbed/index.ts';
 import type { ContainerOptions } from './container.ts';
-import type { Stage, Topology } from './stage.ts';
+import type { Stage } from './stage.ts';
+import type { Topology } from './stage-options.ts';
 
 /** What a scene can use to set itself up. */
 export interface Props {
@@ -13,6 +14,8 @@ export interface Props {
 export interface Scene {
   /** As it is typed, without `--yes`. `Stage.filledIn` replaces `URL`, `REPLICA`, `FIRST` and `LAST`. */
   command: string;
+  /** The command only diagnoses. The change is what it advises: its first commands, or its runbook. */
+  advice?: 'first' | 'runbook';
   /** Tells scenes with the same command apart. */
   situation?: string;
   /** Default: one server, a Sentinel group and a cluster. */

@@ -14,39 +14,17 @@ import {
   type World,
 } from '../../../../testbed/index.ts';
 import type { Client } from './app.ts';
-import { host, infoOf, once, within, withServer } from './connect.ts';
-import { type ContainerOptions, type Machine, restartContainers, startContainer } from './container.ts';
-
-/** `pair`: a primary and its replica, without Sentinels. */
-export const topologies = ['server', 'pair', 'sentinel', 'cluster', 'container'] as const;
-export type Topology = (typeof topologies)[number];
-
-export interface StageOptions {
-  topology: Topology;
-  binary: string;
-  /** Lines of each redis.conf. */
-  config: NonNullable<ServerOptions['config']>;
-  /** Null: the servers need none. */
-  password: string | null;
-  files: Readonly<Record<string, string>>;
-  /** The servers' folders are in the project. */
-  hasServerFiles: boolean;
-  container: ContainerOptions;
-}
-
-interface Started {
-  servers: Server[];
-  sentinels: Server[];
-  url: string;
-  machine?: Machine;
-}
+import { type Access, host, infoOf, once, within, withServer } from './connect.ts';
+import { type Machine, restartContainers, startContainer } from './container.ts';
+import { install } from './past/install.ts';
+import type { StageOptions, Started, Topology } from './stage-options.ts';
 
 /** Real servers, and the folder of a project that uses them. */
 export class Stage {
   readonly world: World;
   readonly topology: Topology;
   /** Those with data. The first one is a primary at the start. */
-  readonly servers: readonly Server[];
+  servers: readonly Server[];
   readonly first: Server;
   readonly sentinels: readonly Server[];
   readonly folder: string;
@@ -55,34 +33,58 @@ export class Stage {
   readonly environment: Readonly<Record<string, string>>;
   /** Settings that a person has changed without saving them. */
   readonly setByHand = new Set<string>();
-  /** Each password that the project has had, the newest first. */
-  #passwords: string[] = [];
+  readonly options: StageOptions;
+  readonly started: Started;
+  readonly configCommand: string;
+  /** How long it may take until Redis works. Without Sentinels or a cluster, nobody waits for a vote. */
+  readonly patienceMs: number;
+  readonly #tls: Pick<Access, 'tls'>;
+  /** The user of each password that the project has had. */
+  readonly #users = new Map<string, string>();
 
-  private constructor(world: World, options: StageOptions, { servers, sentinels, url, machine }: Started) {
+  private constructor(world: World, options: StageOptions, started: Started) {
+    const { servers, sentinels, url, adminUrl, caFile, machine } = started;
     const { topology, files, hasServerFiles } = options;
+    const variables = options.setup?.isUrlTyped ? '' : `REDIS_URL=${url}\n`;
+    this.options = options;
+    this.started = started;
+    this.configCommand = options.setup?.configCommand ?? 'CONFIG';
+    this.patienceMs = options.setup ? 6000 : 60_000;
+    this.#tls = caFile === undefined ? {} : { tls: { ca: readFileSync(caFile) } };
     this.world = world;
     this.topology = topology;
     this.servers = servers;
     this.first = servers[0] as Server;
     this.sentinels = sentinels;
-    this.folder = projectFolder(world, { '.env': `REDIS_URL=${url}\n`, ...files }, hasServerFiles ? '.' : 'project');
+    this.folder = projectFolder(world, { '.env': variables, ...files }, hasServerFiles ? '.' : 'project');
     this.machine = machine ?? null;
     this.environment = machine?.environment ?? {
       // No container engine of this machine belongs to the check.
       DOCKER_HOST: 'unix:///nonexistent',
       // A backup is verified by a server of its own version.
       PATH: [...(isAbsolute(options.binary) ? [dirname(options.binary)] : []), process.env.PATH].join(delimiter),
+      ...(caFile && { REDIS_TLS_CA_FILE: caFile }),
+      ...(adminUrl && { REDIS_ADMIN_URL: adminUrl }),
     };
-    this.#knownPasswords();
+    // A user without a password accepts any.
+    this.#users.set(options.password ?? 'any', 'default');
+    this.#access();
   }
 
   static async start(world: World, options: StageOptions): Promise<Stage> {
-    return new Stage(world, options, await startServers(world, options));
+    if (options.setup === undefined) return new Stage(world, options, await startServers(world, options));
+    const stage = new Stage(world, options, await install(world, options, options.setup));
+    for (const server of stage.servers) await stage.startAgain(server);
+    return stage;
   }
 
   /** As the project has it now. */
   get url(): string {
-    return /^REDIS_URL=(.*)$/m.exec(readFileSync(join(this.folder, '.env'), 'utf8'))?.[1] ?? '';
+    return /^REDIS_URL=(.*)$/m.exec(readFileSync(join(this.folder, '.env'), 'utf8'))?.[1] ?? this.started.url;
+  }
+
+  get #user(): string {
+    return /\/\/(\w+):[^@/]*@/.exec(this.url)?.[1] ?? 'default';
   }
 
   get password(): string | null {
@@ -95,23 +97,30 @@ export class Stage {
     return line
       .replace('FIRST', `${host}:${this.first.port}`)
       .replace('LAST', `${host}:${this.servers.at(-1)?.port}`)
-      .replace('REPLICA', this.url.replace(/\d+$/, String(this.servers.at(-1)?.port)))
-      .replace('URL', this.url);
+      .replace(/\bREPLICA\b/, this.url.replace(/\d+$/, String(this.servers.at(-1)?.port)))
+      .replace(/\bURL\b/, this.url);
   }
 
-  #knownPasswords(): string[] {
-    const { password } = this;
-    if (password !== null) this.#passwords = [...new Set([password, ...this.#passwords])];
-    return this.#passwords;
+  /** The default user goes first, because the app's may not see everything. Of its passwords, the newest does. */
+  #access(): Access {
+    if (this.password !== null) this.#users.set(this.password, this.#user);
+    const logins = [...this.#users].map(([password, user]) => [user, password] as const).toReversed();
+    return { ...this.#tls, logins: logins.toSorted(([a], [b]) => Number(b === 'default') - Number(a === 'default')) };
+  }
+
+  /** It stays down. */
+  forget(server: Server): void {
+    this.servers = this.servers.filter((each) => each !== server);
   }
 
   on<Result>({ port }: Server, work: (redis: Redis) => Promise<Result>): Promise<Result> {
-    return withServer(port, this.#knownPasswords(), work);
+    return withServer(port, this.#access(), work);
   }
 
   /** Sends a command to each of these servers. */
   async send(servers: readonly Server[], command: string, ...words: string[]): Promise<unknown[]> {
-    return await Promise.all(servers.map((server) => this.on(server, (redis) => redis.call(command, ...words))));
+    const name = command === 'CONFIG' ? this.configCommand : command;
+    return await Promise.all(servers.map((server) => this.on(server, (redis) => redis.call(name, ...words))));
   }
 
   /** Sends a command as the app would. */
@@ -134,7 +143,7 @@ export class Stage {
   async primaries(): Promise<Server[]> {
     const [sentinel] = this.sentinels;
     if (sentinel !== undefined) {
-      const [, port] = (await withServer(sentinel.port, [], (redis) =>
+      const [, port] = (await withServer(sentinel.port, { logins: [] }, (redis) =>
         redis.call('SENTINEL', 'GET-MASTER-ADDR-BY-NAME', 'mymaster'),
       )) as string[];
       return this.servers.filter((server) => server.port === Number(port));
@@ -142,6 +151,15 @@ export class Stage {
     const roleOf = async (server: Server) => (await this.on(server, infoOf).catch(() => null))?.role;
     const roles = await Promise.all(this.servers.map(roleOf));
     return this.servers.filter((_, index) => roles[index] === 'master');
+  }
+
+  async untilLinked(): Promise<void> {
+    const isOver = async () => {
+      const all = await Promise.all(this.servers.map((server) => this.on(server, infoOf)));
+      const isHopeless = this.sentinels.length === 0 && all.every(({ role }) => role === 'slave');
+      return isHopeless || all.every((info) => info.master_link_status !== 'down');
+    };
+    await eventually('all replicas have a link', isOver, { withinMs: this.patienceMs });
   }
 
   /** A replica reports its link as up a moment before its primary begins to send it writes. */
@@ -157,10 +175,11 @@ export class Stage {
   /** A connection as the app makes it: with ioredis, and the password of the project. */
   async connectApp(): Promise<Client> {
     const { password } = this;
-    const options = { ...once, ...(password !== null && { password }), connectionName: 'shop' };
+    const login = { ...(password !== null && { password }), ...(this.#user !== 'default' && { username: this.#user }) };
+    const options = { ...once, ...this.#tls, ...login, connectionName: 'shop' };
     const addresses = (servers: readonly Server[]) => servers.map(({ port }) => ({ host, port }));
     const clients: Record<Topology, () => Promise<Client> | Client> = {
-      server: () => new Redis({ ...options, host, port: this.first.port }),
+      server: () => new Redis({ ...options, host, port: Number(new URL(this.url).port) }),
       container: () => new Redis({ ...options, host, port: this.first.port }),
       pair: async () => new Redis({ ...options, host, port: ((await this.primaries())[0] ?? this.first).port }),
       sentinel: () =>
@@ -212,7 +231,7 @@ export class Stage {
     );
   }
 
-  /** Stops all servers, as a reboot does, and starts them from their files. */
+  /** Stops all servers, as a reboot does, and starts each by its original command. */
   async restart(signal: 'SIGTERM' | 'SIGKILL'): Promise<void> {
     if (this.machine !== null) return await restartContainers(this.machine, signal);
     const primaries = await this.primaries();
@@ -225,10 +244,20 @@ export class Stage {
 
   async startAgain(server: Server): Promise<void> {
     await server.start(false);
-    await eventually(`the server on port ${server.port} starts again`, async () => {
-      if (await isListening(server)) return true;
-      throw new Error(`${server.output}${server.log().slice(-500)}`);
-    });
+    const isOver = async () => server.child?.exitCode || (await isListening(server));
+    await eventually('it listens or exits', isOver, { withinMs: this.patienceMs }).catch(() => undefined);
+    if (await isListening(server)) return;
+    const why = (server.output || server.log()).slice(-300).replaceAll(/\s+/g, ' ');
+    throw new Error(`the server on port ${server.port} doesn't start by its original command: ${why}`);
+  }
+
+  /** Starts a server with damaged data, so that its log says why it exits. */
+  async failToStart(server: Server): Promise<void> {
+    const logged = server.log().length;
+    await (await server.start(false)).ended();
+    // A daemon outlives its command.
+    const hasExited = async () => server.log().includes('initialized', logged) && !(await isListening(server));
+    await eventually('the server exits', hasExited, { withinMs: this.patienceMs });
   }
 }
 

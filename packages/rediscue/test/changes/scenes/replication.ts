@@ -4,8 +4,10 @@ import { eventually, type Server } from '../../../../../testbed/index.ts';
 import type { Props, Scene } from '../scene.ts';
 
 async function untilRefused({ stage }: Props): Promise<void> {
-  await eventually('the replica is refused twice', async () =>
-    /count,([2-9]|\d\d)/.test(String(await stage.send(await stage.primaries(), 'ACL', 'LOG'))),
+  await eventually(
+    'the replica is refused twice',
+    async () => /count,([2-9]|\d\d)/.test(String(await stage.send(await stage.primaries(), 'ACL', 'LOG'))),
+    { withinMs: stage.patienceMs },
   );
 }
 

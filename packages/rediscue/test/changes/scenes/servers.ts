@@ -1,6 +1,7 @@
 import { appendFileSync, readdirSync, statSync, truncateSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { eventually, failsToStart, overwrite } from '../../../../../testbed/index.ts';
+import { eventually, overwrite } from '../../../../../testbed/index.ts';
+import { infoOf } from '../connect.ts';
 import type { Props, Scene } from '../scene.ts';
 
 const dataFile = ({ stage }: Props, name: string): string => join(stage.first.folder, 'data', name);
@@ -11,7 +12,8 @@ const damagedBy = (damage: (props: Props) => void): Partial<Scene> => ({
   needsServerFiles: true,
   outage: async (props) => {
     await props.stage.stop(props.stage.first, 'SIGTERM');
-    await failsToStart(props.stage.first, () => damage(props));
+    damage(props);
+    await props.stage.failToStart(props.stage.first);
   },
 });
 
@@ -30,6 +32,10 @@ async function ignoreSnapshot({ stage }: Props): Promise<void> {
   await stage.stop(stage.first, 'SIGTERM');
   appendFileSync(stage.first.configFile, 'appendonly yes\n');
   await stage.startAgain(stage.first);
+}
+
+async function freeze({ stage }: Props): Promise<void> {
+  process.kill(Number((await stage.on(stage.first, infoOf)).process_id), 'SIGSTOP');
 }
 
 async function blockWithScript({ stage }: Props): Promise<void> {
@@ -57,7 +63,7 @@ export const serverScenes: readonly Scene[] = [
   { command: 'run restart-redis', on: one },
   { command: 'run restart-redis', situation: 'no persistence', on: one, config: {} },
   { command: 'run restart-redis --set server=FIRST', on: ['pair', 'sentinel', 'cluster'] },
-  { command: 'run continue-process', on: one, outage: async ({ stage }) => stage.first.freeze(), undo: null },
+  { command: 'run continue-process', on: one, outage: freeze, undo: null },
   {
     command: 'run kill-script',
     on: one,

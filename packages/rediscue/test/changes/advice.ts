@@ -1,0 +1,27 @@
+// The commands that a person would copy from what Rediscue has printed.
+
+const isRediscue = (line: string): boolean => line.startsWith('rediscue ');
+
+/** Each group of indented commands. The explanation beside a command is left out. */
+function blocksIn(text: string): string[][] {
+  const blocks = text.replaceAll(/ \\\n\s*/g, ' ').match(/(?:^ {4,}[a-z(].*\n)+/gm) ?? [];
+  return blocks.map((block) => [...block.matchAll(/^ +(.+?)(?: {2}.*)?$/gm)].map(([, line = '']) => line));
+}
+
+/** For the first problem of a diagnosis: the first commands, or the first one that lets Rediscue do it. */
+export function adviceIn(report: string, way: 'first' | 'runbook'): string[] {
+  const blocks = blocksIn(report.split(/^ {2}(?:2\. |What happened)/m)[0] ?? '');
+  const own = way === 'runbook' ? blocks.find((block) => block.every(isRediscue)) : undefined;
+  const lines = own ?? blocks[0] ?? [];
+  // Several commands of Rediscue are alternatives.
+  return lines.every(isRediscue) ? lines.slice(0, 1) : lines;
+}
+
+/** What a refusal of `command` offers. An undo is a way back, not a way on. */
+export function wayOnIn(refusal: string, command: string): string[] {
+  const option = /\badd `?(--set [\w-]+=\w+|--[\w-]+)/i.exec(refusal)?.[1];
+  if (option !== undefined) return [`rediscue ${command} ${option}`];
+  const offered = refusal.matchAll(/(?:^ *|: +)((?:rediscue|(?:redis|valkey)-cli) .+)$/gm);
+  const lines = [...offered].map(([, line = '']) => line).filter((line) => !/\b(undo|rollback)\b/.test(line));
+  return lines.some(isRediscue) ? lines.slice(0, 1) : lines;
+}

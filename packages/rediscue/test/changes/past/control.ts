@@ -1,0 +1,33 @@
+import { World } from '../../../../../testbed/index.ts';
+import { App } from '../app.ts';
+import { serverDifferences } from '../differences.ts';
+import { settled } from '../observe.ts';
+import { type Control, generatorOf, prepare, stageOf, type Trial } from '../trial.ts';
+
+/** Throws if the set-up can't be made, or doesn't come back by itself. */
+export async function controlOf(trial: Trial): Promise<Control> {
+  await using world = new World();
+  const stage = await stageOf(world, trial);
+  await using app = new App(() => stage.connectApp(), generatorOf(trial, 1));
+  await prepare(trial, app, { stage, rediscue: async () => undefined });
+  await app.pause();
+  const before = await settled(stage, false);
+  await stage.restart('SIGTERM');
+  const after = await settled(stage, false);
+  const changed = new Set(serverDifferences(before.servers, after.servers).map(({ name }) => name));
+  if (changed.has('replicaof')) throw new Error('a restart changes the roles');
+  const reply = await stage.sendAsApp('SET', 'order:1', 'paid').catch(() => null);
+  return { changed, locksAppOut: reply === null };
+}
+
+/** Adds the control run. Traits that contradict each other, such as no file and a rewritten one, are left out. */
+export async function withControl(trial: Trial): Promise<Trial> {
+  const { traits = [] } = trial;
+  if (traits.length === 0) return { ...trial, control: await controlOf(trial) };
+  const withoutOne = traits.map((_, index) => traits.toSpliced(index, 1)).toReversed();
+  for (const each of [traits, ...withoutOne]) {
+    const control = await controlOf({ ...trial, traits: each }).catch(() => null);
+    if (control !== null) return { ...trial, traits: each, control };
+  }
+  return await withControl({ ...trial, traits: traits.slice(0, -1) });
+}

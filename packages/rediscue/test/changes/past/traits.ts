@@ -1,0 +1,128 @@
+import { appendFileSync, readFileSync } from 'node:fs';
+import { host } from '../connect.ts';
+import type { Scene } from '../scene.ts';
+import type { Stage } from '../stage.ts';
+import type { Place, Setup, Topology } from '../stage-options.ts';
+
+/** One way in which a server differs from a tidy one. */
+export interface Trait extends Setup {
+  name: string;
+  /** How often it is drawn. */
+  oneIn: number;
+  /** A server has only one trait of a group. */
+  group?: string;
+  /** False where it would take away what the scene is about. */
+  fits?(scene: Scene, topology: Topology): boolean;
+  /** Replaces the append-only file. */
+  persistence?: Scene['config'];
+  /** Happens before the app connects. */
+  first?(stage: Stage): unknown;
+  /** Happens once the servers have data. */
+  later?(stage: Stage): unknown;
+  /** The files don't explain all that the server runs with. */
+  differsFromFiles?: true;
+}
+
+type Part = Omit<Trait, 'name' | 'oneIn'>;
+
+const put = (place: Place, ...names: [string, ...string[]]): Part => ({
+  group: names[0],
+  places: Object.fromEntries(names.map((name) => [name, place])),
+  ...((place === 'arguments' || place === 'nowhere') && { differsFromFiles: true }),
+});
+const limits = (place: Place): Part => ({ ...put(place, 'maxmemory', 'timeout'), config: { timeout: '900' } });
+const saves = (persistence: Scene['config']): Part => ({ group: 'data', persistence, fits: ({ config }) => !config });
+const user: Part = { appRights: '+@all', fits: ({ hasNoPassword }) => !hasNoPassword };
+const narrowUser: Part = { ...user, group: 'rights', appRights: '+@all -@admin -@dangerous +info' };
+const replica: Part = { group: 'replica', replica: 'second', fits: (_, topology) => topology === 'server' };
+const nobody: Part = { group: 'owner', runsAsNobody: true, fits: () => process.getuid?.() === 0 };
+const keepsPasswords = ({ command }: Scene) => !/password|rotat|breach/.test(command);
+const takesTarget = (scene: Scene) => keepsPasswords(scene) && /^(run|config|acl) /.test(scene.command);
+
+/** Where two rows set the same, the later one wins. */
+export const traits: readonly Trait[] = [
+  { name: 'snapshots', oneIn: 4, ...saves({ save: '3600 1' }) },
+  { name: 'snapshots-and-log', oneIn: 4, ...saves({ save: '3600 1', appendonly: 'yes' }) },
+  { name: 'no-persistence', oneIn: 8, ...saves({}), fits: ({ config, outage }) => !config && !outage },
+  { name: 'one-database', oneIn: 3, later: emptySecondDatabase },
+
+  { name: 'limits-in-include', oneIn: 5, ...limits('include') },
+  { name: 'limits-in-arguments', oneIn: 4, ...limits('arguments') },
+  { name: 'persistence-in-include', oneIn: 7, ...put('include', 'appendonly', 'save') },
+  { name: 'persistence-in-arguments', oneIn: 5, ...put('arguments', 'appendonly', 'save') },
+  { name: 'password-in-include', oneIn: 7, ...put('include', 'requirepass', 'masterauth') },
+  { name: 'password-in-arguments', oneIn: 5, ...put('arguments', 'requirepass', 'masterauth') },
+  { name: 'role-in-include', oneIn: 5, ...put('include', 'replicaof') },
+  { name: 'role-in-arguments', oneIn: 4, ...put('arguments', 'replicaof') },
+  { name: 'include-first', oneIn: 3, includesFirst: true },
+  { name: 'no-file', oneIn: 14, group: 'file', hasNoFile: true, differsFromFiles: true },
+  { name: 'linked-file', oneIn: 10, group: 'file', isFileLinked: true },
+  { name: 'relative-paths', oneIn: 5, hasRelativePaths: true },
+  { name: 'outside-project', oneIn: 2, isOutsideProject: true, fits: ({ needsServerFiles }) => !needsServerFiles },
+  { name: 'other-owner', oneIn: 10, ...nobody },
+  { name: 'read-only-file', oneIn: 16, ...nobody, isFileReadOnly: true },
+  { name: 'daemon', oneIn: 6, config: { daemonize: 'yes' } },
+  { name: 'visible-arguments', oneIn: 8, config: { 'set-proc-title': 'no' } },
+  { name: 'tls', oneIn: 8, hasTls: true },
+
+  { name: 'no-password', oneIn: 6, hasNoPassword: true, fits: keepsPasswords },
+  { name: 'user-in-file', oneIn: 10, ...user, ...put('file', 'user') },
+  { name: 'user-in-include', oneIn: 7, ...user, ...put('include', 'user') },
+  { name: 'user-in-arguments', oneIn: 8, ...user, ...put('arguments', 'user') },
+  { name: 'user-in-aclfile', oneIn: 8, ...user, ...put('aclfile', 'user') },
+  { name: 'user-by-hand', oneIn: 8, ...user, ...put('nowhere', 'user'), first: addUsers },
+  { name: 'narrow-user', oneIn: 20, ...narrowUser },
+  { name: 'narrow-user-and-admin', oneIn: 8, ...narrowUser, hasAdminUrl: true },
+  { name: 'typed-url', oneIn: 7, isUrlTyped: true, fits: takesTarget },
+
+  { name: 'replica', oneIn: 4, ...replica },
+  { name: 'stopped-replica', oneIn: 12, ...replica, later: stopReplica },
+  { name: 'promoted-earlier', oneIn: 12, group: 'replica', replica: 'first', first: swapRoles },
+
+  { name: 'rewritten', oneIn: 7, later: rewrite },
+  { name: 'edited-file', oneIn: 7, differsFromFiles: true, later: editFile },
+  { name: 'unsaved-setting', oneIn: 7, later: (stage) => stage.configureByHand('maxmemory', '250mb') },
+  { name: 'renamed-config', oneIn: 20, configCommand: 'SETTINGS' },
+  { name: 'removed-commands', oneIn: 10, config: { 'rename-command': ['FLUSHALL ""', 'DEBUG ""', 'MONITOR ""'] } },
+];
+
+export const namesOf = (chosen: readonly Trait[]): string => chosen.map(({ name }) => name).join(',') || 'none';
+
+export function setupOf(chosen: readonly Trait[]): Setup {
+  const merged = (part: 'config' | 'places') => Object.assign({}, ...chosen.map((trait) => trait[part]));
+  return Object.assign({}, ...chosen, { config: merged('config'), places: merged('places') });
+}
+
+async function emptySecondDatabase(stage: Stage): Promise<void> {
+  await stage.on(stage.first, (redis) => redis.multi().select(1).del('order:1', 'cart:1').exec());
+}
+
+/** Only on the primary: Redis doesn't replicate users. */
+async function addUsers(stage: Stage): Promise<void> {
+  const app = `app on >${stage.password} ~* &* ${stage.options.setup?.appRights}`;
+  for (const line of [app, stage.options.config.user ?? []].flat())
+    await stage.send([stage.first], 'ACL', 'SETUSER', ...line.split(' '));
+}
+
+async function stopReplica(stage: Stage): Promise<void> {
+  for (const server of stage.servers.slice(1)) {
+    await stage.stop(server, 'SIGTERM');
+    stage.forget(server);
+  }
+}
+
+async function swapRoles(stage: Stage): Promise<void> {
+  await stage.send([stage.first], 'REPLICAOF', 'NO', 'ONE');
+  await stage.send(stage.servers.slice(1), 'REPLICAOF', host, String(stage.first.port));
+  await rewrite(stage);
+}
+
+async function rewrite(stage: Stage): Promise<void> {
+  await stage.send(stage.servers, 'CONFIG', 'REWRITE');
+}
+
+function editFile({ first }: Stage): void {
+  // This throws if there is no file.
+  readFileSync(first.configFile);
+  appendFileSync(first.configFile, 'maxmemory 150mb\nhz 15\n');
+}

@@ -1,0 +1,59 @@
+import type { Server, ServerOptions } from '../../../../testbed/index.ts';
+import type { ContainerOptions, Machine } from './container.ts';
+
+/** `pair`: a primary and its replica, without Sentinels. */
+export const topologies = ['server', 'pair', 'sentinel', 'cluster', 'container'] as const;
+export type Topology = (typeof topologies)[number];
+
+export interface StageOptions {
+  topology: Topology;
+  binary: string;
+  /** Lines of each redis.conf. */
+  config: NonNullable<ServerOptions['config']>;
+  /** Null: the servers need none. */
+  password: string | null;
+  files: Readonly<Record<string, string>>;
+  /** The servers' folders are in the project. */
+  hasServerFiles: boolean;
+  container: ContainerOptions;
+  /** Of servers with a past. */
+  setup?: Setup;
+}
+
+export interface Started {
+  servers: Server[];
+  sentinels: Server[];
+  url: string;
+  machine?: Machine;
+  adminUrl?: string;
+  caFile?: string;
+  /** What starts each server. */
+  commands?: string[];
+}
+
+export type Config = StageOptions['config'];
+export type Place = 'file' | 'include' | 'arguments' | 'aclfile' | 'nowhere';
+
+/** How somebody has installed the servers. Without any of this, all settings are in one file. */
+export interface Setup {
+  config?: Config;
+  /** Where each directive is written. */
+  places?: Readonly<Record<string, Place>>;
+  hasNoFile?: true;
+  includesFirst?: true;
+  hasRelativePaths?: true;
+  isFileLinked?: true;
+  isFileReadOnly?: true;
+  runsAsNobody?: true;
+  hasTls?: true;
+  hasNoPassword?: true;
+  /** The app has a user of its own, with these rights. */
+  appRights?: string;
+  hasAdminUrl?: true;
+  isUrlTyped?: true;
+  isOutsideProject?: true;
+  /** Which of two servers is started as the replica. */
+  replica?: 'first' | 'second';
+  /** What CONFIG is renamed to. */
+  configCommand?: string;
+}

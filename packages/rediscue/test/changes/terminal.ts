@@ -1,0 +1,90 @@
+import { rediscue } from '../run.ts';
+import type { Signal } from './course.ts';
+import { type Cue, interrupt } from './interrupt.ts';
+import type { Stage } from './stage.ts';
+
+export interface Answer {
+  text: string;
+  /** Null: it was interrupted. */
+  status: number | null;
+}
+
+/** The commands of Rediscue that change something, and ask first. */
+export const isChange = (line: string): boolean =>
+  /^(rediscue )?(run|undo|failover|drill|\w+ (apply|rotate|restore|delete|expire|load)|.* --fix)\b/.test(line);
+
+/** Runs commands in the project's folder, and keeps what they print. */
+export class Terminal {
+  transcript = '';
+  readonly #stage: Stage;
+  readonly #program: { program?: string[] };
+  #password: { REDIS_PASSWORD?: string } = {};
+
+  constructor(stage: Stage, program: string | undefined) {
+    this.#stage = stage;
+    this.#program = program === undefined ? {} : { program: [process.execPath, program] };
+  }
+
+  async rediscue(line: string, interruption?: { signal: Signal; cue: Cue }): Promise<Answer> {
+    const stage = this.#stage;
+    const words = (stage.filledIn(line).match(/(?:'[^']*'|\S)+/g) ?? []).map((word) => word.replaceAll("'", ''));
+    let [pid, isOver] = [0, false];
+    const running = rediscue(stage.world, words, {
+      ...this.#program,
+      folder: stage.folder,
+      through: stage.machine?.through ?? [],
+      environment: { ...stage.environment, ...this.#password },
+      during: async (started) => {
+        pid = started;
+      },
+    }).finally(() => {
+      isOver = true;
+    });
+    await interruption?.cue(() => isOver);
+    if (interruption && !isOver) interrupt(stage, pid, interruption.signal);
+    const { status, stdout, stderr } = await running;
+    const signal = status === null || status === 130 ? interruption?.signal : undefined;
+    this.transcript += `$ rediscue ${line}\n${stdout}${stderr}[${signal ?? `exit ${status}`}]\n`;
+    // It has asked for the password of a URL that it didn't store.
+    const isAsked = stderr.includes('run/no-password') && this.#password.REDIS_PASSWORD === undefined;
+    if (isAsked || stderr.includes('Set REDIS_PASSWORD')) this.#password = { REDIS_PASSWORD: stage.password ?? '' };
+    if (isAsked) return await this.rediscue(line, interruption);
+    return { text: `${stdout}${stderr}`, status: signal ? null : status };
+  }
+
+  /** Runs printed commands until one fails. `advice` is the text around them. */
+  async paste(lines: readonly string[], advice: string): Promise<Answer> {
+    let text = '';
+    for (const line of lines) {
+      const own = /^rediscue (.*)/.exec(line)?.[1]?.replace(' --yes', '');
+      // At a terminal, it would show its plan and ask.
+      if (own?.startsWith('run ')) text += (await this.rediscue(`${own} --dry-run`)).text;
+      const answer = await (own ? this.rediscue(isChange(own) ? `${own} --yes` : own) : this.#shell(line, advice));
+      text += answer.text;
+      if (answer.status !== 0) return { text, status: answer.status };
+    }
+    return { text, status: 0 };
+  }
+
+  /** Advice may be about the whole machine, or never end. Only commands for these servers and their files are run. */
+  canPaste(line: string): boolean {
+    const { world, servers } = this.#stage;
+    if (line.startsWith('rediscue ')) return !/^rediscue (up|watch|top|cli|exec)\b| -- /.test(line);
+    if (/^(redis|valkey)-cli /.test(line)) return servers.some(({ port }) => line.includes(`-p ${port} `));
+    return /^\(?(cd|cp|mv|\S*(redis|valkey)-(server|check-\w+)) /.test(line) && line.includes(world.folder);
+  }
+
+  async #shell(line: string, advice: string): Promise<Answer> {
+    const stage = this.#stage;
+    const isAsApp = line.includes('--user app') || /REDISCLI_AUTH\s+to\s+the\s+app/.test(advice);
+    const password = isAsApp ? stage.password : stage.options.password;
+    const { status, stdout, stderr } = await rediscue(stage.world, [line], {
+      program: ['sh', '-c'],
+      folder: stage.folder,
+      environment: { ...stage.environment, ...(password !== null && { REDISCLI_AUTH: password }) },
+    });
+    this.transcript += `$ ${line}\n${stdout}${stderr}[exit ${status}]\n`;
+    // redis-cli exits with 0 after an error reply.
+    return { text: `${stdout}${stderr}`, status: /^(ERR|NOPERM|NOAUTH) /m.test(stdout) ? 1 : status };
+  }
+}
