@@ -9,6 +9,7 @@ import { forWindows } from './causes/fixes/on-windows.ts';
 import { stacksWay } from './causes/fixes/own-stack.ts';
 import { clustersWay } from './causes/fixes/pods.ts';
 import { withProjectsLogin } from './causes/fixes/projects-login.ts';
+import { savingWay } from './causes/fixes/saving-way.ts';
 import { keepingSkippedLog } from './causes/persistence/skipped-log.ts';
 import { withoutIntrudersFile } from './causes/security/save-place.ts';
 import type { EndpointView, ProjectView, TargetView } from './causes/view.ts';
@@ -68,7 +69,11 @@ export function detectAll(facts: Facts, project: ProjectView, causes: readonly C
             : says.remedies;
         const fixes = target && remedies ? remedies.map((remedy) => targetsWay(remedy, target)) : says.remedies;
         const servers = endpoint ? [endpoint] : about;
-        const safe = fixes && keepingSkippedLog(fixes, servers).map((action) => managersWay(action, servers));
+        const safe =
+          fixes &&
+          keepingSkippedLog(fixes, servers).map((action) =>
+            savingWay(managersWay(action, servers), target?.endpoints ?? []),
+          );
         return {
           key,
           cause,

@@ -63,6 +63,8 @@ export const ConfigFileFact = z.object({
   writable: z.boolean().nullable(),
   /** The file itself is a mount point, so a rename over it fails. */
   singleFileMount: z.boolean(),
+  /** By its length, the hidden start command names this file and nothing else. */
+  isOnlyArgument: z.literal(true).optional(),
   modifiedAt: z.string().nullable(),
   directives: z.array(
     z.object({ name: z.string(), values: z.array(z.string()), place: FilePlace, secret: SecretShape.nullable() }),

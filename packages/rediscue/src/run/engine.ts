@@ -79,7 +79,7 @@ async function doSteps(journal: Journal, tools: Tools, onStep: OnStep): Promise<
       if (changed !== null) return { outcome: 'stopped', why: changed, isOutdated: true };
       if (record.state !== 'begun') continue;
       await using _ = await saveFirst(journal, operation, 'do', tools);
-      const { text, data = null, failure = null, unsaved = null } = await step.do(record.saved);
+      const { text, data = null, failure = null, unsaved = null, warning = null } = await step.do(record.saved);
       const wrong = failure ?? (await step.check(record.saved));
       if (wrong !== null) throw new StepFailed(wrong, data, failure !== null && failure === unsaved);
       journal.write({
@@ -88,6 +88,7 @@ async function doSteps(journal: Journal, tools: Tools, onStep: OnStep): Promise<
         result: text,
         data,
         ...(unsaved !== null && { unsaved }),
+        ...(warning !== null && { warning }),
         ...goneBy(operation, 'do'),
       });
       onStep(index);

@@ -50,6 +50,8 @@ export interface Result {
    * the same text, it stops here.
    */
   unsaved?: string | null;
+  /** A restart may undo the step, in whole sentences. The report ends with it, and the exit code stays. */
+  warning?: string | null;
   /** Of an undo: keys that Redis has evicted since the step began. They don't come back. */
   evictedKeys?: number;
 }

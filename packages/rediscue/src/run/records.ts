@@ -61,7 +61,15 @@ export type Entry =
   | { event: 'intent'; step: number; saved: Json }
   | ({ event: 'copied' } & KeysCopy)
   | { event: 'lost'; what: string }
-  | { event: 'done'; step: number; result: string; data?: Json; unsaved?: string; gone?: readonly string[] }
+  | {
+      event: 'done';
+      step: number;
+      result: string;
+      data?: Json;
+      unsaved?: string;
+      warning?: string;
+      gone?: readonly string[];
+    }
   | { event: 'unneeded'; step: number }
   | { event: 'failed'; step: number; why: string; data?: Json }
   | { event: 'undone'; step: number; result: string; evictedKeys?: number; gone?: readonly string[] }
@@ -88,6 +96,7 @@ export interface StepRecord {
   data: Json;
   /** What a person has to do because saving failed. */
   unsaved: string | null;
+  warning?: string;
   /** Keys that Redis evicted between the step and its undo. */
   evictedKeys: number;
 }
@@ -235,6 +244,7 @@ export function apply(record: RunRecord, entry: Entry & { at: string }): void {
   step.state = entry.event === 'intent' ? 'begun' : entry.event;
   step.data = 'data' in entry ? (entry.data ?? null) : null;
   if (entry.event === 'done') step.unsaved = entry.unsaved ?? null;
+  if (entry.event === 'done' && entry.warning !== undefined) step.warning = entry.warning;
   if (entry.event === 'undone') step.evictedKeys = entry.evictedKeys ?? 0;
   if (entry.event === 'intent') Object.assign(step, { saved: entry.saved, startedAt: entry.at, endedAt: null });
   else step.endedAt = entry.at;

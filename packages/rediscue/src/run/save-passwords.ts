@@ -1,52 +1,35 @@
-import { resolve } from 'node:path';
-import { isRediscueError } from '../common/errors.ts';
 import { infoNumber, isAbove } from '../facts/info.ts';
+import { sentenceOf, type Unsaved } from './saving/overrides.ts';
+import { save } from './saving/save.ts';
 import type { RunServer } from './server.ts';
-import { saveAclFile } from './users/save.ts';
 
-/** A file that a server couldn't write. */
-export interface UnwrittenFile {
-  file: string;
-  /** It has the users: otherwise it is redis.conf beside an ACL file, and only `masterauth` matters. */
-  hasUsers: boolean;
-  isAclFile: boolean;
-  why: string;
-}
-
-interface Saving {
+interface SavedPasswords {
   /** The end of a sentence if a restart undoes the change; otherwise empty. */
   text: string;
-  unwritten: UnwrittenFile[];
+  /** Users, and `masterauth`. */
+  unsaved: Unsaved[];
+  warning: string | null;
 }
 
-/**
- * Writes passwords where the server reads them when it starts: users may have a file of their own, and `masterauth` is
- * in redis.conf.
- */
-export async function savePasswords(at: RunServer, folder?: string): Promise<Saving> {
-  const configFile = (await at.info()).get('config_file');
-  const aclFile = (await at.setting('aclfile')) ?? '';
-  if (configFile === '' && aclFile === '')
-    return { text: ', until it restarts: it has no configuration file', unwritten: [] };
-  const unwritten: UnwrittenFile[] = [];
-  const attempt = async (file: Omit<UnwrittenFile, 'why'>, write: () => Promise<unknown>) => {
-    try {
-      await write();
-    } catch (error) {
-      if (!isRediscueError(error)) throw error;
-      unwritten.push({ ...file, why: error.message });
-    }
+/** Saves these users, and the settings that have their passwords. */
+export async function savePasswords(at: RunServer, users: readonly string[], folder: string): Promise<SavedPasswords> {
+  const follower = (await at.setting('masteruser')) || 'default';
+  const names = [
+    ...users.map((user) => `user ${user}`),
+    ...(users.includes('default') ? ['requirepass'] : []),
+    ...(users.includes(follower) ? ['masterauth'] : []),
+  ];
+  const saving = await save(at, names, folder);
+  // The saved default user overrides `requirepass`, wherever that is set.
+  const all = saving.unsaved.filter(({ name }) => name !== 'requirepass');
+  const counts = ({ name, by, isSure }: Unsaved) =>
+    isSure && (name !== 'masterauth' || by === 'failure' || !saving.isManaged);
+  const why = saving.hasFile ? all.find(({ name }) => name !== 'masterauth')?.why : 'it has no configuration file';
+  return {
+    text: why === undefined ? '' : `, until it restarts: ${why}`,
+    unsaved: all.filter(counts),
+    warning: all.flatMap((each) => (counts(each) ? [] : sentenceOf(each))).join(' ') || null,
   };
-  if (aclFile !== '') {
-    const file = resolve('/', (await at.setting('dir')) ?? '', aclFile);
-    await attempt({ file, hasUsers: true, isAclFile: true }, () => saveAclFile(at, folder));
-  }
-  if (configFile !== '')
-    await attempt({ file: configFile ?? 'redis.conf', hasUsers: aclFile === '', isAclFile: false }, () =>
-      at.rewriteConfig(),
-    );
-  const failed = unwritten.find(({ hasUsers }) => hasUsers);
-  return { text: failed === undefined ? '' : `, until it restarts: ${failed.why}`, unwritten };
 }
 
 /** The user with which the server copies from another one, if it is one of these. */

@@ -88,13 +88,6 @@ export class RunServer {
       });
   }
 
-  /** CONFIG REWRITE. Throws `run/not-possible` if the server could not start with that file, or must not. */
-  async rewriteConfig(): Promise<void> {
-    await this.refuseQuotes(null);
-    await this.refusePlanted();
-    await this.call('CONFIG', 'REWRITE');
-  }
-
   /**
    * Servers write users into redis.conf as they are, and can't read it again if one has a quotation mark. `changing`: a
    * user that gets other rules before.

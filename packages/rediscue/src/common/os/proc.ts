@@ -162,3 +162,13 @@ export function userName(uid: number): string | null {
   const match = new RegExp(`^([^:]+):[^:]*:${uid}:`, 'm').exec(readProc('/etc/passwd') ?? '');
   return match?.[1] ?? null;
 }
+
+/** The length of the command that started a process, even if it has overwritten it. Null for another user's. */
+export function commandBytesOf(pid: number): number | null {
+  const text = readProc(`/proc/${pid}/stat`) ?? '';
+  const [start, end] = text
+    .slice(text.lastIndexOf(')') + 2)
+    .split(' ')
+    .slice(45);
+  return Number(end) - Number(start) || null;
+}

@@ -15,6 +15,7 @@ import { nameInJournal } from '../name-in-journal.ts';
 import { refuseUsed } from '../plans.ts';
 import { type RunStart, runsOf } from '../records.ts';
 import type { Plan, Runbook, Situation } from '../runbook.ts';
+import { keepStarts, type SeenStarts, seenStarts } from '../saving/arguments.ts';
 import { openTools } from '../tools.ts';
 import { askToKeep } from './confirm/ask-to-keep.ts';
 import { startGuard } from './confirm/start-guard.ts';
@@ -35,6 +36,7 @@ export interface PlannedRun<Made extends Plan = Plan, About extends Target | nul
   before: readonly string[];
   /** The problems that it is for. */
   causes: RunStart['causes'];
+  starts?: SeenStarts;
 }
 
 /** Of any runbook. */
@@ -124,7 +126,8 @@ async function planFor<Made extends Plan>(
     throw runErrors.notPossible({ why: `${runbook.name} has nothing to do`, instead: null });
   const before = surveyed.causes.filter(({ isSerious }) => isSerious).map(({ key }) => key);
   const [named = null] = surveyed.request.targets;
-  return { runbook, plan, named, before, causes: causes.map(({ key, summary }) => ({ key, summary })) };
+  const starts = view === null ? {} : seenStarts(view);
+  return { runbook, plan, named, before, starts, causes: causes.map(({ key, summary }) => ({ key, summary })) };
 }
 
 async function nodesLeftOut({ view, tools }: Situation): Promise<string[]> {
@@ -157,7 +160,7 @@ export async function beginRun(
 }
 
 async function doRun(
-  { runbook, plan, target, causes }: AnyRun,
+  { runbook, plan, target, causes, starts = {} }: AnyRun,
   { named, by }: Pick<RunStart, 'named' | 'by'>,
   options: RunOptions,
   context: RunContext,
@@ -179,6 +182,7 @@ async function doRun(
     ...(confirmWithinMs !== undefined && { confirmWithinMs }),
     ...(options.before !== undefined && { isWhole: true as const }),
   });
+  if (Object.keys(starts).length > 0) keepStarts(journal.folder, starts);
   const { id } = journal.record;
   if (confirmWithinMs !== undefined)
     await startGuard(id, options.target, context).catch((error: unknown) => {

@@ -58,7 +58,7 @@ export async function changeSettings(request: SettingsRequest, context: RunConte
 
 /** A server that was away has other settings now, so not all is done. */
 function kept(ended: EndedRun, plan: SettingsPlan): SettingsResult {
-  const notes = [...plan.left, ...plan.byHand, ...(plan.warnings ?? []), ...ended.document.notes];
+  const notes = [...new Set([...plan.left, ...plan.byHand, ...(plan.warnings ?? []), ...ended.document.notes])];
   const document = { ...ended.document, notes };
   return { ...ended, status: plan.left.length > 0 ? 1 : ended.status, document, kept: plan };
 }

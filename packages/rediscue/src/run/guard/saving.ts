@@ -1,8 +1,6 @@
-import { isRediscueError } from '../../common/errors.ts';
 import { listed } from '../../diagnose/causes/declared/server.ts';
 import { namedFields, RedisError, text } from '../../redis/index.ts';
-import { runErrors } from '../errors.ts';
-import type { Harm, Json, Result } from '../operation.ts';
+import type { Harm, Json } from '../operation.ts';
 import type { RunRecord } from '../records.ts';
 import { type RunServer, textsOf } from '../server.ts';
 import type { Verdict } from './after.ts';
@@ -14,26 +12,6 @@ interface SettingsInput {
   lasting?: boolean;
 }
 const settingsIn = (input: Json): SettingsInput => input as unknown as SettingsInput;
-
-/**
- * `text` ends the step's sentence if a restart undoes the change. The step doesn't fail then: the change still helps
- * now, and the next server may need it as well.
- */
-export async function saveSettings(server: RunServer): Promise<Pick<Result, 'text' | 'unsaved'>> {
-  const file = (await server.info()).get('config_file');
-  if (file === '') return { text: ', until the server restarts: it has no configuration file' };
-  try {
-    await server.rewriteConfig();
-    return { text: '' };
-  } catch (error) {
-    const known: readonly string[] = [runErrors.table.refused.code, runErrors.table.notPossible.code];
-    if (!isRediscueError(error) || !known.includes(error.code)) throw error;
-    return {
-      text: `, until the server restarts: ${error.message}`,
-      unsaved: `A restart undoes this: ${server.name} couldn't save it. Make the same change in ${file ?? 'its file'}.`,
-    };
-  }
-}
 
 /** Warns if the server won't be able to save what an undo sets. `command`: how it saves that. */
 export async function unsavedAhead(at: RunServer, command: readonly string[] = ['CONFIG', 'REWRITE']): Promise<Harm[]> {
@@ -72,10 +50,12 @@ export function afterRestart(record: RunRecord): Verdict {
   const names = temporarySettings(record);
   return {
     harms: [...texts].map((summary) => ({ key: 'run/not-saved', summary })),
-    notes:
-      names.length === 0
+    notes: [
+      ...new Set(steps.flatMap(({ warning }) => warning ?? [])),
+      ...(names.length === 0
         ? []
-        : [`A restart undoes this: ${listed(names)} ${names.length === 1 ? "isn't" : "aren't"} saved.`],
+        : [`A restart undoes this: ${listed(names)} ${names.length === 1 ? "isn't" : "aren't"} saved.`]),
+    ],
   };
 }
 

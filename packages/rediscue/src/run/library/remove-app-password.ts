@@ -1,6 +1,8 @@
 import { exposure } from '../../diagnose/causes/security/exposure.ts';
+import { namedFields } from '../../redis/index.ts';
 import { runErrors } from '../errors.ts';
 import { defineRunbook } from '../runbook.ts';
+import { type RunServer, textsOf } from '../server.ts';
 import { writtenToFiles } from './steps/passwords.ts';
 import { dataServers } from './steps/servers.ts';
 
@@ -23,9 +25,15 @@ export const removeAppPassword = defineRunbook({
         why: `the application uses ${target.fact.name} without a password`,
         instead: null,
       });
+    const user = target.credentials.username ?? 'default';
     for (const at of dataServers(situation)) {
       if (at.get('auth')?.openWithoutLogin !== true)
         throw runErrors.notPossible({ why: `${at.subject} needs a password`, instead: null });
+      if (user !== 'default' && !(await isOpen(await situation.tools.server(at.subject), user)))
+        throw runErrors.notPossible({
+          why: `your app logs in as ${user}, and ${at.subject} doesn't let that user in without a password`,
+          instead: 'To use the default user instead, remove both the user and the password from your settings.',
+        });
       const open = exposure(at);
       if (open !== null)
         throw runErrors.notPossible({
@@ -36,9 +44,15 @@ export const removeAppPassword = defineRunbook({
           instead,
         });
     }
-    const { operations, notes } = await writtenToFiles(situation, null, [target.credentials.username ?? 'default']);
+    const { operations, notes } = await writtenToFiles(situation, null, [user]);
     if (operations.length === 0)
       throw runErrors.notPossible({ why: 'no file of this project has the password', instead });
     return { title: `Use ${target.fact.name} without a password`, operations, notes };
   },
 });
+
+async function isOpen(at: RunServer, user: string): Promise<boolean> {
+  const [found = null] = await at.all([['ACL', 'GETUSER', user]]);
+  const flags = textsOf(namedFields(found)?.get('flags'));
+  return flags.includes('on') && flags.includes('nopass');
+}

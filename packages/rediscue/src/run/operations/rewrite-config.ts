@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { redisCli } from '../by-hand.ts';
-import { nopassAhead, saveSettings } from '../guard/saving.ts';
 import { defineOperation, losesNothing } from '../operation.ts';
+import { savedWith, saveForStep } from '../saving/save.ts';
 import { shown } from '../settings/kinds.ts';
 
 /** `from`: what the file of the server says now. The server runs with `to` already. */
@@ -23,12 +23,14 @@ export const rewriteConfig = defineOperation('rewrite-config', Input, {
     seconds: 1,
   }),
   loses: losesNothing,
-  foresee: async ({ server }, tools, way) => (way === 'do' ? nopassAhead(await tools.server(server)) : []),
-  do: async ({ server }, tools) => {
-    const { text, unsaved = null } = await saveSettings(await tools.server(server));
+  foresee: async ({ server, settings }, tools, way) =>
+    way === 'do' ? savedWith(await tools.server(server), settings) : [],
+  do: async ({ server, settings }, tools) => {
+    const names = settings.map(({ name }) => name);
+    const { text, ...saved } = await saveForStep(await tools.server(server), names, tools.folder);
     return {
       text: text === '' ? 'a restart keeps them, unless the start command sets them too' : `they are set${text}`,
-      unsaved,
+      ...saved,
     };
   },
 });

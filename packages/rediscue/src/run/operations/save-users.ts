@@ -1,10 +1,16 @@
 import { z } from 'zod';
 import { redisCli } from '../by-hand.ts';
 import { defineOperation, losesNothing } from '../operation.ts';
+import { resultOf, save } from '../saving/save.ts';
 import { noteProgress, progressOn } from '../users/progress.ts';
-import { saveUsersOf } from '../users/save.ts';
 
-const Input = z.object({ server: z.string(), file: z.string(), by: z.enum(['ACL SAVE', 'CONFIG REWRITE']) });
+const Input = z.object({
+  server: z.string(),
+  file: z.string(),
+  by: z.enum(['ACL SAVE', 'CONFIG REWRITE']),
+  /** Without it, all users are saved. */
+  user: z.string().exactOptional(),
+});
 
 /** Writes the users of a server into its file, so that they survive a restart. */
 export const saveUsers = defineOperation('save-users', Input, {
@@ -17,14 +23,17 @@ export const saveUsers = defineOperation('save-users', Input, {
     seconds: 1,
   }),
   loses: losesNothing,
-  do: async ({ server }, tools) => {
+  do: async ({ server, user }, tools) => {
     const at = await tools.server(server);
     const { changedAt = Date.now() } = progressOn(tools, server) ?? {};
     // Whoever undoes the run has to save the old rights, even if it stops here.
     noteProgress(tools, server, { changedAt, isSaved: true });
-    const failure = await saveUsersOf(at, tools.folder);
-    if (failure !== null) noteProgress(tools, server, { changedAt, isSaved: false });
-    return { text: 'they survive a restart', failure };
+    const names = (user === undefined ? await at.list('ACL', 'USERS') : [user]).map((name) => `user ${name}`);
+    const saving = await save(at, names, tools.folder);
+    if (saving.unsaved.length === names.length) noteProgress(tools, server, { changedAt, isSaved: false });
+    const failure = saving.unsaved.find(({ by }) => by === 'failure')?.why ?? null;
+    const { text, ...saved } = resultOf(server, saving);
+    return { text: text === '' ? 'they survive a restart' : `they are changed${text}`, failure, ...saved };
   },
   // The step that gives the old rights back saves them, too.
   undo: async () => 'they are saved again when their rights change back',

@@ -14,8 +14,10 @@ import {
   withoutEviction,
 } from '../guard/eviction.ts';
 import { refusedWith } from '../guard/harms.ts';
-import { nopassAhead, saveSettings, unsavedAhead } from '../guard/saving.ts';
+import { unsavedAhead } from '../guard/saving.ts';
 import { defineOperation, type State } from '../operation.ts';
+import { noteStart } from '../saving/arguments.ts';
+import { savedWith, saveForStep } from '../saving/save.ts';
 import { type RunServer, RunServers } from '../server.ts';
 import { isSameValue, shown } from '../settings/kinds.ts';
 import type { Tools } from '../tools.ts';
@@ -63,7 +65,7 @@ export const setConfig = defineOperation('set-config', Input, {
   isAlone: true,
   // Each plan says itself what the new values do.
   foresee: async ({ server, settings, lasting }, tools, way) => {
-    if (way === 'do') return lasting ? nopassAhead(await tools.server(server)) : [];
+    if (way === 'do') return lasting ? savedWith(await tools.server(server), settings) : [];
     const at = await tools.server(server);
     return [...(await refusedWith(at, valuesOf(settings, 'from'))), ...(lasting ? await unsavedAhead(at) : [])];
   },
@@ -76,18 +78,20 @@ export const setConfig = defineOperation('set-config', Input, {
     await refuseChanged(settings, at);
     if (settings.some(({ name, to }) => (name === 'save' && to !== '') || (name === 'appendonly' && to === 'yes')))
       await at.refusePlanted();
+    await noteStart(at, tools.folder);
     const values = valuesOf(settings, 'to');
     const isAccepted = 'deletes' in input || input.mayDelete === true;
     const harm = await withoutEviction([at], values, isAccepted, () => set(at, values));
     if (harm !== null) return { text: '', failure: harm };
     const lockout = await revertIfLockedOut(at, settings, tools);
     if (lockout !== null) return { text: '', failure: lockout };
-    const { notKept, unsaved, failure } = await finish(at, values, lasting, tools);
+    const { notKept, unsaved, warning, failure } = await finish(at, values, lasting, tools);
     const evicted = isAccepted ? evictedText(await evictedSince(counts, [at])) : '';
     return {
       text: `${settings.map(({ name, to }) => `${name} is ${shown(name, to)} now`).join(', ')}${notKept}${evicted}`,
       failure,
       unsaved,
+      warning,
     };
   },
   check: async ({ server, settings }, tools) => {
@@ -102,6 +106,7 @@ export const setConfig = defineOperation('set-config', Input, {
   undo: async ({ server, settings, lasting }, tools, counts) => {
     const at = await tools.server(server);
     await refuseChanged(settings, at);
+    await noteStart(at, tools.folder);
     const values = valuesOf(settings, 'from');
     const harm = await withoutEviction([at], values, tools.acceptsDataLoss, () => set(at, values));
     const { notKept, unsaved, failure } = await finish(at, values, lasting, tools);
@@ -120,9 +125,17 @@ export const setConfig = defineOperation('set-config', Input, {
 const valuesOf = (settings: Input['settings'], side: 'from' | 'to'): NewValues =>
   settings.map((setting) => [setting.name, setting[side]]);
 
-/** TLS settings apply only to new connections. If none gets in, only this open one can still set them back. */
+/** They apply only to new connections. Whoever changes `bind` with them means to lock clients out. */
+const mayLockOut = (settings: Input['settings']): boolean =>
+  settings.every(({ name }) => name !== 'bind') &&
+  settings.some(
+    ({ name, from, to }) =>
+      /^(tls-|protected-mode$)/.test(name) || (name === 'maxclients' && Number(to) < Number(from)),
+  );
+
+/** If no new connection gets in, only this open one can still set the values back. */
 async function revertIfLockedOut(at: RunServer, settings: Input['settings'], tools: Tools): Promise<string | null> {
-  if (!settings.some(({ name }) => name.startsWith('tls-'))) return null;
+  if (!mayLockOut(settings)) return null;
   const { target, folder, signal, project } = tools;
   await using fresh = new RunServers({ target, folder, signal, project });
   try {
@@ -139,8 +152,13 @@ async function revertIfLockedOut(at: RunServer, settings: Input['settings'], too
 async function finish(at: RunServer, values: NewValues, lasting: boolean, tools: Tools) {
   const isLogged = values.some(([name, value]) => name === 'appendonly' && value === 'yes');
   const failure = isLogged ? await untilLogged(at, tools) : null;
-  const { text: notKept, unsaved = null } = lasting && failure === null ? await saveSettings(at) : { text: '' };
-  return { notKept, unsaved, failure };
+  if (!lasting || failure !== null) return { notKept: '', unsaved: null, warning: null, failure };
+  const { text: notKept, ...saved } = await saveForStep(
+    at,
+    values.map(([name]) => name),
+    tools.folder,
+  );
+  return { notKept, ...saved, failure };
 }
 
 /** While a run was interrupted, somebody may have chosen another value. */

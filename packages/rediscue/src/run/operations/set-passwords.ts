@@ -10,6 +10,7 @@ import { askingPassword, hashOf, newPassword, PasswordSource, passwordFileOf, wr
 import { saveMark } from '../rotation/connections.ts';
 import { askedDuring, saveOrEdit, unsavedText } from '../rotation/saved-by-hand.ts';
 import { followerOf, savePasswords } from '../save-passwords.ts';
+import { noteStart } from '../saving/arguments.ts';
 import { type RunServer, textsOf } from '../server.ts';
 import type { Tools } from '../tools.ts';
 import { inTransaction } from '../transaction.ts';
@@ -92,6 +93,7 @@ export const setPasswords = defineOperation('set-passwords', Input, {
     const { server, users, old, source } = input;
     const at = await tools.server(server);
     const names = await namesOf(at, users);
+    await noteStart(at, tools.folder);
     for (const name of names) {
       const password = newPassword(tools, name, source);
       const { hashes } = await passwordsOf(at, name);
@@ -104,9 +106,9 @@ export const setPasswords = defineOperation('set-passwords', Input, {
     const [first = '', ...more] = names;
     const file = more.length === 0 ? passwordFileOf(tools.folder, first) : tools.folder;
     const where = source === 'made' ? `. The new one is in ${relative(tools.project, file)}` : '';
-    const { text, edits } = await saveOrEdit(at, { ...input, users: names }, tools);
+    const { text, edits, warning } = await saveOrEdit(at, { ...input, users: names }, tools);
     const unsaved = unsavedText(edits.filter(({ has }) => old === 'go' || has !== 'both'));
-    return { text: `${old === 'stay' ? 'both are' : 'only the new one is'} valid${text}${where}`, unsaved };
+    return { text: `${old === 'stay' ? 'both are' : 'only the new one is'} valid${text}${where}`, unsaved, warning };
   },
   foresee: async ({ server, savedInProject }, tools, way) =>
     savedInProject?.includes(server)
@@ -121,13 +123,18 @@ export const setPasswords = defineOperation('set-passwords', Input, {
     const present = await at.list('ACL', 'USERS');
     const changed = users.filter(({ name }) => present.includes(name));
     await refuseLockout(at, changed, input.source, tools);
+    await noteStart(at, tools.folder);
     for (const { name, hashes, isOpen } of changed)
       await setHashes(at, name, isOpen ? null : hashes, name === 'default' ? requirepass : null);
     if (masterauth !== (await at.setting('masterauth'))) await at.call('CONFIG', 'SET', 'masterauth', masterauth);
-    const { text, unwritten } = await savePasswords(at, tools.folder);
+    const { text, unsaved } = await savePasswords(
+      at,
+      changed.map(({ name }) => name),
+      tools.folder,
+    );
     // Other steps take care of files that the project or a person has changed.
     const isOurs = !input.savedInProject?.includes(at.name) && askedDuring(tools.folder, at.name) === null;
-    const file = unwritten.find(({ hasUsers }) => hasUsers && isOurs)?.file;
+    const file = unsaved.find(({ name }) => name !== 'masterauth' && isOurs)?.file;
     return {
       text: `the old passwords are valid again${isOurs ? text : ''}`,
       unsaved: file === undefined ? null : `${at.name} can't save the old password. Put it back into ${file}.`,

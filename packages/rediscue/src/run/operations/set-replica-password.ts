@@ -7,10 +7,12 @@ import { poll } from '../../common/wait.ts';
 import { redisCli, redisCliWithPassword } from '../by-hand.ts';
 import { runErrors } from '../errors.ts';
 import { onlyCopyOn, refuseOnlyCopy } from '../guard/only-copy.ts';
-import { saveSettings, unsavedAhead } from '../guard/saving.ts';
+import { unsavedAhead } from '../guard/saving.ts';
 import { defineOperation } from '../operation.ts';
 import { askingPassword, writePrivately } from '../passwords.ts';
 import { replicationPassword } from '../replication-password.ts';
+import { noteStart } from '../saving/arguments.ts';
+import { saveForStep } from '../saving/save.ts';
 import type { Tools } from '../tools.ts';
 
 const Input = z.object({
@@ -63,12 +65,13 @@ export const setReplicaPasswordStep = defineOperation<typeof Input, { keys: numb
       const password = await replicationPassword(at, primary, file, tools);
       // The primary may have restarted since the plan.
       if (!input.mayDelete) await refuseOnlyCopy(input, tools);
+      await noteStart(at, tools.folder);
       await at.call('CONFIG', 'SET', 'masterauth', password);
-      const { text, unsaved = null } = lasting ? await saveSettings(at) : { text: '' };
+      const { text, ...saved } = lasting ? await saveForStep(at, ['masterauth'], tools.folder) : { text: '' };
       const link = await linkOf(input, tools);
       if (link === 'down')
-        return { text: '', failure: `${server} still has no link to ${primary}. See its log`, unsaved };
-      return { text: `it ${link === 'up' ? 'is in sync' : 'is copying the data now'}${text}`, unsaved };
+        return { text: '', failure: `${server} still has no link to ${primary}. See its log`, ...saved };
+      return { text: `it ${link === 'up' ? 'is in sync' : 'is copying the data now'}${text}`, ...saved };
     },
     check: async () => null,
     undo: async (input, tools, replaced) => {
@@ -78,11 +81,12 @@ export const setReplicaPasswordStep = defineOperation<typeof Input, { keys: numb
       const now = await at.setting('masterauth');
       if (now !== old && now !== (await replicationPassword(at, input.primary, input.file, tools)))
         throw runErrors.notPossible({ why: `somebody has changed masterauth of ${at.name} since`, instead: null });
+      await noteStart(at, tools.folder);
       await at.call('CONFIG', 'SET', 'masterauth', old);
-      const { text, unsaved = null } = input.lasting ? await saveSettings(at) : { text: '' };
+      const { text, ...saved } = input.lasting ? await saveForStep(at, ['masterauth'], tools.folder) : { text: '' };
       const isGone = replaced !== null && (await onlyCopyOn(input, tools).catch(() => null))?.keys !== replaced.keys;
       const failure = isGone ? `the ${plural(replaced.keys, 'key')} that ${at.name} had are not back` : null;
-      return { text: `it has the old masterauth again${text}`, unsaved, failure };
+      return { text: `it has the old masterauth again${text}`, ...saved, failure };
     },
   },
 );

@@ -4,9 +4,11 @@ import { exactRules, losesAdministration, type Rights, rightsOf, rightsText } fr
 import { redisCli } from '../by-hand.ts';
 import { runErrors } from '../errors.ts';
 import { defineOperation, type State } from '../operation.ts';
+import { noteStart } from '../saving/arguments.ts';
+import { save } from '../saving/save.ts';
 import { type RunServer, textsOf } from '../server.ts';
 import { noteProgress, progressOn } from '../users/progress.ts';
-import { saveUsersOf, usersUnsavedAhead } from '../users/save.ts';
+import { usersUnsavedAhead } from '../users/save.ts';
 import { storageOf, storingServer } from '../users/storage.ts';
 
 export const RightsInput = z.object({ isOn: z.boolean(), rules: z.array(z.string()) });
@@ -41,6 +43,7 @@ export const setRights = defineOperation('set-rights', Input, {
   do: async (input, tools) => {
     const { server, to } = input;
     const at = await tools.server(server);
+    await noteStart(at, tools.folder);
     await set(at, input, to);
     noteProgress(tools, server, { changedAt: Date.now(), isSaved: false });
     return 'it has the new rights';
@@ -58,7 +61,7 @@ export const setRights = defineOperation('set-rights', Input, {
     else await set(at, input, from);
     // Whoever has saved the users or the settings since has saved this change, too.
     const isSaved = progressOn(tools, server)?.isSaved || (wasInFile === false && (await isInFile(at, input)));
-    const failure = isSaved ? await saveUsersOf(at, tools.folder) : null;
+    const failure = isSaved ? ((await save(at, [`user ${user}`], tools.folder)).unsaved[0]?.why ?? null) : null;
     const text = from === null ? 'it is deleted' : 'it has its old rights';
     return { text, failure: failure === null ? null : `${text}, but not after a restart: ${failure}` };
   },

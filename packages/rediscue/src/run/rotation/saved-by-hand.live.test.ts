@@ -16,7 +16,8 @@ test.runIf(process.platform === 'linux')("the old password in Valkey's primaryau
     name: `127.0.0.1:${server.port}`,
     info: async () => new Map(Object.entries({ role: 'master', config_file: file, process_id: pid })),
     setting: async (name: string) => (name === 'masterauth' ? 'old' : ''),
-    rewriteConfig: () => Promise.reject(runErrors.notWritten({ file, why: 'it is read-only' })),
+    all: async () => [],
+    refuseQuotes: () => Promise.reject(runErrors.notWritten({ file, why: 'it is read-only' })),
   };
   const tools = { project: world.folder, folder: world.folder, target: { credentials: {} } };
   const { edits } = await saveOrEdit(at as never, { users: ['default'], source: 'made' }, tools as never);

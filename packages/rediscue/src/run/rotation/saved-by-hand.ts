@@ -3,7 +3,7 @@ import { join, relative, resolve } from 'node:path';
 import { canonicalName } from '../../common/known-directives.ts';
 import { splitWords } from '../../redis/index.ts';
 import { hashOf, newPassword, type PasswordSource, passwordFileOf, writePrivately } from '../passwords.ts';
-import { followerOf, savePasswords, type UnwrittenFile } from '../save-passwords.ts';
+import { followerOf, savePasswords } from '../save-passwords.ts';
 import type { RunServer } from '../server.ts';
 import type { Tools } from '../tools.ts';
 import { fileText, hostOf, passwordsIn } from '../users/storage.ts';
@@ -57,35 +57,33 @@ export async function saveOrEdit(
   at: RunServer,
   { users, source, savedInProject = [] }: NewPasswords,
   tools: Tools,
-): Promise<{ text: string; edits: Edit[] }> {
-  const { text, unwritten } = await savePasswords(at, tools.folder);
-  if (unwritten.length === 0) return { text, edits: [] };
-  if (savedInProject.includes(at.name)) return { text: '', edits: [] };
+): Promise<{ text: string; edits: Edit[]; warning: string | null }> {
+  const { text, unsaved, warning } = await savePasswords(at, users, tools.folder);
+  if (unsaved.length === 0) return { text, edits: [], warning };
+  if (savedInProject.includes(at.name)) return { text: '', edits: [], warning };
   const isVouched = isVouchedFor(tools.folder, at.name);
   const follower = await followerOf(at, users);
   const info = await at.info();
-  const host = hostOf(at);
-  const edits = unwritten.flatMap((each) => {
-    const lines = linesOf(fileText({ endpoint: { host }, info }, each.file), each);
-    const wanted = (user: string): Wanted => ({
-      user,
-      password: newPassword(tools, user, source),
-      where: relative(tools.project, passwordFileOf(tools.folder, user)),
-    });
+  const hasAclFile = Boolean(await at.setting('aclfile'));
+  const edits = unsaved.flatMap(({ name, by, file, why, todo }): Edit[] => {
+    const isUser = name !== 'masterauth';
+    const user = isUser ? name.slice('user '.length) : follower;
+    if (user === null) return [];
+    const where = relative(tools.project, passwordFileOf(tools.folder, user));
+    const wanted = { user, where, password: newPassword(tools, user, source) };
+    const editOf = (place: string, { has, todo }: Pick<Edit, 'has' | 'todo'>): Edit[] => [
+      { server: at.name, file: place, why, todo, has: has === 'unknown' && isVouched ? 'new' : has },
+    ];
+    if (by === 'argument')
+      return editOf(`the argument \`--${name}\``, { has: 'unknown', todo: `${todo}. The password is in ${where}.` });
+    const kind = { isAclFile: isUser && hasAclFile };
+    const lines = linesOf(fileText({ endpoint: { host: hostOf(at) }, info }, file), kind);
+    if (isUser) return editOf(file, userEdit(lines, wanted, kind));
     // A primary whose file has no `masterauth` had none to lose.
-    const needsAuth =
-      info.get('role') === 'slave' || (lines?.some((words) => settingOf(words) === 'masterauth') ?? true);
-    return [
-      ...(each.hasUsers ? users.map((user) => userEdit(lines, wanted(user), each)) : []),
-      ...(follower !== null && !each.isAclFile && needsAuth
-        ? [settingEdit(lines, 'masterauth', wanted(follower))]
-        : []),
-    ].map(({ has, todo }) => ({
-      ...{ server: at.name, file: each.file, why: each.why, todo },
-      has: has === 'unknown' && isVouched ? ('new' as const) : has,
-    }));
+    const needsAuth = info.get('role') === 'slave' || (lines?.some((words) => settingOf(words) === name) ?? true);
+    return needsAuth ? editOf(file, settingEdit(lines, name, wanted)) : [];
   });
-  return { text: edits.every(({ has }) => has === 'new') ? '' : text, edits };
+  return { text: edits.every(({ has }) => has === 'new') ? '' : text, edits, warning };
 }
 
 /** The file with which a server would refuse this password after a restart; null if none does, or it can't be read. */
@@ -120,7 +118,7 @@ interface Wanted {
 /** The words of each line; null if the file can't be read, or another file may overrule it. */
 type Lines = readonly (readonly string[])[] | null;
 
-function linesOf(text: string | null, { isAclFile }: Pick<UnwrittenFile, 'isAclFile'>): Lines {
+function linesOf(text: string | null, { isAclFile }: { isAclFile: boolean }): Lines {
   // Only redis.conf knows quotation marks.
   const wordsOf = (line: string) =>
     isAclFile ? line.trim().split(/ +/) : (splitWords(line) ?? []).map(({ text: word }) => word);
@@ -140,11 +138,7 @@ function settingEdit(lines: Lines, name: string, { password, where }: Wanted): P
   };
 }
 
-function userEdit(
-  lines: Lines,
-  wanted: Wanted,
-  { isAclFile }: Pick<UnwrittenFile, 'isAclFile'>,
-): Pick<Edit, 'has' | 'todo'> {
+function userEdit(lines: Lines, wanted: Wanted, { isAclFile }: { isAclFile: boolean }): Pick<Edit, 'has' | 'todo'> {
   const { user, password, where } = wanted;
   const index = lines?.findIndex(([keyword, name]) => keyword?.toLowerCase() === 'user' && name === user) ?? -1;
   const replace = `replace the old password (\`>…\` or \`#…\`) with \`>\` and the password in ${where}.`;

@@ -1,9 +1,11 @@
 import { knownDirectives } from '../../common/known-directives.ts';
 import { similarWords } from '../../common/nearest-word.ts';
+import { plural } from '../../common/plural.ts';
 import { printable } from '../../common/printable.ts';
 import type { EndpointView } from '../../diagnose/causes/view.ts';
 import { checkDirective } from '../../diagnose/files/redis-conf/check-directive.ts';
 import { canonicalName } from '../../diagnose/probes/server/settings.ts';
+import { sumOfReported } from '../../facts/info.ts';
 import { isErrorOf } from '../../redis/errors/reply.ts';
 import type { Eviction } from '../../redis/eviction.ts';
 import { isSecretSetting, parseConfig, RedisError } from '../../redis/index.ts';
@@ -70,6 +72,23 @@ export function refuseUnfit(asked: readonly AskedSetting[]): void {
         instead: 'Set it where the server is started, and restart it.',
       });
   }
+}
+
+/** The connections of an undo, of its checks, and of a few clients that come before it. */
+const spareConnections = 5;
+
+/** Throws `run/not-possible` for a limit with which no undo could connect. */
+export function refuseLockout({ at, settings }: Pick<ServerChanges, 'at' | 'settings'>): void {
+  const limit = settings.find(({ name, from, to }) => name === 'maxclients' && Number(to) < Number(from));
+  // Replicas and the links of a cluster count, too.
+  const open = sumOfReported({ get: at.info }, 'connected_clients', 'connected_slaves', 'cluster_connections');
+  if (limit === undefined || Number(limit.to) >= open + spareConnections) return;
+  throw runErrors.notPossible({
+    why:
+      `${at.subject} has ${plural(open, 'connection')}, ` +
+      `so maxclients ${limit.to} would lock out new clients and the undo`,
+    instead: `Choose ${open + 2 * spareConnections} or more, or close connections first: rediscue run kill-clients`,
+  });
 }
 
 function unknownSetting(name: string, known: readonly string[], at: EndpointView) {

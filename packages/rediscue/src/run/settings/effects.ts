@@ -5,6 +5,7 @@ import { listed } from '../../diagnose/causes/declared/server.ts';
 import { keyCounts } from '../../diagnose/causes/live/server.ts';
 import { room } from '../../diagnose/causes/memory/room.ts';
 import type { EndpointView } from '../../diagnose/causes/view.ts';
+import { sumOfReported } from '../../facts/info.ts';
 import type { ServerChanges, SettingChange } from './changes.ts';
 
 /** What a server has after the change, and what it had. */
@@ -66,12 +67,6 @@ const effects: Readonly<Record<string, (effect: Effect) => EffectText>> = {
     if (to === 'yes') return `${at.subject} writes all its data to disk first${amount}.`;
     return after('save') === '' ? null : `If ${at.subject} crashes, writes since its last snapshot are lost.`;
   },
-  maxclients: ({ at, to }) => {
-    const connected = at.infoNumber('connected_clients');
-    return connected !== undefined && connected >= Number(to)
-      ? `${at.subject} refuses new connections: it has ${numberText(connected)} already.`
-      : null;
-  },
   timeout: ({ at, to }) => {
     const seconds = Number(to);
     const idle = (at.value('clients')?.entries ?? []).filter(
@@ -83,11 +78,17 @@ const effects: Readonly<Record<string, (effect: Effect) => EffectText>> = {
   'maxmemory-clients': ({ to }) => (to === '0' ? null : 'Clients are disconnected when all together need more.'),
 };
 
-/** A server that has more data than its new limit refuses writes if it has nothing to evict. */
+/** A server that has more data than its new limit refuses writes if it has too little to evict. */
 function overLimit(at: EndpointView, usedBytes: number, after: Effect['after']): Consequence | null {
   const policy = after('maxmemory-policy');
   const { keys = 0, expires = 0 } = keyCounts(at) ?? {};
-  if (policy !== 'noeviction' && (policy.startsWith('volatile-') ? expires : keys) > 0) return null;
+  if (policy.startsWith('allkeys-') && keys > 0) return null;
+  if (policy.startsWith('volatile-') && expires > 0) {
+    const expiringBytes = ((usedBytes - sumOfReported({ get: at.info }, 'used_memory_startup')) * expires) / keys;
+    if (usedBytes - expiringBytes <= Number(after('maxmemory'))) return null;
+    const share = `${numberText(expires)} of ${plural(keys, 'key')}`;
+    return { text: `${at.subject} probably refuses writes then: it may delete only ${share}.`, harm: 'stops' };
+  }
   const used = bytes(usedBytes);
   return { text: `${at.subject} refuses writes at once: it uses ${used}, more than the new limit.`, harm: 'stops' };
 }

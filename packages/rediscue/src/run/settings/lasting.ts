@@ -1,16 +1,18 @@
 import { normalize, relative } from 'node:path';
 import { canonicalName } from '../../common/known-directives.ts';
 import { managedBy } from '../../diagnose/causes/cloud/managed.ts';
+import { defaultsOf } from '../../diagnose/causes/config/defaults.ts';
 import { ownFile } from '../../diagnose/causes/config/own-file.ts';
 import { imageFamily, isContainer } from '../../diagnose/causes/declared/server.ts';
 import { ownStackOf } from '../../diagnose/causes/fixes/own-stack.ts';
 import { canRewrite, inRenderedStack, isRendered } from '../../diagnose/causes/fixes/server.ts';
-import { declaredStart } from '../../diagnose/causes/fixes/steps.ts';
-import { serverContainer } from '../../diagnose/causes/live/containers.ts';
+import { declaredStart, isOtherServer } from '../../diagnose/causes/fixes/steps.ts';
+import { runningContainer, serverContainer } from '../../diagnose/causes/live/containers.ts';
+import { isWatched } from '../../diagnose/causes/live/index.ts';
 import type { EndpointView, ProgramView } from '../../diagnose/causes/view.ts';
 import { kindText } from '../../facts/server-kind.ts';
+import { canEdit } from '../saving/edit-lines.ts';
 import type { SettingChange } from './changes.ts';
-import { defaultsOf } from './defaults.ts';
 
 /** Where a setting has to be written so that it survives a restart of its server. */
 export type Lasting =
@@ -28,7 +30,8 @@ export type Lasting =
 export function startOf(at: EndpointView): ProgramView | null {
   const service = serverContainer(at)?.service;
   const own = at.target.project.programs.find(({ name, kind }) => kind === 'redis' && name === service);
-  return own ?? (at.isEntry ? declaredStart(at) : null);
+  if (own !== undefined) return isOtherServer(at, own) ? null : own;
+  return at.isEntry ? declaredStart(at) : null;
 }
 
 export function lastingOf(at: EndpointView, name: string, project: string): Lasting {
@@ -41,7 +44,8 @@ export function lastingOf(at: EndpointView, name: string, project: string): Last
     };
   const start = startOf(at);
   if (start !== null && isContainer(start)) return inDeclared(at, start, name, project);
-  if (isArgument(at, name))
+  // With a file, the plan names the argument that overrides it.
+  if (isArgument(at, name) && !at.info('config_file'))
     return { by: 'hand', why: `the command that starts ${at.subject} sets ${name}. Change it there`, hasFile: false };
   return inOwnFile(at, name, project);
 }
@@ -98,7 +102,7 @@ function inOwnFile(at: EndpointView, name: string, project: string): Lasting {
   const line = own?.directives.findLast((each) => each.name.toLowerCase() === name)?.place;
   const path = line?.line === undefined ? null : inProject(line.file, project);
   if (path !== null && line?.line !== undefined) return { by: 'line', file: path, line: line.line };
-  if (writesSecrets(at))
+  if (writesSecrets(at) && !isEditedByLine(at))
     return {
       by: 'hand',
       why: `${at.subject} would write its password into ${file}. Change ${name} there`,
@@ -114,6 +118,14 @@ function inOwnFile(at: EndpointView, name: string, project: string): Lasting {
     hasFile: file !== '',
   };
 }
+
+/** If its file doesn't explain all that it runs with, only the changed lines are written. */
+export const isEditedByLine = (at: EndpointView): boolean =>
+  ownFile(at) !== null &&
+  !runningContainer(at) &&
+  canEdit(fileOf(at)) &&
+  !isWatched(at) &&
+  at.info('cluster_enabled') !== '1';
 
 /** CONFIG REWRITE also writes passwords that came from the command line, and that the file was not to have. */
 function writesSecrets(at: EndpointView): boolean {

@@ -3,7 +3,10 @@ import { diskOf } from '../../data/backup/server-disk.ts';
 import { clientOf } from '../../diagnose/causes/cloud/clients/index.ts';
 import { changeSetting, managedBy, wayOf } from '../../diagnose/causes/cloud/managed.ts';
 import { differences, differencesText, ownFile } from '../../diagnose/causes/config/own-file.ts';
+import { commandOf } from '../../diagnose/causes/config/server-start.ts';
 import { listed } from '../../diagnose/causes/declared/server.ts';
+import { inFileText, lacksConfig } from '../../diagnose/causes/fixes/saving-way.ts';
+import { roleOf } from '../../diagnose/causes/live/index.ts';
 import { shellLines } from '../../diagnose/fixes/shell.ts';
 import { kindText } from '../../facts/server-kind.ts';
 import { parseConfig } from '../../redis/index.ts';
@@ -11,11 +14,16 @@ import { runErrors } from '../errors.ts';
 import { refuseSkippedLog } from '../guard/skipped-log.ts';
 import { readRuns, runsOf } from '../records.ts';
 import type { Plan, PresentCause, Situation } from '../runbook.ts';
+import { argumentsOf } from '../saving/arguments.ts';
+import { byArgument } from '../saving/overrides.ts';
+import { runningStartOf } from '../saving/running-start.ts';
+import { isInGroup, resultOf, type SavingResult } from '../saving/save.ts';
 import { type AskedSetting, askedSettings } from './asked.ts';
-import { changesOf, refuseUnfit } from './changes.ts';
+import { changesOf, refuseLockout, refuseUnfit } from './changes.ts';
 import { type Consequence, effectsOf } from './effects.ts';
 import { groupOf } from './group.ts';
-import { type Lasting, lastingsOf } from './lasting.ts';
+import { meantValue, written } from './kinds.ts';
+import { isEditedByLine, type Lasting, lastingsOf } from './lasting.ts';
 import { survivalOf, valueInFile } from './saved.ts';
 import { type PlannedServer, stepsFor } from './steps.ts';
 
@@ -53,11 +61,15 @@ export async function planSettings(situation: Situation, text: string, mayDelete
   const asked = askedSettings(text);
   refuseUnfit(asked);
   const { servers, silent } = await plannedServers(situation, asked);
+  for (const server of servers) refuseLockout(server);
   const effects = effectsOf(servers);
   const deletes = effects.filter(({ harm }) => harm === 'deletes');
   if (deletes.length > 0 && !mayDelete)
     throw runErrors.notPossible({
-      why: deletes.map(({ text: why }) => why.replace(/\.$/, '')).join(', and '),
+      why: effects
+        .filter(({ harm }) => harm !== null)
+        .map(({ text: why }) => why.replace(/\.$/, ''))
+        .join(', and '),
       instead: 'If you can lose these keys, add --accept-data-loss. See what uses the memory: rediscue keys',
     });
   const logging = servers.filter(({ settings }) =>
@@ -72,7 +84,10 @@ export async function planSettings(situation: Situation, text: string, mayDelete
     });
   const names = listed(asked.map(({ name }) => name));
   const everywhere = everyOne(servers);
-  const { operations, byHand, unsaved } = await stepsFor(servers, mayDelete, situation);
+  const { operations, ...steps } = await stepsFor(servers, mayDelete, situation);
+  const overrides = await overridesOf(servers, situation);
+  const unsaved = [...steps.unsaved, ...overrides.flatMap((each) => each.unsaved ?? [])];
+  const byHand = [...steps.byHand, ...overrides.flatMap((each) => [each.unsaved ?? [], each.warning ?? []].flat())];
   if (operations.length === 0 && unsaved.length > 0)
     throw runErrors.notPossible({
       why: `${names} ${asked.length === 1 ? 'has this value' : 'have these values'} already, but can't be saved`,
@@ -108,6 +123,21 @@ export async function planSettings(situation: Situation, text: string, mayDelete
   };
 }
 
+/** Arguments that override the file in which a setting is saved. */
+async function overridesOf(servers: readonly PlannedServer[], { tools, project }: Situation): Promise<SavingResult[]> {
+  const found = [];
+  for (const { at, settings } of servers) {
+    const inFile = settings.filter(({ lasting }) => lasting.by === 'server' || lasting.by === 'line');
+    if (inFile.length === 0 || !at.info('config_file')) continue;
+    const server = await tools.server(at.subject);
+    const start = await runningStartOf(server, commandOf(at));
+    const given = argumentsOf(start, runsOf(project));
+    const unsaved = inFile.flatMap(({ name, to }) => byArgument(at.subject, { start, given }, name, to) ?? []);
+    found.push(resultOf(at.subject, { hasFile: true, unsaved, isManaged: await isInGroup(server) }));
+  }
+  return found;
+}
+
 function everyOne(servers: readonly PlannedServer[]): string {
   if (servers.length === 1) return servers[0]?.at.subject ?? '';
   return servers.length === 2 ? 'both servers' : `all ${servers.length} servers`;
@@ -119,6 +149,7 @@ async function plannedServers(
   asked: readonly AskedSetting[],
 ): Promise<{ servers: PlannedServer[]; silent: string[] }> {
   await refuseManaged(asked, situation);
+  refuseWithoutConfig(asked, situation);
   const { servers: group, silent } = await groupOf(situation);
   const planned: PlannedServer[] = [];
   const runs = readRuns(runsOf(situation.project));
@@ -137,6 +168,18 @@ async function plannedServers(
     });
   }
   return { servers: planned, silent };
+}
+
+function refuseWithoutConfig(asked: readonly AskedSetting[], { view }: Situation): void {
+  const at = view.entries.find((each) => roleOf(each) !== 'sentinel' && lacksConfig(each));
+  if (at === undefined) return;
+  const edits = asked.map(({ name, text }) =>
+    inFileText(at, { name, line: `${name} ${written(name, meantValue(name, text, '') ?? text)}` }),
+  );
+  throw runErrors.notPossible({
+    why: `CONFIG is switched off on ${at.subject}, so its settings can't change while it runs`,
+    instead: `Instead, ${edits.join(', and ')}. Then restart it.`,
+  });
 }
 
 /** A managed service is changed with the tools of its provider, except for the few settings that CONFIG shows. */
@@ -181,12 +224,14 @@ function problemTexts(problems: readonly PresentCause[], effects: readonly Conse
   return [...new Map(others.map(({ code, summary }) => [code, summary])).values()];
 }
 
-/** CONFIG REWRITE saves all settings with which a server runs. */
+/** CONFIG REWRITE saves all settings with which a server runs. It is used for a file that we can't edit. */
 const alsoSaved = (servers: readonly PlannedServer[]): string[] =>
   servers.flatMap(({ at, settings }) => {
     const file = settings.some(({ lasting }) => lasting.by === 'server') ? ownFile(at) : null;
     const others =
-      file === null ? [] : differences(at, file).filter(({ name }) => !settings.some((each) => each.name === name));
+      file === null || isEditedByLine(at)
+        ? []
+        : differences(at, file).filter(({ name }) => !settings.some((each) => each.name === name));
     return others.length === 0
       ? []
       : [`${at.subject} saves other changes with it, which its file doesn't have yet: ${differencesText(others)}.`];

@@ -1,10 +1,10 @@
+import { defaultsOf } from '../../diagnose/causes/config/defaults.ts';
 import { changedAfterStart, ownFile, savePoints, wasNeverSet } from '../../diagnose/causes/config/own-file.ts';
 import type { EndpointView } from '../../diagnose/causes/view.ts';
 import { canonicalName } from '../../diagnose/probes/server/settings.ts';
 import { savedByLastRun } from '../guard/saving.ts';
 import type { RunRecord } from '../records.ts';
 import type { SettingChange } from './changes.ts';
-import { defaultsOf } from './defaults.ts';
 import { meantValue } from './kinds.ts';
 import { isArgument, startOf } from './lasting.ts';
 

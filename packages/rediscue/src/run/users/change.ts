@@ -161,7 +161,9 @@ export function stepsFor({ user, servers }: UserChange, { disconnect, watchSecon
       : []),
     ...servers
       .filter(isUnsaved)
-      .flatMap(({ server, storage: { by, text } }) => (by === null ? [] : [saveUsers({ server, file: text, by })])),
+      .flatMap(({ server, storage: { by, text } }) =>
+        by === null ? [] : [saveUsers({ server, file: text, by, user })],
+      ),
   ];
 }
 

@@ -1,6 +1,5 @@
 import { join } from 'node:path';
 import { bytesOf } from '../../common/bytes-of.ts';
-import { isRediscueError } from '../../common/errors.ts';
 import { unsavedAhead } from '../guard/saving.ts';
 import type { Harm } from '../operation.ts';
 import { hashOf, writePrivately } from '../passwords.ts';
@@ -32,19 +31,6 @@ export async function replacedAhead(at: RunServer): Promise<Harm[]> {
     `Saving overwrites what the ACL file of ${at.name} says about ${users.join(', ')}, which differs from the ` +
     `running server. If you edited the file, run ACL LOAD first. The run keeps the old lines in ${replacedFile}`;
   return users.length === 0 ? [] : [{ why, unless: null }];
-}
-
-/** Writes the users where the server reads them when it starts. Returns why that failed. */
-export async function saveUsersOf(at: RunServer, folder: string): Promise<string | null> {
-  try {
-    const hasUsersFile = ((await at.setting('aclfile')) ?? '') !== '';
-    if (hasUsersFile) await saveAclFile(at, folder);
-    else await at.rewriteConfig();
-    return null;
-  } catch (error) {
-    if (!isRediscueError(error)) throw error;
-    return error.message;
-  }
 }
 
 /** Warns if the server won't be able to save its users, or if that overwrites others. */

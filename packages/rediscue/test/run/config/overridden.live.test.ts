@@ -26,7 +26,8 @@ test('a file counts as the server reads it', async () => {
 
 test('a compose service keeps the command that it inherits', async () => {
   await using world = new World();
-  const { port } = await startServer(world);
+  // Like the service, it has no file.
+  const { port } = await startServer(world, { through: ['sh', '-c', 'exec "$0" - <"$1"'] });
   const compose =
     'x-base: &base\n  command: redis-server --appendonly yes\n' +
     `services:\n  cache:\n    <<: *base\n    image: redis:7\n    ports: ["${port}:6379"]\n`;

@@ -14,7 +14,8 @@ export function bytesIn(text: string): number | null {
 /** The letters of `notify-keyspace-events` in one order, with `A` spelled out. `d` came with Redis 7.0. */
 export const eventsIn = (text: string): string => [...new Set(text.replace('A', 'g$lshzxetd'))].toSorted().join('');
 
-function plain(name: string, text: string): string {
+/** One word of a value, however it is written. */
+export function plainValue(name: string, text: string): string {
   if (name === 'notify-keyspace-events') {
     // CONFIG GET leaves these out beside `A`, although they are on.
     const events = eventsIn(text);
@@ -63,7 +64,7 @@ export interface Difference {
 type ConfigLines = Pick<ConfigFileFact, 'directives'>;
 
 /** Save points in one text. Undefined: the file leaves the default. */
-export function savePoints(file: ConfigLines): string | undefined {
+export function savePoints(file: { directives: readonly { name: string; values: string[] }[] }): string | undefined {
   let points: string[] | undefined;
   for (const { name, values } of file.directives) {
     if (name !== 'save') continue;
@@ -160,7 +161,7 @@ export function differences(at: EndpointView, file: ConfigLines, onCommandLine =
   if (!live) return [];
   return [
     ...settingsOf(at, file, onCommandLine).filter(
-      (each) => plain(each.name, each.file) !== plain(each.name, each.live),
+      (each) => plainValue(each.name, each.file) !== plainValue(each.name, each.live),
     ),
     ...secretDifference(live.secrets, file, onCommandLine),
   ];

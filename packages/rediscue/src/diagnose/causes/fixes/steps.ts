@@ -1,7 +1,15 @@
 import { withoutPassword } from '../../../common/secrets/without-password.ts';
 import type { Action, Edit, ServerAddress, Step } from '../../fixes/action.ts';
+import { imageFamily } from '../declared/server.ts';
 import { allOf, type EndpointView, type FilePlace, type ProgramView, type Some, type TargetView } from '../define.ts';
-import { containersOf, engine, serverContainer } from '../live/containers.ts';
+import {
+  answersRedis,
+  containersOf,
+  engine,
+  isEngineProcess,
+  runningContainer,
+  serverContainer,
+} from '../live/containers.ts';
 import { hostOf, isSocket, portOf } from '../live/reach.ts';
 
 export type { Action, Edit, Step };
@@ -224,11 +232,24 @@ export function declaredStart(at: EndpointView): ProgramView | null {
   const { programs } = at.target.project;
   const subjects = at.target.consumers.flatMap(({ server }) => server?.program ?? []);
   const service = serverContainer(at)?.service;
-  return (
+  const found =
     programs.find(({ subject }) => subjects.includes(subject)) ??
-    programs.find(({ name, kind }) => kind === 'redis' && name === service) ??
-    null
-  );
+    programs.find(({ name, kind }) => kind === 'redis' && name === service);
+  return found === undefined || isOtherServer(at, found) ? null : found;
+}
+
+/** A server answers, but the service that the project declares for its port doesn't run. */
+export function isOtherServer(at: EndpointView, service: ProgramView): boolean {
+  if (service.runs !== 'container' || !answersRedis(at) || runningContainer(at) || service.activeContainers)
+    return false;
+  const [holder, containers] = [at.get('process'), at.get('containers')?.containers];
+  if (holder !== undefined && isEngineProcess(holder)) return false;
+  if (service.activeContainers === 0 || containers?.every(({ state }) => state !== 'running')) return true;
+  const command = service.command?.value.join(' ') ?? '';
+  // Without an engine to ask: a tunnel has the port, or the server has a file. The
+  // official image reads a file only if its command names one.
+  const readsNoFile = imageFamily(service) === 'official' && /^((redis|valkey)-server ?)?(--|$)/.test(command);
+  return holder?.isServer === false || (readsNoFile && Boolean(at.info('config_file')));
 }
 
 export const kubectlStep = (

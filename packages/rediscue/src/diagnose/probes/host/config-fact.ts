@@ -13,6 +13,7 @@ import {
 import { type Identity, may } from './access.ts';
 import type { CandidateConf } from './find-conf.ts';
 import { mountOf, mountsOf, realPathIn } from './mounts.ts';
+import { isOnlyArgument } from './running-conf.ts';
 
 export interface ConfigContext {
   /** The user that runs the server; null when unknown. */
@@ -64,6 +65,7 @@ export async function configFact({ conf, foundBy }: CandidateConf, context: Conf
     writable: await isWritable(conf.file, mount?.readOnly ?? null, context.identity),
     singleFileMount: mount !== null && mount.point === real,
     modifiedAt: conf.modifiedAt,
+    ...(context.pid !== null && isOnlyArgument(shown, context.pid) && { isOnlyArgument: true as const }),
     directives: shownDirectives(conf).map((directive) => ({
       ...directive,
       place: { ...directive.place, file: inner(directive.place.file) },

@@ -21,6 +21,7 @@ import { baseFolders, findLog, findTrace } from './find-log.ts';
 import { recordKernel } from './kernel.ts';
 import { kernelKills } from './kernel-kills.ts';
 import type { LogSource } from './log/combine.ts';
+import { readRunningConf } from './running-conf.ts';
 import { sharedState } from './shared-state.ts';
 
 /**
@@ -258,9 +259,7 @@ async function chooseConf(
   const named = info?.state === 'ok' ? info.value.config_file : undefined;
   if (named)
     return {
-      conf: await readRedisConf(root + named, {
-        workingDirectory: running.workingDirectory && root + running.workingDirectory,
-      }),
+      conf: await readRunningConf(named, running.workingDirectory, root),
       foundBy: 'info',
     };
   // The server itself says that it was started without a file.

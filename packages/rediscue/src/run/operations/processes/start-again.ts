@@ -1,6 +1,6 @@
 import { type SpawnOptions, spawn } from 'node:child_process';
 import { existsSync, openSync, readFileSync, statSync } from 'node:fs';
-import { basename, dirname, isAbsolute, join, resolve } from 'node:path';
+import { basename, isAbsolute, join, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { knownDirectives } from '../../../common/known-directives.ts';
 import { argumentsOf, linkOf, procPath, statOf, statusOf } from '../../../common/os/proc.ts';
@@ -9,6 +9,7 @@ import { writeWhole } from '../../../common/whole-file.ts';
 import { placeText } from '../../../diagnose/causes/declared/places.ts';
 import type { RedisConf } from '../../../diagnose/files/redis-conf/conf.ts';
 import { readRedisConf } from '../../../diagnose/files/redis-conf/read.ts';
+import { startFolders } from '../../../diagnose/probes/host/running-conf.ts';
 import { namedFields, text } from '../../../redis/index.ts';
 import { runErrors } from '../../errors.ts';
 import { type RunServer, textsOf } from '../../server.ts';
@@ -99,12 +100,10 @@ export async function refusedLine(server: RunServer, file: string, startedAt: st
   return null;
 }
 
-const upFrom = (folder: string): string[] => [folder, ...(dirname(folder) === folder ? [] : upFrom(dirname(folder)))];
-
 /** A server moves to its `dir`, but the relative paths of its file begin in the folder that it was started `from`. */
 async function readConf(file: string, folder: string): Promise<{ from: string; conf: RedisConf }> {
   let missing: string | undefined;
-  for (const from of new Set([folder, dirname(file), ...upFrom(folder), ...upFrom(dirname(file))])) {
+  for (const from of startFolders(file, folder)) {
     const conf = await readRedisConf(file, { workingDirectory: from });
     let here = from;
     const lacking = conf.directives.find(({ name, values: [path = ''] }) => {

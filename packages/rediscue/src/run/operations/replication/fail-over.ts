@@ -1,3 +1,4 @@
+import { resolve } from 'node:path';
 import { z } from 'zod';
 import { addressText } from '../../../common/address.ts';
 import { until } from '../../../common/wait.ts';
@@ -5,7 +6,8 @@ import { parseInfoReplicas } from '../../../redis/index.ts';
 import { redisCli } from '../../by-hand.ts';
 import { runErrors } from '../../errors.ts';
 import { clientsLeftOn } from '../../guard/readonly.ts';
-import { defineOperation, losesNothing } from '../../operation.ts';
+import { defineOperation, losesNothing, type Result } from '../../operation.ts';
+import { noteStart } from '../../saving/arguments.ts';
 import type { RunServer } from '../../server.ts';
 import { steadily } from '../../steadily.ts';
 import { openTools, type Tools } from '../../tools.ts';
@@ -56,13 +58,14 @@ export const failOver = defineOperation('fail-over', Input, {
   isRepeatable: true,
   do: ({ from, to }, tools) => exchange(from, to, tools),
   undo: async ({ from, to }, tools) => ({
-    text: await exchange(to, from, tools),
+    ...(await exchange(to, from, tools)),
     failure: await clientsLeftOn(to, tools),
   }),
 });
 
-async function exchange(from: string, to: string, tools: Tools): Promise<string> {
+async function exchange(from: string, to: string, tools: Tools): Promise<Result> {
   const [old, next] = [await tools.server(from), await tools.server(to)];
+  const [{ start: one }, { start: other }] = [await noteStart(old, tools.folder), await noteStart(next, tools.folder)];
   let connected: string;
   try {
     if ((await primaryOf(next)) !== null) {
@@ -87,9 +90,22 @@ async function exchange(from: string, to: string, tools: Tools): Promise<string>
     // Without the signal, because an interruption must end the pause, too.
     await old.connection.call(['CLIENT', 'UNPAUSE'], { timeoutMs: 1000 }).catch(() => undefined);
   }
-  const kept =
-    [await steadily(to, tools, keepRole), await steadily(from, tools, keepRole)].find((text) => text !== '') ?? '';
-  return `${to} is the primary now, and ${from} copies it${kept}${connected}`;
+  const done = `${to} is the primary now, and ${from} copies it`;
+  if (one.lines !== null && other.lines !== null && resolve(one.file) === resolve(other.file))
+    return {
+      text: `${done}${connected}`,
+      unsaved:
+        `A restart may undo this: both servers read ${one.file}, so it can't hold their roles. Start ${to} without ` +
+        `\`--replicaof\`, and ${from} with \`--replicaof ${hostAndPort(to).join(' ')}\`.`,
+    };
+  const keep = (name: string) => steadily(name, tools, (server) => keepRole(server, tools));
+  const kept = [await keep(to), await keep(from)];
+  const joined = (part: 'unsaved' | 'warning') => kept.flatMap((each) => each[part] ?? []).join(' ') || null;
+  return {
+    text: `${done}${kept.find(({ text }) => text !== '')?.text ?? ''}${connected}`,
+    unsaved: joined('unsaved'),
+    warning: joined('warning'),
+  };
 }
 
 /** A replica knows before its primary that a full sync is over, and the primary refuses FAILOVER until then. */

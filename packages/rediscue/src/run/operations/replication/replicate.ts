@@ -1,7 +1,8 @@
 import { z } from 'zod';
 import { until } from '../../../common/wait.ts';
 import { redisCli } from '../../by-hand.ts';
-import { defineOperation } from '../../operation.ts';
+import { defineOperation, type Result } from '../../operation.ts';
+import { noteStart } from '../../saving/arguments.ts';
 import type { Tools } from '../../tools.ts';
 import { demote } from './clients.ts';
 import { hostAndPort, keepRole, onlyOn, primaryOf, refuseReturned } from './role.ts';
@@ -47,25 +48,31 @@ export const replicate = defineOperation('replicate', Input, {
   isRepeatable: true,
   do: async ({ server, to, stopped }, tools) => {
     if (stopped !== null) await refuseReturned(stopped, tools);
-    const isKept = await change(server, to, tools);
+    const kept = await change(server, to, tools);
     const at = await tools.server(server);
     const isLinked = async () => (await at.info()).get('master_link_status') === 'up';
     const isReady = to === null || (await until(isLinked, linkMs, tools));
-    return `${server} is ${roleText(to)} now${isReady ? '' : ', and has not copied its data yet'}${isKept}`;
+    const copying = isReady ? '' : ', and has not copied its data yet';
+    return { ...kept, text: `${server} is ${roleText(to)} now${copying}${kept.text}` };
   },
   check: async ({ server, to }, tools) => {
     const now = await primaryOf(await tools.server(server));
     return now === to ? null : `${server} is ${roleText(now)}`;
   },
-  undo: async ({ server, from }, tools) => `${server} is ${roleText(from)} again${await change(server, from, tools)}`,
+  undo: async ({ server, from }, tools) => {
+    const kept = await change(server, from, tools);
+    return { ...kept, text: `${server} is ${roleText(from)} again${kept.text}` };
+  },
 });
 
-async function change(name: string, to: string | null, tools: Tools): Promise<string> {
+async function change(name: string, to: string | null, tools: Tools): Promise<Result> {
   const server = await tools.server(name, rejoinMs);
+  await noteStart(server, tools.folder);
   const now = await primaryOf(server);
   const connected = now === null && to !== null ? await demote(server, to) : '';
   if (now !== to && now !== null) await server.call('REPLICAOF', ...words(to));
-  return `${await keepRole(server)}${connected}`;
+  const kept = await keepRole(server, tools);
+  return { ...kept, text: `${kept.text}${connected}` };
 }
 
 const roleText = (primary: string | null): string => (primary === null ? 'a primary' : `a replica of ${primary}`);

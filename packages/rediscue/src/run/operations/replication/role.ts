@@ -2,6 +2,7 @@ import { addressText, parseAddress } from '../../../common/address.ts';
 import { isRediscueError } from '../../../common/errors.ts';
 import { infoNumber, roleNamed } from '../../../facts/info.ts';
 import { runErrors } from '../../errors.ts';
+import { resultOf, type SavingResult, save } from '../../saving/save.ts';
 import type { RunServer } from '../../server.ts';
 import type { Tools } from '../../tools.ts';
 
@@ -22,17 +23,18 @@ export function hostAndPort(address: string): [string, string] | [] {
   return at === null ? [] : [at.host, String(at.port)];
 }
 
-/** Saves the new role, so that it survives a restart. Returns a sentence if that isn't possible. */
-export async function keepRole(server: RunServer): Promise<string> {
-  const lost = (why: string) => `. After a restart, ${server.name} has its old role again: ${why}`;
-  if ((await server.info()).get('config_file') === '') return lost('it has no configuration file');
-  try {
-    await server.rewriteConfig();
-    return '';
-  } catch (error) {
-    if (!isRediscueError(error) || !['run/refused', 'run/not-possible'].includes(error.code)) throw error;
-    return lost("it can't write its configuration file");
-  }
+/** Saves the new role, with what a replica needs to log in. `text` is a sentence if a restart undoes it. */
+export async function keepRole(server: RunServer, { folder }: Pick<Tools, 'folder'>): Promise<SavingResult> {
+  const login = (await primaryOf(server)) === null ? [] : ['masteruser', 'masterauth'];
+  const saving = await save(server, ['replicaof', ...login], folder);
+  const unsaved = saving.unsaved.filter(({ name }) => name === 'replicaof');
+  const why = saving.hasFile ? unsaved.find(({ isSure }) => isSure)?.why : 'it has no configuration file';
+  return {
+    ...resultOf(server.name, { ...saving, unsaved }),
+    // Sentinels give a server its role again.
+    ...(saving.isManaged && { unsaved: null }),
+    text: why === undefined ? '' : `. After a restart, ${server.name} has its old role again: ${why}`,
+  };
 }
 
 /** Throws if a server that was down answers again: with another primary, there would be two. */

@@ -44,7 +44,8 @@ function group({ tilt: [tiltFrom, tiltUntil] = [0, 0], aborts = 0, hasReplica = 
   const fields = { master_repl_offset: '7', slave0: 'ip=server,port=2,state=online,offset=7,lag=0' };
   const server = (name: string) => ({
     ...{ name, call, connection: { call: (words: string[]) => call(...words) } },
-    rewriteConfig: async () => undefined,
+    refuseQuotes: async () => undefined,
+    refusePlanted: async () => undefined,
     all: async (commands: string[][]) => commands.map(() => null),
     info: async () => {
       if (name === 'sentinel:3') round();

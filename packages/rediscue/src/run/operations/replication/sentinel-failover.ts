@@ -18,6 +18,7 @@ import { runErrors } from '../../errors.ts';
 import { clientsLeftOn } from '../../guard/readonly.ts';
 import { defineOperation } from '../../operation.ts';
 import { writePrivately } from '../../passwords.ts';
+import { save } from '../../saving/save.ts';
 import { type RunServer, RunServers, refusalIn } from '../../server.ts';
 import { steadily } from '../../steadily.ts';
 import type { Tools } from '../../tools.ts';
@@ -130,7 +131,7 @@ async function restorePriority(replica: string, { target, folder }: Tools): Prom
   await using group = new RunServers({ target, folder, signal: new AbortController().signal });
   await steadily(replica, { server: (each, ms) => group.get(each, ms) }, async (at) => {
     await at.call(...setPriority, readFileSync(file, 'utf8'));
-    await keepRole(at);
+    await save(at, ['replica-priority'], '');
   });
   rmSync(file);
 }
@@ -203,7 +204,8 @@ async function follow(old: string, to: string, tools: Tools): Promise<string> {
   const connected = await steadily(old, tools, async (server) =>
     (await primaryOf(server)) === to ? '' : demote(server, to),
   );
-  return `${await steadily(old, tools, keepRole)}${connected}`;
+  const { text } = await steadily(old, tools, (server) => keepRole(server, { folder: '' }));
+  return `${text}${connected}`;
 }
 
 /** Finishes a failover that Sentinel has made while we were interrupted. */

@@ -1,0 +1,80 @@
+import { dirname, join } from 'node:path';
+import { bytesOf } from '../../common/bytes-of.ts';
+import { namesIn } from '../../common/os/proc.ts';
+import {
+  commandOf,
+  comparable,
+  fromArgument,
+  isDeclaredOnce,
+  optionsIn,
+  type ServerStart,
+} from '../../diagnose/causes/config/server-start.ts';
+import { whyNotRewritten } from '../../diagnose/causes/fixes/saving-way.ts';
+import type { TargetView } from '../../diagnose/causes/view.ts';
+import { hashOf, writePrivately } from '../passwords.ts';
+import type { RunServer } from '../server.ts';
+import { type RunningStart, runningStartOf } from './running-start.ts';
+
+// A hidden argument shows only as a value that the files don't explain, and a change ends that. So a run keeps what it
+// saw first, in its folder, for as long as the server keeps its `run_id`.
+
+/** By name. `digest`: of the value that it gives. */
+export type Arguments = Record<string, { isSure: boolean; digest: string }>;
+
+/** What only a diagnosis sees, by `run_id`: commands of units and containers, and files in containers. */
+export type SeenStarts = Record<string, { command: readonly string[]; whyNoRewrite: string | null }>;
+
+const seenFile = 'starts.json';
+
+export const seenStarts = ({ endpoints }: TargetView): SeenStarts =>
+  Object.fromEntries(
+    endpoints
+      .filter((at) => at.info('run_id') && at.info('config_file'))
+      .map((at) => [at.info('run_id'), { command: commandOf(at), whyNoRewrite: whyNotRewritten(at) }]),
+  );
+
+export const keepStarts = (folder: string, starts: SeenStarts): void =>
+  writePrivately(folder, seenFile, JSON.stringify(starts));
+
+const jsonIn = <Value>(folder: string, name: string): Value | null =>
+  folder === '' ? null : JSON.parse(bytesOf(join(folder, name))?.toString() ?? 'null');
+
+export const digestOf = (name: string, value: string): string => hashOf(comparable(name, value));
+
+const fileFor = ({ info }: ServerStart): string => `arguments-${encodeURIComponent(info('run_id') ?? '')}.json`;
+
+/** `runs`: the folder of the project's runs. What an earlier one has saved explains a value now. */
+export function argumentsOf(start: ServerStart, runs: string | null): Arguments {
+  const options = optionsIn(start.command);
+  const found: Arguments = {};
+  for (const name of new Set([...options.keys(), ...start.running.keys()])) {
+    // Drills make users of their own.
+    const answer = name.startsWith('user rediscue') ? 'no' : fromArgument(start, name);
+    // A diagnosis hides the secrets of a command.
+    const given = isDeclaredOnce(name) || /pass|auth$/.test(name) ? undefined : options.get(name);
+    const value = given ?? start.running.get(name) ?? '';
+    if (answer !== 'no') found[name] = { isSure: answer === 'yes', digest: digestOf(name, value) };
+  }
+  const earlier = (runs === null ? [] : (namesIn(runs) ?? []).map((id) => join(runs, id)))
+    .flatMap((folder) => Object.entries(jsonIn<Arguments>(folder, fileFor(start)) ?? {}))
+    .filter(([name, { isSure }]) => isSure && !options.has(name));
+  return { ...found, ...Object.fromEntries(earlier) };
+}
+
+export interface NotedStart {
+  start: RunningStart;
+  given: Arguments;
+  /** What the diagnosis has against CONFIG REWRITE. */
+  objection: string | null;
+}
+
+/** Call it before a change. It returns the server as it is now, with the arguments that the first call has found. */
+export async function noteStart(at: RunServer, folder: string): Promise<NotedStart> {
+  const seen = jsonIn<SeenStarts>(folder, seenFile)?.[(await at.info()).get('run_id') ?? ''];
+  const start = await runningStartOf(at, seen?.command ?? []);
+  const kept = jsonIn<Arguments>(folder, fileFor(start));
+  const given = kept ?? argumentsOf(start, folder === '' ? null : dirname(folder));
+  if (kept === null && folder !== '' && start.file !== '')
+    writePrivately(folder, fileFor(start), JSON.stringify(given));
+  return { start, given, objection: seen?.whyNoRewrite ?? null };
+}

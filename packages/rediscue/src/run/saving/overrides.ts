@@ -1,0 +1,56 @@
+import { includedLine, isDeclaredOnce, linesFor, type ServerStart } from '../../diagnose/causes/config/server-start.ts';
+import { placeText } from '../../diagnose/causes/declared/places.ts';
+import { type Arguments, digestOf } from './arguments.ts';
+
+/** A change that a restart undoes. */
+export interface Unsaved {
+  name: string;
+  /** What is in the way. `failure`: the file couldn't be written. */
+  by: 'failure' | 'include' | 'argument';
+  /** The file to change; for an argument, the server's main file. */
+  file: string;
+  /** Both without a full stop. */
+  why: string;
+  todo: string;
+  /** False: only a warning. */
+  isSure: boolean;
+}
+
+export const sentenceOf = ({ why, todo, isSure }: Unsaved): string =>
+  isSure ? `A restart undoes this: ${why}. ${todo}.` : `${why}. ${todo}.`;
+
+const todoFor = (name: string, value: string): string =>
+  name === 'replicaof' && value === '' ? 'Remove it there' : 'Change it there';
+
+/** The argument that overrides `value` at the next start. */
+export function byArgument(
+  server: string,
+  { start, given }: { start: ServerStart; given: Arguments },
+  name: string,
+  value: string,
+): Unsaved | null {
+  const found = given[name];
+  if (found === undefined) return null;
+  if (isDeclaredOnce(name) ? linesFor(start, name).length > 0 : found.digest === digestOf(name, value)) return null;
+  const common = { name, by: 'argument', file: start.file, todo: todoFor(name, value) } as const;
+  if (found.isSure) return { ...common, isSure: true, why: `the command that starts ${server} has \`--${name}\`` };
+  if (isDeclaredOnce(name))
+    return {
+      ...{ ...common, isSure: true, why: `no file of ${server} has \`${name}\`, so it may be an argument` },
+      todo:
+        `If the start command has \`--${name}\`, change it there. ` +
+        `If not, add its line of ACL LIST to ${start.file}`,
+    };
+  const why =
+    `${server} ran with a value of ${name} that its files don't explain. ` +
+    `If it is started with \`--${name}\`, a restart undoes this`;
+  return { ...common, isSure: false, why };
+}
+
+/** Other servers may include the same file, so a person changes it. */
+export function byInclude(start: ServerStart, name: string, value: string): Unsaved | null {
+  const place = includedLine(start, name)?.place;
+  if (place === undefined) return null;
+  const why = `the included file ${placeText(place)} has \`${name}\``;
+  return { name, by: 'include', file: place.file, why, todo: todoFor(name, value), isSure: true };
+}

@@ -1,0 +1,174 @@
+import { resolve } from 'node:path';
+import { isRediscueError } from '../../common/errors.ts';
+import {
+  isDeclaredOnce,
+  isExplained,
+  linesFor,
+  mainName,
+  whyNoRewrite,
+} from '../../diagnose/causes/config/server-start.ts';
+import { runErrors } from '../errors.ts';
+import { nopassAhead, unsavedAhead } from '../guard/saving.ts';
+import type { Harm, Result } from '../operation.ts';
+import type { RunServer } from '../server.ts';
+import { saveAclFile } from '../users/save.ts';
+import { digestOf, type NotedStart, noteStart } from './arguments.ts';
+import { canEdit, editLines, linesSaying } from './edit-lines.ts';
+import { byArgument, byInclude, sentenceOf, type Unsaved } from './overrides.ts';
+import { runningStartOf } from './running-start.ts';
+
+export interface Saving {
+  hasFile: boolean;
+  unsaved: Unsaved[];
+  /** Sentinels watch the server, or it is in a cluster. */
+  isManaged: boolean;
+}
+
+/**
+ * Saves what a server has now for these names (a setting, `replicaof`, `user NAME`), and reads its files again to see
+ * what a restart still undoes. `folder`: of the run, which has called `noteStart` before its change.
+ */
+export async function save(at: RunServer, names: readonly string[], folder: string): Promise<Saving> {
+  const noted = await noteStart(at, folder);
+  const { info, values } = noted.start;
+  const aclFile = values.get('aclfile') ?? '';
+  const users = aclFile === '' ? [] : names.filter(isDeclaredOnce);
+  const others = info('config_file') === '' ? [] : names.filter((name) => !users.includes(name));
+  const why = users.length === 0 ? null : await failureOf(() => saveAclFile(at, folder || undefined));
+  const file = resolve('/', values.get('dir') ?? '', aclFile);
+  const isManaged = await isInGroup(at);
+  const unsaved = [
+    ...(why === null ? [] : users.map((name) => failed(name, file, why))),
+    ...(others.length === 0 ? [] : await saveInConf(at, others, noted)),
+  ];
+  return { hasFile: users.length + others.length > 0, unsaved, isManaged };
+}
+
+async function saveInConf(at: RunServer, names: string[], noted: NotedStart): Promise<Unsaved[]> {
+  const { start } = noted;
+  const valueFor = (name: string) => start.values.get(name) ?? '';
+  const argument = (name: string) => byArgument(at.name, noted, name, valueFor(name));
+  const elsewhere = names.filter(isDeclaredOnce).flatMap((name) => byInclude(start, name, '') ?? argument(name) ?? []);
+  const own = names.filter((name) => !elsewhere.some((each) => each.name === name));
+  const why = own.length === 0 ? null : await failureOf(() => write(at, own, noted));
+  const after = start.lines === null ? start : await runningStartOf(at, start.command);
+  const left = own.flatMap((name) => {
+    const override = argument(name);
+    if (override?.isSure) return override;
+    if (why !== null) return failed(name, start.file || 'its file', why);
+    if (isExplained(after, name) !== false || needsNoLine(noted, name)) return override ?? [];
+    return byInclude(after, name, valueFor(name)) ?? failed(name, start.file, `its file still has another ${name}`);
+  });
+  return [...elsewhere, ...left];
+}
+
+/** A cluster keeps roles itself, and a password that an argument gives doesn't belong into a file. */
+function needsNoLine({ start, given }: NotedStart, name: string): boolean {
+  if (name === 'replicaof') return start.info('cluster_enabled') === '1';
+  const isGiven = given[name]?.isSure === true && given[name].digest === digestOf(name, start.values.get(name) ?? '');
+  return isGiven && /pass|auth$/.test(name) && linesFor(start, name).length === 0;
+}
+
+/**
+ * CONFIG REWRITE writes all that a server has: it overwrites edits, and copies arguments and included lines. So it is
+ * for servers whose one file explains them, and for files that we can't edit.
+ */
+async function wayFor(at: RunServer, names: readonly string[], { start, given, objection }: NotedStart) {
+  const danger = whyNoRewrite(start, (name) => name in given) ?? (start.lines === null ? objection : null);
+  const hasPast =
+    linesFor(start, 'include').length > 0 ||
+    !start.values.has('dir') ||
+    [...start.running.keys()].some((name) => !names.includes(name) && isExplained(start, name) === false);
+  // A Sentinel may let the server rewrite its file while we edit it.
+  const isBetter = danger !== null || (hasPast && !(await isInGroup(at)));
+  // Who may not save through the server doesn't go around it.
+  const isByLine = isBetter && start.lines !== null && canEdit(start.file) && (await unsavedAhead(at)).length === 0;
+  return { isByLine, danger };
+}
+
+/** Warns of what else the server saves with these settings. */
+export async function savedWith(at: RunServer, settings: readonly { name: string }[]): Promise<Harm[]> {
+  const { isByLine, danger } = await wayFor(
+    at,
+    settings.map(({ name }) => name),
+    await noteStart(at, ''),
+  );
+  return isByLine || danger !== null ? [] : nopassAhead(at);
+}
+
+async function write(at: RunServer, names: string[], noted: NotedStart): Promise<void> {
+  const { isByLine, danger } = await wayFor(at, names, noted);
+  if (isByLine) return edit(at, names, noted);
+  if (danger !== null) throw runErrors.notPossible({ why: danger, instead: null });
+  await at.refuseQuotes(null);
+  await at.refusePlanted();
+  await at.call('CONFIG', 'REWRITE');
+}
+
+async function edit(at: RunServer, names: string[], noted: NotedStart): Promise<void> {
+  const { start } = noted;
+  if (names.some(isDeclaredOnce)) {
+    await at.refuseQuotes(null);
+    // Without the list, a user would seem deleted. And a server doesn't start with users in both places.
+    await at.list('ACL', 'LIST');
+    if (linesFor(start, 'aclfile').at(-1)?.values[0])
+      throw runErrors.notPossible({ why: `${start.file} names an ACL file that isn't in use yet`, instead: null });
+  }
+  if (names.some((name) => name === 'dir' || name === 'dbfilename')) await at.refusePlanted();
+  const isBefore7 = Number.parseInt(start.info('redis_version') ?? '', 10) < 7;
+  const open = names.filter(
+    (name) =>
+      isDeclaredOnce(name) || (start.values.has(name) && !isExplained(start, name) && !needsNoLine(noted, name)),
+  );
+  const lines = new Map(open.map((name) => [mainName(name), linesSaying(name, start.values.get(name), isBefore7)]));
+  await editLines(start.file, lines).catch((error: Error) => {
+    throw runErrors.notWritten({ file: start.file, why: error.message });
+  });
+}
+
+const failed = (name: string, file: string, why: string): Unsaved => ({
+  ...{ name, file, why, by: 'failure', isSure: true },
+  todo: `Make the same change in ${file}`,
+});
+
+/** A lost connection is thrown: the caller may try again. */
+async function failureOf(work: () => Promise<void>): Promise<string | null> {
+  const { refused, notPossible, notWritten } = runErrors.table;
+  try {
+    await work();
+    return null;
+  } catch (error) {
+    if (isRediscueError(error) && [refused, notPossible, notWritten].some(({ code }) => code === error.code))
+      return error.message;
+    throw error;
+  }
+}
+
+/** In a cluster, or under Sentinels: each of them subscribes to this channel. */
+export async function isInGroup(at: RunServer): Promise<boolean> {
+  const [reply] = await at.all([['PUBSUB', 'NUMSUB', '__sentinel__:hello']]);
+  return (Array.isArray(reply) && Number(reply[1]) > 0) || (await at.info()).get('cluster_enabled') === '1';
+}
+
+export type SavingResult = Required<Pick<Result, 'text' | 'unsaved' | 'warning'>>;
+
+/**
+ * For a step: `text` ends its sentence. It doesn't fail: the change helps now, and the next server may need it too.
+ * Under Sentinels and in a cluster, an override is only a warning.
+ */
+export function resultOf(server: string, { hasFile, unsaved, isManaged }: Saving): SavingResult {
+  const counts = ({ by, isSure }: Unsaved) => by === 'failure' || (isSure && !isManaged);
+  const sentences = (some: Unsaved[]) => {
+    const short = some.map((each) => (each.by === 'failure' ? { ...each, why: `${server} couldn't save it` } : each));
+    return [...new Set(short.map(sentenceOf))].join(' ') || null;
+  };
+  const why = hasFile ? unsaved.find(({ isSure }) => isSure)?.why : 'it has no configuration file';
+  return {
+    text: why === undefined ? '' : `, until the server restarts: ${why}`,
+    unsaved: sentences(unsaved.filter(counts)),
+    warning: sentences(unsaved.filter((each) => !counts(each))),
+  };
+}
+
+export const saveForStep = async (at: RunServer, names: readonly string[], folder: string): Promise<SavingResult> =>
+  resultOf(at.name, await save(at, names, folder));

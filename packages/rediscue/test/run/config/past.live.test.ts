@@ -1,0 +1,127 @@
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterEach, beforeEach, expect, test } from 'vitest';
+import { projectFolder, type Server, startServer, World } from '../../../../../testbed/index.ts';
+import { runCommand } from '../../run.ts';
+
+let world: World;
+beforeEach(() => {
+  world = new World();
+});
+afterEach(() => world.end());
+
+function commandsFor({ port }: Server, login = '', files: Record<string, string> = {}) {
+  const folder = projectFolder(world, { '.env': `REDIS_URL=redis://${login}127.0.0.1:${port}\n`, ...files });
+  const run = async (command: string) => {
+    const { status, stdout, stderr } = await runCommand(world, command.split(' '), { folder });
+    return { status, text: (stdout + stderr).replaceAll(/\s+/g, ' ') };
+  };
+  return Object.assign(run, { folder });
+}
+
+const says = (status: number, text: string) => ({ status, text: expect.stringContaining(text) });
+
+function including(line: string) {
+  const include = join(world.folder, 'more.conf');
+  writeFileSync(include, `${line}\n`);
+  return { config: { include } };
+}
+const asArgument = (line: string) => ({ args: `--${line}`.split(' ') });
+const places = [
+  ['an included file', including, 'more.conf:1'],
+  ['an argument', asArgument, '`--'],
+] as const;
+
+async function afterRestart(server: Server, name: string): Promise<string> {
+  await server.stop('SIGKILL');
+  await server.start();
+  return String(((await server.call('CONFIG', 'GET', name)) as unknown[])[1]);
+}
+
+const user = 'user app on >Zx81kqPw77aa ~* &* +@all';
+
+test.each(places)('with a user in %s, a setting lasts, and the server starts', async (_, place, named) => {
+  const server = await startServer(world, place(user));
+  const rediscue = commandsFor(server);
+  expect(await rediscue('config apply timeout=300 --yes')).toEqual(says(0, 'Done'));
+  expect(await afterRestart(server, 'timeout')).toBe('300');
+  expect(await rediscue('config rollback --yes')).toMatchObject({ status: 0 });
+  expect(await rediscue('acl apply app -keys --observe 0s --yes')).toEqual(says(1, named));
+  expect(String(await server.call('ACL', 'LIST'))).toContain('-keys');
+  expect(await afterRestart(server, 'timeout')).toBe('0');
+});
+
+test.each(places)('with a user in %s, no advice has CONFIG REWRITE', async (_, place) => {
+  const server = await startServer(world, place(user));
+  await server.call('CONFIG', 'SET', 'maxmemory', '1');
+  const { text } = await commandsFor(server)('diagnose');
+  expect(text).toContain('To keep it after a restart, set `maxmemory');
+  expect(text).not.toContain('CONFIG REWRITE');
+});
+
+test.each(places)('a failover names the role in %s, and stays', async (_, place, named) => {
+  const primary = await startServer(world, { config: { 'repl-diskless-sync-delay': '0' } });
+  const replica = await startServer(world, place(`replicaof 127.0.0.1 ${primary.port}`));
+  await expect.poll(async () => String(await primary.call('INFO')), { timeout: 30_000 }).toContain('state=online');
+  const rediscue = commandsFor(primary);
+  // Saving something else must not hide where the role comes from.
+  expect(await rediscue('config apply timeout=300 --yes')).toMatchObject({ status: 0 });
+  expect(await rediscue('run promote-replica --yes')).toEqual(says(1, named));
+  expect(String(await replica.call('ROLE'))).toMatch(/^master/);
+});
+
+test('an argument that overrides a setting is named each time, and not for the way back', async () => {
+  const rediscue = commandsFor(await startServer(world, asArgument('maxmemory 80mb')));
+  for (const size of ['200mb', '300mb'])
+    expect(await rediscue(`config apply maxmemory=${size} --yes`)).toEqual(says(1, 'has `--maxmemory`'));
+  expect(await rediscue('config apply maxmemory=80mb --yes')).toEqual(says(0, 'Done'));
+});
+
+test('a value that may be an argument gets a warning, and is not saved with others', async () => {
+  const server = await startServer(world, asArgument('hz 20'));
+  await server.call('CONFIG', 'SET', 'timeout', '700');
+  const rediscue = commandsFor(server);
+  expect((await rediscue('config apply tcp-keepalive=60 --yes')).text).not.toContain('started with');
+  expect(readFileSync(server.configFile, 'utf8')).not.toMatch(/^(hz|timeout)/m);
+  expect(await rediscue('config apply hz=30 --yes')).toEqual(says(0, 'If it is started with `--hz`'));
+});
+
+test('without CONFIG, the advice and the refusal name the line', async () => {
+  const server = await startServer(world, { config: { 'rename-command': 'CONFIG ""', maxmemory: '1' } });
+  const rediscue = commandsFor(server);
+  for (const command of ['diagnose', 'config apply maxmemory=1GiB --yes']) {
+    const { text } = await rediscue(command);
+    expect(text).toMatch(/set `maxmemory \w+` in \S*redis\.conf:\d/);
+    expect(text).not.toContain('CONFIG SET');
+  }
+});
+
+test("a compose service that doesn't run is not the server that answers", async () => {
+  const server = await startServer(world);
+  const compose = `services:
+  cache:
+    image: redis:7
+    command: redis-server --maxmemory 50mb
+    ports: ["${server.port}:6379"]
+`;
+  const rediscue = commandsFor(server, '', { 'compose.yaml': compose });
+  expect((await rediscue('config drift')).text).not.toMatch(/50 ?(mb|MiB)/);
+  expect(await rediscue('config apply maxmemory=330mb --yes')).toEqual(says(0, 'Done'));
+  expect(readFileSync(join(rediscue.folder, 'compose.yaml'), 'utf8')).toBe(compose);
+  expect(await afterRestart(server, 'maxmemory')).toBe(String(330 * 2 ** 20));
+});
+
+test('a limit that would lock out its undo is refused, with one that works', async () => {
+  const rediscue = commandsFor(await startServer(world));
+  const { status, text } = await rediscue('config apply maxclients=2 --yes');
+  expect(status).not.toBe(0);
+  const limit = /Choose (\d+)/.exec(text)?.[1];
+  expect(await rediscue(`config apply maxclients=${limit} --yes`)).toEqual(says(0, 'Done'));
+  expect(await rediscue('config rollback --yes')).toMatchObject({ status: 0 });
+});
+
+test('a named user keeps its password, although the default user needs none', async () => {
+  const rediscue = commandsFor(await startServer(world, including(user)), 'app:Zx81kqPw77aa@');
+  expect((await rediscue('run remove-app-password --yes')).text).toContain('logs in as app');
+  expect(readFileSync(join(rediscue.folder, '.env'), 'utf8')).toContain('Zx81');
+});
