@@ -17,11 +17,15 @@ export function adviceIn(report: string, way: 'first' | 'runbook'): string[] {
   return lines.every(isRediscue) ? lines.slice(0, 1) : lines;
 }
 
+export const asksForAdmin = (text: string): boolean => /^Set REDIS_ADMIN_URL/m.test(text);
+
 /** What a refusal of `command` offers. An undo is a way back, not a way on. */
 export function wayOnIn(refusal: string, command: string): string[] {
   const option = /\badd `?(--set [\w-]+=\w+|--[\w-]+)/i.exec(refusal)?.[1];
   if (option !== undefined) return [`rediscue ${command} ${option}`];
+  if (asksForAdmin(refusal)) return [`rediscue ${command}`];
   const offered = refusal.matchAll(/(?:^ *|: +)((?:rediscue|(?:redis|valkey)-cli) .+)$/gm);
   const lines = [...offered].map(([, line = '']) => line).filter((line) => !/\b(undo|rollback)\b/.test(line));
-  return lines.some(isRediscue) ? lines.slice(0, 1) : lines;
+  const own = lines.findIndex(isRediscue);
+  return own === -1 ? lines : lines.slice(0, Math.max(1, own));
 }

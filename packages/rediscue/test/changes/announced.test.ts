@@ -1,9 +1,15 @@
 import { expect, test } from 'vitest';
-import { leftUnannounced, unannouncedAtRestart, unannouncedByChange, unannouncedByUndo } from './announced.ts';
+import {
+  leftUnannounced,
+  missingInCopies,
+  unannouncedAtRestart,
+  unannouncedByChange,
+  unannouncedByUndo,
+} from './announced.ts';
 import { dataDifferences, serverDifferences } from './differences.ts';
 
 const items = (all: Record<string, string>) => new Map(Object.entries(all));
-const none = items({});
+const none = { before: items({}), copies: [] };
 const lost = (...names: string[]) => dataDifferences(new Map(names.map((name) => [name, 'v1'])), new Map());
 const names = (differences: readonly { name: string }[]) => differences.map(({ name }) => name);
 const server = (settings: Record<string, string>) => [{ port: 1, settings, users: {}, isLinked: null }];
@@ -21,14 +27,17 @@ test('each kind of difference is found, and a write without a reply is none', ()
 
 test('a pattern announces only its keys, and only for what the text does to them', () => {
   const differences = lost('cart:1', 'order:1', 'db1.cart:1');
-  expect(names(unannouncedByChange(differences, 'Delete 5 keys\n like cart:*'))).toEqual(['order:1', 'db1.cart:1']);
-  expect(unannouncedByChange(differences, '5 keys like cart:* now expire')).toEqual(differences);
-  expect(unannouncedByChange(differences, 'Delete the rule ~* and bind: *')).toEqual(differences);
+  expect(names(unannouncedByChange(differences, 'Delete 5 keys\n like cart:*', none))).toEqual([
+    'order:1',
+    'db1.cart:1',
+  ]);
+  expect(unannouncedByChange(differences, '5 keys like cart:* now expire', none)).toEqual(differences);
+  expect(unannouncedByChange(differences, 'Delete the rule ~* and bind: *', none)).toEqual(differences);
 });
 
 test('a setting has to be named', () => {
   const differences = serverDifferences(server({ hz: '10', save: '1 1' }), server({ hz: '20', save: '' }));
-  expect(names(unannouncedByChange(differences, 'hz is 20 now. It is saved'))).toEqual(['save']);
+  expect(names(unannouncedByChange(differences, 'hz is 20 now. It is saved', none))).toEqual(['save']);
 });
 
 test("an undo may not delete the app's keys because they match its pattern", () => {
@@ -48,12 +57,30 @@ test('a warning about a crash announces no loss at a normal restart', () => {
   expect(unannouncedAtRestart(lost('a'), 'It saves nothing any more: a restart\n  loses all data.')).toEqual([]);
 });
 
-test.each(['Nothing is lost.', 'Writes that no replica has are lost.', 'It may lose 1 key.'])(
+test.each(['Nothing is lost.', 'Writes that no replica has are lost.', 'It may lose 2 keys.', 'Saved first: 2 keys'])(
   'this announces no loss of two old keys: %s',
-  (printed) => expect(unannouncedByChange(lost('a', 'b'), printed)).toHaveLength(2),
+  (printed) => expect(unannouncedByChange(lost('a', 'b'), printed, none)).toHaveLength(2),
 );
 
 test('an undo that takes newer writes away may not take older keys', () => {
   const printed = 'The repaired ones, with any newer writes, are in repaired/';
-  expect(names(unannouncedByUndo(lost('old', 'new'), printed, items({ old: 'v1' })))).toEqual(['old']);
+  const evidence = { before: items({ old: 'v1' }), copies: [items({ old: 'v1', new: 'v1' })] };
+  expect(names(unannouncedByUndo(lost('old', 'new', 'uncopied'), printed, evidence))).toEqual(['old', 'uncopied']);
+});
+
+test('a copy excuses only the values that it has', () => {
+  const evidence = { ...none, copies: [items({ a: 'v1', b: 'v0' })] };
+  for (const judge of [unannouncedByChange, unannouncedByUndo, missingInCopies])
+    expect(names(judge(lost('a', 'b', 'c'), 'Saved first: 3 keys', evidence))).toEqual(['b', 'c']);
+});
+
+test('a damaged file excuses no loss of what a replica had', () => {
+  const printed = "The last 4 KiB can't be used, and are lost";
+  expect(unannouncedByChange(lost('a'), printed, none)).toEqual([]);
+  expect(unannouncedByChange(lost('a'), printed, { ...none, hadReplica: true })).toHaveLength(1);
+});
+
+test('a key that is back has to be named', () => {
+  const back = dataDifferences(items({}), items({ 'cart:1': 'v1', 'coupon:1': 'v2' }));
+  expect(names(unannouncedByChange(back, 'Load cart:*', none))).toEqual(['coupon:1']);
 });

@@ -4,7 +4,7 @@ import { type Items, keyOf } from './items.ts';
 
 type Kind = Difference['kind'];
 
-/** What the text has to say about keys. It has to name them too, unless they are new. */
+/** What the text has to say about keys. It has to name them too. */
 const verbs: Partial<Record<Kind, RegExp>> = {
   lost: /delet|trim/i,
   replaced: /replace|overwrit/i,
@@ -12,24 +12,30 @@ const verbs: Partial<Record<Kind, RegExp>> = {
   added: /restor|load/i,
 };
 
-/** Phrases that admit a loss of any keys. One with a number admits no more than about so many. */
+/** What the checker has seen for itself. */
+export interface Evidence {
+  /** The data before the change. */
+  before: Items;
+  /** The data in each copy that the text names. */
+  copies: readonly Items[];
+  /** A replica had all data while its primary was down, so a damaged file explains no loss. */
+  hadReplica?: boolean;
+}
+
+/** Phrases that admit a loss of any keys. One with a number admits no more than that. */
 const byChange = [
   /replaces? (?:all data|everything)/gi,
   /no longer has the data of/gi,
-  /can't be used, and are lost/gi,
-  /([\d,]+) keys? can't be read, and (?:is|are) lost/gi,
-  /may lose ([\d,]+) keys?/gi,
   /deletes about ([\d,]+) keys?/gi,
+  /([\d,]+) keys? that \S+ had \(no copy could be saved/gi,
 ];
-const byUndo = [
-  /([\d,]+) keys? that \S+ had can't be brought back/gi,
-  /saved first: ([\d,]+) keys?/gi,
-  /can't come back: [^.]*evicted keys/gi,
-];
+const byDamage = [/can't be used, and are lost/gi, /([\d,]+) keys? can't be read, and (?:is|are) lost/gi];
+const byUndo = [/([\d,]+) keys? that \S+ had \(no copy could be saved/gi, /can't come back: [^.]*evicted keys/gi];
 const byRestart = [/a restart loses all data/gi, /deletes about ([\d,]+) keys?/gi];
 
-/** An undo admits that it takes away writes which the app has made since the change began. */
-const newerWrites = /newer writes|can't come back: [^.]*writes|data is in backup|the data that it had when/i;
+/** It admits that writes which the app has made since the change began are in no copy that could be opened here. */
+const newerWrites = /can't come back: [^!]*writes|newer writes, \w+ in \S+ of the container|the data that it had when/i;
+const writesMeanwhile = /writes (during|to \S+ after its copy)|stop (your apps|them) first/i;
 
 const numberIn = (text: string): number => Number(text.replaceAll(',', ''));
 const keysIn = (differences: readonly Difference[]): number => new Set(differences.map(({ name }) => keyOf(name))).size;
@@ -37,18 +43,22 @@ const keysIn = (differences: readonly Difference[]): number => new Set(differenc
 /** The differences in data, unless a phrase admits all of them. */
 function beyond(phrases: readonly RegExp[], text: string, differences: readonly Difference[]): Difference[] {
   const limits = phrases.flatMap((phrase) =>
-    // A number is an estimate, and the app goes on writing.
-    [...text.matchAll(phrase)].map(([, count]) => (count === undefined ? Infinity : 1.5 * numberIn(count))),
+    [...text.matchAll(phrase)].map(([words, count]) =>
+      count === undefined ? Infinity : numberIn(count) * (words.includes('about') ? 1.5 : 1),
+    ),
   );
   return keysIn(differences) <= Math.max(0, ...limits) ? [] : [...differences];
 }
 
 const isData = ({ port }: Difference): boolean => port === null;
+const isIn = (items: Items, { name, expected }: Difference): boolean => (items.get(name) ?? null) === expected;
+const isCopied = ({ copies }: Evidence, each: Difference): boolean => copies.some((copy) => isIn(copy, each));
 
 /** Users know these settings by other words. */
 const settingWords: Readonly<Record<string, RegExp>> = {
   masterauth: /password/i,
-  replicaof: /primary|replica/i,
+  requirepass: /password/i,
+  replicaof: /primary|replica|\broles?\b/i,
 };
 
 /** Text is wrapped, so a sentence may have a line break anywhere. */
@@ -67,31 +77,60 @@ export function namesSetting(text: string, { kind, name }: Pick<Difference, 'kin
 }
 
 /** The differences after a change that neither its plan nor its result names. */
-export function unannouncedByChange(differences: readonly Difference[], printed: string): Difference[] {
+export function unannouncedByChange(
+  differences: readonly Difference[],
+  printed: string,
+  evidence: Evidence,
+): Difference[] {
   const text = unwrapped(printed);
   const isNamed = namesKey(wordsOf(text));
   const said = new Set(Object.entries(verbs).flatMap(([kind, verb]) => (verb.test(text) ? kind : [])));
-  const isAnnounced = ({ kind, name }: Difference) => said.has(kind) && (kind === 'added' || isNamed(name));
-  const data = differences.filter((each) => isData(each) && !isAnnounced(each));
-  return [...beyond(byChange, text, data), ...differences.filter((each) => !isData(each) && !namesSetting(text, each))];
+  const [savesFirst, admitsNewer] = [/saved first: \d/i.test(text), writesMeanwhile.test(text)];
+  const losesDatabases = !evidence.hadReplica && /databases after the damaged one are lost/.test(text);
+  const isAnnounced = (each: Difference) =>
+    (said.has(each.kind) && isNamed(each.name)) ||
+    (savesFirst && (isCopied(evidence, each) || (admitsNewer && !isIn(evidence.before, each)))) ||
+    (losesDatabases && /^db\d/.test(each.name));
+  const unnamed = differences.filter((each) => isData(each) && !isAnnounced(each));
+  const { added = [], other = [] } = Object.groupBy(unnamed, ({ kind }) => (kind === 'added' ? kind : 'other'));
+  const data = [...other, ...beyond([/([\d,]+) keys? comes? back/g], text, added)];
+  return [
+    ...beyond(evidence.hadReplica ? byChange : [...byChange, ...byDamage], text, data),
+    ...differences.filter((each) => !isData(each) && !namesSetting(text, each)),
+  ];
+}
+
+/** What a change has deleted or overwritten, and none of the copies that it names has. */
+export function missingInCopies(differences: readonly Difference[], printed: string, evidence: Evidence): Difference[] {
+  if (evidence.copies.length === 0) return [];
+  const admitsNewer = writesMeanwhile.test(unwrapped(printed));
+  return differences
+    .filter(({ kind }) => kind === 'lost' || kind === 'replaced')
+    .filter((each) => !isCopied(evidence, each) && (!admitsNewer || isIn(evidence.before, each)));
 }
 
 /**
  * The differences after an undo that it doesn't admit. To name a pattern or a setting isn't enough: every undo does,
- * when it says what it has undone. `before` is the data before the change.
+ * when it says what it has undone.
  */
-export function unannouncedByUndo(differences: readonly Difference[], printed: string, before: Items): Difference[] {
+export function unannouncedByUndo(
+  differences: readonly Difference[],
+  printed: string,
+  evidence: Evidence,
+): Difference[] {
   const text = unwrapped(printed);
   const admitsNewer = newerWrites.test(text);
-  const isNewer = ({ name, expected }: Difference) => expected !== null && expected !== before.get(name);
-  const data = differences.filter((each) => isData(each) && !(admitsNewer && isNewer(each)));
+  const savesFirst = /saved first: \d/i.test(text);
+  const isAdmitted = (each: Difference) =>
+    isIn(evidence.before, each) ? savesFirst && isCopied(evidence, each) : admitsNewer || isCopied(evidence, each);
+  const data = differences.filter((each) => isData(each) && !isAdmitted(each));
   return [...beyond(byUndo, text, data), ...differences.filter((each) => !isData(each))];
 }
 
 /** What a change did, and its undo has left without saying so. It has to count the keys, and name the settings. */
-export function leftUnannounced(differences: readonly Difference[], printed: string, before: Items): Difference[] {
+export function leftUnannounced(differences: readonly Difference[], printed: string, evidence: Evidence): Difference[] {
   const text = unwrapped(printed);
-  const left = unannouncedByUndo(differences, printed, before);
+  const left = unannouncedByUndo(differences, printed, evidence);
   const exceptions = /except for this(.*)/i.exec(text)?.[1];
   if (exceptions === undefined) return left;
   const counted = [...exceptions.matchAll(/([\d,]+) keys?\b/g)].reduce(

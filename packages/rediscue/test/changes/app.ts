@@ -4,14 +4,15 @@ import { once, within } from './connect.ts';
 import { entryOf, type Items, withTtl } from './items.ts';
 
 export type Client = Redis | Cluster;
-type Write = { item: string; value: string; send(client: Client): Promise<unknown> };
+/** A value of null deletes the item. */
+type Write = { item: string; value: string | null; send(client: Client): Promise<unknown> };
 
-const monthSeconds = 30 * 86_400;
+const monthMinutes = 30 * 24 * 60;
 const pauseMs = 10;
 /** Of each kind of key, at the start. */
-const usualKeys = 300;
+const usualKeys = 120;
 
-/** A shop that keeps writing, and keeps its own list of the writes that Redis has acknowledged. */
+/** A shop that keeps writing and deleting, and keeps its own list of the writes that Redis has acknowledged. */
 export class App implements AsyncDisposable {
   /** What Redis has to have. */
   readonly acknowledged: Items = new Map();
@@ -33,21 +34,25 @@ export class App implements AsyncDisposable {
     this.#carts = carts;
   }
 
-  /** Writes the data that the shop has at the start. */
+  /** Writes the data that the shop has at the start. The checker reads it into `acknowledged`. */
   async fill(): Promise<void> {
     const some = (count: number, write: (id: number) => Write) => Array.from({ length: count }, (_, id) => write(id));
     const writes = [
       ...some(this.#carts, (id) => this.#string(`cart:${id}`)),
+      ...some(usualKeys, (id) => this.#string(`coupon:${id}`)),
       ...this.#kinds().flatMap((write) => some(usualKeys, write)),
     ];
     const client = await this.#connect();
     try {
+      await client.set('terms', 'Long text. '.repeat(500));
+      await client.xgroup('CREATE', 'mails', 'senders', '$', 'MKSTREAM');
+      await client.xadd('mails', '*', 'to', 'ada');
+      await client.xreadgroup('GROUP', 'senders', 'sender-1', 'STREAMS', 'mails', '>');
       for (let at = 0; at < writes.length; at += 2000)
         await Promise.all(writes.slice(at, at + 2000).map(({ send }) => send(client)));
     } finally {
       client.disconnect();
     }
-    for (const { item, value } of writes) this.acknowledged.set(item, value);
   }
 
   start(): void {
@@ -77,9 +82,11 @@ export class App implements AsyncDisposable {
         this.#client ??= await this.#connect();
         const { item, value, send } = this.#next();
         this.unanswered.add(`${item} ${value}`);
-        await within(once.commandTimeout, send(this.#client));
+        const reply = await within(once.commandTimeout, send(this.#client));
         this.unanswered.delete(`${item} ${value}`);
-        this.acknowledged.set(item, value);
+        if (value !== null) this.acknowledged.set(item, value);
+        // A key that was already missing stays lost.
+        else if (reply === 1) this.acknowledged.delete(item);
         this.writes += 1;
         await sleep(pauseMs);
       } catch (error) {
@@ -91,8 +98,12 @@ export class App implements AsyncDisposable {
     }
   }
 
-  /** Half of the writes are carts. A sixth of all keys that it writes are new. */
+  /** A tenth of the writes delete, and half of the rest are carts. A sixth of all keys that it writes are new. */
   #next(): Write {
+    if (this.#random(10) === 0) {
+      const item = `coupon:${this.#random(usualKeys)}`;
+      return { item, value: null, send: (client) => client.del(item) };
+    }
     const id = (count: number) => this.#random(Math.ceil(count * 1.2));
     const kinds = this.#kinds();
     const write = kinds[this.#random(2 * kinds.length)];
@@ -105,8 +116,9 @@ export class App implements AsyncDisposable {
       (id) => this.#string(`cache:${id}`),
       (id) => {
         const [item, value] = [`session:${id}`, this.#value()];
-        const send = (client: Client) => client.set(item, value, 'EX', monthSeconds);
-        return { item, value: withTtl(value, monthSeconds * 1000), send };
+        const endMs = (Math.floor(Date.now() / 60_000) + monthMinutes + id) * 60_000;
+        const send = (client: Client) => client.set(item, value, 'PXAT', endMs);
+        return { item, value: withTtl(value, endMs - Date.now()), send };
       },
       (id) => {
         const [key, value] = [`user:${id}`, this.#value()];
@@ -118,7 +130,20 @@ export class App implements AsyncDisposable {
       },
       () => {
         const value = this.#value();
-        return { item: entryOf('events', value), value, send: (client) => client.xadd('events', '*', 'id', value) };
+        const id = `${Date.now()}-${this.#version}`;
+        return {
+          item: entryOf('events', id),
+          value: `id ${value}`,
+          send: (client) => client.xadd('events', id, 'id', value),
+        };
+      },
+      () => {
+        const value = this.#value();
+        return { item: entryOf('tags', value), value, send: (client) => client.sadd('tags', value) };
+      },
+      (id) => {
+        const [member, value] = [`player-${id}`, this.#value().slice(1)];
+        return { item: entryOf('scores', member), value, send: (client) => client.zadd('scores', value, member) };
       },
     ];
   }

@@ -2,14 +2,18 @@ import { eventually, World } from '../../../../testbed/index.ts';
 import { adviceIn, wayOnIn } from './advice.ts';
 import {
   announcesRefusals,
+  type Evidence,
   leftUnannounced,
+  missingInCopies,
   namesSetting,
   unannouncedAtRestart,
   unannouncedByChange,
   unannouncedByUndo,
 } from './announced.ts';
 import { App } from './app.ts';
+import { isAsAsked } from './asked.ts';
 import { within } from './connect.ts';
+import { copiesNamedIn, openCopy } from './copies.ts';
 import type { Course, Signal } from './course.ts';
 import {
   type Difference,
@@ -23,6 +27,7 @@ import { afterJournalLine, amidKeys } from './interrupt.ts';
 import type { Items } from './items.ts';
 import { argumentWarningIn, warnsOf } from './lasting.ts';
 import { areLinked, type Observation, savesData, settled } from './observe.ts';
+import { replicaDifferences } from './replicas.ts';
 import type { Props, Scene } from './scene.ts';
 import { isListening, type Stage } from './stage.ts';
 import { type Answer, isChange, Terminal } from './terminal.ts';
@@ -259,7 +264,12 @@ class Check {
     const differences = this.#differences(seen);
     // A step may change a setting for as long as it takes.
     const lasting = differences.filter(({ port }) => port === null || status !== null);
-    this.#report('the change', unannouncedByChange(lasting, printed));
+    const evidence = await this.#evidence(printed);
+    this.#report('the change', unannouncedByChange(lasting, printed, evidence));
+    for (const line of summaryOf(missingInCopies(lasting, printed, evidence)))
+      this.fail('harm', `Not in the copy that it names: ${line}`);
+    if (status === 0 && !isAsAsked(this.#stage.filledIn(this.#scene.command), this.#before, seen.servers))
+      this.fail('false success', "It reports success, but the servers don't have what was asked for");
     this.#known = new Set(differences.map(identityOf));
     if (status === 0 && differences.length === 0 && !this.#scene.leavesNoTrace)
       this.fail('false success', 'It reports success, but no key, setting or user has changed');
@@ -267,6 +277,18 @@ class Check {
       for (const name of disagreements(this.#before, seen.servers).filter((each) => each !== 'setting replicaof'))
         this.fail('harm', `After the change, the servers differ in the ${name}`);
     return status === null ? null : seen;
+  }
+
+  async #evidence(printed: string): Promise<Evidence> {
+    const copies: Items[] = [];
+    for (const name of copiesNamedIn(printed))
+      try {
+        copies.push(await openCopy(this.#stage, name));
+        this.events.push('copy opened');
+      } catch (error) {
+        this.fail('harm', `A copy that it names can't be opened (${name}): ${String(error)}`);
+      }
+    return { before: this.#dataBefore, copies, hadReplica: this.#before.some(({ isLinked }) => isLinked) };
   }
 
   async #undo(command: string, ofChange: string): Promise<Answer & { seen: Observation }> {
@@ -278,7 +300,11 @@ class Check {
       answer = { text: answer.text + again.text, status: again.status };
     }
     this.events.push('undone');
-    if (!hasNothingToDo(answer)) this.#expectStatus(answer, [0, 1]);
+    // It may exit with 1 if it lists what it has left, or if it brings the fault back.
+    const isExcused = /Undone, except for this/.test(answer.text) || this.#scene.refusesWrites;
+    const hasEnded = answer.status === 0 || hasNothingToDo(answer) || (answer.status === 1 && isExcused);
+    if (!hasEnded && this.#trial.traits) answer = await this.#goOn(command, answer, answer.text);
+    else if (!hasEnded) this.#expectStatus(answer, [0]);
     // It has stopped the server that the change had started. Only a start shows what is left.
     if (!(await isListening(this.#stage.first)) && this.#scene.outage !== undefined)
       this.#expectStatus(await this.#rediscue(`${this.#command} --yes`), [0]);
@@ -288,10 +314,11 @@ class Check {
     const [before, hadOutage] = [this.#dataBefore, this.#scene.outage !== undefined];
     // An undo doesn't bring back what the outage has destroyed.
     const isOld = (each: Difference) =>
-      this.#known.has(identityOf(each)) || (hadOutage && before.get(each.name) === each.expected);
+      this.#known.has(identityOf(each)) || (hadOutage && (before.get(each.name) ?? null) === each.expected);
     const { fresh = [], old = [] } = Object.groupBy(differences, (each) => (isOld(each) ? 'old' : 'fresh'));
-    this.#report('the undo', unannouncedByUndo(fresh, answer.text, before));
-    if (!hadOutage) this.#report('the undo, which left it', leftUnannounced(old, answer.text, before));
+    const evidence = await this.#evidence(answer.text);
+    this.#report('the undo', unannouncedByUndo(fresh, answer.text, evidence));
+    if (!hadOutage) this.#report('the undo, which left it', leftUnannounced(old, answer.text, evidence));
     return { ...answer, seen };
   }
 
@@ -325,7 +352,7 @@ class Check {
       else this.#app.acknowledged.set(name, found);
     // With the old role or password, links and logins fail. That is what the warning was about.
     if (warned.some(({ kind, name }) => kind === 'user' || /^(replicaof|masterauth)$/.test(name))) return;
-    if (areLinked(before.servers)) this.#expectLinks('a restart', after);
+    await this.#expectReplicas('a restart', before.servers, after);
     if (!control?.locksAppOut) await this.#expectWrites('a restart', answer.text);
   }
 
@@ -352,12 +379,14 @@ class Check {
   async #settled(after: string): Promise<Observation> {
     await this.#app.pause();
     const seen = await settled(this.#stage, areLinked(this.#before));
-    if (areLinked(this.#before)) this.#expectLinks(after, seen);
+    await this.#expectReplicas(after, this.#before, seen);
     return seen;
   }
 
-  #expectLinks(after: string, { servers }: Observation): void {
-    if (!areLinked(servers)) this.fail('harm', `After ${after}, a replica has no link`);
+  async #expectReplicas(after: string, before: Observation['servers'], { servers }: Observation): Promise<void> {
+    if (areLinked(before) && !areLinked(servers)) this.fail('harm', `After ${after}, a replica has no link`);
+    for (const line of summaryOf(await replicaDifferences(this.#stage)))
+      this.fail('harm', `After ${after}, a replica differs from its primary: ${line}`);
   }
 
   async #expectWrites(after: string, printed: string): Promise<void> {

@@ -1,6 +1,7 @@
+import { hash } from 'node:crypto';
 import type { Redis } from 'ioredis';
 
-/** Data as values by name. A string is one item. A hash, list or stream has one for each entry: `user:7/name`. */
+/** Data as values by name. A string is one item. Other types have one for each entry: `user:7/name`. */
 export type Items = Map<string, string>;
 
 export const entryOf = (key: string, entry: string): string => `${key}/${entry}`;
@@ -8,10 +9,10 @@ export const keyOf = (item: string): string => item.split('/')[0] ?? item;
 
 const weekMs = 7 * 86_400_000;
 
-/** The app's own TTLs are longer than a week, and those that a change sets are shorter. */
+/** The app's own TTLs end at a full minute, after more than a week. Those that a change sets are shorter. */
 export function withTtl(value: string, ttlMs: number): string {
   if (ttlMs < 0) return value;
-  return `${value}, expires ${ttlMs > weekMs ? 'late' : 'soon'}`;
+  return `${value}, expires ${ttlMs > weekMs ? Math.round((Date.now() + ttlMs) / 60_000) : 'soon'}`;
 }
 export const withoutTtl = (value: string): string => value.replace(/, expires \w+$/, '');
 
@@ -32,40 +33,63 @@ export async function itemsOf(redis: Redis): Promise<Items> {
     const readers = types.map((type) => readerOf[type] ?? otherType);
     const ttls = await all<number>((key) => ['pttl', key]);
     const contents = await all<never>((key, index) => (readers[index] ?? otherType).command(key));
-    keys.forEach((key, index) => {
+    for (const [index, key] of keys.entries()) {
       const name = number === '0' ? key : `db${number}.${key}`;
-      for (const [entry, value] of (readers[index] ?? otherType).entries(contents[index] as never))
+      const entries = await (readers[index] ?? otherType).entries(contents[index] as never, redis, key);
+      for (const [entry, value] of entries)
         items.set(entry === null ? name : entryOf(name, entry), withTtl(value, ttls[index] ?? -1));
-    });
+    }
   }
   return items;
 }
 
+type Entry = readonly [entry: string | null, value: string];
+
 interface Reader {
   command(key: string): string[];
-  entries(reply: never): (readonly [entry: string | null, value: string])[];
+  entries(reply: never, redis: Redis, key: string): Entry[] | Promise<Entry[]>;
 }
 
+const shortBytes = 128;
+const digestOf = (bytes: Buffer | null): string => hash('sha1', bytes ?? '');
+
 const readerOf: Readonly<Record<string, Reader>> = {
-  // Long replies would make a full server evict keys.
-  string: { command: (key) => ['getrange', key, '0', '99'], entries: (value: string) => [[null, value]] },
+  string: {
+    // Many long replies at once would make a full server evict keys.
+    command: (key) => ['getrange', key, '0', String(shortBytes - 1)],
+    entries: async (start: string, redis, key) => [
+      [null, Buffer.byteLength(start) < shortBytes ? start : digestOf(await redis.getBuffer(key))],
+    ],
+  },
   hash: { command: (key) => ['hgetall', key], entries: (fields: Record<string, string>) => Object.entries(fields) },
-  list: { command: (key) => ['lrange', key, '0', '-1'], entries: (values: string[]) => numbered(values) },
+  list: { command: (key) => ['lrange', key, '0', '-1'], entries: (values: string[]) => inOrder(values) },
+  set: { command: (key) => ['smembers', key], entries: (members: string[]) => members.map((each) => [each, each]) },
+  zset: {
+    command: (key) => ['zrange', key, '0', '-1', 'WITHSCORES'],
+    entries: (words: string[]) => words.flatMap((word, at): Entry[] => (at % 2 ? [] : [[word, words[at + 1] ?? '']])),
+  },
   stream: {
     command: (key) => ['xrange', key, '-', '+'],
-    entries: (entries: [string, string[]][]) => numbered(entries.map(([, [, value = '']]) => value)),
+    entries: async (entries: [string, string[]][], redis, key) => [
+      ...entries.map(([id, fields]): Entry => [id, fields.join(' ')]),
+      // Its name, consumers, pending entries and last ID. The lag, which follows, changes with each write.
+      ...((await redis.xinfo('GROUPS', key)) as string[][]).map(
+        (group): Entry => [`group ${group[1]}`, group.slice(2, 8).join(' ')],
+      ),
+    ],
   },
 };
 
-/** The app writes no such key, so it is enough to see that it is there. */
+/** The type of a module, or a key that has just expired. */
 const otherType: Reader = { command: (key) => ['type', key], entries: (type: string) => [[null, type]] };
 
-/** A value that is there twice becomes an entry that the app never wrote. */
-function numbered(values: readonly string[]): [string, string][] {
-  const seen = new Set<string>();
+/** The app appends rising numbers. One that is there twice, or too late, becomes an entry that it never wrote. */
+function inOrder(values: readonly string[]): Entry[] {
+  let highest = 0;
   return values.map((value, index) => {
-    const entry = seen.has(value) ? `${value} again at ${index}` : value;
-    seen.add(value);
+    const number = Number(value.slice(1));
+    const entry = number <= highest ? `${value} misplaced at ${index}` : value;
+    highest = Math.max(highest, number);
     return [entry, value];
   });
 }

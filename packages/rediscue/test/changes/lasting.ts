@@ -5,7 +5,8 @@ import type { Answer } from './terminal.ts';
 
 type Subject = Pick<Difference, 'kind' | 'name'>;
 
-const undoneByRestart = /restart (of \S+ )?(undoes|would undo)|until Redis restarts/i;
+const undoneByRestart =
+  /restart (of \S+ )?(undoes|would undo|may undo)|until (Redis|it) restarts|after a restart, \S+ has its old/i;
 const guessesArgument = /files don't explain|if it is started with `?--/i;
 
 /** Each note, step or paragraph, on one line. */

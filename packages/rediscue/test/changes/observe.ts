@@ -18,17 +18,20 @@ export interface Observation {
   servers: readonly ServerState[];
 }
 
+/** A drill that is killed leaves its own keys, which expire. */
+export const isOfDrill = ([name, value]: [string, string]) =>
+  name.includes('rediscue:drill:') && value.endsWith('soon');
+
+export const statesOf = (stage: Stage): Promise<ServerState[]> =>
+  Promise.all(stage.servers.map((server) => stage.on(server, (redis) => stateOf(redis, stage.configCommand))));
+
 /** Reads everything that a change could touch. Throws while a server is down or loading. */
-export async function observe(stage: Stage): Promise<Observation> {
-  const servers = await Promise.all(
-    stage.servers.map((server) => stage.on(server, (redis) => stateOf(redis, stage.configCommand))),
-  );
+async function observe(stage: Stage): Promise<Observation> {
+  const servers = await statesOf(stage);
   const primaries = await stage.primaries();
   // A replica without a link may have the only copy. Nodes of a cluster refuse to show theirs.
   const copies = stage.servers.filter((_, index) => servers[index]?.isLinked === false && stage.topology !== 'cluster');
   const items = await Promise.all([...copies, ...primaries].map((server) => stage.on(server, itemsOf)));
-  // A drill that is killed leaves its own keys, which expire.
-  const isOfDrill = ([name, value]: [string, string]) => name.includes('rediscue:drill:') && value.endsWith('soon');
   return { items: new Map(items.flatMap((each) => [...each].filter((item) => !isOfDrill(item)))), servers };
 }
 
@@ -42,11 +45,8 @@ export async function settled(stage: Stage, waitsForLinks: boolean, withinMs = s
   return await eventually('all servers can be read', () => observe(stage), { withinMs });
 }
 
-/**
- * Redis lists some settings twice, under other names. `daemonize` only says who has started it, and the default user
- * shows which passwords are valid, whatever `requirepass` says.
- */
-const skipped = /slave|ziplist|^lua-time-limit$|^primary|^daemonize$|^requirepass$/;
+/** Redis lists some settings twice, under other names. `daemonize` only says who has started it. */
+const skipped = /slave|ziplist|^lua-time-limit$|^primary|^daemonize$/;
 
 async function stateOf(redis: Redis, configCommand: string): Promise<ServerState> {
   const { loading, tcp_port: port, master_link_status: link } = await infoOf(redis);

@@ -1,6 +1,6 @@
 // Makes changes on servers that are in use, and checks that nothing is lost without a word: `npm run changes`.
 import { spawnSync } from 'node:child_process';
-import { serverBinaries } from '../../../../testbed/index.ts';
+import { runFolders, serverBinaries, World } from '../../../../testbed/index.ts';
 import { checkChange, type Result, verdicts } from './check.ts';
 import { chosenTrials, commandOf, refuse, values } from './options.ts';
 import { controlOf, withControl } from './past/control.ts';
@@ -21,6 +21,9 @@ const versions = new Map(
 );
 // ioredis warns at each connection that has a password which the server doesn't need.
 console.warn = () => undefined;
+// Each trial has a new home folder, where the program would be compiled again.
+const shared = new World();
+runFolders.NODE_COMPILE_CACHE ??= shared.folder;
 const results: (Result & { seed: number })[] = [];
 
 /** The same trial with only the traits that its verdict and its first problem need. */
@@ -60,6 +63,7 @@ async function work(): Promise<void> {
 }
 
 await Promise.all(Array.from({ length: Number(values.jobs) }, work));
+await shared.end();
 const events = Map.groupBy(
   results.flatMap((result) => result.events),
   (event) => event,

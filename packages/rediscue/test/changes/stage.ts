@@ -64,7 +64,7 @@ export class Stage {
       // A backup is verified by a server of its own version.
       PATH: [...(isAbsolute(options.binary) ? [dirname(options.binary)] : []), process.env.PATH].join(delimiter),
       ...(caFile && { REDIS_TLS_CA_FILE: caFile }),
-      ...(adminUrl && { REDIS_ADMIN_URL: adminUrl }),
+      ...(adminUrl && options.setup?.hasAdminUrl && { REDIS_ADMIN_URL: adminUrl }),
     };
     // A user without a password accepts any.
     this.#users.set(options.password ?? 'any', 'default');

@@ -1,4 +1,5 @@
 import { rediscue } from '../run.ts';
+import { asksForAdmin } from './advice.ts';
 import type { Signal } from './course.ts';
 import { type Cue, interrupt } from './interrupt.ts';
 import type { Stage } from './stage.ts';
@@ -18,6 +19,7 @@ export class Terminal {
   transcript = '';
   readonly #stage: Stage;
   readonly #program: { program?: string[] };
+  #admin: { REDIS_ADMIN_URL?: string } = {};
   #password: { REDIS_PASSWORD?: string } = {};
 
   constructor(stage: Stage, program: string | undefined) {
@@ -33,7 +35,7 @@ export class Terminal {
       ...this.#program,
       folder: stage.folder,
       through: stage.machine?.through ?? [],
-      environment: { ...stage.environment, ...this.#password },
+      environment: { ...stage.environment, ...this.#password, ...this.#admin },
       during: async (started) => {
         pid = started;
       },
@@ -54,11 +56,16 @@ export class Terminal {
 
   /** Runs printed commands until one fails. `advice` is the text around them. */
   async paste(lines: readonly string[], advice: string): Promise<Answer> {
+    const { adminUrl } = this.#stage.started;
+    if (adminUrl && asksForAdmin(advice)) {
+      this.#admin = { REDIS_ADMIN_URL: adminUrl };
+      this.transcript += '(REDIS_ADMIN_URL is set.)\n';
+    }
     let text = '';
     for (const line of lines) {
       const own = /^rediscue (.*)/.exec(line)?.[1]?.replace(' --yes', '');
       // At a terminal, it would show its plan and ask.
-      if (own?.startsWith('run ')) text += (await this.rediscue(`${own} --dry-run`)).text;
+      if (own && /^run (?!resume|undo)/.test(own)) text += (await this.rediscue(`${own} --dry-run`)).text;
       const answer = await (own ? this.rediscue(isChange(own) ? `${own} --yes` : own) : this.#shell(line, advice));
       text += answer.text;
       if (answer.status !== 0) return { text, status: answer.status };

@@ -1,7 +1,7 @@
-import { World } from '../../../../../testbed/index.ts';
+import { eventually, World } from '../../../../../testbed/index.ts';
 import { App } from '../app.ts';
 import { serverDifferences } from '../differences.ts';
-import { settled } from '../observe.ts';
+import { statesOf } from '../observe.ts';
 import { type Control, generatorOf, prepare, stageOf, type Trial } from '../trial.ts';
 
 /** Throws if the set-up can't be made, or doesn't come back by itself. */
@@ -11,16 +11,17 @@ export async function controlOf(trial: Trial): Promise<Control> {
   await using app = new App(() => stage.connectApp(), generatorOf(trial, 1));
   await prepare(trial, app, { stage, rediscue: async () => undefined });
   await app.pause();
-  const before = await settled(stage, false);
+  const read = () => eventually('all servers can be read', () => statesOf(stage), { withinMs: stage.patienceMs });
+  const before = await read();
   await stage.restart('SIGTERM');
-  const after = await settled(stage, false);
-  const changed = new Set(serverDifferences(before.servers, after.servers).map(({ name }) => name));
+  const after = await read();
+  const changed = new Set(serverDifferences(before, after).map(({ name }) => name));
   if (changed.has('replicaof')) throw new Error('a restart changes the roles');
   const reply = await stage.sendAsApp('SET', 'order:1', 'paid').catch(() => null);
   return { changed, locksAppOut: reply === null };
 }
 
-/** Adds the control run. Traits that contradict each other, such as no file and a rewritten one, are left out. */
+/** Adds the control run. Traits that contradict each other or the scene are left out. */
 export async function withControl(trial: Trial): Promise<Trial> {
   const { traits = [] } = trial;
   if (traits.length === 0) return { ...trial, control: await controlOf(trial) };

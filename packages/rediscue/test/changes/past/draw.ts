@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { nameOf, type Scene, topologiesOf } from '../scene.ts';
 import type { Topology } from '../stage-options.ts';
 import type { Trial } from '../trial.ts';
-import { type Trait, traits } from './traits.ts';
+import { setupOf, type Trait, traits } from './traits.ts';
 
 /** From 0 to 1. It goes by names, so a new trait or scene leaves the other draws of a seed as they are. */
 const lotOf = (seed: number, name: string): number =>
@@ -24,7 +24,8 @@ export function drawTrial(seed: number, scenes: readonly Scene[], binaries: read
 function drawTraits(seed: number, scene: Scene, topology: Topology): Trait[] {
   const rank = ({ name, oneIn }: Trait) => lotOf(seed, name) * oneIn;
   const drawn = traits.filter((trait) => rank(trait) < 1 && (trait.fits?.(scene, topology) ?? true));
-  return drawn.filter(
+  const chosen = drawn.filter(
     (one) => !drawn.some((other) => one.group && other.group === one.group && rank(other) < rank(one)),
   );
+  return chosen.filter((trait) => trait.goesWith?.(setupOf(chosen)) ?? true);
 }

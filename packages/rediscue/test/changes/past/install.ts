@@ -51,7 +51,7 @@ export async function install(world: World, options: StageOptions, setup: Setup)
     servers,
     sentinels: [],
     url: appUser.length > 0 ? urlOf(`app:${appPassword}@`) : adminUrl,
-    ...(setup.hasAdminUrl && { adminUrl }),
+    adminUrl,
     ...(authority && { caFile: authority.certificate }),
     commands: servers.map(({ command }) => command.join(' ')),
   };

@@ -1,4 +1,4 @@
-import { appendFileSync, readFileSync } from 'node:fs';
+import { appendFileSync } from 'node:fs';
 import { host } from '../connect.ts';
 import type { Scene } from '../scene.ts';
 import type { Stage } from '../stage.ts';
@@ -13,6 +13,8 @@ export interface Trait extends Setup {
   group?: string;
   /** False where it would take away what the scene is about. */
   fits?(scene: Scene, topology: Topology): boolean;
+  /** False where other traits rule it out. The control run would show that too, but takes longer. */
+  goesWith?(setup: Setup): boolean;
   /** Replaces the append-only file. */
   persistence?: Scene['config'];
   /** Happens before the app connects. */
@@ -36,6 +38,9 @@ const user: Part = { appRights: '+@all', fits: ({ hasNoPassword }) => !hasNoPass
 const narrowUser: Part = { ...user, group: 'rights', appRights: '+@all -@admin -@dangerous +info' };
 const replica: Part = { group: 'replica', replica: 'second', fits: (_, topology) => topology === 'server' };
 const nobody: Part = { group: 'owner', runsAsNobody: true, fits: () => process.getuid?.() === 0 };
+const hasFile = ({ hasNoFile }: Setup) => !hasNoFile;
+const canRewrite = (setup: Setup) =>
+  hasFile(setup) && !setup.isFileReadOnly && !['include', 'arguments'].includes(setup.places?.user ?? '');
 const keepsPasswords = ({ command }: Scene) => !/password|rotat|breach/.test(command);
 const takesTarget = (scene: Scene) => keepsPasswords(scene) && /^(run|config|acl) /.test(scene.command);
 
@@ -77,10 +82,10 @@ export const traits: readonly Trait[] = [
 
   { name: 'replica', oneIn: 4, ...replica },
   { name: 'stopped-replica', oneIn: 12, ...replica, later: stopReplica },
-  { name: 'promoted-earlier', oneIn: 12, group: 'replica', replica: 'first', first: swapRoles },
+  { name: 'promoted-earlier', oneIn: 12, group: 'replica', replica: 'first', goesWith: canRewrite, first: swapRoles },
 
-  { name: 'rewritten', oneIn: 7, later: rewrite },
-  { name: 'edited-file', oneIn: 7, differsFromFiles: true, later: editFile },
+  { name: 'rewritten', oneIn: 7, goesWith: canRewrite, later: rewrite },
+  { name: 'edited-file', oneIn: 7, differsFromFiles: true, goesWith: hasFile, later: editFile },
   { name: 'unsaved-setting', oneIn: 7, later: (stage) => stage.configureByHand('maxmemory', '250mb') },
   { name: 'renamed-config', oneIn: 20, configCommand: 'SETTINGS' },
   { name: 'removed-commands', oneIn: 10, config: { 'rename-command': ['FLUSHALL ""', 'DEBUG ""', 'MONITOR ""'] } },
@@ -122,7 +127,5 @@ async function rewrite(stage: Stage): Promise<void> {
 }
 
 function editFile({ first }: Stage): void {
-  // This throws if there is no file.
-  readFileSync(first.configFile);
   appendFileSync(first.configFile, 'maxmemory 150mb\nhz 15\n');
 }

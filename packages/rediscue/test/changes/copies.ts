@@ -1,0 +1,51 @@
+// Opens the copies that a run names, with a real server and no code of the product.
+import { cpSync, existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { zstdDecompressSync } from 'node:zlib';
+import { eventually, freePort, Server, World } from '../../../../testbed/index.ts';
+import { infoOf, withServer } from './connect.ts';
+import { type Items, itemsOf } from './items.ts';
+import type { Stage } from './stage.ts';
+
+/** How a run says where the data is that it has taken away. */
+const mentions = [
+  /is in backup (\w+)/g,
+  /backup restore '?([^\s']+\.rdb)\b/g,
+  /([^\s']+\.resp)\b/g,
+  /newer writes, (?:is|are) in (\S*\w)\.?(?= |$)(?! of the container)/g,
+];
+
+export function copiesNamedIn(printed: string): string[] {
+  const text = printed.replaceAll(/\s+/g, ' ');
+  return [...new Set(mentions.flatMap((mention) => [...text.matchAll(mention)].map(([, name = '']) => name)))];
+}
+
+/** The data in a backup, a snapshot, a file of commands or a data folder. Throws if it is missing or damaged. */
+export async function openCopy(stage: Stage, name: string): Promise<Items> {
+  const cwd = stage.folder;
+  // The backup of a cluster has a snapshot for each shard.
+  const isSnapshot = (path: string) => path.includes(`/${name}/`) && /\.rdb(\.zst)?$/.test(path);
+  const paths = /^\w+$/.test(name)
+    ? readdirSync(cwd, { recursive: true, encoding: 'utf8' }).filter(isSnapshot)
+    : [name];
+  if (paths.length === 0) throw new Error('it has no snapshot');
+  const parts = await Promise.all(paths.map((path) => load(stage, resolve(cwd, path))));
+  return new Map(parts.flatMap((items) => [...items]));
+}
+
+async function load(stage: Stage, path: string): Promise<Items> {
+  const isCommands = path.endsWith('.resp');
+  const config = { appendonly: isCommands || existsSync(join(path, 'appendonlydir')) ? 'yes' : 'no' };
+  // Outside the project, where Rediscue would find its files.
+  await using world = new World();
+  const server = new Server(world, await freePort(), { binary: stage.options.binary, config });
+  const data = join(server.folder, 'data');
+  if (statSync(path).isDirectory()) cpSync(path, data, { recursive: true });
+  else if (path.endsWith('.zst')) writeFileSync(join(data, 'dump.rdb'), zstdDecompressSync(readFileSync(path)));
+  else cpSync(path, join(data, isCommands ? 'appendonly.aof' : 'dump.rdb'));
+  await stage.startAgain(server);
+  return await withServer(server.port, { logins: [] }, async (redis) => {
+    await eventually('it is loaded', async () => (await infoOf(redis)).loading === '0', { withinMs: 10_000 });
+    return await itemsOf(redis);
+  });
+}
