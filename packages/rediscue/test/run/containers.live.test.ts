@@ -2,6 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
 import { can, type Engine, projectFolder, startEngine, World } from '../../../../testbed/index.ts';
+import { runCommand } from '../run.ts';
 import { composeUp, onMachineOf, withPodmanCompose } from './docker-compose.ts';
 import { Emergency } from './emergency.ts';
 
@@ -33,6 +34,17 @@ test.skipIf(!isPossible)('a stopped container runs again, and a running one rest
   expect(await order()).toBe('paid');
   await emergency.run('undo', id ?? '', '--target', engine.url);
   expect(await state('shop-redis')).toBe('exited');
+});
+
+test.skipIf(!isPossible)("a restart says that it can't check the snapshot in an image without stat", async () => {
+  await engine.serve('unsaved');
+  const plan = async () => {
+    const words = ['run', 'restart-container', '--dry-run', '--target', engine.url];
+    return (await runCommand(world, words, { environment: engine.seen.env, through: onMachineOf(engine) })).stdout;
+  };
+  expect(await plan()).not.toContain('Not checked');
+  await engine.cli('unsaved', 'SAVE');
+  expect(await plan()).toMatch(/Not checked: .*dump\.rdb/s);
 });
 
 test.skipIf(!isPossible)('the port of a running container is published', async () => {

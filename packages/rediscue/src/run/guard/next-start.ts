@@ -44,7 +44,10 @@ export async function harmsOfFile(
     harms.push({ why: lockout, unless: 'Give both the same password first, or add --set break-clients=yes' });
   const { signal } = tools;
   const inside = by.kind === 'container' ? (await EngineClient.open(by.engine, signal)).container(by.id) : null;
-  const snapshot = mayDelete ? null : await (inside ? foreignSnapshotIn(inside, at, signal) : foreignSnapshot(at));
+  const notChecked = (what: string) => harms.push({ why: `Not checked: ${what}`, unless: null });
+  const snapshot = mayDelete
+    ? null
+    : await (inside ? foreignSnapshotIn(inside, at, notChecked, signal) : foreignSnapshot(at));
   if (snapshot !== null)
     harms.push({
       why: `${server} didn't write ${snapshot}, and may save over it when it stops`,
@@ -52,7 +55,9 @@ export async function harmsOfFile(
     });
   if (file === null) return harms;
   const { startedAt } = by;
-  const line = await (inside ? refusedLineIn(inside, at, file, startedAt, signal) : refusedLine(at, file, startedAt));
+  const line = await (inside
+    ? refusedLineIn(inside, at, file, startedAt, notChecked, signal)
+    : refusedLine(at, file, startedAt));
   if (line !== null)
     harms.push({ why: `${server} would not start again: ${line} is invalid`, unless: 'Correct that line first.' });
   return harms;
