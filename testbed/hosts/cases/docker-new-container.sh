@@ -3,6 +3,7 @@
 . "$(dirname "$0")/lib.sh" && on docker || exit 2
 export COMPOSE_PROGRESS=quiet
 local_project
+rm "$(command -v redis-server)"
 
 # service LINE …: the compose file, with these lines for Redis.
 service() {
@@ -41,6 +42,41 @@ row_volume_with_data() {
   service 'volumes: ["two:/data"]'
   recreate; lasts; undo; lasts
   replies yes get earlier || wrong "the undo doesn't give the volume its own data back"
+}
+row_stray_key() {
+  up 'volumes: ["two:/data"]' && up 'volumes: ["one:/data"]' && redis-cli flushall && redis-cli set stray 1
+  service 'volumes: ["two:/data"]'
+  ! dev 'rediscue run recreate-container --yes' && says 'times as much data' || wrong "one key displaces all, as a success"
+  local create=$(tr -s ' \n' ' ' <$out | grep -o '`docker compose [^`]*' | tail -n 1 | tr -d '`')
+  dev 'rediscue run resume --yes' || wrong "it can't be accepted"
+  dev "rediscue undo --yes && $create"
+  whole "by the printed steps"
+}
+# interrupt SIGNAL: during the copy.
+interrupt() {
+  up 'volumes: ["one:/data"]' && service 'volumes: ["two:/data"]'
+  rediscue run recreate-container --yes &
+  until docker ps -a | grep -q rediscue-files; do kill -0 $! || broken "the run was over too soon"; done
+  kill "-$1" $!; wait $!
+}
+row_copy_killed() {
+  interrupt KILL
+  docker start shop-redis-1 && within 10 replies OK set meanwhile 1
+  rediscue run resume --yes || wrong "the resume fails"
+  whole "by the resume"
+  docker exec shop-redis-1 grep -rq meanwhile /data || wrong "a write since the interruption is gone"
+  [ "$(docker ps -aq | wc -l)" = 1 ] || wrong "a container is left over"
+}
+row_copy_cancelled() {
+  interrupt INT; whole "by Ctrl-C"
+  rediscue run resume --yes || rediscue run recreate-container --yes || wrong "there is no way on"
+  lasts
+}
+row_no_shell() {
+  printf '%s\n' 'FROM redis' 'RUN rm /bin/sh' 'ENTRYPOINT ["redis-server", "--protected-mode", "no"]' |
+    docker build -q -t redis:8-alpine - || broken "no image"
+  up 'volumes: ["one:/data"]' && service 'volumes: ["two:/data"]'
+  recreate; lasts
 }
 row_owner_and_other_files() {
   up 'command: --dir /tmp --appendonly yes'; recreate; lasts

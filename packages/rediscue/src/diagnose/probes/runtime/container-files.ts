@@ -53,6 +53,21 @@ export async function statIn(container: ContainerAt, path: string, signal: Abort
   return null;
 }
 
+/** Whether a file or a folder has more bytes than this. It reads no more than that. */
+export async function isLargerIn(
+  container: ContainerAt,
+  path: string,
+  bytes: number,
+  signal: AbortSignal,
+): Promise<boolean> {
+  let sum = 0;
+  for await (const { header } of entriesOf(container, path, signal)) {
+    sum += header.size;
+    if (sum > bytes) return true;
+  }
+  return false;
+}
+
 /**
  * Copies a file or a folder into the folder `to` of this machine, for this user alone. Returns what was copied: nothing
  * if there is no such path. A symbolic link is refused, and so are more than `maxBytes`.

@@ -1,11 +1,12 @@
 import { existsSync, readFileSync } from 'node:fs';
-import { copyFile, rename, rm } from 'node:fs/promises';
+import { copyFile, readdir, rename, rm, stat } from 'node:fs/promises';
 import { join, posix } from 'node:path';
 import { z } from 'zod';
 import { repositoryOf } from '../../../common/image-name.ts';
+import { quoted } from '../../../common/quoted.ts';
 import { writeWhole } from '../../../common/whole-file.ts';
 import { namesOf } from '../../../data/backup/restore/data-folder.ts';
-import { copyOut } from '../../../diagnose/probes/runtime/container-files.ts';
+import { copyOut, isLargerIn } from '../../../diagnose/probes/runtime/container-files.ts';
 import { dataPlaceOf } from '../../../diagnose/probes/runtime/data-place.ts';
 import { EngineUnavailable } from '../../../diagnose/probes/runtime/engine-api.ts';
 import { readInspect } from '../../../diagnose/probes/runtime/inspect.ts';
@@ -13,10 +14,10 @@ import type { EngineClient, Inspected } from '../../engine-client.ts';
 import { runErrors } from '../../errors.ts';
 import { saveSnapshot } from '../../snapshot.ts';
 import type { Tools } from '../../tools.ts';
-import { removeOwn } from './helper.ts';
+import { hasShell, helperOf, removeOwn } from './helper.ts';
 import { kept, keptImage, stop } from './kept.ts';
 import { addFiles, giveTo, ownerFor } from './owner.ts';
-import { copyData, namesIn, putBackIn, replaceIn, type Volume, whyNotBack } from './volume.ts';
+import { copyData, engineFailed, namesIn, putBackIn, replaceIn, type Volume, whyNotBack } from './volume.ts';
 
 /** Where the old container has the data that the new one has to start with. */
 export const Carried = z.object({
@@ -38,7 +39,12 @@ interface Progress {
   keptIn: string;
   kept: string[];
   isDone: boolean;
+  /** The files that it had are far larger than the carried ones, and that isn't reported yet. */
+  hadMore?: boolean;
 }
+
+/** The same data may be several times as large in an append-only file as in a snapshot. */
+const farLarger = 10;
 
 const progressFile = (id: string, { folder }: Tools): string => join(folder, `carried-${id.slice(0, 12)}.json`);
 const memoryFile = (id: string, { folder }: Tools): string => join(folder, `memory-${id.slice(0, 12)}.rdb`);
@@ -131,46 +137,78 @@ export async function carryData(
 
   tools.progress(`Copying the data to the new ${name}`);
   await stop(engine, now.Id);
-  const progress = begun ?? {
-    ...{ to, keptIn: `before-recreate-${now.Id.slice(0, 12)}`, isDone: false },
-    kept: path === null ? [] : await namesIn(to, namesOf(names), signal),
-  };
+  // Somebody may have started the new container since an interruption. What it has written is kept, too.
+  const hasRun = Date.parse(now.State.StartedAt) > 0;
+  const progress =
+    begun && (begun.kept.length > 0 || !hasRun)
+      ? begun
+      : {
+          ...{ to, keptIn: `before-recreate-${now.Id.slice(0, 12)}`, isDone: false },
+          kept: path === null ? [] : await namesIn(to, namesOf(names), signal),
+        };
   await writeWhole(progressFile(id, tools), JSON.stringify(progress));
+  let bytes = 0;
   const write = async (here: string) => {
     if (isFromMemory) await copyFile(memoryFile(id, tools), join(here, from.names.snapshot));
     else await copyData(source, here, signal);
     await adapt(here, isFromMemory ? { ...from, names: { ...from.names, usesLog: false } } : from, to);
+    bytes = await bytesBelow(here);
   };
   const owner = await ownerFor(engine, now, source, signal);
   const add = (fill: typeof write) => addFiles(to, owner, fill, tools);
-  if (path === null) await add(write);
-  else
-    await replaceIn(to, progress, write, tools)
-      .then(() => giveTo(engine, to, owner, signal))
-      .catch((error: unknown) => {
-        // An image may have no shell. Only old files need one.
-        if (progress.kept.length > 0 || signal.aborted) throw error;
-        return add(write);
-      });
+  // Only old files need a shell.
+  if (path === null || (progress.kept.length === 0 && !(await hasShell(engine, now.Id, signal)))) await add(write);
+  else {
+    await replaceIn(to, progress, write, tools);
+    await giveTo(engine, to, owner, signal);
+  }
   const present = await namesIn(to, from.others, signal);
   await add(async (here) => {
     for (const other of from.others.filter((each) => !present.includes(each)))
       await copyOut(engine.container(source.container.id), posix.join(from.folder, other), here, signal);
   });
-  await writeWhole(progressFile(id, tools), JSON.stringify({ ...progress, isDone: true }));
+  const keptAt = posix.join(folder, progress.keptIn);
+  const hadMore =
+    !isSamePlace &&
+    progress.kept.length > 0 &&
+    (await isLargerIn(engine.container(now.Id), keptAt, bytes * farLarger, signal).catch(engineFailed));
+  await writeWhole(progressFile(id, tools), JSON.stringify({ ...progress, hadMore, isDone: true }));
   const aside =
-    `. The files that were there are in ${posix.join(folder, progress.keptIn)}. ` +
+    `. The files that were there are in ${keptAt}. ` +
     'To use those instead, undo this run, and create the container with compose';
   return `Its data was copied to the new ${folder}${progress.kept.length === 0 ? '' : aside}`;
 }
 
+async function bytesBelow(folder: string): Promise<number> {
+  const all = await Promise.all((await readdir(folder, { recursive: true })).map((name) => stat(join(folder, name))));
+  return all.reduce((sum, each) => sum + (each.isFile() ? each.size : 0), 0);
+}
+
+/** A few stray keys may have taken the place of the real data. Only the user knows which is right. */
+export async function displacedData(id: string, compose: readonly string[], tools: Tools): Promise<string | null> {
+  const progress = progressOf(id, tools);
+  if (!progress?.hadMore) return null;
+  // Whoever continues the run accepts it.
+  await writeWhole(progressFile(id, tools), JSON.stringify({ ...progress, hadMore: false }));
+  const { to, keptIn } = progress;
+  return (
+    `${to.container.name} runs with the keys of its old container, but its new volume had over ${farLarger} times as ` +
+    `much data. That is in ${posix.join(to.folder, keptIn)} now. If you don't need it, continue this run. ` +
+    `To use it instead, undo this run, and then run \`${compose.map(quoted).join(' ')}\``
+  );
+}
+
 /** Before the new container is removed: its volume gets back the files that it had. */
 export async function putBackOthersData(engine: EngineClient, id: string, now: string, tools: Tools): Promise<void> {
+  // A run that was killed may have left them.
+  for (const own of [viewerOf(id), helperOf(now)]) await removeOwn(engine, own);
   const progress = progressOf(id, tools);
   if (!progress?.kept.length || (await whyNotBack({ ...progress.to, keptIn: progress.keptIn }, tools)) !== null) return;
   await stop(engine, now);
   await putBackIn(progress.to, progress, tools.signal);
 }
+
+const viewerOf = (id: string): string => `rediscue-old-${id.slice(0, 12)}`;
 
 /** Compose has removed the old container. One that is never started shows its files. */
 async function oldFiles(
@@ -179,7 +217,7 @@ async function oldFiles(
   name: string,
   { folder, names }: DataPlace,
 ): Promise<Volume & AsyncDisposable> {
-  const id = `rediscue-old-${old.Id.slice(0, 12)}`;
+  const id = viewerOf(old.Id);
   const lasting = (old.Mounts ?? []).filter(
     (each) => each.Type === 'volume' || (each.Type === 'bind' && each === mountOf(old, folder)),
   );

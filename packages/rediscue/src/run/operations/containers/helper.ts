@@ -1,9 +1,12 @@
+import { isRediscueError } from '../../../common/errors.ts';
 import { getLogs } from '../../../diagnose/probes/runtime/engine-api.ts';
 import { EngineClient } from '../../engine-client.ts';
 import { runErrors } from '../../errors.ts';
 
 const cleanUpMs = 30_000;
 const maxLines = 20;
+
+export const helperOf = (id: string): string => `rediscue-files-${id.slice(0, 12)}`;
 
 /**
  * Runs a shell script as root on the volumes of a container. It gets a container of its own, with the same image and no
@@ -18,7 +21,7 @@ export async function runOnVolumes(
 ): Promise<void> {
   const owner = await engine.inspect(id);
   if (owner === null) throw runErrors.notPossible({ why: 'its container was removed', instead: null });
-  const name = `rediscue-files-${owner.Id.slice(0, 12)}`;
+  const name = helperOf(owner.Id);
   // A run that was killed may have left one.
   await removeOwn(engine, name);
   try {
@@ -33,6 +36,21 @@ export async function runOnVolumes(
     throw runErrors.failed({ program: `sh in ${owner.Config.Image}`, why: output.trim() || `exit code ${StatusCode}` });
   } finally {
     await removeOwn(engine, name);
+  }
+}
+
+/** The words of runc, crun and the script below. */
+const lacksProgram = /executable file .*not found|lacks a program/;
+
+/** Whether `runOnVolumes` finds a shell and the usual programs in a container's image. Any other failure throws. */
+export async function hasShell(engine: EngineClient, id: string, signal: AbortSignal): Promise<boolean> {
+  const script = 'for each; do command -v "$each" >/dev/null || { echo lacks a program; exit 1; }; done';
+  try {
+    await runOnVolumes(engine, id, script, ['rm', 'mv', 'stat', 'chown', 'sync', 'ls', 'wc'], signal);
+    return true;
+  } catch (error) {
+    if (isRediscueError(error) && lacksProgram.test(error.message)) return false;
+    throw error;
   }
 }
 

@@ -6,7 +6,7 @@ import { harmsOfFile } from '../../guard/next-start.ts';
 import { defineOperation } from '../../operation.ts';
 import type { Tools } from '../../tools.ts';
 import { keepData, unsavedInContainer } from '../processes/held.ts';
-import { Carried, carryData, mountOf, putBackOthersData, saveMemory } from './carry-data.ts';
+import { Carried, carryData, displacedData, mountOf, putBackOthersData, saveMemory } from './carry-data.ts';
 import { createLike } from './create.ts';
 import {
   bringBack,
@@ -107,7 +107,8 @@ export const replaceContainer = defineOperation('replace-container', Input, {
       ? replace(engine, input, tools)
       : replaceByCompose(engine, compose, input, tools));
     if (server !== null) await tools.server(server, answerMs);
-    return `${name} is created again${server === null ? '' : `, and ${server} answers`}${note ? `. ${note}` : ''}`;
+    const text = `${name} is created again${server === null ? '' : `, and ${server} answers`}`;
+    return { text: note ? `${text}. ${note}` : text, failure: compose && (await displacedData(id, compose, tools)) };
   },
   undo: async (input, tools) => {
     await goBack(input, tools);
@@ -167,8 +168,10 @@ async function replaceByCompose(
     throw runErrors.failed({ program: compose.slice(0, 2).join(' '), why: `it didn't replace ${name}` });
   if (now.Config.Image.endsWith(keptImage(name, id)))
     throw runErrors.notPossible({
-      why: `${name} was put back, because its data couldn't be copied`,
-      instead: 'Begin again: rediscue run recreate-container',
+      why:
+        `${name} was put back, because its data couldn't be copied. ` +
+        'Begin again with `rediscue run recreate-container`',
+      instead: null,
     });
   let note: string | null = null;
   try {
