@@ -20,7 +20,7 @@ up() {
 
 row_running() {
   up redis:8
-  dev 'rediscue backup create' || wrong "no backup"
+  dev 'rediscue backup create && rediscue backup verify latest' || wrong "no verified backup"
   cli set later 1
   ends_with 1000 'run restore-backup'
   ends_with 1001 undo
@@ -31,6 +31,26 @@ row_running() {
   rediscue run restore-backup --yes &
   for _ in $(seq 1000); do has_scratch && break; done
   kill -KILL $! || broken "the restore was over too soon"
+}
+
+row_restarting_folder() {
+  up redis:8
+  dev 'rediscue backup create && mkdir saved && echo damaged >saved/dump.rdb' || wrong "no backup"
+  sed -i "s|\['data:/data'\]|['./saved:/data'], restart: always, user: '$(id -u dev)'|" compose.yaml
+  docker compose up -d redis; sleep 4
+  dev 'rediscue backup restore latest --dir other --yes' && ! says Stopped || wrong "it is stopped for another folder"
+  dev 'rediscue backup restore latest --dir saved --yes' || wrong "the restore fails"
+  [ "$(docker inspect -f '{{.State.Status}}' shop-redis-1)" = exited ] || wrong "the container isn't stopped"
+  dev "$(grep '^  docker start' $out)" && within 10 has 1000 || wrong "the printed command doesn't start it"
+}
+
+row_ignored_snapshot() {
+  up redis:8
+  sed -i "s|image: 'redis:8'|&, command: --appendonly yes|" compose.yaml
+  docker compose up -d redis && within 10 has 0 && cli set later 1 || broken "the snapshot was loaded"
+  ends_with 1001 'run repair-snapshot'
+  ends_with 1 undo
+  ! dev 'rediscue run repair-snapshot --yes' && has 1 || wrong "deleted keys come back"
 }
 
 point_in_time() {

@@ -25,7 +25,11 @@ export async function verifyStored(request: VerifyBackupRequest, context: Contex
   await refuseFile(request.backup, context);
   const store = await existingStore(request.store, context);
   const backup = await findBackup(store, request.backup, signal);
-  const { program, scratch } = await scratchOf(request, context);
+  const { program, scratch } = await scratchOf(request, context).catch(async () => {
+    // Without a server on this machine, the project's container may have one.
+    const { oneTarget } = await import('../../stack/one-target.ts');
+    return scratchOf(request, context, await oneTarget(undefined, context).catch(() => null));
+  });
   const readable = await readableStore(store, backup.manifest, request);
   await using _noted = { [Symbol.asyncDispose]: () => noteDamage(store, context.folder, signal) };
   let step = '';

@@ -17,8 +17,8 @@ const isEmpty = ({ keys, bytes }: { keys: number | null; bytes: number }): boole
  * Whether a server with an append-only file lacks the keys of a snapshot from before its start. Undefined: it started
  * without them, and nothing shows whether they are back. `live`: how many keys it has now.
  */
-export function isSnapshotIgnored(at: EndpointView, live: number): boolean | undefined {
-  const { snapshot, appendOnly: log } = at.get('data') ?? {};
+export function isSnapshotIgnored(at: EndpointView, live: number, data = at.get('data')): boolean | undefined {
+  const { snapshot, appendOnly: log } = data ?? {};
   const startMs = serverStartMs({ get: at.info }, at.nowMs);
   if (!snapshot?.modifiedAt || !log || startMs === undefined || isEmpty(snapshot)) return false;
   if (snapshot.state !== 'ok' && snapshot.state !== 'not-checked') return false;

@@ -7,7 +7,7 @@ import type { Loadable } from '../../../redis/rdb/index.ts';
 import { dataFact } from '../host/data-fact.ts';
 import { outputIn } from './container-exec.ts';
 import { copyOut, statIn } from './container-files.ts';
-import { dataPlaceOf } from './data-place.ts';
+import { type DataPlace, dataPlaceOf } from './data-place.ts';
 import type { ContainerAt } from './engine.ts';
 import type { InspectedContainer } from './inspect.ts';
 
@@ -42,6 +42,25 @@ export async function stoppedData(
       ...{ appendOnly: names.usesLog, loadTruncated: loadsTruncated },
     });
     return { ...fact, snapshot, appendOnly };
+  });
+}
+
+/** Checks a copy of the files of a running server that has an append-only file. Rejects with EngineUnavailable. */
+export async function loggedData(
+  container: ContainerAt,
+  { folder, names }: Pick<DataPlace, 'folder' | 'names'>,
+  server: { startedMs: number | undefined; isSingleLog: boolean },
+  root: string,
+  signal: AbortSignal,
+): Promise<DataFact> {
+  await mkdir(root + folder, { recursive: true });
+  for (const name of [names.snapshot, names.log, names.logFolder])
+    await copyOut(container, posix.join(folder, name), root + folder, signal);
+  return dataFact({
+    ...{ directory: folder, root, ...server, signal, deadlineMs: checkMs, isRunning: true, isSuspected: true },
+    ...{ configured: undefined, pid: null, identity: null, logBytes: undefined, loadable: null },
+    ...{ dbFileName: names.snapshot, appendFileName: names.log, appendFolderName: names.logFolder },
+    ...{ appendOnly: true, loadTruncated: null },
   });
 }
 

@@ -56,6 +56,8 @@ export interface FolderPlan {
   newNodes: NewNode[];
   /** Gives the folder to the user of the container that mounts it. */
   ownerCommand: string | null;
+  /** Containers that keep restarting on the folder. They are stopped first. */
+  restarting: { name: string; runtime: string }[];
 }
 
 interface TargetPlan {

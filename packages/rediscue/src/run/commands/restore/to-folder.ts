@@ -1,9 +1,10 @@
 import { resolve } from 'node:path';
 import { hasConsent } from '../../../common/consent.ts';
 import type { Context } from '../../../common/context.ts';
-import { errors } from '../../../common/errors.ts';
+import { errors, isRediscueError } from '../../../common/errors.ts';
 import { total } from '../../../data/backup/contents.ts';
 import { fullerDocument } from '../../../data/backup/emptied.ts';
+import { backupErrors } from '../../../data/backup/errors.ts';
 import type { Manifest } from '../../../data/backup/manifest.ts';
 import { type DataNames, defaultNames } from '../../../data/backup/restore/data-folder.ts';
 import { extraContent, type RestoredExtras } from '../../../data/backup/restore/extras.ts';
@@ -12,12 +13,14 @@ import { assertUnused } from '../../../data/backup/restore/running-server.ts';
 import { foldersOf, type RestoredFolder } from '../../../data/backup/restore/to-folder.ts';
 import type { ReadableStore } from '../../../data/backup/shard-content.ts';
 import { parseRedisConf, type RedisConf } from '../../../diagnose/files/redis-conf/index.ts';
+import { stop } from '../../operations/containers/kept.ts';
 import { restoreFolder } from '../../operations/restore-folder.ts';
 import { namedConfiguration } from './configuration.ts';
 import type { FolderDocument } from './document.ts';
 import { limitLines } from './limits-in-file.ts';
 import { ownerCommand } from './mounted-folder.ts';
 import type { FolderPlan, RestoreRequest, RestoreResult } from './request.ts';
+import { restartingIn } from './restarting.ts';
 import type { RestoreSource } from './source.ts';
 import { performRestore } from './step.ts';
 
@@ -33,7 +36,14 @@ export async function restoreIntoFolder(
   const { manifest, fuller, extras } = source;
   const { signal } = context;
   const folder = resolve(context.folder, dir);
-  for (const each of foldersOf(manifest, folder)) await assertUnused(each);
+  const places = foldersOf(manifest, folder);
+  const restarting = await restartingIn(places, context);
+  for (const each of places)
+    await assertUnused(each).catch((error: unknown) => {
+      // Such a server runs for a moment at each start. The restore checks again once it is stopped.
+      const isInUse = isRediscueError(error) && error.code === backupErrors.table.folderInUse.code;
+      if (!isInUse || restarting.length === 0) throw error;
+    });
   const own = await namedConfiguration(request.config, context);
   const names = own === null ? await savedNames(extras, manifest, signal) : namesIn(own);
   const limits = own === null ? [] : await limitLines(own, source, signal);
@@ -58,10 +68,16 @@ export async function restoreIntoFolder(
     group,
     newNodes: nodes,
     ownerCommand: await ownerCommand(folder, context),
+    restarting: restarting.map(({ name, runtime }) => ({ name, runtime })),
   };
   if (request.dryRun) return { kind, plan, outcome: 'planned', document: { ...document, restored: false } };
   if (!(await hasConsent(plan, request, errors.noConsent({ what: folder }), request)))
     return { kind, plan, outcome: 'declined' };
+  // One may have recovered while the question was open.
+  for (const { engine, id, name } of restarting.length === 0 ? [] : await restartingIn(places, context)) {
+    await stop(engine, id);
+    request.note?.(`Stopped the container ${name}.\n`);
+  }
   const ownFiles = own === null ? null : { file: own.file, users: own.setting('aclfile') || null };
   const operation = restoreFolder({
     source: source.inJournal,

@@ -41,13 +41,14 @@ export function restoredLines(restore: Restore & { outcome: 'restored' }): strin
 
 const undoLine = (id: string | null): string[] => (id === null ? [] : [`To undo this: rediscue undo ${id}`]);
 
-function folderPlan({ source, folder, limits, group }: FolderPlan): string {
+function folderPlan({ source, folder, limits, group, restarting }: FolderPlan): string {
   const { manifest, title, fuller } = source;
   const beside =
     manifest.extras.length === 0 ? '' : ' Users and configuration are restored too, if the folder has none.';
   return [
     ...groupLines(group),
     `This restores ${title} into ${folder}. Existing data is moved to a subfolder.${beside}`,
+    ...restarting.map(({ name }) => `The container ${name} keeps restarting on this folder, and is stopped first.`),
     ...limits,
     ...source.notes,
     ...shrunkWarning(manifest, fuller),
@@ -55,7 +56,7 @@ function folderPlan({ source, folder, limits, group }: FolderPlan): string {
 }
 
 function folderLines(
-  { source, names, limits, group, newNodes, ownerCommand }: FolderPlan,
+  { source, names, limits, group, newNodes, ownerCommand, restarting }: FolderPlan,
   { folders: restored, written, left }: RestoredFolders,
   undoId: string | null,
 ): string[] {
@@ -85,7 +86,9 @@ function folderLines(
     ...undoLine(undoId),
     ...groupLines(group),
     ...(ownerCommand === null ? [] : ["First give the files to the container's user:", `  ${ownerCommand}`]),
-    ...(newNodes.length === 0 ? [start] : joinLines(newNodes)),
+    ...(newNodes.length === 0
+      ? [start, ...restarting.map(({ runtime, name }) => `  ${runtime} start ${name}`)]
+      : joinLines(newNodes)),
   ];
 }
 
