@@ -1,7 +1,9 @@
 import { errors } from '../../common/errors.ts';
 import { managedBy } from '../../diagnose/causes/cloud/managed.ts';
+import { whyNotRewritten } from '../../diagnose/causes/fixes/saving-way.ts';
 import { endpointsOf, reachable } from '../../diagnose/probes/open-server.ts';
 import type { Target } from '../../redis/target/index.ts';
+import { describe } from '../bind.ts';
 import type { Ending } from '../engine.ts';
 import { runErrors } from '../errors.ts';
 import { checkAhead } from '../guard/before.ts';
@@ -118,6 +120,7 @@ async function planFor<Made extends Plan>(
   const down = runbook.isForEveryNode ? await nodesLeftOut(situation) : [];
   const warnings = [
     ...down,
+    ...(view === null ? [] : rewriteWarnings(view, made)),
     ...(await checkAhead(made.operations, tools)),
     ...(await copiesAhead(made.operations, 'do', tools)),
   ];
@@ -128,6 +131,16 @@ async function planFor<Made extends Plan>(
   const [named = null] = surveyed.request.targets;
   const starts = view === null ? {} : seenStarts(view);
   return { runbook, plan, named, before, starts, causes: causes.map(({ key, summary }) => ({ key, summary })) };
+}
+
+/** A plan shows the same by hand, but its run saves in another way there. */
+function rewriteWarnings({ endpoints }: Situation['view'], { operations }: Plan): string[] {
+  if (!operations.some((each) => describe(each).commands.some((command) => command.endsWith('CONFIG REWRITE'))))
+    return [];
+  return endpoints.flatMap((at) => {
+    const why = at.info('config_file') ? whyNotRewritten(at) : null;
+    return why === null ? [] : `Don't let ${at.subject} rewrite its file, because ${why}.`;
+  });
 }
 
 async function nodesLeftOut({ view, tools }: Situation): Promise<string[]> {

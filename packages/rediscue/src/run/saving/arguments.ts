@@ -1,4 +1,4 @@
-import { dirname, join } from 'node:path';
+import { dirname, join, normalize } from 'node:path';
 import { bytesOf } from '../../common/bytes-of.ts';
 import { namesIn } from '../../common/os/proc.ts';
 import {
@@ -10,7 +10,9 @@ import {
   type ServerStart,
 } from '../../diagnose/causes/config/server-start.ts';
 import { whyNotRewritten } from '../../diagnose/causes/fixes/saving-way.ts';
-import type { TargetView } from '../../diagnose/causes/view.ts';
+import { serverContainer } from '../../diagnose/causes/live/containers.ts';
+import { portOf } from '../../diagnose/causes/live/reach.ts';
+import type { EndpointView, TargetView } from '../../diagnose/causes/view.ts';
 import { hashOf, writePrivately } from '../passwords.ts';
 import type { RunServer } from '../server.ts';
 import { type RunningStart, runningStartOf } from './running-start.ts';
@@ -22,15 +24,28 @@ import { type RunningStart, runningStartOf } from './running-start.ts';
 export type Arguments = Record<string, { isSure: boolean; digest: string }>;
 
 /** What only a diagnosis sees, by `run_id`: commands of units and containers, and files in containers. */
-export type SeenStarts = Record<string, { command: readonly string[]; whyNoRewrite: string | null }>;
+export type SeenStarts = Record<string, { command: readonly string[]; whyNoRewrite: string | null; isShared: boolean }>;
 
 const seenFile = 'starts.json';
+
+/** Servers that differ only in their arguments. */
+function sharesFile(at: EndpointView): boolean {
+  const fileOf = (each: EndpointView) => (serverContainer(each) ? undefined : each.get('configFile')?.file);
+  const others = at.target.endpoints.filter(
+    (each) => each.info('run_id') !== at.info('run_id') && portOf(each) !== portOf(at),
+  );
+  const own = fileOf(at);
+  return own !== undefined && others.some((each) => normalize(fileOf(each) ?? '') === normalize(own));
+}
 
 export const seenStarts = ({ endpoints }: TargetView): SeenStarts =>
   Object.fromEntries(
     endpoints
       .filter((at) => at.info('run_id') && at.info('config_file'))
-      .map((at) => [at.info('run_id'), { command: commandOf(at), whyNoRewrite: whyNotRewritten(at) }]),
+      .map((at) => [
+        at.info('run_id'),
+        { command: commandOf(at), whyNoRewrite: whyNotRewritten(at), isShared: sharesFile(at) },
+      ]),
   );
 
 export const keepStarts = (folder: string, starts: SeenStarts): void =>
@@ -48,8 +63,8 @@ export function argumentsOf(start: ServerStart, runs: string | null): Arguments 
   const options = optionsIn(start.command);
   const found: Arguments = {};
   for (const name of new Set([...options.keys(), ...start.running.keys()])) {
-    // Drills make users of their own.
-    const answer = name.startsWith('user rediscue') ? 'no' : fromArgument(start, name);
+    // A drill makes this user itself.
+    const answer = name === 'user rediscue-drill' ? 'no' : fromArgument(start, name);
     // A diagnosis hides the secrets of a command.
     const given = isDeclaredOnce(name) || /pass|auth$/.test(name) ? undefined : options.get(name);
     const value = given ?? start.running.get(name) ?? '';
@@ -66,6 +81,8 @@ export interface NotedStart {
   given: Arguments;
   /** What the diagnosis has against CONFIG REWRITE. */
   objection: string | null;
+  /** Another server reads the same file. */
+  isShared: boolean;
 }
 
 /** Call it before a change. It returns the server as it is now, with the arguments that the first call has found. */
@@ -76,5 +93,5 @@ export async function noteStart(at: RunServer, folder: string): Promise<NotedSta
   const given = kept ?? argumentsOf(start, folder === '' ? null : dirname(folder));
   if (kept === null && folder !== '' && start.file !== '')
     writePrivately(folder, fileFor(start), JSON.stringify(given));
-  return { start, given, objection: seen?.whyNoRewrite ?? null };
+  return { start, given, objection: seen?.whyNoRewrite ?? null, isShared: seen?.isShared ?? false };
 }

@@ -1,7 +1,8 @@
 import { accessSync, constants, readFileSync, realpathSync, statSync } from 'node:fs';
 import { dirname } from 'node:path';
+import { statusOf } from '../../common/os/proc.ts';
 import { writeWhole } from '../../common/whole-file.ts';
-import { nameOf } from '../../diagnose/causes/config/server-start.ts';
+import { nameOf, type ServerStart } from '../../diagnose/causes/config/server-start.ts';
 import { isSecretSetting, splitWords } from '../../redis/index.ts';
 import { written } from '../settings/kinds.ts';
 
@@ -45,10 +46,13 @@ export function withLines(content: Buffer, wanted: ReadonlyMap<string, readonly 
 }
 
 /** We can replace the file, and whoever reads it now still can. A file without write permission is meant to stay. */
-export function canEdit(file: string): boolean {
+export function canEdit(file: string, info: ServerStart['info']): boolean {
   try {
     const { uid, gid, mode } = statSync(file);
     for (const path of [file, dirname(realpathSync(file))]) accessSync(path, constants.W_OK);
+    // The server may read it by an access control list, which a new file doesn't have.
+    const server = statusOf(Number(info('process_id')));
+    if (server?.uid && server.uid !== uid && server.gid !== gid && (mode & 0o004) === 0) return false;
     const needsGroup = (mode & 0o044) === 0o040 && gid !== process.getgid?.();
     return (mode & 0o200) !== 0 && (process.getuid?.() === 0 || (uid === process.getuid?.() && !needsGroup));
   } catch {

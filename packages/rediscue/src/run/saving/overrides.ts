@@ -54,3 +54,10 @@ export function byInclude(start: ServerStart, name: string, value: string): Unsa
   const why = `the included file ${placeText(place)} has \`${name}\``;
   return { name, by: 'include', file: place.file, why, todo: todoFor(name, value), isSure: true };
 }
+
+/** Each server that reads the file would get this role. */
+export const bySharedFile = (server: string, { file }: ServerStart, primary: string): Unsaved => ({
+  ...{ name: 'replicaof', by: 'argument', file, isSure: true },
+  why: `${server} shares ${file} with another server`,
+  todo: `Start it with \`--replicaof ${primary}\``,
+});

@@ -13,8 +13,6 @@ import { hostOf, passwordsIn } from '../users/storage.ts';
 export interface RunningStart extends ServerStart {
   /** All that a line can say, by name: `running`, and the default user. */
   values: ReadonlyMap<string, string>;
-  /** An included file couldn't be read. */
-  isPartial: boolean;
 }
 
 /** The system's clock for processes has hundredths of a second, and INFO has seconds. */

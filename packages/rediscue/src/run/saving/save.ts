@@ -1,6 +1,7 @@
 import { resolve } from 'node:path';
 import { isRediscueError } from '../../common/errors.ts';
 import {
+  includedLine,
   isDeclaredOnce,
   isExplained,
   linesFor,
@@ -14,7 +15,7 @@ import type { RunServer } from '../server.ts';
 import { saveAclFile } from '../users/save.ts';
 import { digestOf, type NotedStart, noteStart } from './arguments.ts';
 import { canEdit, editLines, linesSaying } from './edit-lines.ts';
-import { byArgument, byInclude, sentenceOf, type Unsaved } from './overrides.ts';
+import { byArgument, byInclude, bySharedFile, sentenceOf, type Unsaved } from './overrides.ts';
 import { runningStartOf } from './running-start.ts';
 
 export interface Saving {
@@ -48,6 +49,8 @@ async function saveInConf(at: RunServer, names: string[], noted: NotedStart): Pr
   const { start } = noted;
   const valueFor = (name: string) => start.values.get(name) ?? '';
   const argument = (name: string) => byArgument(at.name, noted, name, valueFor(name));
+  if (noted.isShared && names.includes('replicaof') && valueFor('replicaof') !== '')
+    return noted.given.replicaof && !argument('replicaof') ? [] : [bySharedFile(at.name, start, valueFor('replicaof'))];
   const elsewhere = names.filter(isDeclaredOnce).flatMap((name) => byInclude(start, name, '') ?? argument(name) ?? []);
   const own = names.filter((name) => !elsewhere.some((each) => each.name === name));
   const why = own.length === 0 ? null : await failureOf(() => write(at, own, noted));
@@ -65,8 +68,10 @@ async function saveInConf(at: RunServer, names: string[], noted: NotedStart): Pr
 /** A cluster keeps roles itself, and a password that an argument gives doesn't belong into a file. */
 function needsNoLine({ start, given }: NotedStart, name: string): boolean {
   if (name === 'replicaof') return start.info('cluster_enabled') === '1';
+  // It is saved with the default user, whose line overrides it.
+  if (name === 'requirepass') return name in given || includedLine(start, name) !== null;
   const isGiven = given[name]?.isSure === true && given[name].digest === digestOf(name, start.values.get(name) ?? '');
-  return isGiven && /pass|auth$/.test(name) && linesFor(start, name).length === 0;
+  return isGiven && name === 'masterauth' && linesFor(start, name).length === 0;
 }
 
 /**
@@ -78,11 +83,14 @@ async function wayFor(at: RunServer, names: readonly string[], { start, given, o
   const hasPast =
     linesFor(start, 'include').length > 0 ||
     !start.values.has('dir') ||
+    (linesFor(start, 'dir').length === 0 && !start.seemsBare) ||
+    Object.values(given).some(({ isSure }) => isSure) ||
     [...start.running.keys()].some((name) => !names.includes(name) && isExplained(start, name) === false);
   // A Sentinel may let the server rewrite its file while we edit it.
   const isBetter = danger !== null || (hasPast && !(await isInGroup(at)));
   // Who may not save through the server doesn't go around it.
-  const isByLine = isBetter && start.lines !== null && canEdit(start.file) && (await unsavedAhead(at)).length === 0;
+  const isByLine =
+    isBetter && start.lines !== null && canEdit(start.file, start.info) && (await unsavedAhead(at)).length === 0;
   return { isByLine, danger };
 }
 
@@ -105,20 +113,34 @@ async function write(at: RunServer, names: string[], noted: NotedStart): Promise
   await at.call('CONFIG', 'REWRITE');
 }
 
+/** A plan judges each of these by what the server has for the other one, so both are saved. */
+const pairs = [
+  ['save', 'appendonly'],
+  ['maxmemory', 'maxmemory-policy'],
+  ['min-replicas-to-write', 'min-replicas-max-lag'],
+];
+
 async function edit(at: RunServer, names: string[], noted: NotedStart): Promise<void> {
   const { start } = noted;
   if (names.some(isDeclaredOnce)) {
     await at.refuseQuotes(null);
     // Without the list, a user would seem deleted. And a server doesn't start with users in both places.
     await at.list('ACL', 'LIST');
+    if (start.isPartial && names.some((name) => isDeclaredOnce(name) && isExplained(start, name) === false))
+      throw runErrors.notPossible({ why: `a file that ${start.file} includes can't be read`, instead: null });
     if (linesFor(start, 'aclfile').at(-1)?.values[0])
       throw runErrors.notPossible({ why: `${start.file} names an ACL file that isn't in use yet`, instead: null });
   }
   if (names.some((name) => name === 'dir' || name === 'dbfilename')) await at.refusePlanted();
   const isBefore7 = Number.parseInt(start.info('redis_version') ?? '', 10) < 7;
-  const open = names.filter(
+  const partners = pairs
+    .flatMap((pair) => (pair.some((name) => names.includes(name)) ? pair : []))
+    .filter((name) => !noted.given[name]?.isSure);
+  // Several `save` lines have two readings.
+  const isAlwaysWritten = (name: string) => isDeclaredOnce(name) || (name === 'save' && names.includes(name));
+  const open = [...names, ...partners].filter(
     (name) =>
-      isDeclaredOnce(name) || (start.values.has(name) && !isExplained(start, name) && !needsNoLine(noted, name)),
+      isAlwaysWritten(name) || (start.values.has(name) && !isExplained(start, name) && !needsNoLine(noted, name)),
   );
   const lines = new Map(open.map((name) => [mainName(name), linesSaying(name, start.values.get(name), isBefore7)]));
   await editLines(start.file, lines).catch((error: Error) => {

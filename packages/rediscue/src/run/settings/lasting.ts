@@ -123,7 +123,7 @@ function inOwnFile(at: EndpointView, name: string, project: string): Lasting {
 export const isEditedByLine = (at: EndpointView): boolean =>
   ownFile(at) !== null &&
   !runningContainer(at) &&
-  canEdit(fileOf(at)) &&
+  canEdit(fileOf(at), at.info) &&
   !isWatched(at) &&
   at.info('cluster_enabled') !== '1';
 

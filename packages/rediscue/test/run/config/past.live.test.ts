@@ -125,3 +125,30 @@ test('a named user keeps its password, although the default user needs none', as
   expect((await rediscue('run remove-app-password --yes')).text).toContain('logs in as app');
   expect(readFileSync(join(rediscue.folder, '.env'), 'utf8')).toContain('Zx81');
 });
+
+test('snapshots are only switched off together with the append-only file that replaces them', async () => {
+  const server = await startServer(world, { config: { save: ['900 1', '60 10000'] } });
+  await server.call('CONFIG', 'SET', 'hz', '20');
+  const rediscue = commandsFor(server);
+  expect(await rediscue('config apply save=60:10000 --yes')).toEqual(says(0, 'Done'));
+  expect(await afterRestart(server, 'save')).toBe('60 10000');
+  await server.call('CONFIG', 'SET', 'appendonly', 'yes');
+  expect(await rediscue('config apply save= --yes')).toEqual(says(0, 'Done'));
+  expect(await afterRestart(server, 'appendonly')).toBe('yes');
+});
+
+test('a server with a relative data folder as an argument starts again', async () => {
+  const server = await startServer(world, { config: { dir: [] }, ...asArgument('dir data') });
+  expect(await commandsFor(server)('config apply timeout=300 --yes')).toEqual(says(0, 'Done'));
+  expect(await afterRestart(server, 'timeout')).toBe('300');
+});
+
+test('a file that two servers read gets no role', async () => {
+  const primary = await startServer(world);
+  const options = `$(sed -n 's/^port/--port/p' "$1") --replicaof 127.0.0.1 ${primary.port}`;
+  await startServer(world, { through: ['sh', '-c', `exec "$0" ${primary.configFile} ${options}`] });
+  await expect.poll(async () => String(await primary.call('INFO')), { timeout: 30_000 }).toContain('state=online');
+  const old = readFileSync(primary.configFile, 'utf8');
+  expect(await commandsFor(primary)('run promote-replica --yes')).toEqual(says(1, 'with another server'));
+  expect(readFileSync(primary.configFile, 'utf8')).toBe(old);
+});

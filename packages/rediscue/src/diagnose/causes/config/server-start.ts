@@ -19,6 +19,8 @@ export interface ServerStart {
   file: string;
   /** With those of included files. Null: they can't be read from here. */
   lines: readonly Line[] | null;
+  /** An included file couldn't be read. */
+  isPartial: boolean;
   /** These are all the lines that the server read at its start. */
   isUnchanged: boolean;
   /** Its start command, as far as it is known. */
@@ -96,11 +98,10 @@ export function isExplained(start: ServerStart, name: string): boolean | undefin
   const values = [defaultOf(start, name) ?? [], ...lines.map((line) => line.values.join(' '))].flat();
   if (name === 'dir') return isFolderExplained(start, now, values.at(-1));
   if (values.length === 0) return undefined;
-  const readings = [
-    name === 'client-output-buffer-limit' ? bufferLimits(values) : values.at(-1),
-    // Save points add up, except after an `include`.
-    name === 'save' ? savePoints({ directives: lines }) : undefined,
-  ];
+  const last = name === 'client-output-buffer-limit' ? bufferLimits(values) : values.at(-1);
+  // Save points add up, except after an `include`.
+  const all = name === 'save' ? savePoints({ directives: lines }) : undefined;
+  const readings = linesFor(start, 'include').length > 0 ? [all, last] : [all ?? last];
   return readings.some((value) => value !== undefined && comparable(name, value) === comparable(name, now));
 }
 
@@ -131,7 +132,7 @@ function wasNeverChanged({ info }: ServerStart, name: string): boolean {
 function isOwnChoice({ info, running }: ServerStart, name: string): boolean {
   if (name === 'replicaof') return info('cluster_enabled') === '1' || running.get(name) === '';
   if (name === 'repl-backlog-size') return running.get(name) === '16384';
-  return name === 'maxclients' && (Number(running.get(name)) + 32) % 256 === 0;
+  return name === 'maxclients' && [256, 100].some((round) => (Number(running.get(name)) + 32) % round === 0);
 }
 
 /** A script or a variable may add options to a command. Scripts of images add modules. */
@@ -142,7 +143,7 @@ const isWhole = ({ command, file }: ServerStart, name: string): boolean =>
 export function fromArgument(start: ServerStart, name: string): 'yes' | 'maybe' | 'no' {
   if (optionsIn(start.command).has(mainName(name))) return 'yes';
   if (isExplained(start, name) !== false || isWhole(start, name) || isOwnChoice(start, name)) return 'no';
-  if (name !== 'dir' && start.isUnchanged && wasNeverChanged(start, name)) return 'yes';
+  if (name !== 'dir' && start.isUnchanged && wasNeverChanged(start, name)) return start.seemsBare ? 'maybe' : 'yes';
   return start.seemsBare ? 'no' : 'maybe';
 }
 
@@ -156,6 +157,8 @@ export function whyNoRewrite(start: ServerStart, isArgument: (name: string) => b
   for (const line of start.lines ?? [])
     if (isDeclaredOnce(nameOf(line)) && line.place.file !== start.file)
       return `the included file ${line.place.file} has \`${nameOf(line)}\`: ${twice}`;
+  const hidden = [...start.running.keys()].find((name) => isDeclaredOnce(name) && isExplained(start, name) === false);
+  if (start.isPartial && hidden) return `an included file that can't be read may have \`${hidden}\`: ${twice}`;
   for (const name of [...options.keys(), ...start.running.keys()].filter(isDeclaredOnce))
     if (options.has(name) || (linesFor(start, name).length === 0 && isArgument(name)))
       return `its start command ${options.has(name) ? 'has' : 'may have'} \`--${name}\`: ${twice}`;
@@ -179,13 +182,13 @@ export function serverStartOf(at: EndpointView): ServerStart {
   const [own, users] = [ownFile(at), at.get('acl')?.users];
   const info = (field: string) => at.info(field);
   const named = users?.state === 'ok' && at.config('aclfile') === '' ? users.value : [];
+  const includes = own?.directives.filter(({ name }) => name === 'include').length ?? 0;
   return {
+    isPartial: includes > 0 && new Set(own?.directives.map(({ place }) => place.file)).size <= includes,
     file: own?.file ?? at.info('config_file') ?? '',
     lines: own?.directives ?? null,
     // The age of included files isn't recorded.
-    isUnchanged:
-      changedAfterStart(at, own?.modifiedAt ?? null, 50) === false &&
-      !own?.directives.some(({ name }) => name === 'include'),
+    isUnchanged: changedAfterStart(at, own?.modifiedAt ?? null, 50) === false && includes === 0,
     command: commandOf(at),
     seemsBare: at.get('configFile')?.isOnlyArgument === true,
     running: new Map([

@@ -1,4 +1,3 @@
-import { resolve } from 'node:path';
 import { z } from 'zod';
 import { addressText } from '../../../common/address.ts';
 import { until } from '../../../common/wait.ts';
@@ -65,7 +64,7 @@ export const failOver = defineOperation('fail-over', Input, {
 
 async function exchange(from: string, to: string, tools: Tools): Promise<Result> {
   const [old, next] = [await tools.server(from), await tools.server(to)];
-  const [{ start: one }, { start: other }] = [await noteStart(old, tools.folder), await noteStart(next, tools.folder)];
+  for (const server of [old, next]) await noteStart(server, tools.folder);
   let connected: string;
   try {
     if ((await primaryOf(next)) !== null) {
@@ -91,13 +90,6 @@ async function exchange(from: string, to: string, tools: Tools): Promise<Result>
     await old.connection.call(['CLIENT', 'UNPAUSE'], { timeoutMs: 1000 }).catch(() => undefined);
   }
   const done = `${to} is the primary now, and ${from} copies it`;
-  if (one.lines !== null && other.lines !== null && resolve(one.file) === resolve(other.file))
-    return {
-      text: `${done}${connected}`,
-      unsaved:
-        `A restart may undo this: both servers read ${one.file}, so it can't hold their roles. Start ${to} without ` +
-        `\`--replicaof\`, and ${from} with \`--replicaof ${hostAndPort(to).join(' ')}\`.`,
-    };
   const keep = (name: string) => steadily(name, tools, (server) => keepRole(server, tools));
   const kept = [await keep(to), await keep(from)];
   const joined = (part: 'unsaved' | 'warning') => kept.flatMap((each) => each[part] ?? []).join(' ') || null;
