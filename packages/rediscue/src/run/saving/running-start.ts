@@ -3,10 +3,10 @@ import { canonicalName } from '../../common/known-directives.ts';
 import { sharesOurFiles } from '../../common/os/local-server.ts';
 import { hasProc, linkOf, procPath, statOf } from '../../common/os/proc.ts';
 import { isOwnMachine } from '../../common/own-machine.ts';
-import { nameOf, replicaofIn, type ServerStart } from '../../diagnose/causes/config/server-start.ts';
+import { modulesIn, replicaofIn, type ServerStart } from '../../diagnose/causes/config/server-start.ts';
 import { isOnlyArgument, readRunningConf } from '../../diagnose/probes/host/running-conf.ts';
 import { infoNumber, serverStartMs } from '../../facts/info.ts';
-import { namedFields, parseConfig, parseInfo, type Reply, text } from '../../redis/index.ts';
+import { parseConfig, parseInfo, parseModuleList } from '../../redis/index.ts';
 import { type RunServer, textsOf } from '../server.ts';
 import { hostOf, passwordsIn } from '../users/storage.ts';
 
@@ -21,7 +21,7 @@ const marginMs = { process: 50, info: 1000 };
 /** What a server runs with, and what its files say. It holds secrets. `command`: its start command, if known. */
 export async function runningStartOf(at: RunServer, command: readonly string[]): Promise<RunningStart> {
   const general = await at.info();
-  const [counts = null, config = null, list, modules] = await at.all([
+  const [counts = null, config = null, list, modules = null] = await at.all([
     ['INFO', 'commandstats'],
     ['CONFIG', 'GET', '*'],
     ['ACL', 'LIST'],
@@ -36,7 +36,7 @@ export async function runningStartOf(at: RunServer, command: readonly string[]):
   const conf = read?.unreadable === null ? read : null;
 
   values.set('replicaof', replicaofIn(info));
-  for (const path of modulePaths(modules)) values.set(nameOf({ name: 'loadmodule', values: [path] }), path);
+  for (const [name, path] of modulesIn(parseModuleList(modules))) values.set(name, path);
   // Without CONFIG, only the files say whether there is an ACL file.
   if (!values.has('aclfile') && conf?.setting('aclfile')) values.set('aclfile', conf.setting('aclfile') ?? '');
   for (const [, name, ...rules] of values.get('aclfile') ? [] : textsOf(list).map((line) => line.split(' ')))
@@ -73,12 +73,6 @@ function hasOurFiles(info: ReadonlyMap<string, string>, file: string): boolean {
   const isSame = its === null || (its.ino === ours?.ino && its.dev === ours.dev);
   return isSame && /redis|valkey|keydb/.test(statOf(pid)?.name ?? '');
 }
-
-/** Built-in modules have no file. */
-const modulePaths = (reply: Reply | undefined): string[] =>
-  (Array.isArray(reply) ? reply : [])
-    .map((module) => text(namedFields(module)?.get('path')) ?? '')
-    .filter((path) => /[/.]/.test(path));
 
 /** The default user as a server makes it, with `requirepass` if there is one. */
 function isPlain(rules: string, requirepass: string | undefined): boolean {

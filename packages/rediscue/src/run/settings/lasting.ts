@@ -5,6 +5,7 @@ import { defaultsOf } from '../../diagnose/causes/config/defaults.ts';
 import { ownFile } from '../../diagnose/causes/config/own-file.ts';
 import { imageFamily, isContainer } from '../../diagnose/causes/declared/server.ts';
 import { ownStackOf } from '../../diagnose/causes/fixes/own-stack.ts';
+import { whyNotRewritten } from '../../diagnose/causes/fixes/saving-way.ts';
 import { canRewrite, inRenderedStack, isRendered } from '../../diagnose/causes/fixes/server.ts';
 import { declaredStart, isOtherServer } from '../../diagnose/causes/fixes/steps.ts';
 import { runningContainer, serverContainer } from '../../diagnose/causes/live/containers.ts';
@@ -147,7 +148,7 @@ function inDeclared(at: EndpointView, start: ProgramView, name: string, project:
   // A file in a volume outlives its container.
   const file = at.info('config_file') ?? '';
   const isKept = start.mounts.some(({ target, kind }) => kind !== 'tmpfs' && file.startsWith(`${target}/`));
-  if (!isInCommand && isKept && canRewrite(at) !== false) return { by: 'server', file };
+  if (!isInCommand && isKept && canRewrite(at) !== false && whyNotRewritten(at) === null) return { by: 'server', file };
   const place = inProject((command ?? start.place).file, project);
   if (start.format !== 'compose' || place === null)
     return {

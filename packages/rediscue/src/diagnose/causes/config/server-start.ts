@@ -139,9 +139,13 @@ function isOwnChoice({ info, running }: ServerStart, name: string): boolean {
 const isWhole = ({ command, file }: ServerStart, name: string): boolean =>
   command.join(' ').includes(basename(file)) && !/\$|--include/.test(command.join(' ')) && !/^loadm/.test(name);
 
+/** The scripts of the images redis:8 and redis-stack add these: https://github.com/redis/redis/issues/14178 */
+const moduleOfImage = /^\/usr\/local\/lib\/redis\/modules\/\/|^\/opt\/redis-stack\/lib\//;
+
 /** Whether an argument sets this. A server hides its arguments, so without its command this is deduced. */
 export function fromArgument(start: ServerStart, name: string): 'yes' | 'maybe' | 'no' {
   if (optionsIn(start.command).has(mainName(name))) return 'yes';
+  if (start.lines === null && moduleOfImage.test(start.running.get(name) ?? '')) return 'maybe';
   if (isExplained(start, name) !== false || isWhole(start, name) || isOwnChoice(start, name)) return 'no';
   if (name !== 'dir' && start.isUnchanged && wasNeverChanged(start, name)) return start.seemsBare ? 'maybe' : 'yes';
   return start.seemsBare ? 'no' : 'maybe';
@@ -173,6 +177,10 @@ export function commandOf(at: EndpointView): readonly string[] {
   return commands.find((command) => command !== undefined && command.length > 0) ?? [];
 }
 
+/** As names with their paths. Built-in modules have no file. */
+export const modulesIn = (modules: readonly { path: string | null }[] = []): [string, string][] =>
+  modules.flatMap(({ path }) => (path && /[/.]/.test(path) ? [[`loadmodule ${basename(path)}`, path]] : []));
+
 /** The role, as a file says it. */
 export const replicaofIn = (info: ServerStart['info']): string =>
   info('master_host') === undefined ? '' : `${info('master_host')} ${info('master_port')}`;
@@ -194,6 +202,7 @@ export function serverStartOf(at: EndpointView): ServerStart {
     running: new Map([
       ...Object.entries(at.value('config')?.values ?? {}),
       ['replicaof', replicaofIn(info)],
+      ...modulesIn(at.value('modules')),
       ...named.flatMap(({ name, enabled }) => (name === 'default' && enabled ? [] : [[`user ${name}`, ''] as const])),
     ]),
     info,
