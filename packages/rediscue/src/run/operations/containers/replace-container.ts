@@ -170,7 +170,7 @@ async function replaceByCompose(
     throw runErrors.notPossible({
       why:
         `${name} was put back, because its data couldn't be copied. ` +
-        'Begin again with `rediscue run recreate-container`',
+        `Begin again with \`rediscue run recreate-container\``,
       instead: null,
     });
   let note: string | null = null;
