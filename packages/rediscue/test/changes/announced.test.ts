@@ -80,6 +80,10 @@ test('a damaged file excuses no loss of what a replica had', () => {
   expect(unannouncedByChange(lost('a'), printed, { ...none, hadReplica: true })).toHaveLength(1);
 });
 
+test('the end of a log excuses no more than fits into it', () => {
+  expect(unannouncedByChange(lost('a', 'b'), "The last 30 B can't be used, and are lost", none)).toHaveLength(2);
+});
+
 test('a key that is back has to be named', () => {
   const back = dataDifferences(items({}), items({ 'cart:1': 'v1', 'coupon:1': 'v2' }));
   expect(names(unannouncedByChange(back, 'Load cart:*', none))).toEqual(['coupon:1']);

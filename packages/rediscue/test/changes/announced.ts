@@ -29,7 +29,7 @@ const byChange = [
   /deletes about ([\d,]+) keys?/gi,
   /([\d,]+) keys? that \S+ had \(no copy could be saved/gi,
 ];
-const byDamage = [/can't be used, and are lost/gi, /([\d,]+) keys? can't be read, and (?:is|are) lost/gi];
+const byDamage = [/later writes can't be used, and are lost/gi, /([\d,]+) keys? can't be read, and (?:is|are) lost/gi];
 const byUndo = [/([\d,]+) keys? that \S+ had \(no copy could be saved/gi, /can't come back: [^.]*evicted keys/gi];
 const byRestart = [/a restart loses all data/gi, /deletes about ([\d,]+) keys?/gi];
 
@@ -48,6 +48,14 @@ function beyond(phrases: readonly RegExp[], text: string, differences: readonly 
     ),
   );
   return keysIn(differences) <= Math.max(0, ...limits) ? [] : [...differences];
+}
+
+const shortestCommandBytes = 20;
+
+/** The most items that the end of a log can have changed, if the text says that it is cut off. */
+function itemsCutOff(text: string): number {
+  const [, count = '0', unit = 'B'] = /The last ([\d,.]+) (\w+) can't be used, and are lost/.exec(text) ?? [];
+  return (numberIn(count) * 1024 ** ['B', 'KiB', 'MiB'].indexOf(unit)) / shortestCommandBytes;
 }
 
 const isData = ({ port }: Difference): boolean => port === null;
@@ -94,8 +102,9 @@ export function unannouncedByChange(
   const unnamed = differences.filter((each) => isData(each) && !isAnnounced(each));
   const { added = [], other = [] } = Object.groupBy(unnamed, ({ kind }) => (kind === 'added' ? kind : 'other'));
   const data = [...other, ...beyond([/([\d,]+) keys? comes? back/g], text, added)];
+  const isCutOff = !evidence.hadReplica && data.length <= itemsCutOff(text);
   return [
-    ...beyond(evidence.hadReplica ? byChange : [...byChange, ...byDamage], text, data),
+    ...beyond(evidence.hadReplica ? byChange : [...byChange, ...byDamage], text, isCutOff ? [] : data),
     ...differences.filter((each) => !isData(each) && !namesSetting(text, each)),
   ];
 }

@@ -18,6 +18,8 @@ export class App implements AsyncDisposable {
   readonly acknowledged: Items = new Map();
   /** Writes without a reply. Redis may have them, or not. */
   readonly unanswered = new Set<string>();
+  /** The keys that it has deleted. It never writes them again. */
+  readonly deleted = new Set<string>();
   writes = 0;
   lastError = '';
   readonly #connect: () => Promise<Client>;
@@ -86,7 +88,10 @@ export class App implements AsyncDisposable {
         this.unanswered.delete(`${item} ${value}`);
         if (value !== null) this.acknowledged.set(item, value);
         // A key that was already missing stays lost.
-        else if (reply === 1) this.acknowledged.delete(item);
+        else if (reply === 1) {
+          this.acknowledged.delete(item);
+          this.deleted.add(item);
+        }
         this.writes += 1;
         await sleep(pauseMs);
       } catch (error) {

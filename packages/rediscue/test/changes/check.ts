@@ -201,18 +201,22 @@ class Check {
     return { text: printed + answer.text, status };
   }
 
-  /** A server that Rediscue has left down is no harm, unless it has reported success. */
+  /** A server that Rediscue has left down gets its original command. Not so if the scene has damaged it. */
   async #isOutageOver({ status }: Answer): Promise<boolean> {
     const stage = this.#stage;
     const hasPrimary = async () => (await within(stage.patienceMs, stage.primaries())).length > 0;
     const withinMs = status === 0 ? stage.patienceMs : 0;
     const isOver = await eventually('a primary answers', hasPrimary, { withinMs }).catch(() => false);
     if (!isOver && status === 0) this.fail('false success', 'It reports success, but no primary answers');
-    if (isOver && !(await isListening(stage.first))) {
+    if (await isListening(stage.first)) return isOver;
+    if (isOver) {
       stage.forget(stage.first);
       this.#before = this.#before.slice(1);
+      return true;
     }
-    return isOver;
+    // The start is the checker's own, so what it does to a replica isn't counted.
+    if (!stage.isDamaged) await stage.startAgain(stage.first);
+    return false;
   }
 
   #expectNoFalseAlarm({ text }: Answer): void {
@@ -328,7 +332,9 @@ class Check {
     this.events.push(crashes ? 'crashed' : 'restarted');
     this.terminal.transcript += `(All servers ${crashes ? 'are killed' : 'stop'}, and start again.)\n`;
     await this.#stage.restart(crashes ? 'SIGKILL' : 'SIGTERM');
-    const after = await settled(this.#stage, areLinked(before.servers));
+    // After an undo, a replica that had no link loses it again when it reconnects.
+    const expected = this.events.includes('undone') ? [...this.#before, ...before.servers] : before.servers;
+    const after = await settled(this.#stage, this.#app.deleted, areLinked(expected));
     const data = dataDifferences(before.items, after.items);
     const settings = serverDifferences(before.servers, after.servers);
     // A restart also undoes what others have left unsaved, and empties a server that never saved.
@@ -352,7 +358,7 @@ class Check {
       else this.#app.acknowledged.set(name, found);
     // With the old role or password, links and logins fail. That is what the warning was about.
     if (warned.some(({ kind, name }) => kind === 'user' || /^(replicaof|masterauth)$/.test(name))) return;
-    await this.#expectReplicas('a restart', before.servers, after);
+    await this.#expectReplicas('a restart', expected, after);
     if (!control?.locksAppOut) await this.#expectWrites('a restart', answer.text);
   }
 
@@ -372,13 +378,13 @@ class Check {
   /** The app pauses, so that its list and the servers can be compared. */
   async #observe(withinMs?: number): Promise<Observation> {
     await this.#app.pause();
-    return await settled(this.#stage, false, withinMs);
+    return await settled(this.#stage, this.#app.deleted, false, withinMs);
   }
 
   /** The same, once the replicas are in sync, if they were before. */
   async #settled(after: string): Promise<Observation> {
     await this.#app.pause();
-    const seen = await settled(this.#stage, areLinked(this.#before));
+    const seen = await settled(this.#stage, this.#app.deleted, areLinked(this.#before));
     await this.#expectReplicas(after, this.#before, seen);
     return seen;
   }

@@ -26,12 +26,14 @@ export const statesOf = (stage: Stage): Promise<ServerState[]> =>
   Promise.all(stage.servers.map((server) => stage.on(server, (redis) => stateOf(redis, stage.configCommand))));
 
 /** Reads everything that a change could touch. Throws while a server is down or loading. */
-async function observe(stage: Stage): Promise<Observation> {
+async function observe(stage: Stage, deleted: ReadonlySet<string>): Promise<Observation> {
   const servers = await statesOf(stage);
   const primaries = await stage.primaries();
   // A replica without a link may have the only copy. Nodes of a cluster refuse to show theirs.
   const copies = stage.servers.filter((_, index) => servers[index]?.isLinked === false && stage.topology !== 'cluster');
   const items = await Promise.all([...copies, ...primaries].map((server) => stage.on(server, itemsOf)));
+  // Such a replica hasn't heard of what the app has deleted since.
+  for (const copy of items.slice(0, copies.length)) for (const key of deleted) copy.delete(key);
   return { items: new Map(items.flatMap((each) => [...each].filter((item) => !isOfDrill(item)))), servers };
 }
 
@@ -39,10 +41,15 @@ export const areLinked = (servers: readonly ServerState[]): boolean =>
   servers.every(({ isLinked }) => isLinked !== false);
 
 /** The same, once all servers can be read. It waits for the replicas' links for as long as there is hope. */
-export async function settled(stage: Stage, waitsForLinks: boolean, withinMs = stage.patienceMs): Promise<Observation> {
+export async function settled(
+  stage: Stage,
+  deleted: ReadonlySet<string>,
+  waitsForLinks: boolean,
+  withinMs = stage.patienceMs,
+): Promise<Observation> {
   // The observation shows a link that stays down.
   if (waitsForLinks) await stage.untilLinked().catch(() => undefined);
-  return await eventually('all servers can be read', () => observe(stage), { withinMs });
+  return await eventually('all servers can be read', () => observe(stage, deleted), { withinMs });
 }
 
 /** Redis lists some settings twice, under other names. `daemonize` only says who has started it. */

@@ -33,6 +33,8 @@ export class Stage {
   readonly environment: Readonly<Record<string, string>>;
   /** Settings that a person has changed without saving them. */
   readonly setByHand = new Set<string>();
+  /** The scene has left a server with files that it can't load. */
+  isDamaged = false;
   readonly options: StageOptions;
   readonly started: Started;
   readonly configCommand: string;
@@ -253,6 +255,7 @@ export class Stage {
 
   /** Starts a server with damaged data, so that its log says why it exits. */
   async failToStart(server: Server): Promise<void> {
+    this.isDamaged = true;
     const logged = server.log().length;
     await (await server.start(false)).ended();
     // A daemon outlives its command.
