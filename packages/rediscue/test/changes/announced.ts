@@ -25,6 +25,7 @@ export interface Evidence {
 /** Phrases that admit a loss of any keys. One with a number admits no more than that. */
 const byChange = [
   /replaces? (?:all data|everything)/gi,
+  /has evicted ([\d,]+) keys?/gi,
   /no longer has the data of/gi,
   /deletes about ([\d,]+) keys?/gi,
   /([\d,]+) keys? that \S+ had \(no copy could be saved/gi,

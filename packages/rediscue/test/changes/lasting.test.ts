@@ -8,6 +8,7 @@ const report = (note: string) => `✔ maxmemory is 300mb now\n  ! ${note}\n`;
 test.each([
   [guess('maxmemory'), 0, true, true],
   [guess('maxmemory-policy'), 0, true, false],
+  ['If 127.0.0.1:7001 is started with `--maxmemory`, change that too.', 0, true, true],
   ['A restart undoes this.', 0, true, false],
   ['A restart undoes this.', 0, false, true],
   ['local.conf:2 sets maxmemory.', 1, true, true],

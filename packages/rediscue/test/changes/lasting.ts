@@ -7,7 +7,7 @@ type Subject = Pick<Difference, 'kind' | 'name'>;
 
 const undoneByRestart =
   /restart (of \S+ )?(undoes|would undo|may undo)|until (Redis|it) restarts|after a restart, \S+ has its old/i;
-const guessesArgument = /files don't explain|if it is started with `?--/i;
+const guessesArgument = /files don't explain|if \S+ is started with `?--/i;
 
 /** Each note, step or paragraph, on one line. */
 const notesIn = (text: string): string[] =>
