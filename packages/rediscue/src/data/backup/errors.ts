@@ -421,8 +421,8 @@ export const backupErrors = defineErrors({
     code: 'backup/folder-in-use',
     exit: 2,
     when: 'The data folder belongs to a running server.',
-    say: ({ folder, pid }: { folder: string; pid: number }) =>
-      `a server is running in ${folder} (process ${pid}), and would overwrite the restored data`,
+    say: ({ folder, server }: { folder: string; server: string }) =>
+      `a server is running in ${folder} (${server}), and would overwrite the restored data`,
     hint: 'Stop the server first, or restore to the running server: use --to with its URL instead of --dir.',
   },
   folderNotChecked: {

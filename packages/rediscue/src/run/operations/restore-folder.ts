@@ -11,6 +11,7 @@ import { beforeRestore, foldersOf, restoreToFolder } from '../../data/backup/res
 import { BackupSource, dataName, keysIn, openBackup, restoreCommands } from '../backup-source.ts';
 import { defineOperation } from '../operation.ts';
 import { openData } from '../point-in-time.ts';
+import { assertStopped, containersIn } from './containers/folder-users.ts';
 
 const Input = z.object({
   source: BackupSource,
@@ -63,6 +64,7 @@ export const restoreFolder = defineOperation<typeof Input, Saved>('restore-folde
     tools.progress(`Restoring ${source.id}`);
     await using opened = await openData(source, tools);
     const { readable, manifest, extras } = opened;
+    assertStopped(await containersIn(foldersOf(manifest, folder), tools));
     const before = { at: new Date(at), earlier: earlier.map((each) => each ?? []) };
     const folders = await explainInterruption(signal, `${folder} is unchanged`, () =>
       restoreToFolder(readable, manifest, folder, names, signal, before),
@@ -81,6 +83,7 @@ export const restoreFolder = defineOperation<typeof Input, Saved>('restore-folde
   check: async () => null,
   // It doesn't need the backup, which may have been deleted since.
   undo: async ({ folder, names }, tools, { at, folders, earlier, absent }) => {
+    assertStopped(await containersIn(folders, tools));
     const to = join(tools.folder, 'restored');
     for (const [index, each] of folders.entries()) {
       if (!(await isThere(each))) continue;

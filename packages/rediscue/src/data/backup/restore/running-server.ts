@@ -17,7 +17,7 @@ import { backupErrors } from '../errors.ts';
  */
 export async function assertUnused(folder: string, { isNew = false } = {}): Promise<void> {
   const { pids, unchecked } = await serversIn(folder);
-  if (pids[0] !== undefined) throw backupErrors.folderInUse({ folder, pid: pids[0] });
+  if (pids[0] !== undefined) throw backupErrors.folderInUse({ folder, server: `process ${pids[0]}` });
   if (unchecked !== null && !isNew) throw backupErrors.folderNotChecked({ folder, why: unchecked });
 }
 

@@ -13,6 +13,7 @@ import { assertUnused } from '../../../data/backup/restore/running-server.ts';
 import { foldersOf, type RestoredFolder } from '../../../data/backup/restore/to-folder.ts';
 import type { ReadableStore } from '../../../data/backup/shard-content.ts';
 import { parseRedisConf, type RedisConf } from '../../../diagnose/files/redis-conf/index.ts';
+import { assertStopped, containersIn } from '../../operations/containers/folder-users.ts';
 import { stop } from '../../operations/containers/kept.ts';
 import { restoreFolder } from '../../operations/restore-folder.ts';
 import { namedConfiguration } from './configuration.ts';
@@ -20,7 +21,6 @@ import type { FolderDocument } from './document.ts';
 import { limitLines } from './limits-in-file.ts';
 import { ownerCommand } from './mounted-folder.ts';
 import type { FolderPlan, RestoreRequest, RestoreResult } from './request.ts';
-import { restartingIn } from './restarting.ts';
 import type { RestoreSource } from './source.ts';
 import { performRestore } from './step.ts';
 
@@ -95,6 +95,13 @@ export async function restoreIntoFolder(
     ...done,
     document: { ...document, restored: true, folders, written, left },
   };
+}
+
+/** The containers to stop first. Throws `backup/folder-in-use` for one that runs normally. */
+async function restartingIn(folders: readonly string[], context: Context) {
+  const containers = await containersIn(folders, context);
+  assertStopped(containers.filter(({ isRestarting }) => !isRestarting));
+  return containers;
 }
 
 /** The Sentinel group that a backup comes from; null if there is none. */
