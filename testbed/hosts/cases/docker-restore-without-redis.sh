@@ -44,6 +44,21 @@ row_restarting_folder() {
   dev "$(grep '^  docker start' $out)" && within 10 has 1000 || wrong "the printed command doesn't start it"
 }
 
+# The user may write to the folder, but can't see where the server's process works.
+row_running_folder() {
+  up redis:8
+  dev 'rediscue backup create && mkdir -m 777 saved' || wrong "no backup"
+  sed -i "s|data:/data|./saved:/data|" compose.yaml
+  docker compose up -d redis && within 10 has 0 || broken "no Redis"
+  local restore='rediscue backup restore latest --dir saved --yes'
+  ! dev "$restore" && says 'container shop-redis-1' && has 0 || wrong "it restores under a running server"
+  docker compose stop
+  docker run -d --name job -v "$PWD/saved:/data" --entrypoint sleep redis:8 999 || broken "no job"
+  dev "$restore" && chown -R 999 saved && docker compose start redis && within 10 has 1000 || wrong "the restore fails"
+  docker rm -f job
+  ! dev 'rediscue undo --yes' && says 'container shop-redis-1' || wrong "it undoes under a running server"
+}
+
 row_ignored_snapshot() {
   up redis:8
   sed -i "s|image: 'redis:8'|&, command: --appendonly yes|" compose.yaml
@@ -51,6 +66,7 @@ row_ignored_snapshot() {
   ends_with 1001 'run repair-snapshot'
   ends_with 1 undo
   ! dev 'rediscue run repair-snapshot --yes' && has 1 || wrong "deleted keys come back"
+  says 'container shop-redis-1 needs' || wrong "the refusal doesn't name the container"
 }
 
 point_in_time() {
@@ -64,6 +80,16 @@ point_in_time() {
   ends_with 21000 "run restore-backup --set at=$at"
 }
 row_point_in_time() { point_in_time redis:8; }
+# Redis 7.0 can't load the files of Redis 8.
+row_older_server() {
+  mv /opt/old-server /usr/bin/redis-server
+  point_in_time redis:8
+  dev 'rediscue backup verify latest' || wrong "no verified backup"
+  ! dev 'rediscue backup verify latest --server /usr/bin/redis-server' || wrong "--server is ignored"
+  cli config set appendonly yes; sleep 2
+  dev 'docker cp shop-redis-1:/data/appendonlydir .' && cli flushall || broken "no append-only file"
+  ends_with 21000 'backup restore ./appendonlydir --to redis://redis:6379'
+}
 # As in Debian's images: bash and Perl, and no nc.
 row_point_in_time_by_perl() {
   docker run --name draft --entrypoint rm redis:8 /bin/nc

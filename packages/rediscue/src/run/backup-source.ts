@@ -22,7 +22,14 @@ export const BackupSource = z.object({
   isRebuilt: z.boolean(),
   /** A later time, to which the archive leads: a server of its own replays it when it is needed. */
   point: z
-    .object({ at: z.string(), occurrence: z.number().exactOptional(), program: z.string(), scratch: z.string() })
+    .object({
+      at: z.string(),
+      occurrence: z.number().exactOptional(),
+      program: z.string(),
+      /** The program of the server's container, in case the other one can't load the backup. */
+      image: z.string().exactOptional(),
+      scratch: z.string(),
+    })
     .nullable()
     .default(null),
 });

@@ -1,4 +1,5 @@
 import { planReplay, rebuild, usualNames } from '../data/archive/restore.ts';
+import { withProgramOrImage } from '../data/backup/any-program.ts';
 import { listBackups } from '../data/backup/catalogue.ts';
 import type { KeptBackup } from '../data/backup/manifest.ts';
 import { type BackupSource, openBackup } from './backup-source.ts';
@@ -25,11 +26,12 @@ export async function routeTo(
 export async function openData(source: BackupSource, tools: Tools): Promise<Opened & AsyncDisposable> {
   if (source.point === null)
     return { ...(await openBackup(source, tools)), [Symbol.asyncDispose]: async () => undefined };
-  const { at, program, scratch } = source.point;
+  const { at, program, image = null, scratch } = source.point;
   const { opened, route } = await routeTo(source.point, source, tools);
   const onStep = (step: string) => tools.progress(`Making the data of ${at}: ${step}`);
   const { readable } = opened;
   const { signal } = tools;
   const usualName = usualNames(null, tools.target, signal);
-  return { ...opened, ...(await rebuild({ readable, ...route, program, scratch, usualName, onStep, signal })) };
+  const load = (each: string) => rebuild({ readable, ...route, program: each, scratch, usualName, onStep, signal });
+  return { ...opened, ...(await withProgramOrImage(program, async () => image, load)) };
 }

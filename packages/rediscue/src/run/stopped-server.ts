@@ -36,6 +36,12 @@ export function damagedServer(
   if (found !== undefined) return found;
   view.endpoints.filter(isDown).forEach(refuseClosedData);
   const [other] = faults;
+  const container = view.endpoints.map(serverContainer).find((each) => each?.pod === null);
+  if (other === undefined && container)
+    throw runErrors.notPossible({
+      why: `nothing shows that the ${what} of the container ${container.name} needs a repair`,
+      instead: 'See what is wrong: rediscue diagnose',
+    });
   if (other === undefined)
     throw runErrors.notPossible({
       why: `no damaged ${what} of ${target.fact.name} was found on this machine`,

@@ -28,25 +28,49 @@ async function otherPrograms(tried: string, software: 'redis' | 'valkey'): Promi
   return programs;
 }
 
-/**
- * Verifies a backup with the given program. If that can't load it, tries the other installed ones: Redis and Valkey
- * don't load each other's snapshots. The last try is the image of the container that serves `origin`. Throws the first
- * program's error if none does.
- */
-export async function verifyWithAnyProgram(request: VerifyRequest, origin?: Target): Promise<Verification> {
+/** Calls `load` with the program, and then with the others while they can't load the data. Throws the first error. */
+async function withAny<T>(
+  program: string,
+  others: () => Promise<(string | null)[]>,
+  load: (program: string) => Promise<T>,
+): Promise<T> {
   try {
-    return await verifyBackup(request);
+    return await load(program);
   } catch (error) {
     if (!isNotLoaded(error)) throw error;
-    const programs = await otherPrograms(request.program, request.backup.manifest.server.software);
-    const ofImage = origin && (await programServing(origin, request.signal));
-    if (ofImage && ofImage !== request.program) programs.push(ofImage);
-    for (const program of programs)
+    for (const other of await others())
       try {
-        return await verifyBackup({ ...request, program });
+        if (other !== null && other !== program) return await load(other);
       } catch (next) {
         if (!isNotLoaded(next)) throw next;
       }
     throw error;
   }
 }
+
+/** Finds the program of a container's image, once that is needed. Null: there is none. */
+type FindImage = () => Promise<string | null>;
+
+/** The image of the running container that serves a target. */
+export const imageOf =
+  (target: Target | null, signal: AbortSignal): FindImage =>
+  async () =>
+    target && programServing(target, signal);
+
+/** The installed server may be older than the container's, or lack its modules. */
+export const withProgramOrImage = <T>(
+  program: string,
+  image: FindImage,
+  load: (program: string) => Promise<T>,
+): Promise<T> => withAny(program, async () => [await image()], load);
+
+/**
+ * Verifies a backup with the given program. If that can't load it, tries the other installed ones: Redis and Valkey
+ * don't load each other's snapshots. The last try is the image. Throws the first program's error if none does.
+ */
+export const verifyWithAnyProgram = (request: VerifyRequest, image: FindImage): Promise<Verification> =>
+  withAny(
+    request.program,
+    async () => [...(await otherPrograms(request.program, request.backup.manifest.server.software)), await image()],
+    (program) => verifyBackup({ ...request, program }),
+  );

@@ -1,5 +1,5 @@
 import type { Context, Progress } from '../../common/context.ts';
-import { verifyWithAnyProgram } from '../backup/any-program.ts';
+import { imageOf, verifyWithAnyProgram } from '../backup/any-program.ts';
 import { findBackup } from '../backup/catalogue.ts';
 import { existingStore } from '../backup/chosen-store.ts';
 import { noteDamage } from '../backup/damage-notes.ts';
@@ -25,11 +25,14 @@ export async function verifyStored(request: VerifyBackupRequest, context: Contex
   await refuseFile(request.backup, context);
   const store = await existingStore(request.store, context);
   const backup = await findBackup(store, request.backup, signal);
-  const { program, scratch } = await scratchOf(request, context).catch(async () => {
-    // Without a server on this machine, the project's container may have one.
+  // Without a suitable server on this machine, the project's container may have one.
+  const ofProject = async () => {
     const { oneTarget } = await import('../../stack/one-target.ts');
-    return scratchOf(request, context, await oneTarget(undefined, context).catch(() => null));
-  });
+    return oneTarget(undefined, context).catch(() => null);
+  };
+  const { program, scratch } = await scratchOf(request, context).catch(async () =>
+    scratchOf(request, context, await ofProject()),
+  );
   const readable = await readableStore(store, backup.manifest, request);
   await using _noted = { [Symbol.asyncDispose]: () => noteDamage(store, context.folder, signal) };
   let step = '';
@@ -39,7 +42,7 @@ export async function verifyStored(request: VerifyBackupRequest, context: Contex
   };
   const verify = request.server === undefined ? verifyWithAnyProgram : verifyBackup;
   const verified = await explainInterruption(signal, 'the temporary server was deleted', () =>
-    verify({ readable, backup, program, scratch, onStep, signal }),
+    verify({ readable, backup, program, scratch, onStep, signal }, async () => imageOf(await ofProject(), signal)()),
   );
   const fuller = await findFullerBackup(store, backup.manifest, signal).catch(() => null);
   const strayKeys = strayDocument(await findStrays(readable, backup.manifest, signal));

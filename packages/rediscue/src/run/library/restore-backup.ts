@@ -7,6 +7,7 @@ import { occurrenceNotes } from '../../data/archive/restore.ts';
 import { assertCertain, findBackup } from '../../data/backup/catalogue.ts';
 import { findFullerBackup } from '../../data/backup/emptied.ts';
 import { originOf } from '../../data/backup/identity.ts';
+import { programOf } from '../../data/backup/image-program.ts';
 import type { KeptBackup, Manifest } from '../../data/backup/manifest.ts';
 import { notDumpedLines } from '../../data/backup/not-dumped.ts';
 import { storeAddress } from '../../data/backup/project-store.ts';
@@ -96,9 +97,11 @@ async function toServer(situation: Situation, source: BackupSource, keys: number
 }
 
 /** The diagnosis also knows the container of a server that is down. */
+const containerOf = (view: Situation['view']): string | undefined =>
+  view.endpoints.map(serverContainer).find((each) => each?.pod === null)?.name;
+
 function scratchFor({ project, target, view, tools }: Situation): ReturnType<typeof scratchOf> {
-  const container = view.endpoints.map(serverContainer).find((each) => each?.pod === null);
-  return scratchOf({}, { folder: project, signal: tools.signal }, target, container?.name);
+  return scratchOf({}, { folder: project, signal: tools.signal }, target, containerOf(view));
 }
 
 /** The size of a point in time is only known once it is rebuilt. */
@@ -166,10 +169,12 @@ async function chosen(
       id === 'latest' ? manifest.target === newest.target && !manifest.incident : manifest.id === newest.id;
     const { route } = await routeTo({ at: time, occurrence }, sourceOf(newest), tools, isMeant);
     const { manifest } = route;
+    const container = containerOf(situation.view);
     const point = {
       at: time,
       ...(route.occurrence !== null && { occurrence: route.occurrence }),
       ...(await scratchFor(situation)),
+      ...(container !== undefined && { image: programOf(container) }),
     };
     return {
       manifest,

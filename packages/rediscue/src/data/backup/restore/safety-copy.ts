@@ -1,6 +1,6 @@
 import { isRediscueError } from '../../../common/errors.ts';
 import type { Target } from '../../../redis/target/index.ts';
-import { verifyWithAnyProgram } from '../any-program.ts';
+import { imageOf, verifyWithAnyProgram } from '../any-program.ts';
 import { findBackup } from '../catalogue.ts';
 import { createBackup } from '../create/index.ts';
 import { createDecryption, createEncryptionLike, type DecryptionKeys } from '../encryption/index.ts';
@@ -28,7 +28,10 @@ export const saveCurrentData = ({ target, store, keys, safety, signal }: SafetyC
     if (safety === null) return id;
     const readable = { store, decrypt: keys === null ? null : await createDecryption(keys) };
     const backup = await findBackup(store, id, signal);
-    await verifyWithAnyProgram({ ...safety, readable, backup, onStep: () => undefined, signal }, target);
+    await verifyWithAnyProgram(
+      { ...safety, readable, backup, onStep: () => undefined, signal },
+      imageOf(target, signal),
+    );
     return id;
   }).catch((error: unknown) => {
     if (isRediscueError(error) && error.code === backupErrors.table.notLoadable.code)

@@ -5,6 +5,7 @@ import { errors } from '../../../common/errors.ts';
 import { plural } from '../../../common/plural.ts';
 import { printable } from '../../../common/printable.ts';
 import { zonedTime } from '../../../common/zoned-time.ts';
+import { imageOf, withProgramOrImage } from '../../../data/backup/any-program.ts';
 import { total } from '../../../data/backup/contents.ts';
 import { backupErrors } from '../../../data/backup/errors.ts';
 import { explainInterruption } from '../../../data/backup/explain-interruption.ts';
@@ -75,8 +76,11 @@ export async function sourceFromFiles(
     step = next;
   };
   const at = await savedAt(files);
+  const image = imageOf(request.server === undefined ? target : null, signal);
   const made = await explainInterruption(signal, 'nothing was changed', () =>
-    backupOfFiles({ ...scratch, files, beforeCommand, onStep, signal }),
+    withProgramOrImage(scratch.program, image, (program) =>
+      backupOfFiles({ ...scratch, program, files, beforeCommand, onStep, signal }),
+    ),
   );
   const other = beforeCommand === null ? await otherSnapshot(files, total(made.manifest).keys, signal) : null;
   const notes = [

@@ -12,6 +12,7 @@ import {
   rebuild,
   usualNames,
 } from '../../../data/archive/restore.ts';
+import { imageOf, withProgramOrImage } from '../../../data/backup/any-program.ts';
 import { listBackups } from '../../../data/backup/catalogue.ts';
 import { contentsOf } from '../../../data/backup/contents.ts';
 import { findFullerBackup } from '../../../data/backup/emptied.ts';
@@ -115,7 +116,10 @@ export async function rebuiltAt(
       step = next;
     };
     const known = about(point, found, candidates.at(-1)?.manifest.id !== found.manifest.id);
-    const rebuilt = await rebuild({ readable, ...found, program, scratch, usualName, onStep, signal });
+    const image = imageOf(request.server === undefined ? target : null, signal);
+    const rebuilt = await withProgramOrImage(program, image, (each) =>
+      rebuild({ readable, ...found, program: each, scratch, usualName, onStep, signal }),
+    );
     const fuller = isLatest ? await findFullerBackup(readable.store, rebuilt.manifest, signal).catch(() => null) : null;
     return {
       ...rebuilt,
