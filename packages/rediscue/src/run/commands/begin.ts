@@ -10,6 +10,7 @@ import { checkAhead } from '../guard/before.ts';
 import { requireEveryNode } from '../guard/every-node.ts';
 import { refuseInCluster } from '../guard/in-cluster.ts';
 import { copiesAhead } from '../guard/save-first.ts';
+import { refuseSettingSteps } from '../guard/without-config.ts';
 import { Journal } from '../journal.ts';
 import { lockProject } from '../lock.ts';
 import { refuseAtProvider, withUsersWay } from '../managed.ts';
@@ -116,6 +117,7 @@ async function planFor<Made extends Plan>(
     throw view === null ? error : withUsersWay(error, view.entries[0]?.subject ?? view.name, managedBy(view));
   });
   if (view !== null) refuseAtProvider(view, runbook.name, made.operations);
+  if (view !== null) refuseSettingSteps(view, made.operations);
   refuseInCluster(made.operations);
   const down = runbook.isForEveryNode ? await nodesLeftOut(situation) : [];
   const warnings = [

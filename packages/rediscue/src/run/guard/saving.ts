@@ -11,7 +11,7 @@ interface SettingsInput {
   settings: readonly { name: string; to: string }[];
   lasting?: boolean;
 }
-const settingsIn = (input: Json): SettingsInput => input as unknown as SettingsInput;
+export const settingsIn = (input: Json): SettingsInput => input as unknown as SettingsInput;
 
 /** Warns if the server won't be able to save what an undo sets. `command`: how it saves that. */
 export async function unsavedAhead(at: RunServer, command: readonly string[] = ['CONFIG', 'REWRITE']): Promise<Harm[]> {

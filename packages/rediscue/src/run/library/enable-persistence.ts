@@ -4,6 +4,7 @@ import type { EndpointView } from '../../diagnose/causes/view.ts';
 import { sumOfReported } from '../../facts/info.ts';
 import { runErrors } from '../errors.ts';
 import { refuseSkippedLog } from '../guard/skipped-log.ts';
+import { refuseWithoutConfig } from '../guard/without-config.ts';
 import { saveData } from '../operations/save-data.ts';
 import { setConfig } from '../operations/set-config.ts';
 import { defineRunbook } from '../runbook.ts';
@@ -25,6 +26,8 @@ export const enablePersistence = defineRunbook({
     const { causes, target, tools } = situation;
     const all = dataServers(situation);
     const ill = all.filter(({ subject }) => causes.some(({ subjects }) => subjects.includes(subject)));
+    for (const at of all.filter((each) => each.info('aof_enabled') === '0'))
+      refuseWithoutConfig(at, [{ name: 'appendonly', to: 'yes' }]);
     const servers = [];
     for (const at of ill.length > 0 ? ill : all)
       if ((await (await tools.server(at.subject)).setting('appendonly')) === 'no') servers.push(at);

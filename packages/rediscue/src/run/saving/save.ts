@@ -69,7 +69,8 @@ async function saveInConf(at: RunServer, names: string[], noted: NotedStart): Pr
 function needsNoLine({ start, given }: NotedStart, name: string): boolean {
   if (name === 'replicaof') return start.info('cluster_enabled') === '1';
   // It is saved with the default user, whose line overrides it.
-  if (name === 'requirepass') return name in given || includedLine(start, name) !== null;
+  if (name === 'requirepass')
+    return (name in given && linesFor(start, name).length === 0) || includedLine(start, name) !== null;
   const isGiven = given[name]?.isSure === true && given[name].digest === digestOf(name, start.values.get(name) ?? '');
   return isGiven && name === 'masterauth' && linesFor(start, name).length === 0;
 }

@@ -3,27 +3,22 @@ import { diskOf } from '../../data/backup/server-disk.ts';
 import { clientOf } from '../../diagnose/causes/cloud/clients/index.ts';
 import { changeSetting, managedBy, wayOf } from '../../diagnose/causes/cloud/managed.ts';
 import { differences, differencesText, ownFile } from '../../diagnose/causes/config/own-file.ts';
-import { commandOf } from '../../diagnose/causes/config/server-start.ts';
 import { listed } from '../../diagnose/causes/declared/server.ts';
-import { inFileText, lacksConfig } from '../../diagnose/causes/fixes/saving-way.ts';
-import { roleOf } from '../../diagnose/causes/live/index.ts';
 import { shellLines } from '../../diagnose/fixes/shell.ts';
 import { kindText } from '../../facts/server-kind.ts';
 import { parseConfig } from '../../redis/index.ts';
 import { runErrors } from '../errors.ts';
 import { refuseSkippedLog } from '../guard/skipped-log.ts';
+import { refuseWithoutConfig } from '../guard/without-config.ts';
 import { readRuns, runsOf } from '../records.ts';
 import type { Plan, PresentCause, Situation } from '../runbook.ts';
-import { argumentsOf } from '../saving/arguments.ts';
-import { byArgument } from '../saving/overrides.ts';
-import { runningStartOf } from '../saving/running-start.ts';
-import { isInGroup, resultOf, type SavingResult } from '../saving/save.ts';
 import { type AskedSetting, askedSettings } from './asked.ts';
 import { changesOf, refuseLockout, refuseUnfit } from './changes.ts';
 import { type Consequence, effectsOf } from './effects.ts';
 import { groupOf } from './group.ts';
-import { meantValue, written } from './kinds.ts';
+import { meantValue } from './kinds.ts';
 import { isEditedByLine, type Lasting, lastingsOf } from './lasting.ts';
+import { overridesOf } from './overridden.ts';
 import { survivalOf, valueInFile } from './saved.ts';
 import { type PlannedServer, stepsFor } from './steps.ts';
 
@@ -86,8 +81,10 @@ export async function planSettings(situation: Situation, text: string, mayDelete
   const everywhere = everyOne(servers);
   const { operations, ...steps } = await stepsFor(servers, mayDelete, situation);
   const overrides = await overridesOf(servers, situation);
-  const unsaved = [...steps.unsaved, ...overrides.flatMap((each) => each.unsaved ?? [])];
-  const byHand = [...steps.byHand, ...overrides.flatMap((each) => [each.unsaved ?? [], each.warning ?? []].flat())];
+  const [unsaved, byHand] = [
+    [...steps.unsaved, ...overrides.unsaved],
+    [...steps.byHand, ...overrides.notes],
+  ];
   if (operations.length === 0 && unsaved.length > 0)
     throw runErrors.notPossible({
       why: `${names} ${asked.length === 1 ? 'has this value' : 'have these values'} already, but can't be saved`,
@@ -123,21 +120,6 @@ export async function planSettings(situation: Situation, text: string, mayDelete
   };
 }
 
-/** Arguments that override the file in which a setting is saved. */
-async function overridesOf(servers: readonly PlannedServer[], { tools, project }: Situation): Promise<SavingResult[]> {
-  const found = [];
-  for (const { at, settings } of servers) {
-    const inFile = settings.filter(({ lasting }) => lasting.by === 'server' || lasting.by === 'line');
-    if (inFile.length === 0 || !at.info('config_file')) continue;
-    const server = await tools.server(at.subject);
-    const start = await runningStartOf(server, commandOf(at));
-    const given = argumentsOf(start, runsOf(project));
-    const unsaved = inFile.flatMap(({ name, to }) => byArgument(at.subject, { start, given }, name, to) ?? []);
-    found.push(resultOf(at.subject, { hasFile: true, unsaved, isManaged: await isInGroup(server) }));
-  }
-  return found;
-}
-
 function everyOne(servers: readonly PlannedServer[]): string {
   if (servers.length === 1) return servers[0]?.at.subject ?? '';
   return servers.length === 2 ? 'both servers' : `all ${servers.length} servers`;
@@ -149,7 +131,8 @@ async function plannedServers(
   asked: readonly AskedSetting[],
 ): Promise<{ servers: PlannedServer[]; silent: string[] }> {
   await refuseManaged(asked, situation);
-  refuseWithoutConfig(asked, situation);
+  const values = asked.map(({ name, text }) => ({ name, to: meantValue(name, text, '') ?? text }));
+  for (const at of situation.view.entries) refuseWithoutConfig(at, values);
   const { servers: group, silent } = await groupOf(situation);
   const planned: PlannedServer[] = [];
   const runs = readRuns(runsOf(situation.project));
@@ -168,18 +151,6 @@ async function plannedServers(
     });
   }
   return { servers: planned, silent };
-}
-
-function refuseWithoutConfig(asked: readonly AskedSetting[], { view }: Situation): void {
-  const at = view.entries.find((each) => roleOf(each) !== 'sentinel' && lacksConfig(each));
-  if (at === undefined) return;
-  const edits = asked.map(({ name, text }) =>
-    inFileText(at, { name, line: `${name} ${written(name, meantValue(name, text, '') ?? text)}` }),
-  );
-  throw runErrors.notPossible({
-    why: `CONFIG is switched off on ${at.subject}, so its settings can't change while it runs`,
-    instead: `Instead, ${edits.join(', and ')}. Then restart it.`,
-  });
 }
 
 /** A managed service is changed with the tools of its provider, except for the few settings that CONFIG shows. */

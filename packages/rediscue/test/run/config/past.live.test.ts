@@ -89,7 +89,7 @@ test('a value that may be an argument gets a warning, and is not saved with othe
 test('without CONFIG, the advice and the refusal name the line', async () => {
   const server = await startServer(world, { config: { 'rename-command': 'CONFIG ""', maxmemory: '1' } });
   const rediscue = commandsFor(server);
-  for (const command of ['diagnose', 'config apply maxmemory=1GiB --yes']) {
+  for (const command of ['diagnose', 'run raise-memory-limit --yes', 'config apply maxmemory=1GiB --yes']) {
     const { text } = await rediscue(command);
     expect(text).toMatch(/set `maxmemory \w+` in \S*redis\.conf:\d/);
     expect(text).not.toContain('CONFIG SET');
@@ -151,4 +151,23 @@ test('a file that two servers read gets no role', async () => {
   const old = readFileSync(primary.configFile, 'utf8');
   expect(await commandsFor(primary)('run promote-replica --yes')).toEqual(says(1, 'with another server'));
   expect(readFileSync(primary.configFile, 'utf8')).toBe(old);
+});
+
+test('an argument that CONFIG REWRITE has copied gets a warning, with what a restart would lose', async () => {
+  const server = await startServer(world, asArgument('appendonly yes'));
+  await server.call('CONFIG', 'REWRITE');
+  const { text } = await commandsFor(server)('config apply appendonly=no save=60:1 --yes');
+  expect(text).toContain('If it is started with `--appendonly`');
+  expect(text).toContain('loads the old append-only file');
+});
+
+test('without CONFIG, a failover works and lasts', async () => {
+  const config = { 'rename-command': 'CONFIG ""' };
+  const primary = await startServer(world, { config });
+  const replica = await startServer(world, { config: { ...config, replicaof: `127.0.0.1 ${primary.port}` } });
+  await expect.poll(async () => String(await primary.call('INFO')), { timeout: 30_000 }).toContain('state=online');
+  expect(await commandsFor(replica)('run promote-replica --yes')).toEqual(says(0, 'Done'));
+  for (const server of [primary, replica]) await server.stop();
+  for (const server of [replica, primary]) await server.start();
+  expect(`${await replica.call('ROLE')} ${await primary.call('ROLE')}`).toMatch(/^master.* slave/);
 });

@@ -23,6 +23,8 @@ export interface ServerStart {
   isPartial: boolean;
   /** These are all the lines that the server read at its start. */
   isUnchanged: boolean;
+  /** The line of its file below which CONFIG REWRITE adds what the file lacked. */
+  generatedFrom?: number;
   /** Its start command, as far as it is known. */
   command: readonly string[];
   /** The length of its hidden command leaves no room for an option. */
@@ -112,11 +114,14 @@ function isFolderExplained({ file }: ServerStart, now: string, written = '.'): b
 }
 
 /** Since 7.0, a server counts each subcommand. */
-function wasNeverChanged({ info }: ServerStart, name: string): boolean {
-  const calls = (command: string) => {
-    const counts = new URLSearchParams(info(`cmdstat_${command}`)?.replaceAll(',', '&'));
-    return Number(counts.get('calls')) - Number(counts.get('failed_calls'));
-  };
+function callsOf({ info }: ServerStart, command: string): number {
+  const counts = new URLSearchParams(info(`cmdstat_${command}`)?.replaceAll(',', '&'));
+  return Number(counts.get('calls')) - Number(counts.get('failed_calls'));
+}
+
+function wasNeverChanged(start: ServerStart, name: string): boolean {
+  const { info } = start;
+  const calls = (command: string) => callsOf(start, command);
   const setters = {
     replicaof: ['replicaof', 'slaveof', 'failover'],
     user: ['acl|setuser'],
@@ -126,6 +131,22 @@ function wasNeverChanged({ info }: ServerStart, name: string): boolean {
   const isCounted =
     calls('info') > 0 && (name === 'replicaof' || Number.parseInt(info('redis_version') ?? '', 10) >= 7);
   return isCounted && [...commands, 'config|resetstat'].every((command) => calls(command) === 0);
+}
+
+/** The server has had this value since its start, and has added the line itself. So the line explains nothing. */
+function isCopied(start: ServerStart, name: string): boolean {
+  const [line, ...more] = linesFor(start, name);
+  const value = comparable(name, start.running.get(name) ?? '');
+  const isAdded = line?.place.file === start.file && (line.place.line ?? 0) > (start.generatedFrom ?? Infinity);
+  // It also writes its folder, its users, and some defaults.
+  const isAlwaysAdded = name === 'dir' || isDeclaredOnce(name) || value === defaultOf(start, name);
+  return (
+    isAdded &&
+    more.every(({ place }) => place.file === start.file) &&
+    !isAlwaysAdded &&
+    callsOf(start, 'config|rewrite') > 0 &&
+    wasNeverChanged(start, name)
+  );
 }
 
 /** Values that a server gives itself: its role in a cluster, the smallest backlog, and 32 below its open files. */
@@ -146,7 +167,8 @@ const moduleOfImage = /^\/usr\/local\/lib\/redis\/modules\/\/|^\/opt\/redis-stac
 export function fromArgument(start: ServerStart, name: string): 'yes' | 'maybe' | 'no' {
   if (optionsIn(start.command).has(mainName(name))) return 'yes';
   if (start.lines === null && moduleOfImage.test(start.running.get(name) ?? '')) return 'maybe';
-  if (isExplained(start, name) !== false || isWhole(start, name) || isOwnChoice(start, name)) return 'no';
+  if (isWhole(start, name) || isOwnChoice(start, name)) return 'no';
+  if (isExplained(start, name) !== false) return !start.seemsBare && isCopied(start, name) ? 'maybe' : 'no';
   if (name !== 'dir' && start.isUnchanged && wasNeverChanged(start, name)) return start.seemsBare ? 'maybe' : 'yes';
   return start.seemsBare ? 'no' : 'maybe';
 }

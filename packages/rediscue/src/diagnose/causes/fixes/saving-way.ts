@@ -46,6 +46,15 @@ export function inFileText(at: EndpointView, { name, line }: Change): string {
   return line === null ? `change \`${name}\` in ${where}` : `set \`${line}\` in ${where}`;
 }
 
+/** A server that starts with a new append-only file ignores its snapshot. */
+export function restartText(at: EndpointView, changes: readonly Change[]): string {
+  const has = (wanted: string) => changes.some(({ line }) => line === wanted);
+  if (at.info('aof_enabled') === '1' && !has('appendonly no')) return 'Then restart it';
+  return has('appendonly yes')
+    ? 'It then starts empty: run `rediscue backup create` before you restart it, and restore that backup'
+    : 'Then save its data with SAVE, and restart it';
+}
+
 function forServer(action: Action, at: EndpointView): Action {
   const { host, port, path, container } = serverAt(at, 'admin');
   const isOwn = (step: Step) =>
@@ -73,7 +82,7 @@ function forServer(action: Action, at: EndpointView): Action {
   const defaultUser = byHand.some(({ name }) => name === 'requirepass') && linesFor(start, 'user default').at(-1);
   const sentences = [
     early && `Before the restart, ${first.map((each) => inFileText(at, each)).join(', and ')}`,
-    sets.length > 0 && `${why}, so this needs a restart${edits && `: ${edits}`}`,
+    sets.length > 0 && `${why}${edits && `: ${edits}`}. ${restartText(at, changes)}`,
     sets.length === 0 && edits && `To keep it after a restart, ${edits}`,
     defaultUser && `Give \`user default\` in ${placeText(defaultUser.place)} the same password: that line wins`,
     why !== null && changes.length === 0 && `Edit ${start.file} yourself, because ${why}`,

@@ -1,4 +1,5 @@
 import { addressText } from '../../../common/address.ts';
+import { lacksConfig } from '../../../diagnose/causes/fixes/saving-way.ts';
 import { isWithoutCopy } from '../../../diagnose/causes/live/index.ts';
 import { isUsable } from '../../../diagnose/causes/live/reach.ts';
 import { endpointAt, replicasOf, roleOf, sourceOf, standsAt } from '../../../diagnose/causes/live/topology.ts';
@@ -40,6 +41,12 @@ export async function withoutSentinel({ view, tools }: Situation, options: Promo
       why: `${alone.subject} works, and no replica is connected to it`,
       instead: 'A failover needs a second server with `replicaof`.',
     });
+  const closed = view.endpoints.find((at) => at.get('auth')?.outcome === 'rejected');
+  if (best === undefined && closed !== undefined)
+    throw runErrors.notPossible({
+      why: `${closed.subject} rejects the user ${view.declared?.username ?? 'default'}, so your app couldn't use it`,
+      instead: "Redis doesn't replicate users. Create that user there with ACL SETUSER, with the same password.",
+    });
   if (best === undefined)
     throw runErrors.notPossible({
       why: `no replica of ${view.name} was found`,
@@ -60,7 +67,8 @@ export async function withoutSentinel({ view, tools }: Situation, options: Promo
   if (old && isUsable(old)) {
     const primary = addressBetween(old, best.at);
     await refuseWithSentinels(old.subject, tools);
-    await refuseWithoutPassword(old.subject, best.name, tools);
+    // Without CONFIG, only the failover shows that. It is aborted then.
+    if (![old, best.at].some(lacksConfig)) await refuseWithoutPassword(old.subject, best.name, tools);
     const from = old.subject;
     return { title, operations: [failOver({ from, to: primary }), ...follow(primary), checkClients({ server: from })] };
   }

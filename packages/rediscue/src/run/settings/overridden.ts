@@ -1,0 +1,44 @@
+import { commandOf } from '../../diagnose/causes/config/server-start.ts';
+import { runsOf } from '../records.ts';
+import type { Situation } from '../runbook.ts';
+import { argumentsOf } from '../saving/arguments.ts';
+import { byArgument, type Unsaved } from '../saving/overrides.ts';
+import { runningStartOf } from '../saving/running-start.ts';
+import { isInGroup, resultOf } from '../saving/save.ts';
+import type { PlannedServer } from './steps.ts';
+
+/** What a plan says of arguments that override its files. `unsaved`: the notes for which it exits with 1. */
+export async function overridesOf(
+  servers: readonly PlannedServer[],
+  situation: Situation,
+): Promise<{ unsaved: string[]; notes: string[] }> {
+  const [unsaved, notes]: [string[], string[]] = [[], []];
+  for (const server of servers) {
+    const { subject } = server.at;
+    const found = await argumentsAgainst(server, situation);
+    const isManaged = found.length > 0 && (await isInGroup(await situation.tools.server(subject)));
+    const result = resultOf(subject, { hasFile: true, unsaved: found, isManaged });
+    if (result.unsaved !== null) unsaved.push(result.unsaved);
+    notes.push(...[result.unsaved, result.warning, staleLog(server, found)].filter((each) => each !== null));
+  }
+  return { unsaved, notes };
+}
+
+async function argumentsAgainst({ at, settings }: PlannedServer, { tools, project }: Situation): Promise<Unsaved[]> {
+  const inFile = settings.filter(({ lasting }) => lasting.by === 'server' || lasting.by === 'line');
+  if (inFile.length === 0 || !at.info('config_file')) return [];
+  const start = await runningStartOf(await tools.server(at.subject), commandOf(at));
+  const given = argumentsOf(start, runsOf(project));
+  return inFile.flatMap(({ name, to }) => byArgument(at.subject, { start, given }, name, to) ?? []);
+}
+
+/** A server prefers its append-only file to a newer snapshot. */
+function staleLog({ at, settings }: PlannedServer, overridden: readonly Unsaved[]): string | null {
+  const off = settings.find(({ name, from, to }) => name === 'appendonly' && from === 'yes' && to === 'no');
+  if (off === undefined || (off.lasting.by !== 'hand' && !overridden.some(({ name }) => name === off.name)))
+    return null;
+  return (
+    `If ${at.subject} starts with \`appendonly yes\` again, it loads the old append-only file. ` +
+    'Such a restart loses all data written from now on.'
+  );
+}
