@@ -69,6 +69,16 @@ row_ignored_snapshot() {
   says 'container shop-redis-1 needs' || wrong "the refusal doesn't name the container"
 }
 
+# The append-only file has the current data, and no longer names the deleted keys.
+row_outdated_snapshot() {
+  up redis:8
+  cli save; cli config set save '' appendonly yes; sleep 2
+  seq 900 | sed 's/.*/DEL order:&/' | cli >/dev/null; cli bgrewriteaof; sleep 8
+  sed -i "s|image: 'redis:8'|&, command: --appendonly yes|" compose.yaml
+  docker compose up -d redis && within 10 has 100 || broken "the append-only file wasn't loaded"
+  ! dev 'rediscue run repair-snapshot --yes' && says 'needs a repair' && has 100 || wrong "deleted keys come back"
+}
+
 point_in_time() {
   up "$1"
   runuser -u dev -- timeout -s INT 12 rediscue archive &

@@ -38,6 +38,8 @@ export interface DataSearch {
   logBytes: number | undefined;
   /** When the running server started, if it says so. */
   startedMs: number | undefined;
+  /** If the files are a copy: when the original log was created, or 0 if that is unknown. */
+  logMadeMs?: number;
   /** `appendonly`; null when unknown. */
   appendOnly: boolean | null;
   loadTruncated: boolean | null;
@@ -227,9 +229,10 @@ async function appendOnly(
   const last = found.parts.length - 1;
   const parts = search.appendOnly === false ? [] : found.parts;
   const flushed = search.isRunning && search.appendOnly ? await flushIn(parts).catch(() => null) : null;
+  const { logMadeMs } = search;
   const snapshotKeys =
     search.appendOnly && search.startedMs !== undefined
-      ? await snapshotInLog({ snapshot, log: found, place }, search.startedMs, search.signal)
+      ? await snapshotInLog({ snapshot, log: found, place, logMadeMs }, search.startedMs, search.signal)
       : null;
   const unusedParts =
     search.appendOnly === false && mayReplaceSnapshot

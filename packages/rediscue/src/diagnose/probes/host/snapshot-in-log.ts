@@ -10,6 +10,7 @@ interface Files {
   snapshot: FileCheck;
   log: AofCheck;
   place: Parameters<typeof readLog>[0];
+  logMadeMs?: number | undefined;
 }
 
 const maxSampled = 1000;
@@ -32,7 +33,8 @@ async function compare(files: Files, startedMs: number, signal: AbortSignal): Pr
   if (first === undefined || snapshot.state !== 'ok' || !snapshot.keys || savedMs > startedMs + startSlackMs)
     return null;
   // Zero where the file system doesn't know when a file was made.
-  const { birthtimeMs: madeMs } = await stat(log.manifest === null ? first.file : dirname(log.manifest));
+  const madeMs =
+    files.logMadeMs ?? (await stat(log.manifest === null ? first.file : dirname(log.manifest))).birthtimeMs;
   const beganMs = first.version === 'base' ? Date.parse(first.modifiedAt ?? '') : madeMs;
   const isAtStart = (ms: number) => ms >= savedMs && Math.abs(ms - startedMs) <= startSlackMs;
   const isLogOlder = beganMs > 0 && beganMs < savedMs;

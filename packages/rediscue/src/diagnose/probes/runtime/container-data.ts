@@ -56,11 +56,14 @@ export async function loggedData(
   await mkdir(root + folder, { recursive: true });
   for (const name of [names.snapshot, names.log, names.logFolder])
     await copyOut(container, posix.join(folder, name), root + folder, signal);
+  const log = posix.join(folder, server.isSingleLog ? names.log : names.logFolder);
+  // The stat of BusyBox has no %W.
+  const logMadeMs = Number(await outputIn(container, ['stat', '-c', '%W', log], signal)) * 1000 || 0;
   return dataFact({
     ...{ directory: folder, root, ...server, signal, deadlineMs: checkMs, isRunning: true, isSuspected: true },
     ...{ configured: undefined, pid: null, identity: null, logBytes: undefined, loadable: null },
     ...{ dbFileName: names.snapshot, appendFileName: names.log, appendFolderName: names.logFolder },
-    ...{ appendOnly: true, loadTruncated: null },
+    ...{ appendOnly: true, loadTruncated: null, logMadeMs },
   });
 }
 
