@@ -4,13 +4,14 @@ import { serverDifferences } from '../differences.ts';
 import { statesOf } from '../observe.ts';
 import { type Control, generatorOf, prepare, stageOf, type Trial } from '../trial.ts';
 
-/** Throws if the set-up can't be made, or doesn't come back by itself. */
+/** Throws if the set-up can't be made, locks the app out, or doesn't come back by itself. */
 export async function controlOf(trial: Trial): Promise<Control> {
   await using world = new World();
   const stage = await stageOf(world, trial);
   await using app = new App(() => stage.connectApp(), generatorOf(trial, 1));
   await prepare(trial, app, { stage, rediscue: async () => undefined });
   await app.pause();
+  if (!trial.scene.refusesWrites) await stage.sendAsApp('SET', 'order:1', 'open');
   const read = () => eventually('all servers can be read', () => statesOf(stage), { withinMs: stage.patienceMs });
   const before = await read();
   await stage.restart('SIGTERM');
