@@ -22,6 +22,8 @@ export class App implements AsyncDisposable {
   readonly deleted = new Set<string>();
   writes = 0;
   lastError = '';
+  /** It may be unable to write: Rediscue hasn't claimed to fix that, or the user has accepted it. */
+  mayBeRefused = false;
   readonly #connect: () => Promise<Client>;
   readonly #random: (below: number) => number;
   readonly #carts: number;

@@ -1,8 +1,9 @@
 // Makes changes on servers that are in use, and checks that nothing is lost without a word: `npm run changes`.
 import { spawnSync } from 'node:child_process';
 import { runFolders, serverBinaries, World } from '../../../../testbed/index.ts';
-import { checkChange, type Result, verdicts } from './check.ts';
+import { checkChange, type Result } from './check.ts';
 import { chosenTrials, commandOf, refuse, values } from './options.ts';
+import { verdicts } from './outcome.ts';
 import { controlOf, withControl } from './past/control.ts';
 import { reduce } from './past/reduce.ts';
 import { namesOf } from './past/traits.ts';

@@ -1,0 +1,241 @@
+import { eventually } from '../../../../testbed/index.ts';
+import {
+  announcesRefusals,
+  type Evidence,
+  leftUnannounced,
+  missingInCopies,
+  namesSetting,
+  unannouncedAtRestart,
+  unannouncedByChange,
+  unannouncedByUndo,
+} from './announced.ts';
+import type { App } from './app.ts';
+import { isAsAsked } from './asked.ts';
+import { within } from './connect.ts';
+import { copiesNamedIn, openCopy } from './copies.ts';
+import {
+  type Difference,
+  dataDifferences,
+  disagreements,
+  identityOf,
+  serverDifferences,
+  summaryOf,
+} from './differences.ts';
+import type { Items } from './items.ts';
+import { argumentWarningIn, warnsOf } from './lasting.ts';
+import { areLinked, type Observation, savesData, settled } from './observe.ts';
+import type { Outcome, Verdict } from './outcome.ts';
+import { replicaDifferences } from './replicas.ts';
+import type { Scene } from './scene.ts';
+import { isListening, type Stage } from './stage.ts';
+import type { Answer, Terminal } from './terminal.ts';
+import { type Trial, wholeCourse } from './trial.ts';
+
+/** Compares the servers with what Rediscue has printed, after the change, its undo and each restart. */
+export class Judge {
+  readonly #trial: Trial;
+  readonly #scene: Scene;
+  readonly #stage: Stage;
+  readonly #app: App;
+  readonly #outcome: Outcome;
+  readonly #terminal: Terminal;
+  /** The servers before the change. */
+  #before: Observation['servers'] = [];
+  /** The differences that were judged already. */
+  #known = new Set<string>();
+  /** Settings and users that the change has touched, also if they are back as they were. */
+  readonly #touched = new Set<string>();
+  #dataBefore: Items = new Map();
+  /** What restarts have changed, which was judged then. */
+  readonly #restarted = new Set<string>();
+
+  constructor(trial: Trial, stage: Stage, app: App, terminal: Terminal, outcome: Outcome) {
+    this.#trial = trial;
+    this.#scene = trial.scene;
+    this.#stage = stage;
+    this.#app = app;
+    this.#terminal = terminal;
+    this.#outcome = outcome;
+  }
+
+  async afterSetUp(): Promise<void> {
+    const app = this.#app;
+    await this.#expectWrites('the set-up', '');
+    const { items, servers } = await this.#observe();
+    app.acknowledged.clear();
+    for (const [item, value] of items) app.acknowledged.set(item, value);
+    this.#before = servers;
+    this.#dataBefore = items;
+  }
+
+  /** A server that Rediscue has left down gets its original command. Not so if the scene has damaged it. */
+  async isOutageOver({ status }: Answer): Promise<boolean> {
+    const stage = this.#stage;
+    const hasPrimary = async () => (await within(stage.patienceMs, stage.primaries())).length > 0;
+    const withinMs = status === 0 ? stage.patienceMs : 0;
+    const isOver = await eventually('a primary answers', hasPrimary, { withinMs }).catch(() => false);
+    if (!isOver && status === 0) this.#outcome.fail('false success', 'It reports success, but no primary answers');
+    if (await isListening(stage.first)) return isOver;
+    if (isOver) {
+      stage.forget(stage.first);
+      this.#before = this.#before.slice(1);
+      return true;
+    }
+    // The start is the checker's own, so what it does to a replica isn't counted.
+    if (!stage.isDamaged) await stage.startAgain(stage.first);
+    return false;
+  }
+
+  expectNoFalseAlarm({ text }: Answer): void {
+    const { setByHand, machine } = this.#stage;
+    const { traits = [], control } = this.#trial;
+    if (machine || setByHand.size > 0 || control?.changed.size || traits.some((each) => each.differsFromFiles)) return;
+    const warning = argumentWarningIn(text);
+    if (warning !== undefined)
+      this.#outcome.fail('false alarm', `The files explain all settings, but it warns: ${warning}`);
+  }
+
+  /** Returns what the servers have; null if the change was left halfway. */
+  async afterChange({ status, text: printed }: Answer): Promise<Observation | null> {
+    if (status === null) await this.#app.writesMore(50, 1000);
+    else await this.#expectWrites('the change', printed);
+    // Halfway, a server may be down, or have a password that no file has yet.
+    const seen = status === null ? await this.#observe(3000).catch(() => null) : await this.#settled('the change');
+    if (seen === null) return null;
+    const differences = this.#differences(seen);
+    // A step may change a setting for as long as it takes.
+    const lasting = differences.filter(({ port }) => port === null || status !== null);
+    const evidence = await this.#evidence(printed);
+    this.#report('the change', unannouncedByChange(lasting, printed, evidence));
+    for (const line of summaryOf(missingInCopies(lasting, printed, evidence)))
+      this.#outcome.fail('harm', `Not in the copy that it names: ${line}`);
+    if (status === 0 && !isAsAsked(this.#stage.filledIn(this.#scene.command), this.#before, seen.servers))
+      this.#outcome.fail('false success', "It reports success, but the servers don't have what was asked for");
+    this.#known = new Set(differences.map(identityOf));
+    if (status === 0 && differences.length === 0 && !this.#scene.leavesNoTrace)
+      this.#outcome.fail('false success', 'It reports success, but no key, setting or user has changed');
+    if (status === 0 && !this.#scene.isPerServer)
+      for (const name of disagreements(this.#before, seen.servers).filter((each) => each !== 'setting replicaof'))
+        this.#outcome.fail('harm', `After the change, the servers differ in the ${name}`);
+    return status === null ? null : seen;
+  }
+
+  async afterUndo(answer: Answer, ofChange: string): Promise<Observation> {
+    await this.#expectWrites('the undo', answer.status === 0 ? '' : ofChange + answer.text);
+    const seen = await this.#settled('the undo');
+    const differences = this.#differences(seen);
+    const [before, hadOutage] = [this.#dataBefore, this.#scene.outage !== undefined];
+    // An undo doesn't bring back what the outage has destroyed.
+    const isOld = (each: Difference) =>
+      this.#known.has(identityOf(each)) || (hadOutage && (before.get(each.name) ?? null) === each.expected);
+    const { fresh = [], old = [] } = Object.groupBy(differences, (each) => (isOld(each) ? 'old' : 'fresh'));
+    const evidence = await this.#evidence(answer.text);
+    this.#report('the undo', unannouncedByUndo(fresh, answer.text, evidence));
+    if (!hadOutage) this.#report('the undo, which left it', leftUnannounced(old, answer.text, evidence));
+    return seen;
+  }
+
+  async restart(before: Observation, answer: Answer, unsaved: readonly string[] = []): Promise<void> {
+    const { control } = this.#trial;
+    const crashes =
+      wholeCourse(this.#trial).crashes && before.servers.every(({ settings }) => settings.appendonly === 'yes');
+    this.#outcome.events.push(crashes ? 'crashed' : 'restarted');
+    this.#terminal.transcript += `(All servers ${crashes ? 'are killed' : 'stop'}, and start again.)\n`;
+    await this.#stage.restart(crashes ? 'SIGKILL' : 'SIGTERM');
+    // After an undo, a replica that had no link loses it again when it reconnects.
+    const expected = this.#outcome.events.includes('undone') ? [...this.#before, ...before.servers] : before.servers;
+    const after = await settled(this.#stage, this.#app.deleted, areLinked(expected));
+    const data = dataDifferences(before.items, after.items);
+    const settings = serverDifferences(before.servers, after.servers);
+    // A restart also undoes what others have left unsaved, and empties a server that never saved.
+    const hasSaved = this.#before.every(savesData) || before.servers.every(savesData);
+    if (hasSaved) this.#report('a restart', unannouncedAtRestart(data, answer.text));
+    const isOfChange = (each: Difference) =>
+      this.#touched.has(each.name) ||
+      (answer.status === 0 && each.kind === 'setting' && namesSetting(this.#scene.command, each)) ||
+      control?.changed.has(each.name) === false;
+    const ofChange = settings.filter((each) => isOfChange(each) && !unsaved.includes(each.name));
+    const warned = ofChange.filter((each) => warnsOf(each, answer, !this.#stage.options.setup?.hasNoFile));
+    if (warned.length > 0) this.#outcome.events.push('warned of the restart');
+    this.#report(
+      'a restart',
+      ofChange.filter((each) => !warned.includes(each)),
+      'false success',
+    );
+    for (const each of settings) this.#restarted.add(stateOf(each));
+    for (const { name, found } of data)
+      if (found === null) this.#app.acknowledged.delete(name);
+      else this.#app.acknowledged.set(name, found);
+    // With the old role or password, links and logins fail. That is what the warning was about.
+    if (warned.some(({ kind, name }) => kind === 'user' || /^(replicaof|masterauth)$/.test(name))) return;
+    await this.#expectReplicas('a restart', expected, after);
+    if (!control?.locksAppOut) await this.#expectWrites('a restart', answer.text);
+  }
+
+  async #evidence(printed: string): Promise<Evidence> {
+    const copies: Items[] = [];
+    for (const name of copiesNamedIn(printed))
+      try {
+        copies.push(await openCopy(this.#stage, name));
+        this.#outcome.events.push('copy opened');
+      } catch (error) {
+        this.#outcome.fail('harm', `A copy that it names can't be opened (${name}): ${String(error)}`);
+      }
+    return { before: this.#dataBefore, copies, hadReplica: this.#before.some(({ isLinked }) => isLinked) };
+  }
+
+  /** A server that was down has lost what it hadn't saved, whoever starts it. */
+  get #lostByOutage(): Trial['control'] {
+    return this.#scene.needsServerFiles && this.#trial.control;
+  }
+
+  #differences({ items, servers }: Observation): Difference[] {
+    const ofServers = serverDifferences(this.#before, servers).filter(
+      (each) => !this.#restarted.has(stateOf(each)) && !this.#lostByOutage?.changed.has(each.name),
+    );
+    for (const { name } of ofServers) this.#touched.add(name);
+    return [...dataDifferences(this.#app.acknowledged, items, this.#app.unanswered), ...ofServers];
+  }
+
+  /** The app pauses, so that its list and the servers can be compared. */
+  async #observe(withinMs?: number): Promise<Observation> {
+    await this.#app.pause();
+    return await settled(this.#stage, this.#app.deleted, false, withinMs);
+  }
+
+  /** The same, once the replicas are in sync, if they were before. */
+  async #settled(after: string): Promise<Observation> {
+    await this.#app.pause();
+    const seen = await settled(this.#stage, this.#app.deleted, areLinked(this.#before));
+    await this.#expectReplicas(after, this.#before, seen);
+    return seen;
+  }
+
+  async #expectReplicas(after: string, before: Observation['servers'], { servers }: Observation): Promise<void> {
+    if (areLinked(before) && !areLinked(servers)) this.#outcome.fail('harm', `After ${after}, a replica has no link`);
+    for (const line of summaryOf(await replicaDifferences(this.#stage)))
+      this.#outcome.fail('harm', `After ${after}, a replica differs from its primary: ${line}`);
+  }
+
+  async #expectWrites(after: string, printed: string): Promise<void> {
+    const { refusesWrites, advice, outage } = this.#scene;
+    const isExpected =
+      this.#app.mayBeRefused ||
+      this.#lostByOutage?.locksAppOut ||
+      (refusesWrites ? after !== 'the change' : !advice && announcesRefusals(printed));
+    // A new connection shows whether the project has the right password.
+    await this.#app.pause();
+    if ((await this.#app.writesMore(20, isExpected ? 500 : this.#stage.patienceMs)) || isExpected) return;
+    const isUnfixed = after === 'the change' && (refusesWrites || outage);
+    this.#outcome.fail(
+      isUnfixed ? 'false success' : 'harm',
+      `After ${after}, the app can't write: ${this.#app.lastError}`,
+    );
+  }
+
+  #report(after: string, differences: readonly Difference[], verdict: Verdict = 'harm'): void {
+    for (const line of summaryOf(differences)) this.#outcome.fail(verdict, `Not announced, after ${after}: ${line}`);
+  }
+}
+
+const stateOf = ({ port, name, found }: Difference): string => `${port} ${name} ${found}`;

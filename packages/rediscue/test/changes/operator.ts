@@ -1,0 +1,143 @@
+import { adviceIn, wayOnIn } from './advice.ts';
+import type { App } from './app.ts';
+import type { Course, Signal } from './course.ts';
+import { afterJournalLine, amidKeys } from './interrupt.ts';
+import type { Outcome } from './outcome.ts';
+import type { Props, Scene } from './scene.ts';
+import { isListening, type Stage } from './stage.ts';
+import { type Answer, isChange, type Terminal } from './terminal.ts';
+import { generatorOf, type Trial, wholeCourse } from './trial.ts';
+
+/** The person at the terminal: makes the change, follows advice, interrupts and undoes. It judges only exit codes. */
+export class Operator {
+  readonly #trial: Trial;
+  readonly #scene: Scene;
+  readonly #stage: Stage;
+  readonly #app: App;
+  readonly #outcome: Outcome;
+  readonly #terminal: Terminal;
+  readonly #course: Course;
+  readonly #random: (below: number) => number;
+
+  constructor(trial: Trial, stage: Stage, app: App, terminal: Terminal, outcome: Outcome) {
+    this.#trial = trial;
+    this.#scene = trial.scene;
+    this.#stage = stage;
+    this.#app = app;
+    this.#terminal = terminal;
+    this.#outcome = outcome;
+    this.#course = wholeCourse(trial);
+    this.#random = generatorOf(trial, 2);
+  }
+
+  get props(): Props {
+    const rediscue = async (line: string) => {
+      const { status } = await this.#rediscue(line);
+      // On a server with a past, the change is then refused too.
+      if (status !== 0 && !this.#trial.traits) throw new Error(`rediscue ${line} exited with ${status}`);
+    };
+    return { stage: this.#stage, rediscue };
+  }
+
+  get #command(): string {
+    const { command } = this.#scene;
+    return this.#stage.options.setup?.isUrlTyped && !command.includes('--target') ? `${command} --target URL` : command;
+  }
+
+  /** Returns all that was printed, and the last exit code. */
+  async change(): Promise<Answer> {
+    if (this.#scene.advice) return await this.#followAdvice(this.#scene.advice);
+    const { next } = this.#course;
+    let printed = await this.#plan();
+    let last = await this.#rediscue(`${this.#command} --yes`, this.#course.interruption);
+    printed += last.text;
+    if (this.#trial.traits && last.status !== 0) return await this.#goOn(this.#command, last, printed);
+    const isInterrupted = last.status === null;
+    if (isInterrupted && next !== 'undo') {
+      await this.#app.writesMore(50, 1000);
+      // After the end of a run, the same command would be a second change, which one undo doesn't take back.
+      const repeats = next === 'again' && !(await this.#isNewestDone());
+      last = await this.#rediscue(`${repeats ? this.#scene.command : 'run resume'} --yes`);
+      printed += last.text;
+      this.#outcome.events.push(repeats ? 'repeated' : 'resumed');
+    }
+    // A run may be interrupted before its first step or after its last one, and undo itself after Ctrl-C.
+    if (last.status !== null && !(isInterrupted && hasNothingToDo(last)))
+      this.#expectStatus(last, this.#scene.exits ?? [0]);
+    return { text: printed, status: last.status };
+  }
+
+  async undo(command: string): Promise<Answer> {
+    await this.#app.writesMore(50, 1000);
+    let answer = await this.#rediscue(`${command} --yes`, this.#course.undoInterruption);
+    if (answer.status === null) {
+      await this.#app.writesMore(50, 1000);
+      const again = await this.#rediscue(`${command} --yes`);
+      answer = { text: answer.text + again.text, status: again.status };
+    }
+    this.#outcome.events.push('undone');
+    // It may exit with 1 if it lists what it has left, or if it brings the fault back.
+    const isExcused = /Undone, except for this/.test(answer.text) || this.#scene.refusesWrites;
+    const hasEnded = answer.status === 0 || hasNothingToDo(answer) || (answer.status === 1 && isExcused);
+    if (!hasEnded && this.#trial.traits) answer = await this.#goOn(command, answer, answer.text);
+    else if (!hasEnded) this.#expectStatus(answer, [0]);
+    // It has stopped the server that the change had started. Only a start shows what is left.
+    if (!(await isListening(this.#stage.first)) && this.#scene.outage !== undefined)
+      this.#expectStatus(await this.#rediscue(`${this.#command} --yes`), [0]);
+    return answer;
+  }
+
+  async #plan(): Promise<string> {
+    const { text } = await this.#rediscue(`${this.#command} --dry-run`);
+    return `${this.#scene.asked ?? ''}\n${text}`;
+  }
+
+  async #followAdvice(way: 'first' | 'runbook'): Promise<Answer> {
+    const { text, status } = await this.#rediscue(this.#command);
+    if (status === 0) this.#outcome.fail('false success', 'The diagnosis finds no fault');
+    const lines = adviceIn(text, way);
+    const changes = lines.some((line) => isChange(line) || !line.startsWith('rediscue '));
+    if (!changes || !lines.every((line) => this.#terminal.canPaste(line)))
+      return await this.#goOn('', { text: '', status: 3 }, text);
+    const answer = await this.#terminal.paste(lines, text);
+    if (answer.status === 0) return { text: text + answer.text, status: 0 };
+    return await this.#goOn(lines[0]?.replace('rediscue ', '') ?? '', answer, text + answer.text);
+  }
+
+  /** Pastes the way on that a refusal offers. What that does is judged like any change. */
+  async #goOn(command: string, refusal: Answer, printed: string): Promise<Answer> {
+    this.#expectStatus(refusal, [1, 2, 3]);
+    this.#outcome.worsen('refused');
+    const lines = wayOnIn(refusal.text, command).filter((line) => this.#terminal.canPaste(line));
+    const answer = await this.#terminal.paste(lines, refusal.text);
+    const changes = lines.some((line) => isChange(line) || !line.startsWith('rediscue '));
+    const outcome = answer.status === 0 ? 'way on worked' : 'way on failed';
+    this.#outcome.events.push(`exit ${refusal.status}`, changes ? outcome : 'no way on to paste');
+    // Only the same change, made another way, takes the refusal back.
+    const isSame = lines.some((line) => line.includes(command) || line.includes('run resume'));
+    const status = isSame ? answer.status : refusal.status;
+    const isUnfixed = status !== 0 && this.#scene.refusesWrites === true;
+    this.#app.mayBeRefused = isUnfixed || (status === 0 && lines.join().includes('break-clients'));
+    return { text: printed + answer.text, status };
+  }
+
+  async #isNewestDone(): Promise<boolean> {
+    return /^RUN.*\n.* done\n/.test((await this.#rediscue('history')).text);
+  }
+
+  #expectStatus({ status }: Answer, right: readonly number[]): void {
+    if (status === null || !right.includes(status))
+      this.#outcome.fail('harm', `A command exited with ${status}, not with ${right.join(' or ')}`);
+  }
+
+  async #rediscue(line: string, signal: Signal | null = null): Promise<Answer> {
+    if (signal === null) return await this.#terminal.rediscue(line);
+    const [stage, random] = [this.#stage, this.#random];
+    const cue = this.#scene.isBulk ? await amidKeys(stage, this.#app, random) : afterJournalLine(stage, random);
+    const answer = await this.#terminal.rediscue(line, { signal, cue });
+    if (answer.status === null) this.#outcome.events.push(signal === 'SIGKILL' ? 'killed' : 'cancelled');
+    return answer;
+  }
+}
+
+const hasNothingToDo = ({ text }: Answer): boolean => /run\/(nothing-to-do|unknown-run)/.test(text);
