@@ -22,14 +22,27 @@ export async function savePasswords(at: RunServer, users: readonly string[], fol
   const saving = await save(at, names, folder);
   // The saved default user overrides `requirepass`, wherever that is set.
   const all = saving.unsaved.filter(({ name }) => name !== 'requirepass');
+  const stale = saving.unsaved.find(({ name, by }) => name === 'requirepass' && by !== 'failure');
   const counts = ({ name, by, isSure }: Unsaved) =>
     isSure && (name !== 'masterauth' || by === 'failure' || !saving.isManaged);
   const why = saving.hasFile ? all.find(({ name }) => name !== 'masterauth')?.why : 'it has no configuration file';
   return {
     text: why === undefined ? '' : `, until it restarts: ${why}`,
     unsaved: all.filter(counts),
-    warning: all.flatMap((each) => (counts(each) ? [] : sentenceOf(each))).join(' ') || null,
+    warning:
+      [
+        ...all.filter((each) => !counts(each)).map(sentenceOf),
+        ...(stale && !why ? [staleText(at.name, stale)] : []),
+      ].join(' ') || null,
   };
+}
+
+function staleText(server: string, { by, why, isSure }: Unsaved): string {
+  const where = by === 'argument' && !isSure ? `if ${server} is started with \`--requirepass\`` : `because ${why}`;
+  return (
+    `A restart undoes the new requirepass, ${where}. ` +
+    'The new password still works: the saved default user overrides that setting.'
+  );
 }
 
 /** The user with which the server copies from another one, if it is one of these. */

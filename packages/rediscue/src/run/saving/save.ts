@@ -59,7 +59,8 @@ async function saveInConf(at: RunServer, names: string[], noted: NotedStart): Pr
     const override = argument(name);
     if (override?.isSure) return override;
     if (why !== null) return failed(name, start.file || 'its file', why);
-    if (isExplained(after, name) !== false || needsNoLine(noted, name)) return override ?? [];
+    if (isExplained(after, name) !== false) return override ?? [];
+    if (needsNoLine(noted, name)) return override ?? (name in noted.given ? null : byInclude(after, name, '')) ?? [];
     return byInclude(after, name, valueFor(name)) ?? failed(name, start.file, `its file still has another ${name}`);
   });
   return [...elsewhere, ...left];

@@ -46,10 +46,7 @@ export default defineCause({
         // A file that the server can't write has to be changed by its administrator.
         file.writable === false || file.singleFileMount
           ? fix(`Write the current settings to ${file.file}`, edit(different[0]?.place ?? { file: file.file }))
-          : fix(
-              'Keep the current settings: let the server write them to its file',
-              administer(at, 'CONFIG', 'REWRITE'),
-            ),
+          : fix('Keep the current settings: write them to the file', administer(at, 'CONFIG', 'REWRITE')),
       ],
     };
   },

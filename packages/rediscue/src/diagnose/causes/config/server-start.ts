@@ -133,6 +133,13 @@ function wasNeverChanged(start: ServerStart, name: string): boolean {
   return isCounted && [...commands, 'config|resetstat'].every((command) => calls(command) === 0);
 }
 
+/** Each CONFIG SET so far has made another value differ from the files. */
+function areSetsAccountedFor(start: ServerStart): boolean {
+  const sets = callsOf(start, 'config|set');
+  const settings = [...start.running.keys()].filter((name) => !isDeclaredOnce(name));
+  return sets > 0 && sets <= settings.filter((name) => isExplained(start, name) === false).length;
+}
+
 /** The server has had this value since its start, and has added the line itself. So the line explains nothing. */
 function isCopied(start: ServerStart, name: string): boolean {
   const [line, ...more] = linesFor(start, name);
@@ -145,7 +152,7 @@ function isCopied(start: ServerStart, name: string): boolean {
     more.every(({ place }) => place.file === start.file) &&
     !isAlwaysAdded &&
     callsOf(start, 'config|rewrite') > 0 &&
-    wasNeverChanged(start, name)
+    (wasNeverChanged(start, name) || (name !== 'replicaof' && areSetsAccountedFor(start)))
   );
 }
 

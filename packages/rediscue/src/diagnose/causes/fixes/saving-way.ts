@@ -76,12 +76,8 @@ function forServer(action: Action, at: EndpointView): Action {
       (line !== '' || start.lines === null || linesFor(start, name).length > 0),
   );
   const edits = byHand.map((each) => inFileText(at, each)).join(', and ');
-  // A fix that restarts the server saves twice, and the restart relies on the first time.
-  const early = why !== null && rewrites.length > 1 ? rewrites[0] : undefined;
-  const first = early ? own.slice(0, own.indexOf(early)).flatMap(changeBy) : [];
   const defaultUser = byHand.some(({ name }) => name === 'requirepass') && linesFor(start, 'user default').at(-1);
   const sentences = [
-    early && `Before the restart, ${first.map((each) => inFileText(at, each)).join(', and ')}`,
     sets.length > 0 && `${why}${edits && `: ${edits}`}. ${restartText(at, changes)}`,
     sets.length === 0 && edits && `To keep it after a restart, ${edits}`,
     defaultUser && `Give \`user default\` in ${placeText(defaultUser.place)} the same password: that line wins`,
@@ -107,7 +103,6 @@ function forServer(action: Action, at: EndpointView): Action {
     title: [action.title, ...sentences].filter(Boolean).join('. '),
     steps: action.steps.flatMap((step) => [
       ...(dropped.includes(step) ? [] : [step]),
-      ...(step === early ? first.map(({ name }) => edit(placeFor(at, name))) : []),
       ...(step === last ? opened : []),
     ]),
     ...(sets.length > 0 && { runbook: null }),

@@ -1,3 +1,4 @@
+import { includedLine, serverStartOf } from '../config/server-start.ts';
 import type { EndpointView } from '../define.ts';
 import {
   type Action,
@@ -12,6 +13,7 @@ import {
   start,
   words,
 } from '../fixes/index.ts';
+import { whyNotRewritten } from '../fixes/saving-way.ts';
 import { appendOnlyOn, isDown, lastEvent, serverContainer } from '../live/index.ts';
 import { hasOwnBackup } from './in-container.ts';
 import { failure } from './save-fault.ts';
@@ -32,7 +34,9 @@ export function startOnSnapshot(at: EndpointView, ...between: Step[]): Step[] | 
   const once = start(at, '--appendonly', 'no');
   if (once.length > 0) return [end, ...between, ...once, answers, set('yes')];
   const keep = administer(at, 'CONFIG', 'REWRITE');
-  return plain.length === 0 || canRewrite(at) !== true
+  // The start relies on the saved setting.
+  const isSaved = canRewrite(at) && whyNotRewritten(at) === null && !includedLine(serverStartOf(at), 'appendonly');
+  return plain.length === 0 || !isSaved
     ? null
     : [set('no'), keep, end, ...between, ...plain, answers, set('yes'), keep];
 }

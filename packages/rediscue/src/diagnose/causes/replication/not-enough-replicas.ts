@@ -59,7 +59,7 @@ export default defineCause({
         // It is unknown where the missing replica ran, but writes can be allowed at once.
         fix(
           `Accept writes with ${good || 'no'} ${good === 1 ? 'replica' : 'replicas'} until the others are back. ` +
-            'If this server is lost, so are these writes',
+            'If this server is lost, so are these writes. A restart undoes this',
           administer(at, 'CONFIG', 'SET', 'min-replicas-to-write', String(good ?? 0)),
           { runbook: 'allow-writes' },
         ),
