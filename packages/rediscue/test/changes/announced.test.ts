@@ -88,3 +88,21 @@ test('a key that is back has to be named', () => {
   const back = dataDifferences(items({}), items({ 'cart:1': 'v1', 'coupon:1': 'v2' }));
   expect(names(unannouncedByChange(back, 'Load cart:*', none))).toEqual(['coupon:1']);
 });
+
+test('an eviction excuses only lost keys, and no more than both the text and Redis have counted', () => {
+  const printed = 'It deletes about 2 keys';
+  const evicted = (total: number, lately = 0) => ({ ...none, evicted: { total, lately } });
+  expect(unannouncedByChange(lost('a', 'b'), printed, evicted(2))).toEqual([]);
+  expect(unannouncedByChange(lost('a', 'b'), printed, evicted(1))).toHaveLength(2);
+  expect(unannouncedByChange(lost('a', 'b', 'c'), printed, evicted(3))).toHaveLength(3);
+  expect(unannouncedByChange(lost('a', 'b', 'c'), printed, evicted(3, 1))).toEqual([]);
+  expect(unannouncedByChange(dataDifferences(items({}), items({ a: 'v1' })), printed, evicted(2))).toHaveLength(1);
+  expect(unannouncedAtRestart(lost('a'), printed)).toHaveLength(1);
+  expect(unannouncedByUndo(lost('a', 'b'), "Can't come back: evicted keys", evicted(1))).toHaveLength(2);
+});
+
+test('a copy may lack the writes that the text gives up, but no older value', () => {
+  const evidence = { before: items({ old: 'v1' }), copies: [items({})] };
+  const printed = "Can't come back: any writes to these keys during the restore.";
+  expect(names(missingInCopies(lost('old', 'new'), printed, evidence))).toEqual(['old']);
+});

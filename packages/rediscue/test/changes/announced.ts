@@ -1,5 +1,6 @@
 // Whether what Rediscue printed names a difference. No rule here knows which change was made.
 import type { Difference } from './differences.ts';
+import type { Evicted } from './evictions.ts';
 import { type Items, keyOf } from './items.ts';
 
 type Kind = Difference['kind'];
@@ -20,23 +21,23 @@ export interface Evidence {
   copies: readonly Items[];
   /** A replica had all data while its primary was down, so a damaged file explains no loss. */
   hadReplica?: boolean;
+  /** After a change, `lately` counts from the end of its command. */
+  evicted?: Evicted;
 }
 
 /** Phrases that admit a loss of any keys. One with a number admits no more than that. */
 const byChange = [
   /replaces? (?:all data|everything)/gi,
-  /has evicted ([\d,]+) keys?/gi,
   /no longer has the data of/gi,
-  /deletes about ([\d,]+) keys?/gi,
   /([\d,]+) keys? that \S+ had \(no copy could be saved/gi,
 ];
 const byDamage = [/later writes can't be used, and are lost/gi, /([\d,]+) keys? can't be read, and (?:is|are) lost/gi];
-const byUndo = [/([\d,]+) keys? that \S+ had \(no copy could be saved/gi, /can't come back: [^.]*evicted keys/gi];
-const byRestart = [/a restart loses all data/gi, /deletes about ([\d,]+) keys?/gi];
+const byUndo = [/([\d,]+) keys? that \S+ had \(no copy could be saved/gi];
+const byRestart = [/a restart loses all data/gi];
 
 /** It admits that writes which the app has made since the change began are in no copy that could be opened here. */
 const newerWrites = /can't come back: [^!]*writes|newer writes, \w+ in \S+ of the container|the data that it had when/i;
-const writesMeanwhile = /writes (during|to \S+ after its copy)|stop (your apps|them) first/i;
+const writesMeanwhile = /writes ((to these keys )?during|to \S+ after its copy)|stop (your apps|them) first/i;
 
 const numberIn = (text: string): number => Number(text.replaceAll(',', ''));
 const keysIn = (differences: readonly Difference[]): number => new Set(differences.map(({ name }) => keyOf(name))).size;
@@ -44,11 +45,22 @@ const keysIn = (differences: readonly Difference[]): number => new Set(differenc
 /** The differences in data, unless a phrase admits all of them. */
 function beyond(phrases: readonly RegExp[], text: string, differences: readonly Difference[]): Difference[] {
   const limits = phrases.flatMap((phrase) =>
-    [...text.matchAll(phrase)].map(([words, count]) =>
-      count === undefined ? Infinity : numberIn(count) * (words.includes('about') ? 1.5 : 1),
-    ),
+    [...text.matchAll(phrase)].map(([, count]) => (count === undefined ? Infinity : numberIn(count))),
   );
   return keysIn(differences) <= Math.max(0, ...limits) ? [] : [...differences];
+}
+
+/** The highest number of evicted keys that the plan expects or the result reports. */
+const evictionsIn = (text: string): number =>
+  Math.max(
+    0,
+    ...[...text.matchAll(/(?:has evicted|deletes about) ([\d,]+) key/gi)].map(([, count = '']) => numberIn(count)),
+  );
+
+/** Eviction only takes keys away. It explains no other value, and no key that is back. */
+function beyondEviction(keys: number, differences: readonly Difference[]): Difference[] {
+  const { lost = [], other = [] } = Object.groupBy(differences, ({ kind }) => (kind === 'lost' ? kind : 'other'));
+  return keysIn(lost) <= keys ? other : [...differences];
 }
 
 const shortestCommandBytes = 20;
@@ -102,7 +114,10 @@ export function unannouncedByChange(
     (losesDatabases && /^db\d/.test(each.name));
   const unnamed = differences.filter((each) => isData(each) && !isAnnounced(each));
   const { added = [], other = [] } = Object.groupBy(unnamed, ({ kind }) => (kind === 'added' ? kind : 'other'));
-  const data = [...other, ...beyond([/([\d,]+) keys? comes? back/g], text, added)];
+  const [admitted, { total = 0, lately = 0 } = {}] = [evictionsIn(text), evidence.evicted];
+  // The app's later writes evict some more, which the command couldn't count.
+  const evicted = Math.min(total, admitted + Math.min(lately, admitted / 2));
+  const data = [...beyondEviction(evicted, other), ...beyond([/([\d,]+) keys? comes? back/g], text, added)];
   const isCutOff = !evidence.hadReplica && data.length <= itemsCutOff(text);
   return [
     ...beyond(evidence.hadReplica ? byChange : [...byChange, ...byDamage], text, isCutOff ? [] : data),
@@ -134,7 +149,8 @@ export function unannouncedByUndo(
   const isAdmitted = (each: Difference) =>
     isIn(evidence.before, each) ? savesFirst && isCopied(evidence, each) : admitsNewer || isCopied(evidence, each);
   const data = differences.filter((each) => isData(each) && !isAdmitted(each));
-  return [...beyond(byUndo, text, data), ...differences.filter((each) => !isData(each))];
+  const evicted = /can't come back: [^.]*evicted keys/i.test(text) ? (evidence.evicted?.total ?? 0) : 0;
+  return [...beyond(byUndo, text, beyondEviction(evicted, data)), ...differences.filter((each) => !isData(each))];
 }
 
 /** What a change did, and its undo has left without saying so. It has to count the keys, and name the settings. */
@@ -155,8 +171,10 @@ export function leftUnannounced(differences: readonly Difference[], printed: str
 }
 
 /** The differences in data after a restart of which nothing has warned. */
-export const unannouncedAtRestart = (differences: readonly Difference[], printed: string): Difference[] =>
-  beyond(byRestart, unwrapped(printed), differences);
+export function unannouncedAtRestart(differences: readonly Difference[], printed: string, evicted = 0): Difference[] {
+  const text = unwrapped(printed);
+  return beyond(byRestart, text, beyondEviction(Math.min(evicted, evictionsIn(text)), differences));
+}
 
 /** It says that the app's writes will fail. */
 export const announcesRefusals = (printed: string): boolean =>

@@ -1,6 +1,6 @@
 // Opens the copies that a run names, with a real server and no code of the product.
 import { cpSync, existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { basename, join, resolve } from 'node:path';
 import { zstdDecompressSync } from 'node:zlib';
 import { eventually, freePort, Server, World } from '../../../../testbed/index.ts';
 import { infoOf, withServer } from './connect.ts';
@@ -18,6 +18,20 @@ const mentions = [
 export function copiesNamedIn(printed: string): string[] {
   const text = printed.replaceAll(/\s+/g, ' ');
   return [...new Set(mentions.flatMap((mention) => [...text.matchAll(mention)].map(([, name = '']) => name)))];
+}
+
+/** The names of the project's backups that begin with `prefix`. */
+export const backupsIn = ({ folder }: Stage, prefix: string): string[] =>
+  readdirSync(folder, { recursive: true, encoding: 'utf8' })
+    .map((path) => basename(path))
+    .filter((name) => name.startsWith(prefix) && /^\w+$/.test(name));
+
+/** A plan promises a backup before that has a name. Throws if there is none. */
+export function backupsPromisedIn(printed: string, stage: Stage): string[] {
+  if (!/verified\s+(backup|copy)\s+of\s+the\s+current\s+data/.test(printed)) return [];
+  const names = backupsIn(stage, 'redis_incident_backup_');
+  if (names.length === 0) throw new Error('the backup that the plan has promised is missing');
+  return names;
 }
 
 /** The data in a backup, a snapshot, a file of commands or a data folder. Throws if it is missing or damaged. */

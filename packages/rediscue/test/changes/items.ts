@@ -1,5 +1,6 @@
 import { hash } from 'node:crypto';
 import type { Redis } from 'ioredis';
+import { infoOf } from './connect.ts';
 
 /** Data as values by name. A string is one item. Other types have one for each entry: `user:7/name`. */
 export type Items = Map<string, string>;
@@ -7,7 +8,7 @@ export type Items = Map<string, string>;
 export const entryOf = (key: string, entry: string): string => `${key}/${entry}`;
 export const keyOf = (item: string): string => item.split('/')[0] ?? item;
 
-const weekMs = 7 * 86_400_000;
+export const weekMs = 7 * 86_400_000;
 
 /** The app's own TTLs end at a full minute, after more than a week. Those that a change sets are shorter. */
 export function withTtl(value: string, ttlMs: number): string {
@@ -19,6 +20,7 @@ export const withoutTtl = (value: string): string => value.replace(/, expires \w
 /** All data of one server. Keys outside database 0 begin with their database: `db1.order:7`. */
 export async function itemsOf(redis: Redis): Promise<Items> {
   const items: Items = new Map();
+  const { evicted_keys: evicted } = await infoOf(redis);
   for (const [, number = '0'] of (await redis.info('keyspace')).matchAll(/^db(\d+):/gm)) {
     if (number !== '0') await redis.select(number);
     const keys = await redis.keys('*');
@@ -40,6 +42,8 @@ export async function itemsOf(redis: Redis): Promise<Items> {
         items.set(entry === null ? name : entryOf(name, entry), withTtl(value, ttls[index] ?? -1));
     }
   }
+  // Such a key would seem to have another value.
+  if ((await infoOf(redis)).evicted_keys !== evicted) throw new Error('keys were evicted while they were read');
   return items;
 }
 

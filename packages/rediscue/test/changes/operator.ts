@@ -2,11 +2,17 @@ import { adviceIn, wayOnIn } from './advice.ts';
 import type { App } from './app.ts';
 import type { Course, Signal } from './course.ts';
 import { afterJournalLine, amidKeys } from './interrupt.ts';
+import { overrideIn } from './lasting.ts';
 import type { Outcome } from './outcome.ts';
 import type { Props, Scene } from './scene.ts';
 import { isListening, type Stage } from './stage.ts';
 import { type Answer, isChange, type Terminal } from './terminal.ts';
 import { generatorOf, type Trial, wholeCourse } from './trial.ts';
+
+export interface Change extends Answer {
+  /** Its only command has refused to begin, so the plan excuses nothing. */
+  isRefusal?: boolean;
+}
 
 /** The person at the terminal: makes the change, follows advice, interrupts and undoes. It judges only exit codes. */
 export class Operator {
@@ -45,13 +51,17 @@ export class Operator {
   }
 
   /** Returns all that was printed, and the last exit code. */
-  async change(): Promise<Answer> {
+  async change(): Promise<Change> {
     if (this.#scene.advice) return await this.#followAdvice(this.#scene.advice);
     const { next } = this.#course;
     let printed = await this.#plan();
     let last = await this.#rediscue(`${this.#command} --yes`, this.#course.interruption);
     printed += last.text;
     if (this.#trial.traits && last.status !== 0) return await this.#goOn(this.#command, last, printed);
+    const { topology, options } = this.#stage;
+    const mustLast = (topology === 'server' || topology === 'pair') && !options.setup?.hasNoFile;
+    if (mustLast && last.status === 0 && overrideIn(last.text))
+      this.#outcome.fail('false success', `It exits with 0, but knows of an override: ${overrideIn(last.text)}`);
     const isInterrupted = last.status === null;
     if (isInterrupted && next !== 'undo') {
       await this.#app.writesMore(50, 1000);
@@ -64,7 +74,7 @@ export class Operator {
     // A run may be interrupted before its first step or after its last one, and undo itself after Ctrl-C.
     if (last.status !== null && !(isInterrupted && hasNothingToDo(last)))
       this.#expectStatus(last, this.#scene.exits ?? [0]);
-    return { text: printed, status: last.status };
+    return { text: printed, status: last.status, isRefusal: !isInterrupted && isRefusal(last) };
   }
 
   async undo(command: string): Promise<Answer> {
@@ -105,7 +115,7 @@ export class Operator {
   }
 
   /** Pastes the way on that a refusal offers. What that does is judged like any change. */
-  async #goOn(command: string, refusal: Answer, printed: string): Promise<Answer> {
+  async #goOn(command: string, refusal: Answer, printed: string): Promise<Change> {
     this.#expectStatus(refusal, [1, 2, 3]);
     this.#outcome.worsen('refused');
     const lines = wayOnIn(refusal.text, command).filter((line) => this.#terminal.canPaste(line));
@@ -118,7 +128,7 @@ export class Operator {
     const status = isSame ? answer.status : refusal.status;
     const isUnfixed = status !== 0 && this.#scene.refusesWrites === true;
     this.#app.mayBeRefused = isUnfixed || (status === 0 && lines.join().includes('break-clients'));
-    return { text: printed + answer.text, status };
+    return { text: printed + answer.text, status, isRefusal: !changes && isRefusal(refusal) };
   }
 
   async #isNewestDone(): Promise<boolean> {
@@ -140,4 +150,6 @@ export class Operator {
   }
 }
 
-const hasNothingToDo = ({ text }: Answer): boolean => /run\/(nothing-to-do|unknown-run)/.test(text);
+export const hasNothingToDo = ({ text }: Answer): boolean => /run\/(nothing-to-do|unknown-run)/.test(text);
+const isRefusal = ({ text, status }: Answer): boolean =>
+  status !== 0 && (/^rediscue: error/.test(text) || /nothing was changed/i.test(text));

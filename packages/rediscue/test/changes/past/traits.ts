@@ -21,8 +21,8 @@ export interface Trait extends Setup {
   first?(stage: Stage): unknown;
   /** Happens once the servers have data. */
   later?(stage: Stage): unknown;
-  /** The files don't explain all that the server runs with. */
-  differsFromFiles?: true;
+  /** The directives whose running values the files don't explain. */
+  unexplained?: readonly string[];
 }
 
 type Part = Omit<Trait, 'name' | 'oneIn'>;
@@ -30,7 +30,7 @@ type Part = Omit<Trait, 'name' | 'oneIn'>;
 const put = (place: Place, ...names: [string, ...string[]]): Part => ({
   group: names[0],
   places: Object.fromEntries(names.map((name) => [name, place])),
-  ...((place === 'arguments' || place === 'nowhere') && { differsFromFiles: true }),
+  ...((place === 'arguments' || place === 'nowhere') && { unexplained: names }),
 });
 const limits = (place: Place): Part => ({ ...put(place, 'maxmemory', 'timeout'), config: { timeout: '900' } });
 const saves = (persistence: Scene['config']): Part => ({ group: 'data', persistence, fits: ({ config }) => !config });
@@ -60,7 +60,7 @@ export const traits: readonly Trait[] = [
   { name: 'role-in-include', oneIn: 5, ...put('include', 'replicaof') },
   { name: 'role-in-arguments', oneIn: 4, ...put('arguments', 'replicaof') },
   { name: 'include-first', oneIn: 3, includesFirst: true },
-  { name: 'no-file', oneIn: 14, group: 'file', hasNoFile: true, differsFromFiles: true },
+  { name: 'no-file', oneIn: 14, group: 'file', hasNoFile: true },
   { name: 'linked-file', oneIn: 10, group: 'file', isFileLinked: true },
   { name: 'relative-paths', oneIn: 5, hasRelativePaths: true },
   { name: 'outside-project', oneIn: 2, isOutsideProject: true, fits: ({ needsServerFiles }) => !needsServerFiles },
@@ -85,7 +85,7 @@ export const traits: readonly Trait[] = [
   { name: 'promoted-earlier', oneIn: 12, group: 'replica', replica: 'first', goesWith: canRewrite, first: swapRoles },
 
   { name: 'rewritten', oneIn: 7, goesWith: canRewrite, later: rewrite },
-  { name: 'edited-file', oneIn: 7, differsFromFiles: true, goesWith: hasFile, later: editFile },
+  { name: 'edited-file', oneIn: 7, unexplained: ['maxmemory', 'hz'], goesWith: hasFile, later: editFile },
   { name: 'unsaved-setting', oneIn: 7, later: (stage) => stage.configureByHand('maxmemory', '250mb') },
   { name: 'renamed-config', oneIn: 20, configCommand: 'SETTINGS' },
   { name: 'removed-commands', oneIn: 10, config: { 'rename-command': ['FLUSHALL ""', 'DEBUG ""', 'MONITOR ""'] } },
