@@ -115,8 +115,8 @@ export function unannouncedByChange(
   const unnamed = differences.filter((each) => isData(each) && !isAnnounced(each));
   const { added = [], other = [] } = Object.groupBy(unnamed, ({ kind }) => (kind === 'added' ? kind : 'other'));
   const [admitted, { total = 0, lately = 0 } = {}] = [evictionsIn(text), evidence.evicted];
-  // The app's later writes evict some more, which the command couldn't count.
-  const evicted = Math.min(total, admitted + Math.min(lately, admitted / 2));
+  // Evictions go on after the step has counted them: up to 5 % during the run's last checks, and `lately` since.
+  const evicted = Math.min(total, admitted + Math.min(admitted / 20 + lately, admitted / 2));
   const data = [...beyondEviction(evicted, other), ...beyond([/([\d,]+) keys? comes? back/g], text, added)];
   const isCutOff = !evidence.hadReplica && data.length <= itemsCutOff(text);
   return [

@@ -13,6 +13,7 @@ test.each([
   ['A restart undoes this.', 0, false, true],
   ['local.conf:2 sets maxmemory.', 1, true, true],
   ['local.conf:2 sets maxmemory.', 0, true, false],
+  ["Don't rewrite its file, because the included file local.conf has `maxmemory`.", 0, true, false],
   ['A restart undoes this.', 1, true, false],
   ['A restart undoes this: the included file local.conf:2 has `timeout`.', 1, true, false],
   ['A restart undoes this: the included file local.conf:2 has `maxmemory`.', 1, true, true],

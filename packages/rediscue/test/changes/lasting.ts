@@ -33,7 +33,7 @@ export function warnsOf(subject: Subject, { text, status }: Answer, hasFile: boo
   return notesIn(text).some((note) => {
     const override = knowsOverride.exec(note);
     // The title of a step, which comes before the reason, names all that it changes.
-    if (override !== null) return names(note.slice(override.index), '(--)?', subject);
+    if (override !== null) return /restart/.test(note) && names(note.slice(override.index), '(--)?', subject);
     if (guessesArgument.test(note)) return names(note, '--', subject);
     const isNamed = names(note, '(--)?', subject) || namesSetting(note, subject);
     const isAllUnsaved = !hasFile || (status === 1 && savesNothing.test(note) && isAbout(note, subject));
