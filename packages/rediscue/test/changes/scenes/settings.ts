@@ -4,7 +4,7 @@ const lowerLimit = 'config apply maxmemory=8mb maxmemory-policy=allkeys-lru';
 const tooFull: Partial<Scene> = {
   on: ['server'],
   prepare: ({ stage }) =>
-    stage.send(stage.servers, 'EVAL', "for id = 1, 1000 do redis.call('SETRANGE', 'page:' .. id, 10000, 'x') end", '0'),
+    stage.send([stage.first], 'EVAL', "for id = 1, 1000 do redis.call('SETRANGE', 'page:' .. id, 10000, 'x') end", '0'),
 };
 
 /** Changes of settings. */
