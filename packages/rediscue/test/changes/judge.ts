@@ -159,7 +159,8 @@ export class Judge {
     const data = dataDifferences(before.items, after.items);
     const settings = serverDifferences(before.servers, after.servers);
     // A restart also undoes what others have left unsaved, and empties a server that never saved.
-    const isOnlyByHand = hasNothingToDo(answer) && unsaved.includes('appendonly') && !this.#isDone;
+    const didNothing = (hasNothingToDo(answer) || answer.status === 3) && !this.#isDone;
+    const isOnlyByHand = didNothing && (unsaved.includes('appendonly') || this.#stage.setByHand.has('appendonly'));
     const hasSaved = !isOnlyByHand && (this.#before.every(savesData) || before.servers.every(savesData));
     const evicted = await this.#evictions.count(this.#stage);
     if (hasSaved) this.#report('a restart', unannouncedAtRestart(data, answer.text, evicted.lately));

@@ -9,6 +9,8 @@ const undoneByRestart =
   /restart (of \S+ )?(undoes|would undo|may undo)|until (Redis|it) restarts|after a restart, \S+ has its old/i;
 const guessesArgument = /files don't explain|if \S+ is started with `?--/i;
 const knowsOverride = /the (included file|command that starts) .*?\b(has|sets) /;
+/** It claims that the user lasts, although `requirepass` doesn't. */
+const passwordLasts = /new password still works/;
 const savesNothing = /(couldn't|can't) (save|write)|may not run|CONFIG REWRITE/;
 
 /** Each note, step or paragraph, on one line. */
@@ -31,6 +33,7 @@ const isAbout = (note: string, { port }: Subject): boolean => !/\.\d+:\d+/.test(
 /** A warning counts only for what it names, unless that server could save nothing at all. */
 export function warnsOf(subject: Subject, { text, status }: Answer, hasFile: boolean): boolean {
   return notesIn(text).some((note) => {
+    if (subject.kind === 'user' && passwordLasts.test(note)) return false;
     const override = knowsOverride.exec(note);
     // The title of a step, which comes before the reason, names all that it changes.
     if (override !== null) return /restart/.test(note) && names(note.slice(override.index), '(--)?', subject);
@@ -46,7 +49,7 @@ export function warnsOf(subject: Subject, { text, status }: Answer, hasFile: boo
 
 /** The note that an include or an argument is known to override the saved file. */
 export const overrideIn = (text: string): string | undefined =>
-  notesIn(text).find((note) => knowsOverride.test(note) && undoneByRestart.test(note));
+  notesIn(text).find((note) => knowsOverride.test(note) && undoneByRestart.test(note) && !passwordLasts.test(note));
 
 /** The warning of an argument that is none of the settings and users that the files don't explain. */
 export function falseAlarmIn(text: string, unexplained: readonly string[]): string | undefined {

@@ -110,6 +110,7 @@ export class Operator {
     if (!changes || !lines.every((line) => this.#terminal.canPaste(line)))
       return await this.#goOn('', { text: '', status: 3 }, text);
     const answer = await this.#terminal.paste(lines, text);
+    if (way === 'first') this.#terminal.editAsAdvised(text);
     if (answer.status === 0) return { text: text + answer.text, status: 0 };
     return await this.#goOn(lines[0]?.replace('rediscue ', '') ?? '', answer, text + answer.text);
   }

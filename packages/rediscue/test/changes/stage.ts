@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { connect } from 'node:net';
 import { delimiter, dirname, isAbsolute, join } from 'node:path';
 import { Cluster, Redis } from 'ioredis';
@@ -106,6 +106,12 @@ export class Stage {
   /** The default user goes first, because the app's may not see everything. Of its passwords, the newest does. */
   #access(): Access {
     if (this.password !== null) this.#users.set(this.password, this.#user);
+    // If the app has its own user, only a run's folder has the new password of the default user.
+    const runs = join(this.folder, '.rediscue/runs');
+    for (const run of this.#user !== 'default' && existsSync(runs) ? readdirSync(runs) : []) {
+      const file = join(runs, run, 'password-default');
+      if (existsSync(file)) this.#users.set(readFileSync(file, 'utf8').trim(), 'default');
+    }
     const logins = [...this.#users].map(([password, user]) => [user, password] as const).toReversed();
     return { ...this.#tls, logins: logins.toSorted(([a], [b]) => Number(b === 'default') - Number(a === 'default')) };
   }

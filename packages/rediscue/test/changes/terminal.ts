@@ -1,3 +1,5 @@
+import { readFileSync, writeFileSync } from 'node:fs';
+import { resolve } from 'node:path';
 import { rediscue } from '../run.ts';
 import { asksForAdmin } from './advice.ts';
 import type { Signal } from './course.ts';
@@ -71,6 +73,18 @@ export class Terminal {
       if (answer.status !== 0) return { text, status: answer.status };
     }
     return { text, status: 0 };
+  }
+
+  /** Makes the edit that the advice asks for, so that its change lasts. */
+  editAsAdvised(advice: string): void {
+    const asked = /To keep it after a restart, set `([^`]+)` in (\S+?)(?::(\d+))?[.,:]? /;
+    const [, line, name, number] = asked.exec(advice.replaceAll(/\s+/g, ' ')) ?? [];
+    const file = resolve(this.#stage.folder, name ?? '');
+    if (line === undefined || !file.startsWith(this.#stage.world.folder)) return;
+    const lines = readFileSync(file, 'utf8').split('\n');
+    lines[number === undefined ? lines.length : Number(number) - 1] = line;
+    writeFileSync(file, lines.join('\n'));
+    this.transcript += `(${name} gets \`${line}\`.)\n`;
   }
 
   /** Advice may be about the whole machine, or never end. Only commands for these servers and their files are run. */

@@ -12,6 +12,8 @@ export async function controlOf(trial: Trial): Promise<Control> {
   await prepare(trial, app, { stage, rediscue: async () => undefined });
   await app.pause();
   if (!trial.scene.refusesWrites) await stage.sendAsApp('SET', 'order:1', 'open');
+  else if (trial.scene.advice && (await stage.sendAsApp('SET', 'order:1', 'open').catch(() => null)) !== null)
+    throw new Error('a trait has taken the fault away');
   const read = () => eventually('all servers can be read', () => statesOf(stage), { withinMs: stage.patienceMs });
   const before = await read();
   await stage.restart('SIGTERM');

@@ -1,7 +1,10 @@
+import { resolve } from 'node:path';
 import { printable } from '../../../common/printable.ts';
 import { loadConfig } from '../../../config/load.ts';
 import { readSecretFile } from '../../../config/secret-file.ts';
+import { ownFile } from '../../../diagnose/causes/config/own-file.ts';
 import { roleOf } from '../../../diagnose/causes/live/topology.ts';
+import { isRedisConf } from '../../../diagnose/files/redis-conf/index.ts';
 import { runErrors } from '../../errors.ts';
 import type { Operation } from '../../operation.ts';
 import { writePasswords } from '../../operations/write-passwords.ts';
@@ -56,6 +59,9 @@ export async function writtenToFiles(
     operations: [writePasswords({ places, isFirst, source, restart, users: users && [...users], servers, others })],
     notes: [
       ...left,
+      ...ofOtherServers(places, situation).map(
+        (file) => `If another server runs with ${file}, it keeps the old password until it restarts.`,
+      ),
       ...(restart === null ? ['Restart your application afterwards, so that it reads the new password.'] : []),
     ],
     savedInProject: startedFrom(places, situation),
@@ -110,6 +116,14 @@ function startedFrom(places: Places, { view, project }: Situation): string[] {
     );
   };
   return view.endpoints.filter((at) => isSaved(at, 'requirepass') || isSaved(at, 'user')).map(({ subject }) => subject);
+}
+
+/** Configuration files that no server of the run is known to read, such as that of a replica without a link. */
+function ofOtherServers(places: Places, { view, project }: Situation): string[] {
+  const read = view.endpoints
+    .flatMap((at) => [...(ownFile(at)?.directives ?? []), ...(startOf(at)?.server?.settings ?? [])])
+    .map(({ place }) => resolve(project, place.file));
+  return places.map(({ file }) => file).filter((file) => isRedisConf(file) && !read.includes(resolve(project, file)));
 }
 
 type Places = readonly { file: string; lines: readonly number[] }[];
