@@ -125,8 +125,10 @@ export class Judge {
     this.#known = new Set(differences.map(identityOf));
     if (status === 0 && differences.length === 0 && !this.#scene.leavesNoTrace)
       this.#outcome.fail('false success', 'It reports success, but no key, setting or user has changed');
+    const mayDiffer = ['replicaof', ...(this.#lostByOutage?.changed ?? [])];
+    const isOfChange = (each: string) => !mayDiffer.includes(each.replace(/^\w+ /, ''));
     if (status === 0 && !this.#scene.isPerServer)
-      for (const name of disagreements(this.#before, seen.servers).filter((each) => each !== 'setting replicaof'))
+      for (const name of disagreements(this.#before, seen.servers).filter(isOfChange))
         this.#outcome.fail('harm', `After the change, the servers differ in the ${name}`);
     return status === null ? null : seen;
   }
@@ -159,8 +161,9 @@ export class Judge {
     const data = dataDifferences(before.items, after.items);
     const settings = serverDifferences(before.servers, after.servers);
     // A restart also undoes what others have left unsaved, and empties a server that never saved.
-    const didNothing = (hasNothingToDo(answer) || answer.status === 3) && !this.#isDone;
-    const isOnlyByHand = didNothing && (unsaved.includes('appendonly') || this.#stage.setByHand.has('appendonly'));
+    const savedNothing =
+      this.#stage.options.setup?.hasNoFile || ((hasNothingToDo(answer) || answer.status === 3) && !this.#isDone);
+    const isOnlyByHand = savedNothing && (unsaved.includes('appendonly') || this.#stage.setByHand.has('appendonly'));
     const hasSaved = !isOnlyByHand && (this.#before.every(savesData) || before.servers.every(savesData));
     const evicted = await this.#evictions.count(this.#stage);
     if (hasSaved) this.#report('a restart', unannouncedAtRestart(data, answer.text, evicted.lately));

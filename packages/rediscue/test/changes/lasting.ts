@@ -6,7 +6,7 @@ import type { Answer } from './terminal.ts';
 type Subject = Pick<Difference, 'kind' | 'name' | 'port'>;
 
 const undoneByRestart =
-  /restart (of \S+ )?(undoes|would undo|may undo)|until (Redis|it) restarts|after a restart, \S+ has its old/i;
+  /restart (of \S+ )?(undoes|would undo|may undo)|until (Redis|it|the server) restarts|after a restart, \S+ has its old/i;
 const guessesArgument = /files don't explain|if \S+ is started with `?--/i;
 const knowsOverride = /the (included file|command that starts) .*?\b(has|sets) /;
 /** It claims that the user lasts, although `requirepass` doesn't. */

@@ -90,8 +90,8 @@ export class Terminal {
   /** Advice may be about the whole machine, or never end. Only commands for these servers and their files are run. */
   canPaste(line: string): boolean {
     const { world, servers } = this.#stage;
-    // A person has to fill this in.
-    if (line.includes('…')) return false;
+    // A person has to fill this in, or to have made an edit.
+    if (/…|--saved/.test(line)) return false;
     if (line.startsWith('rediscue ')) return !/^rediscue (up|watch|top|cli|exec)\b| -- /.test(line);
     if (/^(redis|valkey)-cli /.test(line)) return servers.some(({ port }) => line.includes(`-p ${port} `));
     return /^\(?(cd|cp|mv|\S*(redis|valkey)-(server|check-\w+)) /.test(line) && line.includes(world.folder);

@@ -93,5 +93,6 @@ const rotationNotes = ({ document }: RotationReport): Notes => ({
     refusedText(document),
     `The test client wrote ${plural(document.writes, 'time')}, and waited ${milliseconds(document.waitedMs)} at most.`,
     ...(document.isOwnUser ? [`${document.user} is deleted. Your app's password is as before.`] : []),
+    ...(document.warnings ?? []),
   ],
 });

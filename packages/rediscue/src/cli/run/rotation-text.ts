@@ -128,11 +128,13 @@ function stuckText({ users }: Withdrawn, { refused, older }: TrialResult, place:
 /** What a person has to write into files that servers can't write. `isEarly`: no password has changed yet. */
 function unsavedText(edits: readonly Edit[], isEarly: boolean): [string, string[]] {
   const servers = [...new Set(edits.map(({ server }) => server))];
+  // It may also begin with the name of a server.
+  const why = edits[0]?.why.replace(/^(the|no|its|an?) /, (word) => word[0]?.toUpperCase() + word.slice(1));
   const files = Map.groupBy(edits, ({ server, file }) => (servers.length === 1 ? file : `${file} of ${server}`));
   return [
     `✖ ${together(servers)} can't save a new password`,
     [
-      `${edits[0]?.why.replace(/\.$/, '')}.`,
+      `${why?.replace(/\.$/, '')}.`,
       isEarly ? 'No password was changed: the old one still works.' : 'Both passwords are valid.',
       ...[...files].flatMap(([file, some]) => [`Change ${file} yourself:`, ...some.map(({ todo }) => todo)]),
       isEarly

@@ -106,9 +106,11 @@ export const setPasswords = defineOperation('set-passwords', Input, {
     const [first = '', ...more] = names;
     const file = more.length === 0 ? passwordFileOf(tools.folder, first) : tools.folder;
     const where = source === 'made' ? `. The new one is in ${relative(tools.project, file)}` : '';
-    const { text, edits, warning } = await saveOrEdit(at, { ...input, users: names }, tools);
+    const { text, edits, warning, isLeftToProject } = await saveOrEdit(at, { ...input, users: names }, tools);
     const unsaved = unsavedText(edits.filter(({ has }) => old === 'go' || has !== 'both'));
-    return { text: `${old === 'stay' ? 'both are' : 'only the new one is'} valid${text}${where}`, unsaved, warning };
+    // The project's file gets only the new one.
+    const until = isLeftToProject && old === 'stay' ? ', the old one until it restarts' : text;
+    return { text: `${old === 'stay' ? 'both are' : 'only the new one is'} valid${until}${where}`, unsaved, warning };
   },
   foresee: async ({ server, savedInProject }, tools, way) =>
     savedInProject?.includes(server)

@@ -57,10 +57,11 @@ export async function saveOrEdit(
   at: RunServer,
   { users, source, savedInProject = [] }: NewPasswords,
   tools: Tools,
-): Promise<{ text: string; edits: Edit[]; warning: string | null }> {
+): Promise<{ text: string; edits: Edit[]; warning: string | null; isLeftToProject?: true }> {
   const { text, unsaved, warning } = await savePasswords(at, users, tools.folder);
   if (unsaved.length === 0) return { text, edits: [], warning };
-  if (savedInProject.includes(at.name)) return { text: '', edits: [], warning };
+  if (savedInProject.includes(at.name))
+    return { text: '', edits: [], warning, ...(text !== '' && { isLeftToProject: true }) };
   const isVouched = isVouchedFor(tools.folder, at.name);
   const follower = await followerOf(at, users);
   const info = await at.info();

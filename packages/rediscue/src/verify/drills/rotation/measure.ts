@@ -5,8 +5,10 @@ import { beginRun, type PlannedRun } from '../../../run/commands/begin.ts';
 import { undoRun } from '../../../run/commands/continue.ts';
 import { targetOf } from '../../../run/commands/target-of-run.ts';
 import { isHarm } from '../../../run/document.ts';
+import { afterRestart } from '../../../run/guard/saving.ts';
 import { passwordFileOf } from '../../../run/passwords.ts';
 import { type RunRecord, runsOf } from '../../../run/records.ts';
+import type { TrialResult } from '../../../run/rotation/withdraw-old.ts';
 import { openTools } from '../../../run/tools.ts';
 import type { RotationDrillDocument } from '../contract.ts';
 import type { DrillContext } from '../drill.ts';
@@ -67,7 +69,7 @@ export async function measureRotation(rotation: Rotation, context: DrillContext)
       // From here on, the runbook's own logins with the old password are refused.
       if (kind === 'try-old-passwords') refusals.stop();
     };
-    const { ending } = await beginRun(await rotation.plan(), { named, by: 'person' }, { onStep }, quiet);
+    const { ending, record } = await beginRun(await rotation.plan(), { named, by: 'person' }, { onStep }, quiet);
     const harm = ending.verdict.harms.find(isHarm)?.summary ?? null;
     const isRotated = harm === null && (ending.outcome === 'done' || ending.outcome === 'not-verified');
     // Both passwords are valid then, and the files get the old one again.
@@ -78,7 +80,9 @@ export async function measureRotation(rotation: Rotation, context: DrillContext)
     if (!isRotated && context.signal.aborted)
       throw drillErrors.interrupted({ now: "Your app's password is as before." });
     const isWriting = await client.nextWrite(signal, reconnectMs);
+    const warnings = isRotated && !isOwnUser ? restartWarnings(record, user) : [];
     return {
+      ...(warnings.length > 0 && { warnings }),
       ...{ schema: 1, outcome: 'done', user, isOwnUser, isRotated, why: ending.why ?? harm },
       isAppValid: await isAccepted(state.run, rotation, { ...context, signal }),
       durationMs: performance.now() - began,
@@ -96,6 +100,15 @@ export async function measureRotation(rotation: Rotation, context: DrillContext)
       if (state.run !== null) rmSync(join(runsOf(project), state.run.id), { recursive: true, force: true });
     }
   }
+}
+
+/** The app keeps its new password after the drill. */
+function restartWarnings(record: RunRecord, user: string): string[] {
+  const { harms, notes } = afterRestart(record);
+  const last = record.steps[record.operations.findIndex(({ kind }) => kind === 'withdraw-passwords')];
+  const unsaved = (last?.data as TrialResult | null | undefined)?.notSaved;
+  const withoutFile = `Redis accepts the new password of ${user}${unsaved}. Change it where you start Redis, too.`;
+  return [...(unsaved ? [withoutFile] : []), ...harms.map(({ summary }) => summary), ...notes];
 }
 
 /** The credentials in the app's files. Until the run changes them, they are those of the target. */
