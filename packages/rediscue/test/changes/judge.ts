@@ -164,7 +164,12 @@ export class Judge {
     const savedNothing =
       this.#stage.options.setup?.hasNoFile || ((hasNothingToDo(answer) || answer.status === 3) && !this.#isDone);
     const isOnlyByHand = savedNothing && (unsaved.includes('appendonly') || this.#stage.setByHand.has('appendonly'));
-    const hasSaved = !isOnlyByHand && (this.#before.every(savesData) || before.servers.every(savesData));
+    // The log that the change has begun is judged as a setting. Without it, a server loses what it always did.
+    const hadNoLog = this.#before.every((each) => each.settings.appendonly === 'no');
+    const isLogUnsaved =
+      hadNoLog && settings.some(({ name }) => name === 'appendonly') && (crashes || !this.#before.every(savesData));
+    const hasSaved =
+      !isOnlyByHand && !isLogUnsaved && (this.#before.every(savesData) || before.servers.every(savesData));
     const evicted = await this.#evictions.count(this.#stage);
     if (hasSaved) this.#report('a restart', unannouncedAtRestart(data, answer.text, evicted.lately));
     const isOfChange = (each: Difference) =>

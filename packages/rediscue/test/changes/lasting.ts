@@ -59,5 +59,5 @@ export function falseAlarmIn(text: string, unexplained: readonly string[]): stri
     );
   return notesIn(text)
     .filter((note) => guessesArgument.test(note) || /may be an argument|the command that starts \S+ has/.test(note))
-    .find((note) => !(note.match(/`(--|user )[^`]+`/g) ?? [note]).every(isUnexplained));
+    .find((note) => !(note.match(/`--[^`]+`|`user [^`]+`(?=, so it may)/g) ?? [note]).every(isUnexplained));
 }
