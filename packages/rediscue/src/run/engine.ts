@@ -35,10 +35,15 @@ export type OnStep = (step: number) => void;
  */
 export async function perform(journal: Journal, tools: Tools, onStep: OnStep): Promise<Ending> {
   const judge = await watchSteps(journal.record.operations, 'do', tools);
-  const ending = await doSteps(journal, tools, onStep);
+  const unchecked: string[] = [];
+  const ending = await doSteps(journal, tools, onStep, unchecked);
   if (ending.outcome !== 'done') return { ...ending, verdict: verdictAfter(ending.error) };
   const [seen, saved] = [await judge(), afterRestart(journal.record)];
-  const verdict = { ...seen, harms: [...seen.harms, ...saved.harms], notes: [...seen.notes, ...saved.notes] };
+  const verdict = {
+    ...seen,
+    harms: [...seen.harms, ...saved.harms],
+    notes: [...new Set(unchecked), ...seen.notes, ...saved.notes],
+  };
   const changes = journal.record.operations.filter((operation) => describe(operation).effect !== 'none');
   const areRead = changes.length > 0 && changes.every((operation) => isObservable(operation, 'do', tools));
   return { ...ending, verdict: withSteps(verdict, areRead) };
@@ -63,7 +68,12 @@ async function areAsBefore(operations: readonly Operation[], tools: Tools): Prom
   return true;
 }
 
-async function doSteps(journal: Journal, tools: Tools, onStep: OnStep): Promise<Omit<Ending, 'verdict'>> {
+async function doSteps(
+  journal: Journal,
+  tools: Tools,
+  onStep: OnStep,
+  unchecked: string[],
+): Promise<Omit<Ending, 'verdict'>> {
   const { operations, steps } = journal.record;
   for (const [index, operation] of operations.entries()) {
     const record = steps[index] as StepRecord;
@@ -73,7 +83,7 @@ async function doSteps(journal: Journal, tools: Tools, onStep: OnStep): Promise<
       tools.signal.throwIfAborted();
       const step = bind(operation, tools);
       // A step that was interrupted has to be finished, whatever it has done so far.
-      if (record.state === 'waiting') await checkAhead([operation], tools);
+      if (record.state === 'waiting') unchecked.push(...(await checkAhead([operation], tools)).unchecked);
       const changed = await prepare(journal, index, step);
       onStep(index);
       if (changed !== null) return { outcome: 'stopped', why: changed, isOutdated: true };
@@ -146,7 +156,7 @@ export interface Undone {
  * none is.
  */
 export async function undo(journal: Journal, tools: Tools, onStep: OnStep): Promise<Undone> {
-  const { objections } = await checkUndo(journal.record, tools);
+  const { objections, unchecked } = await checkUndo(journal.record, tools);
   if (objections.length > 0) return { left: objections, isRefused: true, verdict: noVerdict };
   const open = stepsToUndo(journal.record);
   const operations = open.map(([, operation]) => operation);
@@ -193,7 +203,11 @@ export async function undo(journal: Journal, tools: Tools, onStep: OnStep): Prom
   }
   if (tools.signal.aborted) return { left, isRefused: false, verdict: noVerdict };
   const seen = withSteps(await judge(), left.length === 0 && (await areAsBefore(operations, tools)));
-  return { left, isRefused: false, verdict: { ...seen, notes: [...seen.notes, ...verdictAfter(notCopied).notes] } };
+  return {
+    left,
+    isRefused: false,
+    verdict: { ...seen, notes: [...unchecked, ...seen.notes, ...verdictAfter(notCopied).notes] },
+  };
 }
 
 function goneBy(operation: Operation, ...ways: Way[]): { gone?: string[] } {

@@ -64,6 +64,8 @@ export interface Harm {
   why: string;
   /** How the user accepts it: until then the step is refused. Null: it is only a warning. */
   unless: string | null;
+  /** The guard couldn't find out. */
+  isUnchecked?: true;
 }
 
 /** A server that can lose all its keys by a step. */

@@ -123,7 +123,7 @@ async function planFor<Made extends Plan>(
   const warnings = [
     ...down,
     ...(view === null ? [] : rewriteWarnings(view, made)),
-    ...(await checkAhead(made.operations, tools)),
+    ...(await checkAhead(made.operations, tools)).warnings,
     ...(await copiesAhead(made.operations, 'do', tools)),
   ];
   const plan = warnings.length === 0 ? made : { ...made, warnings, notes: [...(made.notes ?? []), ...warnings] };

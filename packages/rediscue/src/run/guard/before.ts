@@ -3,28 +3,34 @@ import { runErrors } from '../errors.ts';
 import type { Harm, Operation, Way } from '../operation.ts';
 import type { RunRecord } from '../records.ts';
 import type { Tools } from '../tools.ts';
-import { isOfServer } from './reading.ts';
+import { answerOf } from './answer.ts';
 
-/** A server that can't be asked can't be changed either: the step says so. */
-const unlessAway =
-  <Value>(value: Value) =>
-  (error: unknown): Value => {
-    if (isOfServer(error)) return value;
-    throw error;
-  };
+const questionFor = (operation: Operation, way: Way): string =>
+  `whether ${way === 'do' ? 'the step' : 'undoing'} "${describe(operation).title}" does harm`;
 
 const harmsOf = (operation: Operation, way: Way, tools: Tools): Promise<Harm[]> =>
-  bind(operation, tools).foresee(way).catch(unlessAway([]));
+  answerOf(questionFor(operation, way), () => bind(operation, tools).foresee(way));
 
-/** Returns warnings for a plan. Throws `run/not-possible` for a harm that the user hasn't accepted. */
-export async function checkAhead(operations: readonly Operation[], tools: Tools): Promise<string[]> {
-  const warnings: string[] = [];
+/** Whole sentences. `unchecked`: those of the warnings that a result repeats. */
+interface Warnings {
+  warnings: string[];
+  unchecked: string[];
+}
+
+function warningsOf(harms: readonly Harm[]): Warnings {
+  const sentences = (some: readonly Harm[]) => [...new Set(some.map(({ why }) => `${why}.`))];
+  return { warnings: sentences(harms), unchecked: sentences(harms.filter(({ isUnchecked }) => isUnchecked)) };
+}
+
+/** Throws `run/not-possible` for a harm that the user hasn't accepted. */
+export async function checkAhead(operations: readonly Operation[], tools: Tools): Promise<Warnings> {
+  const accepted: Harm[] = [];
   for (const operation of operations)
-    for (const { why, unless } of await harmsOf(operation, 'do', tools)) {
-      if (unless !== null) throw runErrors.notPossible({ why, instead: unless });
-      warnings.push(`${why}.`);
+    for (const harm of await harmsOf(operation, 'do', tools)) {
+      if (harm.unless !== null) throw runErrors.notPossible({ why: harm.why, instead: harm.unless });
+      accepted.push(harm);
     }
-  return [...new Set(warnings)];
+  return warningsOf(accepted);
 }
 
 /** The steps that an undo would take back, by their index. */
@@ -38,17 +44,18 @@ export const stepsToUndo = ({ operations, steps }: RunRecord): [number, Operatio
 export async function checkUndo(
   record: RunRecord,
   tools: Tools,
-): Promise<{ objections: { step: number; why: string }[]; warnings: string[] }> {
+): Promise<Warnings & { objections: { step: number; why: string }[] }> {
   const objections: { step: number; why: string }[] = [];
-  const warnings: string[] = [];
+  const accepted: Harm[] = [];
   for (const [step, operation] of stepsToUndo(record)) {
-    const objection = await bind(operation, tools)
-      .objection()
-      .catch(() => null);
-    if (objection !== null) objections.push({ step, why: objection });
-    for (const { why, unless } of await harmsOf(operation, 'undo', tools))
-      if (unless === null) warnings.push(`${why}.`);
-      else objections.push({ step, why: `${why}. ${unless.replace(/\.$/, '')}` });
+    const own = await answerOf(questionFor(operation, 'undo'), async () => {
+      const why = await bind(operation, tools).objection();
+      if (why !== null) objections.push({ step, why });
+      return [];
+    });
+    for (const harm of [...own, ...(await harmsOf(operation, 'undo', tools))])
+      if (harm.unless === null) accepted.push(harm);
+      else objections.push({ step, why: `${harm.why}. ${harm.unless.replace(/\.$/, '')}` });
   }
-  return { objections, warnings: [...new Set(warnings)] };
+  return { objections, ...warningsOf(accepted) };
 }

@@ -4,6 +4,7 @@ import type { Harm } from '../operation.ts';
 import { foreignSnapshot } from '../operations/processes/held.ts';
 import { refusedLine } from '../operations/processes/start-again.ts';
 import type { Tools } from '../tools.ts';
+import { answerOf, notChecked } from './answer.ts';
 import { foreignSnapshotIn, refusedLineIn } from './container-files.ts';
 import { evictionText, type NewValues } from './eviction.ts';
 import { lockoutByRestart, refusedWith } from './harms.ts';
@@ -24,41 +25,49 @@ interface NextStart {
 }
 
 /** What the settings and passwords of its file do once the server loads them. */
-export async function harmsOfFile(
-  { server, file, settings, by, mayDelete, mayLockOut }: NextStart,
-  tools: Tools,
-): Promise<Harm[]> {
+export async function harmsOfFile(next: NextStart, tools: Tools): Promise<Harm[]> {
+  const { server, file, settings, by, mayDelete, mayLockOut } = next;
   const at = await tools.server(server);
   const values: NewValues = settings.map(({ name, to }) => [name, String(bytesIn(to) ?? to.toLowerCase())]);
-  const harms = await refusedWith(at, values);
-  const eviction = await evictionText([at], values);
-  if (eviction !== null)
-    harms.push({
-      why: `A restart loads the memory settings of its file. ${eviction}`,
-      unless: mayDelete ? null : 'Change the file first. If you can lose these keys, add --set accept-data-loss=yes',
-    });
+  const harms = await answerOf(`whether ${server} takes writes afterwards`, () => refusedWith(at, values));
+  const ask = async (question: string, unless: string | null, guard: () => Promise<string | null>) => {
+    const answer = await answerOf(question, () => guard().then((why) => (why === null ? [] : [{ why, unless }])));
+    harms.push(...answer);
+  };
+  await ask(
+    `whether ${server} evicts keys afterwards`,
+    mayDelete ? null : 'Change the file first. If you can lose these keys, add --set accept-data-loss=yes',
+    async () => {
+      const eviction = await evictionText([at], values);
+      return eviction && `A restart loads the memory settings of its file. ${eviction}`;
+    },
+  );
   // The supervisor of a stack writes its files.
   if (by.kind === 'stack') return harms;
-  const lockout = mayLockOut ? null : await lockoutByRestart(at, tools);
-  if (lockout !== null)
-    harms.push({ why: lockout, unless: 'Give both the same password first, or add --set break-clients=yes' });
+  if (!mayLockOut)
+    await ask(
+      'whether its file has the password of your app',
+      'Give both the same password first, or add --set break-clients=yes',
+      () => lockoutByRestart(at, tools),
+    );
   const { signal } = tools;
   const inside = by.kind === 'container' ? (await EngineClient.open(by.engine, signal)).container(by.id) : null;
-  const notChecked = (what: string) => harms.push({ why: `Not checked: ${what}`, unless: null });
-  const snapshot = mayDelete
-    ? null
-    : await (inside ? foreignSnapshotIn(inside, at, notChecked, signal) : foreignSnapshot(at));
-  if (snapshot !== null)
-    harms.push({
-      why: `${server} didn't write ${snapshot}, and may save over it when it stops`,
-      unless: "Move that file away first. If you don't need it, add --set accept-data-loss=yes",
+  const skip = (what: string) => harms.push(notChecked(what));
+  if (!mayDelete)
+    await ask(
+      `whether ${server} would save over a copied-in snapshot`,
+      "Move that file away first. If you don't need it, add --set accept-data-loss=yes",
+      async () => {
+        const snapshot = await (inside ? foreignSnapshotIn(inside, at, skip, signal) : foreignSnapshot(at));
+        return snapshot && `${server} didn't write ${snapshot}, and may save over it when it stops`;
+      },
+    );
+  if (file !== null)
+    await ask(`whether ${file} is valid`, 'Correct that line first.', async () => {
+      const line = await (inside
+        ? refusedLineIn(inside, at, file, by.startedAt, skip, signal)
+        : refusedLine(at, file, by.startedAt));
+      return line && `${server} would not start again: ${line} is invalid`;
     });
-  if (file === null) return harms;
-  const { startedAt } = by;
-  const line = await (inside
-    ? refusedLineIn(inside, at, file, startedAt, notChecked, signal)
-    : refusedLine(at, file, startedAt));
-  if (line !== null)
-    harms.push({ why: `${server} would not start again: ${line} is invalid`, unless: 'Correct that line first.' });
   return harms;
 }
