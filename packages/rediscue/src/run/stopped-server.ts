@@ -1,3 +1,5 @@
+import { existsSync } from 'node:fs';
+import { basename } from 'node:path';
 import { againWithSudo, isRoot } from '../common/os/root.ts';
 import { inTemporaryFolder } from '../common/temporary-folder.ts';
 import { isThere } from '../data/backup/restore/aside.ts';
@@ -18,6 +20,7 @@ import { repairVolume } from './operations/containers/repair-volume.ts';
 import { stopContainer } from './operations/containers/stop-container.ts';
 import { copyData, type NamedContainer } from './operations/containers/volume.ts';
 import { loadData } from './operations/load-data.ts';
+import type { StartData } from './operations/processes/start-data.ts';
 import { type RepairInput, repairData } from './operations/repair-data.ts';
 import type { Situation } from './runbook.ts';
 import { volumeOf } from './stopped-container.ts';
@@ -99,16 +102,26 @@ export async function dataOfStopped(at: EndpointView, signal: AbortSignal): Prom
       `the data folder of ${at.subject} can't be reached from here`,
       'Run this on the machine of the server.',
     );
+  return { folder, names: namesAt(at) };
+}
+
+function namesAt(at: EndpointView): DataNames {
   const setting = (name: string) => at.config(name) ?? directive(at, name);
+  const seen = at.get('data')?.snapshot?.file;
   return {
-    folder,
-    names: {
-      snapshot: setting('dbfilename') ?? defaultNames.snapshot,
-      log: setting('appendfilename') ?? defaultNames.log,
-      logFolder: setting('appenddirname') ?? defaultNames.logFolder,
-      usesLog: appendOnlyOn(at) ?? null,
-    },
+    snapshot: seen === undefined ? (setting('dbfilename') ?? defaultNames.snapshot) : basename(seen),
+    log: setting('appendfilename') ?? defaultNames.log,
+    logFolder: setting('appenddirname') ?? defaultNames.logFolder,
+    usesLog: appendOnlyOn(at) ?? null,
   };
+}
+
+/** The files that a stopped server will load, if this machine has them. */
+export function dataToLoad(at: EndpointView, keys: number | null = null): { data?: StartData } {
+  const data = at.get('data');
+  if (data?.state !== 'ok' || isOfStack(at)) return {};
+  const folder = data.inContainer ? managerOf(at).pathHere(data.directory) : data.directory;
+  return folder === null || !existsSync(folder) ? {} : { data: { folder, names: namesAt(at), keys } };
 }
 
 /** Gives `read` a folder of this machine with the data files: for a container, a copy. */
@@ -150,6 +163,7 @@ export function starting(at: EndpointView, seconds: number): Operation[] {
       stop: stop && [...stop.argv],
       seconds,
       ...replicasAhead(at, 'older'),
+      ...dataToLoad(at),
     }),
   ];
 }

@@ -20,9 +20,10 @@ import { namesIn } from '../operations/containers/volume.ts';
 import { editFile } from '../operations/edit-file.ts';
 import { defineRunbook, type Situation } from '../runbook.ts';
 import { volumeEdits } from '../settings/volume-edits.ts';
+import { engineOf } from './engine-of.ts';
 import { canLogIn, oneServer } from './one-server.ts';
 import { containerOf } from './restart-container.ts';
-import { engineOf, restartWaivers } from './restart-redis.ts';
+import { restartWaivers } from './restart-redis.ts';
 import { dataOf, loadsLog, newLimits, refuseLockout } from './steps/new-container.ts';
 
 const notPersisted = 'container/data-not-persisted';

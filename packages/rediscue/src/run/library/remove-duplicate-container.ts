@@ -4,7 +4,7 @@ import { runErrors } from '../errors.ts';
 import { removeContainer } from '../operations/containers/remove-container.ts';
 import { runContainer } from '../operations/containers/run-container.ts';
 import { defineRunbook } from '../runbook.ts';
-import { engineOf } from './restart-redis.ts';
+import { engineOf } from './engine-of.ts';
 
 export const removeDuplicateContainer = defineRunbook({
   name: 'remove-duplicate-container',

@@ -6,9 +6,10 @@ import { shellLine } from '../../diagnose/fixes/shell.ts';
 import { runErrors } from '../errors.ts';
 import { runContainer } from '../operations/containers/run-container.ts';
 import { defineRunbook } from '../runbook.ts';
-import { replicasAhead } from '../stopped-server.ts';
+import { dataToLoad, replicasAhead } from '../stopped-server.ts';
+import { engineOf } from './engine-of.ts';
 import { oneServer } from './one-server.ts';
-import { engineOf, restartOf, restartWaivers } from './restart-redis.ts';
+import { restartOf, restartWaivers } from './restart-redis.ts';
 
 export const restartContainer = defineRunbook({
   name: 'restart-container',
@@ -36,6 +37,7 @@ export const restartContainer = defineRunbook({
       server: at.subject,
       isPaused,
       ...replicasAhead(at),
+      ...(!isPaused && dataToLoad(at)),
     });
     return { title, operations: [start], notes: isPaused ? [] : notesOnStart(at) };
   },

@@ -7,7 +7,7 @@ import { formulaOf } from '../../diagnose/causes/fixes/homebrew.ts';
 import { managerOf, ownUnit } from '../../diagnose/causes/fixes/manager.ts';
 import { runsOnThisMac } from '../../diagnose/causes/fixes/on-mac.ts';
 import { isOfStack, isOfStoppedStack } from '../../diagnose/causes/fixes/own-stack.ts';
-import { runningContainer, stoppedContainer } from '../../diagnose/causes/live/containers.ts';
+import { runningContainer } from '../../diagnose/causes/live/containers.ts';
 import { portOf } from '../../diagnose/causes/live/reach.ts';
 import { directive, isDown } from '../../diagnose/causes/live/server.ts';
 import { roleOf } from '../../diagnose/causes/live/topology.ts';
@@ -18,16 +18,13 @@ import type { EndpointView } from '../../diagnose/causes/view.ts';
 import { shellLine } from '../../diagnose/fixes/shell.ts';
 import { unitOfProcess } from '../../diagnose/probes/systemd/units.ts';
 import { stackIn } from '../../stack/owner.ts';
-import { EngineClient } from '../engine-client.ts';
 import { runErrors } from '../errors.ts';
 import { refuseSkippedLog } from '../guard/skipped-log.ts';
-import type { Operation } from '../operation.ts';
-import { runContainer } from '../operations/containers/run-container.ts';
 import { restartServer } from '../operations/processes/restart-server.ts';
-import { startServer } from '../operations/processes/start-server.ts';
 import { defineRunbook, type Situation } from '../runbook.ts';
-import { replicasAhead } from '../stopped-server.ts';
+import { engineOf } from './engine-of.ts';
 import { oneServer, stackFolder } from './one-server.ts';
+import { startOf } from './start-of.ts';
 
 /** Parameters of the runbooks that restart a server. */
 export const restartWaivers = {
@@ -61,43 +58,6 @@ export const restartRedis = defineRunbook({
     return { title, operations: [await startOf(at, situation)], notes: [...notes, ...notesOnStart(at)] };
   },
 });
-
-/** Starts a server as its unit, its stack or its file says. Throws `run/not-possible` if nothing does. */
-async function startOf(at: EndpointView, { project, tools }: Situation): Promise<Operation> {
-  const container = stoppedContainer(at);
-  if (container !== undefined && container.pod === null) {
-    const engine = await engineOf(container.id, container.name, tools.signal);
-    return runContainer({
-      engine,
-      id: container.id,
-      name: container.name,
-      server: at.subject,
-      isPaused: false,
-      ...replicasAhead(at),
-    });
-  }
-  const log = at.get('log');
-  const about = {
-    server: at.subject,
-    ...replicasAhead(at),
-    log: log?.file.startsWith('/') && log.foundBy !== 'stdout' ? log.file : null,
-  };
-  const folder = stackFolder(at, project);
-  if (folder !== null) return startServer({ ...about, by: { kind: 'stack', folder } });
-  const { kind, name, start, stop } = managerOf(at);
-  if (kind === 'unit')
-    return startServer({ ...about, by: { kind: 'systemd', unit: name, ...(ownUnit(at)?.isUser && { isUser: true }) } });
-  const step = start.at(-1);
-  if (step?.do === 'run')
-    return startServer({
-      ...about,
-      by: { kind: 'program', argv: [...step.argv], ...(stop && { stop: [...stop.argv] }) },
-    });
-  throw runErrors.notPossible({
-    why: `nothing on this machine says how ${at.subject} is started`,
-    instead: 'Give --target the path of its redis.conf. Or start it, and check it: rediscue diagnose',
-  });
-}
 
 /** Restarts a server by whatever runs it. Throws `run/not-possible` if data could be lost. */
 export async function restartOf(
@@ -252,14 +212,4 @@ function restartOnMac(at: EndpointView): string {
   return isOfStack(at)
     ? 'Restart the stack: rediscue down && rediscue up'
     : `${backUp}Then stop it, and start it the way you did before.`;
-}
-
-/** The engine that runs a container. Throws `run/not-possible`. */
-export async function engineOf(id: string, name: string, signal: AbortSignal): Promise<string> {
-  const engine = await EngineClient.having(id, signal);
-  if (engine !== null) return engine.name;
-  throw runErrors.notPossible({
-    why: `no container engine of this machine has ${name}`,
-    instead: 'Run this where `docker ps` shows it, or set DOCKER_HOST.',
-  });
 }

@@ -8,6 +8,7 @@ import { defineOperation } from '../operation.ts';
 import { isListening, runs } from './processes/answers.ts';
 import { callManager } from './processes/call-manager.ts';
 import { lossByStart } from './processes/held.ts';
+import { StartData } from './processes/start-data.ts';
 
 const Words = z.array(z.string()).min(1);
 const Input = z.object({
@@ -19,6 +20,8 @@ const Input = z.object({
   seconds: z.number(),
   /** Its replicas that may have more than its files. */
   replicas: z.array(z.string()).exactOptional(),
+  /** Absent if its data folder can't be seen from here. */
+  data: StartData.exactOptional(),
 });
 
 const slowest = 10;

@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { EngineClient } from '../../engine-client.ts';
 import { defineOperation } from '../../operation.ts';
 import { lossByStart } from '../processes/held.ts';
+import { StartData } from '../processes/start-data.ts';
 import { start, stop } from './kept.ts';
 
 const Input = z.object({
@@ -14,6 +15,8 @@ const Input = z.object({
   isPaused: z.boolean(),
   /** Its replicas that may have more than its files. */
   replicas: z.array(z.string()).exactOptional(),
+  /** Absent if its data folder can't be seen from here. */
+  data: StartData.exactOptional(),
 });
 
 const answerMs = 60_000;

@@ -15,6 +15,7 @@ import type { Tools } from '../../tools.ts';
 import { runs } from './answers.ts';
 import { callManager, systemctlFor } from './call-manager.ts';
 import { lossByStart, lostData } from './held.ts';
+import { StartData } from './start-data.ts';
 
 const Input = z.object({
   server: z.string(),
@@ -28,6 +29,8 @@ const Input = z.object({
   log: z.string().nullable(),
   /** Its replicas that may have more than its files. */
   replicas: z.array(z.string()).exactOptional(),
+  /** Absent if its data folder can't be seen from here. */
+  data: StartData.exactOptional(),
 });
 type By = z.infer<typeof Input>['by'];
 

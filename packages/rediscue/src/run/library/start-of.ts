@@ -1,0 +1,50 @@
+import { managerOf, ownUnit } from '../../diagnose/causes/fixes/manager.ts';
+import { stoppedContainer } from '../../diagnose/causes/live/containers.ts';
+import type { EndpointView } from '../../diagnose/causes/view.ts';
+import { runErrors } from '../errors.ts';
+import type { Operation } from '../operation.ts';
+import { runContainer } from '../operations/containers/run-container.ts';
+import { startServer } from '../operations/processes/start-server.ts';
+import type { Situation } from '../runbook.ts';
+import { dataToLoad, replicasAhead } from '../stopped-server.ts';
+import { engineOf } from './engine-of.ts';
+import { stackFolder } from './one-server.ts';
+
+/** Starts a server as its unit, its stack or its file says. Throws `run/not-possible` if nothing does. */
+export async function startOf(at: EndpointView, { project, tools }: Situation): Promise<Operation> {
+  const container = stoppedContainer(at);
+  if (container !== undefined && container.pod === null) {
+    const engine = await engineOf(container.id, container.name, tools.signal);
+    return runContainer({
+      engine,
+      id: container.id,
+      name: container.name,
+      server: at.subject,
+      isPaused: false,
+      ...replicasAhead(at),
+      ...dataToLoad(at),
+    });
+  }
+  const log = at.get('log');
+  const about = {
+    server: at.subject,
+    ...replicasAhead(at),
+    ...dataToLoad(at),
+    log: log?.file.startsWith('/') && log.foundBy !== 'stdout' ? log.file : null,
+  };
+  const folder = stackFolder(at, project);
+  if (folder !== null) return startServer({ ...about, by: { kind: 'stack', folder } });
+  const { kind, name, start, stop } = managerOf(at);
+  if (kind === 'unit')
+    return startServer({ ...about, by: { kind: 'systemd', unit: name, ...(ownUnit(at)?.isUser && { isUser: true }) } });
+  const step = start.at(-1);
+  if (step?.do === 'run')
+    return startServer({
+      ...about,
+      by: { kind: 'program', argv: [...step.argv], ...(stop && { stop: [...stop.argv] }) },
+    });
+  throw runErrors.notPossible({
+    why: `nothing on this machine says how ${at.subject} is started`,
+    instead: 'Give --target the path of its redis.conf. Or start it, and check it: rediscue diagnose',
+  });
+}
