@@ -72,6 +72,7 @@ test('a copy excuses only the values that it has', () => {
   const evidence = { ...none, copies: [items({ a: 'v1', b: 'v0' })] };
   for (const judge of [unannouncedByChange, unannouncedByUndo, missingInCopies])
     expect(names(judge(lost('a', 'b', 'c'), 'Saved first: 3 keys', evidence))).toEqual(['b', 'c']);
+  expect(names(unannouncedByChange(lost('a'), 'Saved first: 3 keys', { ...evidence, isStart: true }))).toEqual(['a']);
 });
 
 test('a damaged file excuses no loss of what a replica had', () => {

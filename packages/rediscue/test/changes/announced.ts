@@ -21,6 +21,8 @@ export interface Evidence {
   copies: readonly Items[];
   /** A replica had all data while its primary was down, so a damaged file explains no loss. */
   hadReplica?: boolean;
+  /** Nobody expects a start to take keys away, so a copy of them excuses nothing. */
+  isStart?: boolean;
   /** After a change, `lately` counts from the end of its command. */
   evicted?: Evicted;
 }
@@ -74,6 +76,7 @@ function itemsCutOff(text: string): number {
 const isData = ({ port }: Difference): boolean => port === null;
 const isIn = (items: Items, { name, expected }: Difference): boolean => (items.get(name) ?? null) === expected;
 const isCopied = ({ copies }: Evidence, each: Difference): boolean => copies.some((copy) => isIn(copy, each));
+const isSavedFirst = (text: string, { isStart }: Evidence): boolean => !isStart && /saved first: \d/i.test(text);
 
 /** Users know these settings by other words. */
 const settingWords: Readonly<Record<string, RegExp>> = {
@@ -106,7 +109,7 @@ export function unannouncedByChange(
   const text = unwrapped(printed);
   const isNamed = namesKey(wordsOf(text));
   const said = new Set(Object.entries(verbs).flatMap(([kind, verb]) => (verb.test(text) ? kind : [])));
-  const [savesFirst, admitsNewer] = [/saved first: \d/i.test(text), writesMeanwhile.test(text)];
+  const [savesFirst, admitsNewer] = [isSavedFirst(text, evidence), writesMeanwhile.test(text)];
   const losesDatabases = !evidence.hadReplica && /databases after the damaged one are lost/.test(text);
   const isAnnounced = (each: Difference) =>
     (said.has(each.kind) && isNamed(each.name)) ||
@@ -145,7 +148,7 @@ export function unannouncedByUndo(
 ): Difference[] {
   const text = unwrapped(printed);
   const admitsNewer = newerWrites.test(text);
-  const savesFirst = /saved first: \d/i.test(text);
+  const savesFirst = isSavedFirst(text, evidence);
   const isAdmitted = (each: Difference) =>
     isIn(evidence.before, each) ? savesFirst && isCopied(evidence, each) : admitsNewer || isCopied(evidence, each);
   const data = differences.filter((each) => isData(each) && !isAdmitted(each));

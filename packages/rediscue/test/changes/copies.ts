@@ -34,6 +34,13 @@ export function backupsPromisedIn(printed: string, stage: Stage): string[] {
   return names;
 }
 
+/** No file has the bytes of the snapshot that a person has copied in. */
+export function isCopiedInGone({ copiedIn, world }: Stage): boolean {
+  if (copiedIn === null) return false;
+  const files = readdirSync(world.folder, { recursive: true, withFileTypes: true }).filter((each) => each.isFile());
+  return !files.some(({ parentPath, name }) => readFileSync(join(parentPath, name)).equals(copiedIn));
+}
+
 /** The data in a backup, a snapshot, a file of commands or a data folder. Throws if it is missing or damaged. */
 export async function openCopy(stage: Stage, name: string): Promise<Items> {
   const cwd = stage.folder;

@@ -61,10 +61,11 @@ function drawnTrials(): Trial[] {
   const chosen = ofArea.filter((scene) => isChosen(nameOf(scene)) && plainTopologyOf(scene));
   if (chosen.length === 0)
     refuse(`No scene fits. --area takes ${Object.keys(areas).join(', ')}. Some need --on:\n${names.join('\n')}`);
-  return Array.from({ length: Number(values.runs ?? 100) }, (_, index) => ({
-    ...drawTrial(Number(values.seed) + index, chosen, serverBinaries),
-    ...(values.traits && { traits: traitsNamed(values.traits.split(',')) }),
-  }));
+  return Array.from({ length: Number(values.runs ?? 100) }, (_, index) => {
+    const trial = drawTrial(Number(values.seed) + index, chosen, serverBinaries);
+    const wanted = values.traits?.split(',').concat(trial.scene.traits ?? []);
+    return { ...trial, ...(wanted && { traits: traitsNamed(wanted) }) };
+  });
 }
 
 function traitsNamed(wanted: readonly string[]): Trait[] {

@@ -24,6 +24,10 @@ export interface Scene {
   config?: ServerOptions['config'];
   container?: ContainerOptions;
   files?: Readonly<Record<string, string>>;
+  /** The names of the traits that its servers always have. */
+  traits?: readonly string[];
+  /** The original command may bring up other data or another role. The control run shows whether it does. */
+  startsDifferently?: true;
   hasNoPassword?: true;
   /** A server that is down is only found by its files in the project. */
   needsServerFiles?: true;

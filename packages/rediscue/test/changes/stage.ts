@@ -35,6 +35,8 @@ export class Stage {
   readonly setByHand = new Set<string>();
   /** The scene has left a server with files that it can't load. */
   isDamaged = false;
+  /** A snapshot that a person has put into the data folder, and has no other copy of. */
+  copiedIn: Buffer | null = null;
   readonly options: StageOptions;
   readonly started: Started;
   readonly configCommand: string;
@@ -164,7 +166,9 @@ export class Stage {
   async untilLinked(): Promise<void> {
     const isOver = async () => {
       const all = await Promise.all(this.servers.map((server) => this.on(server, infoOf)));
-      const isHopeless = this.sentinels.length === 0 && all.every(({ role }) => role === 'slave');
+      // They follow each other.
+      const isOurs = (port?: string) => this.servers.some((server) => server.port === Number(port));
+      const isHopeless = this.sentinels.length === 0 && all.every(({ master_port: port }) => isOurs(port));
       return isHopeless || all.every((info) => info.master_link_status !== 'down');
     };
     await eventually('all replicas have a link', isOver, { withinMs: this.patienceMs });

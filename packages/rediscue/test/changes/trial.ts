@@ -11,6 +11,8 @@ export interface Control {
   /** Settings and users that are different afterwards. */
   changed: ReadonlySet<string>;
   locksAppOut: boolean;
+  /** Only in a scene that is about this. */
+  changesData: boolean;
 }
 
 /** All that makes one run of the checker. */

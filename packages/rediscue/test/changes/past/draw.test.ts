@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
-import { scenes } from '../scenes/index.ts';
+import { areas } from '../scenes/index.ts';
 import { drawTrial } from './draw.ts';
 import { reduce } from './reduce.ts';
 import { traits } from './traits.ts';
 
-const traitsOf = (seed: number) => drawTrial(seed, scenes, ['redis-server']).traits ?? [];
+const traitsOf = (seed: number) => drawTrial(seed, Object.values(areas).flat(), ['redis-server']).traits ?? [];
 
 test('a seed always draws the same, and some seed draws each trait', () => {
   expect(traitsOf(7)).toEqual(traitsOf(7));
-  const drawn = new Set(Array.from({ length: 200 }, (_, seed) => traitsOf(seed)).flat());
+  const drawn = new Set(Array.from({ length: 400 }, (_, seed) => traitsOf(seed)).flat());
   // Only root can start a server as another user.
   expect(traits.filter((trait) => !drawn.has(trait) && !trait.runsAsNobody)).toEqual([]);
 });

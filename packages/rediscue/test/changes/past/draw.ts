@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { nameOf, type Scene, topologiesOf } from '../scene.ts';
 import type { Topology } from '../stage-options.ts';
 import type { Trial } from '../trial.ts';
-import { setupOf, type Trait, traits } from './traits.ts';
+import { isOfScene, setupOf, type Trait, traits } from './traits.ts';
 
 /** From 0 to 1. It goes by names, so a new trait or scene leaves the other draws of a seed as they are. */
 const lotOf = (seed: number, name: string): number =>
@@ -22,7 +22,7 @@ export function drawTrial(seed: number, scenes: readonly Scene[], binaries: read
 }
 
 function drawTraits(seed: number, scene: Scene, topology: Topology): Trait[] {
-  const rank = ({ name, oneIn }: Trait) => lotOf(seed, name) * oneIn;
+  const rank = (trait: Trait) => (isOfScene(trait, scene) ? -1 : lotOf(seed, trait.name) * trait.oneIn);
   const drawn = traits.filter((trait) => rank(trait) < 1 && (trait.fits?.(scene, topology) ?? true));
   const chosen = drawn.filter(
     (one) => !drawn.some((other) => one.group && other.group === one.group && rank(other) < rank(one)),

@@ -7,7 +7,7 @@ import type { Place, Setup, Topology } from '../stage-options.ts';
 /** One way in which a server differs from a tidy one. */
 export interface Trait extends Setup {
   name: string;
-  /** How often it is drawn. */
+  /** How often it is drawn. Infinity: only for the scenes that name it. */
   oneIn: number;
   /** A server has only one trait of a group. */
   group?: string;
@@ -57,9 +57,11 @@ export const traits: readonly Trait[] = [
   { name: 'persistence-in-arguments', oneIn: 5, ...put('arguments', 'appendonly', 'save') },
   { name: 'password-in-include', oneIn: 7, ...put('include', 'requirepass', 'masterauth') },
   { name: 'password-in-arguments', oneIn: 5, ...put('arguments', 'requirepass', 'masterauth') },
+  { name: 'role-in-file', oneIn: Infinity, ...put('file', 'replicaof') },
   { name: 'role-in-include', oneIn: 5, ...put('include', 'replicaof') },
   { name: 'role-in-arguments', oneIn: 4, ...put('arguments', 'replicaof') },
   { name: 'include-first', oneIn: 3, includesFirst: true },
+  { name: 'own-file', oneIn: Infinity, group: 'file' },
   { name: 'no-file', oneIn: 14, group: 'file', hasNoFile: true },
   { name: 'linked-file', oneIn: 10, group: 'file', isFileLinked: true },
   { name: 'relative-paths', oneIn: 5, hasRelativePaths: true },
@@ -83,13 +85,16 @@ export const traits: readonly Trait[] = [
   { name: 'replica', oneIn: 4, ...replica },
   { name: 'stopped-replica', oneIn: 12, ...replica, later: stopReplica },
   { name: 'promoted-earlier', oneIn: 12, group: 'replica', replica: 'first', goesWith: canRewrite, first: swapRoles },
+  { name: 'promoted-unsaved', oneIn: Infinity, group: 'replica', replica: 'first', first: promote },
 
-  { name: 'rewritten', oneIn: 7, goesWith: canRewrite, later: rewrite },
+  { name: 'rewritten', oneIn: 7, fits: (scene) => !scene.traits, goesWith: canRewrite, later: rewrite },
   { name: 'edited-file', oneIn: 7, unexplained: ['maxmemory', 'hz'], goesWith: hasFile, later: editFile },
   { name: 'unsaved-setting', oneIn: 7, later: (stage) => stage.configureByHand('maxmemory', '250mb') },
   { name: 'renamed-config', oneIn: 20, configCommand: 'SETTINGS' },
   { name: 'removed-commands', oneIn: 10, config: { 'rename-command': ['FLUSHALL ""', 'DEBUG ""', 'MONITOR ""'] } },
 ];
+
+export const isOfScene = ({ name }: Trait, scene: Scene): boolean => scene.traits?.includes(name) ?? false;
 
 export const namesOf = (chosen: readonly Trait[]): string => chosen.map(({ name }) => name).join(',') || 'none';
 
@@ -120,6 +125,13 @@ async function swapRoles(stage: Stage): Promise<void> {
   await stage.send([stage.first], 'REPLICAOF', 'NO', 'ONE');
   await stage.send(stage.servers.slice(1), 'REPLICAOF', host, String(stage.first.port));
   await rewrite(stage);
+}
+
+/** The old primary still runs, and gets none of the app's writes. */
+async function promote(stage: Stage): Promise<void> {
+  await stage.untilLinked();
+  await stage.send([stage.first], 'REPLICAOF', 'NO', 'ONE');
+  for (const server of stage.servers.slice(1)) stage.forget(server);
 }
 
 async function rewrite(stage: Stage): Promise<void> {

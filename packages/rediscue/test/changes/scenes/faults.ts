@@ -6,7 +6,7 @@ import type { Props, Scene } from '../scene.ts';
 type Fault = Partial<Scene> & { situation: string };
 
 /** Its files have all writes, so whatever is missing later wasn't lost by the crash. */
-async function crash({ stage }: Props): Promise<void> {
+export async function crash({ stage }: Props): Promise<void> {
   await stage.untilCopied();
   if (stage.options.config.save !== undefined) await stage.send([stage.first], 'SAVE');
   await stage.stop(stage.first, 'SIGKILL');

@@ -3,6 +3,7 @@ import { containerScenes } from './containers.ts';
 import { serverFaults, settingFaults } from './faults.ts';
 import { keyScenes } from './keys.ts';
 import { replicationScenes } from './replication.ts';
+import { restartScenes } from './restarts.ts';
 import { serverScenes } from './servers.ts';
 import { settingScenes } from './settings.ts';
 import { userScenes } from './users.ts';
@@ -20,6 +21,6 @@ export const scenes: readonly Scene[] = [
 /** What is drawn for servers with a past. `settings` includes users and roles. */
 export const areas: Readonly<Record<string, readonly Scene[]>> = {
   settings: [...settingScenes, ...userScenes, ...replicationScenes, ...settingFaults],
-  servers: [...serverScenes.map(withoutTrace), ...serverFaults],
+  servers: [...serverScenes.map(withoutTrace), ...serverFaults, ...restartScenes],
   keys: keyScenes,
 };
