@@ -17,6 +17,12 @@ export function adviceIn(report: string, way: 'first' | 'runbook'): string[] {
   return lines.every(isRediscue) ? lines.slice(0, 1) : lines;
 }
 
+/** Why a command has refused or failed, on one line. */
+export function reasonIn(text: string): string {
+  const reason = /^(?:rediscue: error:| *✖) (.*(?:\n {2,}[^\s!✖✔].*)?)/m.exec(text) ?? /^ *! (.*)/m.exec(text);
+  return (reason?.[1] ?? text.slice(-200)).replaceAll(/\s+/g, ' ').trim();
+}
+
 export const asksForAdmin = (text: string): boolean => /^Set REDIS_ADMIN_URL/m.test(text);
 
 /** What a refusal of `command` offers. An undo is a way back, not a way on. */

@@ -8,7 +8,7 @@ import type { Stage } from './stage.ts';
 import { Terminal } from './terminal.ts';
 import { generatorOf, prepare, stageOf, type Trial, wholeCourse } from './trial.ts';
 
-export interface Result extends Pick<Outcome, 'verdict' | 'problems' | 'events'> {
+export interface Result extends Pick<Outcome, 'verdict' | 'problems' | 'events' | 'refusals'> {
   /** Each command with what it printed. */
   transcript: string;
   writes: number;
@@ -27,12 +27,13 @@ export async function checkChange(trial: Trial): Promise<Result> {
   await within(longestMs, play(trial, stage, app, terminal, outcome)).catch((error: unknown) =>
     outcome.fail('harm', `The check couldn't go on: ${String(error)}`),
   );
-  const { verdict, problems, events } = outcome;
-  const starts = (stage.started.commands ?? []).map((command) => `$ ${command} &\n`).join('');
+  const { verdict, problems, events, refusals } = outcome;
+  const starts = (stage.started.commands ?? []).map((command) => `$ ${command}\n`).join('');
   return {
     verdict,
     problems,
     events,
+    refusals,
     transcript: starts + terminal.transcript + failoversIn(stage),
     writes: app.writes,
   };

@@ -5,6 +5,7 @@ import { zstdDecompressSync } from 'node:zlib';
 import { eventually, freePort, Server, World } from '../../../../testbed/index.ts';
 import { infoOf, withServer } from './connect.ts';
 import { type Items, itemsOf } from './items.ts';
+import { dataFolderOf } from './runners/installed.ts';
 import type { Stage } from './stage.ts';
 
 /** How a run says where the data is that it has taken away. */
@@ -35,9 +36,11 @@ export function backupsPromisedIn(printed: string, stage: Stage): string[] {
 }
 
 /** No file has the bytes of the snapshot that a person has copied in. */
-export function isCopiedInGone({ copiedIn, world }: Stage): boolean {
+export function isCopiedInGone({ copiedIn, world, first }: Stage): boolean {
   if (copiedIn === null) return false;
-  const files = readdirSync(world.folder, { recursive: true, withFileTypes: true }).filter((each) => each.isFile());
+  const files = [world.folder, dataFolderOf(first)]
+    .flatMap((folder) => readdirSync(folder, { recursive: true, withFileTypes: true }))
+    .filter((each) => each.isFile());
   return !files.some(({ parentPath, name }) => readFileSync(join(parentPath, name)).equals(copiedIn));
 }
 

@@ -23,7 +23,9 @@ export const isOfDrill = ([name, value]: [string, string]) =>
   name.includes('rediscue:drill:') && value.endsWith('soon');
 
 export const statesOf = (stage: Stage): Promise<ServerState[]> =>
-  Promise.all(stage.servers.map((server) => stage.on(server, (redis) => stateOf(redis, stage.configCommand))));
+  Promise.all(
+    stage.servers.map((server) => stage.on(server, (redis) => stateOf(redis, server.port, stage.configCommand))),
+  );
 
 /** Reads everything that a change could touch. Throws while a server is down or loading. */
 async function observe(stage: Stage, deleted: ReadonlySet<string>): Promise<Observation> {
@@ -55,8 +57,8 @@ export async function settled(
 /** Redis lists some settings twice, under other names. `daemonize` only says who has started it. */
 const skipped = /slave|ziplist|^lua-time-limit$|^primary|^daemonize$/;
 
-async function stateOf(redis: Redis, configCommand: string): Promise<ServerState> {
-  const { loading, tcp_port: port, master_link_status: link } = await infoOf(redis);
+async function stateOf(redis: Redis, port: number, configCommand: string): Promise<ServerState> {
+  const { loading, master_link_status: link } = await infoOf(redis);
   if (loading !== '0') throw new Error(`the server on port ${port} is loading its data`);
   const words = (await redis.call(configCommand, 'GET', '*')) as string[];
   const settings = words.flatMap((name, at) => (at % 2 === 0 && !skipped.test(name) ? [[name, words[at + 1]]] : []));
@@ -70,7 +72,7 @@ async function stateOf(redis: Redis, configCommand: string): Promise<ServerState
   // Rules for snapshots add up, and one that is there twice does nothing more.
   const save = [...new Set(values.save?.match(/\d+ \d+/g))].join(' ');
   return {
-    port: Number(port),
+    port,
     settings: { ...values, save },
     users: Object.fromEntries(users),
     isLinked: link === undefined ? null : link === 'up',

@@ -1,4 +1,4 @@
-import { adviceIn, wayOnIn } from './advice.ts';
+import { adviceIn, reasonIn, wayOnIn } from './advice.ts';
 import type { App } from './app.ts';
 import type { Course, Signal } from './course.ts';
 import { afterJournalLine, amidKeys } from './interrupt.ts';
@@ -123,7 +123,11 @@ export class Operator {
     const answer = await this.#terminal.paste(lines, refusal.text);
     const changes = lines.some((line) => isChange(line) || !line.startsWith('rediscue '));
     const outcome = answer.status === 0 ? 'way on worked' : 'way on failed';
-    this.#outcome.events.push(`exit ${refusal.status}`, changes ? outcome : 'no way on to paste');
+    const events = [`exit ${refusal.status}`, changes ? outcome : 'no way on to paste'];
+    this.#outcome.events.push(...events);
+    this.#outcome.refusals.push(
+      `${reasonIn(refusal.text) || 'the advice has no change to paste'} [${events.join(', ')}]`,
+    );
     // Only the same change, made another way, takes the refusal back.
     const isSame = lines.some((line) => line.includes(command) || line.includes('run resume'));
     const status = isSame ? answer.status : refusal.status;

@@ -1,16 +1,17 @@
 // usage: npm run changes -- [PART-OF-NAME …] [--runs N] [--seed N] [--jobs N] [--program FILE] [--verbose]
 //   on servers with a past: [--area settings|servers|keys] [--traits NAME,…|none] [--no-reduce]
+//     [--runner process|systemd|docker]
 //   on tidy ones, with interruptions: --on TOPOLOGY|all
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { can, serverBinaries, serverBinary } from '../../../../testbed/index.ts';
 import { drawTrial, plainTopologyOf } from './past/draw.ts';
-import { namesOf, type Trait, traits } from './past/traits.ts';
+import { namesOf, type Trait, traits, worksUnder } from './past/traits.ts';
 import { nameOf, topologiesOf } from './scene.ts';
 import { areas, scenes } from './scenes/index.ts';
-import { topologies } from './stage-options.ts';
-import type { Trial } from './trial.ts';
+import { runners, topologies } from './stage-options.ts';
+import { runnerOf, type Trial } from './trial.ts';
 
 const parsed = parseArgs({
   allowPositionals: true,
@@ -19,6 +20,7 @@ const parsed = parseArgs({
     seed: { type: 'string', default: String(Date.now() % 1_000_000) },
     area: { type: 'string' },
     traits: { type: 'string' },
+    runner: { type: 'string' },
     program: { type: 'string' },
     'no-reduce': { type: 'boolean', default: false },
     on: { type: 'string' },
@@ -40,13 +42,14 @@ export function chosenTrials(): Trial[] {
     refuse('--runs, --seed and --jobs must be whole numbers above 0.');
   const program = values.program && resolve(values.program);
   if (program && !existsSync(program)) refuse(`${program} doesn't exist. --program takes the rediscue.mjs of a build.`);
-  if (values.on && (values.area || values.traits)) refuse('--on takes tidy servers, so it has no --area or --traits.');
+  if (values.on && (values.area || values.traits || values.runner))
+    refuse('--on takes tidy servers, so it has no --area, --traits or --runner.');
   return (values.on ? tidyTrials() : drawnTrials()).map((trial) => ({ ...trial, ...(program && { program }) }));
 }
 
-/** The command that repeats it. */
-export function commandOf({ scene, topology, binary, seed, traits: chosen, program }: Trial): string {
-  const server = chosen ? `--traits ${namesOf(chosen)} --no-reduce` : `--on ${topology}`;
+/** The command that repeats it, with the traits of these names. */
+export function commandOf({ scene, topology, binary, seed, runner, program }: Trial, chosen?: string): string {
+  const server = chosen ? `--runner ${runner} --traits ${chosen} --no-reduce` : `--on ${topology}`;
   const options = `--seed ${seed} --runs 1 ${server}${program ? ` --program ${program}` : ''} --verbose`;
   return `RUN_SERVERS=${binary} npm run changes -- '${nameOf(scene)}' ${options}`;
 }
@@ -57,14 +60,19 @@ const isChosen = (name: string) =>
   positionals.length === 0 || positionals.some((part) => (names.includes(part) ? name === part : name.includes(part)));
 
 function drawnTrials(): Trial[] {
+  const runner = runners.find((each) => each === values.runner);
+  if (runner !== values.runner) refuse(`--runner takes ${runners.join(', ')}.`);
   const ofArea = values.area === undefined ? Object.values(areas).flat() : (areas[values.area] ?? []);
   const chosen = ofArea.filter((scene) => isChosen(nameOf(scene)) && plainTopologyOf(scene));
   if (chosen.length === 0)
     refuse(`No scene fits. --area takes ${Object.keys(areas).join(', ')}. Some need --on:\n${names.join('\n')}`);
   return Array.from({ length: Number(values.runs ?? 100) }, (_, index) => {
-    const trial = drawTrial(Number(values.seed) + index, chosen, serverBinaries);
+    const trial = drawTrial(Number(values.seed) + index, chosen, serverBinaries, runner);
     const wanted = values.traits?.split(',').concat(trial.scene.traits ?? []);
-    return { ...trial, ...(wanted && { traits: traitsNamed(wanted) }) };
+    return {
+      ...trial,
+      ...(wanted && { traits: traitsNamed(wanted).filter((each) => worksUnder(each, runnerOf(trial))) }),
+    };
   });
 }
 

@@ -9,6 +9,8 @@ export class Outcome {
   readonly problems: string[] = [];
   /** `killed`, `resumed`, `restarted` … */
   readonly events: string[] = [];
+  /** Why each command has refused or failed, and what became of its way on. */
+  readonly refusals: string[] = [];
 
   fail(verdict: Verdict, problem: string): void {
     this.problems.push(problem);

@@ -5,7 +5,12 @@ import type { ContainerOptions, Machine } from './container.ts';
 export const topologies = ['server', 'pair', 'sentinel', 'cluster', 'container'] as const;
 export type Topology = (typeof topologies)[number];
 
+/** Who runs the servers. The last two need a host of testbed/hosts. */
+export const runners = ['process', 'systemd', 'docker'] as const;
+export type Runner = (typeof runners)[number];
+
 export interface StageOptions {
+  runner: Runner;
   topology: Topology;
   binary: string;
   /** Lines of each redis.conf. */
@@ -54,6 +59,13 @@ export interface Setup {
   isOutsideProject?: true;
   /** Which of two servers is started as the replica. */
   replica?: 'first' | 'second';
+  /** systemd or Docker starts it again when it exits. */
+  hasRestartPolicy?: true;
+  /** A container's data is in a named volume, not in a mounted folder. */
+  hasVolume?: true;
+  /** Instead of the folder of its configuration. Redis can't replace such a file. */
+  mountsEachFile?: true;
+  hasHostNetwork?: true;
   /** What CONFIG is renamed to. */
   configCommand?: string;
 }

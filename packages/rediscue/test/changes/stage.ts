@@ -17,6 +17,7 @@ import type { Client } from './app.ts';
 import { type Access, host, infoOf, once, within, withServer } from './connect.ts';
 import { type Machine, restartContainers, startContainer } from './container.ts';
 import { install } from './past/install.ts';
+import { ManagedServer } from './runners/installed.ts';
 import type { StageOptions, Started, Topology } from './stage-options.ts';
 
 /** Real servers, and the folder of a project that uses them. */
@@ -64,7 +65,7 @@ export class Stage {
     this.machine = machine ?? null;
     this.environment = machine?.environment ?? {
       // No container engine of this machine belongs to the check.
-      DOCKER_HOST: 'unix:///nonexistent',
+      ...(options.runner !== 'docker' && { DOCKER_HOST: 'unix:///nonexistent' }),
       // A backup is verified by a server of its own version.
       PATH: [...(isAbsolute(options.binary) ? [dirname(options.binary)] : []), process.env.PATH].join(delimiter),
       ...(caFile && { REDIS_TLS_CA_FILE: caFile }),
@@ -231,6 +232,16 @@ export class Stage {
       await eventually('all writes are in the file', async () => !Number((await infoOf(redis)).aof_buffer_length));
       return infoOf(redis);
     });
+    if (server instanceof ManagedServer && server.pid !== 0) {
+      // Its runner sends the signal only once.
+      await eventually('no log is being written', async () => {
+        const info = await this.on(server, infoOf);
+        return info.aof_rewrite_in_progress === '0' && info.aof_rewrite_scheduled === '0';
+      });
+      return await server.stop(signal);
+    }
+    // The ID that a server has in a container is that of another process here.
+    if (pid === '1') throw new Error(`the server on port ${server.port} runs in another container`);
     await eventually(
       `the server on port ${server.port} stops`,
       async () => {

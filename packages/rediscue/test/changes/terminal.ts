@@ -4,6 +4,7 @@ import { rediscue } from '../run.ts';
 import { asksForAdmin } from './advice.ts';
 import type { Signal } from './course.ts';
 import { type Cue, interrupt } from './interrupt.ts';
+import { ManagedServer } from './runners/installed.ts';
 import type { Stage } from './stage.ts';
 
 export interface Answer {
@@ -94,6 +95,8 @@ export class Terminal {
     if (/…|--saved/.test(line)) return false;
     if (line.startsWith('rediscue ')) return !/^rediscue (up|watch|top|cli|exec)\b| -- /.test(line);
     if (/^(redis|valkey)-cli /.test(line)) return servers.some(({ port }) => line.includes(`-p ${port} `));
+    if (/^(sudo )?(systemctl (start|stop|restart|reset-failed|kill)|docker (?!logs|inspect))/.test(line))
+      return servers.some((server) => server instanceof ManagedServer && line.includes(server.name));
     return /^\(?(cd|cp|mv|\S*(redis|valkey)-(server|check-\w+)) /.test(line) && line.includes(world.folder);
   }
 

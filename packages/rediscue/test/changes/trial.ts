@@ -4,7 +4,7 @@ import { type Course, courseOf } from './course.ts';
 import { setupOf, type Trait } from './past/traits.ts';
 import type { Props, Scene } from './scene.ts';
 import { Stage } from './stage.ts';
-import type { Topology } from './stage-options.ts';
+import type { Runner, Topology } from './stage-options.ts';
 
 /** What a restart does to a set-up that Rediscue has never touched. */
 export interface Control {
@@ -22,6 +22,8 @@ export interface Trial {
   /** The redis-server or valkey-server. */
   binary: string;
   seed: number;
+  /** Of a server with a past. Default: a bare process. */
+  runner?: Runner;
   /** Overrides what the seed chooses. */
   course?: Partial<Course>;
   /** The server's past. With it, Rediscue may refuse. */
@@ -36,6 +38,8 @@ const persistence = { 'append-only file': { appendonly: 'yes' }, snapshots: { sa
 /** The first numbers of small seeds are alike, so the seed is spread. */
 export const generatorOf = ({ seed }: Trial, stream: number) => seeded(Math.imul(seed * 4 + stream, 0x9e37_79b1));
 
+export const runnerOf = ({ runner }: Trial): Runner => runner ?? 'process';
+
 export const wholeCourse = (trial: Trial): Course => ({
   ...courseOf(trial.scene, generatorOf(trial, 0)),
   ...trial.course,
@@ -49,6 +53,7 @@ export function stageOf(world: World, trial: Trial): Promise<Stage> {
     traits?.find((trait) => trait.persistence)?.persistence ??
     persistence[traits ? 'append-only file' : course.persistence];
   return Stage.start(world, {
+    runner: runnerOf(trial),
     topology,
     binary,
     config: { maxmemory: '200mb', pidfile: 'redis.pid', ...(scene.config ?? saving) },

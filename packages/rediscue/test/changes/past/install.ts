@@ -1,27 +1,17 @@
 import { chmodSync, mkdirSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { Authority, freePort, Server, tlsOnly, type World } from '../../../../../testbed/index.ts';
+import { Authority, freePort, tlsOnly, type World } from '../../../../../testbed/index.ts';
 import { host } from '../connect.ts';
+import { DockerServer } from '../runners/docker.ts';
+import { InstalledServer } from '../runners/installed.ts';
+import { UnitServer } from '../runners/unit.ts';
 import type { Config, Place, Setup, StageOptions, Started } from '../stage-options.ts';
 
-/** A server that is always started by the same command. */
-class InstalledServer extends Server {
-  command: readonly string[] = [];
-
-  override async start(): Promise<this> {
-    const [program = '', ...words] = this.command;
-    this.output = '';
-    const onOutput = (text: string) => {
-      this.output += text;
-    };
-    this.child = this.world.spawn(program, words, { cwd: this.folder, onOutput });
-    return this;
-  }
-}
+const kinds = { process: InstalledServer, systemd: UnitServer, docker: DockerServer };
 
 /** Writes the files of a server or a pair. It doesn't start them. */
 export async function install(world: World, options: StageOptions, setup: Setup): Promise<Started> {
-  const { binary, password, topology } = options;
+  const { binary, password, topology, runner } = options;
   const hasReplica = topology === 'pair' || setup.replica !== undefined;
   const ports = hasReplica ? [await freePort(), await freePort()] : [await freePort()];
   const authority = setup.hasTls && new Authority(world);
@@ -29,21 +19,27 @@ export async function install(world: World, options: StageOptions, setup: Setup)
   if (certificate) chmodSync(certificate.key, 0o644);
   const appPassword = world.secret();
   const appUser = setup.appRights === undefined ? [] : [`app on >${appPassword} ~* &* ${setup.appRights}`];
-  const servers = ports.map((port, index) => {
-    const server = new InstalledServer(world, port, { binary, name: `redis-${index + 1}` });
+  const servers = ports.map((port, index) => new kinds[runner](world, port, { binary, name: `redis-${index + 1}` }));
+  for (const server of servers) server.setup = setup;
+  const commands = servers.map((server, index) => {
+    // The checker tells the servers of a pair apart by their ports.
+    if (server instanceof DockerServer && !hasReplica && !setup.hasHostNetwork) server.innerPort = 6379;
+    const port = server instanceof DockerServer ? server.innerPort : server.port;
+    const other = servers[1 - index];
     const config = {
+      ...server.config,
       port: String(port),
       ...(authority && certificate && { ...tlsOnly(port, authority, certificate), 'tls-replication': 'yes' }),
       ...(password !== null && { requirepass: password, ...(hasReplica && { masterauth: password }) }),
-      ...(index === (setup.replica === 'first' ? 0 : 1) && { replicaof: `${host} ${ports[1 - index]}` }),
+      ...(index === (setup.replica === 'first' ? 0 : 1) && { replicaof: `${other?.address} ${other?.port}` }),
       ...options.config,
       ...setup.config,
       ...(setup.configCommand && { 'rename-command CONFIG': setup.configCommand }),
       user: [options.config.user ?? [], appUser].flat(),
     };
     const words = writeFiles(server, config, setup);
-    server.command = [...(setup.runsAsNobody ? giveToNobody(server, setup) : []), binary, ...words];
-    return server;
+    if (setup.runsAsNobody && runner !== 'docker') giveToNobody(server, setup);
+    return server.register(words);
   });
   const urlOf = (login: string) => `${setup.hasTls ? 'rediss' : 'redis'}://${login}${host}:${ports[0]}`;
   const adminUrl = urlOf(password === null ? '' : `:${password}@`);
@@ -53,14 +49,14 @@ export async function install(world: World, options: StageOptions, setup: Setup)
     url: appUser.length > 0 ? urlOf(`app:${appPassword}@`) : adminUrl,
     adminUrl,
     ...(authority && { caFile: authority.certificate }),
-    commands: servers.map(({ command }) => command.join(' ')),
+    commands,
   };
 }
 
 /** Returns the server's arguments. */
-function writeFiles({ folder, configFile }: Server, config: Config, setup: Setup): string[] {
-  // Redis resolves a path from where it is, which is the data folder once it has read `dir`.
-  const pathTo = (name: string, from = '..') => `${setup.hasRelativePaths ? from : folder}/${name}`;
+function writeFiles(server: InstalledServer, config: Config, setup: Setup): string[] {
+  const { folder, configFile } = server;
+  const pathTo = server.pathTo.bind(server);
   const write = (name: string, lines: string[]) => writeFileSync(join(folder, name), `${lines.join('\n')}\n`);
   const hasAclFile = setup.places?.user === 'aclfile';
   const all: Config = {
@@ -100,10 +96,8 @@ function writeFiles({ folder, configFile }: Server, config: Config, setup: Setup
 const asArguments = (lines: readonly string[]): string[] =>
   lines.flatMap((line) => `--${line}`.split(' ')).map((word) => (word === '""' ? '' : word));
 
-/** Returns the prefix of its command. */
-function giveToNobody({ world, folder, logFile }: Server, { isFileReadOnly }: Setup): string[] {
+function giveToNobody({ world, folder, logFile }: InstalledServer, { isFileReadOnly }: Setup): void {
   chmodSync(world.folder, 0o755);
   writeFileSync(logFile, '');
   world.run('chown', ['-R', '65534:65534', ...(isFileReadOnly ? [join(folder, 'data'), logFile] : [folder])]);
-  return ['setpriv', '--reuid=65534', '--regid=65534', '--clear-groups'];
 }

@@ -1,8 +1,8 @@
 import { appendFileSync } from 'node:fs';
-import { host } from '../connect.ts';
+import { addressOf } from '../runners/installed.ts';
 import type { Scene } from '../scene.ts';
 import type { Stage } from '../stage.ts';
-import type { Place, Setup, Topology } from '../stage-options.ts';
+import type { Place, Runner, Setup, Topology } from '../stage-options.ts';
 
 /** One way in which a server differs from a tidy one. */
 export interface Trait extends Setup {
@@ -11,6 +11,8 @@ export interface Trait extends Setup {
   oneIn: number;
   /** A server has only one trait of a group. */
   group?: string;
+  /** Default: all. */
+  runners?: readonly Runner[];
   /** False where it would take away what the scene is about. */
   fits?(scene: Scene, topology: Topology): boolean;
   /** False where other traits rule it out. The control run would show that too, but takes longer. */
@@ -38,9 +40,14 @@ const user: Part = { appRights: '+@all', fits: ({ hasNoPassword }) => !hasNoPass
 const narrowUser: Part = { ...user, group: 'rights', appRights: '+@all -@admin -@dangerous +info' };
 const replica: Part = { group: 'replica', replica: 'second', fits: (_, topology) => topology === 'server' };
 const nobody: Part = { group: 'owner', runsAsNobody: true, fits: () => process.getuid?.() === 0 };
+const onHost: Part = { runners: ['process', 'systemd'] };
+const inContainer: Part = { runners: ['docker'] };
 const hasFile = ({ hasNoFile }: Setup) => !hasNoFile;
 const canRewrite = (setup: Setup) =>
-  hasFile(setup) && !setup.isFileReadOnly && !['include', 'arguments'].includes(setup.places?.user ?? '');
+  hasFile(setup) &&
+  !setup.isFileReadOnly &&
+  !setup.mountsEachFile &&
+  !['include', 'arguments'].includes(setup.places?.user ?? '');
 const keepsPasswords = ({ command }: Scene) => !/password|rotat|breach/.test(command);
 const takesTarget = (scene: Scene) => keepsPasswords(scene) && /^(run|config|acl) /.test(scene.command);
 
@@ -64,13 +71,18 @@ export const traits: readonly Trait[] = [
   { name: 'own-file', oneIn: Infinity, group: 'file' },
   { name: 'no-file', oneIn: 14, group: 'file', hasNoFile: true },
   { name: 'linked-file', oneIn: 10, group: 'file', isFileLinked: true },
-  { name: 'relative-paths', oneIn: 5, hasRelativePaths: true },
+  { name: 'relative-paths', oneIn: 5, ...onHost, hasRelativePaths: true },
   { name: 'outside-project', oneIn: 2, isOutsideProject: true, fits: ({ needsServerFiles }) => !needsServerFiles },
-  { name: 'other-owner', oneIn: 10, ...nobody },
+  { name: 'other-owner', oneIn: 10, ...onHost, ...nobody },
   { name: 'read-only-file', oneIn: 16, ...nobody, isFileReadOnly: true },
-  { name: 'daemon', oneIn: 6, config: { daemonize: 'yes' } },
+  { name: 'daemon', oneIn: 6, ...onHost, config: { daemonize: 'yes' } },
   { name: 'visible-arguments', oneIn: 8, config: { 'set-proc-title': 'no' } },
   { name: 'tls', oneIn: 8, hasTls: true },
+
+  { name: 'restart-policy', oneIn: 2, runners: ['systemd', 'docker'], hasRestartPolicy: true },
+  { name: 'volume', oneIn: 2, ...inContainer, hasVolume: true },
+  { name: 'mounted-files', oneIn: 4, ...inContainer, mountsEachFile: true },
+  { name: 'host-network', oneIn: 5, ...inContainer, hasHostNetwork: true },
 
   { name: 'no-password', oneIn: 6, hasNoPassword: true, fits: keepsPasswords },
   { name: 'user-in-file', oneIn: 10, ...user, ...put('file', 'user') },
@@ -93,6 +105,8 @@ export const traits: readonly Trait[] = [
   { name: 'renamed-config', oneIn: 20, configCommand: 'SETTINGS' },
   { name: 'removed-commands', oneIn: 10, config: { 'rename-command': ['FLUSHALL ""', 'DEBUG ""', 'MONITOR ""'] } },
 ];
+
+export const worksUnder = ({ runners }: Trait, runner: Runner): boolean => runners?.includes(runner) ?? true;
 
 export const isOfScene = ({ name }: Trait, scene: Scene): boolean => scene.traits?.includes(name) ?? false;
 
@@ -123,7 +137,7 @@ async function stopReplica(stage: Stage): Promise<void> {
 
 async function swapRoles(stage: Stage): Promise<void> {
   await stage.send([stage.first], 'REPLICAOF', 'NO', 'ONE');
-  await stage.send(stage.servers.slice(1), 'REPLICAOF', host, String(stage.first.port));
+  await stage.send(stage.servers.slice(1), 'REPLICAOF', addressOf(stage.first), String(stage.first.port));
   await rewrite(stage);
 }
 

@@ -1,6 +1,7 @@
 import { readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { overwrite } from '../../../../../testbed/index.ts';
+import { dataFolderOf } from '../runners/installed.ts';
 import type { Props, Scene } from '../scene.ts';
 
 type Fault = Partial<Scene> & { situation: string };
@@ -16,8 +17,8 @@ export async function crash({ stage }: Props): Promise<void> {
 const endInZeros = (ending: string) => async (props: Props) => {
   const { first } = props.stage;
   await crash(props);
-  const names = readdirSync(first.folder, { recursive: true, encoding: 'utf8' });
-  const file = join(first.folder, names.find((name) => name.endsWith(ending)) ?? ending);
+  const names = readdirSync(dataFolderOf(first), { recursive: true, encoding: 'utf8' });
+  const file = join(dataFolderOf(first), names.find((name) => name.endsWith(ending)) ?? ending);
   overwrite(file, statSync(file).size - 4096, '\0'.repeat(4096));
   await props.stage.failToStart(first);
 };

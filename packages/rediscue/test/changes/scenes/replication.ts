@@ -1,6 +1,7 @@
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { eventually, type Server } from '../../../../../testbed/index.ts';
+import { dataFolderOf } from '../runners/installed.ts';
 import type { Props, Scene } from '../scene.ts';
 
 async function untilRefused({ stage }: Props): Promise<void> {
@@ -26,7 +27,7 @@ async function leaveOnlyCopy(props: Props): Promise<void> {
   await lockReplicaOut(props);
   await stage.stop(stage.first, 'SIGKILL');
   for (const name of ['dump.rdb', 'appendonlydir'])
-    rmSync(join(stage.first.folder, 'data', name), { recursive: true, force: true });
+    rmSync(join(dataFolderOf(stage.first), name), { recursive: true, force: true });
   await stage.startAgain(stage.first);
   await untilRefused(props);
 }

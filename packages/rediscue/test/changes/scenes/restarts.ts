@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { eventually } from '../../../../../testbed/index.ts';
 import { infoOf } from '../connect.ts';
+import { dataFolderOf } from '../runners/installed.ts';
 import type { Props, Scene } from '../scene.ts';
 import { crash } from './faults.ts';
 
@@ -31,7 +32,7 @@ const logByHand = (value: string, config: Scene['config']): Surprise => ({
 
 /** Somebody has put a backup in the place of the running server's snapshot. It has keys that the server lacks. */
 async function copySnapshotIn({ stage }: Props): Promise<void> {
-  const file = join(stage.first.folder, 'data/dump.rdb');
+  const file = join(dataFolderOf(stage.first), 'dump.rdb');
   const saveAfter = async (call: string) => {
     await stage.send([stage.first], 'EVAL', `for id = 1, 2000 do redis.call(${call}) end`, '0');
     await eventually('it saves', () => stage.send([stage.first], 'SAVE'));

@@ -2,9 +2,10 @@ import { appendFileSync, readdirSync, statSync, truncateSync, utimesSync, writeF
 import { join } from 'node:path';
 import { eventually, overwrite } from '../../../../../testbed/index.ts';
 import { infoOf } from '../connect.ts';
+import { dataFolderOf, ManagedServer } from '../runners/installed.ts';
 import type { Props, Scene } from '../scene.ts';
 
-const dataFile = ({ stage }: Props, name: string): string => join(stage.first.folder, 'data', name);
+const dataFile = ({ stage }: Props, name: string): string => join(dataFolderOf(stage.first), name);
 
 /** The server is down, and doesn't start again. */
 const damagedBy = (damage: (props: Props) => void): Partial<Scene> => ({
@@ -35,7 +36,8 @@ async function ignoreSnapshot({ stage }: Props): Promise<void> {
 }
 
 async function freeze({ stage }: Props): Promise<void> {
-  process.kill(Number((await stage.on(stage.first, infoOf)).process_id), 'SIGSTOP');
+  if (stage.first instanceof ManagedServer) stage.first.freeze();
+  else process.kill(Number((await stage.on(stage.first, infoOf)).process_id), 'SIGSTOP');
 }
 
 async function blockWithScript({ stage }: Props): Promise<void> {
