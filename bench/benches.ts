@@ -55,6 +55,11 @@ export const benches: Readonly<Record<string, Bench>> = {
   'change-keys': bench('what other clients wait while keys are deleted, or given a TTL', async () =>
     (await import('./change-keys.ts')).changeKeys(),
   ),
+  restart: bench(
+    "how long an app can't write during a restart with a million keys",
+    async ({ runs, other }) => (await import('./restart.ts')).restart(runs, other),
+    { ...alternating, other: { default: '', about: 'the program of another release, to compare with' } },
+  ),
   snapshots: bench('reading a snapshot of a million keys', async () => (await import('./snapshots.ts')).snapshots()),
   backup: bench(
     '`backup create` of a million keys',

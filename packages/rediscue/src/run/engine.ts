@@ -1,7 +1,8 @@
+import { dirname } from 'node:path';
 import { errors, isRediscueError } from '../common/errors.ts';
 import { type BoundOperation, bind, describe, lossOf } from './bind.ts';
 import { runErrors } from './errors.ts';
-import { noVerdict, type Verdict } from './guard/after.ts';
+import { allOf, noVerdict, type Verdict } from './guard/after.ts';
 import { checkAhead, checkUndo, stepsToUndo } from './guard/before.ts';
 import { watchSteps } from './guard/index.ts';
 import { NotCopied, saveFirst } from './guard/save-first.ts';
@@ -9,6 +10,8 @@ import { afterRestart } from './guard/saving.ts';
 import type { Journal } from './journal.ts';
 import type { Json, Operation, Way } from './operation.ts';
 import type { Outcome, StepRecord } from './records.ts';
+import { removeExpired } from './restart/copies.ts';
+import { compareStart, keepingData, undoingStart } from './restart/index.ts';
 import type { Tools } from './tools.ts';
 
 export interface Ending {
@@ -35,15 +38,13 @@ export type OnStep = (step: number) => void;
  */
 export async function perform(journal: Journal, tools: Tools, onStep: OnStep): Promise<Ending> {
   const judge = await watchSteps(journal.record.operations, 'do', tools);
-  const unchecked: string[] = [];
-  const ending = await doSteps(journal, tools, onStep, unchecked);
-  if (ending.outcome !== 'done') return { ...ending, verdict: verdictAfter(ending.error) };
-  const [seen, saved] = [await judge(), afterRestart(journal.record)];
-  const verdict = {
-    ...seen,
-    harms: [...seen.harms, ...saved.harms],
-    notes: [...new Set(unchecked), ...seen.notes, ...saved.notes],
-  };
+  removeExpired(dirname(journal.folder));
+  const seen: Verdict[] = [];
+  const ending = await doSteps(journal, tools, onStep, seen);
+  if (ending.outcome !== 'done') return { ...ending, verdict: allOf(...seen, verdictAfter(ending.error)) };
+  const { checked, harms } = allOf(...seen);
+  const areKeysCompared = checked?.includes('key-counts') || harms.some(({ key }) => key === 'run/keys-lost');
+  const verdict = allOf(...seen, await judge({ areKeysCompared }), afterRestart(journal.record));
   const changes = journal.record.operations.filter((operation) => describe(operation).effect !== 'none');
   const areRead = changes.length > 0 && changes.every((operation) => isObservable(operation, 'do', tools));
   return { ...ending, verdict: withSteps(verdict, areRead) };
@@ -68,29 +69,38 @@ async function areAsBefore(operations: readonly Operation[], tools: Tools): Prom
   return true;
 }
 
+/** It adds to `seen` what the guards of single steps have to say. */
 async function doSteps(
   journal: Journal,
   tools: Tools,
   onStep: OnStep,
-  unchecked: string[],
+  seen: Verdict[],
 ): Promise<Omit<Ending, 'verdict'>> {
   const { operations, steps } = journal.record;
   for (const [index, operation] of operations.entries()) {
     const record = steps[index] as StepRecord;
-    if (record.state === 'done' || record.state === 'unneeded') continue;
-    if (journal.isStopAsked) return { outcome: 'stopped', why: 'somebody asked for it', isOutdated: false };
+    if (record.state === 'unneeded') continue;
+    if (journal.isStopAsked && record.state !== 'done')
+      return { outcome: 'stopped', why: 'somebody asked for it', isOutdated: false };
     try {
       tools.signal.throwIfAborted();
       const step = bind(operation, tools);
+      const inRun = { journal, index, way: 'do', tools } as const;
       // A step that was interrupted has to be finished, whatever it has done so far.
-      if (record.state === 'waiting') unchecked.push(...(await checkAhead([operation], tools)).unchecked);
-      const changed = await prepare(journal, index, step);
-      onStep(index);
-      if (changed !== null) return { outcome: 'stopped', why: changed, isOutdated: true };
+      if (record.state === 'waiting') seen.push({ harms: [], notes: (await checkAhead([operation], tools)).unchecked });
+      if (record.state !== 'done') {
+        const changed = await prepare(journal, index, step);
+        onStep(index);
+        if (changed !== null) return { outcome: 'stopped', why: changed, isOutdated: true };
+      }
+      if (record.state === 'done') seen.push(await compareStart(inRun));
       if (record.state !== 'begun') continue;
       await using _ = await saveFirst(journal, operation, 'do', tools);
-      const { text, data = null, failure = null, unsaved = null, warning = null } = await step.do(record.saved);
-      const wrong = failure ?? (await step.check(record.saved));
+      const result = await keepingData(inRun, () => step.do(record.saved));
+      const { text, data = null, failure = null, unsaved = null, warning = null } = result;
+      const compared = await compareStart(inRun);
+      seen.push(compared);
+      const wrong = failure ?? (compared.harms.length > 0 ? null : await step.check(record.saved));
       if (wrong !== null) throw new StepFailed(wrong, data, failure !== null && failure === unsaved);
       journal.write({
         event: 'done',
@@ -162,6 +172,7 @@ export async function undo(journal: Journal, tools: Tools, onStep: OnStep): Prom
   const operations = open.map(([, operation]) => operation);
   const judge = await watchSteps(operations, 'undo', tools);
   const left: Undone['left'] = [];
+  const seen: Verdict[] = [{ harms: [], notes: unchecked }];
   let notCopied: NotCopied | null = null;
   for (const [index, operation] of open.toReversed()) {
     const record = journal.record.steps[index] as StepRecord;
@@ -183,7 +194,10 @@ export async function undo(journal: Journal, tools: Tools, onStep: OnStep): Prom
         // A step that failed without an effect, perhaps for want of a copy, needs none to be undone.
         const hadEffect = record.state !== 'failed' || state?.is !== 'before';
         await using _ = hadEffect ? await saveFirst(journal, operation, 'undo', tools) : null;
-        const { text, failure = null, unsaved = null, evictedKeys = 0 } = await step.undo(record.saved);
+        const back = step.undo.bind(null, record.saved);
+        const { result, verdict } = await undoingStart({ journal, index, way: 'undo', tools }, back);
+        seen.push(verdict);
+        const { text, failure = null, unsaved = null, evictedKeys = 0 } = result;
         // An interrupted step has not said what it took away.
         const gone = record.state === 'begun' ? goneBy(operation, 'do', 'undo') : goneBy(operation, 'undo');
         journal.write({ event: 'undone', step: index, result: text, ...(evictedKeys > 0 && { evictedKeys }), ...gone });
@@ -202,11 +216,11 @@ export async function undo(journal: Journal, tools: Tools, onStep: OnStep): Prom
     }
   }
   if (tools.signal.aborted) return { left, isRefused: false, verdict: noVerdict };
-  const seen = withSteps(await judge(), left.length === 0 && (await areAsBefore(operations, tools)));
+  const verdict = allOf(...seen, await judge(), verdictAfter(notCopied));
   return {
     left,
     isRefused: false,
-    verdict: { ...seen, notes: [...unchecked, ...seen.notes, ...verdictAfter(notCopied).notes] },
+    verdict: withSteps(verdict, left.length === 0 && (await areAsBefore(operations, tools))),
   };
 }
 

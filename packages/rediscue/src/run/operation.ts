@@ -1,5 +1,6 @@
 import type { z } from 'zod';
 import type { Effect } from '../diagnose/fixes/risk.ts';
+import type { PlannedStart } from './restart/start.ts';
 import type { Tools } from './tools.ts';
 
 export type Json = string | number | boolean | null | readonly Json[] | { readonly [name: string]: Json };
@@ -89,6 +90,8 @@ export interface Loss {
   gone?: string;
   /** The user accepts the loss, so the step is also done if the engine can't save the keys. */
   isWaived?: boolean;
+  /** It starts a server, which may load other data than expected. */
+  start?: PlannedStart;
 }
 
 export const losesNothing = (): Loss => ({ keys: 'stay' });

@@ -1,7 +1,7 @@
 import { listed } from '../../diagnose/causes/declared/server.ts';
 import type { Check } from '../contract.ts';
 import type { Expected } from './expected.ts';
-import { areComparable, evictedKeys, hasOtherPrimary, missingKeys } from './lost-keys.ts';
+import { compareCounts, evictedKeys, hasOtherPrimary } from './lost-keys.ts';
 import { isKnownError, newErrorsOn } from './new-errors.ts';
 import { type Access, Readers, type Reading } from './reading.ts';
 import { refusalsOf } from './refusing.ts';
@@ -19,7 +19,17 @@ export interface Verdict {
   checked?: Check[];
 }
 
+/** Call it after the change, with what has turned out meanwhile. */
+export type Judge = (more?: Expected) => Promise<Verdict>;
+
 export const noVerdict: Verdict = { harms: [], notes: [] };
+
+export const allOf = (...verdicts: Verdict[]): Verdict => ({
+  ...Object.assign({}, ...verdicts),
+  harms: verdicts.flatMap(({ harms }) => harms),
+  notes: [...new Set(verdicts.flatMap(({ notes }) => notes))],
+  checked: [...new Set(verdicts.flatMap(({ checked = [] }) => checked))],
+});
 
 /** How long errors may last before they count. */
 const patienceMs = { usual: 1000, afterFailover: 10_000 };
@@ -28,11 +38,13 @@ const patienceMs = { usual: 1000, afterFailover: 10_000 };
  * Reads what the servers of a target have counted. Call the result after the change: it says whether keys vanished, and
  * whether clients get errors that they didn't get before. A server that doesn't answer makes neither of them throw.
  */
-export async function watchChange(access: Access, expected: Expected): Promise<() => Promise<Verdict>> {
+export async function watchChange(access: Access, expected: Expected): Promise<Judge> {
   await using readers = new Readers(access);
   const { readings: before, silent } = await readers.readAll();
-  return async () =>
-    before.length === 0 ? { harms: [], notes: notAnswered(silent, 'before') } : judge(before, silent, access, expected);
+  return async (more) =>
+    before.length === 0
+      ? { harms: [], notes: notAnswered(silent, 'before') }
+      : judge(before, silent, access, { ...expected, ...more });
 }
 
 async function judge(
@@ -55,9 +67,10 @@ async function judge(
     readings.map((first) => (countsErrors(first) ? newErrorsOn(first, watch) : { codes: [] as string[], last: first })),
   );
   const after = watched.map(({ last }) => last);
+  const counts = otherData || expected.areKeysCompared ? null : compareCounts(before, after);
   const lost = [
     ...(evictions ? [] : evictedKeys(before, after, addsData)),
-    ...(otherData ? [] : missingKeys(before, after)),
+    ...(counts?.is === 'lost' ? [`Keys are missing: ${counts.text}`] : []),
   ];
   const warnings = watched.flatMap(({ codes, last }) =>
     [...refusalsOf(last)]
@@ -69,7 +82,7 @@ async function judge(
     : { failures: [], notes: [] };
   const isComplete = after.length > 0 && !silent.some((name) => names.includes(name));
   const checks: [Check, boolean][] = [
-    ['key-counts', !otherData && areComparable(before, after)],
+    ['key-counts', counts !== null && counts.is !== 'unsure'],
     ['evictions', !evictions && after.every(({ info }) => info.has('evicted_keys'))],
     ['client-errors', errors !== 'all' && after.every(countsErrors)],
   ];
@@ -85,6 +98,9 @@ async function judge(
     ],
     notes: [
       ...warnings,
+      ...(counts?.is === 'unsure'
+        ? [`Not checked: whether your app has deleted the missing keys. ${counts.text}`]
+        : []),
       ...saved.notes,
       ...notAnswered(
         silent.filter((name) => names.includes(name)),

@@ -11,6 +11,8 @@ export interface Expected {
   otherData?: boolean;
   /** It writes keys, so a server may evict others to make room. */
   addsData?: boolean;
+  /** The keys were compared right around a restart, which is more exact. */
+  areKeysCompared?: boolean;
 }
 
 const logins = { errors: ['NOAUTH', 'WRONGPASS', 'NOPERM'] };

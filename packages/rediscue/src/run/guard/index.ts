@@ -6,18 +6,14 @@
  */
 import { isRediscueError } from '../../common/errors.ts';
 import type { Target } from '../../redis/target/index.ts';
-import { describe } from '../bind.ts';
+import { describe, lossOf } from '../bind.ts';
 import type { Operation, Way } from '../operation.ts';
 import type { Tools } from '../tools.ts';
-import { noVerdict, type Verdict, watchChange } from './after.ts';
+import { type Judge, noVerdict, watchChange } from './after.ts';
 import { expectedOf, firstAid, onlyFiles } from './expected.ts';
 
 /** `watchChange` for the steps of a run. */
-export async function watchSteps(
-  operations: readonly Operation[],
-  way: Way,
-  tools: Tools,
-): Promise<() => Promise<Verdict>> {
+export async function watchSteps(operations: readonly Operation[], way: Way, tools: Tools): Promise<Judge> {
   const target = targetIn(tools);
   const isNoticed = (operation: Operation) =>
     describe(operation).effect !== 'none' && ![...firstAid, ...onlyFiles].includes(operation.kind);
@@ -26,11 +22,15 @@ export async function watchSteps(
     { target, folder: tools.folder, signal: tools.signal },
     {
       ...expectedOf(operations, way),
+      ...(way === 'do' && operations.some(startsEmpty) && { otherData: true }),
       ...(tools.acceptsDataLoss && { evictions: true }),
       ...(tools.acceptsErrors && { errors: 'all' }),
     },
   );
 }
+
+const startsEmpty = (operation: Operation): boolean =>
+  lossOf(operation, 'do').start?.running?.changes.includes('keys') === true;
 
 /** Null if the run is only about files, or about a hosted service. */
 function targetIn(tools: Tools): Target | null {

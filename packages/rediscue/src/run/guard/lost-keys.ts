@@ -66,29 +66,75 @@ const callsOf = (names: RegExp) => (info: Info) =>
   );
 
 /** Key counts say something only after a restart or failover, and if nobody has flushed the data meanwhile. */
-export const areComparable = (before: readonly Reading[], after: readonly Reading[]): boolean =>
+const areComparable = (before: readonly Reading[], after: readonly Reading[]): boolean =>
   hasOtherPrimary(before, after) &&
   primariesOf(before).length === primariesOf(after).length &&
   !primariesOf(after).some(
     (each) => each.info.get('loading') === '1' || riseOf(each, before, callsOf(/^cmdstat_flush/)) > 0,
   );
 
+/** Commands since its start that may have removed keys. A flush removes any number. */
+export const removalsIn = (info: Info): number =>
+  callsOf(/^cmdstat_(flush|swapdb)/)(info) > 0 ? Number.POSITIVE_INFINITY : callsOf(removing)(info);
+
+/** Hashes whose fields expire. Such a key ends with its last field. */
+export const fadingIn = (info: Info): number =>
+  [...info.values()].reduce(
+    (sum, text) => sum + Number(/,(?:subexpiry|keys_with_volatile_items)=(\d+)/.exec(text)?.[1] ?? 0),
+    0,
+  );
+
+export const lastingKeys = (servers: readonly Info[]): number =>
+  servers.flatMap(parseKeyspace).reduce((sum, { keys, expires }) => sum + keys - expires, 0);
+
+/** How many keys without a TTL are missing at least. New keys of one database don't make up for another. */
+export function shortfall(before: readonly Info[], after: readonly Info[]): number {
+  const missing = new Map<number, number>();
+  const add = (database: number, keys: number) => missing.set(database, (missing.get(database) ?? 0) + keys);
+  for (const { database, keys, expires } of before.flatMap(parseKeyspace)) add(database, keys - expires);
+  for (const { database, keys } of after.flatMap(parseKeyspace)) add(database, -keys);
+  const fading = before.reduce((sum, info) => sum + fadingIn(info), 0);
+  return [...missing.values()].reduce((sum, keys) => sum + Math.max(0, keys), -fading);
+}
+
+/** `unsure`: the app may have deleted several keys with one command, or while nobody counted. */
+export type CountAnswer = 'clear' | 'lost' | 'unsure';
+
+/** `removals`: commands that may have removed keys between the two counts. `isAllCounted`: there were no others. */
+export function judgeCounts(counts: {
+  missing: number;
+  lasting: number;
+  removals: number;
+  isAllCounted: boolean;
+}): CountAnswer {
+  const { missing, lasting, removals, isAllCounted } = counts;
+  if (missing <= removals) return 'clear';
+  return (isAllCounted && removals === 0) || missing > Math.max(minKeys, lasting / 2) ? 'lost' : 'unsure';
+}
+
 /**
- * Keys without a TTL that didn't come through a restart or a failover. In a process that goes on, only commands and
- * eviction remove them. Where apps delete keys, only the loss of more than half of them is ours for sure.
+ * Whether keys without a TTL came through a failover, or a restart of a stack. Null if there was none: in a process
+ * that goes on, only commands and eviction remove them.
  */
-export function missingKeys(before: readonly Reading[], after: readonly Reading[]): string[] {
-  if (!areComparable(before, after)) return [];
+export function compareCounts(
+  before: readonly Reading[],
+  after: readonly Reading[],
+): { is: CountAnswer; text: string } | null {
+  if (!areComparable(before, after)) return null;
   const [earlier, now] = [primariesOf(before), primariesOf(after)];
-  const lasting = sumOf(earlier, (info) => parseKeyspace(info).reduce((sum, db) => sum + db.keys - db.expires, 0));
+  const infos = (readings: readonly Reading[]) => readings.map(({ info }) => info);
+  const rise = (count: (info: Info) => number) => now.reduce((sum, each) => sum + riseOf(each, before, count), 0);
+  const lasting = lastingKeys(infos(earlier));
   const present = sumOf(now, (info) => parseKeyspace(info).reduce((sum, db) => sum + db.keys, 0));
-  const missing = lasting - present - now.reduce((sum, each) => sum + riseOf(each, before, evictedIn), 0);
-  const isCounted = before.every(({ info }) => info.has('cmdstat_info'));
-  const mayBeApps = !isCounted || sumOf([...before, ...after], callsOf(removing)) > 0;
-  if (missing <= (mayBeApps ? Math.max(minKeys, lasting / 2) : 0)) return [];
-  const names = now.map(({ name }) => name).join(', ');
-  return [
-    `Keys are missing: Redis had ${plural(lasting, 'key')} without a TTL before, ` +
-      `and has ${plural(present, 'key')} now (${names}).`,
-  ];
+  // A replica counts the deletions of its primary, too. Those of a process that has stopped are unknown.
+  const isAllCounted =
+    before.every(({ info }) => info.has('cmdstat_info')) &&
+    (now.every((one) => before.some((other) => idOf(other) === idOf(one))) || sumOf(before, callsOf(removing)) === 0);
+  const missing = shortfall(infos(earlier), infos(now)) - rise(evictedIn);
+  return {
+    is: judgeCounts({ missing, lasting, removals: rise(callsOf(removing)), isAllCounted }),
+    text:
+      `Redis had ${plural(lasting, 'key')} without a TTL before, ` +
+      `and has ${plural(present, 'key')} now (${now.map(({ name }) => name).join(', ')}).`,
+  };
 }

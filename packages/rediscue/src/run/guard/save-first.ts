@@ -188,7 +188,7 @@ async function copyOf(server: string, way: Way, tools: Tools): Promise<{ file: s
 }
 
 /** A replica takes no writes, so a target of one address gives way to the primary. Sentinels find it themselves. */
-async function restoreCommand(
+export async function restoreCommand(
   file: string,
   risk: AtRisk,
   primary: string | null,

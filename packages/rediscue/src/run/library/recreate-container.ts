@@ -1,6 +1,5 @@
 import { join } from 'node:path';
 import { bytesOf } from '../../common/bytes-of.ts';
-import { differences, ownFile } from '../../diagnose/causes/config/own-file.ts';
 import { workingRivals } from '../../diagnose/causes/config/rivals.ts';
 import { covers, dataFolder } from '../../diagnose/causes/declared/server.ts';
 import { isCovered, isForData, namedMounts } from '../../diagnose/causes/fixes/keep-data.ts';
@@ -18,6 +17,8 @@ import { mountOf } from '../operations/containers/carry-data.ts';
 import { replaceContainer } from '../operations/containers/replace-container.ts';
 import { namesIn } from '../operations/containers/volume.ts';
 import { editFile } from '../operations/edit-file.ts';
+import { foresee, loadsLogBy } from '../restart/foreseen.ts';
+import { primaryAtStart, refuseOldRole } from '../restart/refusals.ts';
 import { defineRunbook, type Situation } from '../runbook.ts';
 import { volumeEdits } from '../settings/volume-edits.ts';
 import { engineOf } from './engine-of.ts';
@@ -125,19 +126,20 @@ async function forServer(
   container: Container,
   engine: EngineClient,
   waived: Readonly<Record<string, string>>,
-  { causes, tools: { signal } }: Situation,
+  { causes, tools }: Situation,
 ): Promise<Partial<Pick<Replacement, 'volume' | 'loadsLog' | 'carried' | 'next'>>> {
+  const { signal } = tools;
   const [mayDelete, mayLockOut] = [waived['accept-data-loss'] === 'yes', waived['break-clients'] === 'yes'];
   const file = at.info('config_file') || null;
   const next = { file, startedAt: container.startedAt ?? '', mayDelete, mayLockOut };
   const data = await dataOf(at, container, engine, signal);
   const service = composeProgram(at, container);
   if (service === undefined) {
-    const own = ownFile(at);
-    const changed = own === null ? [] : differences(at, own);
-    const guarded = {
-      next: { ...next, settings: changed.map(({ name, live, file: to }) => ({ name, from: live, to })) },
-    };
+    refuseOldRole(at);
+    const by = { kind: 'container', engine: engine.name, id: container.id, startedAt: next.startedAt } as const;
+    const foreseen = await foresee(at, canLogIn(at) ? await tools.server(at.subject) : null, by, signal);
+    const changes = foreseen.areUsersEdited ? ['users'] : [];
+    const guarded = { next: { ...next, settings: foreseen.settings, changes }, loadsLog: loadsLogBy(foreseen) };
     // Otherwise, the new container gets the same anonymous volume.
     const mounts = causes.some(({ code }) => code === notPersisted) ? namedMounts(container) : container.mounts;
     if (data === null || !at.config('dir') || isCovered(mounts, data.folder)) return guarded;
@@ -146,6 +148,9 @@ async function forServer(
     // The engine itself fills a new volume with what is inside the container.
     return { ...guarded, volume, ...(inspected && mountOf(inspected, data.folder) && { carried: data }) };
   }
+  const source = service.setting('replicaof') ?? service.setting('slaveof');
+  const keepsRole = source === primaryAtStart(at);
+  if (keepsRole) refuseOldRole(at);
   const appends = loadsLog(service);
   if (appends) refuseSkippedLog(at);
   if (!mayLockOut) refuseLockout(at, service);
@@ -167,7 +172,12 @@ async function forServer(
   const hasSameFile = service.command?.value.some((word) => file !== null && word.includes(file));
   return {
     loadsLog: writesLog,
-    next: { ...next, file: hasSameFile ? file : null, settings: newLimits(at, service) },
+    next: {
+      ...next,
+      file: hasSameFile ? file : null,
+      settings: newLimits(at, service),
+      changes: [...(keepsRole ? [] : ['replicaof']), ...(isInMemory ? ['keys'] : [])],
+    },
     ...(carried && !isInMemory && { carried }),
   };
 }

@@ -1,6 +1,6 @@
 import { isRediscueError } from '../../common/errors.ts';
 import { againWithSudo, isRoot } from '../../common/os/root.ts';
-import { differences, ownFile } from '../../diagnose/causes/config/own-file.ts';
+import { ownFile } from '../../diagnose/causes/config/own-file.ts';
 import { containerSteps } from '../../diagnose/causes/fixes/containers.ts';
 import { notesOnStart } from '../../diagnose/causes/fixes/full-replicas.ts';
 import { formulaOf } from '../../diagnose/causes/fixes/homebrew.ts';
@@ -8,20 +8,27 @@ import { managerOf, ownUnit } from '../../diagnose/causes/fixes/manager.ts';
 import { runsOnThisMac } from '../../diagnose/causes/fixes/on-mac.ts';
 import { isOfStack, isOfStoppedStack } from '../../diagnose/causes/fixes/own-stack.ts';
 import { runningContainer } from '../../diagnose/causes/live/containers.ts';
+import { keyCounts, roleOf } from '../../diagnose/causes/live/index.ts';
 import { portOf } from '../../diagnose/causes/live/reach.ts';
-import { directive, isDown } from '../../diagnose/causes/live/server.ts';
-import { roleOf } from '../../diagnose/causes/live/topology.ts';
-import { isReplayDenied } from '../../diagnose/causes/persistence/denied-replay.ts';
-import { otherStart } from '../../diagnose/causes/persistence/next-start.ts';
-import { intrudersPlace, wasFolderChanged } from '../../diagnose/causes/security/save-place.ts';
+import { isDown } from '../../diagnose/causes/live/server.ts';
 import type { EndpointView } from '../../diagnose/causes/view.ts';
 import { shellLine } from '../../diagnose/fixes/shell.ts';
 import { unitOfProcess } from '../../diagnose/probes/systemd/units.ts';
 import { stackIn } from '../../stack/owner.ts';
+import { EngineClient } from '../engine-client.ts';
 import { runErrors } from '../errors.ts';
-import { refuseSkippedLog } from '../guard/skipped-log.ts';
+import { mountOf } from '../operations/containers/carry-data.ts';
 import { restartServer } from '../operations/processes/restart-server.ts';
+import { foresee } from '../restart/foreseen.ts';
+import {
+  refuseDeniedReplay,
+  refuseForgetful,
+  refuseOldRole,
+  refuseOtherFiles,
+  refuseOtherStart,
+} from '../restart/refusals.ts';
 import { defineRunbook, type Situation } from '../runbook.ts';
+import { dataToLoad } from '../stopped-server.ts';
 import { engineOf } from './engine-of.ts';
 import { oneServer, stackFolder } from './one-server.ts';
 import { startOf } from './start-of.ts';
@@ -73,102 +80,41 @@ export async function restartOf(
     },
   );
   if (!canLogIn) refuseForgetful(at);
-  refuseOldRole(at, project);
+  refuseOldRole(at);
   refuseOtherFiles(at);
   refuseDeniedReplay(at);
   const by = await runnerOf(at, project, tools);
   if (!canLogIn && by.kind === 'nobody') refuseOtherStart(at);
-  const file = ownFile(at);
-  const settings = file === null ? [] : differences(at, file);
+  const mayDelete = waived['accept-data-loss'] === 'yes';
+  const startsEmpty = roleOf(at) === 'primary' && keyCounts(at)?.keys !== 0 && (await isInTmpfs(at, by, tools.signal));
+  if (startsEmpty && !mayDelete)
+    throw runErrors.notPossible({
+      why: `${at.config('dir')} of ${at.subject} is a tmpfs, so it starts empty`,
+      instead:
+        'Move its data to a volume: rediscue run recreate-container\n' +
+        'If you can lose the keys, add --set accept-data-loss=yes',
+    });
   return restartServer({
     server: at.subject,
     canLogIn,
-    file: at.info('config_file') || file?.file || null,
-    settings: settings.map(({ name, live, file: wanted }) => ({ name, from: live, to: wanted })),
-    ...(waived['accept-data-loss'] === 'yes' && { mayDelete: true }),
+    file: at.info('config_file') || ownFile(at)?.file || null,
+    ...(await foresee(at, canLogIn ? await tools.server(at.subject) : null, by, tools.signal)),
+    ...(!canLogIn && dataToLoad(at)),
+    ...(startsEmpty && { startsEmpty }),
+    ...(mayDelete && { mayDelete }),
     ...(waived['break-clients'] === 'yes' && { mayLockOut: true }),
     by,
   });
 }
 
-/** If nobody can log in, nobody can make it save its data: then its file and options have to say that it does. */
-function refuseForgetful(at: EndpointView): void {
-  const file = at.get('configFile');
-  const options = [runningContainer(at)?.command, at.get('process')?.arguments, ownUnit(at)?.command].flatMap(
-    (words = []) => words.join(' ').toLowerCase().split(' --').slice(1),
-  );
-  const setting = (name: string) =>
-    options
-      .findLast((each) => each.split(' ')[0] === name)
-      ?.slice(name.length)
-      .trim() ?? directive(at, name);
-  const points = setting('save');
-  const hasPoints = points === undefined || !/^(""|'')?$/.test(points);
-  const isSaved =
-    setting('appendonly') === 'yes' || (hasPoints && !/nosave/i.test(setting('shutdown-on-sigterm') ?? ''));
-  if (file?.readable && isSaved) return;
-  throw runErrors.notPossible({
-    why: `nobody can log in to ${at.subject}, and it may not save its data when it stops`,
-    instead: 'Set REDIS_ADMIN_URL to the URL of an administrator.',
-  });
-}
-
-/** If nobody can log in, its arguments are unknown, too: then its file has to have its password and its port. */
-function refuseOtherStart(at: EndpointView): void {
-  // What an included file says is not known here.
-  const isWhole = directive(at, 'include') === undefined;
-  const isLocked = isWhole && ['missing', 'rejected', 'withheld'].includes(at.get('auth')?.outcome ?? '');
-  const hasPassword = ['requirepass', 'aclfile', 'user'].some((name) => directive(at, name) !== undefined);
-  const port = portOf(at);
-  const hasPort = !isWhole || [directive(at, 'port') ?? '6379', directive(at, 'tls-port')].includes(String(port));
-  const isKnown = ownFile(at) !== null;
-  if (isKnown && (hasPassword || !isLocked) && (hasPort || port === undefined)) return;
-  const lacks = `its file doesn't have its ${hasPort ? 'password' : 'port'}`;
-  throw runErrors.notPossible({
-    why: `nobody can log in to ${at.subject}, and ${isKnown ? lacks : 'how it was started is not known'}`,
-    instead: 'Set REDIS_ADMIN_URL to the URL of an administrator.',
-  });
-}
-
-/** A primary whose file makes it a replica would replace its data with that of another server. */
-function refuseOldRole(at: EndpointView, project: string): void {
-  const source = directive(at, 'replicaof') ?? directive(at, 'slaveof');
-  if (source === undefined || source.toLowerCase() === 'no one') return;
-  if (ownFile(at) === null || roleOf(at) !== 'primary' || stackFolder(at, project) !== null) return;
-  throw runErrors.notPossible({
-    why: `${at.subject} is a primary now, but its file makes it a replica of ${source.replace(' ', ':')}`,
-    instead: `Remove replicaof from ${at.get('configFile')?.file} first: a restart would replace its data.`,
-  });
-}
-
-function refuseDeniedReplay(at: EndpointView): void {
-  if (!isReplayDenied(at)) return;
-  throw runErrors.notPossible({
-    why: `a restart of ${at.subject} can lose what transactions and scripts wrote: its user default may not write`,
-    instead: "Give it the rights first. It stays off: rediscue acl apply default '~*' '&*' +@all",
-  });
-}
-
-/** A start finds its data where its file says. */
-function refuseOtherFiles(at: EndpointView): void {
-  const other = otherStart(at);
-  if (other?.kind === 'log') refuseSkippedLog(at);
-  if (other?.kind === 'files')
-    throw runErrors.notPossible({
-      why: `${other.file} sets \`${other.setting}\`, and the data of ${at.subject} is in ${other.live}`,
-      instead: 'Change it back first, or stop the server and move its data: a restart would lose it.',
-    });
-  const isPlanted = Object.values(intrudersPlace(at)).some((each) => each !== null);
-  if (!isPlanted && !wasFolderChanged(at)) return;
-  throw runErrors.notPossible({
-    why:
-      `${at.subject} would save its data as ${at.config('dir')}/${at.config('dbfilename')}, ` +
-      (isPlanted ? 'which an intruder may have chosen' : `but its file names ${at.get('data')?.configured}`),
-    instead: 'Check it first: rediscue diagnose',
-  });
-}
-
 type Runner = Parameters<typeof restartServer>[0]['by'];
+
+async function isInTmpfs(at: EndpointView, by: Runner, signal: AbortSignal): Promise<boolean> {
+  const folder = at.config('dir');
+  if (by.kind !== 'container' || folder === undefined) return false;
+  const container = await (await EngineClient.open(by.engine, signal)).inspect(by.id);
+  return container !== null && mountOf(container, folder)?.Type === 'tmpfs';
+}
 
 /** What started the server, and will start it again. */
 async function runnerOf(at: EndpointView, project: string, tools: Situation['tools']): Promise<Runner> {

@@ -40,12 +40,18 @@ export async function performOperation(
     journal.write({ event: 'ended', outcome: left.length === 0 ? 'undone' : 'stopped', why });
     const failure = `This failed: ${title}. The reason: ${why}.`;
     if (left.length > 0) throw new CheckFailed(failure, `It isn't undone yet. Try: rediscue undo ${record.id}`);
-    removeJournal(runs, record.id);
+    if (record.copies.length === 0) removeJournal(runs, record.id);
     throw new CheckFailed(failure, 'It was undone.');
   }
-  removeJournal(runs, record.id);
-  const [harm] = verdict.harms;
-  if (harm !== undefined) throw new CheckFailed(harm.summary, 'See why: rediscue diagnose');
+  const [[harm], [copy]] = [verdict.harms, record.copies];
+  // The run's folder may have the only copy of the data.
+  if (harm === undefined && copy === undefined) return removeJournal(runs, record.id);
+  journal.write({ event: 'ended', outcome: harm ? 'not-verified' : 'done', why, remaining: verdict.harms });
+  if (harm !== undefined)
+    throw new CheckFailed(
+      harm.summary,
+      copy ? `To add the missing keys: ${copy.restore}` : 'See why: rediscue diagnose',
+    );
 }
 
 function removeJournal(runs: string, id: string): void {

@@ -2,10 +2,12 @@ import { z } from 'zod';
 import { quoted } from '../../../common/quoted.ts';
 import { EngineClient, type Inspected } from '../../engine-client.ts';
 import { runErrors } from '../../errors.ts';
-import { harmsOfFile } from '../../guard/next-start.ts';
-import { defineOperation } from '../../operation.ts';
+import { defineOperation, type Way } from '../../operation.ts';
+import { harmsOfFile } from '../../restart/harms.ts';
+import { whenBack } from '../../restart/login.ts';
+import type { PlannedStart } from '../../restart/start.ts';
 import type { Tools } from '../../tools.ts';
-import { keepData, unsavedInContainer } from '../processes/held.ts';
+import { unsavedInContainer } from '../processes/held.ts';
 import { Carried, carryData, displacedData, mountOf, putBackOthersData, saveMemory } from './carry-data.ts';
 import { createLike } from './create.ts';
 import {
@@ -50,6 +52,8 @@ const Input = z.object({
       startedAt: z.string(),
       mayDelete: z.boolean(),
       mayLockOut: z.boolean(),
+      /** Further names for `PlannedStart`. */
+      changes: Words.exactOptional(),
     })
     .exactOptional(),
 });
@@ -75,15 +79,16 @@ export const replaceContainer = defineOperation('replace-container', Input, {
     commands: compose === null || carried ? [] : [compose.map(quoted).join(' ')],
     seconds: 10,
   }),
-  loses: ({ server, canLogIn, carried }, way) => {
+  loses: (input, way) => {
+    const { server, canLogIn, carried } = input;
+    const start = server !== null && canLogIn ? { start: startOf(server, input, way) } : null;
     if (way === 'do' && server !== null && canLogIn && carried?.isInMemory)
-      return { keys: [{ server, by: 'removing' }], gone: 'closed connections' };
-    if (way === 'do')
-      return { keys: 'own-copy', gone: server !== null && canLogIn ? 'closed connections' : unsavedInContainer };
+      return { keys: [{ server, by: 'removing' }], gone: 'closed connections', ...start };
+    if (way === 'do') return { keys: 'own-copy', gone: start ? 'closed connections' : unsavedInContainer, ...start };
     // The old container comes back with its old files.
     return server === null
       ? { keys: 'unknown', gone: 'data that was only inside the new container' }
-      : { keys: [{ server, by: 'removing' }] };
+      : { keys: [{ server, by: 'removing' }], ...start };
   },
   observe: async ({ engine, id }, { signal }) => ({
     is: (await (await EngineClient.open(engine, signal)).inspect(id)) === null ? 'after' : 'before',
@@ -106,7 +111,8 @@ export const replaceContainer = defineOperation('replace-container', Input, {
     const note = await (compose === null
       ? replace(engine, input, tools)
       : replaceByCompose(engine, compose, input, tools));
-    if (server !== null) await tools.server(server, answerMs);
+    // The engine lets us in if our user was only in memory.
+    if (server !== null) await (input.canLogIn ? whenBack(server, tools) : tools.server(server, answerMs));
     const text = `${name} is created again${server === null ? '' : `, and ${server} answers`}`;
     return { text: note ? `${text}. ${note}` : text, failure: compose && (await displacedData(id, compose, tools)) };
   },
@@ -117,6 +123,16 @@ export const replaceContainer = defineOperation('replace-container', Input, {
     return { text: `${name} is as it was`, failure };
   },
 });
+
+function startOf(server: string, { engine, id, compose, carried, loadsLog, next }: Input, way: Way): PlannedStart {
+  const { settings = [], changes: more = [], mayDelete = false, mayLockOut = false } = next ?? {};
+  const ofFile = compose === null ? [] : ['users', 'appendonly', 'save'];
+  const changes = [...settings.map(({ name }) => name), ...more, ...ofFile, ...(way === 'undo' ? ['keys'] : [])];
+  const data: 'saved' | 'moved' | undefined = way === 'undo' || carried?.isInMemory ? 'saved' : carried && 'moved';
+  // Compose may pull an image first.
+  const running = { changes, loadsLog, stopsAtOnce: compose === null, ...(data && { data }) } as const;
+  return { server, running, container: { engine, id }, mayDelete, mayLockOut };
+}
 
 async function goBack({ engine: named, id, name }: Input, tools: Tools): Promise<void> {
   const engine = await EngineClient.open(named, tools.signal);
@@ -130,12 +146,10 @@ async function goBack({ engine: named, id, name }: Input, tools: Tools): Promise
   await bringBack(engine, id, name, tools);
 }
 
-/** Afterwards, all that the old server has is in files, or will be when it stops. */
+/** Files in a tmpfs end with the container. */
 async function saveData(engine: EngineClient, old: Inspected, input: Input, tools: Tools): Promise<void> {
-  const { id, server, canLogIn, carried, loadsLog } = input;
-  if (server === null || !canLogIn) return;
-  const at = await tools.server(server);
-  if (!carried?.isInMemory) return void (await keepData(at, tools, loadsLog));
+  const { id, server, canLogIn, carried } = input;
+  if (server === null || !canLogIn || !carried?.isInMemory) return;
   // If somebody has started it since the run began, it came up empty, and the first copy has the data.
   if (old.State.StartedAt === kept(id, input.name, tools).State.StartedAt) await saveMemory(id, server, tools);
   await stop(engine, id);

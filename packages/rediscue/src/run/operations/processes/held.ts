@@ -5,7 +5,7 @@ import { plural } from '../../../common/plural.ts';
 import { until } from '../../../common/wait.ts';
 import { diskOf } from '../../../data/backup/server-disk.ts';
 import { infoNumber } from '../../../facts/info.ts';
-import { namedFields, text, totalKeys } from '../../../redis/index.ts';
+import { text, totalKeys } from '../../../redis/index.ts';
 import { redisCli } from '../../by-hand.ts';
 import { runErrors } from '../../errors.ts';
 import type { Loss, Way } from '../../operation.ts';
@@ -13,6 +13,7 @@ import type { RunServer } from '../../server.ts';
 import { steadily } from '../../steadily.ts';
 import type { Tools } from '../../tools.ts';
 import { untilLogged } from '../../until-logged.ts';
+import type { StartData } from './start-data.ts';
 
 const saveMs = 600_000;
 
@@ -92,11 +93,8 @@ async function keepEmpty(server: RunServer, info: ReadonlyMap<string, string>): 
   const [keys, saves] = ['rdb_last_load_keys_loaded', 'rdb_saves'].map((field) => infoNumber(info, field));
   if (keys === 0 && saves === 0) return;
   if (info.get('rdb_changes_since_last_save') === '0' || info.get('role') !== 'master') return;
-  const [points = null, calls] = await server.all([
-    ['CONFIG', 'GET', 'save'],
-    ['INFO', 'commandstats'],
-  ]);
-  if (text(namedFields(points)?.get('save')) !== '') return;
+  if ((await server.setting('save')) !== '') return;
+  const calls = await server.call('INFO', 'commandstats');
   // If a flush was a mistake, the snapshot may be the only copy.
   if (!/cmdstat_flush(all|db):calls=[1-9]/.test(text(calls) ?? '')) await server.call('SAVE');
   else if (keys || saves)
@@ -133,13 +131,22 @@ export async function foreignSnapshot(server: RunServer, timesOf = timesHere): P
   return laterSeconds > 2 || isOlder ? path : null;
 }
 
+type StartInput = {
+  server: string | null;
+  replicas?: readonly string[];
+  data?: StartData;
+  engine?: string;
+  id?: string;
+};
+
 /** Replicas copy what a primary has loaded. The undo stops a server that the app has written to since. */
-export function lossByStart(
-  { server, replicas = [] }: { server: string | null; replicas?: readonly string[] },
-  way: Way,
-): Loss {
+export function lossByStart({ server, replicas = [], data, engine, id }: StartInput, way: Way): Loss {
+  const place = { ...(data && { files: data }), ...(engine && id && { container: { engine, id } }) };
   if (way === 'do')
-    return { keys: replicas.map((each) => ({ server: each, by: 'copying', source: null, isUp: true })) };
+    return {
+      keys: replicas.map((each) => ({ server: each, by: 'copying', source: null, isUp: true })),
+      ...(server !== null && { start: { server, ...place } }),
+    };
   return server === null ? { keys: 'unknown', gone: unsavedInContainer } : { keys: [{ server, by: 'stopping' }] };
 }
 

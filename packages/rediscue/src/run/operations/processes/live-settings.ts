@@ -10,7 +10,7 @@ import { type RunServer, textsOf } from '../../server.ts';
 import type { Tools } from '../../tools.ts';
 
 /** Settings and users as they are in memory: a restart reads them from files, which may say something else. */
-interface Live {
+export interface Live {
   settings: Record<string, string>;
   users: string[];
 }
@@ -29,7 +29,7 @@ export async function renamedCommands(server: RunServer): Promise<string[]> {
   return names.filter((_, index) => Array.isArray(found) && found[index] === null).toSorted();
 }
 
-async function read(server: RunServer): Promise<Live> {
+export async function readLive(server: RunServer): Promise<Live> {
   const settings = new Map<string, Reply>(namedFields(await server.call('CONFIG', 'GET', '*')));
   settings.set('rename-command', (await renamedCommands(server)).join(' '));
   const users = await server.call('ACL', 'LIST');
@@ -41,26 +41,15 @@ async function read(server: RunServer): Promise<Live> {
 
 /** Saves them in the run's own folder: passwords are among them. */
 export const saveLive = async (server: RunServer, when: When, tools: Tools): Promise<void> =>
-  writeWhole(fileOf(server.name, when, tools), JSON.stringify(await read(server)));
+  writeWhole(fileOf(server.name, when, tools), JSON.stringify(await readLive(server)));
 
 /** The server was read before its restart, and not after it. */
 export const isUnfinished = (server: string, tools: Tools): boolean =>
   existsSync(fileOf(server, 'before', tools)) && !existsSync(fileOf(server, 'after', tools));
 
-function saved(server: RunServer, when: When, tools: Tools): Live | null {
-  const file = fileOf(server.name, when, tools);
+export function savedLive(server: string, when: When, tools: Tools): Live | null {
+  const file = fileOf(server, when, tools);
   return existsSync(file) ? (JSON.parse(readFileSync(file, 'utf8')) as Live) : null;
-}
-
-/** The names of the settings that the restart has changed, and of the users that it has removed. */
-export function changedByRestart(server: RunServer, tools: Tools): string[] {
-  const [before, after] = [saved(server, 'before', tools), saved(server, 'after', tools)];
-  if (before === null || after === null) return [];
-  const users = usersOf(after);
-  return [
-    ...Object.keys(before.settings).filter((name) => before.settings[name] !== after.settings[name]),
-    ...[...usersOf(before).keys()].flatMap((name) => (users.has(name) ? [] : `user ${name}`)),
-  ].toSorted();
 }
 
 /**
@@ -68,10 +57,10 @@ export function changedByRestart(server: RunServer, tools: Tools): string[] {
  * only a start can change. Throws `run/not-possible` if the old settings would evict keys.
  */
 export async function restoreLive(server: RunServer, tools: Tools): Promise<string[]> {
-  const before = saved(server, 'before', tools);
+  const before = savedLive(server.name, 'before', tools);
   if (before === null) return [];
-  const now = await read(server);
-  const after = saved(server, 'after', tools) ?? now;
+  const now = await readLive(server);
+  const after = savedLive(server.name, 'after', tools) ?? now;
   const left: string[] = [];
   const values = Object.entries(before.settings).filter(
     ([name, value]) => ![undefined, value].includes(now.settings[name]) && now.settings[name] === after.settings[name],
@@ -90,14 +79,18 @@ export async function restoreLive(server: RunServer, tools: Tools): Promise<stri
   for (const name of new Set([...old.keys(), ...present.keys()])) {
     const line = old.get(name);
     if (present.get(name) === line || present.get(name) !== changed.get(name)) continue;
-    // `user app on #… ~* +@all`: the rules are those of ACL SETUSER.
     if (line === undefined) await server.call('ACL', 'DELUSER', name);
-    else
-      await server.call('ACL', 'SETUSER', name, ...(present.has(name) ? ['reset'] : []), ...line.split(' ').slice(2));
+    else await setUser(server, line, present.has(name));
   }
   return left;
 }
 
+/** `line`: `user app on #… ~* +@all`, whose rules are those of ACL SETUSER. */
+export async function setUser(server: RunServer, line: string, exists: boolean): Promise<void> {
+  const [, name = '', ...rules] = line.split(' ');
+  await server.call('ACL', 'SETUSER', name, ...(exists ? ['reset'] : []), ...rules);
+}
+
 /** The rules of each user, by name. */
-const usersOf = ({ users }: Live): Map<string, string> =>
+export const usersOf = ({ users }: Live): Map<string, string> =>
   new Map(users.map((line) => [line.split(' ')[1] ?? '', line]));

@@ -5,6 +5,8 @@ import { eventually, type Server, serverBinary, startServer, World } from '../..
 import { statOf } from '../../../common/os/proc.ts';
 import { bind } from '../../bind.ts';
 import { crashEverywhere, doAndUndo, targetAt } from '../../crashes.fixture.ts';
+import { perform } from '../../engine.ts';
+import { Journal } from '../../journal.ts';
 import { openTools } from '../../tools.ts';
 import { continueProcess } from './continue-process.ts';
 import { restartServer } from './restart-server.ts';
@@ -101,24 +103,40 @@ const restartOf = async (other: Server) => {
   const named = `127.0.0.1:${other.port}`;
   const by = { kind: 'nobody', pid, startedAt: startOf(pid) } as const;
   const step = restartServer({ server: named, canLogIn: true, file: other.configFile, settings: [], by });
+  const about = { runbook: 'test', title: '', named: null, target: named, by: 'person', causes: [] } as const;
+  using journal = Journal.begin(join(other.folder, 'runs'), { ...about, operations: [step] });
   const { signal } = new AbortController();
-  const place = { project: other.folder, folder: other.folder, environment: process.env, signal };
+  const place = { project: other.folder, folder: journal.folder, environment: process.env, signal };
   await using tools = openTools({ ...place, target: targetAt(`redis://${named}`), progress: () => undefined });
-  const bound = bind(step, tools);
-  const saved = (await bound.save()) as { start: object };
+  const saved = (await bind(step, tools).save()) as { start: object };
   // As for a daemon.
-  return (await bound.do({ ...saved, start: { ...saved.start, hasParent: false } })).text;
+  journal.write({ event: 'intent', step: 0, saved: { ...saved, start: { ...saved.start, hasParent: false } } });
+  const { error, verdict } = await perform(journal, tools, () => undefined);
+  if (error !== undefined) throw error;
+  return [journal.record.steps[0]?.text, ...verdict.notes].join(' ');
 };
 
 test('a server starts again even if it exits before we see its connection close', async () => {
   const other = await startServer(world);
   const { kill } = process;
-  using _kill = vi.spyOn(process, 'kill').mockImplementationOnce((pid, signal) => {
+  using _kill = vi.spyOn(process, 'kill').mockImplementation((pid, signal) => {
     kill(pid, signal);
-    while ((statOf(pid)?.state ?? 'Z') !== 'Z');
+    while (signal === 'SIGTERM' && (statOf(pid)?.state ?? 'Z') !== 'Z');
     return true;
   });
   expect(await restartOf(other)).toMatch(/is restarted$/);
+  await other.call('SHUTDOWN', 'NOSAVE').catch(() => 'it is gone');
+});
+
+test('hidden arguments are given again, also a user and one that overrides the file', async () => {
+  const args = ['--hz', '33', '--appendonly', 'yes', '--user', 'cron', 'on', '>secret', '+get'];
+  const other = await startServer(world, { config: { appendonly: 'no' }, args });
+  const values = async () => String([await other.call('CONFIG', 'GET', 'hz'), await other.call('ACL', 'USERS')]);
+  const said = await restartOf(other);
+  // Redis 6.2 doesn't show that nobody has set these.
+  if (String(await other.call('INFO')).includes('rdb_saves'))
+    expect([said, await values()]).toEqual([expect.stringMatching(/is restarted$/), 'hz,33,cron,default']);
+  expect(String(await other.call('INFO'))).toContain('aof_enabled:1');
   await other.call('SHUTDOWN', 'NOSAVE').catch(() => 'it is gone');
 });
 
@@ -130,6 +148,7 @@ test('a restart brings back no deleted keys, and loses no argument silently', as
     await other.call(...command);
   };
   await emptyBy('DEL', 'job');
+  await other.call('CONFIG', 'SET', 'hz', '34');
   expect(await restartOf(other)).toContain('Not as before: hz');
   expect(await other.call('DBSIZE')).toBe(0);
   await emptyBy('FLUSHALL');

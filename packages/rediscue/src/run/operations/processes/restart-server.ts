@@ -6,17 +6,20 @@ import { until } from '../../../common/wait.ts';
 import { readWanted, writeWanted } from '../../../stack/wanted.ts';
 import { EngineClient } from '../../engine-client.ts';
 import { runErrors } from '../../errors.ts';
-import { harmsOfFile } from '../../guard/next-start.ts';
 import { defineOperation } from '../../operation.ts';
+import { loadsLogBy } from '../../restart/foreseen.ts';
+import { harmsOfFile } from '../../restart/harms.ts';
+import type { PlannedStart } from '../../restart/start.ts';
 import { steadily } from '../../steadily.ts';
 import type { Tools } from '../../tools.ts';
 import { hostAndPort, primaryOf } from '../replication/role.ts';
-import { answers, runs } from './answers.ts';
+import { answers, isListening, runs } from './answers.ts';
 import { callManager, systemctlFor } from './call-manager.ts';
 import { isSameStart } from './continue-process.ts';
 import { heldBy, keepData, loaded, lostData } from './held.ts';
-import { changedByRestart, isUnfinished, restoreLive, saveLive } from './live-settings.ts';
+import { isUnfinished, restoreLive, saveLive } from './live-settings.ts';
 import { readStart, type Start, startAgain } from './start-again.ts';
+import { StartData } from './start-data.ts';
 
 const running = { pid: z.number(), startedAt: z.string() };
 const Input = z.object({
@@ -31,6 +34,12 @@ const Input = z.object({
   mayDelete: z.literal(true).exactOptional(),
   /** The user accepts that its file has another password than the app. */
   mayLockOut: z.literal(true).exactOptional(),
+  areUsersEdited: z.literal(true).exactOptional(),
+  maySkipLog: z.literal(true).exactOptional(),
+  /** Its data is in a tmpfs, and the user accepts that. */
+  startsEmpty: z.literal(true).exactOptional(),
+  /** Its files, if nobody can log in. */
+  data: StartData.exactOptional(),
   /** What runs it. */
   by: z.discriminatedUnion('kind', [
     z.object({ kind: z.literal('systemd'), unit: z.string(), isUser: z.boolean(), ...running }),
@@ -45,7 +54,8 @@ const Input = z.object({
     z.object({ kind: z.literal('nobody'), ...running }),
   ]),
 });
-type By = z.infer<typeof Input>['by'];
+type Input = z.infer<typeof Input>;
+type By = Input['by'];
 
 /** It saves its data first. */
 const stopMs = 300_000;
@@ -54,20 +64,30 @@ const supervisedMs = 1500;
 
 /** Restarts a server as it was started. It has all its data afterwards. */
 export const restartServer = defineOperation('restart-server', Input, {
-  describe: ({ server, settings, by }) => ({
+  describe: ({ server, settings, by, areUsersEdited, startsEmpty }) => ({
     title: `Restart ${server}${named(by)}`,
-    changes: settings.map(({ name, from, to }) => ({ what: name, from, to })),
+    changes: [
+      ...settings.map(({ name, from, to }) => ({ what: name, from, to })),
+      ...(areUsersEdited ? [{ what: 'users', from: null, to: 'those of its changed files' }] : []),
+      ...(startsEmpty ? [{ what: 'keys', from: null, to: 'none' }] : []),
+    ],
     effect: 'disruptive',
     saves: 'its data, and its present settings and users',
     undo: 'Set the settings and users again that were only in memory',
     commands: commandsFor(by),
     seconds: 5,
   }),
-  loses: ({ server, canLogIn, mayDelete = false }, way) => {
+  loses: (input, way) => {
+    const { server, canLogIn, by, mayDelete = false } = input;
     if (way === 'undo') return { keys: 'stay' };
     // It saves its data itself. But a replica without a link may get one, and then copies its primary.
     const keys = canLogIn ? ([{ server, by: 'copying', source: null }] as const) : 'unknown';
-    return { keys, gone: 'closed connections', isWaived: mayDelete };
+    return {
+      keys,
+      gone: 'closed connections',
+      isWaived: mayDelete,
+      ...(by.kind !== 'stack' && { start: startOf(input) }),
+    };
   },
   observe: async ({ server, by }, tools) => ({ is: (await isRestarted(server, by, tools)) ? 'after' : 'before' }),
   foresee: async (input, tools, way) => (way === 'do' && input.canLogIn ? harmsOfFile(input, tools) : []),
@@ -82,23 +102,19 @@ export const restartServer = defineOperation('restart-server', Input, {
       start: by.kind === 'nobody' ? await readStart(by.pid, file, server, tools) : null,
     };
   },
-  do: async ({ server, canLogIn, settings, by }, tools, { start, primary }) => {
+  do: async ({ server, canLogIn, by }, tools, { start }) => {
     if (!(await isRestarted(server, by, tools))) {
-      if (canLogIn && (by.kind === 'container' || isAlive(by))) {
-        const log = settings.find(({ name }) => name === 'appendonly');
-        await keepData(await tools.server(server), tools, log === undefined ? null : log.to.toLowerCase() === 'yes');
-      }
+      // The engine leaves a stack to its supervisor.
+      if (by.kind === 'stack' && canLogIn && isAlive(by)) await keepData(await tools.server(server), tools);
       tools.progress(`${server} restarts`);
       await restart(server, by, start, tools);
     }
-    if (primary !== null) await copyAgain(server, primary, tools);
-    if (canLogIn) await steadily(server, tools, (at) => saveLive(at, 'after', tools));
-    // The plan can't know all arguments of a server that was started by hand.
-    const changed = canLogIn && start !== null ? changedByRestart(await tools.server(server), tools) : [];
-    const others = changed.filter((name) => !settings.some((each) => each.name === name));
-    return `${server} is restarted${others.length === 0 ? '' : `. Not as before: ${others.join(', ')}`}`;
+    if (by.kind === 'stack' && canLogIn) await steadily(server, tools, (at) => saveLive(at, 'after', tools));
+    return `${server} is restarted`;
   },
-  check: ({ server }, tools, { held }) => lostData(server, held, tools),
+  // For a stack, and for a run that an earlier release began: the engine has compared all others.
+  check: async ({ server, startsEmpty, mayLockOut }, tools, { held }) =>
+    startsEmpty || (mayLockOut && !(await answers(server, tools))) ? null : lostData(server, held, tools),
   undo: async ({ server, by }, tools, { start, primary }) => {
     // An interrupted run has stopped it, and nothing else starts it.
     if (by.kind === 'nobody' && isUnfinished(server, tools) && (await isStopping(server, by, tools))) {
@@ -109,6 +125,19 @@ export const restartServer = defineOperation('restart-server', Input, {
     return `${server} has its former settings and users${left.length === 0 ? '' : `, except ${left.join(', ')}`}`;
   },
 });
+
+function startOf(input: Input): PlannedStart {
+  const { server, canLogIn, settings, by, data, mayDelete = false, mayLockOut = false } = input;
+  const changes = settings.map(({ name }) => name);
+  if (input.areUsersEdited) changes.push('users');
+  if (input.startsEmpty) changes.push('keys');
+  return {
+    ...{ server, mayDelete, mayLockOut },
+    ...(canLogIn && { running: { changes, loadsLog: loadsLogBy(input), stopsAtOnce: true } }),
+    ...(by.kind === 'container' && { container: by }),
+    ...(data && { files: data }),
+  };
+}
 
 async function restart(server: string, by: By, start: Start | null, tools: Tools): Promise<void> {
   switch (by.kind) {
@@ -135,7 +164,7 @@ async function restart(server: string, by: By, start: Start | null, tools: Tools
       // Our connection to the old process may still seem open, and would count as an answer.
       (await tools.server(server).catch(() => null))?.connection.close();
       if (start.hasParent) await sleep(supervisedMs, undefined, { signal: tools.signal });
-      if (!(await answers(server, tools))) await startAgain(by.pid, start, tools);
+      if (!(await isListening(server, tools))) await startAgain(by.pid, start, tools);
     }
   }
 }
@@ -162,7 +191,7 @@ async function isStopping(server: string, by: Exclude<By, { kind: 'container' }>
 }
 
 async function isRestarted(server: string, by: By, tools: Tools): Promise<boolean> {
-  if (by.kind !== 'container') return !isAlive(by) && (await answers(server, tools));
+  if (by.kind !== 'container') return !isAlive(by) && (await isListening(server, tools));
   const now = await (await EngineClient.open(by.engine, tools.signal)).inspect(by.id);
   return now?.State.Status === 'running' && Date.parse(now.State.StartedAt) > Date.parse(by.startedAt);
 }

@@ -20,7 +20,7 @@ async function startOf(text: string, live: Record<string, string>, { version = '
     all: async () => [['lua', live.module ?? ''].map((path) => ['path', path, 'args', ['a']])],
     setting: async (name: string) => live[name] ?? null,
   };
-  const start = await readStart(process.pid, file, server as never, { folder } as never);
+  const start = await readStart(process.pid, file, server as never, { folder, target: { credentials: {} } } as never);
   const lines = readFileSync(join(folder, `start-${process.pid}.conf`), 'utf8').trim();
   const refused = await refusedLine(server as never, file, new Date().toISOString());
   return { isBesideFile: start.folder === folder, lines, refused };

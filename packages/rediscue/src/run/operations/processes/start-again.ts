@@ -6,12 +6,14 @@ import { knownDirectives } from '../../../common/known-directives.ts';
 import { argumentsOf, linkOf, procPath, statOf, statusOf } from '../../../common/os/proc.ts';
 import { againWithSudo } from '../../../common/os/root.ts';
 import { writeWhole } from '../../../common/whole-file.ts';
+import { fromArgument } from '../../../diagnose/causes/config/server-start.ts';
 import { placeText } from '../../../diagnose/causes/declared/places.ts';
 import type { RedisConf } from '../../../diagnose/files/redis-conf/conf.ts';
 import { readRedisConf } from '../../../diagnose/files/redis-conf/read.ts';
 import { startFolders } from '../../../diagnose/probes/host/running-conf.ts';
 import { namedFields, text } from '../../../redis/index.ts';
 import { runErrors } from '../../errors.ts';
+import { type RunningStart, runningStartOf } from '../../saving/running-start.ts';
 import { type RunServer, textsOf } from '../../server.ts';
 import type { Tools } from '../../tools.ts';
 import { renamedCommands } from './live-settings.ts';
@@ -66,7 +68,7 @@ export async function readStart(pid: number, file: string | null, server: RunSer
       instead: againWithSudo,
     });
   const { from, conf } = file === null ? { from: folder, conf: null } : await readConf(file, folder);
-  const lines = server === null ? [] : await argumentLines(server, conf, statOf(pid)?.startedAtMs ?? 0);
+  const lines = server === null ? [] : await argumentLines(server, conf, pid, tools.target.credentials.username);
   await writeWhole(linesOf(tools, pid), `${lines.join('\n')}\n`);
   const output = linkOf(procPath(pid, 'fd/1'));
   return {
@@ -124,7 +126,13 @@ async function readConf(file: string, folder: string): Promise<{ from: string; c
 }
 
 /** The lines that take the place of its arguments. */
-async function argumentLines(server: RunServer, conf: RedisConf | null, startedAtMs: number): Promise<string[]> {
+async function argumentLines(
+  server: RunServer,
+  conf: RedisConf | null,
+  pid: number,
+  appUser: string | null,
+): Promise<string[]> {
+  const [startedAtMs, command] = [statOf(pid)?.startedAtMs ?? 0, argumentsOf(pid)];
   const isEdited = (file: string) => isNewer(file, startedAtMs);
   const isChanged = conf !== null && [conf.file, ...conf.included].some(isEdited);
   const inFile = conf?.lines('rename-command').map(([name = '']) => name.toLowerCase()) ?? [];
@@ -138,21 +146,39 @@ async function argumentLines(server: RunServer, conf: RedisConf | null, startedA
   const isOld = Number.parseInt((await server.info()).get('redis_version') ?? '', 10) < 7;
   // A changed file may name another version of a module, and a server doesn't start with both.
   const lines = isChanged && conf.lines('loadmodule').length > 0 ? [] : await moduleLines(server, conf);
-  for (const name of [...asArguments, ...(isChanged ? [] : tuning)]) {
+  const start = await runningStartOf(server, command);
+  const isArgument = (name: string) => fromArgument(start, name) === 'yes';
+  const others = [...start.running].flatMap(([name, value]) =>
+    /^[\w.-]+$/.test(value) && isArgument(name) ? name : [],
+  );
+  for (const name of new Set([...asArguments, ...(isChanged ? [] : tuning), ...others])) {
     const [said, value] = [conf?.setting(name), await server.setting(name)];
     if (value === null) continue;
     // The plan refuses a main file that was changed to another place for the data.
     const isKept = dataPlaces.includes(name)
       ? !isEdited(conf?.file ?? '') || (name === 'dir' && !isAbsolute(said ?? ''))
       : overriding.includes(name) && !isChanged;
-    if (said === undefined || isKept) lines.push(...linesFor(name, value, isOld));
+    if (said === undefined || isKept || isArgument(name)) lines.push(...linesFor(name, value, isOld));
     else if (name.endsWith('port') && said !== value && server.name.endsWith(`:${value}`))
       throw runErrors.notPossible({
         why: `${conf?.file} sets \`${name} ${said}\`, so nothing would answer on ${server.name}`,
         instead: 'Change that line, or restart the server by hand.',
       });
   }
-  return lines;
+  return [...lines, ...userLines(start, conf, appUser)];
+}
+
+/** Users that no file has. After an edit, only the app's: somebody may have removed the others. */
+function userLines(start: RunningStart, conf: RedisConf | null, appUser: string | null): string[] {
+  // A server doesn't start if it gets a user twice, or beside an ACL file.
+  if (conf?.setting('aclfile') || conf?.unreadable || conf?.problems.some(({ kind }) => kind === 'include')) return [];
+  const inFiles = conf?.lines('user').map(([name]) => name) ?? [];
+  return [...start.running].flatMap(([setting, rules]) => {
+    const name = /^user (.*)/.exec(setting)?.[1];
+    const isKept = conf === null || start.isUnchanged || (name === appUser && name !== 'default');
+    if (name === undefined || inFiles.includes(name) || !isKept) return [];
+    return `user ${[name, ...rules.split(' ')].map((word) => JSON.stringify(word)).join(' ')}`;
+  });
 }
 
 /** Modules that the file doesn't load. Without them, the server can't read their keys, and doesn't start. */

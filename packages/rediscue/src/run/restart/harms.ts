@@ -1,13 +1,13 @@
 import { bytesIn } from '../../diagnose/causes/config/own-file.ts';
 import { EngineClient } from '../engine-client.ts';
+import { answerOf, notChecked } from '../guard/answer.ts';
+import { evictionText, type NewValues } from '../guard/eviction.ts';
+import { lockoutByRestart, refusedWith } from '../guard/harms.ts';
 import type { Harm } from '../operation.ts';
 import { foreignSnapshot } from '../operations/processes/held.ts';
 import { refusedLine } from '../operations/processes/start-again.ts';
 import type { Tools } from '../tools.ts';
-import { answerOf, notChecked } from './answer.ts';
 import { foreignSnapshotIn, refusedLineIn } from './container-files.ts';
-import { evictionText, type NewValues } from './eviction.ts';
-import { lockoutByRestart, refusedWith } from './harms.ts';
 
 /** A running server that is restarted, or gets a new container. */
 interface NextStart {

@@ -1,0 +1,59 @@
+import { join } from 'node:path';
+import { bytesOf } from '../../common/bytes-of.ts';
+import type { Verdict } from '../guard/after.ts';
+import type { Way } from '../operation.ts';
+import type { Live } from '../operations/processes/live-settings.ts';
+import { writePrivately } from '../passwords.ts';
+import type { Sample } from './keys.ts';
+
+/** A primary right before its stop. */
+export interface LastSeen {
+  info: Record<string, string>;
+  sample: Sample;
+  /** It took no writes from then until it stopped. */
+  isExact: boolean;
+  /** The paths of the snapshot and the append-only file, as far as they have all its data after the stop. */
+  wholeFiles: string[];
+}
+
+/** What a server had before a start. It holds passwords, so it is in a private file, and not in the journal. */
+export interface Before {
+  /** Null: it couldn't be asked. */
+  live: Live | null;
+  runId: string | null;
+  /** The app could log in. Null: not known. */
+  tookApp: boolean | null;
+  usersInUse: string[];
+  /** Somebody has changed users or passwords in its memory. */
+  hasSetUsers: boolean;
+  /** Sentinels give it its role. */
+  isWatched: boolean;
+  last: LastSeen | null;
+  /** Of a server that couldn't be asked: it had no append-only file. */
+  lackedLog: boolean;
+  /** Paths are from the run's folder. `atStop`: the snapshot that was there right after the stop. */
+  copy: { file: string; isLatest: boolean; atStop?: string } | null;
+  /** Folders of copies that aren't needed if the start goes well. */
+  spare: string[];
+  notes: string[];
+  /** Null until it is compared. */
+  verdict: Verdict | null;
+}
+
+export const nothingKnown = (): Before => ({
+  ...{ live: null, runId: null, tookApp: null, usersInUse: [], hasSetUsers: false, isWatched: false },
+  ...{ last: null, lackedLog: false, copy: null, spare: [], notes: [], verdict: null },
+});
+
+export interface BeforeFile {
+  read(): Before | null;
+  write(before: Before): void;
+}
+
+export function beforeFile(folder: string, step: number, way: Way): BeforeFile {
+  const name = `before-start-${step + 1}-${way}.json`;
+  return {
+    read: () => JSON.parse(bytesOf(join(folder, name))?.toString() ?? 'null'),
+    write: (before) => writePrivately(folder, name, JSON.stringify(before)),
+  };
+}

@@ -1,0 +1,140 @@
+import { join, relative } from 'node:path';
+import { listed } from '../../diagnose/causes/declared/server.ts';
+import type { Verdict } from '../guard/after.ts';
+import { answerOf } from '../guard/answer.ts';
+import { restoreCommand } from '../guard/save-first.ts';
+import type { Journal } from '../journal.ts';
+import { loaded } from '../operations/processes/held.ts';
+import { type Live, readLive, saveLive, usersOf } from '../operations/processes/live-settings.ts';
+import { primaryOf } from '../operations/replication/role.ts';
+import type { RunServer } from '../server.ts';
+import { steadily } from '../steadily.ts';
+import type { Tools } from '../tools.ts';
+import type { Before } from './before.ts';
+import { carryPersistence, carryRole, carryUsers, isPlanned, rulesIn } from './carry.ts';
+import { letExpire } from './copies.ts';
+import { takesApp, whenBack } from './login.ts';
+import { compareKeys, compareWithFiles, type DataAnswer, newestCopy } from './lost-data.ts';
+import type { PlannedStart } from './start.ts';
+
+const shownNames = 8;
+
+/** Gives a started server what it had only in memory, and says what still differs. Throws if it doesn't answer. */
+export async function compare(start: PlannedStart, before: Before, journal: Journal, tools: Tools): Promise<Verdict> {
+  const { server } = start;
+  const { live, last } = before;
+  const verdict: Verdict = { harms: [], notes: [...before.notes] };
+  const carried: string[] = [];
+  const ask = async (question: string, work: () => Promise<unknown>) => {
+    const answer = await answerOf(question, () => work().then(() => []));
+    tools.signal.throwIfAborted();
+    verdict.notes.push(...answer.map(({ why }) => `${why}.`));
+  };
+  const askServer = (question: string, work: (at: RunServer) => Promise<unknown>) =>
+    ask(question, () => steadily(server, tools, work));
+
+  await whenBack(server, tools);
+  await ask(`whether ${server} has its users`, async () => carried.push(...(await carryUsers(start, before, tools))));
+  if ((await whenBack(server, tools)) === null) return lockedOut(start, verdict);
+
+  let isReplica = false;
+  await askServer(`whether ${server} has its role`, async (at) => {
+    await loaded(server, tools);
+    const source = await primaryOf(at);
+    carried.push(...(await carryRole(start, before, at)));
+    isReplica = (await primaryOf(at)) !== null;
+    if (source === null || isReplica) return;
+    const summary =
+      `${server} started as a replica of ${source}, and was made the primary again. ` +
+      'Remove `replicaof` from its start command and its files, or its next start replaces its data.';
+    verdict.harms.push({ key: 'run/not-saved', summary });
+  });
+
+  let isWhole = false;
+  await askServer(`whether ${server} has its keys`, async (at) => {
+    if (isReplica || isPlanned(start, 'keys')) return;
+    const answer = await (last ? compareKeys(start, last, at, tools) : compareWithFiles(start, before, at, tools));
+    isWhole = answer === null || answer.is === 'clear';
+    if (answer?.is === 'clear') verdict.checked = ['key-counts'];
+    else if (answer !== null) await reportKeys(server, answer, before, verdict, journal, tools);
+  });
+
+  if (live !== null)
+    await askServer(`whether ${server} has its settings`, async (at) => {
+      // Saving replaces the files, which may be the only copy.
+      if (isWhole || isReplica || before.copy) carried.push(...(await carryPersistence(start, live, at, tools)));
+      await saveLive(at, 'after', tools);
+      reportSettings(start, live, await readLive(at), verdict);
+    });
+  if (carried.length > 0)
+    verdict.notes.push(
+      `${server} had this only in memory, so it was set again: ${listed(carried)}. ` +
+        'Add it to its configuration, or the next restart loses it.',
+    );
+
+  const isForApp = before.tookApp ?? (!isReplica && tools.target.credentials.password !== null);
+  if (isForApp && !start.mayLockOut && (await takesApp(server, tools)) === false) {
+    const next =
+      live === null ? 'See why: rediscue diagnose' : `To let it in again: rediscue undo ${journal.record.id}`;
+    verdict.harms.push({ key: 'run/new-errors', summary: `${server} refuses the credentials of your app. ${next}` });
+  }
+  if (isWhole && verdict.harms.length === 0) for (const each of before.spare) letExpire(join(tools.folder, each));
+  return verdict;
+}
+
+function lockedOut({ server, mayLockOut }: PlannedStart, { notes }: Verdict): Verdict {
+  const summary =
+    `${server} runs, but refuses the credentials of your app. Set REDIS_ADMIN_URL to a user or password that its ` +
+    'configuration has, and see what helps: rediscue diagnose';
+  return {
+    harms: mayLockOut ? [] : [{ key: 'run/new-errors', summary }],
+    notes: [...notes, `Not checked: whether ${server} has its keys. Nobody can log in to it.`],
+  };
+}
+
+/** The result of the run then has the command that adds the missing keys. */
+async function reportKeys(
+  server: string,
+  { is, text, keys }: DataAnswer,
+  before: Before,
+  verdict: Verdict,
+  journal: Journal,
+  tools: Tools,
+): Promise<void> {
+  if (is === 'lost') verdict.harms.push({ key: 'run/keys-lost', summary: `${text}.` });
+  else verdict.notes.push(`Not checked: whether your app has deleted the missing keys. ${text}.`);
+  const copy = await newestCopy(before, keys, tools);
+  if (copy === null) {
+    if (is === 'lost') verdict.notes.push(`There is no copy. Copy the data folder of ${server} now, before it saves.`);
+    return;
+  }
+  const file = relative(tools.project, join(tools.folder, copy.file));
+  const restore = await restoreCommand(file, { server, by: 'stopping' }, null, journal.record.named, tools);
+  journal.write({ event: 'copied', server, keys, file, ...restore });
+  if (is === 'lost' && !copy.isLatest) verdict.notes.push('That copy lacks the writes of the last seconds.');
+}
+
+function reportSettings(start: PlannedStart, then: Live, now: Live, verdict: Verdict): void {
+  const { server } = start;
+  const settings = Object.keys(then.settings).filter(
+    (name) => then.settings[name] !== now.settings[name] && !isPlanned(start, name),
+  );
+  const present = usersOf(now);
+  const users = [...usersOf(then)].flatMap(([name, line]) =>
+    rulesIn(line) === rulesIn(present.get(name) ?? '') ? [] : name,
+  );
+  const gone = isPlanned(start, 'users') ? [] : users.filter((name) => !present.has(name));
+  if (gone.length > 0)
+    verdict.harms.push({
+      key: 'run/new-errors',
+      summary: `${server} has lost these users: ${listed(gone)}. To add them again: rediscue undo`,
+    });
+  if (settings.includes('appendonly') && then.settings.appendonly === 'yes')
+    verdict.harms.push({
+      key: 'run/not-saved',
+      summary: `${server} has started without its append-only file. To turn it on: rediscue run enable-persistence`,
+    });
+  const names = [...users.map((name) => `user ${name}`), ...settings.toSorted()];
+  const more = names.length > shownNames ? ` and ${names.length - shownNames} more` : '';
+  if (names.length > 0) verdict.notes.push(`Not as before: ${names.slice(0, shownNames).join(', ')}${more}.`);
+}

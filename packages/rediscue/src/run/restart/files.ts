@@ -1,0 +1,77 @@
+import { constants, existsSync } from 'node:fs';
+import { chmod, copyFile, link, mkdir, readFile, rm, stat, statfs } from 'node:fs/promises';
+import { basename, join, posix } from 'node:path';
+import { bytes } from '../../common/bytes.ts';
+import type { DataNames } from '../../data/backup/restore/data-folder.ts';
+import { manifestOf } from '../../data/backup/restore/log-manifest.ts';
+import { copyOut } from '../../diagnose/probes/runtime/container-files.ts';
+import type { ContainerAt } from '../../diagnose/probes/runtime/engine.ts';
+import { liveParts, readManifest } from '../../redis/rdb/index.ts';
+import { runErrors } from '../errors.ts';
+import { engineFailed } from '../operations/containers/volume.ts';
+
+/** The data files of a server. */
+export interface DataPlace {
+  folder: string;
+  names: DataNames;
+  /** Null: they are on this machine. */
+  container: ContainerAt | null;
+  /** What the server may need for its next save. It may use the same disk. */
+  neededBytes: number;
+  signal: AbortSignal;
+}
+
+const spareBytes = 64 * 1024 ** 2;
+/** A smaller file is copied: a link would change if somebody copied another file over the original. */
+const linkedBytes = 64 * 1024 ** 2;
+
+/** Copies the snapshot into the folder `to`. Returns the copy; null if there is no snapshot. */
+export const copySnapshot = (place: DataPlace, to: string): Promise<string | null> =>
+  copyOne(place, place.names.snapshot, to, 'final');
+
+/**
+ * The same for the append-only file, of which it returns the manifest. `base`: only the part that doesn't grow. A
+ * second call then adds the rest.
+ */
+export async function copyLog(place: DataPlace, to: string, parts: 'base' | 'all' = 'all'): Promise<string | null> {
+  const { log, logFolder } = place.names;
+  const manifest = await copyOne(place, posix.join(logFolder, manifestOf(log)), to, 'grows');
+  // Before 7.0, it is one file.
+  if (manifest === null) return parts === 'all' ? copyOne(place, log, to, 'grows') : null;
+  for (const part of liveParts(readManifest(await readFile(manifest, 'utf8')))) {
+    const [name, isBase] = [basename(part.name), part.type === 'base'];
+    if (isBase ? existsSync(join(to, name)) : parts === 'base') continue;
+    if ((await copyOne(place, posix.join(logFolder, name), to, isBase ? 'final' : 'grows')) === null)
+      throw runErrors.notPossible({ why: `${name} is missing`, instead: null });
+  }
+  return manifest;
+}
+
+/** A copy takes at most half of the room that the server doesn't need. */
+export async function roomIn(folder: string, neededBytes: number): Promise<number> {
+  const { bavail, bsize } = await statfs(folder);
+  return Math.max(0, (bavail * bsize - neededBytes - spareBytes) / 2);
+}
+
+async function copyOne(place: DataPlace, name: string, to: string, kind: 'final' | 'grows'): Promise<string | null> {
+  const [from, copy] = [posix.join(place.folder, name), join(to, basename(name))];
+  await mkdir(to, { recursive: true, mode: 0o700 });
+  const room = await roomIn(to, place.neededBytes);
+  try {
+    if (place.container !== null)
+      return (await copyOut(place.container, from, to, place.signal, room).catch(engineFailed)).length > 0
+        ? copy
+        : null;
+    const { size } = await stat(from);
+    if (size > room)
+      throw runErrors.notPossible({ why: `this folder's disk can't spare ${bytes(size)}`, instead: null });
+    const clone = () => copyFile(from, copy, constants.COPYFILE_FICLONE).then(() => chmod(copy, 0o600));
+    // A server replaces such a file, and never changes it.
+    await (kind === 'final' && size > linkedBytes ? link(from, copy).catch(clone) : clone());
+    return copy;
+  } catch (error) {
+    await rm(copy, { force: true, recursive: true });
+    if ((error as NodeJS.ErrnoException).code === 'ENOENT') return null;
+    throw error;
+  }
+}

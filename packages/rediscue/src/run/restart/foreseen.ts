@@ -1,0 +1,87 @@
+import { stat } from 'node:fs/promises';
+import { posix } from 'node:path';
+import { differences, ownFile } from '../../diagnose/causes/config/own-file.ts';
+import {
+  commandOf,
+  comparable,
+  fromArgument,
+  optionsIn,
+  serverStartOf,
+} from '../../diagnose/causes/config/server-start.ts';
+import { directive } from '../../diagnose/causes/live/server.ts';
+import type { EndpointView } from '../../diagnose/causes/view.ts';
+import { statIn } from '../../diagnose/probes/runtime/container-files.ts';
+import { EngineClient } from '../engine-client.ts';
+import { runningStartOf } from '../saving/running-start.ts';
+import type { RunServer } from '../server.ts';
+
+type Change = { name: string; from: string; to: string };
+type Runner = { startedAt: string } & (
+  | { kind: 'container'; engine: string; id: string }
+  | { kind: 'systemd' | 'stack' | 'nobody' }
+);
+
+/** What the plan of a restart expects. It is a guess: the comparison afterwards doesn't rely on it. */
+export interface Foreseen {
+  settings: Change[];
+  /** Files that may have users were changed since the start, so they count, and not the memory. */
+  areUsersEdited?: true;
+  /** Nothing shows that the start turns the append-only file on again. */
+  maySkipLog?: true;
+}
+
+/** With another value of these, a start loads other files or evicts keys. */
+const decisive = ['appendonly', 'maxmemory', 'maxmemory-policy'];
+
+export async function foresee(
+  at: EndpointView,
+  server: RunServer | null,
+  by: Runner,
+  signal: AbortSignal,
+): Promise<Foreseen> {
+  const file = ownFile(at);
+  const start = server === null ? serverStartOf(at) : await runningStartOf(server, commandOf(at));
+  const options = optionsIn(start.command);
+  const ofFile = (file === null ? [] : differences(at, file))
+    .filter(({ name }) => fromArgument(start, name) !== 'yes')
+    .map(({ name, live, file: to }) => ({ name, from: live, to }));
+  // We start a bare process ourselves, with the values that it has.
+  const isRepeated = by.kind === 'systemd' || by.kind === 'container';
+  const ofCommand = (isRepeated ? decisive : []).flatMap((name) => {
+    const [from, to = ''] = [at.config(name), options.get(name)];
+    const isOther = from !== undefined && /^[\w-]+$/.test(to) && comparable(name, from) !== comparable(name, to);
+    return isOther ? [{ name, from, to }] : [];
+  });
+  const next = options.get('appendonly') ?? directive(at, 'appendonly');
+  const maySkipLog = isRepeated && at.info('aof_enabled') === '1' && next?.toLowerCase() !== 'yes';
+  const isEdited = by.kind !== 'stack' && server !== null && (await areFilesEdited(at, by, signal));
+  const keepsPassword = server !== null && (!isEdited || by.kind === 'nobody');
+  const isCarried = ({ name, to }: Change) => name === 'requirepass' && to === 'none' && keepsPassword;
+  return {
+    settings: [...ofFile, ...ofCommand].filter((change) => !isCarried(change)),
+    ...(isEdited && { areUsersEdited: true }),
+    ...(maySkipLog && { maySkipLog }),
+  };
+}
+
+/** The clock for the start of a process has hundredths of a second. */
+const marginMs = 50;
+
+async function areFilesEdited(at: EndpointView, by: Runner, signal: AbortSignal): Promise<boolean> {
+  const acl = at.config('aclfile');
+  const included = by.kind === 'container' ? [] : (ownFile(at)?.directives.map(({ place }) => place.file) ?? []);
+  const files = acl ? [posix.resolve(at.config('dir') ?? '/', acl)] : [at.info('config_file') || [], included].flat();
+  const inside = by.kind === 'container' ? (await EngineClient.open(by.engine, signal)).container(by.id) : null;
+  for (const file of new Set(files)) {
+    const found = await (inside ? statIn(inside, file, signal) : stat(file)).catch(() => null);
+    // A password that somebody has withdrawn must not come back, so a file that can't be read counts as edited.
+    if (found === null || found.mtime.getTime() > Date.parse(by.startedAt) + marginMs) return true;
+  }
+  return false;
+}
+
+/** Whether the start loads the append-only file. Null: as now. */
+export function loadsLogBy({ settings, maySkipLog }: Foreseen): boolean | null {
+  const log = settings.find(({ name }) => name === 'appendonly')?.to ?? (maySkipLog && 'no');
+  return log ? log.toLowerCase() === 'yes' : null;
+}

@@ -1,0 +1,125 @@
+/**
+ * What a server does at its next start can't be known, so every step that starts one goes through here: it keeps the
+ * data (`keep.ts`), carries over what was only in memory (`carry.ts`), and compares (`compare.ts`). The guards before
+ * it (`refusals.ts`, `harms.ts`) stop a start that is known to do harm.
+ */
+import { isWatched } from '../../data/backup/sources/find.ts';
+import { parseClientList } from '../../redis/index.ts';
+import { bind, lossOf } from '../bind.ts';
+import { noVerdict, type Verdict } from '../guard/after.ts';
+import { answerOf } from '../guard/answer.ts';
+import type { Journal } from '../journal.ts';
+import type { Operation, Way } from '../operation.ts';
+import { answers, runs } from '../operations/processes/answers.ts';
+import { keepData } from '../operations/processes/held.ts';
+import { readLive, savedLive } from '../operations/processes/live-settings.ts';
+import { primaryOf } from '../operations/replication/role.ts';
+import type { RunServer } from '../server.ts';
+import type { Tools } from '../tools.ts';
+import { type Before, beforeFile, nothingKnown } from './before.ts';
+import { compare } from './compare.ts';
+import { Keeper } from './keep.ts';
+import { allInfo } from './keys.ts';
+import { takesApp } from './login.ts';
+import type { PlannedStart } from './start.ts';
+
+/** One step of a run, one way. */
+export interface StepOfRun {
+  journal: Journal;
+  index: number;
+  way: Way;
+  tools: Tools;
+}
+
+const operationOf = ({ journal, index }: StepOfRun): Operation => journal.record.operations[index] as Operation;
+const startOf = (step: StepOfRun): PlannedStart | undefined => lossOf(operationOf(step), step.way).start;
+
+/** Does the work of a step. If that starts a server, its data is kept first. Then call `compareStart`. */
+export async function keepingData<Result>(step: StepOfRun, work: () => Promise<Result>): Promise<Result> {
+  const { index, way, tools } = step;
+  const start = startOf(step);
+  if (start === undefined) return work();
+  const { server, running } = start;
+  const file = beforeFile(tools.folder, index, way);
+  const earlier = file.read();
+  // An interrupted step may have stopped or started it already. Then what it has kept counts.
+  const isAhead = way === 'undo' || (await bind(operationOf(step), tools).observe?.())?.is !== 'after';
+  const at = running && isAhead && (await canAsk(server, step)) ? await tools.server(server) : null;
+  if (!isAhead || (running && at === null)) return work();
+
+  const before = at === null ? nothingKnown() : await readServer(at, tools);
+  // The first attempt may have changed settings, to make the server save.
+  if (earlier?.live && earlier.runId === before.runId) before.live = earlier.live;
+  file.write(before);
+  try {
+    await using keeper = new Keeper(start, before, tools);
+    if (at === null) await keeper.keepFiles();
+    else if (running?.data !== 'saved')
+      // A replica's primary has its keys, or the engine has saved them.
+      await (before.live !== null && (await primaryOf(at)) === null
+        ? keeper.keepPrimary(at, before.live)
+        : keepData(at, tools, running?.loadsLog));
+    file.write(before);
+    return await work();
+  } finally {
+    file.write(before);
+  }
+}
+
+/** An undo also has to work on a server that the step has made unusable. */
+const canAsk = (server: string, { way, tools }: StepOfRun): Promise<boolean> =>
+  way === 'do' ? runs(server, tools) : answers(server, tools);
+
+async function readServer(at: RunServer, tools: Tools): Promise<Before> {
+  const info = await allInfo(at);
+  const [clients = null] = await at.all([['CLIENT', 'LIST']]);
+  const before: Before = {
+    ...nothingKnown(),
+    runId: info.get('run_id') ?? null,
+    tookApp: await takesApp(at.name, tools),
+    usersInUse: [
+      tools.target.credentials.username ?? 'default',
+      ...new Set(parseClientList(clients)?.flatMap(({ user }) => user ?? [])),
+    ],
+    // Before 7.0, a server doesn't count subcommands.
+    hasSetUsers: ['acl|setuser', 'config|set', 'config'].some((name) => info.has(`cmdstat_${name}`)),
+    isWatched: tools.target.fact.primaryName != null || (await isWatched(at.connection, tools.signal)),
+  };
+  const unread = await answerOf(`whether ${at.name} has its keys, users and settings`, async () => {
+    before.live = await readLive(at);
+    return [];
+  });
+  return { ...before, notes: unread.map(({ why }) => `${why}.`) };
+}
+
+/** What differs since a step has started its server. It compares once, and remembers the result. */
+export async function compareStart(step: StepOfRun): Promise<Verdict> {
+  const { journal, index, way, tools } = step;
+  const start = startOf(step);
+  if (start === undefined) return noVerdict;
+  const file = beforeFile(tools.folder, index, way);
+  const kept = file.read();
+  if (kept?.verdict) return kept.verdict;
+  if (kept === null && (way === 'undo' || journal.record.steps[index]?.state === 'done')) return noVerdict;
+  // An earlier release has begun this step.
+  const before = kept ?? { ...nothingKnown(), live: savedLive(start.server, 'before', tools) };
+  const verdict = await compare(start, before, journal, tools);
+  file.write({ ...before, verdict });
+  return verdict;
+}
+
+/** Undoes a step. If it has restarted a server and was interrupted then, nobody has compared that yet. */
+export async function undoingStart<Result>(
+  step: StepOfRun,
+  work: () => Promise<Result>,
+): Promise<{ result: Result; verdict: Verdict }> {
+  const { index, tools } = step;
+  const forward: StepOfRun = { ...step, way: 'do' };
+  const [start, before] = [startOf(forward), beforeFile(tools.folder, index, 'do').read()];
+  if (startOf(step) || !start?.running || before === null || before.verdict !== null)
+    return { result: await keepingData(step, work), verdict: await compareStart(step) };
+  const isRestarted = async () => (await bind(operationOf(step), tools).observe?.())?.is === 'after';
+  // The undo needs our user, and its settings may hide what the server has loaded.
+  if (await isRestarted()) return { verdict: await compareStart(forward), result: await work() };
+  return { result: await work(), verdict: (await isRestarted()) ? await compareStart(forward) : noVerdict };
+}

@@ -1,0 +1,179 @@
+import { rm } from 'node:fs/promises';
+import { dirname, join, posix, relative } from 'node:path';
+import { until } from '../../common/wait.ts';
+import { defaultNames } from '../../data/backup/restore/data-folder.ts';
+import { infoNumber } from '../../facts/info.ts';
+import { EngineClient } from '../engine-client.ts';
+import { runErrors } from '../errors.ts';
+import { isOfServer } from '../guard/reading.ts';
+import { sizeOf } from '../leftovers.ts';
+import { dataPlaceIn } from '../operations/containers/carry-data.ts';
+import { keepData } from '../operations/processes/held.ts';
+import type { Live } from '../operations/processes/live-settings.ts';
+import type { RunServer } from '../server.ts';
+import { saveSnapshot } from '../snapshot.ts';
+import type { Tools } from '../tools.ts';
+import type { Before } from './before.ts';
+import { newCopyFolder } from './copies.ts';
+import { copyLog, copySnapshot, type DataPlace, roomIn } from './files.ts';
+import { allInfo, drawSample } from './keys.ts';
+import type { PlannedStart } from './start.ts';
+
+/** Writes continue after this time, also if the server ignores its stop, or we are killed. */
+const pauseMs = 10_000;
+/** A server of this size saves in a fraction of a second, so its writes can wait for one more snapshot. */
+const smallBytes = 32 * 1024 ** 2;
+
+/** Where a server with these settings has its files. */
+export function filesOf({ settings }: Live): Pick<DataPlace, 'folder' | 'names'> & { snapshot: string; log: string } {
+  const { dir: folder = '', dbfilename: snapshot = defaultNames.snapshot, appendonly } = settings;
+  const { appendfilename: log = defaultNames.log, appenddirname: logFolder = defaultNames.logFolder } = settings;
+  const names = { snapshot, log, logFolder, usesLog: appendonly === 'yes' };
+  return { folder, names, snapshot: posix.join(folder, snapshot), log: posix.join(folder, logFolder, log) };
+}
+
+/** Of a server that can't be asked. Null: nothing says where its files are. */
+export async function placeOf({ files, container }: PlannedStart, { signal }: Tools): Promise<DataPlace | null> {
+  if (container === undefined) return files ? { ...files, container: null, neededBytes: 0, signal } : null;
+  const engine = await EngineClient.open(container.engine, signal);
+  const found = await dataPlaceIn(engine, container.id, signal);
+  return found && { ...found, container: engine.container(container.id), neededBytes: 0, signal };
+}
+
+/** Makes the copies for one start. A restart is often the emergency, so it goes on without them. */
+export class Keeper implements AsyncDisposable {
+  readonly #start: PlannedStart;
+  readonly #before: Before;
+  readonly #tools: Tools;
+  #paused: RunServer | null = null;
+  #isOver = false;
+  #stop: Promise<unknown> = Promise.resolve();
+
+  /** It writes what it has kept into `before`. */
+  constructor(start: PlannedStart, before: Before, tools: Tools) {
+    this.#start = start;
+    this.#before = before;
+    this.#tools = tools;
+  }
+
+  /** For a server that is down, or that nobody can log in to. */
+  async keepFiles(): Promise<void> {
+    await this.#attempt('its files', async () => {
+      const place = await placeOf(this.#start, this.#tools);
+      if (place === null) throw runErrors.notPossible({ why: "they can't be seen from here", instead: null });
+      const to = this.#spareFolder('files');
+      const log = await copyLog(place, to);
+      this.#before.lackedLog = log === null;
+      const snapshot = await copySnapshot(place, to);
+      this.#note(place.names.usesLog === false ? (snapshot ?? log) : (log ?? snapshot), true);
+    });
+  }
+
+  /** Lets a primary save its data, and copies it. Throws `run/not-possible` if the server can't save. */
+  async keepPrimary(at: RunServer, live: Live): Promise<void> {
+    const [tools, { running, container, mayDelete }] = [this.#tools, this.#start];
+    const { loadsLog = null, stopsAtOnce = false } = running ?? {};
+    const { signal } = tools;
+    const neededBytes = infoNumber(await at.info(), 'used_memory') ?? smallBytes;
+    const inside = container ? (await EngineClient.open(container.engine, signal)).container(container.id) : null;
+    const place = { ...filesOf(live), container: inside, neededBytes, signal };
+
+    // Saving replaces these, and they may have other data than the server.
+    const older = newCopyFolder(tools.folder, 'older-files');
+    const unusedLog = await this.#attempt('its older files', async () => {
+      await copySnapshot(place, older);
+      return loadsLog && !place.names.usesLog ? copyLog(place, older) : null;
+    });
+    const { keys } = await keepData(at, tools, loadsLog);
+    const hasLog = (await at.info()).get('aof_enabled') === '1';
+    const to = this.#spareFolder('data');
+    if (keys !== 0) await this.#attempt('its data', () => this.#copyData(at, place, to, hasLog));
+    const mayBeOnlyCopy = mayDelete || unusedLog || (await sizeOf(older)) > 2 * (await sizeOf(to));
+    if (!mayBeOnlyCopy) this.#before.spare.push(relative(tools.folder, older));
+
+    const pausedAt = stopsAtOnce && (await this.#pause(at)) ? performance.now() : null;
+    const info = await allInfo(at);
+    const last = {
+      info: Object.fromEntries(info),
+      sample: await drawSample(at, info, tools.target.fact.database ?? 0),
+      wholeFiles: [...(hasLog ? [place.log] : []), ...((await at.setting('save')) ? [place.snapshot] : [])],
+      isExact: false,
+    };
+    this.#before.last = last;
+    this.#stop = this.#attempt(null, async () => {
+      await until(() => at.connection.lost || this.#isOver, Number.POSITIVE_INFINITY, { everyMs: 5 });
+      last.isExact = pausedAt !== null && performance.now() - pausedAt < pauseMs;
+      const { copy } = this.#before;
+      if (copy === null || copy.isLatest || hasLog || !at.connection.lost) return;
+      // It has saved once more, and the next process needs a while before it can replace that file.
+      const file = await copySnapshot(place, this.#spareFolder('at-stop'));
+      if (file !== null) copy.atStop = relative(tools.folder, file);
+    }).catch(() => undefined);
+  }
+
+  /** Most of it is copied while the app still writes. */
+  async #copyData(at: RunServer, place: DataPlace, to: string, hasLog: boolean): Promise<void> {
+    const tools = this.#tools;
+    tools.progress(`Keeping a copy of the data of ${at.name}`);
+    const file = await this.#attempt(null, async () => {
+      if (hasLog) await copyLog(place, to, 'base');
+      const isQuick = hasLog || place.neededBytes < smallBytes;
+      const isPaused = isQuick && this.#start.running?.stopsAtOnce === true && (await this.#pause(at));
+      if (isPaused && !hasLog && (await at.info()).get('rdb_changes_since_last_save') !== '0')
+        await keepData(at, tools);
+      return this.#note(await (hasLog ? copyLog(place, to) : copySnapshot(place, to)), isPaused);
+    });
+    if (file !== null) return;
+    // Its files belong to another user, or are in a tmpfs.
+    await this.#unpause();
+    if (place.neededBytes > (await roomIn(to, place.neededBytes)))
+      throw runErrors.notPossible({ why: "this folder's disk is too full", instead: null });
+    const sent = join(this.#spareFolder('memory'), defaultNames.snapshot);
+    await saveSnapshot(at.name, sent, tools).catch(async (error: unknown) => {
+      await rm(dirname(sent), { recursive: true });
+      throw error;
+    });
+    this.#note(sent, false);
+  }
+
+  #note(file: string | null, isLatest: boolean): string | null {
+    if (file !== null) this.#before.copy = { file: relative(this.#tools.folder, file), isLatest };
+    return file;
+  }
+
+  #spareFolder(name: string): string {
+    const folder = newCopyFolder(this.#tools.folder, name);
+    this.#before.spare.push(relative(this.#tools.folder, folder));
+    return folder;
+  }
+
+  /** Null if it fails. `what`: for the note that says so; null if there is another copy, or another way. */
+  async #attempt<Result>(what: string | null, work: () => Promise<Result>): Promise<Result | null> {
+    try {
+      return await work();
+    } catch (error) {
+      if (this.#tools.signal.aborted || !isOfServer(error)) throw error;
+      const why = (error as Error).message.replace(/\.$/, '');
+      if (what !== null) this.#before.notes.push(`${this.#start.server} started without a copy of ${what}: ${why}.`);
+      return null;
+    }
+  }
+
+  async #pause(at: RunServer): Promise<boolean> {
+    const [reply] = await at.all([['CLIENT', 'PAUSE', String(pauseMs), 'WRITE']]);
+    if (String(reply) === 'OK') this.#paused = at;
+    return this.#paused !== null;
+  }
+
+  /** Without the signal, because an interruption must end the pause, too. */
+  async #unpause(): Promise<void> {
+    await this.#paused?.connection.ask([['CLIENT', 'UNPAUSE']], { timeoutMs: pauseMs });
+    this.#paused = null;
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    await this.#unpause();
+    this.#isOver = true;
+    await this.#stop;
+  }
+}

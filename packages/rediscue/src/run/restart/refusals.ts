@@ -1,0 +1,116 @@
+import { ownFile } from '../../diagnose/causes/config/own-file.ts';
+import { commandOf, optionsIn } from '../../diagnose/causes/config/server-start.ts';
+import { ownUnit } from '../../diagnose/causes/fixes/manager.ts';
+import { isOfStack } from '../../diagnose/causes/fixes/own-stack.ts';
+import { runningContainer } from '../../diagnose/causes/live/containers.ts';
+import { portOf } from '../../diagnose/causes/live/reach.ts';
+import { directive } from '../../diagnose/causes/live/server.ts';
+import { roleOf } from '../../diagnose/causes/live/topology.ts';
+import { isReplayDenied } from '../../diagnose/causes/persistence/denied-replay.ts';
+import { otherStart } from '../../diagnose/causes/persistence/next-start.ts';
+import { intrudersPlace, wasFolderChanged } from '../../diagnose/causes/security/save-place.ts';
+import type { EndpointView } from '../../diagnose/causes/view.ts';
+import { runErrors } from '../errors.ts';
+import { refuseSkippedLog } from '../guard/skipped-log.ts';
+
+// Restarts that a diagnosis shows to do harm. Each function throws `run/not-possible`.
+
+/** What the command or the file of a server sets. */
+const settingAtStart = (at: EndpointView, name: string): string | undefined =>
+  optionsIn(commandOf(at)).get(name) ?? directive(at, name);
+
+/** If nobody can log in, nobody can make it save its data: then its file and options have to say that it does. */
+export function refuseForgetful(at: EndpointView): void {
+  const file = at.get('configFile');
+  const setting = (name: string) => settingAtStart(at, name)?.toLowerCase();
+  const points = setting('save');
+  const hasPoints = points === undefined || !/^(""|'')?$/.test(points);
+  const isSaved =
+    setting('appendonly') === 'yes' || (hasPoints && !/nosave/i.test(setting('shutdown-on-sigterm') ?? ''));
+  const data = at.get('data');
+  if (setting('appendonly') === 'yes' && data?.state === 'ok' && data.appendOnly?.present === false)
+    throw runErrors.notPossible({
+      why: `${at.subject} would start empty: it gets \`appendonly yes\`, and has no append-only file yet`,
+      instead:
+        'Set REDIS_ADMIN_URL to its URL with the password that it runs with. Or set `appendonly no` for this ' +
+        'restart, and turn it on afterwards: rediscue run enable-persistence',
+    });
+  if (file?.readable && isSaved) return;
+  throw runErrors.notPossible({
+    why: `nobody can log in to ${at.subject}, and it may not save its data when it stops`,
+    instead: 'Set REDIS_ADMIN_URL to the URL of an administrator.',
+  });
+}
+
+/** If nobody can log in, its arguments are unknown, too: then its file has to have its password and its port. */
+export function refuseOtherStart(at: EndpointView): void {
+  // What an included file says is not known here.
+  const isWhole = directive(at, 'include') === undefined;
+  const isLocked = isWhole && ['missing', 'rejected', 'withheld'].includes(at.get('auth')?.outcome ?? '');
+  const hasPassword = ['requirepass', 'aclfile', 'user'].some((name) => directive(at, name) !== undefined);
+  const port = portOf(at);
+  const hasPort = !isWhole || [directive(at, 'port') ?? '6379', directive(at, 'tls-port')].includes(String(port));
+  const isKnown = ownFile(at) !== null;
+  if (isKnown && (hasPassword || !isLocked) && (hasPort || port === undefined)) return;
+  const lacks = `its file doesn't have its ${hasPort ? 'password' : 'port'}`;
+  throw runErrors.notPossible({
+    why: `nobody can log in to ${at.subject}, and ${isKnown ? lacks : 'how it was started is not known'}`,
+    instead: 'Set REDIS_ADMIN_URL to the URL of an administrator.',
+  });
+}
+
+/** `host port`, if its command or its file makes it a replica. */
+export const primaryAtStart = (at: EndpointView): string | undefined =>
+  ownFile(at) === null
+    ? optionsIn(commandOf(at)).get('replicaof')
+    : (settingAtStart(at, 'replicaof') ?? directive(at, 'slaveof'));
+
+/** A primary that starts as a replica would replace its data with that of another server. */
+export function refuseOldRole(at: EndpointView): void {
+  const source = primaryAtStart(at);
+  if (source === undefined || source.toLowerCase() === 'no one' || roleOf(at) !== 'primary' || isOfStack(at)) return;
+  const [container, unit] = [runningContainer(at), ownUnit(at)];
+  const line = ownFile(at)?.directives.findLast(({ name }) => name === 'replicaof' || name === 'slaveof');
+  // We start a bare process without that argument.
+  const isArgument = optionsIn(commandOf(at)).has('replicaof') && Boolean(container ?? unit);
+  if (!isArgument && line === undefined) return;
+  const inCommand = container
+    ? `Remove --replicaof from the command of ${container.name}. With a compose file, then apply that: rediscue run ` +
+      'recreate-container\nWithout one, back it up, and create the container again by hand: rediscue backup create'
+    : `Remove --replicaof from ExecStart, and run this again: systemctl edit --full ${unit?.name}`;
+  throw runErrors.notPossible({
+    why:
+      `${at.subject} is a primary now, but its ${isArgument ? 'start command' : 'file'} makes it a replica of ` +
+      source.replace(' ', ':'),
+    instead: isArgument
+      ? inCommand
+      : `Remove replicaof from ${line?.place.file} first: a restart would replace its data.`,
+  });
+}
+
+export function refuseDeniedReplay(at: EndpointView): void {
+  if (!isReplayDenied(at)) return;
+  throw runErrors.notPossible({
+    why: `a restart of ${at.subject} can lose what transactions and scripts wrote: its user default may not write`,
+    instead: "Give it the rights first. It stays off: rediscue acl apply default '~*' '&*' +@all",
+  });
+}
+
+/** A start finds its data where its file says. */
+export function refuseOtherFiles(at: EndpointView): void {
+  const other = otherStart(at);
+  if (other?.kind === 'log') refuseSkippedLog(at);
+  if (other?.kind === 'files')
+    throw runErrors.notPossible({
+      why: `${other.file} sets \`${other.setting}\`, and the data of ${at.subject} is in ${other.live}`,
+      instead: 'Change it back first, or stop the server and move its data: a restart would lose it.',
+    });
+  const isPlanted = Object.values(intrudersPlace(at)).some((each) => each !== null);
+  if (!isPlanted && !wasFolderChanged(at)) return;
+  throw runErrors.notPossible({
+    why:
+      `${at.subject} would save its data as ${at.config('dir')}/${at.config('dbfilename')}, ` +
+      (isPlanted ? 'which an intruder may have chosen' : `but its file names ${at.get('data')?.configured}`),
+    instead: 'Check it first: rediscue diagnose',
+  });
+}

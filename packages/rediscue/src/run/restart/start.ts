@@ -1,0 +1,23 @@
+import type { DataNames } from '../../data/backup/restore/data-folder.ts';
+
+/** A step starts a server. The engine keeps its data before, and compares afterwards. */
+export interface PlannedStart {
+  server: string;
+  /** The server runs, and can be asked. Without this, only its files say what it had. */
+  running?: {
+    /** What the plan changes: settings, `replicaof`, `users`, and `keys` if it starts with other data. */
+    changes: readonly string[];
+    /** Whether the start loads the append-only file. Null: as now. */
+    loadsLog: boolean | null;
+    /** The step stops the server right away, so writes can wait for the last part of the copy. */
+    stopsAtOnce: boolean;
+    /** `moved`: the step copies the files to where the start finds them. `saved`: it also has its own copy. */
+    data?: 'moved' | 'saved';
+  };
+  /** The container that has its files. */
+  container?: { engine: string; id: string };
+  /** Its files on this machine. `keys`: how many they have at least. */
+  files?: { folder: string; names: DataNames; keys: number | null };
+  mayDelete?: boolean;
+  mayLockOut?: boolean;
+}
