@@ -92,8 +92,12 @@ export class Operator {
     if (!hasEnded && this.#trial.traits) answer = await this.#goOn(command, answer, answer.text);
     else if (!hasEnded) this.#expectStatus(answer, [0]);
     // It has stopped the server that the change had started. Only a start shows what is left.
-    if (!(await isListening(this.#stage.first)) && this.#scene.outage !== undefined)
+    if (!(await isListening(this.#stage.first)) && this.#scene.outage !== undefined) {
+      const { options, isDamaged, first } = this.#stage;
+      // Damage in a container shows only in the log of its last start.
+      if (options.runner === 'docker' && isDamaged) await this.#stage.failToStart(first);
       this.#expectStatus(await this.#rediscue(`${this.#command} --yes`), [0]);
+    }
     return answer;
   }
 
@@ -119,7 +123,9 @@ export class Operator {
   async #goOn(command: string, refusal: Answer, printed: string): Promise<Change> {
     this.#expectStatus(refusal, [1, 2, 3]);
     this.#outcome.worsen('refused');
-    const lines = wayOnIn(refusal.text, command).filter((line) => this.#terminal.canPaste(line));
+    // With this, a person vouches that the primary is off.
+    const isTrue = (line: string) => !line.includes('fenced=yes') || this.#scene.outage !== undefined;
+    const lines = wayOnIn(refusal.text, command).filter((line) => isTrue(line) && this.#terminal.canPaste(line));
     const answer = await this.#terminal.paste(lines, refusal.text);
     const changes = lines.some((line) => isChange(line) || !line.startsWith('rediscue '));
     const outcome = answer.status === 0 ? 'way on worked' : 'way on failed';

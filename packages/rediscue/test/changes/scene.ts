@@ -1,7 +1,7 @@
 import type { ServerOptions } from '../../../../testbed/index.ts';
 import type { ContainerOptions } from './container.ts';
 import type { Stage } from './stage.ts';
-import type { Topology } from './stage-options.ts';
+import type { Runner, Topology } from './stage-options.ts';
 
 /** What a scene can use to set itself up. */
 export interface Props {
@@ -24,6 +24,8 @@ export interface Scene {
   config?: ServerOptions['config'];
   container?: ContainerOptions;
   files?: Readonly<Record<string, string>>;
+  /** It is drawn only for this one. */
+  runner?: Runner;
   /** The names of the traits that its servers always have. */
   traits?: readonly string[];
   /** The original command may bring up other data or another role. The control run shows whether it does. */

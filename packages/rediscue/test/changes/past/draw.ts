@@ -22,7 +22,9 @@ export function drawTrial(
   binaries: readonly string[],
   runner: Runner = drawRunner(seed),
 ): Trial {
-  const scene = scenes.reduce((one, other) => (lotOf(seed, nameOf(one)) < lotOf(seed, nameOf(other)) ? one : other));
+  const fitting = scenes.filter((each) => (each.runner ?? runner) === runner);
+  if (fitting.length === 0 && scenes[0]) return drawTrial(seed, scenes, binaries, scenes[0].runner);
+  const scene = fitting.reduce((one, other) => (lotOf(seed, nameOf(one)) < lotOf(seed, nameOf(other)) ? one : other));
   const topology = plainTopologyOf(scene) ?? 'server';
   const binary = binaries[Math.floor(lotOf(seed, 'binary') * binaries.length)] as string;
   const undo = lotOf(seed, 'undo') < 1 / 3 && scene.undo !== null ? (scene.undo ?? 'undo') : null;

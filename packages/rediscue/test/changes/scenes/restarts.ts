@@ -46,9 +46,13 @@ async function copySnapshotIn({ stage }: Props): Promise<void> {
 }
 
 const logInFile = edited('appendonly yes', snapshots);
+const promoted: Surprise = {
+  situation: 'promoted, role in arguments',
+  traits: ['promoted-unsaved', 'role-in-arguments'],
+};
 const surprises: readonly Surprise[] = [
   { situation: 'promoted, role in file', traits: ['promoted-unsaved', 'role-in-file'] },
-  { situation: 'promoted, role in arguments', traits: ['promoted-unsaved', 'role-in-arguments'] },
+  promoted,
   logInFile,
   edited('appendonly no', log),
   edited('dbfilename shop.rdb', snapshots),
@@ -65,6 +69,9 @@ const killed = { command: 'diagnose', advice: 'runbook', needsServerFiles: true,
 /** Servers whose next start doesn't bring back what runs now, and a replica that isn't ready to take over. */
 export const restartScenes: readonly Scene[] = [
   ...surprises.map((each) => ({ command: 'run restart-redis', ...common, ...each })),
+  ...['run restart-container', 'run recreate-container'].flatMap((command) =>
+    [{ situation: 'with a past' }, promoted].map((each): Scene => ({ command, runner: 'docker', ...common, ...each })),
+  ),
   { ...common, ...killed, ...logInFile, situation: `killed, ${logInFile.situation}` },
   ...['run promote-replica', 'failover LAST --target URL'].map(
     (command): Scene => ({ command, situation: 'replica lacks the user', on: ['pair'], traits: ['user-by-hand'] }),
