@@ -10,6 +10,7 @@ import { stacksWay } from './causes/fixes/own-stack.ts';
 import { clustersWay } from './causes/fixes/pods.ts';
 import { withProjectsLogin } from './causes/fixes/projects-login.ts';
 import { savingWay } from './causes/fixes/saving-way.ts';
+import { withWholeStart } from './causes/fixes/whole-start.ts';
 import { keepingSkippedLog } from './causes/persistence/skipped-log.ts';
 import { withoutIntrudersFile } from './causes/security/save-place.ts';
 import type { EndpointView, ProjectView, TargetView } from './causes/view.ts';
@@ -65,7 +66,9 @@ export function detectAll(facts: Facts, project: ProjectView, causes: readonly C
         const severity = says.severity ?? cause.severity;
         const remedies =
           endpoint && says.remedies
-            ? sparingOwnReplicas(endpoint, cause, withoutIntrudersFile(endpoint, cause, says.remedies))
+            ? sparingOwnReplicas(endpoint, cause, withoutIntrudersFile(endpoint, cause, says.remedies)).map((action) =>
+                withWholeStart(endpoint, action),
+              )
             : says.remedies;
         const fixes = target && remedies ? remedies.map((remedy) => targetsWay(remedy, target)) : says.remedies;
         const servers = endpoint ? [endpoint] : about;

@@ -222,6 +222,11 @@ export const DataFact = z.object({
   inContainer: z
     .object({ user: z.string().nullable(), usesLog: z.boolean().nullable(), paths: z.array(z.string()) })
     .optional(),
+  /**
+   * A stopped server used an append-only file that its configuration doesn't turn on. `older`: it has written a
+   * snapshot since, which has at least the same data.
+   */
+  hiddenLog: z.enum(['newest', 'older']).optional(),
   snapshot: FileCheck.nullable(),
   appendOnly: z
     .object({

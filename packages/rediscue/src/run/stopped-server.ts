@@ -5,6 +5,12 @@ import { inTemporaryFolder } from '../common/temporary-folder.ts';
 import { isThere } from '../data/backup/restore/aside.ts';
 import { type DataNames, defaultNames } from '../data/backup/restore/data-folder.ts';
 import { dataAtStart, fullReplicaOf } from '../diagnose/causes/fixes/full-replicas.ts';
+import {
+  fileWithoutLog,
+  type HiddenStart,
+  hiddenStart,
+  hiddenStartNotes,
+} from '../diagnose/causes/fixes/hidden-start.ts';
 import { managerOf } from '../diagnose/causes/fixes/manager.ts';
 import { isOfStack } from '../diagnose/causes/fixes/own-stack.ts';
 import { dataDirectory, isRootsData } from '../diagnose/causes/fixes/start.ts';
@@ -152,7 +158,7 @@ export function refuseClosedData(at: EndpointView): void {
 }
 
 /** Starts a server as its files say. None if they don't. */
-export function starting(at: EndpointView, seconds: number): Operation[] {
+export function starting(at: EndpointView, seconds: number, loads?: 'snapshot' | 'log'): Operation[] {
   const { start, stop } = managerOf(at);
   const step = start.at(-1);
   if (step?.do !== 'run') return [];
@@ -164,13 +170,29 @@ export function starting(at: EndpointView, seconds: number): Operation[] {
       seconds,
       ...replicasAhead(at, 'older'),
       ...dataToLoad(at),
+      ...beyondFile(at),
+      ...(loads && { loads }),
     }),
   ];
 }
 
-/** What a person does if nothing says how the server is started. */
-export const startNote = (steps: readonly Operation[], { subject }: EndpointView): string[] =>
-  steps.length > 0 ? [] : [`Start ${subject} yourself afterwards. No file says how it is started.`];
+/** What the start has to add to the server's file. Throws `run/not-possible` if it can't. */
+export function beyondFile(at: EndpointView): { hidden?: HiddenStart } {
+  const file = fileWithoutLog(at);
+  if (file !== undefined)
+    throw runErrors.notPossible({
+      why: `the newest data of ${at.subject} is in an append-only file, which ${managerOf(at).name} wouldn't load`,
+      instead: `Add \`appendonly yes\` at the end of ${file}, and run this again.`,
+    });
+  const hidden = hiddenStart(at);
+  return hidden === null ? {} : { hidden };
+}
+
+/** What a person has to know about the start. */
+export const startNote = (steps: readonly Operation[], at: EndpointView): string[] =>
+  steps.length > 0
+    ? hiddenStartNotes(at)
+    : [`Start ${at.subject} yourself afterwards. No file says how it is started.`];
 
 /** `2026-12-21T10-31-07Z`, for names of files. */
 export const stampOf = (ms: number): string => `${new Date(ms).toISOString().slice(0, 19).replaceAll(':', '-')}Z`;

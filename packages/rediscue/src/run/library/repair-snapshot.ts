@@ -48,7 +48,7 @@ export const repairSnapshot = defineRunbook({
         instead: 'Restore a backup: rediscue run restore-backup',
       });
     const { keys, announced } = part;
-    const start = starting(at, seconds);
+    const start = starting(at, seconds, 'snapshot');
     return {
       title: `Repair the snapshot of ${at.subject}`,
       operations: [

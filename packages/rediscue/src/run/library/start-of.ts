@@ -6,7 +6,7 @@ import type { Operation } from '../operation.ts';
 import { runContainer } from '../operations/containers/run-container.ts';
 import { startServer } from '../operations/processes/start-server.ts';
 import type { Situation } from '../runbook.ts';
-import { dataToLoad, replicasAhead } from '../stopped-server.ts';
+import { beyondFile, dataToLoad, replicasAhead } from '../stopped-server.ts';
 import { engineOf } from './engine-of.ts';
 import { stackFolder } from './one-server.ts';
 
@@ -30,6 +30,7 @@ export async function startOf(at: EndpointView, { project, tools }: Situation): 
     server: at.subject,
     ...replicasAhead(at),
     ...dataToLoad(at),
+    ...beyondFile(at),
     log: log?.file.startsWith('/') && log.foundBy !== 'stdout' ? log.file : null,
   };
   const folder = stackFolder(at, project);

@@ -8,7 +8,8 @@ import { defineOperation } from '../operation.ts';
 import { isListening, runs } from './processes/answers.ts';
 import { callManager } from './processes/call-manager.ts';
 import { lossByStart } from './processes/held.ts';
-import { StartData } from './processes/start-data.ts';
+import { HiddenSettings, resumeLog, startWith } from './processes/hidden-settings.ts';
+import { missedFiles, StartData } from './processes/start-data.ts';
 
 const Words = z.array(z.string()).min(1);
 const Input = z.object({
@@ -22,6 +23,9 @@ const Input = z.object({
   replicas: z.array(z.string()).exactOptional(),
   /** Absent if its data folder can't be seen from here. */
   data: StartData.exactOptional(),
+  hidden: HiddenSettings.exactOptional(),
+  /** The file that was repaired, unless it has no data. */
+  loads: z.enum(['snapshot', 'log']).exactOptional(),
 });
 
 const slowest = 10;
@@ -40,8 +44,8 @@ export const loadData = defineOperation('load-data', Input, {
   }),
   loses: lossByStart,
   observe: async ({ server }, tools) => ({ is: (await runs(server, tools)) ? 'after' : 'before' }),
-  do: async ({ server, start, seconds }, tools) => {
-    await callManager(start, tools);
+  do: async ({ server, start, seconds, hidden, loads }, tools) => {
+    await startWith(start, hidden, tools);
     const [program = ''] = start;
     const limitMs = Math.max(shutdownMs, seconds * slowest * 1000);
     const running = await tools.server(server, limitMs);
@@ -49,7 +53,10 @@ export const loadData = defineOperation('load-data', Input, {
     if (!(await until(isLoaded, limitMs, { signal: tools.signal, everyMs })))
       throw runErrors.failed({ program, why: `${server} is still loading its data` });
     const keys = totalKeys(await running.usedDatabases());
-    return keys === null ? `${server} answers` : `${server} answers, with ${plural(keys, 'key')}`;
+    if (keys === 0 && loads !== undefined && missedFiles(await running.info(), loads))
+      throw runErrors.failed({ program, why: `${server} has no keys: it didn't load the repaired files` });
+    const held = keys === null ? '' : `, with ${plural(keys, 'key')}`;
+    return `${server} answers${held}${await resumeLog(server, hidden, tools)}`;
   },
   undo: async ({ server, stop }, tools) => {
     if (stop !== null) await callManager(stop, tools);

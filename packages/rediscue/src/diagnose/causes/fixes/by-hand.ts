@@ -1,4 +1,6 @@
+import { dirname } from 'node:path/posix';
 import type { EndpointView } from '../define.ts';
+import { appendOnlyOn, directive } from '../live/server.ts';
 import { configurationOf } from './own-stack.ts';
 import { run, type Step, words } from './steps.ts';
 
@@ -15,7 +17,23 @@ export function startByHand(at: EndpointView, settings: readonly string[]): Step
   const owner = at.get('process')?.user ?? at.get('data')?.owner ?? '';
   const as = serviceAccounts.has(owner) ? ['runuser', '-u', owner, '--'] : [];
   const mode = at.get('configFile')?.sentinel ? ['--sentinel'] : [];
-  return [run(...words`${as} ${programOf(at, file)} ${file} ${mode} ${inBackground} ${settings}`)];
+  return [
+    run(
+      ...words`${as} ${programOf(at, file)} ${file} ${mode} ${inBackground} ${forData(at, file, settings)} ${settings}`,
+    ),
+  ];
+}
+
+/** The arguments without which a start from this file wouldn't find the data. */
+function forData(at: EndpointView, file: string, settings: readonly string[]): string[] {
+  const data = at.get('data');
+  const isLogHidden = data?.appendOnly?.present && appendOnlyOn(at) && directive(at, 'appendonly') !== 'yes';
+  // Without a path in `dir`, Redis uses the folder of whoever starts it.
+  const isBeside = data?.directory === dirname(file) && !directive(at, 'dir')?.startsWith('/');
+  return [
+    ...(isBeside ? ['--dir', dirname(file)] : []),
+    ...(isLogHidden && !settings.includes('--appendonly') ? ['--appendonly', 'yes'] : []),
+  ];
 }
 
 function programOf(at: EndpointView, file: string): string {

@@ -58,12 +58,13 @@ export function directive(at: EndpointView, name: string): string | undefined {
   return directiveValue(file.directives.findLast((each) => each.name.toLowerCase() === name));
 }
 
-/** The append-only file is on: by the living server's word, else by its configuration file. Undefined: unknown. */
+/** The append-only file is on: by the living server's word, else by its files. Undefined: unknown. */
 export function appendOnlyOn(at: EndpointView): boolean | undefined {
   const live = at.info('aof_enabled') ?? at.config('appendonly');
   if (live !== undefined) return live === '1' || live === 'yes';
   const inContainer = at.get('data')?.inContainer?.usesLog;
   if (inContainer != null) return inContainer;
+  if (at.get('data')?.hiddenLog === 'newest') return true;
   const written = directive(at, 'appendonly');
   if (written !== undefined) return written === 'yes';
   return at.get('configFile') === undefined ? undefined : false;

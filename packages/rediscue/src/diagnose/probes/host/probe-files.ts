@@ -18,6 +18,7 @@ import { dataFact, isClosedToUs } from './data-fact.ts';
 import { expectedBy, packageFor } from './expected.ts';
 import { type CandidateConf, confsFor, ranFromProject } from './find-conf.ts';
 import { baseFolders, findLog, findTrace } from './find-log.ts';
+import { hiddenLogOf } from './hidden-log.ts';
 import { recordKernel } from './kernel.ts';
 import { kernelKills } from './kernel-kills.ts';
 import type { LogSource } from './log/combine.ts';
@@ -210,7 +211,7 @@ export async function probeFiles(
     );
   // The engine is asked for files that aren't visible.
   if (container && directory === null) return;
-  await recordData(server, log ?? written ?? null);
+  await recordData(server, log ?? written ?? null, isContainers);
 }
 
 /** Nothing says that a server should be running here, so only a log that names this port is relevant. */
@@ -338,7 +339,7 @@ async function logOf(
   return kills.length === 0 ? log : { ...log, events: [...log.events, ...kills] };
 }
 
-async function recordData(server: Server, log: LogFact | null): Promise<void> {
+async function recordData(server: Server, log: LogFact | null, isInContainer: boolean): Promise<void> {
   const { settings, directory, running, root, identity, context, endpoint, name } = server;
   if (settings.info.redis_mode === 'sentinel' || settings.file('sentinel') !== undefined) return;
   if (directory === null) {
@@ -362,6 +363,18 @@ async function recordData(server: Server, log: LogFact | null): Promise<void> {
         afterLastStart && /^(rdb|aof)-(corrupt|truncated|too-new|manifest|unknown)|load-failed/.test(kind),
     ) ?? false;
   const yes = (value: string | undefined) => (value === undefined ? null : value.toLowerCase() === 'yes');
+  const dbFileName = settings.get('dbfilename') ?? 'dump.rdb';
+  const place = {
+    directory,
+    fileName: settings.get('appendfilename'),
+    folderName: settings.get('appenddirname'),
+    isSingle: !isValkey && Number.parseInt(version ?? '7', 10) < 7,
+  };
+  const isOffByFile = settings.argument('appendonly') === undefined && !yes(settings.get('appendonly'));
+  const hiddenLog =
+    running === null && !isInContainer && isOffByFile && server.found?.conf.unreadable === null
+      ? await hiddenLogOf({ place, snapshotFile: join(directory, dbFileName), conf: server.found.conf, log })
+      : undefined;
   const fact = await dataFact({
     directory,
     // Only the file that the running server read says where its next start looks.
@@ -370,14 +383,14 @@ async function recordData(server: Server, log: LogFact | null): Promise<void> {
     root,
     pid: running?.pid ?? null,
     identity,
-    dbFileName: settings.get('dbfilename') ?? 'dump.rdb',
-    appendFileName: settings.get('appendfilename'),
-    appendFolderName: settings.get('appenddirname'),
-    isSingleLog: !isValkey && Number.parseInt(version ?? '7', 10) < 7,
+    dbFileName,
+    appendFileName: place.fileName,
+    appendFolderName: place.folderName,
+    isSingleLog: place.isSingle,
     logBytes: settings.info.aof_current_size === undefined ? undefined : Number(settings.info.aof_current_size),
     startedMs: serverStartMs({ get: (field) => settings.info[field] }, Date.now()),
     // Without the directive in the file, it is off.
-    appendOnly: yes(settings.get('appendonly')) ?? (running === null ? false : null),
+    appendOnly: hiddenLog === 'newest' || (yes(settings.get('appendonly')) ?? (running === null ? false : null)),
     loadTruncated: yes(settings.get('aof-load-truncated')) ?? (running === null ? true : null),
     loadable: version === undefined ? null : loadableBy(isValkey ? 'valkey' : 'redis', version),
     isRunning: running !== null,
@@ -385,6 +398,6 @@ async function recordData(server: Server, log: LogFact | null): Promise<void> {
     deadlineMs: context.limit(running === null || pointsAtFiles ? deadCheckMs : liveCheckMs),
     signal: context.signal,
   });
-  context.record('data', endpoint.subject, name, fact, startTick);
+  context.record('data', endpoint.subject, name, { ...fact, ...(hiddenLog && { hiddenLog }) }, startTick);
   if (isClosedToUs(fact)) context.skipForRoot(`the data files of ${endpoint.subject}`);
 }

@@ -114,7 +114,7 @@ async function otherLogs({ directory, folder, file }: LogNames): Promise<string[
 }
 
 /** Several servers may use the same data directory: a process that runs has one of these files open. */
-async function isOpen(files: readonly string[]): Promise<boolean> {
+export async function isOpen(files: readonly string[]): Promise<boolean> {
   const names = new Set(files.map((file) => basename(file)));
   const descriptors = processIds().flatMap((pid) =>
     (namesIn(procPath(pid, 'fd')) ?? [])

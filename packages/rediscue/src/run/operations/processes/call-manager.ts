@@ -16,12 +16,12 @@ export const systemctlFor = ({ unit, isUser }: { unit: string; isUser?: boolean 
 ];
 
 /** Runs a command that starts or stops a server. Throws with the server's own reason, where there is one. */
-export async function callManager(argv: readonly string[], tools: Tools): Promise<void> {
+export async function callManager(argv: readonly string[], tools: Tools, input = ''): Promise<void> {
   const [program = ''] = argv;
   const by = program === 'systemctl' ? { unit: argv.at(-1) ?? '', isUser: argv.includes('--user') } : null;
   // After several failures in a row, systemd refuses the next start. If this fails, that start says why.
   if (by && argv.at(-2) !== 'stop') await tools.program(systemctlFor(by, 'reset-failed'));
-  const { status, stdout, stderr } = await tools.program(argv, by ? { timeoutMs: unitMs } : {});
+  const { status, stdout, stderr } = await tools.program(argv, by ? { timeoutMs: unitMs } : { input });
   if (status === 0) return;
   if (status === 127) throw runErrors.failed({ program, why: "it isn't installed" });
   if (by === null) throw runErrors.failed({ program, why: reasonIn((stderr.trim() || stdout.trim()).split('\n')) });

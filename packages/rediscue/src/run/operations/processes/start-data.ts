@@ -10,3 +10,12 @@ export const StartData = z.object({
   keys: z.number().nullable(),
 });
 export type StartData = z.infer<typeof StartData>;
+
+/** Whether a server without keys has read other files than these. Its keys may also have expired, or been deleted. */
+export function missedFiles(info: ReadonlyMap<string, string>, loads: 'snapshot' | 'log'): boolean {
+  const usesLog = info.get('aof_enabled');
+  if (usesLog === (loads === 'log' ? '0' : '1')) return true;
+  const readNoKeys = info.get('rdb_last_load_keys_loaded') === '0' && info.get('rdb_last_load_keys_expired') === '0';
+  // A new append-only file has only an empty base.
+  return readNoKeys && (loads === 'snapshot' || Number(info.get('aof_current_size')) < 100);
+}

@@ -15,6 +15,7 @@ import type { Tools } from '../../tools.ts';
 import { runs } from './answers.ts';
 import { callManager, systemctlFor } from './call-manager.ts';
 import { lossByStart, lostData } from './held.ts';
+import { HiddenSettings, resumeLog, startWith } from './hidden-settings.ts';
 import { StartData } from './start-data.ts';
 
 const Input = z.object({
@@ -31,6 +32,7 @@ const Input = z.object({
   replicas: z.array(z.string()).exactOptional(),
   /** Absent if its data folder can't be seen from here. */
   data: StartData.exactOptional(),
+  hidden: HiddenSettings.exactOptional(),
 });
 type By = z.infer<typeof Input>['by'];
 
@@ -61,11 +63,12 @@ export const startServer = defineOperation('start-server', Input, {
     }
     return null;
   },
-  do: async ({ server, by }, tools) => {
-    await start(by, tools);
+  do: async (input, tools) => {
+    const { server, by, hidden } = input;
+    await start(input, tools);
     const wrong = by.kind === 'stack' ? await notUp(by.folder, tools) : await lostData(server, null, tools);
     if (wrong !== null) throw runErrors.notPossible({ why: wrong, instead: null });
-    return `${server} runs`;
+    return `${server} runs${await resumeLog(server, hidden, tools)}`;
   },
   undo: async ({ server, by }, tools) => {
     const stack = by.kind === 'stack' ? stackIn(by.folder) : null;
@@ -106,11 +109,11 @@ async function notUp(folder: string, { signal }: Tools): Promise<string | null> 
   return isUp ? null : (status.problems[0] ?? 'it is not healthy yet');
 }
 
-async function start(by: By, tools: Tools): Promise<void> {
+async function start({ by, hidden }: z.infer<typeof Input>, tools: Tools): Promise<void> {
   if (by.kind === 'stack') {
     writeWanted(by.folder, { ...readWanted(by.folder), state: 'up' });
     await ensureSupervisor(by.folder, tools.signal);
-  } else await callManager(by.kind === 'systemd' ? systemctlFor(by, 'start') : by.argv, tools);
+  } else await startWith(by.kind === 'systemd' ? systemctlFor(by, 'start') : by.argv, hidden, tools);
 }
 
 function commandFor(by: By): string {

@@ -1,0 +1,78 @@
+import type { EndpointView } from '../define.ts';
+import { directive, isDown } from '../live/server.ts';
+import { managerOf, ownUnit } from './manager.ts';
+
+// The arguments of a server are gone when it stops. Its data folder and the project show some of them.
+
+/** What a start needs besides the server's file, and what no argument can give it. */
+export interface HiddenStart {
+  /** The default user gets the project's password. */
+  password?: true;
+  /** It logs in to its primary with that password, too. */
+  masterauth?: true;
+  /** The app's user is created. */
+  user?: true;
+  /** The append-only file is turned on once the newer snapshot is loaded. */
+  log?: true;
+}
+
+const hasUser = (at: EndpointView, user: string): boolean =>
+  at.get('configFile')?.directives.some(({ name, values }) => name === 'user' && values[0] === user) === true;
+
+/** Null if the file and the arguments of `start` are enough. */
+export function hiddenStart(at: EndpointView): HiddenStart | null {
+  if (managerOf(at).kind !== 'process') return null;
+  const { hiddenLog, snapshot } = at.get('data') ?? {};
+  // Beside a damaged snapshot, the append-only file may be the best copy.
+  const isWhole = snapshot?.state === 'ok' || snapshot?.state === 'not-checked';
+  const hidden: HiddenStart = { ...hiddenLogin(at), ...(hiddenLog === 'older' && isWhole && { log: true }) };
+  return Object.keys(hidden).length === 0 ? null : hidden;
+}
+
+function hiddenLogin(at: EndpointView): HiddenStart {
+  const [file, { declared, project }] = [at.get('configFile'), at.target];
+  if (!file?.readable || file.sentinel || directive(at, 'aclfile')) return {};
+  if (!declared?.password.set || declared.passwordFrom !== undefined) return {};
+  const name = declared.username ?? 'default';
+  const lacksUser = name !== 'default' && !hasUser(at, name);
+  const isLocked =
+    hasUser(at, 'default') || file.directives.findLast((each) => each.name === 'requirepass')?.secret?.set === true;
+  const wasOpen =
+    at.get('auth')?.openWithoutLogin === true ||
+    project.targets.some((each) => each.declared?.password.set === false && each.endpoint(at.subject));
+  const lacksPassword = !isLocked && !wasOpen && (name === 'default' || lacksUser || declared.adminGiven);
+  const has = (...names: string[]): boolean => file.directives.some((each) => names.includes(each.name));
+  return {
+    ...(lacksUser && { user: true }),
+    ...(lacksPassword && { password: true }),
+    ...(lacksPassword && has('replicaof', 'slaveof') && !has('masterauth', 'primaryauth') && { masterauth: true }),
+  };
+}
+
+/** The file that needs `appendonly yes` first, because a service takes no arguments from us. */
+export function fileWithoutLog(at: EndpointView): string | undefined {
+  const isService = ownUnit(at) !== undefined || ['homebrew', 'script'].includes(managerOf(at).kind);
+  return isService && at.get('data')?.hiddenLog === 'newest' ? at.get('configFile')?.file : undefined;
+}
+
+/** For a plan: what the start adds to the file, and how to make that last. */
+export function hiddenStartNotes(at: EndpointView): string[] {
+  const config = at.get('configFile');
+  if (config === undefined || !isDown(at) || managerOf(at).kind !== 'process') return [];
+  const { file, declaredPassword } = config;
+  const { password, user, log } = hiddenStart(at) ?? {};
+  const { username, adminGiven } = at.target.declared ?? {};
+  return [
+    (log || at.get('data')?.hiddenLog === 'newest') &&
+      `${at.subject} used an append-only file, so this start turns it on. To make that last, add ` +
+        `\`appendonly yes\` to ${file}.`,
+    password &&
+      `${file} sets no password, so this start uses your project's. To make that last, add \`requirepass\` there.`,
+    user &&
+      `${file} doesn't have your app's user, so this start creates it. Its old rights are unknown: it may use all ` +
+        `keys and commands${adminGiven ? ' except @admin' : ''}. To limit it and make it last, add a ` +
+        `\`user ${username}\` line there.`,
+    declaredPassword?.is === 'other' &&
+      `${declaredPassword.place.file} has another password than your app, which can't log in until they match.`,
+  ].filter((note) => typeof note === 'string');
+}

@@ -1,0 +1,36 @@
+import type { EndpointView } from '../define.ts';
+import { fileWithoutLog, hiddenStart } from './hidden-start.ts';
+import { start } from './start.ts';
+import { type Action, diagnoseTarget, type Step } from './steps.ts';
+
+/** The start by the runbook, which knows the project's password. */
+function byRunbook(at: EndpointView): Step {
+  const diagnose = diagnoseTarget(at.target);
+  if (diagnose.do !== 'run') return diagnose;
+  const target = diagnose.argv.slice(2, 3).flatMap((name) => ['--target', name]);
+  const server = at.target.endpoints.length > 1 ? ['--set', `server=${at.subject}`] : [];
+  return { ...diagnose, argv: ['rediscue', 'run', 'restart-redis', ...target, ...server, '--yes'] };
+}
+
+/** Keeps a printed fix from starting a server empty, open, or without the app's user. */
+export function withWholeStart(at: EndpointView, action: Action): Action {
+  const own = start(at).at(-1);
+  if (own?.do !== 'run') return action;
+  const step = action.steps.find((each) => each.do === 'run' && own.argv.every((word, n) => each.argv[n] === word));
+  if (step?.do !== 'run') return action;
+  const file = fileWithoutLog(at);
+  if (file !== undefined)
+    return {
+      ...action,
+      title: `${action.title}. First add \`appendonly yes\` to ${file}: the newest data is in its append-only file`,
+      steps: [{ do: 'edit', place: { file } }, ...action.steps],
+      runbook: null,
+    };
+  const hidden = hiddenStart(at);
+  if (hidden === null) return action;
+  if (step.argv.length === own.argv.length)
+    return { ...action, steps: action.steps.map((each) => (each === step ? byRunbook(at) : each)) };
+  if (!hidden.user && !hidden.password) return action;
+  const lacking = hidden.user ? 'user' : 'password';
+  return { ...action, title: `${action.title}. First add your app's ${lacking} to ${at.get('configFile')?.file}` };
+}

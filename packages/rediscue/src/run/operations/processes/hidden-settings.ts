@@ -1,0 +1,55 @@
+import { createHash } from 'node:crypto';
+import { z } from 'zod';
+import { RedisError } from '../../../redis/index.ts';
+import { runErrors } from '../../errors.ts';
+import type { Tools } from '../../tools.ts';
+import { untilLogged } from '../../until-logged.ts';
+import { callManager } from './call-manager.ts';
+
+const flag = z.literal(true).exactOptional();
+/** See `HiddenStart`. The passwords are the target's, and are never part of a journal. */
+export const HiddenSettings = z.object({ password: flag, masterauth: flag, user: flag, log: flag });
+type HiddenSettings = z.infer<typeof HiddenSettings>;
+
+/** Any bytes, as one word of a configuration. */
+const escaped = (text: string): string => `"${Buffer.from(text).toString('hex').replace(/../g, '\\x$&')}"`;
+
+/** Starts a server. The credentials that its file lacks go through its standard input. */
+export async function startWith(
+  argv: readonly string[],
+  hidden: HiddenSettings | undefined,
+  tools: Tools,
+): Promise<void> {
+  if (!hidden?.password && !hidden?.user) return callManager(argv, tools);
+  const { credentials, admin } = tools.target;
+  const { username, password } = credentials;
+  if (!password)
+    throw runErrors.notPossible({
+      why: "this start needs your app's password, and the target has none now",
+      instead: 'Plan it again: rediscue run restart-redis',
+    });
+  const main = [credentials, admin].find((each) => each && (each.username ?? 'default') === 'default')?.password;
+  // A default user that nobody in the project uses is only closed if the app's own user was hidden too.
+  const own = main ?? (hidden.user ? password : null);
+  const hash = createHash('sha256').update(password).digest('hex');
+  const lines = [
+    hidden.password && own && `requirepass ${escaped(own)}`,
+    hidden.masterauth && own && `masterauth ${escaped(own)}`,
+    hidden.user && `user ${escaped(username ?? '')} on #${hash} ~* &* +@all${admin ? ' -@admin' : ''}`,
+  ];
+  await callManager([...argv, '-'], tools, `\n${lines.filter(Boolean).join('\n')}\n`);
+}
+
+/**
+ * Turns the append-only file on after a start from a newer snapshot: the server's usual command would load the old one.
+ * Returns a sentence for the step's result if that fails, because Redis is more urgent.
+ */
+export async function resumeLog(name: string, hidden: HiddenSettings | undefined, tools: Tools): Promise<string> {
+  if (!hidden?.log) return '';
+  const server = await tools.server(name);
+  const [reply] = await server.all([['CONFIG', 'SET', 'appendonly', 'yes']]);
+  const failure = reply instanceof RedisError ? 'CONFIG is refused' : await untilLogged(server, tools);
+  return failure === null
+    ? ''
+    : `. Its append-only file is out of date (${failure}). Turn \`appendonly\` on before the next restart`;
+}
