@@ -168,10 +168,12 @@ export async function checkInPlace(
  */
 const probeMachine: HostProbe = async (...asked) => {
   const [, , { speaks }] = asked;
-  const { probeElsewhere, probeHost, probeInside, probeRuntime } = await import('./probes/machine.ts');
+  const { probeElsewhere, probeHost, probeInside, probeLocalReplicas, probeRuntime } = await import(
+    './probes/machine.ts'
+  );
   const runtime = probeRuntime(...asked);
   if (speaks === 'nothing') await runtime;
   await Promise.all([runtime, probeHost(...asked)]);
   await probeInside(...asked);
-  await probeElsewhere(...asked);
+  await Promise.all([probeElsewhere(...asked), probeLocalReplicas(...asked)]);
 };

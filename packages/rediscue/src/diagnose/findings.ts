@@ -4,6 +4,7 @@ import { providersWay } from './causes/cloud/managed.ts';
 import type { Basis, Cause, Citation, Finding, Severity, Undecided } from './causes/define.ts';
 import { sparingOwnReplicas } from './causes/fixes/full-replicas.ts';
 import { managersWay } from './causes/fixes/managers-way.ts';
+import { newestCopyFirst } from './causes/fixes/newest-copy.ts';
 import { forMac } from './causes/fixes/on-mac.ts';
 import { forWindows } from './causes/fixes/on-windows.ts';
 import { stacksWay } from './causes/fixes/own-stack.ts';
@@ -66,9 +67,11 @@ export function detectAll(facts: Facts, project: ProjectView, causes: readonly C
         const severity = says.severity ?? cause.severity;
         const remedies =
           endpoint && says.remedies
-            ? sparingOwnReplicas(endpoint, cause, withoutIntrudersFile(endpoint, cause, says.remedies)).map((action) =>
-                withWholeStart(endpoint, action),
-              )
+            ? newestCopyFirst(
+                endpoint,
+                cause,
+                sparingOwnReplicas(endpoint, cause, withoutIntrudersFile(endpoint, cause, says.remedies)),
+              ).map((action) => withWholeStart(endpoint, action))
             : says.remedies;
         const fixes = target && remedies ? remedies.map((remedy) => targetsWay(remedy, target)) : says.remedies;
         const servers = endpoint ? [endpoint] : about;

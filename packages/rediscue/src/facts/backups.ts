@@ -14,6 +14,8 @@ export const BackupsFact = z.object({
   unreadable: z.string().nullable(),
   oldest: backupReference,
   newest: backupReference,
+  /** The archive leads from the newest backup to this time. */
+  archivedUntil: z.string().optional(),
   /** In a shared store: the newest backup of the target in rediscue.yaml that has waited longest for one. */
   stalest: z.object({ id: z.string(), at: z.string(), target: z.string() }).optional(),
   /** The backup that was last restored into a scratch server and found equal, and when. */

@@ -356,3 +356,18 @@ export const ElsewhereFact = z.object({
    */
   unknown: z.array(z.number()).default([]),
 });
+
+/** Servers of this machine that copy a dead or blocked primary: by their own word, or else by their file. */
+export const LocalReplicasFact = z.object({
+  replicas: z.array(
+    z.object({
+      subject: z.string(),
+      /** Null: it couldn't be asked. */
+      keys: z.number().nullable(),
+      offset: z.number(),
+      /** How long its link has been down; negative if it was never up. */
+      downSeconds: z.number().nullable(),
+      version: z.string().nullable(),
+    }),
+  ),
+});

@@ -69,6 +69,7 @@ export const factSchemas = {
   ownStack: host.OwnStackFact,
   containers: ContainerFact,
   elsewhere: host.ElsewhereFact,
+  localReplicas: host.LocalReplicasFact,
   kubernetes: kubernetes.KubernetesFact,
   appPods: kubernetes.AppPodsFact,
   app: app.AppFact,

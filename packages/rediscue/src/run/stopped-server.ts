@@ -4,7 +4,7 @@ import { againWithSudo, isRoot } from '../common/os/root.ts';
 import { inTemporaryFolder } from '../common/temporary-folder.ts';
 import { isThere } from '../data/backup/restore/aside.ts';
 import { type DataNames, defaultNames } from '../data/backup/restore/data-folder.ts';
-import { dataAtStart, fullReplicaOf } from '../diagnose/causes/fixes/full-replicas.ts';
+import { dataAtStart, lockedReplicaNotes } from '../diagnose/causes/fixes/full-replicas.ts';
 import {
   fileWithoutLog,
   type HiddenStart,
@@ -17,6 +17,7 @@ import { dataDirectory, isRootsData } from '../diagnose/causes/fixes/start.ts';
 import { composeUp, declaredStart } from '../diagnose/causes/fixes/steps.ts';
 import { serverContainer } from '../diagnose/causes/live/containers.ts';
 import { appendOnlyOn, directive, isDown } from '../diagnose/causes/live/server.ts';
+import { waitingReplicas } from '../diagnose/causes/live/waiting-replicas.ts';
 import { type LoadFault, loadFault } from '../diagnose/causes/persistence/load-fault.ts';
 import type { EndpointView } from '../diagnose/causes/view.ts';
 import { shellLine } from '../diagnose/fixes/shell.ts';
@@ -69,7 +70,7 @@ export function damagedServer(
   throw runErrors.notPossible({ why: `the ${what} of ${other.at.subject} is not the problem`, instead });
 }
 
-interface StoppedData {
+export interface StoppedData {
   folder: string;
   names: DataNames;
   /** The folder is a path in this container. */
@@ -157,8 +158,12 @@ export function refuseClosedData(at: EndpointView): void {
     throw runErrors.notPossible({ why: `this user may not use the files of ${at.subject}`, instead: againWithSudo });
 }
 
-/** Starts a server as its files say. None if they don't. */
-export function starting(at: EndpointView, seconds: number, loads?: 'snapshot' | 'log'): Operation[] {
+/** Starts a server as its files say. None if they don't. `copied`: the replica whose data these files have. */
+export function starting(
+  at: EndpointView,
+  seconds: number,
+  { loads, copied }: { loads?: 'snapshot' | 'log'; copied?: string } = {},
+): Operation[] {
   const { start, stop } = managerOf(at);
   const step = start.at(-1);
   if (step?.do !== 'run') return [];
@@ -168,7 +173,7 @@ export function starting(at: EndpointView, seconds: number, loads?: 'snapshot' |
       start: [...step.argv],
       stop: stop && [...stop.argv],
       seconds,
-      ...replicasAhead(at, 'older'),
+      ...replicasAhead(at, 'older', copied),
       ...dataToLoad(at),
       ...beyondFile(at),
       ...(loads && { loads }),
@@ -191,7 +196,7 @@ export function beyondFile(at: EndpointView): { hidden?: HiddenStart } {
 /** What a person has to know about the start. */
 export const startNote = (steps: readonly Operation[], at: EndpointView): string[] =>
   steps.length > 0
-    ? hiddenStartNotes(at)
+    ? [...hiddenStartNotes(at), ...lockedReplicaNotes(at)]
     : [`Start ${at.subject} yourself afterwards. No file says how it is started.`];
 
 /** `2026-12-21T10-31-07Z`, for names of files. */
@@ -202,8 +207,15 @@ const loadedBytes = 100 * 1024 ** 2;
 export const secondsFor = (bytes: number | undefined): number =>
   1 + (bytes === undefined ? 0 : Math.round(bytes / loadedBytes));
 
-/** The replica that may have more than a primary loads at its start. `older`: its data was cut or restored. */
-export function replicasAhead(at: EndpointView, data: 'older' | 'own' = 'own'): { replicas?: string[] } {
-  const replica = isOfStack(at) || (data === 'own' && dataAtStart(at) === 'all') ? undefined : fullReplicaOf(at);
-  return replica === undefined ? {} : { replicas: [replica.subject] };
+/** The replicas that may have more than a primary loads at its start. `older`: its data was cut or restored. */
+export function replicasAhead(
+  at: EndpointView,
+  data: 'older' | 'own' = 'own',
+  copied?: string,
+): { replicas?: string[] } {
+  if (isOfStack(at) || (data === 'own' && dataAtStart(at) === 'all')) return {};
+  const replicas = waitingReplicas(at)
+    .map(({ subject }) => subject)
+    .filter((subject) => subject !== copied);
+  return replicas.length === 0 ? {} : { replicas };
 }

@@ -65,7 +65,12 @@ export type Step =
   /** A file gets this text as its whole content. */
   | { do: 'write'; file: string; text: string }
   /** A file or folder that is about to be overwritten is copied, if it exists. The copy has the time in its name. */
-  | { do: 'keep'; file: string }
+  | {
+      do: 'keep';
+      file: string;
+      /** For a file that must exist. `label` comes before the time; a copy with a `name` is made only once. */
+      copy?: { label: string } | { name: string };
+    }
   /** A variable of the application's environment, where the same shell starts the application. */
   | {
       do: 'export';

@@ -264,6 +264,8 @@ const programs: Readonly<Record<string, readonly (readonly [RegExp, Effect])[]>>
     [/^(keys( (?!delete|expire|rename)|$)|backup (list|verify|show))/, 'none'],
     [/(^| )--dry-run( |$)/, 'none'],
     [/^(up|backup create|archive|drill restore)/, 'safe'],
+    // Fixes only use it to start a stopped server.
+    [/^run restart-redis .*--yes$/, 'safe'],
     [/^(failover|down|backup prune|drill|run enable-redis)/, 'disruptive'],
   ],
   gcloud: [

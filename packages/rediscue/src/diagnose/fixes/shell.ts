@@ -46,7 +46,7 @@ export function shellLine(step: Step): string | null {
     case 'write':
       return `${printLines(step.text)} > ${pastable(step.file)}`;
     case 'keep':
-      return keepLine(step.file, false);
+      return keepLine(step, false);
     case 'export': {
       const { variable, change } = step;
       if ('copyOf' in change) return `export ${variable}="$${change.copyOf}"`;
@@ -68,8 +68,10 @@ const callOf = (argv: readonly string[]): string => argv.map(pastable).join(' ')
 export const printLines = (text: string): string => `printf '%s\\n' ${callOf(text.split('\n'))}`;
 
 /** In a closed folder, only root sees whether the file exists. */
-export function keepLine(path: string, withSudo: boolean): string {
+export function keepLine({ file: path, copy }: Extract<Step, { do: 'keep' }>, withSudo: boolean): string {
   const [file, sudo] = [pastable(path), withSudo ? 'sudo ' : ''];
+  if (copy && 'label' in copy) return `${sudo}cp -an ${file} ${file}.${copy.label}-$(date +%s)`;
+  if (copy) return `(${sudo}test -e ${pastable(copy.name)} || ${sudo}cp -p ${file} ${pastable(copy.name)})`;
   return `{ ${sudo}[ ! -e ${file} ] || ${sudo}cp -pR ${file} ${file}.$(date +%s); }`;
 }
 

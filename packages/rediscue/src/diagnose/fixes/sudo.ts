@@ -53,7 +53,7 @@ export function sudoLines(action: Action): (step: Step) => string | null {
     if (step.do === 'command' && isRootsFix && step.words[0] === '--rdb' && step.words[1]?.startsWith('/'))
       return `sudo ${step.server.password === 'none' ? '' : '--preserve-env=REDISCLI_AUTH '}${shellLine(step)}`;
     // In a closed folder, the user would see no file to keep.
-    if (step.do === 'keep' && isRootsFix) return keepLine(step.file, true);
+    if (step.do === 'keep' && isRootsFix) return keepLine(step, true);
     if (step.do !== 'write' || !(action.needsRoot || systemFolder.test(step.file))) return shellLine(step);
     // The user's own shell would open the file of a redirection.
     return `${printLines(step.text)} | sudo tee ${pastable(step.file)}`;

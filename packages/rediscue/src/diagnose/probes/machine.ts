@@ -3,6 +3,7 @@
 export { probeApp } from './app/index.ts';
 export { probeLoggedAddresses } from './app/logged-addresses.ts';
 export { probeElsewhere } from './elsewhere/index.ts';
+export { probeLocalReplicas } from './elsewhere/replicas.ts';
 export { type Consumers, probeFromContainers, type SeenFrom } from './from-container/index.ts';
 export { probeHost } from './host/index.ts';
 export { findRoute, isHeldByOthers, openEngines, probeRuntime, runningServices } from './runtime/index.ts';

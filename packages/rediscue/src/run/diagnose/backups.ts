@@ -7,12 +7,17 @@ import { isRediscueError } from '../../common/errors.ts';
 import type { Config } from '../../config/read.ts';
 import { targetOf } from '../../config/targets.ts';
 import { variablesOf } from '../../config/variables.ts';
+import { archivedUntil } from '../../data/archive/archived-until.ts';
+import { findBackup } from '../../data/backup/catalogue.ts';
 import { conditionOf, damagedIn } from '../../data/backup/condition.ts';
 import { notedStores } from '../../data/backup/damage-notes.ts';
 import { originOf } from '../../data/backup/identity.ts';
 import { openProjectStore } from '../../data/backup/project-store.ts';
 import type { BackupStore } from '../../data/backup/stores/index.ts';
 import type { BackupsFact, OtherStoresFact } from '../../facts/index.ts';
+
+/** Only a fix needs the end of the archive, so a slow store doesn't hold up the diagnosis for it. */
+const archiveMs = 300;
 
 /**
  * What the store that rediscue.yaml names says of the project's backups. Takes no longer than `withinMs`; what goes
@@ -35,10 +40,24 @@ export async function readBackups(
   };
   const nothing = { oldest: null, newest: null, proven: null, failure: null, damaged: [], emptied: [] };
   if (unreadable !== undefined) return { ...declared, store: 'backup.store', unreadable, ...nothing };
+  const began = performance.now();
   const found = await readStore(store, project, withinMs, context, (opened, signal) =>
     conditionOf(opened, signal, originsOf(config, project, context)),
   );
-  return { ...declared, store: found.store, unreadable: found.unreadable, ...(found.value ?? nothing) };
+  const newest = found.value?.newest;
+  const leftMs = Math.max(1, Math.floor(Math.min(archiveMs, withinMs - (performance.now() - began))));
+  const archive =
+    newest &&
+    (await readStore(store, project, leftMs, context, async (opened, signal) =>
+      archivedUntil({ store: opened, decrypt: null }, await findBackup(opened, newest.id, signal), signal),
+    ));
+  return {
+    ...declared,
+    store: found.store,
+    unreadable: found.unreadable,
+    ...(found.value ?? nothing),
+    ...(archive?.value && { archivedUntil: archive.value.toISOString() }),
+  };
 }
 
 /**

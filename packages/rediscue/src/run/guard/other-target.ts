@@ -1,5 +1,9 @@
 import { unattendedContext } from '../../common/context.ts';
 import { isRediscueError } from '../../common/errors.ts';
+import { confOfListener, targetOfListener } from '../../diagnose/probes/elsewhere/own-conf.ts';
+import { readConfs } from '../../diagnose/probes/host/find-conf.ts';
+import { readMachine } from '../../diagnose/probes/host/processes.ts';
+import { projectFiles } from '../../diagnose/probes/host/project-files.ts';
 import { endpointsOf } from '../../diagnose/probes/open-server.ts';
 import { targetsOf } from '../../diagnose/targets.ts';
 import type { Target } from '../../redis/target/index.ts';
@@ -9,7 +13,8 @@ import { openTools, type Tools } from '../tools.ts';
 
 /**
  * Tools for a server that another target of the project names, such as REDIS_REPLICA_URL: it gets the credentials of
- * that target. Null if the run's own target leads to it, or no target names it.
+ * that target. Any other server of this machine gets those of its own file, or none. Null if the run's own target leads
+ * to it, or nothing does.
  */
 export async function ofOtherTarget(server: string, tools: Tools): Promise<(Tools & AsyncDisposable) | null> {
   const { project, folder, environment, signal, progress } = tools;
@@ -17,10 +22,19 @@ export async function ofOtherTarget(server: string, tools: Tools): Promise<(Tool
   try {
     if (await answers(server, tools)) return null;
     const request = await requestOf({ targets: [] }, unattendedContext({ folder: project, environment, signal }));
-    const target = (await targetsOf(request, null, signal)).targets.find(namesIt);
+    const target = (await targetsOf(request, null, signal)).targets.find(namesIt) ?? (await localTarget(server, tools));
     return target === undefined ? null : openTools({ project, folder, environment, signal, progress, target });
   } catch (error) {
     if (signal.aborted || !isRediscueError(error)) throw error;
     return null;
   }
+}
+
+async function localTarget(server: string, { project, signal }: Tools): Promise<Target | undefined> {
+  const port = Number(/^127\.0\.0\.1:(\d+)$/.exec(server)?.[1]);
+  if (Number.isNaN(port)) return undefined;
+  const own = readMachine(0).servers.find((each) => !each.isElsewhere && each.listeners.some((at) => at.port === port));
+  const stop = () => signal.aborted;
+  const found = await readConfs((await projectFiles(project, stop)).confs, 'project', stop);
+  return targetOfListener(port, confOfListener({ port, pid: own?.pid ?? null }, found, project));
 }

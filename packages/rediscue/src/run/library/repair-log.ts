@@ -16,6 +16,7 @@ import {
   starting,
   startNote,
 } from '../stopped-server.ts';
+import { fromReplica } from './steps/from-replica.ts';
 
 export const repairLog = defineRunbook({
   name: 'repair-log',
@@ -43,6 +44,8 @@ export const repairLog = defineRunbook({
       };
     const { signal } = situation.tools;
     const data = await dataOfStopped(at, signal);
+    const whole = fromReplica(at, data);
+    if (whole !== null) return whole;
     const { folder, names } = data;
     const log = await readData(data, (here) => examineLog(here, names, signal), signal);
     if (log === null || log.kept.length === 0)
@@ -59,7 +62,7 @@ export const repairLog = defineRunbook({
       ...(commands > 0 || keys === 0 ? [plural(commands, 'command')] : []),
     ].join(' and ');
     const sizes = at.get('data')?.appendOnly?.parts.reduce((sum, part) => sum + part.bytes, 0) ?? 0;
-    const start = starting(at, secondsFor(sizes), keys + commands > 0 ? 'log' : undefined);
+    const start = starting(at, secondsFor(sizes), keys + commands > 0 ? { loads: 'log' } : {});
     // A file that was cut doesn't show how long it was.
     const loss = file.includes('.base.')
       ? `Only ${readable} can be read. Other keys and later writes can't be used, and are lost.`

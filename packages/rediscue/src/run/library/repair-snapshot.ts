@@ -17,6 +17,7 @@ import {
   starting,
   startNote,
 } from '../stopped-server.ts';
+import { fromReplica } from './steps/from-replica.ts';
 
 export const repairSnapshot = defineRunbook({
   name: 'repair-snapshot',
@@ -39,6 +40,8 @@ export const repairSnapshot = defineRunbook({
       };
     const { signal } = situation.tools;
     const data = await dataOfStopped(at, signal);
+    const whole = fromReplica(at, data);
+    if (whole !== null) return whole;
     const { folder, names } = data;
     const file = join(folder, names.snapshot);
     const part = await readData(data, (here) => readablePart(join(here, names.snapshot), 'snapshot', signal), signal);
@@ -48,7 +51,7 @@ export const repairSnapshot = defineRunbook({
         instead: 'Restore a backup: rediscue run restore-backup',
       });
     const { keys, announced } = part;
-    const start = starting(at, seconds, 'snapshot');
+    const start = starting(at, seconds, { loads: 'snapshot' });
     return {
       title: `Repair the snapshot of ${at.subject}`,
       operations: [

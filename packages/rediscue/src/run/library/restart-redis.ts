@@ -3,6 +3,7 @@ import { againWithSudo, isRoot } from '../../common/os/root.ts';
 import { ownFile } from '../../diagnose/causes/config/own-file.ts';
 import { containerSteps } from '../../diagnose/causes/fixes/containers.ts';
 import { notesOnStart } from '../../diagnose/causes/fixes/full-replicas.ts';
+import { hiddenStartNotes } from '../../diagnose/causes/fixes/hidden-start.ts';
 import { formulaOf } from '../../diagnose/causes/fixes/homebrew.ts';
 import { managerOf, ownUnit } from '../../diagnose/causes/fixes/manager.ts';
 import { runsOnThisMac } from '../../diagnose/causes/fixes/on-mac.ts';
@@ -62,7 +63,11 @@ export const restartRedis = defineRunbook({
     if (!isDown(at))
       return { title: `Restart ${at.subject}`, operations: [await restartOf(at, situation, waived)], notes };
     const title = `Start ${stopped ? 'your stack' : at.subject}`;
-    return { title, operations: [await startOf(at, situation)], notes: [...notes, ...notesOnStart(at)] };
+    return {
+      title,
+      operations: [await startOf(at, situation)],
+      notes: [...notes, ...hiddenStartNotes(at), ...notesOnStart(at)],
+    };
   },
 });
 

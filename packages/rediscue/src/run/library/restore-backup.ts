@@ -27,6 +27,7 @@ import { type BackupSource, openBackup } from '../backup-source.ts';
 import { wholeTarget } from '../by-hand.ts';
 import { runErrors } from '../errors.ts';
 import { refuseShortage } from '../guard/harms.ts';
+import { archiveNotes } from '../newest-backup.ts';
 import { restoreVolume } from '../operations/containers/restore-volume.ts';
 import { restoreFolder } from '../operations/restore-folder.ts';
 import { restoreServer } from '../operations/restore-server.ts';
@@ -184,11 +185,13 @@ async function chosen(
   }
   const fuller = id === 'latest' ? await findFullerBackup(store, newest, signal) : null;
   const manifest = fuller ?? newest;
+  const isAfterCrash = Object.keys(given).length === 0 && fuller === null && situation.view.entries.every(isDown);
   return {
     manifest,
     source: sourceOf(manifest),
     notes: [
       ...skippedLines(found),
+      ...(isAfterCrash ? await archiveNotes(store, found, signal) : []),
       ...(fuller === null
         ? []
         : [`The newest backup, ${newest.id}, has far less data. This is the last one before that.`]),

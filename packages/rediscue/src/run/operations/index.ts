@@ -8,6 +8,7 @@ import { replaceContainer } from './containers/replace-container.ts';
 import { restoreVolume } from './containers/restore-volume.ts';
 import { runContainer } from './containers/run-container.ts';
 import { stopContainer } from './containers/stop-container.ts';
+import { copyReplica } from './copy-replica.ts';
 import { createFile } from './create-file.ts';
 import { deleteFiles } from './delete-files.ts';
 import { deleteKeysStep } from './delete-keys.ts';
@@ -72,6 +73,7 @@ export const operationKinds: readonly OperationKind[] = [
   moveFiles,
   readSnapshotStep,
   removeContainer,
+  copyReplica,
   repairData,
   repairVolume,
   replaceContainer,

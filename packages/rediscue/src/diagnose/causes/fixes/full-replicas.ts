@@ -10,9 +10,8 @@ import {
   keyCounts,
   lastEvent,
   roleOf,
-  sourceOf,
-  standsAt,
 } from '../live/index.ts';
+import { checkedReplicasOf, waitingReplicas } from '../live/waiting-replicas.ts';
 import { failedStart } from '../symptoms.ts';
 import { allKeys } from './keep-data.ts';
 import { isOfStack } from './own-stack.ts';
@@ -25,12 +24,8 @@ const offsetOf = (at: EndpointView): number => at.infoNumber('slave_repl_offset'
 
 /** The replica with the newest data, among those that wait for this primary and have any. */
 export const fullReplicaOf = (primary: EndpointView): EndpointView | undefined =>
-  primary.target.project.targets
-    .flatMap(({ endpoints }) => endpoints)
-    .filter((at) => {
-      const source = sourceOf(at);
-      return roleOf(at) === 'replica' && keysOf(at) > 0 && source !== undefined && standsAt(primary, source);
-    })
+  checkedReplicasOf(primary)
+    .filter((at) => keysOf(at) > 0)
     .toSorted((one, other) => offsetOf(other) - offsetOf(one))[0];
 
 /** How much of its data a stopped server has after its next start. */
@@ -53,22 +48,31 @@ const warningFor = (replica: EndpointView, isEmpty: boolean): string =>
       'data, promote the replica instead'
     : `Its replica ${replica.subject} may have newer data, and would lose it. To keep it, promote the replica instead`;
 
-/** A replica that only its file in the project shows gets no password, so nothing is known about its keys. */
-function warningForUnread(primary: EndpointView): string | null {
-  const replica = primary.get('elsewhere')?.candidates.find((each) => each.role === 'replica' && each.configInProject);
-  if (replica === undefined || isOfStack(primary) || dataAtStart(primary) === 'all') return null;
+/** For replicas that no target leads to. `isOlder`: the fix cuts or restores the primary's data. */
+function warningForLocal(primary: EndpointView, isOlder = false): string | null {
+  const ports = waitingReplicas(primary).map(({ subject }) => subject.split(':').at(-1));
+  // Another user's server shows only by its port in a file of the project.
+  const named = primary.get('elsewhere')?.candidates.find((each) => each.role === 'replica' && each.configInProject);
+  const port = ports[0] ?? (primary.get('localReplicas') ? undefined : named?.port);
+  if (port === undefined || isOfStack(primary) || (!isOlder && dataAtStart(primary) === 'all')) return null;
   return (
-    `The replica on port ${replica.port} may have newer data, and would lose it. To keep it, send that replica ` +
+    `The replica on port ${port} may have newer data, and would lose it. To keep it, send that replica ` +
     '`REPLICAOF NO ONE` and `CONFIG REWRITE` instead, and point your app to it'
   );
 }
+
+/** The primary's password isn't sent to a replica that it hasn't named. */
+export const lockedReplicaNotes = (at: EndpointView): string[] =>
+  waitingReplicas(at)
+    .filter(({ keys }) => keys === null)
+    .map(({ subject }) => `To save the keys of ${subject}, set REDIS_REPLICA_URL to its URL, with its password.`);
 
 /** Notes for the plan of a runbook that starts this server. */
 export function notesOnStart(at: EndpointView): string[] {
   const replica = isDown(at) && !isOfStack(at) ? fullReplicaOf(at) : undefined;
   const data = dataAtStart(at);
-  if (replica === undefined) return [warningForUnread(at) ?? []].flat();
   if (data === 'all') return [];
+  if (replica === undefined) return [warningForLocal(at) ?? [], lockedReplicaNotes(at)].flat();
   return [`${warningFor(replica, data === 'none')}: rediscue run promote-replica`];
 }
 
@@ -78,10 +82,11 @@ export function notesOnStart(at: EndpointView): string[] {
  */
 function spared(primary: EndpointView, actions: readonly Action[], starts: (action: Action) => boolean): Action[] {
   const replica = isOfStack(primary) || !actions.some(starts) ? undefined : fullReplicaOf(primary);
-  if (replica === undefined) {
-    const warning = warningForUnread(primary);
-    return actions.map((action) => (warning !== null && starts(action) ? losingData(action, warning) : action));
-  }
+  if (replica === undefined)
+    return actions.map((action) => {
+      const warning = starts(action) ? warningForLocal(primary, riskOf(action) === 'destructive') : null;
+      return warning === null ? action : losingData(action, warning);
+    });
   const { subject } = replica;
   const data = dataAtStart(primary);
   const all = allKeys(keysOf(replica));

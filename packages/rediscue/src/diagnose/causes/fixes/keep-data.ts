@@ -91,6 +91,7 @@ const withoutDisk = (at: EndpointView): Step[] =>
 /** Copies all data to a snapshot on this machine. The user of an application often may not do that. */
 export const saveSnapshot = (at: EndpointView, file: string): Step[] => [
   ...withoutDisk(at),
+  { do: 'keep', file },
   administer(at, '--rdb', file),
 ];
 

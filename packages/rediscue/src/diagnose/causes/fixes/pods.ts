@@ -77,7 +77,7 @@ export function cutInPod(at: EndpointView, file: string): Step[] | null {
   if (folders.length === 0 || !/^[\w.-]+\.aof$/.test(name) || folders.some((each) => /[^\w./-]/.test(each))) return [];
   const copy = `${pod.pod}-repair`;
   const script =
-    `f=$(find ${folders.join(' ')} -maxdepth 2 -name ${name}) && cp -p "$f" "$f.damaged" && ` +
+    `f=$(find ${folders.join(' ')} -maxdepth 2 -name ${name}) && cp -p "$f" "$f.damaged-$(date +%s)" && ` +
     `echo y | ${/valkey/.test(image) ? 'valkey' : 'redis'}-check-aof --fix "$f"`;
   return [
     kubectlStep(pod, 'debug', pod.pod, `--copy-to=${copy}`, '--same-node', '-c', pod.container, '--', 'sleep', '3600'),

@@ -1,10 +1,12 @@
 import type { EndpointView } from '../define.ts';
+import { isDown } from '../live/server.ts';
+import { waitingReplicas } from '../live/waiting-replicas.ts';
 import { fileWithoutLog, hiddenStart } from './hidden-start.ts';
 import { start } from './start.ts';
 import { type Action, diagnoseTarget, type Step } from './steps.ts';
 
-/** The start by the runbook, which knows the project's password. */
-function byRunbook(at: EndpointView): Step {
+/** The start by the runbook, which knows the project's password, and saves replicas first. */
+export function startByRunbook(at: EndpointView): Step {
   const diagnose = diagnoseTarget(at.target);
   if (diagnose.do !== 'run') return diagnose;
   const target = diagnose.argv.slice(2, 3).flatMap((name) => ['--target', name]);
@@ -12,7 +14,7 @@ function byRunbook(at: EndpointView): Step {
   return { ...diagnose, argv: ['rediscue', 'run', 'restart-redis', ...target, ...server, '--yes'] };
 }
 
-/** Keeps a printed fix from starting a server empty, open, or without the app's user. */
+/** Keeps a printed fix from starting a server empty, open, without the app's user, or over a replica's data. */
 export function withWholeStart(at: EndpointView, action: Action): Action {
   const own = start(at).at(-1);
   if (own?.do !== 'run') return action;
@@ -27,10 +29,11 @@ export function withWholeStart(at: EndpointView, action: Action): Action {
       runbook: null,
     };
   const hidden = hiddenStart(at);
-  if (hidden === null) return action;
+  const endangersReplica = action.losesData && isDown(at) && at.get('localReplicas') && waitingReplicas(at).length > 0;
+  if (hidden === null && !endangersReplica) return action;
   if (step.argv.length === own.argv.length)
-    return { ...action, steps: action.steps.map((each) => (each === step ? byRunbook(at) : each)) };
-  if (!hidden.user && !hidden.password) return action;
+    return { ...action, steps: action.steps.map((each) => (each === step ? startByRunbook(at) : each)) };
+  if (!hidden?.user && !hidden?.password) return action;
   const lacking = hidden.user ? 'user' : 'password';
   return { ...action, title: `${action.title}. First add your app's ${lacking} to ${at.get('configFile')?.file}` };
 }

@@ -2,6 +2,7 @@ import { plural } from '../../../common/plural.ts';
 import { isAbove } from '../../../facts/info.ts';
 import type { EndpointView } from '../define.ts';
 import { type Action, fix, run } from '../fixes/index.ts';
+import { datedName } from '../fixes/keep-file.ts';
 import { keyCounts, serverContainer } from '../live/index.ts';
 
 interface OldSnapshot {
@@ -31,8 +32,7 @@ export function oldSnapshot(at: EndpointView, mayGuess = false): OldSnapshot | n
   // A service that hides its folder doesn't let anybody copy from it.
   if (file === null) return null;
   const title = 'If you need them, copy it before the next save overwrites it';
-  const stamp = new Date(at.nowMs).toISOString().replace(/[-:]|\.\d+/g, '');
-  const copy = ['cp', '-p', file, `${file}.kept-${stamp}`];
+  const copy = ['cp', '-pn', file, datedName(file, 'kept', at.nowMs)];
   return {
     isCertain,
     text: isCertain ? `${name} still has ${plural(saved, 'key')}.` : `${name} may still have the old keys.`,

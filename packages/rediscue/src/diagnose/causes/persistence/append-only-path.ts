@@ -1,5 +1,6 @@
 import type { EndpointView } from '../define.ts';
 import { type Action, cutInPod, dataDirectory, fix, isRootsData, run, start, through } from '../fixes/index.ts';
+import { keepCopy } from '../fixes/keep-file.ts';
 import { directive } from '../live/index.ts';
 import { isInContainer } from './in-container.ts';
 
@@ -31,7 +32,7 @@ export function cutAndStart(
   if (isInContainer(at))
     return fix(title, [], { runbook: 'repair-log', ...(more.keepsData ? more : { losesData: true }) });
   return fix(title, [through(run('echo', 'y'), ['redis-check-aof', '--fix', repair]), start(at)], {
-    save: [run('cp', '-a', copy, `${copy}.before-fix`)],
+    save: [keepCopy(copy, 'before-fix')],
     runbook: 'repair-log',
     needsRoot: isRootsData(at),
     ...more,

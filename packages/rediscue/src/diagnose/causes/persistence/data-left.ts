@@ -1,6 +1,7 @@
 import { plural } from '../../../common/plural.ts';
 import type { EndpointView } from '../define.ts';
 import { type Action, fix, run, serverUser, start } from '../fixes/index.ts';
+import { keepCopy } from '../fixes/keep-file.ts';
 import { serverContainer } from '../live/index.ts';
 
 /**
@@ -20,7 +21,7 @@ export function startWithDataLeft(at: EndpointView, folder: string): Action | nu
     savedAt !== null && (!isBaseThere || parts.every(({ modifiedAt }) => (modifiedAt ?? '') < savedAt));
   const user = serverUser(at);
   const finish = [user === null ? [] : [run('chown', '-R', user, folder)], start(at)];
-  const more = { save: [run('cp', '-a', folder, `${folder}.before-fix`)] };
+  const more = { save: [keepCopy(folder, 'before-fix')] };
   const lead = 'Unless a backup or a replica has more, start with';
   if (snapshot && base && isSnapshotBest) {
     // The other parts have writes that the snapshot may have, too.

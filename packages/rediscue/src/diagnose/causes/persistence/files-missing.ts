@@ -5,6 +5,7 @@ import { changedAfterStart } from '../config/own-file.ts';
 import { type CauseFinding, defineCause, type EndpointView } from '../define.ts';
 import { dataOf, fileOf } from '../example-servers.ts';
 import { administer, fix, infoLines, run } from '../fixes/index.ts';
+import { keepCopy } from '../fixes/keep-file.ts';
 import { appendOnlyOn, directive, keyCounts } from '../live/index.ts';
 import { appendOnlyPath } from './append-only-path.ts';
 
@@ -79,7 +80,7 @@ function logFinding(at: EndpointView, log: NonNullable<DataFact['appendOnly']>):
       {
         verify: run('redis-check-aof', repair),
         // The rewrite removes older files of the same name.
-        ...(log.present && { save: [run('cp', '-a', copy, `${copy}.before-fix`)] }),
+        ...(log.present && { save: [keepCopy(copy, 'before-fix')] }),
       },
     ),
   };

@@ -14,6 +14,7 @@ import {
   serverAt,
   start,
 } from '../fixes/index.ts';
+import { datedName, moveAside } from '../fixes/keep-file.ts';
 import { appendOnlyOn, hurt, isDown, logPlace, serverContainer } from '../live/index.ts';
 import { explainedByUnreadableData } from './consequences.ts';
 import { loadFault } from './load-fault.ts';
@@ -52,9 +53,9 @@ function startWithout(at: EndpointView, file: string | undefined): Action | null
     at.target.name.includes('***')
   )
     return null;
-  const aside = `${file}.aside`;
+  const aside = datedName(file, 'aside', at.nowMs);
   return fix('Or start it without the module, and restore all other keys', [
-    run('mv', file, aside),
+    moveAside(file, aside),
     again,
     { do: 'wait', server: serverAt(at, 'admin') },
     run('rediscue', 'backup', 'restore', aside, '--keys', '*', '--to', url),

@@ -165,14 +165,21 @@ function fromLiveFiles(at: EndpointView): LoadFault | null {
     : null;
 }
 
-/** The snapshot names a key twice: it can be read, but no server loads it. */
-export const hasRepeatedKey = ({ event, file }: LoadFault): boolean =>
-  event?.detail.how === 'repeated-key' || file?.repeatedKey !== undefined;
+/**
+ * The snapshot names a key twice: it can be read, but no server loads it. A server says the same of zeros, which read
+ * as one empty key after another.
+ */
+export function hasRepeatedKey({ event, file }: LoadFault): boolean {
+  if (file?.repeatedKey !== undefined) return true;
+  return event?.detail.how === 'repeated-key' && !isBroken(file) && !event.detail.reason?.startsWith("key '' ");
+}
 
 const isTooNew = ({ state }: FileCheck): boolean => state === 'format-too-new';
 
 /** `, at byte 12345 of 67890 (checksum)` as far as it is known. */
-export function damage({ event, file }: LoadFault): string {
+export function damage(fault: LoadFault): string {
+  const { file } = fault;
+  const event = fault.event?.detail.how === 'repeated-key' && !hasRepeatedKey(fault) ? undefined : fault.event;
   const offset = file?.offset ?? (event?.detail.offset === undefined ? null : Number(event.detail.offset));
   const reason = event?.detail.reason ?? (file?.reason == null ? event?.detail.how : damageIn(file.reason));
   const size = file === undefined || file.bytes <= 0 ? '' : ` of ${numberText(file.bytes)}`;

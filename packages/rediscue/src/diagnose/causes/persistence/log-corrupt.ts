@@ -3,6 +3,7 @@ import { defineCause, type EndpointView } from '../define.ts';
 import { logOf } from '../example-parts.ts';
 import { configFileOf, dataOf, deadServer, fileOf } from '../example-servers.ts';
 import { type Action, administer, dataDirectory, edit, fix, isRootsData, run, start } from '../fixes/index.ts';
+import { keepCopy } from '../fixes/keep-file.ts';
 import { hurt, logPlace } from '../live/index.ts';
 import { appendOnlyPath, cutAndStart } from './append-only-path.ts';
 import { explainedByUnreadableData } from './consequences.ts';
@@ -101,7 +102,7 @@ export default defineCause({
             fix(
               'Write a new append-only file from memory. A copy of the damaged one is kept',
               administer(at, 'BGREWRITEAOF'),
-              { verify: run('redis-check-aof', repair), save: [run('cp', '-a', copy, `${copy}.damaged`)] },
+              { verify: run('redis-check-aof', repair), save: [keepCopy(copy, 'damaged')] },
             ),
           ]
         : [
@@ -123,7 +124,10 @@ export default defineCause({
                     { repair, copy },
                     zeros > 0 ? { keepsData: true } : {},
                   )),
-            backup && fix('Restore the newest backup, and start the server. What was written after it is lost', backup),
+            backup &&
+              fix('Restore the newest backup, and start the server. What was written after it is lost', backup, {
+                runbook: 'restore-backup',
+              }),
             isGone && startWithDataLeft(at, copy),
             (isGone || isRepeated) && !backup && fix(`Put ${file} back from a backup, or copy the data of a replica`),
             !isList && fix('See how much of it can be read', run('redis-check-aof', repair)),

@@ -2,7 +2,8 @@ import { bytes } from '../../../common/bytes.ts';
 import type { DataFact } from '../../../facts/index.ts';
 import { defineCause, type EndpointView } from '../define.ts';
 import { dataOf, fileOf } from '../example-servers.ts';
-import { type Action, administer, fix, run, start } from '../fixes/index.ts';
+import { type Action, administer, fix, start } from '../fixes/index.ts';
+import { keepCopy } from '../fixes/keep-file.ts';
 import { appendOnlyOn, atLeast } from '../live/index.ts';
 import { otherStart } from './next-start.ts';
 import { skippedLog } from './skipped-log.ts';
@@ -53,7 +54,7 @@ function load(at: EndpointView, unread: readonly UnreadLog[], own: string): Acti
   const name = manifestFile?.slice(own.length + 1, -'manifest'.length) ?? '';
   const isOwn = from === own && first.file.startsWith(`${own}/${name}`);
   const copied = from === own ? own : first.file;
-  const kept = run('cp', '-a', copied, `${copied}.not-loaded`);
+  const kept = keepCopy(copied, 'not-loaded');
   const again = start(at);
   const end = administer(at, 'SHUTDOWN', 'NOSAVE');
   const old = unread.filter(({ file, isContinued }) => !isContinued && file.startsWith(`${own}/${name}`));

@@ -13,6 +13,7 @@ import {
   start,
   words,
 } from '../fixes/index.ts';
+import { datedName, keepCopy, moveAside } from '../fixes/keep-file.ts';
 import { whyNotRewritten } from '../fixes/saving-way.ts';
 import { appendOnlyOn, isDown, lastEvent, serverContainer } from '../live/index.ts';
 import { hasOwnBackup } from './in-container.ts';
@@ -91,7 +92,7 @@ export function restoreBackup(at: EndpointView): Step[] | null {
  * the later value.
  */
 export function mergeRepeated(at: EndpointView, file: string): Action {
-  const aside = `${file}.aside`;
+  const aside = datedName(file, 'aside', at.nowMs);
   const major = Number.parseInt(lastEvent(at, 'started')?.detail.version ?? '7', 10);
   const again = start(at, ...(major >= 7 ? ['--enable-debug-command', 'local'] : []));
   if (again.length === 0)
@@ -100,15 +101,16 @@ export function mergeRepeated(at: EndpointView, file: string): Action {
         'DEBUG RELOAD NOSAVE MERGE: it loads all keys',
     );
   return fix(
-    'Start the server without the snapshot, and merge the snapshot into it. All keys are loaded',
+    'Start the server without the snapshot, and merge the snapshot into it. All keys are loaded. ' +
+      'Stop your app first: what it writes meanwhile is lost',
     [
-      run('mv', file, aside),
+      moveAside(file, aside),
       again,
       { do: 'wait', server: serverAt(at, 'admin') },
       run('mv', aside, file),
       administer(at, 'DEBUG', 'RELOAD', 'NOSAVE', 'MERGE'),
       administer(at, 'BGSAVE'),
     ],
-    { save: [run('cp', '-p', file, `${file}.damaged`)] },
+    { save: [keepCopy(file, 'damaged')] },
   );
 }

@@ -4,6 +4,7 @@ import { plural } from '../../../common/plural.ts';
 import { defineCause } from '../define.ts';
 import { dataOf, fileOf } from '../example-servers.ts';
 import { call, fix, isRootsData, run } from '../fixes/index.ts';
+import { datedName, keepCopy, keepOnce } from '../fixes/keep-file.ts';
 import { keyCounts } from '../live/index.ts';
 import { appendOnlyPath } from './append-only-path.ts';
 import { isSnapshotIgnored } from './ignored-snapshot.ts';
@@ -38,7 +39,8 @@ export default defineCause({
       };
     if (!isIgnored) return null;
     const keys = snapshot.keys === null ? `${bytes(snapshot.bytes)} of keys` : plural(snapshot.keys, 'key');
-    const kept = `${snapshot.file}.keep`;
+    // By the snapshot's own time: a copy of that name has these keys, whatever the server has saved since.
+    const kept = datedName(snapshot.file, 'keep', Date.parse(snapshot.modifiedAt ?? '') || at.nowMs);
     const log = appendOnlyPath(at, undefined).copy;
     // A save point may overwrite it until the server is down. The files of a container are then out of reach.
     const isReachable = !snapshot.file.startsWith('/proc/');
@@ -57,7 +59,7 @@ export default defineCause({
                   `start it once with \`appendonly no\`, so that it loads ${snapshot.file}. Then turn the ` +
                   'append-only file on again while the server runs',
                 [],
-                { verify: call(at, 'DBSIZE'), save: [run('cp', '-p', snapshot.file, kept)] },
+                { verify: call(at, 'DBSIZE'), save: [keepOnce(snapshot.file, kept)] },
               ),
             ]
           : [
@@ -66,13 +68,13 @@ export default defineCause({
                 load,
                 {
                   verify: call(at, 'DBSIZE'),
-                  save: [run('cp', '-p', snapshot.file, kept), run('cp', '-a', log, `${log}.before-restore`)],
+                  save: [keepOnce(snapshot.file, kept), keepCopy(log, 'before-restore')],
                   runbook: 'repair-snapshot',
                   needsRoot: isRootsData(at),
                 },
               ),
             ]),
-        fix('Copy the snapshot before the next save overwrites it', run('cp', '-p', snapshot.file, kept), {
+        fix('Copy the snapshot before the next save overwrites it', keepOnce(snapshot.file, kept), {
           verify: run('redis-check-rdb', kept),
         }),
       ],

@@ -2,6 +2,7 @@ import { defineCause } from '../define.ts';
 import { logOf } from '../example-parts.ts';
 import { beforeLastStart, configFileOf, dataOf, deadServer, expectedByFile, fileOf } from '../example-servers.ts';
 import { administer, dataDirectory, fix, isRootsData, run } from '../fixes/index.ts';
+import { datedName, keepOnce } from '../fixes/keep-file.ts';
 import { directive, hurt, logPlace } from '../live/index.ts';
 import { explainedByUnreadableData } from './consequences.ts';
 import { isInContainer, restoreInContainer } from './in-container.ts';
@@ -46,7 +47,8 @@ export default defineCause({
       fault.file?.file ??
       fault.event?.detail.path ??
       `${directory}/${at.config('dbfilename') ?? directive(at, 'dbfilename') ?? 'dump.rdb'}`;
-    const copy = run('cp', '-p', file, `${file}.damaged`);
+    const kept = datedName(file, 'damaged', at.nowMs);
+    const copy = keepOnce(file, kept);
     const backup = restoreBackup(at);
     const isRepeated = hasRepeatedKey(fault);
     const state = stateOf(fault);
@@ -79,7 +81,7 @@ export default defineCause({
                   runbook: 'restore-backup',
                   needsRoot: isRootsData(at),
                 }),
-            fix('Keep a copy of the damaged file', copy, { verify: run('cmp', file, `${file}.damaged`) }),
+            fix('Keep a copy of the damaged file', copy, { verify: run('cmp', file, kept) }),
             fix('See what is damaged', run('redis-check-rdb', file)),
           ],
       ...(!fault.isLive &&

@@ -2,7 +2,8 @@ import { inServers } from '../declared/faults.ts';
 import { isThrowaway } from '../declared/purpose.ts';
 import { dataFolder, hasSavePoints, imageFamily, isContainer, isKnown } from '../declared/server.ts';
 import type { EndpointView } from '../define.ts';
-import { type Action, administer, dataDirectory, fix, run, saveSnapshot } from '../fixes/index.ts';
+import { type Action, administer, dataDirectory, fix, saveSnapshot } from '../fixes/index.ts';
+import { datedName, moveAside } from '../fixes/keep-file.ts';
 import { type LogEvent, lastEvent, serverContainer } from '../live/index.ts';
 
 /** Why the last snapshot failed, in the words of the log. */
@@ -37,7 +38,10 @@ export function loggedReason(at: EndpointView): LoggedReason | null {
     words: `${file} is a folder, not a file`,
     event,
     remedy: isHere
-      ? fix('Rename the folder, and save again', [run('mv', file, `${file}.folder`), administer(at, 'BGSAVE')])
+      ? fix('Rename the folder, and save again', [
+          moveAside(file, datedName(file, 'folder', at.nowMs)),
+          administer(at, 'BGSAVE'),
+        ])
       : fix(`Rename the folder ${file} where the server runs, and save again`),
   };
 }

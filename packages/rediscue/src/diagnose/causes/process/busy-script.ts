@@ -1,7 +1,9 @@
 import { defineCause, type EndpointView, staleReplicas } from '../define.ts';
 import { deadServer } from '../example-servers.ts';
-import { administer, fix, start } from '../fixes/index.ts';
+import { administer, fix, isOfStack, start } from '../fixes/index.ts';
+import { startByRunbook } from '../fixes/whole-start.ts';
 import { hurt, persists, replicationNeighbours } from '../live/index.ts';
+import { waitingReplicas } from '../live/waiting-replicas.ts';
 
 /** The BUSY reply, wherever a stage met it. */
 function busyReply(at: EndpointView): string | undefined {
@@ -51,6 +53,11 @@ export default defineCause({
       ? `the function "${running.name}" (called by ${running.command}) has been running for ` +
         `${(running.durationMs / 1000).toFixed(1)} s`
       : unnamed;
+    const [replica] = isOfStack(at) ? [] : waitingReplicas(at);
+    // Once the server is gone, only a file of the project still says how to start it.
+    const isSaved = replica !== undefined && at.get('configFile')?.foundBy === 'project';
+    const spared = isSaved ? 'so its keys are saved first' : 'so promote it instead, with `REPLICAOF NO ONE`';
+    const again = replica === undefined ? start(at) : isSaved && startByRunbook(at);
     const stop = fix(
       `Stop the ${isFunction ? 'function' : 'script'}. This works only if it has not written anything yet`,
       administer(at, isFunction ? 'FUNCTION' : 'SCRIPT', 'KILL'),
@@ -66,8 +73,9 @@ export default defineCause({
         fix(
           (isModule ? 'Stop' : 'If the answer is UNKILLABLE, the script has already written: wait for it, or stop') +
             ' the server without saving. Writes since the last save are lost' +
-            (persists(at) === true ? '' : ': all data, if it saves nothing'),
-          [administer(at, 'SHUTDOWN', 'NOSAVE'), start(at)],
+            (persists(at) === true ? '' : ': all data, if it saves nothing') +
+            (replica ? `. Its replica ${replica.subject} has them. A start would replace its data, ${spared}` : ''),
+          [administer(at, 'SHUTDOWN', 'NOSAVE'), again],
         ),
       ],
     };

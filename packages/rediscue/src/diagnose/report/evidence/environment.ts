@@ -125,6 +125,7 @@ export const environment = {
     ),
   neighbours: ({ neighbours }) =>
     list(neighbours.map(({ kind, address, state, reply }) => list([`${kind} at ${address}: ${state}`, quoted(reply)]))),
+  localReplicas: ({ replicas }) => `replicas on this machine: ${replicas.map(({ subject }) => subject).join(', ')}`,
   elsewhere: (data) =>
     list(
       data.candidates.map(

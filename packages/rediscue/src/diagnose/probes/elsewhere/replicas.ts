@@ -1,0 +1,76 @@
+import { createConnection } from 'node:net';
+import { isRediscueError } from '../../../common/errors.ts';
+import { isOwnMachine } from '../../../common/own-machine.ts';
+import type { FactData } from '../../../facts/index.ts';
+import { infoNumber } from '../../../facts/info.ts';
+import { Connection, ConnectionLost, parseInfo } from '../../../redis/index.ts';
+import { endpointAt } from '../../../redis/target/index.ts';
+import type { RedisConf } from '../../files/redis-conf/index.ts';
+import type { ProbeContext } from '../context.ts';
+import { sharedState } from '../host/shared-state.ts';
+import type { HostProbe } from '../interface.ts';
+import { openDirectly } from '../open-directly.ts';
+import { confOfListener, targetOfListener } from './own-conf.ts';
+
+type Replica = FactData<'localReplicas'>['replicas'][number];
+type Info = ReadonlyMap<string, string>;
+
+const answerMs = 1000;
+
+/** A primary that is dead or blocked names no replicas, so the other servers of its machine are asked. */
+export const probeLocalReplicas: HostProbe = async ({ subject, port: primary }, target, _, context) => {
+  const name = target.fact.name;
+  const isDead = context.get('connect', subject, name)?.used === null;
+  const replies = [context.get('speak', subject, name), context.get('info', subject, name)];
+  const isBusy = replies.some((each) => each && 'reply' in each && /^-?BUSY /.test(each.reply ?? ''));
+  // Without a sign of the server, the port may just be wrong.
+  const isKnown = context.get('configFile', subject, name) ?? context.get('expected', subject, name);
+  if (!isBusy && !(isDead && isKnown)) return;
+  const tick = context.clock.tick();
+  const servers = context.get('listeners', subject, name)?.servers.filter(({ port }) => port !== primary) ?? [];
+  const { found } = await sharedState(context).project();
+  const isPrimary = ([host = '', port]: readonly (string | undefined)[]) =>
+    isOwnMachine(host) && Number(port) === primary;
+  const asked = [...new Map(servers.map((each) => [each.port, each])).values()].map(
+    async (server): Promise<Replica[]> => {
+      const conf = confOfListener(server, found, context.options.project);
+      const info = await infoOf(server.port, conf, context);
+      const source = info?.has('role')
+        ? [info.get('master_host'), info.get('master_port')]
+        : conf?.directives.findLast((each) => /^(replica|slave)of$/.test(each.name))?.values;
+      return isPrimary(source ?? []) ? [replicaOf(server.port, info ?? new Map())] : [];
+    },
+  );
+  const replicas = (await Promise.all(asked)).flat();
+  if (replicas.length > 0) context.record('localReplicas', subject, name, { replicas }, tick);
+};
+
+function replicaOf(port: number, info: Info): Replica {
+  const counts = [...info].flatMap(([field, text]) =>
+    /^db\d+$/.test(field) ? [Number(/keys=(\d+)/.exec(text)?.[1])] : [],
+  );
+  return {
+    subject: `127.0.0.1:${port}`,
+    keys: info.get('loading') === '0' ? counts.reduce((sum, count) => sum + count, 0) : null,
+    offset: infoNumber(info, 'slave_repl_offset') ?? -1,
+    downSeconds: infoNumber(info, 'master_link_down_since_seconds') ?? null,
+    version: info.get('valkey_version') ?? info.get('redis_version') ?? null,
+  };
+}
+
+/** A server that no file of the project describes may be anybody's: it gets one INFO, without credentials. */
+async function infoOf(port: number, conf: RedisConf | undefined, context: ProbeContext): Promise<Info | null> {
+  const [{ signal }, timeoutMs, host] = [context, context.limit(answerMs), '127.0.0.1'];
+  let connection: Connection | undefined;
+  try {
+    connection = conf
+      ? (await openDirectly(endpointAt(host, port), targetOfListener(port, conf), signal, timeoutMs)).connection
+      : new Connection(createConnection({ host, port }));
+    return parseInfo(await connection.call(['INFO'], { timeoutMs, signal })) ?? null;
+  } catch (error) {
+    if (error instanceof ConnectionLost || isRediscueError(error) || signal.aborted) return null;
+    throw error;
+  } finally {
+    connection?.close();
+  }
+}

@@ -1,0 +1,125 @@
+import { spawnSync } from 'node:child_process';
+import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { afterEach, beforeEach, expect, test } from 'vitest';
+import { eventually, overwrite, World } from '../../../../testbed/index.ts';
+import { runCommand } from '../run.ts';
+import { Site } from '../watch/site.ts';
+
+const [primary, replica] = [7001, 7002];
+const password = 'hidden"pass word-4711';
+let site: Site;
+let project: string;
+let passwords: Record<number, string>;
+beforeEach(() => {
+  site = new Site(new World());
+  project = join(site.world.folder, 'shop');
+  passwords = {};
+});
+afterEach(async () => {
+  for (const port of [primary, replica]) call(port, 'SHUTDOWN', 'NOSAVE');
+  await site.world.end();
+});
+
+function inNetwork(words: string[], env: Record<string, string> = {}): string {
+  const [program = '', ...rest] = [...site.network.exec, ...words];
+  return spawnSync(program, rest, { encoding: 'utf8', env: { ...process.env, ...env } }).stdout.trim();
+}
+
+const call = (port: number, ...words: string[]): string =>
+  inNetwork(['redis-cli', '-p', String(port), ...words], passwords[port] ? { REDISCLI_AUTH: passwords[port] } : {});
+
+async function start(port: number, lines: string[], ...args: string[]): Promise<void> {
+  const folder = join(project, String(port));
+  mkdirSync(folder, { recursive: true });
+  const usual = [`port ${port}`, `dir ${folder}`, `logfile ${folder}/redis.log`, 'repl-diskless-sync-delay 0'];
+  writeFileSync(join(folder, 'redis.conf'), `${[...usual, ...lines].join('\n')}\n`);
+  inNetwork(['redis-server', join(folder, 'redis.conf'), '--daemonize', 'yes', ...args]);
+  await eventually('it answers', () => call(port, 'PING') === 'PONG');
+}
+
+const fill = () => call(primary, 'EVAL', "for id = 1, 500 do redis.call('SET', 'order:' .. id, id) end", '0');
+
+async function kill(): Promise<void> {
+  process.kill(Number(/process_id:(\d+)/.exec(call(primary, 'INFO'))?.[1]), 'SIGKILL');
+  await eventually('it is gone', () => call(primary, 'PING') === '');
+}
+
+function run(user: string | null, ...args: string[]) {
+  const login = user === null ? '' : `${user}:${encodeURIComponent(password)}@`;
+  const environment = { REDIS_URL: `redis://${login}127.0.0.1:${primary}`, DOCKER_HOST: 'unix:///nonexistent' };
+  return runCommand(site.world, args, { environment, folder: project, through: site.network.exec });
+}
+
+test.each(['', 'app'])(
+  'the log and the password of user "%s" come back, although they were arguments',
+  async (user) => {
+    passwords[primary] = password;
+    await start(primary, [], '--appendonly', 'yes', '--requirepass', password);
+    fill();
+    await kill();
+    expect((await run(user, 'diagnose', '-v')).stdout).not.toContain('--daemonize');
+    const done = await run(user, 'run', 'restart-redis', '--yes');
+    expect(done).toMatchObject({ status: 0, stderr: expect.stringMatching(/appendonly\s+yes/) });
+    expect(call(primary, '--user', user || 'default', 'DBSIZE')).toBe('500');
+    expect(inNetwork(['redis-cli', '-p', String(primary), 'PING'])).toContain('NOAUTH');
+    const files = readdirSync(project, { recursive: true, withFileTypes: true }).filter((each) => each.isFile());
+    const texts = files.map(({ parentPath, name }) => readFileSync(join(parentPath, name), 'utf8'));
+    expect([done.stdout, done.stderr, ...texts].join()).not.toContain('word-4711');
+  },
+);
+
+test('a stale log does not hide a newer snapshot', async () => {
+  await start(primary, [], '--appendonly', 'yes');
+  call(primary, 'SET', 'order:1', 'old');
+  call(primary, 'CONFIG', 'SET', 'appendonly', 'no');
+  fill();
+  await sleep(20);
+  call(primary, 'SAVE');
+  await kill();
+  expect(await run(null, 'run', 'restart-redis', '--yes')).toMatchObject({ status: 0 });
+  expect(call(primary, 'DBSIZE')).toBe('500');
+});
+
+async function startPair(...lines: string[]): Promise<void> {
+  passwords[replica] = 'only-its-own';
+  await start(primary, lines);
+  await start(replica, ['requirepass only-its-own'], '--replicaof', '127.0.0.1', String(primary));
+  await eventually('it is linked', () => call(replica, 'INFO').includes('master_link_status:up'));
+  fill();
+  await eventually('it has all keys', () => call(replica, 'DBSIZE') === '500');
+}
+
+test.each([
+  ['repair-log', 'yes', 'appendonlydir/appendonly.aof.1.incr.aof'],
+  ['repair-snapshot', 'no', 'dump.rdb'],
+])('%s takes the data of a replica that no target names', async (runbook, appendonly, name) => {
+  await startPair(`appendonly ${appendonly}`);
+  await eventually('it has saved', () => call(primary, 'SAVE') === 'OK');
+  await kill();
+  const file = join(project, String(primary), name);
+  overwrite(file, statSync(file).size - 4096, '\0'.repeat(4096));
+  const damaged = readFileSync(file);
+  inNetwork(['redis-server', join(project, `${primary}/redis.conf`)]);
+  const { stdout } = await run(null, 'diagnose');
+  expect(stdout).toContain(`rediscue run ${runbook}`);
+  expect(stdout).toContain(`127.0.0.1:${replica}`);
+  expect(stdout).not.toContain('duplicated');
+  expect(await run(null, 'run', runbook, '--yes')).toMatchObject({ status: 0 });
+  expect(call(primary, 'DBSIZE')).toBe('500');
+  expect(await run(null, 'undo', '--yes')).toMatchObject({ status: 0 });
+  expect(readFileSync(file)).toEqual(damaged);
+});
+
+test('the fix for a script that has written saves the replica before the start', async () => {
+  await startPair('save ""', 'lua-time-limit 10');
+  const script = "redis.call('SET', 'a', 1) while true do end";
+  inNetwork(['timeout', '1', 'redis-cli', '-p', String(primary), 'EVAL', script, '0']);
+  expect((await run(null, 'diagnose', '--json')).stdout).toContain('rediscue run restart-redis --yes');
+  call(primary, 'SHUTDOWN', 'NOSAVE');
+  const { stdout } = await run(null, 'run', 'restart-redis', '--yes');
+  const file = /backup restore (\S+)/.exec(stdout)?.[1] ?? '';
+  await run(null, 'backup', 'restore', file, '--keys', '*', '--to', `redis://127.0.0.1:${primary}`, '--yes');
+  expect(call(primary, 'DBSIZE')).toBe('500');
+});
