@@ -5,12 +5,7 @@ import { inTemporaryFolder } from '../common/temporary-folder.ts';
 import { isThere } from '../data/backup/restore/aside.ts';
 import { type DataNames, defaultNames } from '../data/backup/restore/data-folder.ts';
 import { dataAtStart, lockedReplicaNotes } from '../diagnose/causes/fixes/full-replicas.ts';
-import {
-  fileWithoutLog,
-  type HiddenStart,
-  hiddenStart,
-  hiddenStartNotes,
-} from '../diagnose/causes/fixes/hidden-start.ts';
+import { fileWithoutLog, hiddenStart, hiddenStartNotes } from '../diagnose/causes/fixes/hidden-start.ts';
 import { managerOf } from '../diagnose/causes/fixes/manager.ts';
 import { isOfStack } from '../diagnose/causes/fixes/own-stack.ts';
 import { dataDirectory, isRootsData } from '../diagnose/causes/fixes/start.ts';
@@ -27,6 +22,7 @@ import { repairVolume } from './operations/containers/repair-volume.ts';
 import { stopContainer } from './operations/containers/stop-container.ts';
 import { copyData, type NamedContainer } from './operations/containers/volume.ts';
 import { loadData } from './operations/load-data.ts';
+import type { HiddenSettings } from './operations/processes/hidden-settings.ts';
 import type { StartData } from './operations/processes/start-data.ts';
 import { type RepairInput, repairData } from './operations/repair-data.ts';
 import type { Situation } from './runbook.ts';
@@ -182,15 +178,15 @@ export function starting(
 }
 
 /** What the start has to add to the server's file. Throws `run/not-possible` if it can't. */
-export function beyondFile(at: EndpointView): { hidden?: HiddenStart } {
+export function beyondFile(at: EndpointView): { hidden?: HiddenSettings } {
   const file = fileWithoutLog(at);
   if (file !== undefined)
     throw runErrors.notPossible({
       why: `the newest data of ${at.subject} is in an append-only file, which ${managerOf(at).name} wouldn't load`,
       instead: `Add \`appendonly yes\` at the end of ${file}, and run this again.`,
     });
-  const hidden = hiddenStart(at);
-  return hidden === null ? {} : { hidden };
+  const warning = hiddenStartNotes(at).join(' ');
+  return warning === '' ? {} : { hidden: { ...hiddenStart(at), warning } };
 }
 
 /** What a person has to know about the start. */

@@ -61,7 +61,7 @@ test.each(['', 'app'])(
     await kill();
     expect((await run(user, 'diagnose', '-v')).stdout).not.toContain('--daemonize');
     const done = await run(user, 'run', 'restart-redis', '--yes');
-    expect(done).toMatchObject({ status: 0, stderr: expect.stringMatching(/appendonly\s+yes/) });
+    expect(done).toMatchObject({ status: 0, stdout: expect.stringMatching(/appendonly\s+yes/) });
     expect(call(primary, '--user', user || 'default', 'DBSIZE')).toBe('500');
     expect(inNetwork(['redis-cli', '-p', String(primary), 'PING'])).toContain('NOAUTH');
     const files = readdirSync(project, { recursive: true, withFileTypes: true }).filter((each) => each.isFile());
@@ -116,7 +116,7 @@ test('the fix for a script that has written saves the replica before the start',
   await startPair('save ""', 'lua-time-limit 10');
   const script = "redis.call('SET', 'a', 1) while true do end";
   inNetwork(['timeout', '1', 'redis-cli', '-p', String(primary), 'EVAL', script, '0']);
-  expect((await run(null, 'diagnose', '--json')).stdout).toContain('rediscue run restart-redis --yes');
+  expect((await run(null, 'diagnose', '--json')).stdout).toContain(`Its replica 127.0.0.1:${replica} has them`);
   call(primary, 'SHUTDOWN', 'NOSAVE');
   const { stdout } = await run(null, 'run', 'restart-redis', '--yes');
   const file = /backup restore (\S+)/.exec(stdout)?.[1] ?? '';

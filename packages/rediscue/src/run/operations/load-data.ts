@@ -8,7 +8,7 @@ import { defineOperation } from '../operation.ts';
 import { isListening, runs } from './processes/answers.ts';
 import { callManager } from './processes/call-manager.ts';
 import { lossByStart } from './processes/held.ts';
-import { HiddenSettings, resumeLog, startWith } from './processes/hidden-settings.ts';
+import { finishStart, HiddenSettings, startWith } from './processes/hidden-settings.ts';
 import { missedFiles, StartData } from './processes/start-data.ts';
 
 const Words = z.array(z.string()).min(1);
@@ -56,7 +56,7 @@ export const loadData = defineOperation('load-data', Input, {
     if (keys === 0 && loads !== undefined && missedFiles(await running.info(), loads))
       throw runErrors.failed({ program, why: `${server} has no keys: it didn't load the repaired files` });
     const held = keys === null ? '' : `, with ${plural(keys, 'key')}`;
-    return `${server} answers${held}${await resumeLog(server, hidden, tools)}`;
+    return { text: `${server} answers${held}`, warning: await finishStart(server, hidden, tools) };
   },
   undo: async ({ server, stop }, tools) => {
     if (stop !== null) await callManager(stop, tools);

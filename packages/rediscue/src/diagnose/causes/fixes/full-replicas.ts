@@ -55,9 +55,11 @@ function warningForLocal(primary: EndpointView, isOlder = false): string | null 
   const named = primary.get('elsewhere')?.candidates.find((each) => each.role === 'replica' && each.configInProject);
   const port = ports[0] ?? (primary.get('localReplicas') ? undefined : named?.port);
   if (port === undefined || isOfStack(primary) || (!isOlder && dataAtStart(primary) === 'all')) return null;
+  const [locked] = lockedReplicaNotes(primary);
   return (
     `The replica on port ${port} may have newer data, and would lose it. To keep it, send that replica ` +
-    '`REPLICAOF NO ONE` and `CONFIG REWRITE` instead, and point your app to it'
+    '`REPLICAOF NO ONE` and `CONFIG REWRITE` instead, and point your app to it' +
+    (locked ? `. ${locked.slice(0, -1)}` : '')
   );
 }
 
@@ -72,7 +74,7 @@ export function notesOnStart(at: EndpointView): string[] {
   const replica = isDown(at) && !isOfStack(at) ? fullReplicaOf(at) : undefined;
   const data = dataAtStart(at);
   if (data === 'all') return [];
-  if (replica === undefined) return [warningForLocal(at) ?? [], lockedReplicaNotes(at)].flat();
+  if (replica === undefined) return [warningForLocal(at) ?? []].flat();
   return [`${warningFor(replica, data === 'none')}: rediscue run promote-replica`];
 }
 

@@ -5,7 +5,7 @@ import { managerOf, ownUnit } from './manager.ts';
 // The arguments of a server are gone when it stops. Its data folder and the project show some of them.
 
 /** What a start needs besides the server's file, and what no argument can give it. */
-export interface HiddenStart {
+interface HiddenStart {
   /** The default user gets the project's password. */
   password?: true;
   /** It logs in to its primary with that password, too. */
@@ -62,8 +62,9 @@ export function hiddenStartNotes(at: EndpointView): string[] {
   const { file, declaredPassword } = config;
   const { password, user, log } = hiddenStart(at) ?? {};
   const { username, adminGiven } = at.target.declared ?? {};
+  const hasLog = log || at.get('data')?.hiddenLog === 'newest';
   return [
-    (log || at.get('data')?.hiddenLog === 'newest') &&
+    hasLog &&
       `${at.subject} used an append-only file, so this start turns it on. To make that last, add ` +
         `\`appendonly yes\` to ${file}.`,
     password &&
@@ -72,6 +73,7 @@ export function hiddenStartNotes(at: EndpointView): string[] {
       `${file} doesn't have your app's user, so this start creates it. Its old rights are unknown: it may use all ` +
         `keys and commands${adminGiven ? ' except @admin' : ''}. To limit it and make it last, add a ` +
         `\`user ${username}\` line there.`,
+    (hasLog || password || user) && 'Any other arguments that it had, such as `save` or `maxmemory`, are unknown.',
     declaredPassword?.is === 'other' &&
       `${declaredPassword.place.file} has another password than your app, which can't log in until they match.`,
   ].filter((note) => typeof note === 'string');

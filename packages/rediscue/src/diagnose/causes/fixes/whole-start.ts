@@ -31,9 +31,12 @@ export function withWholeStart(at: EndpointView, action: Action): Action {
   const hidden = hiddenStart(at);
   const endangersReplica = action.losesData && isDown(at) && at.get('localReplicas') && waitingReplicas(at).length > 0;
   if (hidden === null && !endangersReplica) return action;
-  if (step.argv.length === own.argv.length)
+  // The runbook may not find a file that only the running server has named.
+  const isFound = isDown(at) || at.get('configFile')?.foundBy === 'project';
+  if (isFound && step.argv.length === own.argv.length)
     return { ...action, steps: action.steps.map((each) => (each === step ? startByRunbook(at) : each)) };
   if (!hidden?.user && !hidden?.password) return action;
   const lacking = hidden.user ? 'user' : 'password';
-  return { ...action, title: `${action.title}. First add your app's ${lacking} to ${at.get('configFile')?.file}` };
+  const first = `Before a start, add your app's ${lacking} to ${at.get('configFile')?.file}`;
+  return { ...action, title: `${action.title}. ${first}` };
 }

@@ -8,8 +8,15 @@ import { callManager } from './call-manager.ts';
 
 const flag = z.literal(true).exactOptional();
 /** See `HiddenStart`. The passwords are the target's, and are never part of a journal. */
-export const HiddenSettings = z.object({ password: flag, masterauth: flag, user: flag, log: flag });
-type HiddenSettings = z.infer<typeof HiddenSettings>;
+export const HiddenSettings = z.object({
+  password: flag,
+  masterauth: flag,
+  user: flag,
+  log: flag,
+  /** How to make it last. */
+  warning: z.string().exactOptional(),
+});
+export type HiddenSettings = z.infer<typeof HiddenSettings>;
 
 /** Any bytes, as one word of a configuration. */
 const escaped = (text: string): string => `"${Buffer.from(text).toString('hex').replace(/../g, '\\x$&')}"`;
@@ -42,14 +49,18 @@ export async function startWith(
 
 /**
  * Turns the append-only file on after a start from a newer snapshot: the server's usual command would load the old one.
- * Returns a sentence for the step's result if that fails, because Redis is more urgent.
+ * Returns the step's warning. A failure is only that, because Redis is more urgent.
  */
-export async function resumeLog(name: string, hidden: HiddenSettings | undefined, tools: Tools): Promise<string> {
-  if (!hidden?.log) return '';
+export async function finishStart(
+  name: string,
+  hidden: HiddenSettings | undefined,
+  tools: Tools,
+): Promise<string | null> {
+  const warning = hidden?.warning ?? null;
+  if (!hidden?.log) return warning;
   const server = await tools.server(name);
   const [reply] = await server.all([['CONFIG', 'SET', 'appendonly', 'yes']]);
   const failure = reply instanceof RedisError ? 'CONFIG is refused' : await untilLogged(server, tools);
-  return failure === null
-    ? ''
-    : `. Its append-only file is out of date (${failure}). Turn \`appendonly\` on before the next restart`;
+  if (failure === null) return warning;
+  return `The append-only file of ${name} is out of date (${failure}). Turn \`appendonly\` on while it runs.`;
 }

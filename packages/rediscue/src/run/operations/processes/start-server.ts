@@ -15,7 +15,7 @@ import type { Tools } from '../../tools.ts';
 import { runs } from './answers.ts';
 import { callManager, systemctlFor } from './call-manager.ts';
 import { lossByStart, lostData } from './held.ts';
-import { HiddenSettings, resumeLog, startWith } from './hidden-settings.ts';
+import { finishStart, HiddenSettings, startWith } from './hidden-settings.ts';
 import { StartData } from './start-data.ts';
 
 const Input = z.object({
@@ -68,7 +68,7 @@ export const startServer = defineOperation('start-server', Input, {
     await start(input, tools);
     const wrong = by.kind === 'stack' ? await notUp(by.folder, tools) : await lostData(server, null, tools);
     if (wrong !== null) throw runErrors.notPossible({ why: wrong, instead: null });
-    return `${server} runs${await resumeLog(server, hidden, tools)}`;
+    return { text: `${server} runs`, warning: await finishStart(server, hidden, tools) };
   },
   undo: async ({ server, by }, tools) => {
     const stack = by.kind === 'stack' ? stackIn(by.folder) : null;
