@@ -27,6 +27,7 @@ import {
   refuseOldRole,
   refuseOtherFiles,
   refuseOtherStart,
+  refuseUnreadable,
 } from '../restart/refusals.ts';
 import { defineRunbook, type Situation } from '../runbook.ts';
 import { dataToLoad } from '../stopped-server.ts';
@@ -89,6 +90,7 @@ export async function restartOf(
   refuseOtherFiles(at);
   refuseDeniedReplay(at);
   const by = await runnerOf(at, project, tools);
+  if (canLogIn) await refuseUnreadable(at, await tools.server(at.subject));
   if (!canLogIn && by.kind === 'nobody') refuseOtherStart(at);
   const mayDelete = waived['accept-data-loss'] === 'yes';
   const startsEmpty = roleOf(at) === 'primary' && keyCounts(at)?.keys !== 0 && (await isInTmpfs(at, by, tools.signal));

@@ -24,13 +24,13 @@ export interface Before {
   /** The app could log in. Null: not known. */
   tookApp: boolean | null;
   usersInUse: string[];
-  /** Somebody has changed users or passwords in its memory. */
+  /** Somebody has changed users in its memory. */
   hasSetUsers: boolean;
   /** Sentinels give it its role. */
   isWatched: boolean;
   last: LastSeen | null;
-  /** Of a server that couldn't be asked: it had no append-only file. */
-  lackedLog: boolean;
+  /** Of a server that couldn't be asked. `snapshot`: its copy. `wasRunning`: it may have saved since. */
+  files: { lackedLog: boolean; snapshot: string | null; wasRunning: boolean } | null;
   /** Paths are from the run's folder. `atStop`: the snapshot that was there right after the stop. */
   copy: { file: string; isLatest: boolean; atStop?: string } | null;
   /** Folders of copies that aren't needed if the start goes well. */
@@ -42,7 +42,7 @@ export interface Before {
 
 export const nothingKnown = (): Before => ({
   ...{ live: null, runId: null, tookApp: null, usersInUse: [], hasSetUsers: false, isWatched: false },
-  ...{ last: null, lackedLog: false, copy: null, spare: [], notes: [], verdict: null },
+  ...{ last: null, files: null, copy: null, spare: [], notes: [], verdict: null },
 });
 
 export interface BeforeFile {

@@ -1,17 +1,18 @@
+import { replicaofIn } from '../../diagnose/causes/config/server-start.ts';
 import { EngineClient } from '../engine-client.ts';
 import { type Live, readLive, setUser, usersOf } from '../operations/processes/live-settings.ts';
-import { primaryOf } from '../operations/replication/role.ts';
+import { hashOf } from '../passwords.ts';
 import type { RunServer } from '../server.ts';
 import type { Tools } from '../tools.ts';
 import { untilLogged } from '../until-logged.ts';
+import { passwordsIn } from '../users/storage.ts';
 import type { Before } from './before.ts';
+import { allInfo } from './keys.ts';
 import { logIn, whenBack } from './login.ts';
-import type { PlannedStart } from './start.ts';
+import { isPlanned, type PlannedStart } from './start.ts';
 
 // What a server had only in memory is set again after its start, unless the plan changes it. Each function returns the
 // names of what it has set.
-
-export const isPlanned = ({ running }: PlannedStart, name: string): boolean => running?.changes.includes(name) === true;
 
 /** This comes first, while the server still loads: clients may give up after a refused login. */
 export async function carryUsers(start: PlannedStart, before: Before, tools: Tools): Promise<string[]> {
@@ -23,21 +24,26 @@ export async function carryUsers(start: PlannedStart, before: Before, tools: Too
   using _ = own === null ? { [Symbol.dispose]: () => at.connection.close() } : null;
   const now = await readLive(at);
   const present = usersOf(now);
-  const isEdited = isPlanned(start, 'users');
-  // A restart may be meant to end a change that has locked the app out.
-  const keepsRules = !isEdited && before.hasSetUsers && before.tookApp === true && !start.mayLockOut;
-  const lost = [...usersOf(live)].filter(([name, line]) =>
-    present.has(name)
-      ? keepsRules && rulesIn(line) !== rulesIn(present.get(name) ?? '')
-      : !isEdited || (before.usersInUse.includes(name) && !start.mayLockOut),
-  );
+  // The plans of earlier releases don't say whether the files were edited.
+  const isEdited = isPlanned(start, 'users') || before.runId === null;
+  const { username, password } = tools.target.credentials;
+  const isLost = ([name, line]: [string, string]): boolean => {
+    const [started, isApps] = [present.get(name), name === (username ?? 'default')];
+    if (started === undefined) return !isEdited || ((isApps || before.usersInUse.includes(name)) && !start.mayLockOut);
+    // A restart may be meant to end a change that has locked the app out.
+    if (isEdited || !before.tookApp || start.mayLockOut || rulesIn(line) === rulesIn(started)) return false;
+    if (passwordsIn(line.split(' ')) === passwordsIn(started.split(' '))) return before.hasSetUsers;
+    // A new password may come from a place that we don't see, so an old one returns only where it is needed.
+    return started.includes(' nopass') || (isApps && password !== null && !started.includes(hashOf(password)));
+  };
+  const lost = [...usersOf(live)].filter(isLost);
   const { requirepass = '' } = live.settings;
   // The default user comes last: this connection may depend on its rights.
-  for (const [name, line] of lost.toSorted(
-    ([one], [other]) => Number(one === 'default') - Number(other === 'default'),
-  )) {
+  const isDefault = ([name]: [string, string]) => name === 'default';
+  for (const [name, line] of [...lost.filter((user) => !isDefault(user)), ...lost.filter(isDefault)]) {
+    // Redis 6.2 refuses this while it loads. The user has the password anyway.
     if (name === 'default' && requirepass !== now.settings.requirepass)
-      await at.call('CONFIG', 'SET', 'requirepass', requirepass);
+      await at.all([['CONFIG', 'SET', 'requirepass', requirepass]]);
     await setUser(at, line, present.has(name));
   }
   return lost.map(([name]) => `user ${name}`);
@@ -58,15 +64,32 @@ async function asDefaultUser({ server, container }: PlannedStart, live: Live, to
   return null;
 }
 
-/** A cluster gives its nodes their roles, and Sentinels may have promoted another server meanwhile. */
-export async function carryRole(start: PlannedStart, { live, isWatched }: Before, at: RunServer): Promise<string[]> {
-  if (live === null || isPlanned(start, 'replicaof') || live.settings['cluster-enabled'] === 'yes') return [];
-  const [source, now] = [live.settings.replicaof ?? live.settings.slaveof ?? '', await primaryOf(at)];
-  const login = source === '' ? [] : await carryLost(['masteruser', 'masterauth'], start, live, at);
-  if (source !== '' && now === null) await at.call('REPLICAOF', ...source.split(' '));
-  else if (source === '' && now !== null && !isWatched) await at.call('REPLICAOF', 'NO', 'ONE');
-  else return login;
-  return [...login, 'role'];
+/** `copies`: a former primary has started as a replica of this server. */
+export async function carryRole(
+  start: PlannedStart,
+  { live, runId, isWatched }: Before,
+  at: RunServer,
+): Promise<{ names: string[]; copies?: string }> {
+  const info = await allInfo(at);
+  // A cluster, a Sentinel or a person has decided that since the start.
+  const isDecided =
+    info.get('cluster_enabled') === '1' ||
+    ['replicaof', 'slaveof', 'failover'].some((name) => info.has(`cmdstat_${name}`));
+  if (live === null || isDecided || isPlanned(start, 'replicaof')) return { names: [] };
+  const [source, now] = [
+    live.settings.replicaof ?? live.settings.slaveof ?? '',
+    replicaofIn((field) => info.get(field)),
+  ];
+  const isAlone = runId !== null && !isWatched;
+  if (source === '') {
+    if (now !== '' && isAlone) await at.call('REPLICAOF', 'NO', 'ONE');
+    return { names: [], ...(now !== '' && { copies: now.replace(' ', ':') }) };
+  }
+  const names = await carryLost(['masteruser', 'masterauth'], start, live, at);
+  // An edited file may name another primary on purpose.
+  if (now === source || (now !== '' && (!isAlone || isPlanned(start, 'users')))) return { names };
+  await at.call('REPLICAOF', ...source.split(' '));
+  return { names: [...names, 'replicaof'] };
 }
 
 /** Only a server that would save nothing any more gets its save points back. */

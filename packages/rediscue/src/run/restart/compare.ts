@@ -11,11 +11,11 @@ import type { RunServer } from '../server.ts';
 import { steadily } from '../steadily.ts';
 import type { Tools } from '../tools.ts';
 import type { Before } from './before.ts';
-import { carryPersistence, carryRole, carryUsers, isPlanned, rulesIn } from './carry.ts';
-import { letExpire } from './copies.ts';
+import { carryPersistence, carryRole, carryUsers, rulesIn } from './carry.ts';
+import { lastingCopies, letExpire } from './copies.ts';
 import { takesApp, whenBack } from './login.ts';
 import { compareKeys, compareWithFiles, type DataAnswer, newestCopy } from './lost-data.ts';
-import type { PlannedStart } from './start.ts';
+import { isPlanned, type PlannedStart } from './start.ts';
 
 const shownNames = 8;
 
@@ -35,26 +35,27 @@ export async function compare(start: PlannedStart, before: Before, journal: Jour
 
   await whenBack(server, tools);
   await ask(`whether ${server} has its users`, async () => carried.push(...(await carryUsers(start, before, tools))));
-  if ((await whenBack(server, tools)) === null) return lockedOut(start, verdict);
+  if ((await whenBack(server, tools)) === null)
+    return lockedOut(start, [...verdict.notes, ...(await lastingCopies(tools))], journal.record.id);
 
-  let isReplica = false;
+  let [isReplica, isDemoted, isWhole] = [false, false, isPlanned(start, 'keys')];
   await askServer(`whether ${server} has its role`, async (at) => {
     await loaded(server, tools);
-    const source = await primaryOf(at);
-    carried.push(...(await carryRole(start, before, at)));
+    const { names, copies } = await carryRole(start, before, at);
+    carried.push(...names);
     isReplica = (await primaryOf(at)) !== null;
-    if (source === null || isReplica) return;
+    isDemoted = copies !== undefined;
+    if (!isDemoted) return;
     const summary =
-      `${server} started as a replica of ${source}, and was made the primary again. ` +
-      'Remove `replicaof` from its start command and its files, or its next start replaces its data.';
+      `${server} started as a replica of ${copies}${isReplica ? '' : ', and was made the primary again'}. ` +
+      'Remove `replicaof` from its start command and its files: it replaces its data at each start.';
     verdict.harms.push({ key: 'run/not-saved', summary });
   });
 
-  let isWhole = false;
   await askServer(`whether ${server} has its keys`, async (at) => {
-    if (isReplica || isPlanned(start, 'keys')) return;
+    if ((isReplica && !isDemoted) || isPlanned(start, 'keys')) return;
     const answer = await (last ? compareKeys(start, last, at, tools) : compareWithFiles(start, before, at, tools));
-    isWhole = answer === null || answer.is === 'clear';
+    isWhole = answer === null ? before.files !== null : answer.is === 'clear';
     if (answer?.is === 'clear') verdict.checked = ['key-counts'];
     else if (answer !== null) await reportKeys(server, answer, before, verdict, journal, tools);
   });
@@ -79,13 +80,14 @@ export async function compare(start: PlannedStart, before: Before, journal: Jour
     verdict.harms.push({ key: 'run/new-errors', summary: `${server} refuses the credentials of your app. ${next}` });
   }
   if (isWhole && verdict.harms.length === 0) for (const each of before.spare) letExpire(join(tools.folder, each));
+  if (journal.record.copies.length === 0) verdict.notes.push(...(await lastingCopies(tools)));
   return verdict;
 }
 
-function lockedOut({ server, mayLockOut }: PlannedStart, { notes }: Verdict): Verdict {
+function lockedOut({ server, mayLockOut }: PlannedStart, notes: readonly string[], id: string): Verdict {
   const summary =
     `${server} runs, but refuses the credentials of your app. Set REDIS_ADMIN_URL to a user or password that its ` +
-    'configuration has, and see what helps: rediscue diagnose';
+    `configuration has, and let the app in again: rediscue undo ${id}`;
   return {
     harms: mayLockOut ? [] : [{ key: 'run/new-errors', summary }],
     notes: [...notes, `Not checked: whether ${server} has its keys. Nobody can log in to it.`],

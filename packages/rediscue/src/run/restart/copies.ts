@@ -1,14 +1,19 @@
 import { existsSync, mkdirSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, relative } from 'node:path';
+import { bytes } from '../../common/bytes.ts';
 import { dayMs } from '../../common/duration.ts';
 import { namesIn } from '../../common/os/proc.ts';
 import { isSystemError } from '../../common/system-error.ts';
+import { sizeOf } from '../leftovers.ts';
+import type { Tools } from '../tools.ts';
 
 // The folders for copies of data files: `RUN/kept/NAME`. Only one with a mark is ever deleted.
 
 const mark = 'expires';
 const keptMs = 7 * dayMs;
 const keptRuns = 2;
+
+const below = (folder: string): string[] => (namesIn(folder) ?? []).map((name) => join(folder, name));
 
 /** A folder that no earlier attempt has used. */
 export function newCopyFolder(run: string, name: string): string {
@@ -25,9 +30,18 @@ export function letExpire(folder: string): void {
   else writeFileSync(join(folder, mark), '', { mode: 0o600 });
 }
 
+/** Notes about the copies of a run that never expire. */
+export async function lastingCopies({ folder, project }: Tools): Promise<string[]> {
+  const notes: string[] = [];
+  for (const each of below(join(folder, 'kept'))) {
+    const size = existsSync(join(each, mark)) ? 0 : await sizeOf(each);
+    if (size > 0) notes.push(`Earlier data stays in ${relative(project, each)} (${bytes(size)}) until you delete it.`);
+  }
+  return notes;
+}
+
 /** Deletes copies that may expire: after a week, or when two later runs have such copies. */
 export function removeExpired(runs: string, nowMs: number = Date.now()): void {
-  const below = (folder: string) => (namesIn(folder) ?? []).map((name) => join(folder, name));
   try {
     const marked = below(runs)
       .map((run) => below(join(run, 'kept')).filter((folder) => existsSync(join(folder, mark))))

@@ -28,6 +28,8 @@ export interface Foreseen {
   areUsersEdited?: true;
   /** Nothing shows that the start turns the append-only file on again. */
   maySkipLog?: true;
+  /** Settings that its hidden arguments may override when a person starts it again. */
+  mayBeArguments?: string[];
 }
 
 /** With another value of these, a start loads other files or evicts keys. */
@@ -57,8 +59,11 @@ export async function foresee(
   const isEdited = by.kind !== 'stack' && server !== null && (await areFilesEdited(at, by, signal));
   const keepsPassword = server !== null && (!isEdited || by.kind === 'nobody');
   const isCarried = ({ name, to }: Change) => name === 'requirepass' && to === 'none' && keepsPassword;
+  const settings = [...ofFile, ...ofCommand].filter((change) => !isCarried(change));
+  const mayBeArguments = settings.flatMap(({ name }) => (fromArgument(start, name) === 'maybe' ? name : []));
   return {
-    settings: [...ofFile, ...ofCommand].filter((change) => !isCarried(change)),
+    settings,
+    ...(by.kind === 'nobody' && mayBeArguments.length > 0 && { mayBeArguments }),
     ...(isEdited && { areUsersEdited: true }),
     ...(maySkipLog && { maySkipLog }),
   };

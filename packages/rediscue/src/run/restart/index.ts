@@ -11,14 +11,13 @@ import { answerOf } from '../guard/answer.ts';
 import type { Journal } from '../journal.ts';
 import type { Operation, Way } from '../operation.ts';
 import { answers, runs } from '../operations/processes/answers.ts';
-import { keepData } from '../operations/processes/held.ts';
 import { readLive, savedLive } from '../operations/processes/live-settings.ts';
 import { primaryOf } from '../operations/replication/role.ts';
 import type { RunServer } from '../server.ts';
 import type { Tools } from '../tools.ts';
 import { type Before, beforeFile, nothingKnown } from './before.ts';
 import { compare } from './compare.ts';
-import { Keeper } from './keep.ts';
+import { Keeper, saveForStart } from './keep.ts';
 import { allInfo } from './keys.ts';
 import { takesApp } from './login.ts';
 import type { PlannedStart } from './start.ts';
@@ -58,7 +57,7 @@ export async function keepingData<Result>(step: StepOfRun, work: () => Promise<R
       // A replica's primary has its keys, or the engine has saved them.
       await (before.live !== null && (await primaryOf(at)) === null
         ? keeper.keepPrimary(at, before.live)
-        : keepData(at, tools, running?.loadsLog));
+        : saveForStart(start, at, tools));
     file.write(before);
     return await work();
   } finally {
@@ -82,7 +81,7 @@ async function readServer(at: RunServer, tools: Tools): Promise<Before> {
       ...new Set(parseClientList(clients)?.flatMap(({ user }) => user ?? [])),
     ],
     // Before 7.0, a server doesn't count subcommands.
-    hasSetUsers: ['acl|setuser', 'config|set', 'config'].some((name) => info.has(`cmdstat_${name}`)),
+    hasSetUsers: info.has('cmdstat_acl|setuser') || info.has('cmdstat_acl'),
     isWatched: tools.target.fact.primaryName != null || (await isWatched(at.connection, tools.signal)),
   };
   const unread = await answerOf(`whether ${at.name} has its keys, users and settings`, async () => {
@@ -104,7 +103,8 @@ export async function compareStart(step: StepOfRun): Promise<Verdict> {
   // An earlier release has begun this step.
   const before = kept ?? { ...nothingKnown(), live: savedLive(start.server, 'before', tools) };
   const verdict = await compare(start, before, journal, tools);
-  file.write({ ...before, verdict });
+  // With other credentials, an undo can still compare.
+  file.write({ ...before, verdict: (await answers(start.server, tools)) ? verdict : null });
   return verdict;
 }
 

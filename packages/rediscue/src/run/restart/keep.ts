@@ -8,21 +8,38 @@ import { runErrors } from '../errors.ts';
 import { isOfServer } from '../guard/reading.ts';
 import { sizeOf } from '../leftovers.ts';
 import { dataPlaceIn } from '../operations/containers/carry-data.ts';
-import { keepData } from '../operations/processes/held.ts';
+import { isListening } from '../operations/processes/answers.ts';
+import { type Held, keepData } from '../operations/processes/held.ts';
 import type { Live } from '../operations/processes/live-settings.ts';
 import type { RunServer } from '../server.ts';
 import { saveSnapshot } from '../snapshot.ts';
 import type { Tools } from '../tools.ts';
 import type { Before } from './before.ts';
-import { newCopyFolder } from './copies.ts';
+import { letExpire, newCopyFolder } from './copies.ts';
 import { copyLog, copySnapshot, type DataPlace, roomIn } from './files.ts';
 import { allInfo, drawSample } from './keys.ts';
-import type { PlannedStart } from './start.ts';
+import { isPlanned, type PlannedStart } from './start.ts';
 
 /** Writes continue after this time, also if the server ignores its stop, or we are killed. */
 const pauseMs = 10_000;
 /** A server of this size saves in a fraction of a second, so its writes can wait for one more snapshot. */
 const smallBytes = 32 * 1024 ** 2;
+
+/** A snapshot without keys is smaller. */
+const emptyBytes = 100;
+/** A disk copies this in about a second, and a server needs far longer to load it. */
+const quickBytes = 256 * 1024 ** 2;
+
+/** Lets a server write the files that its start will read. Throws `run/not-possible` if it can't. */
+export async function saveForStart(start: PlannedStart, at: RunServer, tools: Tools): Promise<Held> {
+  const loadsLog = start.running?.loadsLog;
+  const isPrecaution =
+    loadsLog === false && !isPlanned(start, 'appendonly') && (await at.info()).get('aof_enabled') === '1';
+  return keepData(at, tools, loadsLog).catch((error: unknown) => {
+    if (!isPrecaution || tools.signal.aborted || !isOfServer(error)) throw error;
+    return keepData(at, tools);
+  });
+}
 
 /** Where a server with these settings has its files. */
 export function filesOf({ settings }: Live): Pick<DataPlace, 'folder' | 'names'> & { snapshot: string; log: string } {
@@ -46,6 +63,7 @@ export class Keeper implements AsyncDisposable {
   readonly #before: Before;
   readonly #tools: Tools;
   #paused: RunServer | null = null;
+  #pausedAt: number | null = null;
   #isOver = false;
   #stop: Promise<unknown> = Promise.resolve();
 
@@ -61,11 +79,17 @@ export class Keeper implements AsyncDisposable {
     await this.#attempt('its files', async () => {
       const place = await placeOf(this.#start, this.#tools);
       if (place === null) throw runErrors.notPossible({ why: "they can't be seen from here", instead: null });
-      const to = this.#spareFolder('files');
-      const log = await copyLog(place, to);
-      this.#before.lackedLog = log === null;
-      const snapshot = await copySnapshot(place, to);
-      this.#note(place.names.usesLog === false ? (snapshot ?? log) : (log ?? snapshot), true);
+      const tools = this.#tools;
+      const to = newCopyFolder(tools.folder, 'snapshot');
+      const snapshot = await this.#attempt('its snapshot', () => copySnapshot(place, to));
+      if (snapshot === null) letExpire(to);
+      const wasRunning = await isListening(this.#start.server, tools);
+      const files = { lackedLog: false, snapshot: snapshot && relative(tools.folder, snapshot), wasRunning };
+      this.#before.files = files;
+      this.#note(snapshot, !wasRunning);
+      const log = await copyLog(place, this.#spareFolder('log'));
+      files.lackedLog = log === null;
+      if (place.names.usesLog !== false || snapshot === null) this.#note(log, !wasRunning);
     });
   }
 
@@ -84,14 +108,16 @@ export class Keeper implements AsyncDisposable {
       await copySnapshot(place, older);
       return loadsLog && !place.names.usesLog ? copyLog(place, older) : null;
     });
-    const { keys } = await keepData(at, tools, loadsLog);
+    const { keys } = await saveForStart(this.#start, at, tools);
     const hasLog = (await at.info()).get('aof_enabled') === '1';
     const to = this.#spareFolder('data');
     if (keys !== 0) await this.#attempt('its data', () => this.#copyData(at, place, to, hasLog));
-    const mayBeOnlyCopy = mayDelete || unusedLog || (await sizeOf(older)) > 2 * (await sizeOf(to));
+    const olderBytes = await sizeOf(older);
+    const mayBeOnlyCopy = olderBytes > emptyBytes && (mayDelete || unusedLog || olderBytes > 2 * (await sizeOf(to)));
     if (!mayBeOnlyCopy) this.#before.spare.push(relative(tools.folder, older));
 
-    const pausedAt = stopsAtOnce && (await this.#pause(at)) ? performance.now() : null;
+    if (stopsAtOnce) await this.#pause(at);
+    const pausedAt = this.#pausedAt;
     const info = await allInfo(at);
     const last = {
       info: Object.fromEntries(info),
@@ -104,6 +130,7 @@ export class Keeper implements AsyncDisposable {
       await until(() => at.connection.lost || this.#isOver, Number.POSITIVE_INFINITY, { everyMs: 5 });
       last.isExact = pausedAt !== null && performance.now() - pausedAt < pauseMs;
       const { copy } = this.#before;
+      if (copy !== null) copy.isLatest &&= last.isExact;
       if (copy === null || copy.isLatest || hasLog || !at.connection.lost) return;
       // It has saved once more, and the next process needs a while before it can replace that file.
       const file = await copySnapshot(place, this.#spareFolder('at-stop'));
@@ -117,7 +144,8 @@ export class Keeper implements AsyncDisposable {
     tools.progress(`Keeping a copy of the data of ${at.name}`);
     const file = await this.#attempt(null, async () => {
       if (hasLog) await copyLog(place, to, 'base');
-      const isQuick = hasLog || place.neededBytes < smallBytes;
+      const logBytes = infoNumber(await at.info(), 'aof_current_size') ?? Number.POSITIVE_INFINITY;
+      const isQuick = hasLog ? logBytes - (await sizeOf(to)) < quickBytes : place.neededBytes < smallBytes;
       const isPaused = isQuick && this.#start.running?.stopsAtOnce === true && (await this.#pause(at));
       if (isPaused && !hasLog && (await at.info()).get('rdb_changes_since_last_save') !== '0')
         await keepData(at, tools);
@@ -161,8 +189,11 @@ export class Keeper implements AsyncDisposable {
 
   async #pause(at: RunServer): Promise<boolean> {
     const [reply] = await at.all([['CLIENT', 'PAUSE', String(pauseMs), 'WRITE']]);
-    if (String(reply) === 'OK') this.#paused = at;
-    return this.#paused !== null;
+    if (String(reply) !== 'OK') return false;
+    const hasLapsed = this.#pausedAt !== null && performance.now() - this.#pausedAt > pauseMs;
+    if (hasLapsed && this.#before.copy) this.#before.copy.isLatest = false;
+    [this.#paused, this.#pausedAt] = [at, performance.now()];
+    return true;
   }
 
   /** Without the signal, because an interruption must end the pause, too. */

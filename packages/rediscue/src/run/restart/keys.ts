@@ -3,9 +3,10 @@ import type { Info } from '../guard/reading.ts';
 import type { RunServer } from '../server.ts';
 
 /** Names of keys in base64, each with the time at which it expires. Counts alone miss a loss that new keys hide. */
-export type Sample = { database: number; keys: [name: string, expiresMs: number | null][] }[];
+export type Sample = { database: number; total: number; keys: [name: string, expiresMs: number | null][] }[];
 
 const sampledKeys = 100;
+const tellingKeys = 30;
 const sampledDatabases = 16;
 /** A key that expires this soon may be gone when we ask. */
 const marginMs = 60_000;
@@ -21,7 +22,7 @@ async function inDatabase(at: RunServer, database: number, home: number, command
 
 export async function drawSample(at: RunServer, info: Info, home: number): Promise<Sample> {
   const sample: Sample = [];
-  for (const { database } of parseKeyspace(info).slice(0, sampledDatabases)) {
+  for (const { database, keys: total } of parseKeyspace(info).slice(0, sampledDatabases)) {
     // RANDOMKEY can loop while writes are paused.
     const [page] = await inDatabase(at, database, home, [['SCAN', '0', 'COUNT', String(sampledKeys)]]);
     const names = (Array.isArray(page) && Array.isArray(page[1]) ? page[1] : []).filter((key) => Buffer.isBuffer(key));
@@ -35,15 +36,15 @@ export async function drawSample(at: RunServer, info: Info, home: number): Promi
       const ttl = ttls[index];
       return typeof ttl !== 'number' || ttl < -1 ? [] : [[name.toString('base64'), ttl < 0 ? null : Date.now() + ttl]];
     });
-    sample.push({ database, keys });
+    sample.push({ database, total, keys });
   }
   return sample;
 }
 
-/** How many keys of a sample are gone, and haven't expired. */
+/** How many keys are gone at least, judging by a sample. Expired ones don't count. */
 export async function missingOf(sample: Sample, at: RunServer, home: number): Promise<number> {
   let missing = 0;
-  for (const { database, keys } of sample) {
+  for (const { database, total, keys } of sample) {
     const due = keys.filter(([, expiresMs]) => expiresMs === null || expiresMs > Date.now() + marginMs);
     const found = await inDatabase(
       at,
@@ -51,7 +52,9 @@ export async function missingOf(sample: Sample, at: RunServer, home: number): Pr
       home,
       due.map(([name]) => ['EXISTS', Buffer.from(name, 'base64')]),
     );
-    missing += found.filter((reply) => reply === 0).length;
+    const gone = found.filter((reply) => reply === 0).length;
+    // Half of the same share is a safe estimate for the whole database.
+    missing += gone < tellingKeys ? gone : Math.max(gone, Math.floor((total * gone) / keys.length / 2));
   }
   return missing;
 }

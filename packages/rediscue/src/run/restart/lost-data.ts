@@ -1,4 +1,4 @@
-import { join, relative } from 'node:path';
+import { dirname, join, relative } from 'node:path';
 import { plural } from '../../common/plural.ts';
 import { keysIn } from '../../diagnose/causes/replication/only-copy.ts';
 import { infoNumber, sumOfReported } from '../../facts/info.ts';
@@ -52,9 +52,11 @@ export async function compareKeys(
   const missing = Math.max(shortfall([then], [now]), sampled - fadingIn(then)) - sumOfReported(now, 'evicted_keys');
   const [had, has] = hasLog ? [then, now].map((info) => infoNumber(info, 'aof_current_size')) : [keys, loadedKeys(now)];
   const removals = removalsIn(now);
-  if (missing <= 0 || (!hasLog && has === had && removals > 0)) return { is: 'clear', text, keys };
   const isMeasured = had !== undefined && has !== undefined && !isMoved;
-  if (isMeasured && last.isExact && has < had) return { is: 'lost', text, keys };
+  // An append-only file also shrinks by a rewrite.
+  const isShort = isMeasured && last.isExact && (hasLog ? has < had && missing > 0 : has < had - fadingIn(then));
+  if (isShort) return { is: 'lost', text, keys };
+  if (missing <= 0 || (!hasLog && has === had && removals > 0)) return { is: 'clear', text, keys };
   const is = judgeCounts({ missing, lasting: lastingKeys([then]), removals, isAllCounted: last.isExact });
   // It has loaded as much as it had written, so the app may have deleted many keys at once.
   if (is === 'lost' && isMeasured && has >= had && removals > 0) return { is: 'unsure', text, keys };
@@ -70,17 +72,21 @@ export async function compareWithFiles(
 ): Promise<DataAnswer | null> {
   const now = await allInfo(at);
   const has = `${at.name} has ${plural(keysIn(now), 'key')}`;
-  if (before.lackedLog && now.get('aof_enabled') === '1' && !loadedKeys(now)) {
-    // A server that was still running has saved since the first copy.
-    const place = await placeOf(start, tools);
-    const file = place && (await copySnapshot(place, newCopyFolder(tools.folder, 'snapshot')));
-    const keys = file === null ? 0 : await keysInSnapshot(file, tools);
-    if (file !== null && keys > 0) {
-      before.copy = { file: relative(tools.folder, file), isLatest: true };
-      const text = `${has}: it has begun a new append-only file, and ignored its snapshot of ${plural(keys, 'key')}`;
-      return { is: 'lost', keys, text };
-    }
+  const { files } = before;
+  const isIgnored = now.get('aof_enabled') === '1';
+  const isLogNew = isIgnored && files?.lackedLog === true && !loadedKeys(now);
+  const place = isLogNew && files.wasRunning ? await placeOf(start, tools) : null;
+  // It has saved when it stopped.
+  const newer = place && (await copySnapshot(place, newCopyFolder(tools.folder, 'snapshot')));
+  const file = newer ? relative(tools.folder, newer) : files?.snapshot;
+  const unloaded = file && isIgnored ? await keysInSnapshot(join(tools.folder, file), tools) : 0;
+  if (file && isLogNew && unloaded > 0) {
+    before.copy = { file, isLatest: true };
+    const text = `${has}: it has begun a new append-only file, and ignored its snapshot of ${plural(unloaded, 'key')}`;
+    return { is: 'lost', keys: unloaded, text };
   }
+  // A snapshot with more keys than the append-only file may be the only copy of them.
+  if (file && keysIn(now) > 0 && unloaded <= keysIn(now)) before.spare.push(dirname(file));
   const keys = start.files?.keys ?? 0;
   const missing = keys - keysIn(now) - sumOfReported(now, 'evicted_keys');
   if (missing <= 0) return null;

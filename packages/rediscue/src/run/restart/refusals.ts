@@ -10,8 +10,11 @@ import { isReplayDenied } from '../../diagnose/causes/persistence/denied-replay.
 import { otherStart } from '../../diagnose/causes/persistence/next-start.ts';
 import { intrudersPlace, wasFolderChanged } from '../../diagnose/causes/security/save-place.ts';
 import type { EndpointView } from '../../diagnose/causes/view.ts';
+import { isUnknownCommand } from '../../redis/errors/reply.ts';
+import { RedisError } from '../../redis/index.ts';
 import { runErrors } from '../errors.ts';
 import { refuseSkippedLog } from '../guard/skipped-log.ts';
+import type { RunServer } from '../server.ts';
 
 // Restarts that a diagnosis shows to do harm. Each function throws `run/not-possible`.
 
@@ -112,5 +115,21 @@ export function refuseOtherFiles(at: EndpointView): void {
       `${at.subject} would save its data as ${at.config('dir')}/${at.config('dbfilename')}, ` +
       (isPlanted ? 'which an intruder may have chosen' : `but its file names ${at.get('data')?.configured}`),
     instead: 'Check it first: rediscue diagnose',
+  });
+}
+
+/** Without its settings and users, nothing can be carried over, or undone. */
+export async function refuseUnreadable(at: EndpointView, server: RunServer): Promise<void> {
+  const replies = await server.all([
+    ['CONFIG', 'GET', 'dir'],
+    ['ACL', 'LIST'],
+  ]);
+  const refusal = replies.find((reply) => reply instanceof RedisError);
+  if (refusal === undefined) return;
+  throw runErrors.notPossible({
+    why: `${at.subject} refuses ${refusal === replies[0] ? 'CONFIG GET' : 'ACL LIST'}, so a restart can't be made safe`,
+    instead: isUnknownCommand(refusal)
+      ? 'Back it up: rediscue backup create\nThen stop it, and start it the way you did before.'
+      : 'Set REDIS_ADMIN_URL to the URL of an administrator.',
   });
 }

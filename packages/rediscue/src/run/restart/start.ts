@@ -21,3 +21,5 @@ export interface PlannedStart {
   mayDelete?: boolean;
   mayLockOut?: boolean;
 }
+
+export const isPlanned = ({ running }: PlannedStart, name: string): boolean => running?.changes.includes(name) === true;

@@ -107,6 +107,26 @@ test('the user and the append-only file that were only in memory are there again
   expect(readFileSync(join(folder, 'journal.jsonl'), 'utf8')).not.toContain(password);
 });
 
+test("a password that the start has replaced doesn't come back", async () => {
+  await using world = new World();
+  const [old, next, own] = [world.secret(), world.secret(), world.secret()];
+  const config = { ...withSnapshots, requirepass: old, user: `shop on >${own} ~* &* +@all` };
+  const server = await supervised(world, config, `--requirepass ${next}`);
+  await server.call('ACL', 'SETUSER', 'cron');
+  const { harms, notes } = await restart(world, server, `shop:${own}@`);
+  expect(harms).toEqual([]);
+  expect(notes.join()).toMatch(/Not as before: user default, requirepass.*set again: user cron\./);
+  await expect(server.call('PING')).rejects.toThrow('WRONGPASS');
+});
+
+test('a start that locks everybody out names the copy', async () => {
+  await using world = new World();
+  const server = await supervised(world, withSnapshots, `--requirepass ${world.secret()}`);
+  const { harms, notes } = await restart(world, server);
+  expect(harms).toMatchObject([{ summary: expect.stringContaining('rediscue undo restart-1') }]);
+  expect(notes.join()).toContain('stays in .rediscue/runs/restart-1/kept/data');
+});
+
 test.each([withLog, withSnapshots])('expired and deleted keys are no difference, with %j', async (config) => {
   await using world = new World();
   const server = await supervised(world, config, '');

@@ -141,7 +141,7 @@ test('hidden arguments are given again, also a user and one that overrides the f
 });
 
 test('a restart brings back no deleted keys, and loses no argument silently', async () => {
-  const other = await startServer(world, { config: { save: '""' }, args: ['--hz', '33'] });
+  const other = await startServer(world, { config: { save: '""', hz: '20' }, args: ['--hz', '33'] });
   const emptyBy = async (...command: [string, ...string[]]) => {
     await other.call('SET', 'job', 'open');
     await other.call('SAVE');

@@ -1,12 +1,14 @@
 import { type SpawnOptions, spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { existsSync, openSync, readFileSync, statSync } from 'node:fs';
 import { basename, isAbsolute, join, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { knownDirectives } from '../../../common/known-directives.ts';
 import { argumentsOf, linkOf, procPath, statOf, statusOf } from '../../../common/os/proc.ts';
 import { againWithSudo } from '../../../common/os/root.ts';
+import { isSystemError, reason } from '../../../common/system-error.ts';
 import { writeWhole } from '../../../common/whole-file.ts';
-import { fromArgument } from '../../../diagnose/causes/config/server-start.ts';
+import { fromArgument, isExplained } from '../../../diagnose/causes/config/server-start.ts';
 import { placeText } from '../../../diagnose/causes/declared/places.ts';
 import type { RedisConf } from '../../../diagnose/files/redis-conf/conf.ts';
 import { readRedisConf } from '../../../diagnose/files/redis-conf/read.ts';
@@ -71,7 +73,7 @@ export async function readStart(pid: number, file: string | null, server: RunSer
   const lines = server === null ? [] : await argumentLines(server, conf, pid, tools.target.credentials.username);
   await writeWhole(linesOf(tools, pid), `${lines.join('\n')}\n`);
   const output = linkOf(procPath(pid, 'fd/1'));
-  return {
+  const start: Start = {
     executable: executable.replace(/ \(deleted\)$/, ''),
     name: argumentsOf(pid)[0]?.split(' ')[0] ?? executable,
     folder: from,
@@ -80,7 +82,26 @@ export async function readStart(pid: number, file: string | null, server: RunSer
     gid: status.gid,
     output: output !== null && /^\/(?!dev\/|proc\/)/.test(output) ? output : null,
     hasParent: (statOf(pid)?.parent ?? 1) !== 1,
-  } satisfies Start;
+  };
+  await refuseUnusable(start);
+  return start;
+}
+
+/** Its program may have been removed since the start, or be closed to the user that it runs as. */
+async function refuseUnusable({ executable, name, uid, gid }: Start): Promise<void> {
+  const user = process.getuid?.() === uid ? {} : { uid, gid };
+  try {
+    await once(
+      spawn(executable, ['--version'], { argv0: name, env: {}, stdio: 'ignore', timeout: 5000, ...user }),
+      'exit',
+    );
+  } catch (error) {
+    if (!isSystemError(error)) throw error;
+    throw runErrors.notPossible({
+      why: `${executable} can't be started again as the server's user (${reason(error)}). Restart it by hand`,
+      instead: null,
+    });
+  }
 }
 
 const isNewer = (file: string, startedAtMs: number): boolean =>
@@ -148,8 +169,11 @@ async function argumentLines(
   const lines = isChanged && conf.lines('loadmodule').length > 0 ? [] : await moduleLines(server, conf);
   const start = await runningStartOf(server, command);
   const isArgument = (name: string) => fromArgument(start, name) === 'yes';
+  const mayBeArgument = (name: string) =>
+    !isChanged &&
+    (conf === null ? isExplained({ ...start, lines: [] }, name) === false : fromArgument(start, name) !== 'no');
   const others = [...start.running].flatMap(([name, value]) =>
-    /^[\w.-]+$/.test(value) && isArgument(name) ? name : [],
+    /^[\w.-]+$/.test(value) && mayBeArgument(name) ? name : [],
   );
   for (const name of new Set([...asArguments, ...(isChanged ? [] : tuning), ...others])) {
     const [said, value] = [conf?.setting(name), await server.setting(name)];
