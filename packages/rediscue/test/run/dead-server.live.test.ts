@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { appendFileSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterEach, beforeEach, expect, test } from 'vitest';
@@ -80,6 +80,27 @@ test('a stale log does not hide a newer snapshot', async () => {
   await kill();
   expect(await run(null, 'run', 'restart-redis', '--yes')).toMatchObject({ status: 0 });
   expect(call(primary, 'DBSIZE')).toBe('500');
+});
+
+test('a file that now turns on the log does not hide the snapshot', async () => {
+  await start(primary, []);
+  fill();
+  call(primary, 'SAVE');
+  await kill();
+  appendFileSync(join(project, `${primary}/redis.conf`), 'appendonly yes\n');
+  expect(await run(null, 'run', 'restart-redis', '--yes')).toMatchObject({ status: 0 });
+  expect(call(primary, 'INFO')).toMatch(/aof_enabled:1.*keys=500,/s);
+});
+
+test('a snapshot that ends in zeros is cut before them', async () => {
+  await start(primary, []);
+  fill();
+  call(primary, 'SAVE');
+  await kill();
+  const file = join(project, `${primary}/dump.rdb`);
+  overwrite(file, statSync(file).size - 4096, '\0'.repeat(4096));
+  expect(await run(null, 'run', 'repair-snapshot', '--yes')).toMatchObject({ status: 0 });
+  expect(Number(call(primary, 'DBSIZE'))).toBeGreaterThan(100);
 });
 
 async function startPair(...lines: string[]): Promise<void> {

@@ -1,3 +1,4 @@
+import { createReadStream } from 'node:fs';
 import { open } from 'node:fs/promises';
 import { newCommands } from './aof-commands.ts';
 import { ByteWalker } from './byte-walker.ts';
@@ -45,7 +46,7 @@ export async function readablePart(
   signal?: AbortSignal,
 ): Promise<ReadablePart | null> {
   if (kind === 'snapshot') {
-    const report = await readSnapshot(file, { isThorough: true, signal });
+    const report = await readUpToZeros(file, signal);
     const { damage, bytes } = report;
     if (damage !== null && (isBeyondReader(report) || isNewerThanReader(report))) return null;
     const isWhole = damage === null;
@@ -132,3 +133,22 @@ export async function writeReadable(
 
 /** `REDIS0011`, `VALKEY080`. */
 const versionIn = (header: Buffer): number => Number(/\d+$/.exec(header.toString('latin1'))?.[0] ?? 0);
+
+/** The zeros that a power cut leaves would read as one empty key after another, which no server loads. */
+async function readUpToZeros(file: string, signal: AbortSignal | undefined): ReturnType<typeof readSnapshot> {
+  const whole = await readSnapshot(file, { isThorough: true, signal });
+  if (whole.damage === null || whole.end !== null) return whole;
+  await using handle = await open(file);
+  let [read, size] = [0, 0];
+  const take = (chunk: Buffer): boolean => {
+    const last = chunk.findLastIndex((byte) => byte !== 0);
+    if (last !== -1) size = read + last + 1;
+    read += chunk.length;
+    return true;
+  };
+  await readChunks(handle, whole.bytes, take, signal);
+  // A value may end in a few zeros of its own.
+  if (size === 0 || whole.bytes - size < endBytes) return whole;
+  const before = await readSnapshot(createReadStream(file, { end: size - 1 }), { size, isThorough: true, signal });
+  return { ...before, bytes: whole.bytes };
+}

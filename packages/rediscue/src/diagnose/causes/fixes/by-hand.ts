@@ -1,6 +1,6 @@
 import { dirname } from 'node:path/posix';
 import type { EndpointView } from '../define.ts';
-import { appendOnlyOn, directive } from '../live/server.ts';
+import { appendOnlyOn, directive, isDown } from '../live/server.ts';
 import { configurationOf } from './own-stack.ts';
 import { run, type Step, words } from './steps.ts';
 
@@ -22,6 +22,13 @@ export function startByHand(at: EndpointView, settings: readonly string[]): Step
       ...words`${as} ${programOf(at, file)} ${file} ${mode} ${inBackground} ${forData(at, file, settings)} ${settings}`,
     ),
   ];
+}
+
+/** Its file turns on an append-only file that it doesn't have, so a start would ignore the keys of its snapshot. */
+export function wouldIgnoreSnapshot(at: EndpointView): boolean {
+  const { appendOnly, snapshot } = at.get('data') ?? {};
+  const hasKeys = snapshot?.state === 'not-checked' || (snapshot?.state === 'ok' && snapshot.keys !== 0);
+  return isDown(at) && appendOnlyOn(at) === true && appendOnly?.present === false && hasKeys;
 }
 
 /** The arguments without which a start from this file wouldn't find the data. */

@@ -1,5 +1,6 @@
 import type { EndpointView } from '../define.ts';
 import { directive, isDown } from '../live/server.ts';
+import { wouldIgnoreSnapshot } from './by-hand.ts';
 import { managerOf, ownUnit } from './manager.ts';
 
 // The arguments of a server are gone when it stops. Its data folder and the project show some of them.
@@ -25,7 +26,8 @@ export function hiddenStart(at: EndpointView): HiddenStart | null {
   const { hiddenLog, snapshot } = at.get('data') ?? {};
   // Beside a damaged snapshot, the append-only file may be the best copy.
   const isWhole = snapshot?.state === 'ok' || snapshot?.state === 'not-checked';
-  const hidden: HiddenStart = { ...hiddenLogin(at), ...(hiddenLog === 'older' && isWhole && { log: true }) };
+  const isLogBehind = (hiddenLog === 'older' && isWhole) || wouldIgnoreSnapshot(at);
+  const hidden: HiddenStart = { ...hiddenLogin(at), ...(isLogBehind && { log: true }) };
   return Object.keys(hidden).length === 0 ? null : hidden;
 }
 
@@ -62,8 +64,9 @@ export function hiddenStartNotes(at: EndpointView): string[] {
   const { file, declaredPassword } = config;
   const { password, user, log } = hiddenStart(at) ?? {};
   const { username, adminGiven } = at.target.declared ?? {};
-  const hasLog = log || at.get('data')?.hiddenLog === 'newest';
+  const hasLog = (log && !wouldIgnoreSnapshot(at)) || at.get('data')?.hiddenLog === 'newest';
   return [
+    wouldIgnoreSnapshot(at) && `${at.subject} loads its snapshot first, and then turns on \`appendonly\`.`,
     hasLog &&
       `${at.subject} used an append-only file, so this start turns it on. To make that last, add ` +
         `\`appendonly yes\` to ${file}.`,
@@ -73,7 +76,8 @@ export function hiddenStartNotes(at: EndpointView): string[] {
       `${file} doesn't have your app's user, so this start creates it. Its old rights are unknown: it may use all ` +
         `keys and commands${adminGiven ? ' except @admin' : ''}. To limit it and make it last, add a ` +
         `\`user ${username}\` line there.`,
-    (hasLog || password || user) && 'Any other arguments that it had, such as `save` or `maxmemory`, are unknown.',
+    (hasLog || password || user) &&
+      'Other arguments, such as `save`, are unknown: a restart with its usual command sets them back.',
     declaredPassword?.is === 'other' &&
       `${declaredPassword.place.file} has another password than your app, which can't log in until they match.`,
   ].filter((note) => typeof note === 'string');

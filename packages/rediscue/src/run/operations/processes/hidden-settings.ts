@@ -23,10 +23,11 @@ const escaped = (text: string): string => `"${Buffer.from(text).toString('hex').
 
 /** Starts a server. The credentials that its file lacks go through its standard input. */
 export async function startWith(
-  argv: readonly string[],
+  command: readonly string[],
   hidden: HiddenSettings | undefined,
   tools: Tools,
 ): Promise<void> {
+  const argv = hidden?.log ? [...command, '--appendonly', 'no'] : command;
   if (!hidden?.password && !hidden?.user) return callManager(argv, tools);
   const { credentials, admin } = tools.target;
   const { username, password } = credentials;
