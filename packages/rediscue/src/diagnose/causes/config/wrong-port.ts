@@ -65,7 +65,9 @@ export default defineCause({
     if ((failure !== 'refused' && failure !== 'reset' && at.get('speak')?.state !== 'other') || port === null)
       return null;
     const right = rightPort(at);
-    if (right === null) return null;
+    // A replica that waits for this port shows that the port is right, and its primary is down.
+    if (right === null || at.get('localReplicas')?.replicas.some(({ subject }) => subject.endsWith(`:${right.port}`)))
+      return null;
     const by = at.get('learned')?.by;
     const declared = at.isEntry ? sourceText(at.target, 'port') : (by ?? 'another server');
     return {
