@@ -1,5 +1,5 @@
 import { hasConsent, type Questions } from '../common/consent.ts';
-import type { Context } from '../common/context.ts';
+import type { Context, Progress } from '../common/context.ts';
 import type { RediscueError } from '../common/errors.ts';
 import type { Target } from '../redis/target/index.ts';
 import { oneTarget } from '../stack/one-target.ts';
@@ -76,5 +76,10 @@ export async function mayChangeData<Plan>(
 }
 
 /** The name in rediscue.yaml of a target that is production, whatever the person called it; null for any other. */
-export const productionName = (target: Target, context: Context): Promise<string | null> =>
-  productionIn(context.folder, target, (name) => oneTarget(name, context).catch(() => null));
+export const productionName = (target: Target, context: Context & Progress): Promise<string | null> =>
+  productionIn(
+    context.folder,
+    target,
+    (name) => oneTarget(name, context).catch(() => null),
+    (name) => context.note?.(`Not checked: whether ${target.fact.name} belongs to ${name}, which is production.\n`),
+  );

@@ -1,8 +1,8 @@
+import { existsSync } from 'node:fs';
 import { posix } from 'node:path';
 import { plural } from '../common/plural.ts';
 import { inTemporaryFolder } from '../common/temporary-folder.ts';
 import { storeAddress } from '../data/backup/project-store.ts';
-import { isThere } from '../data/backup/restore/aside.ts';
 import { serverContainer } from '../diagnose/causes/live/containers.ts';
 import { keyCounts } from '../diagnose/causes/live/index.ts';
 import { isSnapshotIgnored } from '../diagnose/causes/persistence/ignored-snapshot.ts';
@@ -65,7 +65,7 @@ async function ignoredBy(at: EndpointView, isDiagnosed: boolean, signal: AbortSi
   const inside = await ignoredInContainer(at, isDiagnosed, signal);
   const file = seen?.snapshot?.file;
   if (inside !== null || !isDiagnosed || file === undefined) return inside;
-  if (!(await isThere(file)))
+  if (!existsSync(file))
     throw runErrors.notPossible({
       why: `${file} can't be reached from here`,
       instead: 'Run this on the machine of the server.',

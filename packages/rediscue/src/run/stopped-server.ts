@@ -2,7 +2,6 @@ import { existsSync } from 'node:fs';
 import { basename } from 'node:path';
 import { againWithSudo, isRoot } from '../common/os/root.ts';
 import { inTemporaryFolder } from '../common/temporary-folder.ts';
-import { isThere } from '../data/backup/restore/aside.ts';
 import { type DataNames, defaultNames } from '../data/backup/restore/data-folder.ts';
 import { dataAtStart, lockedReplicaNotes } from '../diagnose/causes/fixes/full-replicas.ts';
 import { fileWithoutLog, hiddenStart, hiddenStartNotes } from '../diagnose/causes/fixes/hidden-start.ts';
@@ -100,7 +99,7 @@ export async function dataOfStopped(at: EndpointView, signal: AbortSignal): Prom
       `Create it, and run this again: ${shellLine(composeUp(service))?.replace(' up -d', ' up --no-start')}`,
     );
   refuseClosedData(at);
-  if (folder === undefined || !(await isThere(folder)))
+  if (folder === undefined || !existsSync(folder))
     throw refuse(
       `the data folder of ${at.subject} can't be reached from here`,
       'Run this on the machine of the server.',

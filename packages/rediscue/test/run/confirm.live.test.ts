@@ -81,3 +81,18 @@ test('the question on the terminal confirms it, or undoes it at once', async () 
   expect(await limit()).toBe(80);
   await run('run', 'undo', '--yes');
 });
+
+test('a run that is continued after its guard has died is still undone in time', async () => {
+  const steps = '[{ run: cp ready done, check: test -e done, undo: rm -f done }]';
+  const runbook = `{ what: Switch, owner: us, reviewed: '2026-12-21', steps: ${steps} }`;
+  writeFileSync(join(folder, 'rediscue.yaml'), `runbooks: { switch: ${runbook} }\n`);
+  expect(await run('run', 'switch', '--confirm-within', '5m', '--yes')).toMatchObject({ status: 3 });
+  const guard = () => JSON.parse(readFileSync(join(runsOf(folder), 'switch-1/guard'), 'utf8')).pid;
+  process.kill(guard(), 'SIGKILL');
+  writeFileSync(join(folder, 'ready'), '');
+  expect(await run('run', 'resume', '--yes')).toMatchObject({ status: 0 });
+  expect(existsSync(join(folder, 'done'))).toBe(true);
+  // This ends its wait.
+  process.kill(guard(), 'SIGTERM');
+  await eventually('it is undone', () => !existsSync(join(folder, 'done')) && holderOf(runsOf(folder)) === null);
+});

@@ -4,6 +4,7 @@ import { similarWords } from '../../common/nearest-word.ts';
 import { printable } from '../../common/printable.ts';
 import { dropRebuilt } from '../backup-source.ts';
 import { describe } from '../bind.ts';
+import { hasGuard } from '../confirmation.ts';
 import type { RunDocument } from '../contract.ts';
 import { presentRun, runDocument } from '../document.ts';
 import { runErrors } from '../errors.ts';
@@ -14,6 +15,7 @@ import { lockProject } from '../lock.ts';
 import type { Description } from '../operation.ts';
 import { askToStop, type RunRecord, readRuns, runsOf } from '../records.ts';
 import { openTools } from '../tools.ts';
+import { startGuard } from './confirm/start-guard.ts';
 import type { ChangeRequest, RunContext, RunResult } from './contract.ts';
 import { performRun, undoJournal } from './perform.ts';
 import { declined } from './plan-document.ts';
@@ -105,6 +107,8 @@ export async function resumeRun(request: UndoRequest, context: RunContext): Prom
   const target = await targetOf(record, again, context);
   using _ = lockProject(runs, id);
   using journal = reopen(record, runs);
+  if (record.confirmWithinMs !== undefined && !record.isConfirmed && !hasGuard(runs, id))
+    await startGuard(id, again, context);
   const ended = await performRun(journal, target, { ...request, target: again }, context);
   if (ended.ending.outcome === 'done') await tidy(journal);
   return ended;

@@ -14,6 +14,17 @@ test("the primary of production's Sentinels is production, and another server is
     productionIn(folder, targetAt(`redis://127.0.0.1:${port}`), async () => targetAt(url));
   await expect.poll(() => nameOf(group.primary), { timeout: 5000 }).toBe('live');
   expect(await nameOf(await startServer(world))).toBeNull();
+  const unchecked: string[] = [];
+  const down = targetAt(`redis://127.0.0.1:${await freePort()}`);
+  expect(
+    await productionIn(
+      folder,
+      down,
+      async () => targetAt(url),
+      (name) => unchecked.push(name),
+    ),
+  ).toBeNull();
+  expect(unchecked).toEqual(['live']);
   const silent = targetAt(url.replace(/:\d+\//, `:${await freePort()}/`));
   expect(await productionIn(folder, targetAt(`redis://127.0.0.1:${group.primary.port}`), async () => silent)).toBe(
     'live',

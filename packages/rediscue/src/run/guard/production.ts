@@ -1,6 +1,7 @@
 import { isLoopback } from '../../common/own-machine.ts';
 import { loadConfig } from '../../config/load.ts';
 import { openAny } from '../../diagnose/probes/open-server.ts';
+import { parseInfo } from '../../redis/index.ts';
 import { comparable, type Target } from '../../redis/target/index.ts';
 import { announcedOn } from '../members.ts';
 
@@ -18,22 +19,28 @@ function isSame(one: Target, other: Target): boolean {
   return placesOf(one).some((place) => placesOf(other).includes(place));
 }
 
-/** The server is in the cluster of `group`, or its Sentinels watch it. Throws if the server can't be asked. */
-async function isMember(server: Target, group: Target): Promise<boolean> {
+/** The server is in the cluster of `group`, or its Sentinels watch it. Null, or an error: it doesn't say. */
+async function isMember(server: Target, group: Target): Promise<boolean | null> {
   const { kind } = group.fact;
   if (server.fact.kind === 'sentinel' || (kind !== 'sentinel' && kind !== 'cluster')) return false;
   const signal = AbortSignal.timeout(answerMs);
-  const names = async (asked: Target, other: Target): Promise<boolean> => {
+  const names = async (asked: Target, other: Target): Promise<boolean | null> => {
     const { connection, endpoint, speaks } = await openAny(asked, signal);
     using _ = { [Symbol.dispose]: () => connection.close() };
     if (kind === 'sentinel' && asked === server) {
-      // Production is only asked about a server that has Sentinels.
+      // Production is only asked about a server that may have Sentinels.
       const hello = await connection.call(['PUBSUB', 'NUMSUB', '__sentinel__:hello'], { timeoutMs: answerMs, signal });
-      if (!Array.isArray(hello) || hello[1] === 0) return false;
+      if (Array.isArray(hello) && hello[1] === 0) return false;
       // Staging often can't reach production. A server on the machine of one of its Sentinels is taken for a member.
-      return await names(group, server).catch(() => group.fact.addresses.some(({ host }) => host === endpoint.host));
+      return await names(group, server).catch(
+        () => group.fact.addresses.some(({ host }) => Array.isArray(hello) && host === endpoint.host) || null,
+      );
     }
     const members = await announcedOn(connection, speaks === 'sentinel', endpoint, asked, signal);
+    if (kind === 'cluster' && members.length === 0) {
+      const info = parseInfo(await connection.call(['INFO', 'cluster'], { timeoutMs: answerMs, signal }));
+      if (info?.get('cluster_enabled') !== '0') return null;
+    }
     return members.some((member) => placesOf(other).includes(placeOf(member)));
   };
   return names(server, group);
@@ -41,12 +48,13 @@ async function isMember(server: Target, group: Target): Promise<boolean> {
 
 /**
  * The name in rediscue.yaml of a target that is production, whatever the person called it; null for any other.
- * `targetNamed` finds the target of a name.
+ * `targetNamed` finds the target of a name. `onUnchecked` gets each name that it may belong to.
  */
 export async function productionIn(
   project: string,
   target: Target,
   targetNamed: (name: string) => Promise<Target | null>,
+  onUnchecked?: (name: string) => void,
 ): Promise<string | null> {
   const others = new Map<string, Target>();
   for (const [name, settings] of Object.entries((await loadConfig(project))?.settings.targets ?? {})) {
@@ -56,6 +64,10 @@ export async function productionIn(
     if (isSame(declared, target)) return name;
     others.set(name, declared);
   }
-  for (const [name, declared] of others) if (await isMember(target, declared).catch(() => false)) return name;
+  for (const [name, declared] of others) {
+    const answer = await isMember(target, declared).catch(() => null);
+    if (answer) return name;
+    if (answer === null) onUnchecked?.(name);
+  }
   return null;
 }

@@ -18,6 +18,7 @@ import { replaceContainer } from '../operations/containers/replace-container.ts'
 import { namesIn } from '../operations/containers/volume.ts';
 import { editFile } from '../operations/edit-file.ts';
 import { foresee, loadsLogBy } from '../restart/foreseen.ts';
+import { linesAtStart } from '../restart/lines.ts';
 import { primaryAtStart, refuseOldRole } from '../restart/refusals.ts';
 import { defineRunbook, type Situation } from '../runbook.ts';
 import { volumeEdits } from '../settings/volume-edits.ts';
@@ -134,10 +135,11 @@ async function forServer(
   const next = { file, startedAt: container.startedAt ?? '', mayDelete, mayLockOut };
   const data = await dataOf(at, container, engine, signal);
   const service = composeProgram(at, container);
+  const by = { kind: 'container', engine: engine.name, id: container.id, startedAt: next.startedAt } as const;
+  const lines = await linesAtStart(at, by, signal);
   if (service === undefined) {
-    refuseOldRole(at);
-    const by = { kind: 'container', engine: engine.name, id: container.id, startedAt: next.startedAt } as const;
-    const foreseen = await foresee(at, canLogIn(at) ? await tools.server(at.subject) : null, by, signal);
+    refuseOldRole(at, lines);
+    const foreseen = await foresee(at, canLogIn(at) ? await tools.server(at.subject) : null, by, lines, signal);
     const changes = foreseen.areUsersEdited ? ['users'] : [];
     const guarded = { next: { ...next, settings: foreseen.settings, changes }, loadsLog: loadsLogBy(foreseen) };
     // Otherwise, the new container gets the same anonymous volume.
@@ -149,8 +151,14 @@ async function forServer(
     return { ...guarded, volume, ...(inspected && mountOf(inspected, data.folder) && { carried: data }) };
   }
   const source = service.setting('replicaof') ?? service.setting('slaveof');
-  const keepsRole = source === primaryAtStart(at);
-  if (keepsRole) refuseOldRole(at);
+  const isDemoted = source !== undefined && source.toLowerCase() !== 'no one' && at.info('role') === 'master';
+  if (isDemoted && !data?.isEmpty && !mayDelete)
+    throw runErrors.notPossible({
+      why: `${at.subject} is a primary now, but \`${service.name}\` starts as a replica of ${source.replace(' ', ':')}`,
+      instead:
+        'Remove replicaof from its command or its file. If you can lose its keys, add --set accept-data-loss=yes',
+    });
+  const keepsRole = !isDemoted && source === primaryAtStart(at, lines);
   const appends = loadsLog(service);
   if (appends) refuseSkippedLog(at);
   if (!mayLockOut) refuseLockout(at, service);

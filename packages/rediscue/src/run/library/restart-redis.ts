@@ -21,6 +21,7 @@ import { runErrors } from '../errors.ts';
 import { mountOf } from '../operations/containers/carry-data.ts';
 import { restartServer } from '../operations/processes/restart-server.ts';
 import { foresee } from '../restart/foreseen.ts';
+import { linesAtStart } from '../restart/lines.ts';
 import {
   refuseDeniedReplay,
   refuseForgetful,
@@ -86,10 +87,11 @@ export async function restartOf(
     },
   );
   if (!canLogIn) refuseForgetful(at);
-  refuseOldRole(at);
-  refuseOtherFiles(at);
   refuseDeniedReplay(at);
   const by = await runnerOf(at, project, tools);
+  const lines = await linesAtStart(at, by, tools.signal);
+  refuseOldRole(at, lines);
+  refuseOtherFiles(at, lines);
   if (canLogIn) await refuseUnreadable(at, await tools.server(at.subject));
   if (!canLogIn && by.kind === 'nobody') refuseOtherStart(at);
   const mayDelete = waived['accept-data-loss'] === 'yes';
@@ -105,7 +107,7 @@ export async function restartOf(
     server: at.subject,
     canLogIn,
     file: at.info('config_file') || ownFile(at)?.file || null,
-    ...(await foresee(at, canLogIn ? await tools.server(at.subject) : null, by, tools.signal)),
+    ...(await foresee(at, canLogIn ? await tools.server(at.subject) : null, by, lines, tools.signal)),
     ...(!canLogIn && dataToLoad(at)),
     ...(startsEmpty && { startsEmpty }),
     ...(mayDelete && { mayDelete }),

@@ -9,6 +9,7 @@ import { whenUnused } from '../../data/backup/restore/running-server.ts';
 import { settleLossIn } from '../../data/backup/restore/settle-loss.ts';
 import { beforeRestore, foldersOf, restoreToFolder } from '../../data/backup/restore/to-folder.ts';
 import { BackupSource, dataName, keysIn, openBackup, restoreCommands } from '../backup-source.ts';
+import { runErrors } from '../errors.ts';
 import { defineOperation } from '../operation.ts';
 import { openData } from '../point-in-time.ts';
 import { assertStopped, containersIn } from './containers/folder-users.ts';
@@ -86,7 +87,10 @@ export const restoreFolder = defineOperation<typeof Input, Saved>('restore-folde
     assertStopped(await containersIn(folders, tools));
     const to = join(tools.folder, 'restored');
     for (const [index, each] of folders.entries()) {
-      if (!(await isThere(each))) continue;
+      if (!(await isThere(each))) {
+        if (!earlier[index]?.length) continue;
+        throw runErrors.failed({ program: 'the undo', why: `${each} isn't there, and it has the old data` });
+      }
       await whenUnused(each, tools.signal);
       const kept = earlier[index] ?? [];
       await putBack(each, namesOf(names), { aside: asideIn(each, new Date(at)), kept }, join(to, String(index)));

@@ -1,6 +1,6 @@
 import { stat } from 'node:fs/promises';
 import { posix } from 'node:path';
-import { differences, ownFile } from '../../diagnose/causes/config/own-file.ts';
+import { differences } from '../../diagnose/causes/config/own-file.ts';
 import {
   commandOf,
   comparable,
@@ -8,18 +8,14 @@ import {
   optionsIn,
   serverStartOf,
 } from '../../diagnose/causes/config/server-start.ts';
-import { directive } from '../../diagnose/causes/live/server.ts';
 import type { EndpointView } from '../../diagnose/causes/view.ts';
 import { statIn } from '../../diagnose/probes/runtime/container-files.ts';
 import { EngineClient } from '../engine-client.ts';
 import { runningStartOf } from '../saving/running-start.ts';
 import type { RunServer } from '../server.ts';
+import { type Lines, lastLine, type Runner } from './lines.ts';
 
 type Change = { name: string; from: string; to: string };
-type Runner = { startedAt: string } & (
-  | { kind: 'container'; engine: string; id: string }
-  | { kind: 'systemd' | 'stack' | 'nobody' }
-);
 
 /** What the plan of a restart expects. It is a guess: the comparison afterwards doesn't rely on it. */
 export interface Foreseen {
@@ -39,12 +35,12 @@ export async function foresee(
   at: EndpointView,
   server: RunServer | null,
   by: Runner,
+  lines: Lines | null,
   signal: AbortSignal,
 ): Promise<Foreseen> {
-  const file = ownFile(at);
   const start = server === null ? serverStartOf(at) : await runningStartOf(server, commandOf(at));
   const options = optionsIn(start.command);
-  const ofFile = (file === null ? [] : differences(at, file))
+  const ofFile = (lines?.length ? differences(at, { directives: lines }) : [])
     .filter(({ name }) => fromArgument(start, name) !== 'yes')
     .map(({ name, live, file: to }) => ({ name, from: live, to }));
   // We start a bare process ourselves, with the values that it has.
@@ -54,9 +50,9 @@ export async function foresee(
     const isOther = from !== undefined && /^[\w-]+$/.test(to) && comparable(name, from) !== comparable(name, to);
     return isOther ? [{ name, from, to }] : [];
   });
-  const next = options.get('appendonly') ?? directive(at, 'appendonly');
+  const next = options.get('appendonly') ?? lastLine(lines, 'appendonly')?.values[0];
   const maySkipLog = isRepeated && at.info('aof_enabled') === '1' && next?.toLowerCase() !== 'yes';
-  const isEdited = by.kind !== 'stack' && server !== null && (await areFilesEdited(at, by, signal));
+  const isEdited = by.kind !== 'stack' && server !== null && (await areFilesEdited(at, by, lines, signal));
   const keepsPassword = server !== null && (!isEdited || by.kind === 'nobody');
   const isCarried = ({ name, to }: Change) => name === 'requirepass' && to === 'none' && keepsPassword;
   const settings = [...ofFile, ...ofCommand].filter((change) => !isCarried(change));
@@ -72,9 +68,14 @@ export async function foresee(
 /** The clock for the start of a process has hundredths of a second. */
 const marginMs = 50;
 
-async function areFilesEdited(at: EndpointView, by: Runner, signal: AbortSignal): Promise<boolean> {
+async function areFilesEdited(
+  at: EndpointView,
+  by: Runner,
+  lines: Lines | null,
+  signal: AbortSignal,
+): Promise<boolean> {
   const acl = at.config('aclfile');
-  const included = by.kind === 'container' ? [] : (ownFile(at)?.directives.map(({ place }) => place.file) ?? []);
+  const included = lines?.map(({ place }) => place.file) ?? [];
   const files = acl ? [posix.resolve(at.config('dir') ?? '/', acl)] : [at.info('config_file') || [], included].flat();
   const inside = by.kind === 'container' ? (await EngineClient.open(by.engine, signal)).container(by.id) : null;
   for (const file of new Set(files)) {

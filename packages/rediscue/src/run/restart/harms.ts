@@ -8,6 +8,7 @@ import { foreignSnapshot } from '../operations/processes/held.ts';
 import { refusedLine } from '../operations/processes/start-again.ts';
 import type { Tools } from '../tools.ts';
 import { foreignSnapshotIn, refusedLineIn } from './container-files.ts';
+import type { Runner } from './lines.ts';
 
 /** A running server that is restarted, or gets a new container. */
 interface NextStart {
@@ -16,10 +17,7 @@ interface NextStart {
   file: string | null;
   /** What the start changes. */
   settings: readonly { name: string; to: string }[];
-  by: { startedAt: string } & (
-    | { kind: 'container'; engine: string; id: string }
-    | { kind: 'systemd' | 'stack' | 'nobody' }
-  );
+  by: Runner;
   mayDelete?: boolean;
   mayLockOut?: boolean;
 }

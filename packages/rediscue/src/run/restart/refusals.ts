@@ -1,13 +1,14 @@
 import { ownFile } from '../../diagnose/causes/config/own-file.ts';
 import { commandOf, optionsIn } from '../../diagnose/causes/config/server-start.ts';
-import { ownUnit } from '../../diagnose/causes/fixes/manager.ts';
+import { placeText } from '../../diagnose/causes/declared/places.ts';
+import { managerOf, ownUnit } from '../../diagnose/causes/fixes/manager.ts';
 import { isOfStack } from '../../diagnose/causes/fixes/own-stack.ts';
 import { runningContainer } from '../../diagnose/causes/live/containers.ts';
 import { portOf } from '../../diagnose/causes/live/reach.ts';
 import { directive } from '../../diagnose/causes/live/server.ts';
 import { roleOf } from '../../diagnose/causes/live/topology.ts';
 import { isReplayDenied } from '../../diagnose/causes/persistence/denied-replay.ts';
-import { otherStart } from '../../diagnose/causes/persistence/next-start.ts';
+import { type OtherStart, otherStart } from '../../diagnose/causes/persistence/next-start.ts';
 import { intrudersPlace, wasFolderChanged } from '../../diagnose/causes/security/save-place.ts';
 import type { EndpointView } from '../../diagnose/causes/view.ts';
 import { isUnknownCommand } from '../../redis/errors/reply.ts';
@@ -15,6 +16,7 @@ import { RedisError } from '../../redis/index.ts';
 import { runErrors } from '../errors.ts';
 import { refuseSkippedLog } from '../guard/skipped-log.ts';
 import type { RunServer } from '../server.ts';
+import { type Lines, lastLine } from './lines.ts';
 
 // Restarts that a diagnosis shows to do harm. Each function throws `run/not-possible`.
 
@@ -63,17 +65,15 @@ export function refuseOtherStart(at: EndpointView): void {
 }
 
 /** `host port`, if its command or its file makes it a replica. */
-export const primaryAtStart = (at: EndpointView): string | undefined =>
-  ownFile(at) === null
-    ? optionsIn(commandOf(at)).get('replicaof')
-    : (settingAtStart(at, 'replicaof') ?? directive(at, 'slaveof'));
+export const primaryAtStart = (at: EndpointView, lines: Lines | null): string | undefined =>
+  optionsIn(commandOf(at)).get('replicaof') ?? lastLine(lines, 'replicaof', 'slaveof')?.values.join(' ');
 
 /** A primary that starts as a replica would replace its data with that of another server. */
-export function refuseOldRole(at: EndpointView): void {
-  const source = primaryAtStart(at);
+export function refuseOldRole(at: EndpointView, lines: Lines | null): void {
+  const source = primaryAtStart(at, lines);
   if (source === undefined || source.toLowerCase() === 'no one' || roleOf(at) !== 'primary' || isOfStack(at)) return;
   const [container, unit] = [runningContainer(at), ownUnit(at)];
-  const line = ownFile(at)?.directives.findLast(({ name }) => name === 'replicaof' || name === 'slaveof');
+  const line = lastLine(lines, 'replicaof', 'slaveof');
   // We start a bare process without that argument.
   const isArgument = optionsIn(commandOf(at)).has('replicaof') && Boolean(container ?? unit);
   if (!isArgument && line === undefined) return;
@@ -87,7 +87,7 @@ export function refuseOldRole(at: EndpointView): void {
       source.replace(' ', ':'),
     instead: isArgument
       ? inCommand
-      : `Remove replicaof from ${line?.place.file} first: a restart would replace its data.`,
+      : `Remove replicaof from ${line && placeHere(at, line)} first: a restart would replace its data.`,
   });
 }
 
@@ -99,9 +99,30 @@ export function refuseDeniedReplay(at: EndpointView): void {
   });
 }
 
+/** A container's file is usually mounted from this machine. */
+function placeHere(at: EndpointView, { place }: Lines[number]): string {
+  const file = (ownFile(at) === null && managerOf(at).pathHere(place.file)) || place.file;
+  return placeText({ ...place, file });
+}
+
+function otherFilesInContainer(at: EndpointView, lines: Lines | null): Omit<OtherStart, 'place'> | null {
+  if (ownFile(at) !== null || roleOf(at) !== 'primary') return null;
+  for (const name of [
+    'dir',
+    ...(at.info('aof_enabled') === '1' ? ['appendfilename', 'appenddirname'] : ['dbfilename']),
+  ]) {
+    const [line, live] = [lastLine(lines, name), at.config(name)];
+    const value = line?.values[0]?.replace(/(.)\/$/, '$1') ?? '';
+    if (!line || !live || live === value || optionsIn(commandOf(at)).has(name)) continue;
+    if (name !== 'dir' || value.startsWith('/'))
+      return { kind: 'files', file: placeHere(at, line), setting: `${name} ${value}`, live };
+  }
+  return null;
+}
+
 /** A start finds its data where its file says. */
-export function refuseOtherFiles(at: EndpointView): void {
-  const other = otherStart(at);
+export function refuseOtherFiles(at: EndpointView, lines: Lines | null): void {
+  const other = otherStart(at) ?? otherFilesInContainer(at, lines);
   if (other?.kind === 'log') refuseSkippedLog(at);
   if (other?.kind === 'files')
     throw runErrors.notPossible({

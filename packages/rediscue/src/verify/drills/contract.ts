@@ -86,6 +86,7 @@ export const RotationDrillDocument = z.object({
   isRotated: z.boolean().meta({ description: 'False if clients still needed the old password: it is valid again.' }),
   why: z.string().nullable().meta({ description: 'Why the password was not changed.' }),
   isAppValid: z.boolean().meta({ description: "All servers accept the app's password now." }),
+  notChecked: z.array(z.string()).exactOptional().meta({ description: "Servers that didn't answer that check." }),
   warnings: z.array(z.string()).exactOptional().meta({ description: 'What a restart would undo.' }),
   durationMs: z.number().nonnegative(),
   writes: count.meta({ description: 'Writes of the test client that succeeded.' }),

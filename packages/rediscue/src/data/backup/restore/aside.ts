@@ -46,10 +46,12 @@ async function freeName(path: string): Promise<string> {
   }
 }
 
+/** Throws if that can't be known, as below a folder of another user. */
 export const isThere = (path: string): Promise<boolean> =>
   lstat(path).then(
     () => true,
-    () => false,
+    (error: NodeJS.ErrnoException) =>
+      error.code === 'ENOENT' || error.code === 'ENOTDIR' ? false : Promise.reject(error),
   );
 
 /** Also to another file system. */

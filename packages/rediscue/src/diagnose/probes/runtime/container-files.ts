@@ -14,7 +14,7 @@ import { transfer } from './engine-stream.ts';
 // Everything here rejects with EngineUnavailable if the engine fails.
 
 /** Podman doesn't report the true owner. */
-export type ContainerFile = Pick<Header, 'name' | 'type' | 'size' | 'mode' | 'uid' | 'gid' | 'mtime'>;
+export type ContainerFile = Pick<Header, 'name' | 'type' | 'size' | 'mode' | 'uid' | 'gid' | 'mtime' | 'linkname'>;
 
 const archiveOf = (id: string, path: string): string =>
   `/containers/${encodeURIComponent(id)}/archive?path=${encodeURIComponent(path)}`;

@@ -6,7 +6,7 @@ import type { Directive } from '../../files/redis-conf/conf.ts';
 import { directivesOfImage } from '../../files/redis-conf/image-variables.ts';
 import { parseRedisConf, serverCommand } from '../../files/redis-conf/index.ts';
 import { startsServer } from '../host/arguments.ts';
-import { copyOut } from './container-files.ts';
+import { copyOut, statIn } from './container-files.ts';
 import type { ContainerAt } from './engine.ts';
 import { EngineUnavailable } from './engine-api.ts';
 import { type InspectedContainer, variablesOf } from './inspect.ts';
@@ -22,12 +22,12 @@ export interface DataPlace {
 const maxConfBytes = 1024 * 1024;
 const maxIncludeDepth = 4;
 
-/** By the container's command, its variables and the configuration in it. Rejects with EngineUnavailable. */
-export async function dataPlaceOf(
+/** What a container's start reads: its command with its variables, and its files. Rejects with EngineUnavailable. */
+export async function linesOfContainer(
   container: ContainerAt,
   inspected: InspectedContainer,
   signal: AbortSignal,
-): Promise<DataPlace> {
+): Promise<{ command: ReturnType<typeof serverCommand>; ofFiles: Directive[] }> {
   const { entry, workingFolder } = inspected;
   const place = { file: entry.name };
   const variables = [...variablesOf(inspected)].map(([name, value]) => ({ name, value, place }));
@@ -48,7 +48,18 @@ export async function dataPlaceOf(
     );
     return (await Promise.all(lines)).flat();
   };
-  const all = [...(command.file === null ? [] : await read(command.file, 0)), ...command.directives];
+  return { command, ofFiles: command.file === null ? [] : await read(command.file, 0) };
+}
+
+/** Rejects with EngineUnavailable. */
+export async function dataPlaceOf(
+  container: ContainerAt,
+  inspected: InspectedContainer,
+  signal: AbortSignal,
+): Promise<DataPlace> {
+  const { entry, workingFolder } = inspected;
+  const { command, ofFiles } = await linesOfContainer(container, inspected, signal);
+  const all = [...ofFiles, ...command.directives];
   const setting = (name: string) => all.findLast((each) => each.name === name)?.values[0];
   // The official images put the server's name before an option or a file.
   const isDirect =
@@ -72,8 +83,11 @@ function folderOfImage(image: string): string {
   return family === 'stack' ? '/data' : '.';
 }
 
-const textOf = (container: ContainerAt, path: string, signal: AbortSignal): Promise<string | null> =>
-  inTemporaryFolder(async (folder) => {
+async function textOf(container: ContainerAt, given: string, signal: AbortSignal): Promise<string | null> {
+  const link = (await statIn(container, given, signal))?.linkname;
+  const path = link ? posix.resolve(posix.dirname(given), link) : given;
+  return inTemporaryFolder(async (folder) => {
     await copyOut(container, path, folder, signal, maxConfBytes);
     return readFile(join(folder, posix.basename(path)), 'utf8').catch(() => null);
   });
+}

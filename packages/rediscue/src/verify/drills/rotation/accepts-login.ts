@@ -7,13 +7,16 @@ import { findMember } from '../../../run/members.ts';
 
 const patienceMs = 10_000;
 
-/** Whether this server of the target takes its credentials. One that is only slow to answer is asked again. */
-export async function acceptsLogin(name: string, target: Target, signal: AbortSignal): Promise<boolean> {
+/** Whether this server of the target takes its credentials. Null: it doesn't answer, even if it is asked again. */
+export async function acceptsLogin(name: string, target: Target, signal: AbortSignal): Promise<boolean | null> {
   const endpoint = await findMember(name, target, signal);
-  if (endpoint === null) return false;
+  if (endpoint === null) return null;
   const mayRetry = (error: unknown) => detailOf(error, probeErrors.table.unusable)?.needsCredentials === false;
   const open = () => openServer(endpoint, target, signal);
-  const opened = await retry(open, patienceMs, { signal, mayRetry, everyMs: 500 }).catch(() => null);
-  opened?.connection.close();
-  return opened !== null;
+  try {
+    (await retry(open, patienceMs, { signal, mayRetry, everyMs: 500 })).connection.close();
+    return true;
+  } catch (error) {
+    return detailOf(error, probeErrors.table.unusable)?.needsCredentials ? false : null;
+  }
 }

@@ -84,7 +84,7 @@ export async function measureRotation(rotation: Rotation, context: DrillContext)
     return {
       ...(warnings.length > 0 && { warnings }),
       ...{ schema: 1, outcome: 'done', user, isOwnUser, isRotated, why: ending.why ?? harm },
-      isAppValid: await isAccepted(state.run, rotation, { ...context, signal }),
+      ...(await acceptance(state.run, rotation, { ...context, signal })),
       durationMs: performance.now() - began,
       ...{
         writes: client.acknowledged,
@@ -122,8 +122,17 @@ async function appLogin(
 }
 
 /** Whether all servers accept what the app's files say now. */
-async function isAccepted(run: RunRecord | null, rotation: Rotation, context: DrillContext): Promise<boolean> {
+async function acceptance(
+  run: RunRecord | null,
+  rotation: Rotation,
+  context: DrillContext,
+): Promise<{ isAppValid: boolean; notChecked?: string[] }> {
   const app = { ...rotation.target, admin: null, credentials: await appLogin(run, rotation, context) };
-  for (const name of rotation.servers) if (!(await acceptsLogin(name, app, context.signal))) return false;
-  return true;
+  const notChecked: string[] = [];
+  for (const name of rotation.servers) {
+    const answer = await acceptsLogin(name, app, context.signal);
+    if (answer === false) return { isAppValid: false };
+    if (answer === null) notChecked.push(name);
+  }
+  return notChecked.length === 0 ? { isAppValid: true } : { isAppValid: false, notChecked };
 }

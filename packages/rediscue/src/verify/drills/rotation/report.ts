@@ -11,8 +11,12 @@ const checks: readonly Check<RotationMeasurement & { longestMs: number; limitMs:
   {
     name: 'app-password',
     what: "All servers accept the app's password.",
-    run: async ({ isAppValid }) =>
-      isAppValid ? '' : fail("Not all servers accept your app's password. Find out why: rediscue diagnose"),
+    run: async ({ isAppValid, notChecked }) => {
+      const why = notChecked
+        ? `Not checked: ${notChecked.join(', ')} didn't answer`
+        : "Not all servers accept your app's password";
+      return isAppValid ? '' : fail(`${why}. Find out why: rediscue diagnose`);
+    },
   },
   {
     name: 'rotated',
