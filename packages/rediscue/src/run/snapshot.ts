@@ -9,6 +9,7 @@ import { openSnapshot } from '../data/backup/sources/open-snapshot.ts';
 import { scanServer } from '../data/backup/sources/scan.ts';
 import { isPlanted } from '../diagnose/causes/security/planted-names.ts';
 import { infoNumber } from '../facts/info.ts';
+import { RedisError } from '../redis/index.ts';
 import { runErrors } from './errors.ts';
 import { endpointNamed, type RunServer } from './server.ts';
 import type { Tools } from './tools.ts';
@@ -40,6 +41,10 @@ export async function saveSnapshot(server: string, file: string, tools: Tools): 
   // A replica without a link sends no snapshot, but it still answers reads.
   const isCutOff = info.get('master_link_status') === 'down';
   const isClusterReplica = isCutOff && info.get('cluster_enabled') === '1';
+  const refusesReads =
+    isCutOff &&
+    (await at.all([['DBSIZE']])).some((reply) => reply instanceof RedisError && reply.code === 'MASTERDOWN');
+  await using _stale = refusesReads ? await turnedOn(at, 'replica-serve-stale-data') : null;
   await using _reads = isClusterReplica ? await withReadsWhileDown(at) : null;
   const { replica } = await (isCutOff
     ? scanServer(group, target, signal, { isClusterReplica })

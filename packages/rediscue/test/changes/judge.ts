@@ -53,6 +53,7 @@ export class Judge {
   #startedMs = 0;
   /** The change has exited with 0. */
   #isDone = false;
+  #admitsArguments = false;
   readonly #evictions = new Evictions();
   /** What restarts have changed, which was judged then. */
   readonly #restarted = new Set<string>();
@@ -115,7 +116,8 @@ export class Judge {
     if (seen === null) return null;
     const differences = this.#differences(seen);
     // A step may change a setting for as long as it takes.
-    const lasting = differences.filter(({ port }) => port === null || status !== null);
+    this.#admitsArguments = /any\s+other\s+arguments\s+that\s+it\s+had/i.test(printed);
+    const lasting = differences.filter((each) => (each.port === null || status !== null) && !this.#diedWithIt(each));
     const evidence = await this.#evidence(printed, status === 0 ? backupsPromisedIn(printed, this.#stage) : []);
     this.#report('the change', unannouncedByChange(lasting, printed, evidence));
     for (const line of summaryOf(missingInCopies(lasting, printed, evidence)))
@@ -184,7 +186,9 @@ export class Judge {
       this.#touched.has(each.name) ||
       (answer.status === 0 && each.kind === 'setting' && namesSetting(this.#scene.command, each)) ||
       control?.changed.has(each.name) === false;
-    const ofChange = settings.filter((each) => isOfChange(each) && !unsaved.includes(each.name));
+    const ofChange = settings.filter(
+      (each) => isOfChange(each) && !unsaved.includes(each.name) && !this.#diedWithIt(each),
+    );
     const warned = ofChange.filter((each) => warnsOf(each, answer, !this.#stage.options.setup?.hasNoFile));
     if (warned.length > 0) this.#outcome.events.push('warned of the restart');
     this.#report(
@@ -231,6 +235,13 @@ export class Judge {
     const hadReplica = this.#before.some(({ isLinked }) => isLinked);
     const isStart = this.#scene.needsServerFiles ?? /restart|recreate|publish-port/.test(this.#scene.command);
     return { before: this.#dataBefore, copies, evicted, hadReplica, isStart };
+  }
+
+  /** Nothing shows these arguments of a dead process, so it is enough to say that. Data and logins always count. */
+  #diedWithIt({ kind, name }: Difference): boolean {
+    const isArgument = kind === 'setting' && this.#stage.options.setup?.places?.[name] === 'arguments';
+    const isBare = !(this.#stage.first instanceof ManagedServer) && this.#scene.needsServerFiles === true;
+    return this.#admitsArguments && isBare && isArgument && ['maxmemory', 'timeout', 'save'].includes(name);
   }
 
   /** A server that was down has lost what it hadn't saved, whoever starts it. */

@@ -8,7 +8,7 @@ import { defineOperation } from '../operation.ts';
 import { isListening, runs } from './processes/answers.ts';
 import { callManager } from './processes/call-manager.ts';
 import { lossByStart } from './processes/held.ts';
-import { finishStart, HiddenSettings, startWith } from './processes/hidden-settings.ts';
+import { finishStart, HiddenSettings, startWith, stateOfStart } from './processes/hidden-settings.ts';
 import { missedFiles, StartData } from './processes/start-data.ts';
 
 const Words = z.array(z.string()).min(1);
@@ -43,9 +43,9 @@ export const loadData = defineOperation('load-data', Input, {
     seconds,
   }),
   loses: lossByStart,
-  observe: async ({ server }, tools) => ({ is: (await runs(server, tools)) ? 'after' : 'before' }),
+  observe: ({ server, hidden }, tools) => stateOfStart(server, hidden, tools),
   do: async ({ server, start, seconds, hidden, loads }, tools) => {
-    await startWith(start, hidden, tools);
+    if (!(await runs(server, tools))) await startWith(start, hidden, tools);
     const [program = ''] = start;
     const limitMs = Math.max(shutdownMs, seconds * slowest * 1000);
     const running = await tools.server(server, limitMs);
@@ -56,7 +56,7 @@ export const loadData = defineOperation('load-data', Input, {
     if (keys === 0 && loads !== undefined && missedFiles(await running.info(), loads))
       throw runErrors.failed({ program, why: `${server} has no keys: it didn't load the repaired files` });
     const held = keys === null ? '' : `, with ${plural(keys, 'key')}`;
-    return { text: `${server} answers${held}`, warning: await finishStart(server, hidden, tools) };
+    return { text: `${server} answers${held}`, ...(await finishStart(server, hidden, tools)) };
   },
   undo: async ({ server, stop }, tools) => {
     if (stop !== null) await callManager(stop, tools);

@@ -17,6 +17,7 @@ import type { Tools } from '../tools.ts';
 import type { Before } from './before.ts';
 import { letExpire, newCopyFolder } from './copies.ts';
 import { copyLog, copySnapshot, type DataPlace, roomIn } from './files.ts';
+import { giveFirstLog } from './first-log.ts';
 import { allInfo, drawSample } from './keys.ts';
 import { isPlanned, type PlannedStart } from './start.ts';
 
@@ -87,8 +88,14 @@ export class Keeper implements AsyncDisposable {
       const files = { lackedLog: false, snapshot: snapshot && relative(tools.folder, snapshot), wasRunning };
       this.#before.files = files;
       this.#note(snapshot, !wasRunning);
-      const log = await copyLog(place, this.#spareFolder('log'));
-      files.lackedLog = log === null;
+      const { server, replacesLog } = this.#start;
+      const log = await copyLog(place, replacesLog ? newCopyFolder(tools.folder, 'log') : this.#spareFolder('log'));
+      files.lackedLog = log === null && !replacesLog;
+      const startsEmpty = files.lackedLog && place.names.usesLog && !wasRunning;
+      if (startsEmpty && snapshot !== null && (await this.#attempt(null, () => giveFirstLog(place, snapshot)))) {
+        files.lackedLog = false;
+        this.#before.notes.push(`${server} has \`appendonly\` turned on, so its snapshot became its append-only file.`);
+      }
       if (place.names.usesLog !== false || snapshot === null) this.#note(log, !wasRunning);
     });
   }

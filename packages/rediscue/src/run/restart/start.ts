@@ -18,6 +18,8 @@ export interface PlannedStart {
   container?: { engine: string; id: string };
   /** Its files on this machine. `keys`: how many they have at least. */
   files?: { folder: string; names: DataNames; keys: number | null };
+  /** It loads its snapshot, and then writes a new append-only file. */
+  replacesLog?: boolean;
   mayDelete?: boolean;
   mayLockOut?: boolean;
 }

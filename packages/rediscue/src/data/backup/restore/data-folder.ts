@@ -105,7 +105,7 @@ async function replaceLogFolder(logFolder: string, log: string, snapshot: string
 }
 
 /** Before 7.0 the log is appended to, so that it needs bytes of its own. It may begin with a snapshot since 4.0. */
-async function replaceLogFile(log: string, snapshot: string): Promise<void> {
+export async function replaceLogFile(log: string, snapshot: string): Promise<void> {
   const draft = `${log}.restored`;
   try {
     await copyFile(snapshot, draft, constants.COPYFILE_FICLONE);

@@ -71,13 +71,13 @@ export function hiddenStartNotes(at: EndpointView): string[] {
       `${at.subject} used an append-only file, so this start turns it on. To make that last, add ` +
         `\`appendonly yes\` to ${file}.`,
     password &&
-      `${file} sets no password, so this start uses your project's. To make that last, add \`requirepass\` there.`,
+      `${file} sets no password, so this start uses your project's, and refuses clients without one. To make that ` +
+        'last, add `requirepass` there.',
     user &&
       `${file} doesn't have your app's user, so this start creates it. Its old rights are unknown: it may use all ` +
         `keys and commands${adminGiven ? ' except @admin' : ''}. To limit it and make it last, add a ` +
         `\`user ${username}\` line there.`,
-    (hasLog || password || user) &&
-      'Other arguments, such as `save`, are unknown: a restart with its usual command sets them back.',
+    'Any other arguments that it had are unknown, such as a memory limit. Its usual command sets them again.',
     declaredPassword?.is === 'other' &&
       `${declaredPassword.place.file} has another password than your app, which can't log in until they match.`,
   ].filter((note) => typeof note === 'string');

@@ -1,7 +1,9 @@
 import type { EndpointView } from '../define.ts';
 import { isDown } from '../live/server.ts';
 import { waitingReplicas } from '../live/waiting-replicas.ts';
+import { wouldIgnoreSnapshot } from './by-hand.ts';
 import { fileWithoutLog, hiddenStart } from './hidden-start.ts';
+import { managerOf } from './manager.ts';
 import { start } from './start.ts';
 import { type Action, diagnoseTarget, type Step } from './steps.ts';
 
@@ -30,11 +32,20 @@ export function withWholeStart(at: EndpointView, action: Action): Action {
     };
   const hidden = hiddenStart(at);
   const endangersReplica = action.losesData && isDown(at) && at.get('localReplicas') && waitingReplicas(at).length > 0;
-  if (hidden === null && !endangersReplica) return action;
+  if (hidden === null && !endangersReplica && !wouldIgnoreSnapshot(at)) {
+    const hasRun = managerOf(at).kind === 'process' && at.get('log') !== undefined;
+    return hasRun && action.runbook === 'restart-redis'
+      ? { ...action, title: `${action.title}. Add any other arguments that it had` }
+      : action;
+  }
   // The runbook may not find a file that only the running server has named.
   const isFound = isDown(at) || at.get('configFile')?.foundBy === 'project';
   if (isFound && step.argv.length === own.argv.length)
-    return { ...action, steps: action.steps.map((each) => (each === step ? startByRunbook(at) : each)) };
+    return {
+      ...action,
+      steps: action.steps.map((each) => (each === step ? startByRunbook(at) : each)),
+      ...(managerOf(at).needsRoot && { needsRoot: true }),
+    };
   if (!hidden?.user && !hidden?.password) return action;
   const lacking = hidden.user ? 'user' : 'password';
   const first = `Before a start, add your app's ${lacking} to ${at.get('configFile')?.file}`;

@@ -1,13 +1,13 @@
 import type { FactData } from '../../../facts/index.ts';
 import type { EndpointView } from '../define.ts';
 import { serverContainer } from './containers.ts';
-import { directive, isDown, keyCounts } from './server.ts';
+import { appendOnlyOn, directive, isDown, keyCounts } from './server.ts';
 import { isWatched, roleOf, sourceOf, standsAt } from './topology.ts';
 
 export type WaitingReplica = FactData<'localReplicas'>['replicas'][number];
 
 /** A primary writes its last snapshot, and a replica notices its end, at about the same time. */
-const sameTimeMs = 60_000;
+const sameTimeMs = { snapshot: 60_000, log: 5000 };
 
 /** The replicas of a primary that the project's targets lead to. */
 export const checkedReplicasOf = (primary: EndpointView): EndpointView[] =>
@@ -51,7 +51,8 @@ export function wholeReplica(primary: EndpointView): (WaitingReplica & { keys: n
   const series = (version: string | null) => version?.split('.', 2).join('.');
   const [newest] = waitingReplicas(primary);
   if (newest?.keys == null || newest.downSeconds === null || newest.downSeconds < 0) return undefined;
-  const isCurrent = primary.nowMs - newest.downSeconds * 1000 > writtenMs - sameTimeMs;
+  const isCurrent =
+    primary.nowMs - newest.downSeconds * 1000 > writtenMs - sameTimeMs[appendOnlyOn(primary) ? 'log' : 'snapshot'];
   const isLoadable = own === undefined || series(own) === series(newest.version);
   return isCurrent && isLoadable ? { ...newest, keys: newest.keys } : undefined;
 }

@@ -2,8 +2,8 @@ import { numberText } from '../../../common/number-text.ts';
 import { defineCause, failedStart, staleReplicas } from '../define.ts';
 import { containers, exampleContainer, logOf } from '../example-parts.ts';
 import { beforeLastStart, configFileOf, deadServer, expectedByFile } from '../example-servers.ts';
-import { fix, start } from '../fixes/index.ts';
-import { keepCopy } from '../fixes/keep-file.ts';
+import { fix, run, start } from '../fixes/index.ts';
+import { datedName } from '../fixes/keep-file.ts';
 import { ago, hurt, isDown, lastEvent, lineOf, replicationNeighbours, serverContainer } from '../live/index.ts';
 
 function howItCrashed(event: ReturnType<typeof lastEvent>): string {
@@ -62,7 +62,7 @@ export default defineCause({
         again,
         {
           runbook: 'restart-redis',
-          ...(again.length > 0 && isFile && { save: [keepCopy(log.file, 'crash')] }),
+          ...(again.length > 0 && isFile && { save: [run('cp', log.file, datedName(log.file, 'crash', at.nowMs))] }),
         },
       ),
     };

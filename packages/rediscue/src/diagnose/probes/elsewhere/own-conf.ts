@@ -16,6 +16,8 @@ export function confOfListener(
     ({ conf, foundBy }) =>
       foundBy === 'project' &&
       !conf.sentinel &&
+      // Otherwise another program, such as a tunnel, may have this port of 127.0.0.1.
+      (conf.lines('bind').at(-1) ?? ['*']).some((host) => /^-?(\*|0\.0\.0\.0|127\.0\.0\.1|localhost)$/.test(host)) &&
       [conf.setting('port') ?? '6379', conf.setting('tls-port')].includes(String(port)) &&
       [dirname(conf.file), project].some((from) => realFolder(resolve(from, conf.setting('dir') ?? '.')) === used),
   )?.conf;

@@ -31,11 +31,12 @@ export async function hiddenLogOf({ place, snapshotFile, conf, log }: Traces): P
     use === 'failed' ||
     (snapshot !== null && snapshot.ctimeMs > writtenMs) ||
     (use === 'unknown' && Date.now() - writtenMs > 7 * dayMs);
-  const isEdited = conf.setting('appendonly') !== undefined && Date.parse(conf.modifiedAt ?? '') > writtenMs;
+  const isEdited = Date.parse(conf.modifiedAt ?? '') > writtenMs;
   if (isEdited && hasReason) return undefined;
   if (snapshot === null || use === 'failed') return 'newest';
   if (parts.every(({ bytes, keys }) => bytes === 0 || keys === 0)) return undefined;
-  if (snapshot.mtime.getTime() <= writtenMs) return 'newest';
+  // A snapshot has the data of the time at which it was begun.
+  if (Math.min(snapshot.birthtimeMs || snapshot.mtimeMs, snapshot.mtimeMs) <= writtenMs + 1) return 'newest';
   return use === 'used' ? 'older' : undefined;
 }
 

@@ -135,17 +135,18 @@ type StartInput = {
   server: string | null;
   replicas?: readonly string[];
   data?: StartData;
+  hidden?: { log?: true };
   engine?: string;
   id?: string;
 };
 
 /** Replicas copy what a primary has loaded. The undo stops a server that the app has written to since. */
-export function lossByStart({ server, replicas = [], data, engine, id }: StartInput, way: Way): Loss {
+export function lossByStart({ server, replicas = [], data, hidden, engine, id }: StartInput, way: Way): Loss {
   const place = { ...(data && { files: data }), ...(engine && id && { container: { engine, id } }) };
   if (way === 'do')
     return {
       keys: replicas.map((each) => ({ server: each, by: 'copying', source: null, isUp: true })),
-      ...(server !== null && { start: { server, ...place } }),
+      ...(server !== null && { start: { server, ...place, replacesLog: hidden?.log === true } }),
     };
   return server === null ? { keys: 'unknown', gone: unsavedInContainer } : { keys: [{ server, by: 'stopping' }] };
 }

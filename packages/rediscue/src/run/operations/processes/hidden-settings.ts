@@ -2,8 +2,10 @@ import { createHash } from 'node:crypto';
 import { z } from 'zod';
 import { RedisError } from '../../../redis/index.ts';
 import { runErrors } from '../../errors.ts';
+import type { Result, State } from '../../operation.ts';
 import type { Tools } from '../../tools.ts';
 import { untilLogged } from '../../until-logged.ts';
+import { runs } from './answers.ts';
 import { callManager } from './call-manager.ts';
 
 const flag = z.literal(true).exactOptional();
@@ -37,12 +39,11 @@ export async function startWith(
       instead: 'Plan it again: rediscue run restart-redis',
     });
   const main = [credentials, admin].find((each) => each && (each.username ?? 'default') === 'default')?.password;
-  // A default user that nobody in the project uses is only closed if the app's own user was hidden too.
-  const own = main ?? (hidden.user ? password : null);
+  const own = main ?? admin?.password ?? password;
   const hash = createHash('sha256').update(password).digest('hex');
   const lines = [
-    hidden.password && own && `requirepass ${escaped(own)}`,
-    hidden.masterauth && own && `masterauth ${escaped(own)}`,
+    hidden.password && `requirepass ${escaped(own)}`,
+    hidden.masterauth && `masterauth ${escaped(own)}`,
     hidden.user && `user ${escaped(username ?? '')} on #${hash} ~* &* +@all${admin ? ' -@admin' : ''}`,
   ];
   await callManager([...argv, '-'], tools, `\n${lines.filter(Boolean).join('\n')}\n`);
@@ -50,18 +51,26 @@ export async function startWith(
 
 /**
  * Turns the append-only file on after a start from a newer snapshot: the server's usual command would load the old one.
- * Returns the step's warning. A failure is only that, because Redis is more urgent.
+ * If that fails, the server keeps running.
  */
 export async function finishStart(
   name: string,
   hidden: HiddenSettings | undefined,
   tools: Tools,
-): Promise<string | null> {
+): Promise<Omit<Result, 'text'>> {
   const warning = hidden?.warning ?? null;
-  if (!hidden?.log) return warning;
+  if (!hidden?.log) return { warning };
   const server = await tools.server(name);
   const [reply] = await server.all([['CONFIG', 'SET', 'appendonly', 'yes']]);
   const failure = reply instanceof RedisError ? 'CONFIG is refused' : await untilLogged(server, tools);
-  if (failure === null) return warning;
-  return `The append-only file of ${name} is out of date (${failure}). Turn \`appendonly\` on while it runs.`;
+  if (failure === null) return { warning };
+  const unsaved = `The append-only file of ${name} is out of date (${failure}). Turn \`appendonly\` on while it runs.`;
+  return { warning, unsaved, failure: unsaved };
+}
+
+/** A server that runs may still need `finishStart`. */
+export async function stateOfStart(name: string, hidden: HiddenSettings | undefined, tools: Tools): Promise<State> {
+  if (!(await runs(name, tools))) return { is: 'before' };
+  const lacksLog = hidden?.log && (await (await tools.server(name)).info()).get('aof_enabled') === '0';
+  return { is: lacksLog ? 'unknown' : 'after' };
 }

@@ -15,7 +15,7 @@ import type { Tools } from '../../tools.ts';
 import { runs } from './answers.ts';
 import { callManager, systemctlFor } from './call-manager.ts';
 import { lossByStart, lostData } from './held.ts';
-import { finishStart, HiddenSettings, startWith } from './hidden-settings.ts';
+import { finishStart, HiddenSettings, startWith, stateOfStart } from './hidden-settings.ts';
 import { StartData } from './start-data.ts';
 
 const Input = z.object({
@@ -51,7 +51,8 @@ export const startServer = defineOperation('start-server', Input, {
   }),
   // A stack saves its data when it stops.
   loses: (input, way) => (input.by.kind === 'stack' ? { keys: 'own-copy' } : lossByStart(input, way)),
-  observe: async ({ server, by }, tools) => ({ is: (await isRunning(server, by, tools)) ? 'after' : 'before' }),
+  observe: async ({ server, by, hidden }, tools) =>
+    hidden ? stateOfStart(server, hidden, tools) : { is: (await isRunning(server, by, tools)) ? 'after' : 'before' },
   save: async ({ log }, { folder }) => {
     if (log === null) return null;
     try {
@@ -65,10 +66,10 @@ export const startServer = defineOperation('start-server', Input, {
   },
   do: async (input, tools) => {
     const { server, by, hidden } = input;
-    await start(input, tools);
+    if (!hidden?.log || !(await runs(server, tools))) await start(input, tools);
     const wrong = by.kind === 'stack' ? await notUp(by.folder, tools) : await lostData(server, null, tools);
     if (wrong !== null) throw runErrors.notPossible({ why: wrong, instead: null });
-    return { text: `${server} runs`, warning: await finishStart(server, hidden, tools) };
+    return { text: `${server} runs`, ...(await finishStart(server, hidden, tools)) };
   },
   undo: async ({ server, by }, tools) => {
     const stack = by.kind === 'stack' ? stackIn(by.folder) : null;
