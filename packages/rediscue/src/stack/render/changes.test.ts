@@ -54,6 +54,17 @@ describe.each(['compose', 'systemd', 'kubernetes', 'helm'])('%s', (name) => {
     expect(folderOf(name, before).render(after).next.join()).not.toMatch(/ (down|stop|delete) /);
   });
 
+  test('a fresh clone only gets new passwords with --stopped', () => {
+    const { files, render } = folderOf(name, { topology: 'standalone' });
+    for (const path of files.keys()) if (path.startsWith('secrets/')) files.delete(path);
+    if (name === 'compose' || name === 'systemd') expect(() => render()).toThrow('fresh clone');
+    else expect(render().byHand.join()).toContain('fresh clone');
+    expect(files.has('secrets/app') || files.has('secrets/.checksums')).toBe(false);
+    expect(render(undefined, true).byHand.join()).toContain('old password stops working');
+    expect(files.has('secrets/app')).toBe(true);
+    expect(render().byHand.join()).not.toContain('fresh clone');
+  });
+
   test('a password that the servers use themselves only changes while they accept the old one', () => {
     const { files, render } = folderOf(name);
     const old = files.get('secrets/replication') as string;

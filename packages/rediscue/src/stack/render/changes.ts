@@ -17,7 +17,10 @@ export function renderChange(
   const { stack } = format;
   if (stack === undefined) return format.render(description, existing);
   const earlier = stack.earlier(existing, description);
-  const passwords = passwordChanges(existing);
+  const found = passwordChanges(existing);
+  const isClone = earlier !== null && found.isEmpty && !isStopped;
+  if (isClone && !stack.storesSecrets) throw renderErrors.needsStop(noSecrets);
+  const passwords = isClone ? { ...found, revoked: [], isChanged: false } : found;
   const version = (earlier?.passwordsVersion ?? 1) + (earlier !== null && passwords.isChanged ? 1 : 0);
   const deployment = { ...description, passwords: { version, previous: passwords.previous } };
   const rendered = format.render(deployment, existing);
@@ -26,6 +29,16 @@ export function renderChange(
 
   const obstacle = obstacleOf(shapeOf(earlier, stack, existing), deployment, passwords);
   if (obstacle !== null && !isStopped) throw renderErrors.needsStop(obstacle);
+  if (isClone)
+    return {
+      files: files.filter(({ secret }) => !secret),
+      byHand: [
+        `${noSecrets.why}, so none were made. ${noSecrets.right}`,
+        ...(stack.rollingSteps?.(deployment, earlier) ?? []),
+      ],
+      next: [],
+      lacksSecrets: true,
+    };
   return {
     files,
     byHand: [
@@ -52,6 +65,12 @@ function shapeOf(earlier: EarlierStack, { serverFolder }: StackFormat, existing:
   return { ...earlier, topology: 'cluster', primaries: Number(primaries) };
 }
 
+const noSecrets = {
+  why: "secrets/ lacks this stack's passwords, as in a fresh clone. New ones would lock out your app",
+  right:
+    'To deploy from here, copy secrets/ from the folder that the stack was deployed from, and render again. If the ' +
+    'stack has never run, or its passwords are lost, add --stopped to get new ones.',
+};
 const moveData =
   'Render a second stack with another stack.deploy.name into another folder (--out), and move the data with ' +
   '`rediscue backup create` and `rediscue backup restore`. If this stack has never run, add --stopped.';

@@ -23,6 +23,8 @@ export interface RenderedFile {
 export type SecretReader = (path: string) => string | null;
 
 export interface RenderResult {
+  /** The stack's secrets are elsewhere, and no new ones may be made. */
+  lacksSecrets?: true;
   files: readonly RenderedFile[];
   /** The steps that the user must take before it works, one sentence each. */
   byHand: readonly string[];
@@ -54,6 +56,8 @@ export interface Format {
 
 /** How a stack that was rendered in this format is changed. */
 export interface StackFormat {
+  /** The platform has its own copy of the secrets, so the other files can be applied without `secrets/`. */
+  storesSecrets?: true;
   /** The folder of the start scripts, relative to the output folder. */
   serverFolder: string;
   /** The stack in the output folder; null when it has none. */

@@ -28,6 +28,8 @@ export interface PasswordChanges {
   revoked: string[];
   /** Whether any of the files differs from the last rendering. */
   isChanged: boolean;
+  /** There is no trace of any password: a new folder, or a fresh clone. */
+  isEmpty: boolean;
 }
 
 /** Compares the passwords in an output folder with those that were last rendered there. */
@@ -36,11 +38,11 @@ export function passwordChanges(existing: SecretReader): PasswordChanges {
   const previous = secretNames.filter((name) => present(`${name}.previous`) !== null);
   const record = existing(checksumsPath);
   if (record === null) {
-    // Without checksums, only a deleted file shows a change. If all are missing, this is a new folder or a fresh clone.
+    // Without checksums, only a deleted file shows a change.
     const missing = secretNames.filter((name) => present(name) === null);
-    const deleted = missing.length < secretNames.length ? missing : [];
-    const revoked = deleted.filter((name) => !previous.includes(name));
-    return { previous, revoked, isChanged: deleted.length + previous.length > 0 };
+    const revoked = missing.filter((name) => !previous.includes(name));
+    const isEmpty = revoked.length === secretNames.length;
+    return { previous, revoked, isChanged: missing.length + previous.length > 0, isEmpty };
   }
   const recorded = new Map(record.split('\n').map((line) => line.split(' ') as [string, string]));
   const differs = (file: string) => present(file) !== (recorded.get(file) ?? null);
@@ -48,6 +50,7 @@ export function passwordChanges(existing: SecretReader): PasswordChanges {
     previous,
     revoked: secretNames.filter((name) => differs(name) && present(`${name}.previous`) !== recorded.get(name)),
     isChanged: secretNames.some((name) => differs(name) || differs(`${name}.previous`)),
+    isEmpty: false,
   };
 }
 

@@ -94,7 +94,7 @@ async function plan(
 ): Promise<Planned> {
   const existing = (path: string) => textOf(join(folder, path));
   const rendered = renderChange(format, deployment, existing, { isStopped });
-  const certificates = (await format.certificates?.(deployment, existing)) ?? [];
+  const certificates = rendered.lacksSecrets ? [] : ((await format.certificates?.(deployment, existing)) ?? []);
   const shown = relative(from, folder) || '.';
   const inFolder = (texts: readonly string[]) =>
     format.folder === '.' ? texts : texts.map((text) => text.replaceAll(format.folder, () => quoted(shown)));
