@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { poll } from '../common/wait.ts';
+import { stackCommandErrors } from './commands/errors.ts';
 import type { MissingData, StackStatus } from './contract.ts';
 import { lastEvents } from './events.ts';
 import { HeldData } from './held/held-data.ts';
@@ -10,7 +11,7 @@ import { resume } from './processes/process-info.ts';
 import type { Stack } from './stack.ts';
 import { missingData, readStatus } from './status.ts';
 import { ensureSupervisor, startSupervisor, supervisorOf } from './supervisor/ensure.ts';
-import { writeWanted } from './wanted.ts';
+import { readWanted, writeWanted } from './wanted.ts';
 
 const everyMs = 50;
 /** Without a supervisor for this long, none will start by itself. */
@@ -68,6 +69,10 @@ export async function untilCompared(
 }
 
 interface StopOptions {
+  /** The folder, as a person names it. */
+  shown?: string;
+  /** Servers stop even if they can't save. */
+  discardsData?: boolean;
   signal: AbortSignal;
   /** Called after each check with the members that still run. */
   onStatus?: (left: readonly string[]) => void;
@@ -75,13 +80,19 @@ interface StopOptions {
 
 /**
  * Stops all servers of a stack, in an order that loses no writes. Returns the names of those that still run when time
- * is over.
+ * is over. Throws `stack/not-saved`.
  */
-export async function takeDown(folder: string, stack: Stack, { signal, onStatus }: StopOptions): Promise<string[]> {
-  writeWanted(folder, { state: 'down' });
+export async function takeDown(
+  folder: string,
+  stack: Stack,
+  { signal, onStatus, discardsData, shown = folder }: StopOptions,
+): Promise<string[]> {
+  writeWanted(folder, { state: 'down', ...(discardsData && { discardsData }) });
   const end = performance.now() + endingMs;
   let supervisedAt = performance.now();
   for (;;) {
+    const servers = readWanted(folder)?.unsaved;
+    if (servers !== undefined) throw stackCommandErrors.notSaved({ folder: shown, servers });
     const files = layout(folder);
     const left = [...findMembers(files, stack).keys(), ...(findProxy(files, stack) === null ? [] : ['proxy'])];
     onStatus?.(left);

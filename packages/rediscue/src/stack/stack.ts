@@ -59,6 +59,10 @@ export interface DesiredState {
   outdated?: string[];
   /** ISO time: a person has accepted the loss of earlier data. */
   lossAccepted?: string;
+  /** With `down`: the data is about to be deleted, so no server has to save it. */
+  discardsData?: true;
+  /** With `up`: the supervisor has cancelled a stop, because these servers can't save their data. */
+  unsaved?: string[];
 }
 
 /** The name that Sentinels use for the primary. */

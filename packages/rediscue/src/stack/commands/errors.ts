@@ -126,6 +126,17 @@ export const stackCommandErrors = defineErrors({
       `${plural(left.length, 'server')} still running: ${left.join(', ')}`,
     hint: 'They may still be saving data. Run `rediscue down` again to keep waiting.',
   },
+  notSaved: {
+    code: 'stack/not-saved',
+    exit: 3,
+    when: "A server can't save its last snapshot, and stopping it would lose data.",
+    say: ({ servers }: StackFolder & { servers: readonly string[] }) =>
+      `${servers.join(', ')} can't save a snapshot, so Redis keeps running with your data`,
+    hint: ({ folder }: StackFolder & { servers: readonly string[] }) =>
+      `\`${stackCommand('logs', folder)}\` shows why, such as a full disk. Fix that, and run ` +
+      `\`${stackCommand('down', folder)}\` again. If you need none of the data: ` +
+      stackCommand('down --delete-data', folder),
+  },
   interruptedDown: {
     code: 'stack/down-interrupted',
     exit: 130,

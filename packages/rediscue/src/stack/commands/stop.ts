@@ -3,11 +3,12 @@ import { takeDown } from '../await.ts';
 import type { OpenedStack } from '../open-stack.ts';
 import { stackCommandErrors } from './errors.ts';
 
-/** Stops all servers, and shows which of them still run. Throws `stack/not-down` or `stack/down-interrupted`. */
+/** Stops all servers, and shows which of them still run. Throws `stack/…` if some don't stop. */
 export async function stopStack(
-  { folder, stack }: OpenedStack,
+  { folder, stack, shown }: OpenedStack,
   signal: AbortSignal,
   progress: Progress['progress'],
+  discardsData = false,
 ): Promise<void> {
   let running: readonly string[] = [];
   using _ = progress?.(() => `stopping ${running.join(', ')}`);
@@ -15,7 +16,7 @@ export async function stopStack(
     const onStatus = (names: readonly string[]) => {
       running = names;
     };
-    const left = await takeDown(folder, stack, { signal, onStatus });
+    const left = await takeDown(folder, stack, { signal, onStatus, shown, discardsData });
     if (left.length > 0) throw stackCommandErrors.notDown({ left });
   } catch (error) {
     throw signal.aborted ? stackCommandErrors.interruptedDown({}, { cause: error }) : error;

@@ -132,6 +132,11 @@ export class ProcessWatch {
     signal(this.#pid, 'SIGCONT');
   }
 
+  /** It has refused to stop, and isn't asked again. */
+  keepRunning(): void {
+    this.#isTerminated = false;
+  }
+
   /** False if there is nothing new to kill: a large process needs seconds to exit. */
   kill(): boolean {
     if (this.#pid === null || this.#isKilled) return false;

@@ -1,12 +1,15 @@
+import { existsSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { RedisError } from '../../redis/index.ts';
 import { persistenceOf } from '../held/on-disk.ts';
+import { readWanted } from '../wanted.ts';
 import { write } from './journal.ts';
 import type { Members } from './members.ts';
 import type { ProcessWatch } from './process-watch.ts';
 
 /**
- * A server may need long to save a large snapshot when it stops. After this time it is killed: its log of commands is
- * complete.
+ * A server may need long to save a large snapshot when it stops. After this time it is killed, unless its data needs
+ * that snapshot.
  */
 const patienceMs = 120_000;
 /** A server that still runs after this time is saving, or cannot save. */
@@ -16,36 +19,68 @@ const everyMs = 10;
 /**
  * Stops all members without losing data: first the proxy, so that no more writes come, and the Sentinels, which could
  * start a failover, then the primary while its replicas can still catch up.
+ * Returns the servers that can't save their data. Then they and their replicas still run.
  */
-export async function stopAll(members: Members): Promise<void> {
-  const { layout, sentinels, nodes, proxy } = members;
-  const isPrimary = ({ answer }: (typeof nodes)[number]) => answer?.replication?.role === 'primary';
-  const stopNode = async (node: (typeof nodes)[number]) => {
+export async function stopAll(members: Members): Promise<string[]> {
+  const { layout, sentinels, nodes, proxy, stack } = members;
+  const primaries = nodes.filter(({ answer }) => answer?.replication?.role === 'primary');
+  const isDiscarded = () => !existsSync(layout.stack) || readWanted(layout.folder)?.discardsData === true;
+  const unsaved: string[] = [];
+  const stopNode = async (node: Node) => {
+    const { name } = node.member;
     const { keeps } = await persistenceOf(layout.member(node.member));
-    // Without a last snapshot, which a server on a full disk would insist on.
-    const endNow = () => void node.talk.ask([['SHUTDOWN', 'NOSAVE']]);
-    // If its log was deleted, the last snapshot is all that is left.
-    await stop(node, keeps === 'log' && !members.held.isIncomplete(node.member.name) ? endNow : undefined);
+    // If its log was deleted or turned off, the last snapshot is all that is left.
+    const hasLog = keeps === 'log' && !members.held.isIncomplete(name) && node.answer?.appendOnly !== null;
+    const isCopy = node.answer?.replication?.role === 'replica' && primaries.length >= stack.primaries;
+    const needsSnapshot = () => keeps !== 'nothing' && !hasLog && !isCopy && !isDiscarded();
+    const isStuck = async () => {
+      if (needsSnapshot()) return failsToSave(node);
+      // Without a last snapshot, which a server on a full disk would insist on.
+      await node.talk.ask([['SHUTDOWN', 'NOSAVE']]);
+      return false;
+    };
+    if (!(await stop(node, isStuck, needsSnapshot))) unsaved.push(name);
   };
   await Promise.all([...sentinels, ...(proxy === null ? [] : [proxy])].map((each) => stop(each)));
-  await Promise.all(nodes.filter(isPrimary).map(stopNode));
-  await Promise.all(nodes.map(stopNode));
+  for (const group of [primaries, nodes]) {
+    await Promise.all(group.map(stopNode));
+    if (unsaved.length > 0) return unsaved;
+  }
   write(layout.journal, { event: 'stopped', member: null, text: 'All servers stopped. Your data is kept' });
+  return [];
 }
 
-/** `insist`: called once when it still runs after a second. */
-async function stop(watch: ProcessWatch, insist?: () => void): Promise<void> {
+type Node = Members['nodes'][number];
+
+/** SHUTDOWN only answers if it fails, also for reasons that pass. A SAVE that can't write answers a bare ERR. */
+async function failsToSave({ talk }: Node): Promise<boolean> {
+  if ((await talk.ask([['SHUTDOWN']])) === null) return false;
+  const [reply] = (await talk.ask([['SAVE']])) ?? [];
+  return reply instanceof RedisError && /^(ERR\s*$|BUSY )/.test(reply.text);
+}
+
+/** `isStuck` is asked each second while it still runs. False if it was, and keeps running. */
+async function stop(watch: ProcessWatch, isStuck?: () => Promise<boolean>, isSpared?: () => boolean): Promise<boolean> {
   const began = performance.now();
+  let askAt = began + savingMs;
+  let hasFailed = false;
   watch.terminate();
-  let hasInsisted = insist === undefined;
   while (watch.pid !== null) {
-    if (performance.now() > began + patienceMs) watch.kill();
+    if (hasFailed) {
+      watch.keepRunning();
+      return false;
+    }
+    if (performance.now() > began + patienceMs && !isSpared?.()) watch.kill();
     // It reacts only after it has saved its snapshot, or has failed to.
-    if (!hasInsisted && performance.now() > began + savingMs) {
-      hasInsisted = true;
-      insist?.();
+    if (performance.now() > askAt) {
+      askAt = Number.POSITIVE_INFINITY;
+      void isStuck?.().then((answer) => {
+        hasFailed = answer;
+        askAt = performance.now() + savingMs;
+      });
     }
     await sleep(everyMs);
     watch.check();
   }
+  return true;
 }

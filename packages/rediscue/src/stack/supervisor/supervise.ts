@@ -9,6 +9,7 @@ import { layout as layoutOf } from '../layout.ts';
 import { profiles } from '../profiles.ts';
 import type { DesiredState, Stack } from '../stack.ts';
 import { readState } from '../state-file.ts';
+import { writeWanted } from '../wanted.ts';
 import { act } from './actions.ts';
 import { Attempts } from './attempts.ts';
 import { ClusterKeeper } from './cluster.ts';
@@ -59,13 +60,19 @@ export async function supervise(folder: string, secret: string): Promise<void> {
     }
     const wanted = readState<DesiredState>(layout.wanted);
     // Someone who removes the whole folder doesn't want the stack any more.
-    if (!existsSync(layout.stack)) return stopAll(members);
+    if (!existsSync(layout.stack)) return void (await stopAll(members));
     if (wanted?.state === 'down') {
       await Promise.all(members.nodes.map((node) => node.askNow(lastAnswerMs)));
       await remember(members, leadership, wanted, true);
-      for (const node of await homelessPrimaries(members)) await attempts.one(() => rescueData(members, node));
+      const homeless = wanted.discardsData ? [] : await homelessPrimaries(members);
+      for (const node of homeless) await attempts.one(() => rescueData(members, node));
       await members.held.saved();
-      return stopAll(members);
+      const notRescued = homeless.filter((node) => node.process === 'running').map(({ member }) => member.name);
+      const unsaved = notRescued.length > 0 ? notRescued : await stopAll(members);
+      if (unsaved.length === 0) return;
+      // Their data is only in memory, so the stack goes on.
+      writeWanted(folder, { state: 'up', unsaved });
+      continue;
     }
     await attempts.one(async () => leadership.learn(members.nodes));
     await attempts.one(() => remember(members, leadership, wanted));

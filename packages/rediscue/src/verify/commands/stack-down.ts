@@ -41,7 +41,7 @@ export async function takeStackDown(request: DownRequest, context: Context): Pro
   if (request.dryRun) return result('planned', []);
   const refusal = stackCommandErrors.noConsent({ what: 'deleting the data' });
   if (request.deleteData && !(await hasConsent(plan, request, refusal, request))) return result('declined', []);
-  await stopStack(opened, context.signal, request.progress);
+  await stopStack(opened, context.signal, request.progress, request.deleteData);
   if (!request.deleteData) return result('stopped', running);
   forgetStack(context.folder, folder);
   forgetDrills(context.folder, stackName(shown));

@@ -1,0 +1,44 @@
+import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { eventually, World } from '../../../../testbed/index.ts';
+import { rediscue, runCommand } from '../run.ts';
+import { ManagedStack } from './managed-stack.ts';
+
+/** A stack with a key that is only in memory. A folder is in the way of each snapshot of the servers in `role`. */
+async function unableToSave(world: World, topology: string, role = 'primary') {
+  writeFileSync(join(world.folder, 'rediscue.yaml'), 'stack:\n  directives:\n    appendonly: false\n');
+  const stack = await ManagedStack.up(world, ['--topology', topology]);
+  await rediscue(world, ['cli', 'SET', 'order', 'paid']);
+  const nodes = (await stack.status()).nodes.filter((node) => node.role === role);
+  const snapshots = nodes.map(({ name }) => join(stack.folder, name, 'data/dump.rdb'));
+  const clear = () => snapshots.map((path) => rmSync(path, { recursive: true, force: true }));
+  clear();
+  for (const path of snapshots) mkdirSync(path);
+  return { stack, clear };
+}
+
+test.each(['standalone', 'replicated', 'cluster'])('a %s stack runs until it can save', async (topology) => {
+  await using world = new World();
+  const { stack, clear } = await unableToSave(world, topology);
+  const { status, stdout, stderr } = await stack.attempt('down');
+  expect([status, stdout + stderr]).toEqual([3, expect.stringContaining('stack/not-saved')]);
+  const hasKey = async () => (await rediscue(world, ['cli', 'GET', 'order'])).stdout.includes('paid');
+  await eventually('clients are served', hasKey);
+  clear();
+  await stack.run('down');
+  await stack.run('up');
+  expect(await hasKey()).toBe(true);
+});
+
+test("replicas that can't save stop, because their primary has saved", async () => {
+  await using world = new World();
+  const { stack } = await unableToSave(world, 'replicated', 'replica');
+  expect(await stack.attempt('down')).toMatchObject({ status: 0 });
+});
+
+test('--delete-data needs no snapshot', async () => {
+  await using world = new World();
+  await unableToSave(world, 'standalone');
+  expect(await runCommand(world, ['down', '--delete-data', '--yes'])).toMatchObject({ status: 0 });
+});
