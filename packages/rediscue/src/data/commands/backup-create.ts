@@ -1,4 +1,5 @@
 import { bytes } from '../../common/bytes.ts';
+import { hasConsent, type Questions } from '../../common/consent.ts';
 import type { Context, Progress } from '../../common/context.ts';
 import { milliseconds } from '../../common/text/layout.ts';
 import { oneTarget } from '../../stack/one-target.ts';
@@ -11,12 +12,14 @@ import { findFullerBackup, fullerDocument } from '../backup/emptied.ts';
 import { createEncryption, type EncryptionKeys } from '../backup/encryption/index.ts';
 import { explainInterruption } from '../backup/explain-interruption.ts';
 import { originOf } from '../backup/identity.ts';
+import { type GoneFolder, goneFolder, rememberFolder } from '../backup/known-folder.ts';
 import type { Manifest } from '../backup/manifest.ts';
 import { findSources } from '../backup/sources/find.ts';
 import { assertNoneLost } from '../backup/sources/own-snapshot.ts';
+import { storeErrors } from '../backup/stores/errors.ts';
 import { isUnknownServer } from '../backup/unknown-server.ts';
 
-export interface CreateRequest extends EncryptionKeys, Progress {
+export interface CreateRequest extends EncryptionKeys, Progress, Questions<GoneFolder> {
   /** A URL, or a name of rediscue.yaml. Default: the Redis that the project uses. */
   target?: string | undefined;
   store?: string | undefined;
@@ -44,6 +47,12 @@ export async function backUp(request: CreateRequest, context: Context): Promise<
   const { incident = false, maxPerSecond } = request;
   const target = await oneTarget(request.target, context);
   const store = await chosenStore(request.store, context);
+  // Backups also work for a user without a home folder.
+  const gone = await goneFolder(store.address, context).catch(() => null);
+  if (gone !== null) {
+    const refusal = storeErrors.gone(gone);
+    if (!(await hasConsent(gone, {}, refusal, request))) throw refusal;
+  }
   const encrypt = await createEncryption(request);
   const started = performance.now();
   let seen = { bytes: 0, expectedBytes: null as number | null };
@@ -65,6 +74,7 @@ export async function backUp(request: CreateRequest, context: Context): Promise<
       throw error;
     }),
   );
+  await rememberFolder(store.address, manifest.id, context).catch(() => undefined);
   // The backup is there, whether or not others can be read.
   const fuller = incident ? null : await findFullerBackup(store, manifest, signal).catch(() => null);
   const condition = fuller && (await conditionOf(store, signal).catch(() => null));

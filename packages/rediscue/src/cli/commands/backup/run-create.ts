@@ -6,8 +6,9 @@ import { quoted } from '../../../common/quoted.ts';
 import { milliseconds, plural } from '../../../common/text/layout.ts';
 import { total } from '../../../data/backup/contents.ts';
 import { shortId } from '../../../data/backup/identity.ts';
+import type { GoneFolder } from '../../../data/backup/known-folder.ts';
 import { backUp } from '../../../data/commands/backup-create.ts';
-import { showing } from '../../callbacks.ts';
+import { asking } from '../../callbacks.ts';
 import type { Call, Outcome, World } from '../../command.ts';
 import { sentences } from '../../sentences.ts';
 import { newerLines } from './newer-data.ts';
@@ -29,7 +30,7 @@ export async function runCreate(
       passphraseFile: options['passphrase-file'],
       incident: options.incident,
       maxPerSecond: rateOf(options['max-rate']),
-      ...showing(world),
+      ...asking(world, question),
     },
     world,
   );
@@ -49,6 +50,9 @@ export async function runCreate(
   ];
   return { status: 0, stdout: sentences(lines.join('\n'), world.stdout), hasWarning: isEmptied };
 }
+
+const question = ({ address }: GoneFolder): string =>
+  `The earlier backups are gone from ${address}. Its disk may not be mounted.\n\nStart a new store there?`;
 
 /** Options that a later command needs as well. */
 function whereAndKey({

@@ -111,7 +111,7 @@ describe('retention', () => {
   });
 
   it('keeps everything while nothing recent is proven', () => {
-    const all = [backup(1, { isProven: false }), backup(9), backup(10), backup(11), backup(12)];
+    const all = [backup(5, { isProven: false }), backup(9), backup(10), backup(11), backup(12)];
     expect(kept(all)).toHaveLength(5);
     expect(kept([backup(0), ...all])).toHaveLength(4);
     expect(kept([backup(2, { isProven: false }), backup(3), backup(4)], { days: 1, least: 1 })).toEqual([
@@ -258,4 +258,29 @@ describe('a clock that jumps a year ahead', () => {
   it('was a real break, once backups have gone on for as long as they are kept', () => {
     expect(kept([backup(0), backup(7), ...before], { least: 1 })).toEqual(['age-0 young']);
   });
+});
+
+it.each([4, 8, 14, 26])('a clock that jumps %i days ahead costs no recent backup', (jump) => {
+  const week = [1, 2, 3, 4, 5, 6, 7].map((age) => backup(age + jump));
+  expect(kept(week)).toHaveLength(7);
+  expect(kept([backup(0), ...week, backup(8 + jump)])).toHaveLength(8);
+});
+
+it.each<[string, (hour: number) => boolean]>([
+  ['hourly', () => true],
+  ['daily', (hour) => hour % 24 === 0],
+  ['weekday', (hour) => hour % 24 === 0 && hour % 168 < 120],
+  ['weekly', (hour) => hour % 168 === 0],
+])('%s backups have no break', (_, isDue) => {
+  for (const days of [1, 7, 14]) {
+    let backups: Candidate[] = [];
+    for (let hour = 0; hour < 40 * 24; hour++) {
+      const made = backup(-hour / 24 - (hour % 5) / 1440);
+      if (isDue(hour)) backups.push(made);
+      if (hour % 12 !== 0) continue;
+      const plan = planRetention(backups, { ...few, days }, made.createdAt);
+      expect(plan.map(({ keptAs }) => keptAs)).not.toContain('before a long break');
+      backups = plan.flatMap((each) => (each.keptAs ? each.backup : []));
+    }
+  }
 });

@@ -8,6 +8,8 @@ const minProofDays = 7;
 const lossDays = 30;
 /** A longer time without backups may be a clock that shows the wrong month or year. */
 const breakDays = 27;
+/** So may a backup that is this much later than its schedule. A long weekend without backups isn't. */
+const lateDays = 3;
 
 /** How long backups stay. Days, weeks, months and years are those of UTC. */
 export interface RetentionRules {
@@ -107,6 +109,7 @@ function reasonsOf(newestFirst: readonly Candidate[], rules: RetentionRules, now
     aroundLargestLoss(regular, (backup) => isYounger(backup, lossDays)),
   );
   keep('before a long break', beforeLongBreak(regular, rules.days, now));
+  keep('before a long break', beforeLateBackups(regular, rules.days, now));
   return reasons;
 }
 
@@ -117,6 +120,20 @@ function beforeLongBreak(newestFirst: readonly Candidate[], days: number, now: D
   const [last, next] = [old[0], newestFirst.findLast((backup) => age(backup) < days)];
   if (last === undefined || age(last) - (next ? age(next) : days) < breakDays) return [];
   return old.filter((backup) => age(backup) - age(last) < days);
+}
+
+/** The same for a shorter jump, which only shows as a gap that is longer than those before it. */
+function beforeLateBackups(newestFirst: readonly Candidate[], days: number, now: Date): Candidate[] {
+  const age = ({ createdAt }: Candidate) => (now.getTime() - createdAt.getTime()) / dayMs;
+  const ages = newestFirst.map(age);
+  const gaps = ages.map((each, index) => each - (ages[index - 1] ?? 0));
+  return newestFirst.flatMap((last, index) => {
+    const gap = gaps[index] ?? 0;
+    if (gap <= lateDays || (ages[index - 1] ?? 0) >= days) return [];
+    const wereYoung = newestFirst.slice(index).filter((backup) => age(backup) - age(last) < days);
+    const usualGaps = gaps.slice(index + 1, index + wereYoung.length);
+    return usualGaps.length > 0 && usualGaps.every((usual) => gap > usual + lateDays) ? wereYoung : [];
+  });
 }
 
 /**

@@ -42,6 +42,15 @@ export const storeErrors = defineErrors({
       'To make the first backup, run `rediscue backup create`. If your backups are elsewhere, add --store. A bucket ' +
       'has to exist already.',
   },
+  gone: {
+    code: 'store/gone',
+    exit: 3,
+    when: 'The folder of earlier backups is missing, or is on another disk without them.',
+    say: ({ address }: { address: string; record: string }) =>
+      `the earlier backups are gone from ${address}. Is its disk mounted?`,
+    hint: ({ record }: { address: string; record: string }) =>
+      `No backup was saved. Mount the disk, and try again. To start a new store there, first run: rm ${quoted(record)}`,
+  },
   notThere: {
     code: 'store/not-there',
     exit: 3,
