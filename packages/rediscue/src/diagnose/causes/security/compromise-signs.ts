@@ -1,5 +1,6 @@
 import { defineCause, type EndpointView } from '../define.ts';
 import { type Action, administer, call, fix, run, through } from '../fixes/index.ts';
+import { keepCopy } from '../fixes/keep-file.ts';
 import { replicaAt } from '../topology-examples.ts';
 import { attackSigns } from './attack-signs.ts';
 import { intrudersPlace, ownPlace } from './save-place.ts';
@@ -69,6 +70,8 @@ export default defineCause({
           [
             administer(at, 'CONFIG', 'SET', 'bind', '127.0.0.1'),
             administer(at, 'CLIENT', 'KILL', 'TYPE', 'normal', 'SKIPME', 'yes'),
+            // A second paste writes the folder again. It comes last: a failed copy mustn't leave the server open.
+            keepCopy('evidence', 'kept'),
           ],
           {
             save: [
