@@ -133,7 +133,7 @@ export const stackCommandErrors = defineErrors({
     say: ({ servers }: StackFolder & { servers: readonly string[] }) =>
       `${servers.join(', ')} can't save a snapshot, so Redis keeps running with your data`,
     hint: ({ folder }: StackFolder & { servers: readonly string[] }) =>
-      `\`${stackCommand('logs', folder)}\` shows why, such as a full disk. Fix that, and run ` +
+      `Is the disk full? If not, \`${stackCommand('logs', folder)}\` shows why. Fix that, and run ` +
       `\`${stackCommand('down', folder)}\` again. If you need none of the data: ` +
       stackCommand('down --delete-data', folder),
   },
