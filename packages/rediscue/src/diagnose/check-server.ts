@@ -97,8 +97,9 @@ async function inspect(
 ): Promise<boolean> {
   const isShadow = target.fact.shadowOf !== null;
   try {
+    const connection = reached.connection ?? (context.options.fallsBackToAdmin ? reached.adminConnection : null);
     // For a shadow, it only matters whether it works. A Sentinel has to be asked for the server behind it.
-    const isAsked = reached.connection !== null && (!isShadow || reached.speaks === 'sentinel');
+    const isAsked = connection !== null && (!isShadow || reached.speaks === 'sentinel');
     const isSampled = isAsked && reached.speaks === 'data' && context.options.sample === true;
     // The sample comes first, so that the rates don't measure what MONITOR costs.
     const sampled = isSampled && { sightings: await sampleFor(endpoint, target, context) };

@@ -28,6 +28,8 @@ export interface DiagnoseRequest {
   sample?: boolean;
   /** Whether one short-lived key of our own may be written. */
   write: boolean;
+  /** A server that rejects the app is still inspected, if it accepts the administrator. */
+  fallsBackToAdmin?: boolean;
   environment: Readonly<Record<string, string | undefined>>;
   /** The chosen environment, such as `staging`. The values of its own env file are intended. */
   named?: string;

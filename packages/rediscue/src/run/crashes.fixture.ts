@@ -86,10 +86,18 @@ export async function doAndUndo(trial: Trial, expectAfter: Expect, expectBefore:
   });
 }
 
-async function inProject(
+/** Undoes a run that stops by itself. Returns why steps stay. */
+export const stopAndUndo = (trial: Trial): Promise<string[]> =>
+  inProject(trial, async (journal, open) => {
+    await using tools = open();
+    if ((await perform(journal, tools, () => undefined)).outcome !== 'stopped') throw new Error("it didn't stop");
+    return (await undo(journal, tools, () => undefined)).left.map(({ why }) => why);
+  });
+
+async function inProject<Result>(
   { target, operations, files = {}, signal = new AbortController().signal }: Trial,
-  work: (journal: Journal, open: () => Tools & AsyncDisposable) => Promise<boolean>,
-): Promise<boolean> {
+  work: (journal: Journal, open: () => Tools & AsyncDisposable) => Promise<Result>,
+): Promise<Result> {
   const project = mkdtempSync(join(tmpdir(), 'rediscue-run-'));
   for (const [path, text] of Object.entries(files)) writeFileSync(join(project, path), text);
   const start = { runbook: 'test', title: '', named: null, target: '', by: 'person', operations } as const;

@@ -21,6 +21,8 @@ export interface Situation {
   target: Target;
   /** What the diagnosis saw of the target. */
   view: TargetView;
+  /** A second diagnosis, which asks as the administrator where a server rejects the app. */
+  viewAsAdmin(): Promise<TargetView>;
   all: ProjectView;
   /** Root causes of the target that the runbook is for, the worst first. */
   causes: readonly PresentCause[];
@@ -48,6 +50,8 @@ export interface Plan {
   operations: readonly Operation[];
   /** What a person should know before saying yes. */
   notes?: readonly string[];
+  /** More notes, which the result repeats: what the run leaves out, or doesn't know. */
+  caveats?: readonly string[];
   /** Those of the notes that its steps have added. */
   warnings?: readonly string[];
   /** Changes to files that no step can make, so that a restart undoes the run. It exits with 1 then. */
@@ -72,7 +76,7 @@ export interface Runbook<Made extends Plan = Plan> {
   parameters: Readonly<Record<string, Parameter>>;
   /** It changes what a provider hosts, and needs no Redis of this project. */
   isAboutService?: true;
-  /** On a cluster, it must reach every node that runs. */
+  /** On a cluster, it must reach every node that runs. It names the servers that it doesn't reach. */
   isForEveryNode?: true;
   /** If a step fails, or Redis has a new problem afterwards, all of it is undone by itself. */
   isWhole?: true;

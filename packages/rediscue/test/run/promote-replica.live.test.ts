@@ -49,14 +49,17 @@ test('the primary is lost: a replica takes writes, once somebody has made sure t
   expect(await rolesOf(replica)).toEqual(['slave']);
 
   // With the configuration file of the old primary, Rediscue makes sure itself.
-  const { steps } = await new Emergency(site.world, site.network.exec, {}, primary.folder).run(
-    'promote-replica',
-    '--target',
-    url,
-  );
+  const beside = new Emergency(site.world, site.network.exec, {}, primary.folder);
+  const { steps } = await beside.run('promote-replica', '--target', url);
   expect(steps).toMatchObject([{ state: 'done' }, { state: 'done' }]);
   await primary.start();
   expect(await rolesOf(primary, replica)).toEqual(['slave', 'master']);
+
+  // The undo doesn't leave two replicas of each other.
+  await replica.call('SET', 'order', 'sent');
+  await beside.run('undo', '--target', url);
+  expect(await rolesOf(primary, replica)).toEqual(['master', 'slave']);
+  expect(String(await primary.call('GET', 'order'))).toBe('sent');
 });
 
 test('a replica of a replica never becomes a second primary', async () => {

@@ -32,6 +32,8 @@ export interface ProbeOptions {
   sample?: boolean;
   /** Whether a test key may be written. */
   write: boolean;
+  /** A server that rejects the app is still inspected, if it accepts the administrator. */
+  fallsBackToAdmin?: boolean;
   /** Only the connection is wanted, so no key is read either. A user without rights to keys would log a refusal. */
   onlyConnects?: boolean;
   /** The project's folder, which may also have configurations and logs. */

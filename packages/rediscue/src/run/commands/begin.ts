@@ -10,6 +10,7 @@ import { checkAhead } from '../guard/before.ts';
 import { requireEveryNode } from '../guard/every-node.ts';
 import { refuseInCluster } from '../guard/in-cluster.ts';
 import { copiesAhead } from '../guard/save-first.ts';
+import { unreachedServers } from '../guard/unreached.ts';
 import { refuseSettingSteps } from '../guard/without-config.ts';
 import { Journal } from '../journal.ts';
 import { lockProject } from '../lock.ts';
@@ -24,7 +25,7 @@ import { askToKeep } from './confirm/ask-to-keep.ts';
 import { startGuard } from './confirm/start-guard.ts';
 import type { EndedRun, RunContext, StartRequest } from './contract.ts';
 import { type PerformOptions, performRun } from './perform.ts';
-import { causesFor, type ProjectSurvey, targetFor } from './survey.ts';
+import { causesFor, type ProjectSurvey, survey, targetFor } from './survey.ts';
 
 /** A runbook with its plan for one target. */
 export interface PlannedRun<Made extends Plan = Plan, About extends Target | null = Target> {
@@ -100,8 +101,14 @@ async function planFor<Made extends Plan>(
   const known = new Set(surveyed.causes.map(({ key }) => key));
   const foresee: Situation['foresee'] = (settings) =>
     surveyed.foresee(settings).filter((cause) => cause.target === view?.name && !known.has(cause.key));
+  const [named = null] = surveyed.request.targets;
   const situation: Situation = {
     ...{ project: context.folder, all, causes, causesFor: ofTarget, foresee, tools },
+    viewAsAdmin: async () => {
+      const { progress: _, ...quiet } = context;
+      const again = await survey(named, quiet, { fallsBackToAdmin: true });
+      return again.all.targets.find(({ name }) => name === view?.name) ?? missing();
+    },
     get target() {
       return target ?? missing();
     },
@@ -119,18 +126,19 @@ async function planFor<Made extends Plan>(
   if (view !== null) refuseAtProvider(view, runbook.name, made.operations);
   if (view !== null) refuseSettingSteps(view, made.operations);
   refuseInCluster(made.operations);
-  const down = runbook.isForEveryNode ? await nodesLeftOut(situation) : [];
+  const down = runbook.isForEveryNode ? await serversLeftOut(situation, made) : [];
+  const caveats = [...(made.caveats ?? []), ...down];
   const warnings = [
-    ...down,
+    ...caveats,
     ...(view === null ? [] : rewriteWarnings(view, made)),
     ...(await checkAhead(made.operations, tools)).warnings,
     ...(await copiesAhead(made.operations, 'do', tools)),
   ];
-  const plan = warnings.length === 0 ? made : { ...made, warnings, notes: [...(made.notes ?? []), ...warnings] };
+  const plan =
+    warnings.length === 0 ? made : { ...made, caveats, warnings, notes: [...(made.notes ?? []), ...warnings] };
   if (plan.operations.length === 0)
     throw runErrors.notPossible({ why: `${runbook.name} has nothing to do`, instead: null });
   const before = surveyed.causes.filter(({ isSerious }) => isSerious).map(({ key }) => key);
-  const [named = null] = surveyed.request.targets;
   const starts = view === null ? {} : seenStarts(view);
   return { runbook, plan, named, before, starts, causes: causes.map(({ key, summary }) => ({ key, summary })) };
 }
@@ -145,8 +153,12 @@ function rewriteWarnings({ endpoints }: Situation['view'], { operations }: Plan)
   });
 }
 
-async function nodesLeftOut({ view, tools }: Situation): Promise<string[]> {
-  if (!view.endpoints.some((at) => at.info('cluster_enabled') === '1')) return [];
+async function serversLeftOut(situation: Situation, { operations }: Plan): Promise<string[]> {
+  const { view, tools } = situation;
+  if (!view.endpoints.some((at) => at.info('cluster_enabled') === '1'))
+    return unreachedServers(situation, operations).map(
+      (name) => `Not reached, and not changed: ${name}. Run this again when it is back.`,
+    );
   const answering = view.endpoints.filter((at) => at.get('speak')?.state === 'resp');
   return requireEveryNode(await Promise.all(answering.map((at) => tools.server(at.subject))), { mayBeDown: true });
 }
@@ -204,5 +216,5 @@ async function doRun(
       journal.write({ event: 'ended', outcome: 'undone', why: null });
       throw error;
     });
-  return await performRun(journal, target, options, context);
+  return await performRun(journal, target, { ...options, caveats: plan.caveats }, context);
 }

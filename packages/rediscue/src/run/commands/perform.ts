@@ -34,6 +34,8 @@ export interface PerformOptions extends RunCallbacks {
   acceptsDataLoss?: boolean;
   /** Clients may get errors afterwards. */
   acceptsErrors?: boolean;
+  /** Notes of the plan that the result repeats. */
+  caveats?: readonly string[] | undefined;
 }
 
 /** Does the steps of a run that are left, checks whether the problem is gone, and undoes it if it did harm. */
@@ -64,7 +66,8 @@ export async function performRun(
     };
   }
   const outcome = remaining.length > 0 ? 'not-verified' : ending.outcome;
-  const { notes, checked: seen = [] } = ending.verdict;
+  const { checked: seen = [] } = ending.verdict;
+  const notes = [...(options.caveats ?? []), ...ending.verdict.notes];
   // A hosted service may have no Redis here that a diagnosis could check.
   const isDiagnosed = ending.outcome === 'done' && ((isWhole && target !== null) || journal.record.causes.length > 0);
   const checked = isDiagnosed ? [...seen, 'diagnosis' as const] : seen;

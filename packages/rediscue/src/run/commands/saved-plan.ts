@@ -39,8 +39,9 @@ export async function runSavedPlan(request: StartRequest & { plan: string }, con
   if (saved.runbook === fileFix.name && !runbooks.some(({ name }) => name === saved.runbook))
     return runSavedFix(saved, request, context);
   const present = await presentPlan(saved, runbooks, request.target, context);
-  // The file of a plan doesn't say what a person has to save.
-  const run = { ...present, plan: { ...saved, ...(present.plan.unsaved && { unsaved: present.plan.unsaved }) } };
+  // The file of a plan doesn't say what a person has to save, or what the result repeats.
+  const { unsaved = [], caveats = [] } = present.plan;
+  const run = { ...present, plan: { ...saved, unsaved, caveats } };
   if (dryRun) return planOnly(run, id);
   const refusal = runErrors.noConsent({ runbook: saved.runbook });
   // The target may have been named when the plan was saved.

@@ -46,8 +46,12 @@ export const requestFor = (named: string | null, context: Context): Promise<Diag
   requestOf({ targets: named === null ? [] : [named] }, context);
 
 /** Diagnoses the project, or one target of it. Throws `diagnose/no-target`. */
-export async function survey(named: string | null, context: Context & Progress): Promise<ProjectSurvey> {
-  const request = await requestFor(named, context);
+export async function survey(
+  named: string | null,
+  context: Context & Progress,
+  options: Pick<DiagnoseRequest, 'fallsBackToAdmin'> = {},
+): Promise<ProjectSurvey> {
+  const request = { ...(await requestFor(named, context)), ...options };
   using _ = context.progress?.(() => 'Checking Redis');
   const { facts } = await diagnose(request, context.signal).catch((thrown: unknown) => {
     throw thrown instanceof NoTarget ? errors.noTarget({}, { cause: thrown }) : thrown;

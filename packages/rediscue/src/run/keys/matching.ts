@@ -5,8 +5,8 @@ import { inBackground } from '../../data/keys/live/in-background.ts';
 import type { Target } from '../../redis/target/index.ts';
 
 /**
- * The keys that a pattern means on a target, counted on a replica if there is one. Throws `backup/no-primary` if the
- * target takes no writes.
+ * The keys that a pattern means on a target, counted on its primaries: a replica that lags would hide keys that the
+ * change then hits. Throws `backup/no-primary` if the target takes no writes.
  */
 export async function matchingKeys(
   pattern: string,
@@ -17,7 +17,7 @@ export async function matchingKeys(
   const started = performance.now();
   await assertWritable(target, signal);
   const database = target.fact.database ?? 0;
-  const holders = await holdersOf(target, false, signal);
+  const holders = await holdersOf(target, true, signal);
   const options = { pace: paces.careful, match: pattern, database, signal, onProgress };
   const inspection = await inBackground(() => inspectServers(holders, options));
   const name = `database ${database} of ${target.fact.name}`;

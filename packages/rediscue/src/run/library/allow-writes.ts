@@ -4,7 +4,7 @@ import { sumOfReported } from '../../facts/info.ts';
 import { runErrors } from '../errors.ts';
 import type { Operation } from '../operation.ts';
 import { setConfig } from '../operations/set-config.ts';
-import { defineRunbook, type Situation } from '../runbook.ts';
+import { defineRunbook, type Plan, type Situation } from '../runbook.ts';
 import { dataServers } from './steps/servers.ts';
 import { isStopped, settingsOf, takingWrites } from './steps/writes.ts';
 
@@ -32,16 +32,20 @@ export const allowWrites = defineRunbook({
       title: `Allow writes to ${target.fact.name}`,
       operations,
       notes: [...new Set(steps.flatMap((each) => each.notes))],
+      caveats: steps.flatMap((each) => each.caveats),
     };
   },
 });
 
-async function stepsFor(at: EndpointView, situation: Situation): Promise<{ operations: Operation[]; notes: string[] }> {
+type Steps = Required<Pick<Plan, 'operations' | 'notes' | 'caveats'>>;
+
+async function stepsFor(at: EndpointView, situation: Situation): Promise<Steps> {
   const server = at.subject;
   const now = await settingsOf(server, situation);
   const wasStopped = isStopped(now);
   const operations: Operation[] = [];
   const notes: string[] = [];
+  const caveats: string[] = [];
   const set = (settings: Parameters<typeof setConfig>[0]['settings'], lasting: boolean) =>
     operations.push(setConfig({ server, settings, title: `Accept writes on ${server}`, lasting }));
   if (wasStopped || at.get('write')?.error === 'NOREPLICAS') {
@@ -49,8 +53,13 @@ async function stepsFor(at: EndpointView, situation: Situation): Promise<{ opera
     // Only replicas that a primary reports count.
     const reported = sumOfReported({ get: at.info }, 'min_slaves_good_slaves');
     const good = roleOf(at) === 'primary' ? reported : Number.POSITIVE_INFINITY;
-    const { restored, lowered } = takingWrites(now, good, server, situation.project);
+    const { restored, lowered, isGuessed } = takingWrites(now, good, server, situation.project);
     if (wasStopped) set(restored, true);
+    if (isGuessed)
+      caveats.push(
+        `The old min-replicas-to-write of ${server} is unknown, because writes weren't stopped from this folder. ` +
+          'This run saves 0. If it was higher, set it again with `rediscue config apply`.',
+      );
     if (lowered.length > 0) {
       set(lowered, false);
       notes.push('Writes are lost if this server is lost before its replicas are back.');
@@ -62,5 +71,5 @@ async function stepsFor(at: EndpointView, situation: Situation): Promise<{ opera
     set([{ name: onFailedSave, from: 'yes', to: 'no' }], false);
     notes.push('Nothing is saved until a snapshot succeeds: a restart loses these writes.');
   }
-  return { operations, notes };
+  return { operations, notes, caveats };
 }

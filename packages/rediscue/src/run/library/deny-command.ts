@@ -41,7 +41,7 @@ async function planFor(
   client: string | undefined,
   givenUser: string | undefined,
 ): Promise<Plan> {
-  const { servers, absent } = await openGroup({ server: tools.server, signal: tools.signal, target });
+  const { servers } = await openGroup({ server: tools.server, signal: tools.signal, target });
   const name = commandIn(command, servers.at(-1)?.table ?? new Map());
   const shown = name.replace('|', ' ').toUpperCase();
   const connected = (await Promise.all(servers.map(({ at }) => clientsOf(at, anyClient)))).flat();
@@ -58,7 +58,6 @@ async function planFor(
       `${apps.length === 0 ? 'No client is connected as this user now' : `Connected as this user: ${listed(apps)}`}. ` +
         `Every app that logs in with it gets NOPERM for ${shown}, also inside scripts and transactions.`,
       'It lasts until you undo it, or until Redis restarts without having saved its users. Fix the app meanwhile.',
-      ...(absent.length === 0 ? [] : [`Not changed, as there was no answer: ${listed(absent)}.`]),
     ],
   };
 }

@@ -25,8 +25,10 @@ import { restartServer } from './processes/restart-server.ts';
 import { startServer } from './processes/start-server.ts';
 import { readSnapshotStep } from './read-snapshot.ts';
 import { repairData } from './repair-data.ts';
+import { checkLogin } from './replication/app-login.ts';
 import { checkClients } from './replication/clients.ts';
 import { clusterFailover } from './replication/cluster-failover.ts';
+import { copyUser } from './replication/copy-user.ts';
 import { failOver } from './replication/fail-over.ts';
 import { replicate } from './replication/replicate.ts';
 import { sentinelFailover } from './replication/sentinel-failover.ts';
@@ -58,6 +60,8 @@ export const operationKinds: readonly OperationKind[] = [
   callServer,
   checkSaving,
   checkClients,
+  checkLogin,
+  copyUser,
   closeConnections,
   clusterFailover,
   continueProcess,

@@ -1,9 +1,10 @@
 import { addressText } from '../../common/address.ts';
-import { endpointAt, roleOf } from '../../diagnose/causes/live/topology.ts';
+import { endpointAt } from '../../diagnose/causes/live/topology.ts';
 import type { EndpointView } from '../../diagnose/causes/view.ts';
 import { parseInfoReplicas } from '../../redis/index.ts';
 import { runErrors } from '../errors.ts';
 import { requireEveryNode } from '../guard/every-node.ts';
+import { isAnnouncedData } from '../guard/unreached.ts';
 import { dataServers } from '../library/steps/servers.ts';
 import type { Situation } from '../runbook.ts';
 
@@ -22,7 +23,7 @@ const patienceMs = 5000;
 export async function groupOf(situation: Situation): Promise<{ servers: GroupServer[]; silent: string[] }> {
   const { view, tools } = situation;
   const found = dataServers(situation);
-  const late = view.endpoints.filter((at) => !found.includes(at) && isData(at));
+  const late = view.endpoints.filter((at) => !found.includes(at) && isAnnouncedData(at));
   const servers: GroupServer[] = [];
   const silent: string[] = [];
   const known = new Set<string>();
@@ -51,9 +52,4 @@ export async function groupOf(situation: Situation): Promise<{ servers: GroupSer
   }
   await requireEveryNode(await Promise.all(servers.map(({ at }) => tools.server(at.subject))));
   return { servers, silent };
-}
-
-function isData(at: EndpointView): boolean {
-  const learned = at.get('learned')?.as;
-  return learned !== undefined && learned !== 'sentinel' && learned !== 'entry' && roleOf(at) !== 'sentinel';
 }

@@ -9,6 +9,7 @@ import { kindText } from '../../facts/server-kind.ts';
 import { parseConfig } from '../../redis/index.ts';
 import { runErrors } from '../errors.ts';
 import { refuseSkippedLog } from '../guard/skipped-log.ts';
+import { forgottenServers } from '../guard/unreached.ts';
 import { refuseWithoutConfig } from '../guard/without-config.ts';
 import { readRuns, runsOf } from '../records.ts';
 import type { Plan, PresentCause, Situation } from '../runbook.ts';
@@ -97,7 +98,9 @@ export async function planSettings(situation: Situation, text: string, mayDelete
         ...byHand.map((each) => each.replace(/\.$/, '')),
       ].join('. '),
     });
-  const left = silent.map((name) => `${name} doesn't answer, and keeps its settings. Run this again when it is back.`);
+  const left = [...silent, ...forgottenServers(situation)].map(
+    (name) => `${name} doesn't answer, and keeps its settings. Run this again when it is back.`,
+  );
   const problems = foreseen(servers, situation);
   return {
     title: `Set ${names} on ${everywhere}`,

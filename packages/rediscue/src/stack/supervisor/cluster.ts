@@ -4,6 +4,7 @@ import { type ClusterAction, type ClusterNodeView, decideCluster } from '../deci
 import type { DesiredState } from '../stack.ts';
 import { savedTable } from './cluster-table.ts';
 import { write } from './journal.ts';
+import { awaitLastWrites } from './last-writes.ts';
 import type { Leadership } from './leadership.ts';
 import type { Members } from './members.ts';
 
@@ -29,7 +30,15 @@ export class ClusterKeeper {
   }
 
   /** The actions that are needed now. */
-  decide(wanted: DesiredState | null): ClusterAction[] {
+  async decide(wanted: DesiredState | null): Promise<ClusterAction[]> {
+    const actions = this.#byLastAnswers(wanted);
+    if (!actions.some((action) => action.do === 'take-over')) return actions;
+    const ended = this.#members.nodes.filter(({ process }) => process === 'ended');
+    await Promise.all(ended.map(({ member }) => awaitLastWrites(this.#members, member.name)));
+    return this.#byLastAnswers(wanted);
+  }
+
+  #byLastAnswers(wanted: DesiredState | null): ClusterAction[] {
     const members = this.#members;
     const { profile, nodes } = members.view(wanted);
     const withTables = nodes.map((node, index): ClusterNodeView => {

@@ -128,7 +128,7 @@ async function step(
   };
   if (cluster !== null) {
     if (failover !== undefined) await attempts.one(() => cluster.fulfil(failover, leadership));
-    const actions = cluster.decide(wanted);
+    const actions = await cluster.decide(wanted);
     await renewFiles(actions);
     return attempts.each(actions, (action) => cluster.act(action));
   }

@@ -22,7 +22,7 @@ export interface ChangedKeys<Document> {
   verdict: Verdict | null;
 }
 
-/** What the pattern matches: counted on a replica where there is one. */
+/** What the pattern matches now. */
 export async function matchedBy(
   { pattern, target: named, progress }: KeysChange,
   context: Context,

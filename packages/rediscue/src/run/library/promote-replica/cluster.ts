@@ -4,12 +4,14 @@ import { isUsable } from '../../../diagnose/causes/live/reach.ts';
 import { endpointAt, roleOf, sourceOf } from '../../../diagnose/causes/live/topology.ts';
 import { runErrors } from '../../errors.ts';
 import { clusterFailover } from '../../operations/replication/cluster-failover.ts';
-import type { Plan, Situation } from '../../runbook.ts';
+import type { Situation } from '../../runbook.ts';
+import { type Promotion, refuseClosed } from './compare.ts';
 import { lossBy } from './no-copy.ts';
 import { named, type PromotionOptions } from './options.ts';
 
 /** The other primaries vote, so there are never two for the same slots. Null: it is no cluster. */
-export function inCluster({ view }: Situation, options: PromotionOptions): Plan | null {
+export function inCluster(situation: Situation, options: PromotionOptions): Promotion | null {
+  const { view } = situation;
   const { to, isFenced } = options;
   if (view.declared?.kind !== 'cluster' && !view.endpoints.some((at) => at.info('cluster_enabled') === '1'))
     return null;
@@ -20,10 +22,11 @@ export function inCluster({ view }: Situation, options: PromotionOptions): Plan 
       const old = source && endpointAt(view, source);
       const from = source && addressText(source);
       const offset = isWithoutCopy(at) ? -2 : (at.infoNumber('slave_repl_offset') ?? -1);
-      return from === undefined ? [] : [{ at, name: at.subject, from, isStopped: !old || !isUsable(old), offset }];
+      return from === undefined ? [] : [{ at, old, name: at.subject, from, isStopped: !old || !isUsable(old), offset }];
     })
-    .toSorted((one, other) => other.offset - one.offset);
+    .toSorted((one, other) => other.offset - one.offset || Number(isUsable(other.at)) - Number(isUsable(one.at)));
   const orphans = replicas.filter(({ isStopped }) => isStopped);
+  if (to !== null || orphans.length === 0) refuseClosed(situation, to);
   // One for each primary that is down.
   const chosen =
     to === null
@@ -44,6 +47,7 @@ export function inCluster({ view }: Situation, options: PromotionOptions): Plan 
     operations: chosen.map(({ name, from, isStopped }) =>
       clusterFailover({ from, to: name, how: isStopped ? forced : 'planned' }),
     ),
+    successors: chosen,
     notes: chosen.flatMap(({ at, from, isStopped }) => (isStopped ? lossBy(at, from, options) : [])),
   };
 }

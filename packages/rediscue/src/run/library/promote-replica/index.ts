@@ -1,5 +1,6 @@
 import { defineRunbook } from '../../runbook.ts';
 import { inCluster } from './cluster.ts';
+import { compared, withClosedReplicas } from './compare.ts';
 import { withoutSentinel } from './replicated.ts';
 import { withSentinel } from './sentinel.ts';
 import { inStack } from './stack.ts';
@@ -16,13 +17,14 @@ export const promoteReplica = defineRunbook({
     fenced: { what: '`yes`: the old primary is switched off for good. You have checked that.', example: 'yes' },
     'accept-data-loss': { what: 'yes: also if the replica has never copied the data.', example: 'yes' },
   },
-  plan: async (situation, { to = null, fenced, 'accept-data-loss': accepted }) => {
+  plan: async (surveyed, { to = null, fenced, 'accept-data-loss': accepted }) => {
     const given = { to, isFenced: fenced === 'yes', acceptsDataLoss: accepted === 'yes' };
-    return (
-      (await inStack(situation, given)) ??
-      inCluster(situation, given) ??
-      withSentinel(situation, given) ??
-      (await withoutSentinel(situation, given))
-    );
+    // The servers of a stack get their users and settings from one description.
+    const ofStack = await inStack(surveyed, given);
+    if (ofStack !== null) return ofStack;
+    const situation = await withClosedReplicas(surveyed);
+    const promotion =
+      inCluster(situation, given) ?? withSentinel(situation, given) ?? (await withoutSentinel(situation, given));
+    return compared(promotion, situation);
   },
 });

@@ -6,18 +6,21 @@ import { endpointAt, replicasOf, roleOf, sourceOf, standsAt } from '../../../dia
 import type { EndpointView } from '../../../diagnose/causes/view.ts';
 import { namedFields } from '../../../redis/index.ts';
 import { runErrors } from '../../errors.ts';
+import { unreachedServers } from '../../guard/unreached.ts';
 import type { Operation } from '../../operation.ts';
 import { checkClients } from '../../operations/replication/clients.ts';
 import { failOver } from '../../operations/replication/fail-over.ts';
 import { replicate } from '../../operations/replication/replicate.ts';
 import { startAsReplica } from '../../operations/replication/start-as-replica.ts';
-import type { Plan, Situation } from '../../runbook.ts';
+import type { Situation } from '../../runbook.ts';
 import { textsOf } from '../../server.ts';
+import { type Promotion, refuseClosed } from './compare.ts';
 import { lossBy } from './no-copy.ts';
 import { isStopped, named, notFenced, type PromotionOptions } from './options.ts';
 
 /** Replicas that no Sentinel and no cluster manages. */
-export async function withoutSentinel({ view, tools }: Situation, options: PromotionOptions): Promise<Plan> {
+export async function withoutSentinel(situation: Situation, options: PromotionOptions): Promise<Promotion> {
+  const { view, tools } = situation;
   const { to, isFenced } = options;
   const replicas = view.endpoints
     .filter((at) => roleOf(at) === 'replica' && at.get('speak')?.state === 'resp')
@@ -27,25 +30,23 @@ export async function withoutSentinel({ view, tools }: Situation, options: Promo
       ...primaryAbove(at),
       offset: isWithoutCopy(at) ? -2 : (at.infoNumber('slave_repl_offset') ?? -1),
     }))
-    // Of equal ones a direct replica, and then the one that the application uses.
+    // Of equal ones: one that accepts the app, then a direct replica, then the one that the app uses.
     .toSorted(
       (one, other) =>
-        other.offset - one.offset || one.between - other.between || Number(other.at.isEntry) - Number(one.at.isEntry),
+        other.offset - one.offset ||
+        Number(isUsable(other.at)) - Number(isUsable(one.at)) ||
+        one.between - other.between ||
+        Number(other.at.isEntry) - Number(one.at.isEntry),
     );
   // A running primary hands over only to a replica of its own.
   const able = replicas.filter(({ old, between }) => between === 0 || !old || !isUsable(old));
+  if (to !== null || able.length === 0) refuseClosed(situation, to);
   const best = to === null ? able[0] : named(to, able);
   const alone = view.endpoints.find((at) => roleOf(at) === 'primary' && at.infoNumber('connected_slaves') === 0);
   if (best === undefined && alone !== undefined)
     throw runErrors.notPossible({
       why: `${alone.subject} works, and no replica is connected to it`,
       instead: 'A failover needs a second server with `replicaof`.',
-    });
-  const closed = view.endpoints.find((at) => at.get('auth')?.outcome === 'rejected');
-  if (best === undefined && closed !== undefined)
-    throw runErrors.notPossible({
-      why: `${closed.subject} rejects the user ${view.declared?.username ?? 'default'}, so your app couldn't use it`,
-      instead: "Redis doesn't replicate users. Create that user there with ACL SETUSER, with the same password.",
     });
   if (best === undefined)
     throw runErrors.notPossible({
@@ -62,20 +63,26 @@ export async function withoutSentinel({ view, tools }: Situation, options: Promo
           ? []
           : [replicate({ server: name, from: addressText(from), to: primary, stopped: null })];
       });
-  const title = `Make ${best.name} the primary`;
-  if (source === undefined) return { title, operations: [promotion(best.at, null), ...follow(best.name)] };
+  const caveats = unreachedServers(situation, [])
+    .filter((name) => name !== old?.subject)
+    .map((name) => `Not reached, and not changed: ${name}. When it is back, let it copy ${best.name}.`);
+  const about = { title: `Make ${best.name} the primary`, successors: [best], caveats };
+  if (source === undefined) return { ...about, operations: [promotion(best.at, null), ...follow(best.name)] };
   if (old && isUsable(old)) {
     const primary = addressBetween(old, best.at);
     await refuseWithSentinels(old.subject, tools);
     // Without CONFIG, only the failover shows that. It is aborted then.
     if (![old, best.at].some(lacksConfig)) await refuseWithoutPassword(old.subject, best.name, tools);
     const from = old.subject;
-    return { title, operations: [failOver({ from, to: primary }), ...follow(primary), checkClients({ server: from })] };
+    return {
+      ...about,
+      operations: [failOver({ from, to: primary }), ...follow(primary), checkClients({ server: from })],
+    };
   }
   const name = old?.subject ?? addressText(source);
   const loss = lossBy(best.at, name, options);
   return {
-    title,
+    ...about,
     operations: [...(isFenced ? [] : fence(old, name, best.name)), promotion(best.at, name), ...follow(best.name)],
     notes: [loss],
   };

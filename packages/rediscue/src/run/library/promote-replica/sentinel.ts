@@ -4,12 +4,13 @@ import { isUsable } from '../../../diagnose/causes/live/reach.ts';
 import { answeredBy, endpointAt, isFlaggedDown, watchersOf } from '../../../diagnose/causes/live/topology.ts';
 import { runErrors } from '../../errors.ts';
 import { sentinelFailover } from '../../operations/replication/sentinel-failover.ts';
-import type { Plan, Situation } from '../../runbook.ts';
+import type { Situation } from '../../runbook.ts';
+import type { Promotion } from './compare.ts';
 import { lossBy } from './no-copy.ts';
 import { isStopped, notFenced, type PromotionOptions } from './options.ts';
 
 /** Sentinel chooses the replica, and makes the old primary a replica when it is back. Null: there is no Sentinel. */
-export function withSentinel({ view }: Situation, options: PromotionOptions): Plan | null {
+export function withSentinel({ view }: Situation, options: PromotionOptions): Promotion | null {
   const { to, isFenced } = options;
   if (view.declared?.kind !== 'sentinel') return null;
   const [watcher] = watchersOf(view);
@@ -30,12 +31,20 @@ export function withSentinel({ view }: Situation, options: PromotionOptions): Pl
   if (!isAlive && !isFenced && !isStopped(old)) throw notFenced(from, "doesn't answer, but it may still accept writes");
   // Sentinel takes the lowest priority, whatever data that replica has.
   const lowest = Math.min(...able.map(({ priority }) => priority));
-  const chosen = able.filter(({ priority }) => priority === lowest).map((replica) => endpointAt(view, replica));
+  const successors = able
+    .filter(({ priority }) => priority === lowest)
+    .map((replica) => {
+      const seen = endpointAt(view, replica);
+      return { name: seen?.subject ?? addressText(replica), at: seen, old };
+    });
+  const chosen = successors.map((each) => each.at);
   const [empty] = chosen.every((each) => each !== undefined && isWithoutCopy(each)) ? chosen : [];
   const usual = isAlive ? [] : [`Writes that ${from} accepted and the replica didn't copy are lost.`];
   return {
     title: `Make a replica of ${from} the primary`,
     operations: [sentinelFailover({ sentinel: at.subject, name: primary.name, from, isStopped: !isAlive })],
+    successors,
+    chosenBy: { server: at.subject, name: primary.name },
     notes: empty === undefined || isAlive ? usual : [lossBy(empty, from, options)],
   };
 }

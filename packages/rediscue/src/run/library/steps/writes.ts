@@ -30,9 +30,11 @@ export const refusingWrites = (now: WriteSettings) => [
  * `stop-writes`, and `lowered` does without the replicas that are missing.
  */
 export function takingWrites(now: WriteSettings, good: number, server: string, project: string) {
-  const before = isStopped(now) ? settingsBefore(now, server, readRuns(runsOf(project))) : now;
+  const known = isStopped(now) ? settingsBefore(now, server, readRuns(runsOf(project))) : now;
+  const before = known ?? { ...now, replicas: '0' };
   const isShort = before.lag !== '0' && good < Number(before.replicas);
   return {
+    isGuessed: known === null,
     restored: [
       { name: replicas, from: now.replicas, to: before.replicas },
       { name: lag, from: now.lag, to: before.lag },
@@ -41,8 +43,8 @@ export function takingWrites(now: WriteSettings, good: number, server: string, p
   };
 }
 
-/** The settings before the last `stop-writes` of this project that had something to stop. */
-function settingsBefore(now: WriteSettings, server: string, runs: readonly RunRecord[]): WriteSettings {
+/** The settings before the last `stop-writes` of this project that had something to stop. Null: there is none. */
+function settingsBefore(now: WriteSettings, server: string, runs: readonly RunRecord[]): WriteSettings | null {
   const inputs = runs
     .filter(({ runbook }) => runbook === 'stop-writes')
     .flatMap(({ operations }) => operations.map(({ input }) => input as { server?: string; settings?: Setting[] }));
@@ -51,7 +53,7 @@ function settingsBefore(now: WriteSettings, server: string, runs: readonly RunRe
     const before = { replicas: from(replicas) ?? '0', lag: from(lag) ?? now.lag };
     if (at === server && !isStopped(before)) return before;
   }
-  return { ...now, replicas: '0' };
+  return null;
 }
 
 interface Setting {

@@ -1,12 +1,16 @@
+import { rmSync, statSync } from 'node:fs';
+import { join } from 'node:path';
 import { z } from 'zod';
 import { until } from '../../../common/wait.ts';
 import { redisCli } from '../../by-hand.ts';
 import { runErrors } from '../../errors.ts';
 import { defineOperation } from '../../operation.ts';
+import { writePrivately } from '../../passwords.ts';
 import type { RunServer } from '../../server.ts';
 import { refusalIn } from '../../server.ts';
 import type { Tools } from '../../tools.ts';
-import { onlyOn, primaryOf } from './role.ts';
+import { lockOutByUndo } from './app-login.ts';
+import { hasHistoryOf, onlyOn, primaryOf } from './role.ts';
 
 const Input = z.object({
   from: z.string(),
@@ -35,17 +39,16 @@ export const clusterFailover = defineOperation('cluster-failover', Input, {
     seconds: 3,
   }),
   loses: ({ from, how }, way) => ({ keys: 'stay', ...(way === 'do' && how !== 'planned' && { gone: onlyOn(from) }) }),
+  foresee: async ({ from, to }, tools, way) => (way === 'undo' ? lockOutByUndo(from, to, tools) : []),
   observe: async ({ from, to }, tools) => {
-    const now = await primaryOf(await tools.server(to));
+    const replica = await tools.server(to);
+    await untilDecided(replica, tools);
+    const now = await primaryOf(replica);
     if (now === null) return { is: 'after' };
+    if (now === from) return { is: 'before' };
     // A node may have several addresses, so another address alone doesn't prove another primary.
-    const isThird =
-      now !== from &&
-      now ===
-        (await tools
-          .server(from)
-          .then(primaryOf)
-          .catch(() => null));
+    const old = await tools.server(from).catch(() => null);
+    const isThird = old === null || (await primaryOf(old)) !== null || !(await hasHistoryOf(replica, old));
     return isThird ? { is: 'changed', what: `${now} has become the primary since` } : { is: 'before' };
   },
   do: async ({ from, to, how }, tools) => {
@@ -59,10 +62,21 @@ export const clusterFailover = defineOperation('cluster-failover', Input, {
     if (!(await until(async () => (await isReplica(from)) || (await isReplica(to)), linkMs, tools)))
       throw runErrors.notPossible({ why: `${from} and ${to} both say that they are the primary`, instead: null });
     await takeOver(from, 'planned', tools);
-    await becomesReplica(to, tools);
-    return `${from} is the primary again`;
+    const failure = (await becomesReplica(to, tools)) ? null : `${to} still says that it is a primary, too`;
+    return { text: `${from} is the primary again`, failure };
   },
 });
+
+/** It exists while a request to take over may be open. */
+const requestFile = ({ name }: RunServer): string => `asked-${name.replace(/\W/g, '-')}`;
+
+/** A replica that was asked right before an interruption still takes over. No command shows that it is trying. */
+async function untilDecided(replica: RunServer, tools: Tools): Promise<void> {
+  const asked = tools.folder && statSync(join(tools.folder, requestFile(replica)), { throwIfNoEntry: false });
+  if (!asked) return;
+  const leftMs = Math.min(attemptMs, asked.mtimeMs + attemptMs - Date.now());
+  if (leftMs > 0) await until(async () => (await primaryOf(replica)) === null, leftMs, tools);
+}
 
 /** The old primary hears of the new one a moment later. Until then, it takes no writes. */
 const becomesReplica = async (name: string, tools: Tools): Promise<boolean> => {
@@ -94,12 +108,14 @@ export async function takeOver(name: string, how: How, tools: Tools): Promise<vo
       instead: null,
     });
   }
+  if (tools.folder) rmSync(join(tools.folder, requestFile(server)), { force: true });
 }
 
 /** A replica also says that its primary is down while it only connects to it again, as after a slow answer. */
 async function ask(server: RunServer, how: How, tools: Tools): Promise<void> {
   let refusal: unknown;
   const isAccepted = async () => {
+    if (tools.folder) writePrivately(tools.folder, requestFile(server), '');
     try {
       if ((await primaryOf(server)) !== null) await server.call('CLUSTER', 'FAILOVER', ...option[how]);
       return true;

@@ -10,8 +10,9 @@ import { noteStart } from '../../saving/arguments.ts';
 import type { RunServer } from '../../server.ts';
 import { steadily } from '../../steadily.ts';
 import { openTools, type Tools } from '../../tools.ts';
+import { lockOutByUndo } from './app-login.ts';
 import { demote, disconnectByHand, disconnectClients } from './clients.ts';
-import { hostAndPort, keepRole, primaryOf } from './role.ts';
+import { hasHistoryOf, hostAndPort, keepRole, primaryOf } from './role.ts';
 
 const Input = z.object({
   from: z.string(),
@@ -43,11 +44,17 @@ export const failOver = defineOperation('fail-over', Input, {
   }),
   // Writes pause until the replica has them all.
   loses: losesNothing,
+  foresee: async ({ from, to }, tools, way) => (way === 'undo' ? lockOutByUndo(from, to, tools) : []),
   observe: async ({ from, to }, tools) => {
     await settled(from, tools);
     const [old, next] = [await primaryOf(await tools.server(from)), await primaryOf(await tools.server(to))];
     if (next === null && old !== null) return { is: 'after' };
-    if (old === null && next !== null) return { is: 'before' };
+    if (old === null && next !== null) {
+      const replica = await tools.server(to);
+      const isLinked = (await replica.info()).get('master_link_status') === 'up';
+      const isElsewhere = next !== from && isLinked && !(await hasHistoryOf(replica, await tools.server(from)));
+      return isElsewhere ? { is: 'changed', what: `${to} copies ${next} now` } : { is: 'before' };
+    }
     return {
       is: 'changed',
       what: old === null ? `${from} and ${to} are both primaries now` : `neither ${from} nor ${to} is the primary now`,
@@ -62,7 +69,8 @@ export const failOver = defineOperation('fail-over', Input, {
   }),
 });
 
-async function exchange(from: string, to: string, tools: Tools): Promise<Result> {
+/** Makes a primary and its replica exchange their roles, and saves them. */
+export async function exchange(from: string, to: string, tools: Tools): Promise<Result> {
   const [old, next] = [await tools.server(from), await tools.server(to)];
   for (const server of [old, next]) await noteStart(server, tools.folder);
   let connected: string;
@@ -81,6 +89,8 @@ async function exchange(from: string, to: string, tools: Tools): Promise<Result>
         why: `${to} didn't receive all writes within ${pauseMs / 1000} s, so ${from} is still the primary`,
         instead: null,
       });
+    if ((await steadily(from, tools, primaryOf)) === null)
+      throw runErrors.notPossible({ why: `${from} and ${to} are both primaries now`, instead: null });
     connected = await steadily(from, tools, disconnectClients);
   } catch (error) {
     if (tools.signal.aborted) await leaveOnePrimary(from, to, tools);

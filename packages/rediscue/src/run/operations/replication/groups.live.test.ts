@@ -1,6 +1,9 @@
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { eventually, type Server, startCluster, startSentinels, World } from '../../../../../../testbed/index.ts';
-import { crashEverywhere, doAndUndo, targetAt } from '../../crashes.fixture.ts';
+import { crashEverywhere, doAndUndo, stopAndUndo, targetAt } from '../../crashes.fixture.ts';
+import { runErrors } from '../../errors.ts';
+import { RunServer } from '../../server.ts';
 import { clusterFailover } from './cluster-failover.ts';
 import { sentinelFailover } from './sentinel-failover.ts';
 import { startWriting } from './writers.fixture.ts';
@@ -81,4 +84,39 @@ test('a replica takes over from its primary in a cluster, and gives the slots ba
     'slow',
   );
   expect(crashes).toBe(process.env.RUN_KILLS === 'all' ? 8 : 2);
+});
+
+/** Stops the run as soon as a server has accepted its request for a failover. */
+function stopAfterRequest(): void {
+  const { call } = RunServer.prototype;
+  const spy = vi.spyOn(RunServer.prototype, 'call').mockImplementation(async function (this: RunServer, ...words) {
+    const reply = await call.apply(this, words);
+    if (words[1] !== 'FAILOVER') return reply;
+    spy.mockRestore();
+    throw runErrors.notPossible({ why: 'it was interrupted', instead: null });
+  });
+}
+
+test('an undo waits for a failover that Sentinel has only begun', async () => {
+  const lines = { 'sentinel down-after-milliseconds': 'mymaster 60000' };
+  const { primary, replicas, sentinels, target } = await startSentinels(world, { lines });
+  const input = { sentinel: at(sentinels[0] as Server), name: 'mymaster', from: at(primary), isStopped: false };
+  stopAfterRequest();
+  expect(await stopAndUndo({ target: targetAt(target()), operations: [sentinelFailover(input)] })).toEqual([]);
+  await sleep(2000);
+  expect([await isPrimary(primary), await isPrimary(replicas[0] as Server)]).toEqual([true, false]);
+});
+
+test('an undo waits for a failover that a cluster has only begun', async () => {
+  const { nodes, target } = await startCluster(world, { primaries: 3, replicas: 1 });
+  for (const node of nodes) await node.call('CONFIG', 'SET', 'cluster-replica-no-failover', 'yes');
+  const [primary, , , replica] = nodes as [Server, Server, Server, Server];
+  // The replica lags for two seconds.
+  await replica.call('CLIENT', 'PAUSE', '2000', 'WRITE');
+  await primary.call('FLUSHALL');
+  stopAfterRequest();
+  const operations = [clusterFailover({ from: at(primary), to: at(replica), how: 'planned' })];
+  expect(await stopAndUndo({ target: targetAt(target), operations })).toEqual([]);
+  await sleep(3000);
+  expect([await isPrimary(primary), await isPrimary(replica)]).toEqual([true, false]);
 });

@@ -1,10 +1,14 @@
 import { z } from 'zod';
 import { until } from '../../../common/wait.ts';
 import { redisCli } from '../../by-hand.ts';
+import { runErrors } from '../../errors.ts';
 import { defineOperation, type Result } from '../../operation.ts';
 import { noteStart } from '../../saving/arguments.ts';
 import type { Tools } from '../../tools.ts';
+import { runs } from '../processes/answers.ts';
+import { lockOutByUndo } from './app-login.ts';
 import { demote } from './clients.ts';
+import { exchange } from './fail-over.ts';
 import { hostAndPort, keepRole, onlyOn, primaryOf, refuseReturned } from './role.ts';
 
 const Input = z.object({
@@ -39,6 +43,8 @@ export const replicate = defineOperation('replicate', Input, {
     if (source !== null) return { keys: [{ server, by: 'copying', source }] };
     return { keys: 'stay', ...(way === 'do' && stopped !== null && { gone: onlyOn(stopped) }) };
   },
+  foresee: async ({ server, stopped }, tools, way) =>
+    way === 'undo' && stopped !== null ? lockOutByUndo(stopped, server, tools) : [],
   observe: async ({ server, from, to }, tools) => {
     const now = await primaryOf(await tools.server(server, rejoinMs));
     if (now === to) return { is: 'after' };
@@ -59,7 +65,13 @@ export const replicate = defineOperation('replicate', Input, {
     const now = await primaryOf(await tools.server(server));
     return now === to ? null : `${server} is ${roleText(now)}`;
   },
-  undo: async ({ server, from }, tools) => {
+  undo: async ({ server, from, stopped }, tools) => {
+    // If the former primary is back as a replica, each would copy the other, and none would take writes.
+    const isReplica =
+      stopped !== null && (await runs(stopped, tools)) && (await primaryOf(await tools.server(stopped))) !== null;
+    if (isReplica && (await primaryOf(await tools.server(server))) !== null)
+      throw runErrors.notPossible({ why: `neither ${stopped} nor ${server} is the primary now`, instead: null });
+    if (isReplica) return exchange(server, stopped, tools);
     const kept = await change(server, from, tools);
     return { ...kept, text: `${server} is ${roleText(from)} again${kept.text}` };
   },

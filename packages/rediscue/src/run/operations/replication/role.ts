@@ -1,6 +1,7 @@
 import { addressText, parseAddress } from '../../../common/address.ts';
 import { isRediscueError } from '../../../common/errors.ts';
 import { infoNumber, roleNamed } from '../../../facts/info.ts';
+import { parseSentinelAddress } from '../../../redis/index.ts';
 import { runErrors } from '../../errors.ts';
 import { resultOf, type SavingResult, save } from '../../saving/save.ts';
 import type { RunServer } from '../../server.ts';
@@ -12,6 +13,20 @@ export async function primaryOf(server: RunServer): Promise<string | null> {
   if (roleNamed(info.get('role')) !== 'replica') return null;
   const [host, port] = [info.get('master_host'), infoNumber(info, 'master_port')];
   return host === undefined || port === undefined ? 'a primary that it does not name' : addressText({ host, port });
+}
+
+/** The primary that a Sentinel gives to apps. */
+export async function currentPrimary(sentinel: RunServer, name: string): Promise<string> {
+  const address = parseSentinelAddress(await sentinel.call('SENTINEL', 'GET-MASTER-ADDR-BY-NAME', name));
+  if (!address)
+    throw runErrors.notPossible({ why: `${sentinel.name} doesn't know a primary named ${name}`, instead: null });
+  return addressText(address);
+}
+
+/** Whether a replica has the data of this server. One server may have several addresses, but only one such ID. */
+export async function hasHistoryOf(replica: RunServer, primary: RunServer): Promise<boolean> {
+  const [id, info] = [(await replica.info()).get('master_replid'), await primary.info()];
+  return id !== undefined && [info.get('master_replid'), info.get('master_replid2')].includes(id);
 }
 
 /** What a failover loses if the primary is down. */

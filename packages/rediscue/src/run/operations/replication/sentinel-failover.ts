@@ -23,8 +23,9 @@ import { type RunServer, RunServers, refusalIn } from '../../server.ts';
 import { steadily } from '../../steadily.ts';
 import type { Tools } from '../../tools.ts';
 import { runs } from '../processes/answers.ts';
+import { lockOutByUndo } from './app-login.ts';
 import { demote } from './clients.ts';
-import { keepRole, onlyOn, primaryOf, refuseReturned } from './role.ts';
+import { currentPrimary, keepRole, onlyOn, primaryOf, refuseReturned } from './role.ts';
 
 const Input = z.object({
   sentinel: z.string(),
@@ -61,6 +62,8 @@ export const sentinelFailover = defineOperation('sentinel-failover', Input, {
     seconds: 5,
   }),
   loses: ({ from, isStopped }, way) => ({ keys: 'stay', ...(way === 'do' && isStopped && { gone: onlyOn(from) }) }),
+  foresee: async ({ sentinel, name, from }, tools, way) =>
+    way === 'undo' ? lockOutByUndo(from, await currentPrimary(await tools.server(sentinel), name), tools) : [],
   observe: async ({ sentinel, name, from }, tools) => ({
     is: (await currentPrimary(await tools.server(sentinel), name)) === from ? 'before' : 'after',
   }),
@@ -82,22 +85,28 @@ export const sentinelFailover = defineOperation('sentinel-failover', Input, {
     if ((await currentPrimary(await tools.server(sentinel), name)) === from) return 'it had no effect';
     return isStopped ? null : clientsLeftOn(from, tools);
   },
-  undo: async ({ sentinel, name, from }, tools) => {
+  undo: async ({ sentinel, name, from, isStopped }, tools) => {
     const watcher = await tools.server(sentinel);
     await restorePriority(from, tools);
     await using _ = { [Symbol.asyncDispose]: () => restorePriority(from, tools) };
+    await untilDecided(watcher, name, from, tools);
     const demoted = new Set<string>();
     let connected = '';
     // Sentinel chooses among the replicas: with several, it may take more than one failover.
     for (let times = 0; times < 4; times += 1) {
       const now = await currentPrimary(watcher, name);
-      if (now === from && times === 0) return `${from} is the primary`;
+      if (now === from && times === 0) {
+        await requireOnlyPrimary(watcher, name, from, tools);
+        return `${from} is the primary`;
+      }
       if (now === from) {
         const failures = await Promise.all([...demoted].map((each) => clientsLeftOn(each, tools)));
         return { text: `${from} is the primary again${connected}`, failure: failures.find((each) => each) ?? null };
       }
       // While it is down, each failover would interrupt the writes for nothing.
       await tools.server(from);
+      // An interruption may have left it a paused primary, which Sentinel can't choose.
+      if (!isStopped && (await steadily(from, tools, primaryOf)) === null) await finish(from, now, tools);
       await prefer(watcher, name, from, tools);
       ({ connected } = await relieve(watcher, name, now, tools));
       demoted.add(now);
@@ -136,11 +145,37 @@ async function restorePriority(replica: string, { target, folder }: Tools): Prom
   rmSync(file);
 }
 
-async function currentPrimary(sentinel: RunServer, name: string): Promise<string> {
-  const address = parseSentinelAddress(await sentinel.call('SENTINEL', 'GET-MASTER-ADDR-BY-NAME', name));
-  if (!address)
-    throw runErrors.notPossible({ why: `${sentinel.name} doesn't know a primary named ${name}`, instead: null });
-  return addressText(address);
+/** Sentinel goes on with a failover that it has begun before an interruption, and names the old primary meanwhile. */
+async function untilDecided(sentinel: RunServer, name: string, from: string, tools: Tools): Promise<void> {
+  const isDecided = async () =>
+    !hasStarted(await sentinel.call('SENTINEL', 'MASTERS'), name, from) ||
+    (await currentPrimary(sentinel, name)) !== from;
+  if (!(await until(isDecided, tiltMs, tools)))
+    throw runErrors.notPossible({
+      why: `Sentinel ${sentinel.name} is still failing over. Undo again later`,
+      instead: null,
+    });
+}
+
+/**
+ * Throws unless the servers agree with Sentinel that this is the only primary. After an interrupted undo, Sentinel
+ * needs some seconds to make the other one a replica.
+ */
+async function requireOnlyPrimary(sentinel: RunServer, name: string, primary: string, tools: Tools): Promise<void> {
+  const sourceOf = (server: string) =>
+    tools
+      .server(server)
+      .then(primaryOf)
+      .catch(() => undefined);
+  let why = '';
+  const agree = async () => {
+    const source = await sourceOf(primary);
+    why = source ? `Sentinel names ${primary} as the primary, but it copies ${source}` : '';
+    for (const { address } of await candidatesOf(sentinel, name, tools))
+      if ((await sourceOf(address)) === null) why ||= `${primary} and ${address} are both primaries`;
+    return why === '';
+  };
+  if (!(await until(agree, pauseMs, tools))) throw runErrors.notPossible({ why, instead: null });
 }
 
 /**

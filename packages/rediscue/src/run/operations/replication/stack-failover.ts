@@ -34,7 +34,12 @@ export const stackFailover = defineOperation('stack-failover', Input, {
   }),
   // Writes pause until the replica has them all.
   loses: losesNothing,
-  observe: async (input, tools) => ({ is: (await hasFailedOver(input, tools)) ? 'after' : 'before' }),
+  observe: async (input, tools) => {
+    if (await hasFailedOver(input, tools)) return { is: 'after' };
+    const primaries = await primariesOf(input.folder, tools);
+    const isThird = input.from !== null && primaries.length > 0 && !primaries.includes(input.from);
+    return isThird ? { is: 'changed', what: `${primaries[0]} has become the primary since` } : { is: 'before' };
+  },
   save: async ({ folder }, tools) => ({ primaries: await primariesOf(folder, tools) }),
   do: async ({ folder, to }, tools) => {
     const text = await failOver(folder, to, tools);

@@ -36,7 +36,9 @@ export const startAsReplica = defineOperation('start-as-replica', Input, {
     return `${server} would start as a replica of ${primary}`;
   },
   undo: async ({ file, primary }) => {
-    edit(file, (text) => text.replace(addition(primary), () => ''));
+    const line = addition(primary);
+    // Lines that were added since must not be joined to the one above.
+    edit(file, (text) => (text.endsWith(line) ? text.slice(0, -line.length) : text.replace(line, '\n')));
     return `${file} is as it was`;
   },
 });

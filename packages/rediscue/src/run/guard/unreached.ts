@@ -1,0 +1,43 @@
+import { parseAddress } from '../../common/address.ts';
+import { dayMs } from '../../common/duration.ts';
+import { endpointAt, roleOf } from '../../diagnose/causes/live/topology.ts';
+import type { EndpointView } from '../../diagnose/causes/view.ts';
+import type { Operation } from '../operation.ts';
+import { readRuns, runsOf } from '../records.ts';
+import type { Situation } from '../runbook.ts';
+
+/** A server that has been away for longer is probably gone for good. */
+const rememberedMs = 7 * dayMs;
+const onDataServers = ['set-config', 'set-rights', 'replicate', 'copy-user'];
+
+const serversOf = (operations: readonly Operation[]): string[] =>
+  operations.flatMap(({ input }) => (input as { server?: string }).server ?? []);
+
+/** Another server has named it as a primary, a replica or a node. */
+export function isAnnouncedData(at: EndpointView): boolean {
+  const learned = at.get('learned')?.as;
+  return learned !== undefined && learned !== 'sentinel' && learned !== 'entry' && roleOf(at) !== 'sentinel';
+}
+
+/** A primary forgets a replica that has stopped. Recent runs on the same target still know it. */
+export function forgottenServers({ view, project }: Situation): string[] {
+  // These keep their own lists of servers.
+  if (view.endpoints.some((at) => roleOf(at) === 'sentinel' || at.info('cluster_enabled') === '1')) return [];
+  const earlier = readRuns(runsOf(project))
+    .filter(({ target, startedAt }) => target === view.name && Date.now() - Date.parse(startedAt) < rememberedMs)
+    .flatMap(({ operations }) => operations.filter(({ kind }) => onDataServers.includes(kind)));
+  return [...new Set(serversOf(earlier))].filter((name) => {
+    const address = parseAddress(name);
+    return address !== null && endpointAt(view, address) === undefined;
+  });
+}
+
+/** The known data servers of the target that don't answer or don't let us in, and that these steps leave out. */
+export function unreachedServers(situation: Situation, operations: readonly Operation[]): string[] {
+  const isClosed = (at: EndpointView) =>
+    roleOf(at) === undefined && ['rejected', 'missing'].includes(at.get('auth')?.outcome ?? '');
+  const silent = situation.view.endpoints
+    .filter((at) => isAnnouncedData(at) && (at.get('speak')?.state !== 'resp' || isClosed(at)))
+    .map(({ subject }) => subject);
+  return [...silent, ...forgottenServers(situation)].filter((name) => !serversOf(operations).includes(name));
+}

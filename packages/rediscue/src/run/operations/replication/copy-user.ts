@@ -1,0 +1,111 @@
+import { join } from 'node:path';
+import { z } from 'zod';
+import { bytesOf } from '../../../common/bytes-of.ts';
+import { text } from '../../../redis/index.ts';
+import { exactRules, rightsOf, rightsText } from '../../acl/index.ts';
+import { redisCli } from '../../by-hand.ts';
+import { runErrors } from '../../errors.ts';
+import { defineOperation, losesNothing } from '../../operation.ts';
+import { hashOf, writePrivately } from '../../passwords.ts';
+import { noteStart } from '../../saving/arguments.ts';
+import { saveForStep } from '../../saving/save.ts';
+import type { RunServer } from '../../server.ts';
+import { steadily } from '../../steadily.ts';
+import type { Tools } from '../../tools.ts';
+import { replacedAhead } from '../../users/save.ts';
+import { passwordsIn } from '../../users/storage.ts';
+import { setUser } from '../processes/live-settings.ts';
+import { RightsInput } from '../set-rights.ts';
+import { appUser, memberTakesApp, rejection } from './app-login.ts';
+import { primaryOf } from './role.ts';
+
+const Input = z.object({
+  server: z.string(),
+  user: z.string(),
+  /** Those that it has on the primary. Null: the replica has this user, which keeps its rights and passwords. */
+  rights: RightsInput.nullable(),
+});
+type Input = z.infer<typeof Input>;
+
+interface User {
+  /** As ACL LIST has it. */
+  line: string;
+  /** The same, in an order that a restart doesn't change. */
+  state: string;
+}
+
+/** It has digests of passwords, so it is in a private file, and not in the journal. */
+interface Kept {
+  before: User | null;
+  after?: User | null;
+}
+
+/** Lets the app log in to a replica that is about to become the primary. Redis doesn't replicate users. */
+export const copyUser = defineOperation('copy-user', Input, {
+  describe: ({ server, user, rights }) => ({
+    title: rights === null ? `Let the user ${user} log in to ${server}` : `Create your app's user ${user} on ${server}`,
+    changes: [{ what: user, from: null, to: `${rights ? rightsText(rights) : 'on'}, with your app's password` }],
+    effect: 'safe',
+    undo: rights === null ? `Set ${user} on ${server} back` : `Delete the user ${user} on ${server}`,
+    commands: [redisCli(server, 'ACL', 'SETUSER', user, ...rulesFor(rights), '>PASSWORD')],
+    seconds: 1,
+  }),
+  loses: losesNothing,
+  foresee: async ({ server }, tools) => replacedAhead(await tools.server(server)),
+  observe: async (input, tools) => {
+    const { server, user, rights } = input;
+    const [kept, now] = [keptFor(input, tools), await steadily(server, tools, (at) => userOn(at, user))];
+    const changed = { is: 'changed', what: `somebody has changed ${user} on ${server} meanwhile` } as const;
+    if (kept === null) return (now === null) === (rights === null) ? changed : { is: 'before' };
+    if (now?.state === kept.before?.state) return { is: 'before' };
+    if (kept.after === undefined) return { is: 'unknown' };
+    return now?.state === kept.after?.state ? { is: 'after' } : changed;
+  },
+  // The user may have been changed, and not be saved yet.
+  isRepeatable: true,
+  do: async (input, tools) => {
+    const { server, user, rights } = input;
+    const { password } = tools.target.credentials;
+    if (password === null || appUser(tools) !== user)
+      throw runErrors.notPossible({ why: `the target no longer has the password of ${user}`, instead: null });
+    const at = await tools.server(server);
+    await noteStart(at, tools.folder);
+    const { before } = keptFor(input, tools) ?? { before: await userOn(at, user) };
+    const keep = (kept: Kept) => writePrivately(tools.folder, fileFor(input), JSON.stringify(kept));
+    keep({ before });
+    await at.call('ACL', 'SETUSER', user, ...rulesFor(rights), `#${hashOf(password)}`);
+    keep({ before, after: await userOn(at, user) });
+    const saved = await saveForStep(at, [`user ${user}`], tools.folder);
+    return { ...saved, text: `${server} accepts ${user}${saved.text}` };
+  },
+  check: async ({ server }, tools) =>
+    (await memberTakesApp(server, tools)) === false ? rejection(server, tools) : null,
+  undo: async (input, tools) => {
+    const { server, user } = input;
+    const kept = keptFor(input, tools);
+    if (kept === null) return 'It had no effect';
+    const at = await tools.server(server);
+    const stays = (why: string) => runErrors.notPossible({ why: `${user} stays on ${server}${why}`, instead: null });
+    if ((await primaryOf(at)) === null) throw stays(', which is still a primary');
+    if (kept.before !== null) await setUser(at, kept.before.line, true);
+    else if (text(await at.call('ACL', 'WHOAMI')) === user) throw stays('. Set REDIS_ADMIN_URL, and undo again');
+    else await at.call('ACL', 'DELUSER', user);
+    const saved = await saveForStep(at, [`user ${user}`], tools.folder);
+    return { ...saved, text: `${user} on ${server} is ${kept.before === null ? 'deleted' : 'as before'}${saved.text}` };
+  },
+});
+
+const rulesFor = (rights: Input['rights']): string[] => (rights === null ? ['on'] : exactRules(rights, null));
+
+const fileFor = ({ server }: Input): string => `user-${server.replace(/\W/g, '-')}.json`;
+
+function keptFor(input: Input, { folder }: Tools): Kept | null {
+  const content = folder === '' ? null : bytesOf(join(folder, fileFor(input)));
+  return content === null ? null : (JSON.parse(content.toString()) as Kept);
+}
+
+async function userOn(at: RunServer, user: string): Promise<User | null> {
+  const line = (await at.list('ACL', 'LIST')).find((each) => each.startsWith(`user ${user} `));
+  const rights = await rightsOf(at, user);
+  return line && rights ? { line, state: `${rightsText(rights)} ${passwordsIn(line.split(' '))}` } : null;
+}
