@@ -10,7 +10,7 @@ import { checkAhead } from '../guard/before.ts';
 import { requireEveryNode } from '../guard/every-node.ts';
 import { refuseInCluster } from '../guard/in-cluster.ts';
 import { copiesAhead } from '../guard/save-first.ts';
-import { unreachedServers } from '../guard/unreached.ts';
+import { notReached, unreachedServers } from '../guard/unreached.ts';
 import { refuseSettingSteps } from '../guard/without-config.ts';
 import { Journal } from '../journal.ts';
 import { lockProject } from '../lock.ts';
@@ -156,9 +156,7 @@ function rewriteWarnings({ endpoints }: Situation['view'], { operations }: Plan)
 async function serversLeftOut(situation: Situation, { operations }: Plan): Promise<string[]> {
   const { view, tools } = situation;
   if (!view.endpoints.some((at) => at.info('cluster_enabled') === '1'))
-    return unreachedServers(situation, operations).map(
-      (name) => `Not reached, and not changed: ${name}. Run this again when it is back.`,
-    );
+    return unreachedServers(situation, operations).map(notReached);
   const answering = view.endpoints.filter((at) => at.get('speak')?.state === 'resp');
   return requireEveryNode(await Promise.all(answering.map((at) => tools.server(at.subject))), { mayBeDown: true });
 }

@@ -5,6 +5,7 @@ import type { Target } from '../../redis/target/index.ts';
 import { rulesAllowing } from '../acl/index.ts';
 import { isAllowed } from '../consent.ts';
 import { runErrors } from '../errors.ts';
+import { forgottenServers, notReached } from '../guard/unreached.ts';
 import { setRights } from '../operations/set-rights.ts';
 import { readRuns, runsOf } from '../records.ts';
 import { planChange, stepsFor, type UserChange } from '../users/change.ts';
@@ -50,7 +51,7 @@ export async function changeRights(request: RightsRequest, context: RunContext):
   const { named } = meantBy(request.target);
   await prepareChange(dryRun, context);
   // Before clients are watched: a diagnosis logs in as the application, too.
-  const { causes } = dryRun ? { causes: [] } : await survey(named, context);
+  const { causes, all } = dryRun ? { causes: [], all: null } : await survey(named, context);
   const found = await planned(request, context);
   const { change, target } = found;
   const operations = stepsFor(change, { disconnect, watchSeconds: breaksClients ? 0 : watchSeconds });
@@ -71,7 +72,9 @@ export async function changeRights(request: RightsRequest, context: RunContext):
     ...change.servers.map(({ server }) => keyText(connectionsOutliveChange.code, server, change.user)),
   ];
   const title = `Change the rights of ${[request.user, ...request.rules].map(quoted).join(' ')}`;
-  const run = { runbook, plan: { title, operations }, target, before, causes: [] };
+  const view = all?.targets.find(({ name }) => name === target.fact.name);
+  const caveats = view ? forgottenServers({ view, project: context.folder }).map(notReached) : [];
+  const run = { runbook, plan: { title, operations, caveats }, target, before, causes: [] };
   const acceptsErrors = breaksClients || (disconnect && change.servers.every(({ effect }) => !effect.to.isOn));
   return beginRun(run, { named, by: 'person' }, { ...request, before, acceptsErrors }, context);
 }

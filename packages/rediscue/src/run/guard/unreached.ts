@@ -8,7 +8,7 @@ import type { Situation } from '../runbook.ts';
 
 /** A server that has been away for longer is probably gone for good. */
 const rememberedMs = 7 * dayMs;
-const onDataServers = ['set-config', 'set-rights', 'replicate', 'copy-user'];
+const onDataServers = ['set-config', 'set-rights', 'set-passwords', 'replicate', 'copy-user'];
 
 const serversOf = (operations: readonly Operation[]): string[] =>
   operations.flatMap(({ input }) => (input as { server?: string }).server ?? []);
@@ -20,7 +20,7 @@ export function isAnnouncedData(at: EndpointView): boolean {
 }
 
 /** A primary forgets a replica that has stopped. Recent runs on the same target still know it. */
-export function forgottenServers({ view, project }: Situation): string[] {
+export function forgottenServers({ view, project }: Pick<Situation, 'view' | 'project'>): string[] {
   // These keep their own lists of servers.
   if (view.endpoints.some((at) => roleOf(at) === 'sentinel' || at.info('cluster_enabled') === '1')) return [];
   const earlier = readRuns(runsOf(project))
@@ -41,3 +41,6 @@ export function unreachedServers(situation: Situation, operations: readonly Oper
     .map(({ subject }) => subject);
   return [...silent, ...forgottenServers(situation)].filter((name) => !serversOf(operations).includes(name));
 }
+
+export const notReached = (name: string): string =>
+  `Not reached, and not changed: ${name}. Run this again when it is back.`;

@@ -1,6 +1,7 @@
 import { duration, parseDuration } from '../../common/duration.ts';
 import { printable } from '../../common/printable.ts';
 import { runErrors } from '../errors.ts';
+import { forgottenServers } from '../guard/unreached.ts';
 import { checkSaving } from '../operations/check-saving.ts';
 import { setPasswords } from '../operations/set-passwords.ts';
 import { tryOldPasswords } from '../operations/try-old-passwords.ts';
@@ -74,6 +75,9 @@ export const rotatePasswords = defineRunbook({
           ? []
           : [withdrawPasswords(withdrawn), ...names.map((server) => tryOldPasswords({ server, isForAll: false }))]),
       ],
+      caveats: forgottenServers(situation).map(
+        (name) => `Not reached, and not changed: ${name}. Give it the new password before it starts again.`,
+      ),
       notes: [
         ...written.notes,
         ...(others.length === 0 ? [] : [`Give ${usersText(others)} the new password yourself: no file here has it.`]),
