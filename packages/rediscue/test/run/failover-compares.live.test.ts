@@ -58,7 +58,7 @@ async function copiesUser(url: string, primary: Server, replica: Server, ...to: 
   expect(done.notes).toEqual([]);
   expect(JSON.stringify(done)).not.toMatch(/[0-9a-f]{64}/);
   expect(await ask(replica, 'ROLE')).toMatch(/^master/);
-  expect(readFileSync(replica.configFile, 'utf8')).toMatch(/^user app on/m);
+  for (const { configFile } of [primary, replica]) expect(readFileSync(configFile, 'utf8')).toMatch(/^user app on/m);
   await admin.run('undo', '--target', url);
   expect(await ask(replica, 'ROLE')).toMatch(/^slave/);
   expect(readFileSync(replica.configFile, 'utf8')).not.toMatch(/^user app/m);

@@ -1,3 +1,4 @@
+import { isExplained } from '../../../diagnose/causes/config/server-start.ts';
 import { isUsable } from '../../../diagnose/causes/live/reach.ts';
 import { roleOf } from '../../../diagnose/causes/live/topology.ts';
 import type { EndpointView } from '../../../diagnose/causes/view.ts';
@@ -16,7 +17,9 @@ import {
 } from '../../operations/replication/app-login.ts';
 import { copyUser } from '../../operations/replication/copy-user.ts';
 import type { Plan, Situation } from '../../runbook.ts';
+import { noteStart } from '../../saving/arguments.ts';
 import type { Tools } from '../../tools.ts';
+import { storageOf, storingServer } from '../../users/storage.ts';
 import { differences } from './differences.ts';
 
 /** A replica that may become the primary. */
@@ -68,7 +71,10 @@ async function userStep(primary: string, server: string, tools: Tools): Promise<
   try {
     if ((await rightsOf(await tools.server(server), user)) !== null) return copyUser({ server, user, rights: null });
     const rights = await rightsOf(await tools.server(primary), user);
-    if (rights !== null) return copyUser({ server, user, rights });
+    const { saved } = await storageOf(await storingServer(await tools.server(primary)), user);
+    const isUnsaved =
+      saved === null || isExplained((await noteStart(await tools.server(primary), '')).start, `user ${user}`) === false;
+    if (rights !== null) return copyUser({ server, user, rights, ...(isUnsaved && { unsavedOn: primary }) });
   } catch (error) {
     if (tools.signal.aborted || !isOfServer(error)) throw error;
   }

@@ -8,7 +8,7 @@ import { runErrors } from '../../errors.ts';
 import { defineOperation, losesNothing } from '../../operation.ts';
 import { hashOf, writePrivately } from '../../passwords.ts';
 import { noteStart } from '../../saving/arguments.ts';
-import { saveForStep } from '../../saving/save.ts';
+import { save, saveForStep } from '../../saving/save.ts';
 import type { RunServer } from '../../server.ts';
 import { steadily } from '../../steadily.ts';
 import type { Tools } from '../../tools.ts';
@@ -24,6 +24,8 @@ const Input = z.object({
   user: z.string(),
   /** Those that it has on the primary. Null: the replica has this user, which keeps its rights and passwords. */
   rights: RightsInput.nullable(),
+  /** The primary, if it has this user only in memory. After a restart, it would be the replica that lacks it. */
+  unsavedOn: z.string().exactOptional(),
 });
 type Input = z.infer<typeof Input>;
 
@@ -42,16 +44,24 @@ interface Kept {
 
 /** Lets the app log in to a replica that is about to become the primary. Redis doesn't replicate users. */
 export const copyUser = defineOperation('copy-user', Input, {
-  describe: ({ server, user, rights }) => ({
+  describe: ({ server, user, rights, unsavedOn }) => ({
     title: rights === null ? `Let the user ${user} log in to ${server}` : `Create your app's user ${user} on ${server}`,
-    changes: [{ what: user, from: null, to: `${rights ? rightsText(rights) : 'on'}, with your app's password` }],
+    changes: [
+      { what: user, from: null, to: `${rights ? rightsText(rights) : 'on'}, with your app's password` },
+      ...(unsavedOn
+        ? [{ what: `${user} on ${unsavedOn}`, from: 'only in memory', to: 'saved, also after an undo' }]
+        : []),
+    ],
     effect: 'safe',
     undo: rights === null ? `Set ${user} on ${server} back` : `Delete the user ${user} on ${server}`,
     commands: [redisCli(server, 'ACL', 'SETUSER', user, ...rulesFor(rights), '>PASSWORD')],
     seconds: 1,
   }),
   loses: losesNothing,
-  foresee: async ({ server }, tools) => replacedAhead(await tools.server(server)),
+  foresee: async ({ server, unsavedOn }, tools, way) => [
+    ...(await replacedAhead(await tools.server(server))),
+    ...(unsavedOn && way === 'do' ? await replacedAhead(await tools.server(unsavedOn)) : []),
+  ],
   observe: async (input, tools) => {
     const { server, user, rights } = input;
     const [kept, now] = [keptFor(input, tools), await steadily(server, tools, (at) => userOn(at, user))];
@@ -64,7 +74,7 @@ export const copyUser = defineOperation('copy-user', Input, {
   // The user may have been changed, and not be saved yet.
   isRepeatable: true,
   do: async (input, tools) => {
-    const { server, user, rights } = input;
+    const { server, user, rights, unsavedOn } = input;
     const { password } = tools.target.credentials;
     if (password === null || appUser(tools) !== user)
       throw runErrors.notPossible({ why: `the target no longer has the password of ${user}`, instead: null });
@@ -76,7 +86,11 @@ export const copyUser = defineOperation('copy-user', Input, {
     await at.call('ACL', 'SETUSER', user, ...rulesFor(rights), `#${hashOf(password)}`);
     keep({ before, after: await userOn(at, user) });
     const saved = await saveForStep(at, [`user ${user}`], tools.folder);
-    return { ...saved, text: `${server} accepts ${user}${saved.text}` };
+    const done = `${server} accepts ${user}${saved.text}`;
+    if (unsavedOn === undefined) return { ...saved, text: done };
+    const [left] = (await save(await tools.server(unsavedOn), [`user ${user}`], tools.folder)).unsaved;
+    const onPrimary = left ? `has it only until it restarts: ${left.why}` : 'has saved it, too';
+    return { ...saved, text: `${done}. ${unsavedOn} ${onPrimary}` };
   },
   check: async ({ server }, tools) =>
     (await memberTakesApp(server, tools)) === false ? rejection(server, tools) : null,
