@@ -59,6 +59,8 @@ export const ConfigFileFact = z.object({
   /** How it was found: the server's own word, its arguments, the project's folder, a common place. */
   foundBy: z.enum(['info', 'arguments', 'project', 'common-place']),
   readable: z.boolean(),
+  /** Its relative `dir` is found from the file's folder, and not from the current one. */
+  needsOwnFolder: z.literal(true).optional(),
   /** The folder and file can be rewritten by the server's user; null when it cannot be judged. */
   writable: z.boolean().nullable(),
   /** The file itself is a mount point, so a rename over it fails. */

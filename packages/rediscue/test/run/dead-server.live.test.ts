@@ -70,6 +70,17 @@ test.each(['', 'app'])(
   },
 );
 
+test('a server whose relative data folder is beside its file starts there', async () => {
+  const folder = join(project, String(primary));
+  mkdirSync(join(folder, 'data'), { recursive: true });
+  await start(primary, [`dir ${folder}/data`, 'appendonly yes']);
+  fill();
+  await kill();
+  writeFileSync(join(folder, 'redis.conf'), `port ${primary}\ndir ./data\nappendonly yes\n`);
+  expect(await run(null, 'run', 'restart-redis', '--yes')).toMatchObject({ status: 0 });
+  expect(call(primary, 'DBSIZE')).toBe('500');
+});
+
 test('a stale log does not hide a newer snapshot', async () => {
   await start(primary, [], '--appendonly', 'yes');
   call(primary, 'SET', 'order:1', 'old');

@@ -313,12 +313,16 @@ function containers(): readonly (readonly [RegExp, Effect])[] {
   ];
 }
 
+/** Runs a program in the folder that comes next. Older versions of macOS have no `env -C`. */
+export const inFolder: readonly string[] = ['sh', '-c', 'cd "$0" && exec "$@"'];
+
 function effectOfProgram(argv: readonly string[]): Effect {
   const [program = '', ...rest] = argv;
   const name = program.slice(program.lastIndexOf('/') + 1);
   if (name === 'xargs' || (name === 'sudo' && rest[0] !== '-u')) return effectOfProgram(rest);
   if (name === 'runuser' || name === 'sudo') return effectOfProgram(rest.slice(rest.indexOf('--') + 1));
   // A wrapped command is judged as if it ran directly.
+  if (inFolder.every((word, index) => argv[index] === word)) return effectOfProgram(argv.slice(inFolder.length + 1));
   if (name === 'timeout') return effectOfProgram(rest.slice(1));
   if (name === 'nsenter') return effectOfProgram(rest.slice(rest.indexOf('-n') + 1));
   if (/^(docker|podman)$/.test(name) && rest[0] === 'exec')

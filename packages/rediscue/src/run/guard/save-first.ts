@@ -80,7 +80,8 @@ export async function saveFirst(
       if (held === null) continue;
       if (held === 'down') {
         // An interrupted step has stopped it, or it never came up.
-        lost.push(`any keys that only ${server} had (it couldn't be asked)`);
+        const isRestart = risk.by === 'copying' && risk.source === null;
+        if (!isRestart) lost.push(`any keys that only ${server} had (it couldn't be asked)`);
         continue;
       }
       try {

@@ -20,6 +20,7 @@ import { EngineClient } from '../engine-client.ts';
 import { runErrors } from '../errors.ts';
 import { mountOf } from '../operations/containers/carry-data.ts';
 import { restartServer } from '../operations/processes/restart-server.ts';
+import { readStart, restartByHand } from '../operations/processes/start-again.ts';
 import { foresee } from '../restart/foreseen.ts';
 import { linesAtStart } from '../restart/lines.ts';
 import {
@@ -92,8 +93,12 @@ export async function restartOf(
   const lines = await linesAtStart(at, by, tools.signal);
   refuseOldRole(at, lines);
   refuseOtherFiles(at, lines);
-  if (canLogIn) await refuseUnreadable(at, await tools.server(at.subject));
+  const server = canLogIn ? await tools.server(at.subject) : null;
+  if (server !== null) await refuseUnreadable(at, server);
   if (!canLogIn && by.kind === 'nobody') refuseOtherStart(at);
+  const file = at.info('config_file') || ownFile(at)?.file || null;
+  // What can't be started again is refused by the plan, and not halfway.
+  if (by.kind === 'nobody') await readStart(by.pid, file, server);
   const mayDelete = waived['accept-data-loss'] === 'yes';
   const startsEmpty = roleOf(at) === 'primary' && keyCounts(at)?.keys !== 0 && (await isInTmpfs(at, by, tools.signal));
   if (startsEmpty && !mayDelete)
@@ -106,8 +111,8 @@ export async function restartOf(
   return restartServer({
     server: at.subject,
     canLogIn,
-    file: at.info('config_file') || ownFile(at)?.file || null,
-    ...(await foresee(at, canLogIn ? await tools.server(at.subject) : null, by, lines, tools.signal)),
+    file,
+    ...(await foresee(at, server, by, lines, tools.signal)),
     ...(!canLogIn && dataToLoad(at)),
     ...(startsEmpty && { startsEmpty }),
     ...(mayDelete && { mayDelete }),
@@ -164,7 +169,5 @@ function restartOnMac(at: EndpointView): string {
   const formula = formulaOf(at);
   const backUp = 'Back it up: rediscue backup create\n';
   if (formula !== null) return `${backUp}Then restart it: brew services restart ${formula}`;
-  return isOfStack(at)
-    ? 'Restart the stack: rediscue down && rediscue up'
-    : `${backUp}Then stop it, and start it the way you did before.`;
+  return isOfStack(at) ? 'Restart the stack: rediscue down && rediscue up' : restartByHand;
 }

@@ -1,4 +1,4 @@
-import { constants } from 'node:fs';
+import { constants, existsSync } from 'node:fs';
 import { chmod, copyFile } from 'node:fs/promises';
 import { join, posix } from 'node:path';
 import { inTemporaryFolder } from '../../common/temporary-folder.ts';
@@ -11,11 +11,16 @@ import type { DataPlace } from './files.ts';
 
 /**
  * A server that gets `appendonly yes` before it has an append-only file ignores its snapshot. So the stopped server
- * gets the snapshot as that file, which all versions load. `copy`: the snapshot on this machine. False: it has no keys,
+ * gets the snapshot as that file, which all versions load. `kept`: a copy of the snapshot. False: it has no keys,
  * or there are parts of an append-only file that a person has to look at.
  */
-export async function giveFirstLog({ folder, names, container, signal }: DataPlace, copy: string): Promise<boolean> {
+export async function giveFirstLog(
+  { folder, names, container, signal }: DataPlace,
+  kept: string | null,
+): Promise<boolean> {
   const [snapshot, parts] = [posix.join(folder, names.snapshot), posix.join(folder, names.logFolder)];
+  const copy = container === null && existsSync(snapshot) ? snapshot : kept;
+  if (copy === null) return false;
   const hasParts = container
     ? await isLargerIn(container, parts, 0, signal).catch(engineFailed)
     : (await sizeOf(parts)) > 0;

@@ -92,7 +92,7 @@ export class Keeper implements AsyncDisposable {
       const log = await copyLog(place, replacesLog ? newCopyFolder(tools.folder, 'log') : this.#spareFolder('log'));
       files.lackedLog = log === null && !replacesLog;
       const startsEmpty = files.lackedLog && place.names.usesLog && !wasRunning;
-      if (startsEmpty && snapshot !== null && (await this.#attempt(null, () => giveFirstLog(place, snapshot)))) {
+      if (startsEmpty && (await this.#attempt(null, () => giveFirstLog(place, snapshot)))) {
         files.lackedLog = false;
         this.#before.notes.push(`${server} has \`appendonly\` turned on, so its snapshot became its append-only file.`);
       }

@@ -15,6 +15,7 @@ import { isUnknownCommand } from '../../redis/errors/reply.ts';
 import { RedisError } from '../../redis/index.ts';
 import { runErrors } from '../errors.ts';
 import { refuseSkippedLog } from '../guard/skipped-log.ts';
+import { restartByHand } from '../operations/processes/start-again.ts';
 import type { RunServer } from '../server.ts';
 import { type Lines, lastLine } from './lines.ts';
 
@@ -149,8 +150,6 @@ export async function refuseUnreadable(at: EndpointView, server: RunServer): Pro
   if (refusal === undefined) return;
   throw runErrors.notPossible({
     why: `${at.subject} refuses ${refusal === replies[0] ? 'CONFIG GET' : 'ACL LIST'}, so a restart can't be made safe`,
-    instead: isUnknownCommand(refusal)
-      ? 'Back it up: rediscue backup create\nThen stop it, and start it the way you did before.'
-      : 'Set REDIS_ADMIN_URL to the URL of an administrator.',
+    instead: isUnknownCommand(refusal) ? restartByHand : 'Set REDIS_ADMIN_URL to the URL of an administrator.',
   });
 }

@@ -1,4 +1,5 @@
 import { dirname } from 'node:path/posix';
+import { inFolder } from '../../fixes/risk.ts';
 import type { EndpointView } from '../define.ts';
 import { appendOnlyOn, directive, isDown } from '../live/server.ts';
 import { configurationOf } from './own-stack.ts';
@@ -15,7 +16,10 @@ export function startByHand(at: EndpointView, settings: readonly string[]): Step
   const file = configurationOf(at);
   if (file === undefined) return startOfProcfile(at, settings);
   const owner = at.get('process')?.user ?? at.get('data')?.owner ?? '';
-  const as = serviceAccounts.has(owner) ? ['runuser', '-u', owner, '--'] : [];
+  const as = [
+    ...(serviceAccounts.has(owner) ? ['runuser', '-u', owner, '--'] : []),
+    ...(at.get('configFile')?.needsOwnFolder ? [...inFolder, dirname(file)] : []),
+  ];
   const mode = at.get('configFile')?.sentinel ? ['--sentinel'] : [];
   return [
     run(

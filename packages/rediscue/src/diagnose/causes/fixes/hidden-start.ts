@@ -20,13 +20,25 @@ interface HiddenStart {
 const hasUser = (at: EndpointView, user: string): boolean =>
   at.get('configFile')?.directives.some(({ name, values }) => name === 'user' && values[0] === user) === true;
 
+const isLocked = (at: EndpointView): boolean =>
+  hasUser(at, 'default') ||
+  at.get('configFile')?.directives.findLast(({ name }) => name === 'requirepass')?.secret?.set === true;
+
+/** The app has a user of its own, so nothing shows whether the default user had a password. Without a full stop. */
+export function openDefaultNote(at: EndpointView): string | null {
+  const hasOwnUser = (at.target.declared?.username ?? 'default') !== 'default';
+  return hasOwnUser && !isLocked(at) && !directive(at, 'aclfile') && !hiddenLogin(at).password
+    ? 'The user default needs no password until Redis restarts with `requirepass`'
+    : null;
+}
+
 /** Null if the file and the arguments of `start` are enough. */
 export function hiddenStart(at: EndpointView): HiddenStart | null {
   if (managerOf(at).kind !== 'process') return null;
   const { hiddenLog, snapshot } = at.get('data') ?? {};
   // Beside a damaged snapshot, the append-only file may be the best copy.
   const isWhole = snapshot?.state === 'ok' || snapshot?.state === 'not-checked';
-  const isLogBehind = (hiddenLog === 'older' && isWhole) || wouldIgnoreSnapshot(at);
+  const isLogBehind = hiddenLog === 'older' && isWhole;
   const hidden: HiddenStart = { ...hiddenLogin(at), ...(isLogBehind && { log: true }) };
   return Object.keys(hidden).length === 0 ? null : hidden;
 }
@@ -37,12 +49,10 @@ function hiddenLogin(at: EndpointView): HiddenStart {
   if (!declared?.password.set || declared.passwordFrom !== undefined) return {};
   const name = declared.username ?? 'default';
   const lacksUser = name !== 'default' && !hasUser(at, name);
-  const isLocked =
-    hasUser(at, 'default') || file.directives.findLast((each) => each.name === 'requirepass')?.secret?.set === true;
   const wasOpen =
     at.get('auth')?.openWithoutLogin === true ||
     project.targets.some((each) => each.declared?.password.set === false && each.endpoint(at.subject));
-  const lacksPassword = !isLocked && !wasOpen && (name === 'default' || lacksUser || declared.adminGiven);
+  const lacksPassword = !isLocked(at) && !wasOpen && (name === 'default' || lacksUser || declared.adminGiven);
   const has = (...names: string[]): boolean => file.directives.some((each) => names.includes(each.name));
   return {
     ...(lacksUser && { user: true }),
@@ -64,19 +74,20 @@ export function hiddenStartNotes(at: EndpointView): string[] {
   const { file, declaredPassword } = config;
   const { password, user, log } = hiddenStart(at) ?? {};
   const { username, adminGiven } = at.target.declared ?? {};
-  const hasLog = (log && !wouldIgnoreSnapshot(at)) || at.get('data')?.hiddenLog === 'newest';
+  const hasLog = log || at.get('data')?.hiddenLog === 'newest';
   return [
-    wouldIgnoreSnapshot(at) && `${at.subject} loads its snapshot first, and then turns on \`appendonly\`.`,
+    wouldIgnoreSnapshot(at) && `${at.subject} has \`appendonly\` on, and gets its snapshot as its append-only file.`,
     hasLog &&
       `${at.subject} used an append-only file, so this start turns it on. To make that last, add ` +
         `\`appendonly yes\` to ${file}.`,
     password &&
-      `${file} sets no password, so this start uses your project's, and refuses clients without one. To make that ` +
+      `${file} sets no password, so it needs your project's until it restarts, from all clients. To make that ` +
         'last, add `requirepass` there.',
     user &&
       `${file} doesn't have your app's user, so this start creates it. Its old rights are unknown: it may use all ` +
         `keys and commands${adminGiven ? ' except @admin' : ''}. To limit it and make it last, add a ` +
         `\`user ${username}\` line there.`,
+    openDefaultNote(at)?.concat('.'),
     'Any other arguments that it had are unknown, such as a memory limit. Its usual command sets them again.',
     declaredPassword?.is === 'other' &&
       `${declaredPassword.place.file} has another password than your app, which can't log in until they match.`,

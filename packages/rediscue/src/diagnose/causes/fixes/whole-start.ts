@@ -2,7 +2,7 @@ import type { EndpointView } from '../define.ts';
 import { isDown } from '../live/server.ts';
 import { waitingReplicas } from '../live/waiting-replicas.ts';
 import { wouldIgnoreSnapshot } from './by-hand.ts';
-import { fileWithoutLog, hiddenStart } from './hidden-start.ts';
+import { fileWithoutLog, hiddenStart, openDefaultNote } from './hidden-start.ts';
 import { managerOf } from './manager.ts';
 import { start } from './start.ts';
 import { type Action, diagnoseTarget, type Step } from './steps.ts';
@@ -35,7 +35,10 @@ export function withWholeStart(at: EndpointView, action: Action): Action {
   if (hidden === null && !endangersReplica && !wouldIgnoreSnapshot(at)) {
     const hasRun = managerOf(at).kind === 'process' && at.get('log') !== undefined;
     return hasRun && action.runbook === 'restart-redis'
-      ? { ...action, title: `${action.title}. Add any other arguments that it had` }
+      ? {
+          ...action,
+          title: [action.title, 'Add any other arguments that it had', openDefaultNote(at) ?? []].flat().join('. '),
+        }
       : action;
   }
   // The runbook may not find a file that only the running server has named.

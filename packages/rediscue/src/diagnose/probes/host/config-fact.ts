@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
 import type { ConfigFileFact } from '../../../facts/index.ts';
@@ -48,9 +49,9 @@ async function declaredPassword(
 
 /** A configuration file as a fact: its directives without secrets, whether it can be rewritten, and its errors. */
 export async function configFact({ conf, foundBy }: CandidateConf, context: ConfigContext): Promise<ConfigFileFact> {
-  const shown = context.root === '' ? conf.file : conf.file.slice(context.root.length);
   const inner = (file: string) =>
     context.root !== '' && file.startsWith(context.root) ? file.slice(context.root.length) : file;
+  const shown = inner(conf.file);
   const mounts = mountsOf(context.pid ?? 'self');
   const real = await realPathIn(context.root, shown);
   const mount = mounts && mountOf(mounts, real);
@@ -66,6 +67,7 @@ export async function configFact({ conf, foundBy }: CandidateConf, context: Conf
     singleFileMount: mount !== null && mount.point === real,
     modifiedAt: conf.modifiedAt,
     ...(context.pid !== null && isOnlyArgument(shown, context.pid) && { isOnlyArgument: true as const }),
+    ...(foundBy === 'project' && needsOwnFolder(conf) && { needsOwnFolder: true as const }),
     directives: shownDirectives(conf).map((directive) => ({
       ...directive,
       place: { ...directive.place, file: inner(directive.place.file) },
@@ -83,6 +85,11 @@ export async function configFact({ conf, foundBy }: CandidateConf, context: Conf
         })),
     declaredPassword: password && { ...password, place: { ...password.place, file: inner(password.place.file) } },
   };
+}
+
+function needsOwnFolder(conf: RedisConf): boolean {
+  const folder = conf.setting('dir') ?? '.';
+  return !existsSync(folder) && existsSync(resolve(dirname(conf.file), folder));
 }
 
 /** Path of the ACL file that it names; null without one, or when the name is an unresolved variable. */

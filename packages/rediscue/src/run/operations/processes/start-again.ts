@@ -59,10 +59,17 @@ export type Start = {
   hasParent: boolean;
 };
 
+export const restartByHand = 'Back it up: rediscue backup create\nThen stop it, and start it the way you did before.';
+
 const linesOf = ({ folder }: Tools, pid: number): string => join(folder, `start-${pid}.conf`);
 
-/** Reads how a running server was started. Its passwords go into the run's own folder only. */
-export async function readStart(pid: number, file: string | null, server: RunServer | null, tools: Tools) {
+/** Reads how a running server was started. Its passwords go into the run's own folder only; a plan has none. */
+export async function readStart(
+  pid: number,
+  file: string | null,
+  server: RunServer | null,
+  tools?: Tools,
+): Promise<Start> {
   const [executable, folder, status] = [linkOf(procPath(pid, 'exe')), linkOf(procPath(pid, 'cwd')), statusOf(pid)];
   if (executable === null || folder === null || status === null || status.uid === null || status.gid === null)
     throw runErrors.notPossible({
@@ -70,8 +77,9 @@ export async function readStart(pid: number, file: string | null, server: RunSer
       instead: againWithSudo,
     });
   const { from, conf } = file === null ? { from: folder, conf: null } : await readConf(file, folder);
-  const lines = server === null ? [] : await argumentLines(server, conf, pid, tools.target.credentials.username);
-  await writeWhole(linesOf(tools, pid), `${lines.join('\n')}\n`);
+  const lines =
+    server === null ? [] : await argumentLines(server, conf, pid, tools?.target.credentials.username ?? null);
+  if (tools !== undefined) await writeWhole(linesOf(tools, pid), `${lines.join('\n')}\n`);
   const output = linkOf(procPath(pid, 'fd/1'));
   const start: Start = {
     executable: executable.replace(/ \(deleted\)$/, ''),
@@ -98,8 +106,8 @@ async function refuseUnusable({ executable, name, uid, gid }: Start): Promise<vo
   } catch (error) {
     if (!isSystemError(error)) throw error;
     throw runErrors.notPossible({
-      why: `${executable} can't be started again as the server's user (${reason(error)}). Restart it by hand`,
-      instead: null,
+      why: `${executable} can't be started again as the server's user (${reason(error)})`,
+      instead: restartByHand,
     });
   }
 }
@@ -161,8 +169,8 @@ async function argumentLines(
   const renamed = isChanged ? undefined : (await renamedCommands(server)).find((name) => !inFile.includes(name));
   if (renamed !== undefined)
     throw runErrors.notPossible({
-      why: `${server.name} would lose its argument \`--rename-command ${renamed}\`. Restart it by hand`,
-      instead: null,
+      why: `${server.name} would lose its argument \`--rename-command ${renamed}\``,
+      instead: restartByHand,
     });
   const isOld = Number.parseInt((await server.info()).get('redis_version') ?? '', 10) < 7;
   // A changed file may name another version of a module, and a server doesn't start with both.
