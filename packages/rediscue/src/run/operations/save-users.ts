@@ -33,7 +33,8 @@ export const saveUsers = defineOperation('save-users', Input, {
     if (saving.unsaved.length === names.length) noteProgress(tools, server, { changedAt, isSaved: false });
     const failure = saving.unsaved.find(({ by }) => by === 'failure')?.why ?? null;
     const { text, ...saved } = resultOf(server, saving);
-    return { text: text === '' ? 'they survive a restart' : `they are changed${text}`, failure, ...saved };
+    // Its next start isn't known: files that can't be read from here, or hidden arguments, may override the users.
+    return { text: text === '' ? 'they are saved' : `they are changed${text}`, failure, ...saved };
   },
   // The step that gives the old rights back saves them, too.
   undo: async () => 'they are saved again when their rights change back',

@@ -27,7 +27,8 @@ export interface Saving {
 
 /**
  * Saves what a server has now for these names (a setting, `replicaof`, `user NAME`), and reads its files again to see
- * what a restart still undoes. `folder`: of the run, which has called `noteStart` before its change.
+ * what a restart still undoes. If they can't be read from here, an empty `unsaved` only means that the server answered
+ * OK. `folder`: of the run, which has called `noteStart` before its change.
  */
 export async function save(at: RunServer, names: readonly string[], folder: string): Promise<Saving> {
   const noted = await noteStart(at, folder);
