@@ -69,6 +69,17 @@ test("a replica gets the app's user before it is promoted", async () => {
   await copiesUser(urlOf(primary), primary, replica, at(replica));
 });
 
+test('the same on servers without a password, which need no administrator', async () => {
+  const open = { host: site.network.inside, through: site.network.exec };
+  const options = { ...open, config: { bind: '0.0.0.0', 'protected-mode': 'no' } };
+  const { primary, replicas } = await startReplicated(world, { primary: options, replica: options });
+  await addUser(primary);
+  await project(urlOf(primary)).run('promote-replica');
+  expect(await ask(replicas[0] as Server, 'ACL', 'USERS')).toBe('app,default');
+  await project(urlOf(primary)).run('undo');
+  expect(await ask(replicas[0] as Server, 'ACL', 'USERS')).toBe('default');
+});
+
 test('the same with Sentinel', async () => {
   const { primary, replicas, target } = await startSentinels(world, {
     primary: site.options(),

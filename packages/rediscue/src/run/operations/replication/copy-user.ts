@@ -7,6 +7,7 @@ import { redisCli } from '../../by-hand.ts';
 import { runErrors } from '../../errors.ts';
 import { defineOperation, losesNothing } from '../../operation.ts';
 import { hashOf, writePrivately } from '../../passwords.ts';
+import { logIn } from '../../restart/login.ts';
 import { noteStart } from '../../saving/arguments.ts';
 import { save, saveForStep } from '../../saving/save.ts';
 import type { RunServer } from '../../server.ts';
@@ -98,11 +99,16 @@ export const copyUser = defineOperation('copy-user', Input, {
     const { server, user } = input;
     const kept = keptFor(input, tools);
     if (kept === null) return 'It had no effect';
-    const at = await tools.server(server);
+    const own = await tools.server(server);
+    // A user that deletes itself can't save that. The server may need no password at all.
+    const isOwn = kept.before === null && text(await own.call('ACL', 'WHOAMI')) === user;
+    const open = isOwn ? await logIn(server, { username: null, password: null }, tools) : null;
+    using _ = { [Symbol.dispose]: () => open?.connection.close() };
+    const at = open ?? own;
     const stays = (why: string) => runErrors.notPossible({ why: `${user} stays on ${server}${why}`, instead: null });
     if ((await primaryOf(at)) === null) throw stays(', which is still a primary');
     if (kept.before !== null) await setUser(at, kept.before.line, true);
-    else if (text(await at.call('ACL', 'WHOAMI')) === user) throw stays('. Set REDIS_ADMIN_URL, and undo again');
+    else if (isOwn && open === null) throw stays('. Set REDIS_ADMIN_URL, and undo again');
     else await at.call('ACL', 'DELUSER', user);
     const saved = await saveForStep(at, [`user ${user}`], tools.folder);
     return { ...saved, text: `${user} on ${server} is ${kept.before === null ? 'deleted' : 'as before'}${saved.text}` };
