@@ -183,7 +183,7 @@ export class Judge {
     if (hasSaved && !control?.changesData)
       this.#report('a restart', unannouncedAtRestart(data, answer.text, evicted.lately));
     const isOfChange = (each: Difference) =>
-      this.#touched.has(each.name) ||
+      this.#touched.has(`${each.port} ${each.name}`) ||
       (answer.status === 0 && each.kind === 'setting' && namesSetting(this.#scene.command, each)) ||
       control?.changed.has(each.name) === false;
     const ofChange = settings.filter(
@@ -253,7 +253,7 @@ export class Judge {
     const ofServers = serverDifferences(this.#before, servers).filter(
       (each) => !this.#restarted.has(stateOf(each)) && !this.#lostByOutage?.changed.has(each.name),
     );
-    for (const { name } of ofServers) this.#touched.add(name);
+    for (const { port, name } of ofServers) this.#touched.add(`${port} ${name}`);
     return [...dataDifferences(this.#app.acknowledged, items, this.#app.unanswered), ...ofServers];
   }
 

@@ -203,6 +203,7 @@ async function doRun(
     operations: plan.operations,
     ...(saved !== null && { plan: saved }),
     causes,
+    ...(plan.caveats?.length && { caveats: plan.caveats }),
     ...(plan.unsaved?.length && { unsaved: plan.unsaved }),
     ...(confirmWithinMs !== undefined && { confirmWithinMs }),
     ...(options.before !== undefined && { isWhole: true as const }),
@@ -214,5 +215,5 @@ async function doRun(
       journal.write({ event: 'ended', outcome: 'undone', why: null });
       throw error;
     });
-  return await performRun(journal, target, { ...options, caveats: plan.caveats }, context);
+  return await performRun(journal, target, options, context);
 }

@@ -34,8 +34,6 @@ export interface PerformOptions extends RunCallbacks {
   acceptsDataLoss?: boolean;
   /** Clients may get errors afterwards. */
   acceptsErrors?: boolean;
-  /** Notes of the plan that the result repeats. */
-  caveats?: readonly string[] | undefined;
 }
 
 /** Does the steps of a run that are left, checks whether the problem is gone, and undoes it if it did harm. */
@@ -67,7 +65,7 @@ export async function performRun(
   }
   const outcome = remaining.length > 0 ? 'not-verified' : ending.outcome;
   const { checked: seen = [] } = ending.verdict;
-  const notes = [...(options.caveats ?? []), ...ending.verdict.notes];
+  const notes = [...(journal.record.caveats ?? []), ...ending.verdict.notes];
   // A hosted service may have no Redis here that a diagnosis could check.
   const isDiagnosed = ending.outcome === 'done' && ((isWhole && target !== null) || journal.record.causes.length > 0);
   const checked = isDiagnosed ? [...seen, 'diagnosis' as const] : seen;

@@ -107,7 +107,11 @@ async function judge(
         'after',
       ),
       // One of those that were away may have been the primary. The errors of the others were counted.
-      ...notAnswered(hasOtherPrimary(before, after) ? away : [], 'before', 'keys vanished'),
+      ...notAnswered(
+        hasOtherPrimary(before, after) && !expected.areKeysCompared ? away : [],
+        'before',
+        'keys vanished',
+      ),
       ...notCounted(
         'clients get new errors',
         after.filter((each) => !countsErrors(each)),

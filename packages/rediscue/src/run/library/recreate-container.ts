@@ -14,11 +14,12 @@ import { refuseSkippedLog } from '../guard/skipped-log.ts';
 import { oldFileName } from '../old-files.ts';
 import type { Operation } from '../operation.ts';
 import { mountOf } from '../operations/containers/carry-data.ts';
+import { roleOptions } from '../operations/containers/create.ts';
 import { replaceContainer } from '../operations/containers/replace-container.ts';
 import { namesIn } from '../operations/containers/volume.ts';
 import { editFile } from '../operations/edit-file.ts';
 import { foresee, loadsLogBy } from '../restart/foreseen.ts';
-import { linesAtStart } from '../restart/lines.ts';
+import { lastLine, linesAtStart } from '../restart/lines.ts';
 import { primaryAtStart, refuseOldRole } from '../restart/refusals.ts';
 import { defineRunbook, type Situation } from '../runbook.ts';
 import { volumeEdits } from '../settings/volume-edits.ts';
@@ -111,6 +112,7 @@ export async function replacement(
     ...(how === undefined ? [] : [how]),
     ...(compose === null ? [] : ['from its compose file']),
     ...(isOpened ? ['listening on all its addresses'] : []),
+    ...(ofServer.isPromoted ? ['without --replicaof, because it is a primary now'] : []),
     ...(ofServer.volume ? [`with its data in the volume ${ofServer.volume.name}`] : []),
   ];
   return replaceContainer({
@@ -128,7 +130,7 @@ async function forServer(
   engine: EngineClient,
   waived: Readonly<Record<string, string>>,
   { causes, tools }: Situation,
-): Promise<Partial<Pick<Replacement, 'volume' | 'loadsLog' | 'carried' | 'next'>>> {
+): Promise<Partial<Pick<Replacement, 'volume' | 'loadsLog' | 'carried' | 'next' | 'isPromoted'>>> {
   const { signal } = tools;
   const [mayDelete, mayLockOut] = [waived['accept-data-loss'] === 'yes', waived['break-clients'] === 'yes'];
   const file = at.info('config_file') || null;
@@ -138,10 +140,16 @@ async function forServer(
   const by = { kind: 'container', engine: engine.name, id: container.id, startedAt: next.startedAt } as const;
   const lines = await linesAtStart(at, by, signal);
   if (service === undefined) {
-    refuseOldRole(at, lines);
+    const command = (await engine.inspect(container.id))?.Config.Cmd ?? [];
+    const isPromoted = at.info('role') === 'master' && command.some((word) => roleOptions.includes(word));
+    if (!isPromoted || lastLine(lines, 'replicaof', 'slaveof')) refuseOldRole(at, lines);
     const foreseen = await foresee(at, canLogIn(at) ? await tools.server(at.subject) : null, by, lines, signal);
     const changes = foreseen.areUsersEdited ? ['users'] : [];
-    const guarded = { next: { ...next, settings: foreseen.settings, changes }, loadsLog: loadsLogBy(foreseen) };
+    const guarded = {
+      next: { ...next, settings: foreseen.settings, changes },
+      loadsLog: loadsLogBy(foreseen),
+      ...(isPromoted && { isPromoted }),
+    };
     // Otherwise, the new container gets the same anonymous volume.
     const mounts = causes.some(({ code }) => code === notPersisted) ? namedMounts(container) : container.mounts;
     if (data === null || !at.config('dir') || isCovered(mounts, data.folder)) return guarded;

@@ -32,8 +32,11 @@ export async function takesApp(name: string, tools: Tools): Promise<boolean | nu
   if (newCredentials(tools.folder).length > 0) return null;
   try {
     const at = await logIn(name, tools.target.credentials, tools);
-    at?.connection.close();
-    return at !== null;
+    using _ = { [Symbol.dispose]: () => at?.connection.close() };
+    const { username, password } = tools.target.credentials;
+    if (at === null || password === null || (username ?? 'default') === 'default') return at !== null;
+    // A server without any password lets us in after it has rejected the user. An app gives up there.
+    return String((await at.all([['ACL', 'WHOAMI']]))[0]) !== 'default';
   } catch (error) {
     if (tools.signal.aborted || !isOfServer(error)) throw error;
     return null;

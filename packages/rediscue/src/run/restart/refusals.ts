@@ -1,4 +1,4 @@
-import { ownFile } from '../../diagnose/causes/config/own-file.ts';
+import { changedAfterStart, ownFile } from '../../diagnose/causes/config/own-file.ts';
 import { commandOf, optionsIn } from '../../diagnose/causes/config/server-start.ts';
 import { placeText } from '../../diagnose/causes/declared/places.ts';
 import { managerOf, ownUnit } from '../../diagnose/causes/fixes/manager.ts';
@@ -79,8 +79,8 @@ export function refuseOldRole(at: EndpointView, lines: Lines | null): void {
   const isArgument = optionsIn(commandOf(at)).has('replicaof') && Boolean(container ?? unit);
   if (!isArgument && line === undefined) return;
   const inCommand = container
-    ? `Remove --replicaof from the command of ${container.name}. With a compose file, then apply that: rediscue run ` +
-      'recreate-container\nWithout one, back it up, and create the container again by hand: rediscue backup create'
+    ? `If a compose file or a script has that option, remove it there. Then create ${container.name} without it: ` +
+      'rediscue run recreate-container'
     : `Remove --replicaof from ExecStart, and run this again: systemctl edit --full ${unit?.name}`;
   throw runErrors.notPossible({
     why:
@@ -102,12 +102,15 @@ export function refuseDeniedReplay(at: EndpointView): void {
 
 /** A container's file is usually mounted from this machine. */
 function placeHere(at: EndpointView, { place }: Lines[number]): string {
-  const file = (ownFile(at) === null && managerOf(at).pathHere(place.file)) || place.file;
+  const file = managerOf(at).pathHere(place.file) ?? place.file;
   return placeText({ ...place, file });
 }
 
-function otherFilesInContainer(at: EndpointView, lines: Lines | null): Omit<OtherStart, 'place'> | null {
-  if (ownFile(at) !== null || roleOf(at) !== 'primary') return null;
+function otherFilesByLines(at: EndpointView, lines: Lines | null): Omit<OtherStart, 'place'> | null {
+  const file = ownFile(at);
+  const mayBeEdited = file === null || changedAfterStart(at, file.modifiedAt, 50) === true;
+  // We start a bare process with the files that it has.
+  if (!mayBeEdited || roleOf(at) !== 'primary' || !(runningContainer(at) ?? ownUnit(at))) return null;
   for (const name of [
     'dir',
     ...(at.info('aof_enabled') === '1' ? ['appendfilename', 'appenddirname'] : ['dbfilename']),
@@ -115,7 +118,7 @@ function otherFilesInContainer(at: EndpointView, lines: Lines | null): Omit<Othe
     const [line, live] = [lastLine(lines, name), at.config(name)];
     const value = line?.values[0]?.replace(/(.)\/$/, '$1') ?? '';
     if (!line || !live || live === value || optionsIn(commandOf(at)).has(name)) continue;
-    if (name !== 'dir' || value.startsWith('/'))
+    if (name !== 'dir' || (file === null && value.startsWith('/')))
       return { kind: 'files', file: placeHere(at, line), setting: `${name} ${value}`, live };
   }
   return null;
@@ -123,7 +126,7 @@ function otherFilesInContainer(at: EndpointView, lines: Lines | null): Omit<Othe
 
 /** A start finds its data where its file says. */
 export function refuseOtherFiles(at: EndpointView, lines: Lines | null): void {
-  const other = otherStart(at) ?? otherFilesInContainer(at, lines);
+  const other = otherStart(at) ?? otherFilesByLines(at, lines);
   if (other?.kind === 'log') refuseSkippedLog(at);
   if (other?.kind === 'files')
     throw runErrors.notPossible({

@@ -5,9 +5,13 @@ export interface Changes {
   image?: string | null;
   /** Its server listens on all addresses of the container, not only on 127.0.0.1. */
   isOpened?: boolean;
+  /** Its server was promoted, so it no longer gets `--replicaof`. */
+  isPromoted?: boolean;
   volume?: { name: string; folder: string } | null;
   publish?: readonly { hostAddress: string; hostPort: number; containerPort: number }[];
 }
+
+export const roleOptions: readonly string[] = ['--replicaof', '--slaveof'];
 
 const usualNetworks = ['bridge', 'default', 'host', 'none', 'podman', ''];
 
@@ -16,11 +20,13 @@ export async function createLike(
   engine: EngineClient,
   name: string,
   old: Inspected,
-  { image, isOpened = false, volume = null, publish = [] }: Changes,
+  { image, isOpened = false, isPromoted = false, volume = null, publish = [] }: Changes,
 ): Promise<void> {
   const { Config, HostConfig, Id } = old;
   const [hostname, ulimits] = [Config.Hostname, HostConfig.Ulimits];
   const [first, ...others] = networksOf(old);
+  // Without `--bind`, Redis listens on all addresses.
+  const dropped = [...(isOpened ? ['--bind'] : []), ...(isPromoted ? roleOptions : [])];
   const environment = (Config.Env as string[] | null | undefined) ?? [];
   await engine.send('POST', `/containers/create?name=${encodeURIComponent(name)}`, {
     ...Config,
@@ -28,7 +34,7 @@ export async function createLike(
     Hostname: Id.startsWith(String(hostname)) ? '' : hostname,
     Env: environment.filter((each) => each !== `HOSTNAME=${hostname}`),
     Image: image ?? (await sameImage(engine, old)),
-    Cmd: isOpened ? withoutBind(Config.Cmd ?? []) : Config.Cmd,
+    Cmd: Config.Cmd && dropped.reduce(withoutOption, Config.Cmd),
     ExposedPorts: {
       ...((Config.ExposedPorts as object | null) ?? {}),
       ...Object.fromEntries(publish.map(({ containerPort }) => [`${containerPort}/tcp`, {}])),
@@ -83,9 +89,8 @@ async function sameImage(engine: EngineClient, { Config, Image }: Inspected): Pr
   return tagged?.Id.endsWith(Image.replace('sha256:', '')) ? Config.Image : Image;
 }
 
-/** Without `--bind`, Redis listens on all addresses. */
-function withoutBind(command: readonly string[]): string[] {
-  const at = command.findIndex((word) => word === '--bind' || word.startsWith('--bind '));
+function withoutOption(command: string[], option: string): string[] {
+  const at = command.findIndex((word) => word === option || word.startsWith(`${option} `));
   if (at === -1) return [...command];
   const next = command.findIndex((word, index) => index > at && word.startsWith('--'));
   return [...command.slice(0, at), ...(next === -1 ? [] : command.slice(next))];

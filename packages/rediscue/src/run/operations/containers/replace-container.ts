@@ -34,6 +34,8 @@ const Input = z.object({
   how: z.string(),
   publish: z.array(z.object({ hostAddress: z.string(), hostPort: z.number(), containerPort: z.number() })),
   isOpened: z.boolean(),
+  /** It loses `--replicaof`. An undo leaves it so, because a replica would lose its keys. */
+  isPromoted: z.literal(true).exactOptional(),
   /** For data that is on no named volume. */
   volume: z.object({ name: z.string(), folder: z.string() }).nullable(),
   /** Somebody can log in to the server now, so that it saves its data first. */
@@ -120,7 +122,7 @@ export const replaceContainer = defineOperation('replace-container', Input, {
     await goBack(input, tools);
     const { name, carried } = input;
     const failure = carried?.isInMemory ? `${name} is empty, because its data was on a tmpfs. Restore the copy` : null;
-    return { text: `${name} is as it was`, failure };
+    return { text: `${name} is as it was${input.isPromoted ? ', but without --replicaof' : ''}`, failure };
   },
 });
 
@@ -134,7 +136,7 @@ function startOf(server: string, { engine, id, compose, carried, loadsLog, next 
   return { server, running, container: { engine, id }, mayDelete, mayLockOut };
 }
 
-async function goBack({ engine: named, id, name }: Input, tools: Tools): Promise<void> {
+async function goBack({ engine: named, id, name, isPromoted }: Input, tools: Tools): Promise<void> {
   const engine = await EngineClient.open(named, tools.signal);
   const old = kept(id, name, tools);
   if ((await engine.inspect(id)) !== null) return putBack(engine, id, name, old.State.Status === 'running');
@@ -143,7 +145,7 @@ async function goBack({ engine: named, id, name }: Input, tools: Tools): Promise
     await putBackOthersData(engine, id, now.Id, tools);
     await discard(engine, now.Id);
   }
-  await bringBack(engine, id, name, tools);
+  await bringBack(engine, id, name, tools, isPromoted);
 }
 
 /** Files in a tmpfs end with the container. */
@@ -219,7 +221,7 @@ async function successorOf(engine: EngineClient, { Config }: Inspected, name: st
 
 /** The old one is removed only when the new one runs. If that fails, the old one runs again. */
 async function replace(engine: EngineClient, input: Input, tools: Tools): Promise<string | null> {
-  const { id, name, publish, isOpened, volume, canLogIn, carried } = input;
+  const { id, name, publish, isOpened, isPromoted = false, volume, canLogIn, carried } = input;
   if ((await engine.inspect(id)) === null) return start(engine, name).then(() => null);
   let note: string | null = null;
   try {
@@ -231,7 +233,7 @@ async function replace(engine: EngineClient, input: Input, tools: Tools): Promis
     // If nobody can log in, nobody says where the data is.
     const isInside = (volume !== null && !carried) || (!canLogIn && (await hasDataInside(engine, id)));
     const image = isInside ? keptImage(name, id) : null;
-    await createLike(engine, name, kept(id, name, tools), { publish, isOpened, volume, image });
+    await createLike(engine, name, kept(id, name, tools), { publish, isOpened, isPromoted, volume, image });
     const now = await engine.inspect(name);
     if (carried && now !== null) note = await carryData(engine, input, carried, now, tools);
     await start(engine, name);

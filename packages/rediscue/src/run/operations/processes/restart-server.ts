@@ -69,8 +69,8 @@ export const restartServer = defineOperation('restart-server', Input, {
     title: `Restart ${server}${named(by)}`,
     changes: [
       ...settings.map(({ name, from, to }) => ({ what: name, from, to })),
-      ...(areUsersEdited ? [{ what: 'users', from: null, to: 'those of its changed files' }] : []),
-      ...(startsEmpty ? [{ what: 'keys', from: null, to: 'none' }] : []),
+      ...(areUsersEdited ? [{ what: 'users', from: 'those in memory', to: 'those of its changed files' }] : []),
+      ...(startsEmpty ? [{ what: 'keys', from: 'all', to: 'none' }] : []),
     ],
     effect: 'disruptive',
     saves: 'its data, and its present settings and users',

@@ -1,11 +1,10 @@
 import { z } from 'zod';
 import { printable } from '../../../common/printable.ts';
 import { withheldBecause } from '../../../diagnose/probes/wire/entitled.ts';
-import { RedisError } from '../../../redis/index.ts';
 import { redisCli } from '../../by-hand.ts';
 import { notChecked } from '../../guard/answer.ts';
 import { defineOperation, type Harm, losesNothing } from '../../operation.ts';
-import { logIn, takesApp } from '../../restart/login.ts';
+import { takesApp } from '../../restart/login.ts';
 import { endpointNamed } from '../../server.ts';
 import type { Tools } from '../../tools.ts';
 import { currentPrimary, primaryOf } from './role.ts';
@@ -31,14 +30,8 @@ export const loginNotChecked = (server: string): Harm => notChecked(`whether you
 export async function memberTakesApp(name: string, tools: Tools): Promise<boolean | null> {
   const { target, project, signal } = tools;
   const takes = await takesApp(name, tools);
-  const { username, password } = target.credentials;
-  if (takes === null || (takes && appUser(tools) === 'default')) return takes;
-  if (withheldBecause(await endpointNamed(name, target, project, signal), target) !== null) return null;
-  if (!takes || username === null || password === null) return takes;
-  // A server without any password lets us in after it has rejected the user. An app gives up there.
-  const at = await logIn(name, target.credentials, tools);
-  using _ = { [Symbol.dispose]: () => at?.connection.close() };
-  return at !== null && !((await at.all([['AUTH', username, password]]))[0] instanceof RedisError);
+  if (takes !== false) return takes;
+  return withheldBecause(await endpointNamed(name, target, project, signal), target) === null ? false : null;
 }
 
 /** Before an undo: a restart may have taken the app's user from the former primary. */
