@@ -4,10 +4,15 @@ import { withSlashes } from './os/windows.ts';
 
 /** Path of a folder in the repository that holds it, with `/` at its end; empty for its root, and without one. */
 export async function pathInRepository(folder: string): Promise<string> {
-  const own = resolve(folder);
-  for (let at = own; ; at = dirname(at)) {
+  const path = relative((await repositoryOf(folder)) ?? folder, folder);
+  return path === '' ? '' : `${withSlashes(path)}/`;
+}
+
+/** The root of the git repository that holds a folder; null without one. */
+export async function repositoryOf(folder: string): Promise<string | null> {
+  for (let at = resolve(folder); ; at = dirname(at)) {
     // In a worktree and a submodule, it is a file.
-    if (await stat(join(at, '.git')).catch(() => null)) return at === own ? '' : `${withSlashes(relative(at, own))}/`;
-    if (at === dirname(at)) return '';
+    if (await stat(join(at, '.git')).catch(() => null)) return at;
+    if (at === dirname(at)) return null;
   }
 }

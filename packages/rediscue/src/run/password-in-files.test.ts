@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { World } from '../../../../testbed/index.ts';
 import { filesIn, projectModel, readersFor } from '../diagnose/files/project/index.ts';
 import { savedModel } from './password-clients.ts';
-import { filesWith } from './password-in-files.ts';
+import { filesWith, referringFiles } from './password-in-files.ts';
 
 const random = 'u8Zr2Kq0pLw5xT';
 const next = 'n3wPassw0rdQx7';
@@ -290,5 +290,6 @@ test("the server's secret goes neither into code nor over a wrong password in th
     { subject: 'redis in compose.yaml', command: null },
   );
   expect(files.map((each) => String(each.after))).toEqual([compose('${REDIS_PASSWORD}')]);
+  expect(referringFiles(files, next)).toEqual(['compose.yaml']);
   expect(lacking).toEqual([]);
 });

@@ -66,6 +66,12 @@ export async function filesWith(
   return { files, others, lacking: [...new Set(lacking)] };
 }
 
+/** The files that change without getting the password, because they refer to a variable. */
+export const referringFiles = (files: readonly ChangedFile[], password: string): string[] =>
+  files
+    .filter(({ after }) => !after.includes(password) && !after.includes(encodeURIComponent(password)))
+    .map(({ file }) => file);
+
 /** A sentence without its full stop. */
 export function othersText(others: readonly Place[]): string {
   const places = others.map(({ file, lines }) => `${file}, line ${lines.join(', ')}`).join('; ');

@@ -36,7 +36,7 @@ export const rotationWords = (again: string, { waitMs, closesOlder }: Patience):
     const isForOthers = inputOf<Withdrawn>(record, 'withdraw-passwords')?.needsClient;
     if (closesOlder || waitMs === 0 || (restart !== null && !isForOthers)) return null;
     const todo = isForOthers ? 'Give it to its clients' : 'Restart your app';
-    return `${placeText(record)}\n${todo} now. Waiting up to ${duration(waitMs)}.\n\n`;
+    return `${placeWithWarning(record)}\n${todo} now. Waiting up to ${duration(waitMs)}.\n\n`;
   },
   end: (record, document, terminal) => {
     const failed = record.steps.findIndex(({ state }) => state === 'failed');
@@ -68,7 +68,7 @@ export const rotationWords = (again: string, { waitMs, closesOlder }: Patience):
     if (!seen) return endText(document, terminal);
     return isDone
       ? screen(head, [...movedText(given, seen), placeText(record), left], [undo], terminal)
-      : screen(...stuckText(given, seen, placeText(record)), [`Finish:   ${again}`, undo], terminal);
+      : screen(...stuckText(given, seen, placeWithWarning(record)), [`Finish:   ${again}`, undo], terminal);
   },
 });
 
@@ -84,6 +84,12 @@ function placeText(record: RunRecord): string {
   const own = users.length === 1 ? passwordFileOf(folder, users[0] ?? '') : folder;
   const places = [...files, ...(needsClient && source === 'made' ? [own] : [])];
   return places.length === 0 ? '' : `The new password is in ${together(places)}.`;
+}
+
+/** For a rotation that waits or has stopped. Only one that is done ends with the warnings of its steps. */
+function placeWithWarning(record: RunRecord): string {
+  const written = record.steps[record.operations.findIndex(({ kind }) => kind === 'write-passwords')];
+  return [placeText(record), written?.warning].filter(Boolean).join(' ');
 }
 
 function movedText({ servers }: Withdrawn, { moved, away, notSaved }: TrialResult): string[] {

@@ -6,6 +6,7 @@ import { redisCliWithPassword } from '../by-hand.ts';
 import { runErrors } from '../errors.ts';
 import { defineOperation, losesNothing } from '../operation.ts';
 import { passwordsInFiles } from '../password-in-files.ts';
+import { commitWarnings, commitWarningText, configInProject } from '../password-in-git.ts';
 import { askingPassword, hashOf, newPassword, PasswordSource, passwordFileOf, writePrivately } from '../passwords.ts';
 import { saveMark } from '../rotation/connections.ts';
 import { askedDuring, saveOrEdit, unsavedText } from '../rotation/saved-by-hand.ts';
@@ -110,12 +111,19 @@ export const setPasswords = defineOperation('set-passwords', Input, {
     const unsaved = unsavedText(edits.filter(({ has }) => old === 'go' || has !== 'both'));
     // The project's file gets only the new one.
     const until = isLeftToProject && old === 'stay' ? ', the old one until it restarts' : text;
-    return { text: `${old === 'stay' ? 'both are' : 'only the new one is'} valid${until}${where}`, unsaved, warning };
+    const inGit = await commitWarningText(await filesWithPassword(at, input, tools), tools);
+    return {
+      text: `${old === 'stay' ? 'both are' : 'only the new one is'} valid${until}${where}`,
+      unsaved,
+      warning: [warning, inGit].filter(Boolean).join(' ') || null,
+    };
   },
-  foresee: async ({ server, savedInProject }, tools, way) =>
-    savedInProject?.includes(server)
-      ? []
-      : (way === 'undo' ? usersUnsavedAhead : replacedAhead)(await tools.server(server)),
+  foresee: async (input, tools, way) => {
+    if (input.savedInProject?.includes(input.server)) return [];
+    const at = await tools.server(input.server);
+    if (way === 'undo') return usersUnsavedAhead(at);
+    return [...(await replacedAhead(at)), ...(await commitWarnings(await filesWithPassword(at, input, tools), tools))];
+  },
   undo: async (input, tools) => {
     const at = await tools.server(input.server);
     const { users, requirepass, masterauth }: Saved = JSON.parse(
@@ -143,6 +151,14 @@ export const setPasswords = defineOperation('set-passwords', Input, {
     };
   },
 });
+
+/** Users are saved with hashes. Only `requirepass` and `masterauth` are plain text. */
+async function filesWithPassword(at: RunServer, input: Input, tools: Tools): Promise<string[]> {
+  const { server, users, savedInProject } = input;
+  const files = savedInProject?.includes(server) ? [] : await configInProject(at, tools);
+  if (files.length === 0 || users === null || users.includes('default')) return files;
+  return (await followerOf(at, users)) === null ? [] : files;
+}
 
 const savedAs = ({ server, old }: Input): string => `users-${encodeURIComponent(server)}-${old}.json`;
 

@@ -6,6 +6,7 @@ import { runErrors } from '../errors.ts';
 import { defineOperation, losesNothing, type State } from '../operation.ts';
 import { SharedServer, serverPassword } from '../password-clients.ts';
 import { filesWith, othersText, passwordsInFiles } from '../password-in-files.ts';
+import { commitWarnings, commitWarningText } from '../password-in-git.ts';
 import { newPassword, PasswordSource, passwordFileOf, passwordsBefore, writePrivately } from '../passwords.ts';
 import type { Tools } from '../tools.ts';
 
@@ -13,6 +14,8 @@ const Place = z.object({ file: z.string(), lines: z.array(z.number()) });
 const Input = z.object({
   /** Where the passwords are, for the plan. */
   places: z.array(Place).min(1),
+  /** Files among them that get a reference to a variable, and no password. */
+  referring: z.array(z.string()).exactOptional(),
   /** Lines with the same text that are for something else, and stay. */
   others: z.array(Place).exactOptional(),
   /** Addresses of the servers of the group, beside those that the target names. */
@@ -77,7 +80,9 @@ export const writePasswords = defineOperation('write-passwords', Input, {
     writePrivately(tools.folder, list, JSON.stringify(files.map(({ file }) => file)));
     return null;
   },
-  do: async ({ source, restart, others = [], remarks = [] }, tools) => {
+  foresee: async (input, tools, way) => (way === 'do' ? commitWarnings(filesWithPassword(input), tools) : []),
+  do: async (input, tools) => {
+    const { source, restart, others = [], remarks = [] } = input;
     for (const { file, before, after } of savedFiles(tools)) write(tools, file, before, after);
     await restarted(restart, tools);
     const files = savedFiles(tools)
@@ -86,7 +91,10 @@ export const writePasswords = defineOperation('write-passwords', Input, {
     const todo = restart === null ? '. Restart your application, so that it reads the file again' : '';
     const left = others.length === 0 ? '' : `. ${othersText(others)}`;
     const more = remarks.length === 0 ? '' : `. ${remarks.join(' ')}`;
-    return `${files} ${source === null ? 'has no password' : 'has the new password'}${todo}${left}${more}`;
+    return {
+      text: `${files} ${source === null ? 'has no password' : 'has the new password'}${todo}${left}${more}`,
+      warning: await commitWarningText(filesWithPassword(input), tools),
+    };
   },
   check: async ({ source, users }, tools) => {
     const old = (source === 'own' ? [] : passwordsOf(tools, users)).map(({ password }) => password);
@@ -113,6 +121,9 @@ const restartMs = 300_000;
 
 const listed = (places: Input['places']): string =>
   places.length > 2 ? `${places.length} files` : places.map(({ file }) => file).join(' and ');
+
+const filesWithPassword = ({ source, places, referring = [] }: Input): string[] =>
+  source === null ? [] : places.map(({ file }) => file).filter((file) => !referring.includes(file));
 
 /** Those that were known before the run, and the application's user, who may have had none. */
 function passwordsOf(tools: Tools, users: Input['users']): { user: string; password: string | null }[] {

@@ -87,7 +87,10 @@ export const RotationDrillDocument = z.object({
   why: z.string().nullable().meta({ description: 'Why the password was not changed.' }),
   isAppValid: z.boolean().meta({ description: "All servers accept the app's password now." }),
   notChecked: z.array(z.string()).exactOptional().meta({ description: "Servers that didn't answer that check." }),
-  warnings: z.array(z.string()).exactOptional().meta({ description: 'What a restart would undo.' }),
+  warnings: z
+    .array(z.string())
+    .exactOptional()
+    .meta({ description: 'What a restart would undo, and files not to commit.' }),
   durationMs: z.number().nonnegative(),
   writes: count.meta({ description: 'Writes of the test client that succeeded.' }),
   failedWrites: count.meta({ description: 'Writes that failed twice.' }),

@@ -10,7 +10,7 @@ import { shellLines } from '../../../diagnose/fixes/shell.ts';
 import { runErrors } from '../../errors.ts';
 import { writePasswords } from '../../operations/write-passwords.ts';
 import { cliAuth, type SharedServer, savedModel } from '../../password-clients.ts';
-import { filesWith, othersText } from '../../password-in-files.ts';
+import { filesWith, othersText, referringFiles } from '../../password-in-files.ts';
 import type { PasswordSource } from '../../passwords.ts';
 import type { Situation } from '../../runbook.ts';
 import { lastingOf, startOf } from '../../settings/lasting.ts';
@@ -139,6 +139,7 @@ async function written(
         servers,
         others,
         shared,
+        referring: referringFiles(files, next),
         remarks: defaults,
       }),
     ],

@@ -1,0 +1,62 @@
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
+import { afterEach, beforeEach, expect, test } from 'vitest';
+import { startServer, World } from '../../../../testbed/index.ts';
+import { runCommand } from '../run.ts';
+
+let world: World;
+let folder: string;
+beforeEach(() => {
+  world = new World();
+  folder = join(world.folder, 'project');
+  mkdirSync(folder);
+});
+afterEach(() => world.end());
+
+const write = (name: string, text: string): void => writeFileSync(join(folder, name), text);
+const git = (...words: string[]) => world.run('git', words, { cwd: folder });
+
+async function output(...args: string[]): Promise<string> {
+  const answer = await runCommand(world, args, { folder, environment: { DOCKER_HOST: 'unix:///nonexistent' } });
+  expect(answer).toMatchObject({ status: 0 });
+  return answer.stdout.replaceAll(/\s+/g, ' ');
+}
+
+const warnedOf = async (...args: string[]): Promise<string[]> =>
+  (await output(...args)).match(/(?<=Don't commit )\S+/g) ?? [];
+
+async function urlWithPassword(): Promise<string> {
+  const password = world.secret();
+  const { port } = await startServer(world, { config: { requirepass: password }, login: { password } });
+  return `redis://:${password}@127.0.0.1:${port}/0`;
+}
+
+test.each(['run rotate-passwords', 'acl rotate --reconnect'])(
+  '%s names tracked code, no ignored file',
+  async (line) => {
+    const url = await urlWithPassword();
+    write('.env', `REDIS_URL=${url}\n`);
+    write('app.py', `import redis\nr = redis.from_url("${url}")\n`);
+    write('.gitignore', '.env\napp.py\n');
+    git('init', '-q');
+    git('add', '--force', 'app.py');
+    for (const flag of ['--dry-run', '--yes']) expect(await warnedOf(...line.split(' '), flag)).toEqual(['app.py']);
+    expect(readFileSync(join(folder, 'app.py'), 'utf8')).toMatch(/:[0-9a-f]{64}@/);
+  },
+);
+
+test('a first password in the file of the server is named too', async () => {
+  const { port, configFile } = await startServer(world);
+  folder = dirname(configFile);
+  write('.env', `REDIS_URL=redis://127.0.0.1:${port}/0\n`);
+  git('init', '-q');
+  for (const flag of ['--dry-run', '--yes'])
+    expect(await warnedOf('run', 'set-app-password', flag)).toEqual([basename(configFile), '.env']);
+});
+
+test('there is no warning without a repository, and a broken one stops nothing', async () => {
+  write('.env', `REDIS_URL=${await urlWithPassword()}\n`);
+  expect(await warnedOf('run', 'rotate-passwords', '--dry-run')).toEqual([]);
+  write('.git', 'gitdir: gone\n');
+  expect(await output('run', 'rotate-passwords', '--yes')).toMatch(/Don't commit \.env .*git couldn't be asked/);
+});
