@@ -26,4 +26,7 @@ test.skipIf(!existsSync('/dev/shm'))('a store whose disk is gone is no new store
   expect(readdirSync(store)).toEqual([]);
   rmSync((await goneFolder(store, context))?.record ?? '');
   await create();
+  // Others delete the whole folder after each upload.
+  rmSync(store, { recursive: true });
+  await create();
 });

@@ -2,6 +2,7 @@ import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { eventually, World } from '../../../../testbed/index.ts';
+import { writeWanted } from '../../src/stack/wanted.ts';
 import { rediscue, runCommand } from '../run.ts';
 import { ManagedStack } from './managed-stack.ts';
 
@@ -40,5 +41,29 @@ test("replicas that can't save stop, because their primary has saved", async () 
 test('--delete-data needs no snapshot', async () => {
   await using world = new World();
   await unableToSave(world, 'standalone');
+  expect(await runCommand(world, ['down', '--delete-data', '--yes'])).toMatchObject({ status: 0 });
+});
+
+test("up calls off the stop of a server that doesn't say why it still runs", async () => {
+  await using world = new World();
+  const { stack, clear } = await unableToSave(world, 'replicated');
+  expect((await rediscue(world, ['cli', '--admin', 'ACL', 'SETUSER', 'supervisor', '-save'])).stdout).toContain('OK');
+  writeWanted(stack.folder, { state: 'down' });
+  await eventually('the Sentinels have stopped', async () =>
+    (await stack.status()).sentinels.every(({ pid }) => pid === null),
+  );
+  await stack.run('up');
+  expect((await rediscue(world, ['cli', 'GET', 'order'])).stdout).toContain('paid');
+  clear();
+});
+
+test('a cluster without replicas keeps running if a data folder is gone', async () => {
+  await using world = new World();
+  writeFileSync(join(world.folder, 'rediscue.yaml'), 'stack:\n  replicas: 0\n  topology: cluster\n');
+  const stack = await ManagedStack.up(world, []);
+  await rediscue(world, ['cli', 'SET', 'b', 'paid']);
+  rmSync(join(stack.folder, 'node-1/data'), { recursive: true });
+  expect(await stack.attempt('down')).toMatchObject({ status: 3 });
+  expect((await rediscue(world, ['cli', 'GET', 'b'])).stdout).toContain('paid');
   expect(await runCommand(world, ['down', '--delete-data', '--yes'])).toMatchObject({ status: 0 });
 });

@@ -26,8 +26,15 @@ function recordOf(address: string, { environment }: Context): string {
   return join(environment.HOME || homedir(), '.local', 'state', 'rediscue', 'stores', name);
 }
 
+/** A missing folder would be made on the disk of its nearest ancestor. */
+const nearestExisting = (folder: string): Promise<string> =>
+  realpath(folder).catch((error: NodeJS.ErrnoException) => {
+    if (error.code !== 'ENOENT' || folder === dirname(folder)) throw error;
+    return nearestExisting(dirname(folder));
+  });
+
 async function mountPointOf(folder: string): Promise<string> {
-  let at = await realpath(folder);
+  let at = await nearestExisting(folder);
   const { dev } = await stat(at);
   while (at !== dirname(at) && (await stat(dirname(at))).dev === dev) at = dirname(at);
   return at;
@@ -48,8 +55,8 @@ export async function goneFolder(address: string, context: Context): Promise<Gon
   if (known === null || existsSync(join(address, known.lastBackup))) return null;
   const isGone = await mountPointOf(address).then(
     (mountPoint) => mountPoint !== known.mountPoint,
-    // The store reports other errors itself.
-    ({ code }: NodeJS.ErrnoException) => code === 'ENOENT',
+    // The store reports errors itself.
+    () => false,
   );
   return isGone ? { address, record } : null;
 }

@@ -133,8 +133,10 @@ export const stackCommandErrors = defineErrors({
     say: ({ servers }: StackFolder & { servers: readonly string[] }) =>
       `${servers.join(', ')} can't save a snapshot, so Redis keeps running with your data`,
     hint: ({ folder }: StackFolder & { servers: readonly string[] }) =>
-      `Is the disk full? If not, \`${stackCommand('logs', folder)}\` shows why. Fix that, and run ` +
-      `\`${stackCommand('down', folder)}\` again. If you need none of the data: ` +
+      `Is the disk full? If not, \`${stackCommand('logs', folder)}\` shows why. End a busy script with ` +
+      `\`${stackCommand('cli', folder)} SCRIPT KILL\`. Then run \`${stackCommand('down', folder)}\` again. ` +
+      "If you can't fix it, first save the data on another disk: `rediscue backup create --store FOLDER`, with " +
+      "--target if this stack isn't your project's Redis. Then delete it here: " +
       stackCommand('down --delete-data', folder),
   },
   interruptedDown: {

@@ -57,9 +57,12 @@ describe.each(['compose', 'systemd', 'kubernetes', 'helm'])('%s', (name) => {
   test('a fresh clone only gets new passwords with --stopped', () => {
     const { files, render } = folderOf(name, { topology: 'standalone' });
     for (const path of files.keys()) if (path.startsWith('secrets/')) files.delete(path);
-    if (name === 'compose' || name === 'systemd') expect(() => render()).toThrow('fresh clone');
+    const cloned = new Map(files);
+    expect(() => render({ topology: 'cluster' })).toThrow('fresh clone');
+    if (name === 'systemd') expect(() => render()).toThrow('fresh clone');
     else expect(render().byHand.join()).toContain('fresh clone');
-    expect(files.has('secrets/app') || files.has('secrets/.checksums')).toBe(false);
+    files.delete('secrets/.gitignore');
+    expect(files).toEqual(cloned);
     expect(render(undefined, true).byHand.join()).toContain('old password stops working');
     expect(files.has('secrets/app')).toBe(true);
     expect(render().byHand.join()).not.toContain('fresh clone');

@@ -19,7 +19,7 @@ export function renderChange(
   const earlier = stack.earlier(existing, description);
   const found = passwordChanges(existing);
   const isClone = earlier !== null && found.isEmpty && !isStopped;
-  if (isClone && !stack.storesSecrets) throw renderErrors.needsStop(noSecrets);
+  if (isClone && stack.withoutSecrets === undefined) throw renderErrors.needsStop(noSecrets);
   const passwords = isClone ? { ...found, revoked: [], isChanged: false } : found;
   const version = (earlier?.passwordsVersion ?? 1) + (earlier !== null && passwords.isChanged ? 1 : 0);
   const deployment = { ...description, passwords: { version, previous: passwords.previous } };
@@ -28,13 +28,14 @@ export function renderChange(
   if (earlier === null) return { ...rendered, files };
 
   const obstacle = obstacleOf(shapeOf(earlier, stack, existing), deployment, passwords);
-  if (obstacle !== null && !isStopped) throw renderErrors.needsStop(obstacle);
+  // An obstacle's hint says to add --stopped, which in a clone also replaces all passwords.
+  if (obstacle !== null && !isStopped) throw renderErrors.needsStop(isClone ? noSecrets : obstacle);
   if (isClone)
     return {
       files: files.filter(({ secret }) => !secret),
       byHand: [
         `${noSecrets.why}, so none were made. ${noSecrets.right}`,
-        ...(stack.rollingSteps?.(deployment, earlier) ?? []),
+        ...(stack.withoutSecrets === 'apply' ? (stack.rollingSteps?.(deployment, earlier) ?? []) : []),
       ],
       next: [],
       lacksSecrets: true,

@@ -56,8 +56,11 @@ export interface Format {
 
 /** How a stack that was rendered in this format is changed. */
 export interface StackFormat {
-  /** The platform has its own copy of the secrets, so the other files can be applied without `secrets/`. */
-  storesSecrets?: true;
+  /**
+   * What works in a fresh clone, which lacks `secrets/`: to render the other files, or also to apply them, because the
+   * platform has its own copy of the secrets. Default: neither.
+   */
+  withoutSecrets?: 'render' | 'apply';
   /** The folder of the start scripts, relative to the output folder. */
   serverFolder: string;
   /** The stack in the output folder; null when it has none. */

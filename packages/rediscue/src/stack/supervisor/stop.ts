@@ -39,7 +39,9 @@ export async function stopAll(members: Members): Promise<string[]> {
       await node.talk.ask([['SHUTDOWN', 'NOSAVE']]);
       return false;
     };
-    if (!(await stop(node, isStuck, needsSnapshot))) unsaved.push(name);
+    // Nothing else ends the wait for a server that neither stops nor says why.
+    const isCalledOff = () => needsSnapshot() && readWanted(layout.folder)?.state === 'up';
+    if (!(await stop(node, { isStuck, isSpared: needsSnapshot, isCalledOff }))) unsaved.push(name);
   };
   await Promise.all([...sentinels, ...(proxy === null ? [] : [proxy])].map((each) => stop(each)));
   for (const group of [primaries, nodes]) {
@@ -59,14 +61,22 @@ async function failsToSave({ talk }: Node): Promise<boolean> {
   return reply instanceof RedisError && /^(ERR\s*$|BUSY )/.test(reply.text);
 }
 
-/** `isStuck` is asked each second while it still runs. False if it was, and keeps running. */
-async function stop(watch: ProcessWatch, isStuck?: () => Promise<boolean>, isSpared?: () => boolean): Promise<boolean> {
+interface StopChecks {
+  /** Asked each second while it still runs. */
+  isStuck?: () => Promise<boolean>;
+  /** It must not be killed. */
+  isSpared?: () => boolean;
+  isCalledOff?: () => boolean;
+}
+
+/** False if it keeps running, because it is stuck or the stop was called off. */
+async function stop(watch: ProcessWatch, { isStuck, isSpared, isCalledOff }: StopChecks = {}): Promise<boolean> {
   const began = performance.now();
   let askAt = began + savingMs;
   let hasFailed = false;
   watch.terminate();
   while (watch.pid !== null) {
-    if (hasFailed) {
+    if (hasFailed || (performance.now() > began + savingMs && isCalledOff?.())) {
       watch.keepRunning();
       return false;
     }

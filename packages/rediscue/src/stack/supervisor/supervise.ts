@@ -9,7 +9,7 @@ import { layout as layoutOf } from '../layout.ts';
 import { profiles } from '../profiles.ts';
 import type { DesiredState, Stack } from '../stack.ts';
 import { readState } from '../state-file.ts';
-import { writeWanted } from '../wanted.ts';
+import { readWanted, writeWanted } from '../wanted.ts';
 import { act } from './actions.ts';
 import { Attempts } from './attempts.ts';
 import { ClusterKeeper } from './cluster.ts';
@@ -65,13 +65,14 @@ export async function supervise(folder: string, secret: string): Promise<void> {
       await Promise.all(members.nodes.map((node) => node.askNow(lastAnswerMs)));
       await remember(members, leadership, wanted, true);
       const homeless = wanted.discardsData ? [] : await homelessPrimaries(members);
-      for (const node of homeless) await attempts.one(() => rescueData(members, node));
+      // A node of a cluster has lost its identity, too, so a snapshot wouldn't bring it back.
+      if (cluster === null) for (const node of homeless) await attempts.one(() => rescueData(members, node));
       await members.held.saved();
       const notRescued = homeless.filter((node) => node.process === 'running').map(({ member }) => member.name);
       const unsaved = notRescued.length > 0 ? notRescued : await stopAll(members);
       if (unsaved.length === 0) return;
-      // Their data is only in memory, so the stack goes on.
-      writeWanted(folder, { state: 'up', unsaved });
+      // Their data is only in memory, so the stack goes on. A newer request of `up` stays as it is.
+      if (readWanted(folder)?.state !== 'up') writeWanted(folder, { state: 'up', unsaved });
       continue;
     }
     await attempts.one(async () => leadership.learn(members.nodes));
@@ -88,9 +89,9 @@ export async function supervise(folder: string, secret: string): Promise<void> {
 async function homelessPrimaries({ nodes, layout, stack }: Members): Promise<Members['nodes']> {
   const primaries = nodes.filter(({ isHomeless, answer }) => isHomeless && answer?.replication?.role === 'primary');
   const [first] = primaries;
-  // A node of a cluster has lost its identity, too.
-  if (first === undefined || stack.topology === 'cluster') return [];
-  return (await persistenceOf(layout.member(first.member))).keeps === 'nothing' ? [] : primaries;
+  if (first === undefined || (await persistenceOf(layout.member(first.member))).keeps === 'nothing') return [];
+  if (stack.topology !== 'cluster') return primaries;
+  return nodes.length > stack.primaries ? [] : primaries.filter(({ answer }) => answer?.keys !== 0);
 }
 
 /** Records the servers' data. A node that wrongly considers itself the primary is ignored. */

@@ -284,3 +284,10 @@ it.each<[string, (hour: number) => boolean]>([
     }
   }
 });
+
+it('a daily prune thins out the last week of a retired target', () => {
+  let backups = [0, 1, 2, 3, 4, 5, 6].map((age) => backup(age));
+  for (let day = 1; day < 60; day++)
+    backups = planRetention(backups, few, backup(-day).createdAt).flatMap((each) => (each.keptAs ? each.backup : []));
+  expect(backups).toHaveLength(few.least);
+});

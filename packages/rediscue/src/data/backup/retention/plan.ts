@@ -130,6 +130,8 @@ function beforeLateBackups(newestFirst: readonly Candidate[], days: number, now:
   return newestFirst.flatMap((last, index) => {
     const gap = gaps[index] ?? 0;
     if (gap <= lateDays || (ages[index - 1] ?? 0) >= days) return [];
+    // A retired target never gets the new backup that would end this.
+    if (index === 0 && gap > breakDays) return [];
     const wereYoung = newestFirst.slice(index).filter((backup) => age(backup) - age(last) < days);
     const usualGaps = gaps.slice(index + 1, index + wereYoung.length);
     return usualGaps.length > 0 && usualGaps.every((usual) => gap > usual + lateDays) ? wereYoung : [];

@@ -45,7 +45,7 @@ export const storeErrors = defineErrors({
   gone: {
     code: 'store/gone',
     exit: 3,
-    when: 'The folder of earlier backups is missing, or is on another disk without them.',
+    when: 'The folder of earlier backups is now on another disk, without them.',
     say: ({ address }: { address: string; record: string }) =>
       `the earlier backups are gone from ${address}. Is its disk mounted?`,
     hint: ({ record }: { address: string; record: string }) =>

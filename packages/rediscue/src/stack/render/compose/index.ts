@@ -39,6 +39,7 @@ export const compose: Format = {
   }),
   stack: {
     serverFolder: 'server',
+    withoutSecrets: 'render',
     earlier: (existing) => {
       const text = existing('compose.yaml') ?? '';
       const servers = text.match(/\/start-node\.sh/g)?.length ?? 0;

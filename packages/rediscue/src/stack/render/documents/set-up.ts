@@ -26,12 +26,14 @@ export function setUpPage(deployment: Deployment): string {
     `You need Node.js 24${postgres === null ? '' : ', Docker'} and redis-server. This starts ` +
       `${kindOf(deployment)}, as in production:`,
     commands('rediscue up'),
-    'Start your application in another terminal:',
+    postgres === null
+      ? 'Start your application in another terminal:'
+      : 'Start your application in another terminal. In a fresh clone, `--stopped` makes passwords for your machine:',
     commands(
       ...(postgres === null
         ? []
         : [
-            'rediscue render compose',
+            'rediscue render compose --stopped',
             `docker compose --project-directory deploy/compose up --detach --wait ${name}-postgres`,
             'export PGPASSWORD=$(cat deploy/compose/secrets/postgres)',
           ]),

@@ -4,7 +4,7 @@ import { namesOf } from './names.ts';
 /** For manifests and the chart. `servers` is the path of the file with the servers' StatefulSet. */
 export const inCluster = (servers: string, serverFolder: string): StackFormat => ({
   serverFolder,
-  storesSecrets: true,
+  withoutSecrets: 'apply',
   earlier: (existing) => {
     const text = existing(servers) ?? '';
     const [, count] = /^ {2}replicas: (\d+)$/m.exec(text) ?? [];
