@@ -10,7 +10,7 @@ import { afterRestart } from './guard/saving.ts';
 import type { Journal } from './journal.ts';
 import type { Json, Operation, Way } from './operation.ts';
 import type { Outcome, StepRecord } from './records.ts';
-import { removeExpired } from './restart/copies.ts';
+import { lastingCopies, removeExpired } from './restart/copies.ts';
 import { compareStart, keepingData, undoingStart } from './restart/index.ts';
 import type { Tools } from './tools.ts';
 
@@ -41,7 +41,10 @@ export async function perform(journal: Journal, tools: Tools, onStep: OnStep): P
   removeExpired(dirname(journal.folder));
   const seen: Verdict[] = [];
   const ending = await doSteps(journal, tools, onStep, seen);
-  if (ending.outcome !== 'done') return { ...ending, verdict: allOf(...seen, verdictAfter(ending.error)) };
+  if (ending.outcome !== 'done') {
+    const notes = [...journal.record.steps.flatMap(({ warning }) => warning ?? []), ...(await lastingCopies(tools))];
+    return { ...ending, verdict: allOf(...seen, { harms: [], notes }, verdictAfter(ending.error)) };
+  }
   const { checked, harms } = allOf(...seen);
   const areKeysCompared = checked?.includes('key-counts') || harms.some(({ key }) => key === 'run/keys-lost');
   const verdict = allOf(...seen, await judge({ areKeysCompared }), afterRestart(journal.record));

@@ -25,11 +25,13 @@ export function forgottenServers({ view, project }: Pick<Situation, 'view' | 'pr
   if (view.endpoints.some((at) => roleOf(at) === 'sentinel' || at.info('cluster_enabled') === '1')) return [];
   const earlier = readRuns(runsOf(project))
     .filter(({ target, startedAt }) => target === view.name && Date.now() - Date.parse(startedAt) < rememberedMs)
-    .flatMap(({ operations }) => operations.filter(({ kind }) => onDataServers.includes(kind)));
-  return [...new Set(serversOf(earlier))].filter((name) => {
+    .map(({ operations }) => serversOf(operations.filter(({ kind }) => onDataServers.includes(kind))));
+  const isAway = (name: string) => {
     const address = parseAddress(name);
     return address !== null && endpointAt(view, address) === undefined;
-  });
+  };
+  // If none of a run's servers is here, the name has meant another Redis then.
+  return [...new Set(earlier.filter((names) => !names.every(isAway)).flat())].filter(isAway);
 }
 
 /** The known data servers of the target that don't answer or don't let us in, and that these steps leave out. */

@@ -32,5 +32,5 @@ test('an emptied primary is not started before its replica has answered, even if
     view: () => ({ profile: profiles.fast, nodes, sentinels: [] }),
     layout: { member: ({ name }: NodeView) => ({ data: folder(name) }) },
   };
-  expect(new ClusterKeeper(members as unknown as Members).decide(null)).toEqual([]);
+  expect(await new ClusterKeeper(members as unknown as Members).decide(null)).toEqual([]);
 });

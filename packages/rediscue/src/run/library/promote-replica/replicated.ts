@@ -41,7 +41,11 @@ export async function withoutSentinel(situation: Situation, options: PromotionOp
   // A running primary hands over only to a replica of its own.
   const able = replicas.filter(({ old, between }) => between === 0 || !old || !isUsable(old));
   if (to !== null || able.length === 0) refuseClosed(situation, to);
-  const best = to === null ? able[0] : named(to, able);
+  // A running primary waits for a replica that lags, so one that accepts the app is better.
+  const ready = able.find(
+    ({ at, old }) => old && isUsable(old) && isUsable(at) && at.info('master_link_status') === 'up',
+  );
+  const best = to === null ? (ready ?? able[0]) : named(to, able);
   const alone = view.endpoints.find((at) => roleOf(at) === 'primary' && at.infoNumber('connected_slaves') === 0);
   if (best === undefined && alone !== undefined)
     throw runErrors.notPossible({
@@ -65,7 +69,7 @@ export async function withoutSentinel(situation: Situation, options: PromotionOp
       });
   const caveats = unreachedServers(situation, [])
     .filter((name) => name !== old?.subject)
-    .map((name) => `Not reached, and not changed: ${name}. When it is back, let it copy ${best.name}.`);
+    .map((name) => `Not reached, and not changed: ${name}. If it still belongs here, let it copy ${best.name}.`);
   const about = { title: `Make ${best.name} the primary`, successors: [best], caveats };
   if (source === undefined) return { ...about, operations: [promotion(best.at, null), ...follow(best.name)] };
   if (old && isUsable(old)) {

@@ -65,13 +65,16 @@ const answerMs = 60_000;
 
 /** Creates a container again: with other ports or another command, or from its changed file. */
 export const replaceContainer = defineOperation('replace-container', Input, {
-  describe: ({ id, name, how, compose, publish, volume, carried }) => ({
+  describe: ({ id, name, how, compose, publish, volume, carried, next }) => ({
     title: `Create the container ${name} again, ${how}`,
-    changes: publish.map(({ hostAddress, hostPort, containerPort }) => ({
-      what: `port ${containerPort} of ${name}`,
-      from: null,
-      to: `${hostAddress}:${hostPort}`,
-    })),
+    changes: [
+      ...(next?.settings ?? []).map(({ name: what, from, to }) => ({ what, from, to })),
+      ...publish.map(({ hostAddress, hostPort, containerPort }) => ({
+        what: `port ${containerPort} of ${name}`,
+        from: null,
+        to: `${hostAddress}:${hostPort}`,
+      })),
+    ],
     effect: 'disruptive',
     saves:
       `how ${name} was created, and its files as the image ${keptImage(name, id)}. Its volumes stay` +

@@ -22,7 +22,7 @@ import { save } from '../../saving/save.ts';
 import { type RunServer, RunServers, refusalIn } from '../../server.ts';
 import { steadily } from '../../steadily.ts';
 import type { Tools } from '../../tools.ts';
-import { runs } from '../processes/answers.ts';
+import { answers, runs } from '../processes/answers.ts';
 import { lockOutByUndo } from './app-login.ts';
 import { demote } from './clients.ts';
 import { currentPrimary, keepRole, onlyOn, primaryOf, refuseReturned } from './role.ts';
@@ -95,9 +95,11 @@ export const sentinelFailover = defineOperation('sentinel-failover', Input, {
     // Sentinel chooses among the replicas: with several, it may take more than one failover.
     for (let times = 0; times < 4; times += 1) {
       const now = await currentPrimary(watcher, name);
-      if (now === from && times === 0) {
+      if (now === from && demoted.size === 0) {
         await requireOnlyPrimary(watcher, name, from, tools);
-        return `${from} is the primary`;
+        return (await answers(from, tools))
+          ? `${from} is the primary`
+          : `Sentinel still names ${from} as the primary. Not checked: it doesn't answer`;
       }
       if (now === from) {
         const failures = await Promise.all([...demoted].map((each) => clientsLeftOn(each, tools)));
@@ -106,7 +108,16 @@ export const sentinelFailover = defineOperation('sentinel-failover', Input, {
       // While it is down, each failover would interrupt the writes for nothing.
       await tools.server(from);
       // An interruption may have left it a paused primary, which Sentinel can't choose.
-      if (!isStopped && (await steadily(from, tools, primaryOf)) === null) await finish(from, now, tools);
+      if (!isStopped && (await steadily(from, tools, primaryOf)) === null) {
+        await untilDecided(watcher, name, now, tools);
+        if ((await currentPrimary(watcher, name)) !== now) continue;
+        if ((await steadily(now, tools, primaryOf)) !== null)
+          throw runErrors.notPossible({
+            why: `Sentinel names ${now}, which is a replica. Undo again later`,
+            instead: null,
+          });
+        await finish(from, now, tools);
+      }
       await prefer(watcher, name, from, tools);
       ({ connected } = await relieve(watcher, name, now, tools));
       demoted.add(now);
