@@ -2,6 +2,7 @@ import { constants, existsSync } from 'node:fs';
 import { chmod, copyFile, link, mkdir, readFile, rm, stat, statfs } from 'node:fs/promises';
 import { basename, join, posix } from 'node:path';
 import { bytes } from '../../common/bytes.ts';
+import { syncPath } from '../../data/backup/restore/aside.ts';
 import type { DataNames } from '../../data/backup/restore/data-folder.ts';
 import { manifestOf } from '../../data/backup/restore/log-manifest.ts';
 import { copyOut } from '../../diagnose/probes/runtime/container-files.ts';
@@ -68,6 +69,8 @@ async function copyOne(place: DataPlace, name: string, to: string, kind: 'final'
     const clone = () => copyFile(from, copy, constants.COPYFILE_FICLONE).then(() => chmod(copy, 0o600));
     // A server replaces such a file, and never changes it.
     await (kind === 'final' && size > linkedBytes ? link(from, copy).catch(clone) : clone());
+    // Otherwise the server's last save may have to wait for this file, too.
+    if (kind === 'final') await syncPath(copy);
     return copy;
   } catch (error) {
     await rm(copy, { force: true, recursive: true });

@@ -11,6 +11,7 @@ const dataFile = ({ stage }: Props, name: string): string => join(dataFolderOf(s
 const damagedBy = (damage: (props: Props) => void): Partial<Scene> => ({
   on: ['server'],
   needsServerFiles: true,
+  isPerServer: true,
   outage: async (props) => {
     await props.stage.stop(props.stage.first, 'SIGTERM');
     damage(props);
@@ -33,6 +34,8 @@ async function ignoreSnapshot({ stage }: Props): Promise<void> {
   await stage.stop(stage.first, 'SIGTERM');
   appendFileSync(stage.first.configFile, 'appendonly yes\n');
   await stage.startAgain(stage.first);
+  // Until then, a replica has the old keys.
+  await stage.untilLinked();
 }
 
 async function freeze({ stage }: Props): Promise<void> {
@@ -64,7 +67,7 @@ const one = ['server'] as const;
 export const serverScenes: readonly Scene[] = [
   { command: 'run restart-redis', on: one },
   { command: 'run restart-redis', situation: 'no persistence', on: one, config: {} },
-  { command: 'run restart-redis --set server=FIRST', on: ['pair', 'sentinel', 'cluster'] },
+  { command: 'run restart-redis --set server=FIRST', isPerServer: true, on: ['pair', 'sentinel', 'cluster'] },
   { command: 'run continue-process', on: one, outage: freeze, undo: null },
   {
     command: 'run kill-script',

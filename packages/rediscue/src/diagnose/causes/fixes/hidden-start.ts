@@ -1,5 +1,6 @@
 import type { EndpointView } from '../define.ts';
 import { directive, isDown } from '../live/server.ts';
+import { waitingReplicas } from '../live/waiting-replicas.ts';
 import { wouldIgnoreSnapshot } from './by-hand.ts';
 import { managerOf, ownUnit } from './manager.ts';
 
@@ -46,13 +47,17 @@ export function hiddenStart(at: EndpointView): HiddenStart | null {
 function hiddenLogin(at: EndpointView): HiddenStart {
   const [file, { declared, project }] = [at.get('configFile'), at.target];
   if (!file?.readable || file.sentinel || directive(at, 'aclfile')) return {};
+  // An included file that wasn't read may have the user, and a server doesn't start if it gets one twice.
+  if (directive(at, 'include') && file.problems.length > 0) return {};
   if (!declared?.password.set || declared.passwordFrom !== undefined) return {};
   const name = declared.username ?? 'default';
   const lacksUser = name !== 'default' && !hasUser(at, name);
   const wasOpen =
     at.get('auth')?.openWithoutLogin === true ||
     project.targets.some((each) => each.declared?.password.set === false && each.endpoint(at.subject));
-  const lacksPassword = !isLocked(at) && !wasOpen && (name === 'default' || lacksUser || declared.adminGiven);
+  // The password of another user would lock out a replica.
+  const mayGuess = lacksUser && waitingReplicas(at).length === 0;
+  const lacksPassword = !isLocked(at) && !wasOpen && (name === 'default' || mayGuess || declared.adminGiven);
   const has = (...names: string[]): boolean => file.directives.some((each) => names.includes(each.name));
   return {
     ...(lacksUser && { user: true }),
@@ -84,9 +89,9 @@ export function hiddenStartNotes(at: EndpointView): string[] {
       `${file} sets no password, so it needs your project's until it restarts, from all clients. To make that ` +
         'last, add `requirepass` there.',
     user &&
-      `${file} doesn't have your app's user, so this start creates it. Its old rights are unknown: it may use all ` +
-        `keys and commands${adminGiven ? ' except @admin' : ''}. To limit it and make it last, add a ` +
-        `\`user ${username}\` line there.`,
+      `${file} doesn't have your app's user, so this start creates it until Redis restarts. Its old rights are ` +
+        `unknown: it may use all keys and commands${adminGiven ? ' except @admin' : ''}. To limit it and make ` +
+        `it last, add a \`user ${username}\` line there.`,
     openDefaultNote(at)?.concat('.'),
     'Any other arguments that it had are unknown, such as a memory limit. Its usual command sets them again.',
     declaredPassword?.is === 'other' &&

@@ -58,7 +58,13 @@ export async function readConfs(
     if (stop()) break;
     const info = await stat(file).catch(() => null);
     if (!info?.isFile() || info.size > maxConfBytes) continue;
-    const conf = await readRedisConf(file);
+    let conf = await readRedisConf(file);
+    // After a `dir` line, a relative `include` begins in that folder.
+    const folder = conf.problems.some(({ kind }) => kind === 'include') ? conf.setting('dir') : undefined;
+    if (folder !== undefined) {
+      const fromData = await readRedisConf(file, { workingDirectory: resolve(dirname(file), folder) });
+      if (fromData.problems.every(({ kind }) => kind !== 'include')) conf = fromData;
+    }
     if (looksLikeServerConf(conf)) found.push({ conf, foundBy });
   }
   return found;
