@@ -202,6 +202,8 @@ export class Judge {
       else this.#app.acknowledged.set(name, found);
     // With the old role or password, links and logins fail. That is what the warning was about.
     if (warned.some(({ name }) => /^(default|app|replicaof|masterauth)$/.test(name))) return;
+    // The set-up's own command has changed a role, and Rediscue has changed none.
+    if (settings.some((each) => each.name === 'replicaof' && !ofChange.includes(each)) && !this.#isDone) return;
     await this.#expectReplicas('a restart', expected, after);
     if (!control?.locksAppOut) await this.#expectWrites('a restart', answer.text);
   }

@@ -64,6 +64,9 @@ export function appendOnlyOn(at: EndpointView): boolean | undefined {
   if (live !== undefined) return live === '1' || live === 'yes';
   const inContainer = at.get('data')?.inContainer?.usesLog;
   if (inContainer != null) return inContainer;
+  const unit = at.get('unit');
+  const argument = unit?.command.findLast((_, index, words) => words[index - 1] === '--appendonly');
+  if (unit?.isDisplaced === false && (argument === 'yes' || argument === 'no')) return argument === 'yes';
   if (at.get('data')?.hiddenLog === 'newest') return true;
   const written = directive(at, 'appendonly');
   if (written !== undefined) return written === 'yes';
