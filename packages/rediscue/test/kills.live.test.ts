@@ -151,7 +151,7 @@ it('restore to a running server keeps what it held, and can be begun again', { t
 it('prune leaves whole backups, and the newest that is proven', { timeout }, async () => {
   const { manifest } = await findBackup(store, good, signal);
   for (let kill = 0; kill < kills; kill += 1) {
-    for (let day = 10; day < 40; day += 1) {
+    for (let day = 2; day < 32; day += 1) {
       const createdAt = new Date(Date.now() - day * 86_400_000);
       const id = newId(createdAt, false);
       const moved = <T extends { file: string }>(stored: T): T => ({ ...stored, file: stored.file.replace(good, id) });

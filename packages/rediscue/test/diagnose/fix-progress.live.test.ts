@@ -36,7 +36,9 @@ test('one run fixes a fault that another one hid', async () => {
 test('a dead primary is no wrong port', async () => {
   await using world = new World();
   const port = await freePort();
-  const replica = await startServer(world, { name: 'project', config: { replicaof: `127.0.0.1 ${port}` } });
+  const config = { replicaof: `127.0.0.1 ${port}`, 'replica-read-only': 'no' };
+  const replica = await startServer(world, { name: 'project', config });
+  await replica.call('SET', 'order', 'paid');
   writeFileSync(join(replica.folder, 'redis-primary.conf'), `port ${port}\nsave ""\n`);
   const url = `redis://127.0.0.1:${port}`;
   const fixed = await fix(world, url);

@@ -35,10 +35,10 @@ test.each([
 
   const { stdout } = await runCommand(world, ['diagnose', `redis://127.0.0.1:${server.port}`, '--json']);
   const cause = (JSON.parse(stdout) as Report).rootCauses.find(({ code }) => code === 'persistence/log-not-loaded');
-  const commands = cause?.remedies[0]?.commands ?? [];
+  const commands = cause?.remedies[0]?.commands.flatMap((line) => line.split(' && ')) ?? [];
   // The test starts the server itself, so that it can end it.
   expect(commands.at(-1)).toContain('-server');
-  await rediscue(world, [], { program: ['bash', '-c', commands.slice(0, -1).join('\n')] });
+  await rediscue(world, [], { program: ['bash', '-c', commands.slice(0, -1).join(' && ')] });
   await server.stop('SIGKILL');
   await server.start();
   await eventually('it has loaded', async () => (await server.call('DBSIZE')) !== null);
