@@ -18,7 +18,7 @@ export async function giveToAll(
   const model = await savedModel(project);
   const clients = clientsOf(model, shared, user);
   const left: Occurrence[] = [];
-  // How the password is written depends on its place, so a marker stands in for it until the end.
+  // Each place needs its own quoting, so the edits write a placeholder. The password replaces it at the end.
   const marker = `m${randomBytes(8).toString('hex')}X`;
   for (const { target } of clients) {
     const old = target.credentials.password;

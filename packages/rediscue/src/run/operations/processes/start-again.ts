@@ -181,7 +181,7 @@ async function argumentLines(
     !isChanged &&
     (conf === null ? isExplained({ ...start, lines: [] }, name) === false : fromArgument(start, name) !== 'no');
   const others = [...start.running].flatMap(([name, value]) =>
-    /^[\w.-]+$/.test(value) && mayBeArgument(name) ? name : [],
+    /^[\w.-]+$/.test(value) && (isArgument(name) || mayBeArgument(name)) ? name : [],
   );
   for (const name of new Set([...asArguments, ...(isChanged ? [] : tuning), ...others])) {
     const [said, value] = [conf?.setting(name), await server.setting(name)];
