@@ -101,6 +101,12 @@ export function textFor(text: string, redis: WhichRedis): string {
     .replace(inSentence, (line) => commandFor(line, { ...redis, program: 'rediscue' }));
 }
 
+/** A line of advice, as its words and the command that ends it. */
+export function splitAdvice(line: string): { words: string; command: string | null } {
+  const [, words = line, command = null] = /^(.*?: |)((?:sudo|rediscue|redis-cli|docker) .*[^.])$/.exec(line) ?? [];
+  return { words: words.trimEnd(), command };
+}
+
 /** Fields with our own advice. All others may hold what users wrote: keys, values, log lines. */
 const adviceFields = new Set([
   'advice',

@@ -6,8 +6,9 @@ import { Long } from '../../parts/long.tsx';
 type NextStep = NonNullable<Overview['others'][number]['next']>;
 
 /** The first step: with a plan if a runbook does it, and by hand. */
-export function Next({ next: { title, notes, runbook, target, commands } }: { next: NextStep }) {
-  const about = target === null ? '' : `?${new URLSearchParams({ target })}`;
+export function Next({ next: { title, notes, runbook, target, values, commands } }: { next: NextStep }) {
+  const query = String(new URLSearchParams({ ...values, ...(target !== null && { target }) }));
+  const about = query === '' ? '' : `?${query}`;
   const byHand = commands.length > 0 && <Commands lines={commands} />;
   return (
     <div>

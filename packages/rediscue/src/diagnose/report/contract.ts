@@ -62,11 +62,21 @@ const edits = z.array(
   ]),
 );
 
+const Offer = z.object({
+  state: z.enum(['possible', 'refused', 'unchecked']),
+  why: z.string().optional().meta({ description: 'Why the runbook refuses.' }),
+  hint: z.string().optional().meta({ description: 'What to do about the refusal.' }),
+  needsSudo: z.literal(true).optional().meta({ description: 'Start the runbook with `sudo`.' }),
+  target: z.string().optional().meta({ description: 'For `--target`, if the runbook fits several targets.' }),
+});
+export type Offer = z.infer<typeof Offer>;
+
 const ReportFix = z.object({
   title: z.string(),
   commands: z.array(z.string()).meta({ description: 'Exact commands for this target, never with a secret in them.' }),
   risk: z.enum(['safe', 'disruptive', 'destructive']),
   runbook: z.string().nullable(),
+  offer: Offer.optional().meta({ description: "Whether the runbook can make its plan here. Absent: it wasn't asked." }),
   given: z
     .record(z.string(), z.string())
     .optional()

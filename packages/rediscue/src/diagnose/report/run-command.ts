@@ -3,6 +3,7 @@ import { withoutPassword } from '../../common/secrets/without-password.ts';
 import { namedConf } from '../../facts/source-name.ts';
 import type { Report, RootCause } from './contract.ts';
 import { sourcesOf } from './declared-at.ts';
+import { offeredRunbook, runsWithSudo } from './offer.ts';
 import type { RenderOptions } from './options.ts';
 
 export { withoutPassword };
@@ -18,10 +19,11 @@ function namedByHand(report: Report, { target }: RootCause): string | null {
 
 /** The command that runs a runbook on the Redis of a cause, from the folder where the report was asked for. */
 export function runCommand(report: Report, root: RootCause, runbook: string, { elsewhere }: RenderOptions): string {
-  const { given = {}, usesSudo } = root.remedies.find((remedy) => remedy.runbook === runbook) ?? {};
-  const target = namedByHand(report, root);
+  const fix = root.remedies.find((remedy) => offeredRunbook(remedy) === runbook);
+  const named = namedByHand(report, root);
+  const target = named === null ? (fix?.offer?.target ?? null) : withoutPassword(named);
   const folder = elsewhere === undefined ? '' : `cd ${quoted(elsewhere)} && `;
-  return folder + (usesSudo ? 'sudo ' : '') + runbookCommand(runbook, given, target && withoutPassword(target));
+  return folder + (fix && runsWithSudo(fix) ? 'sudo ' : '') + runbookCommand(runbook, fix?.given ?? {}, target);
 }
 
 export function runbookCommand(

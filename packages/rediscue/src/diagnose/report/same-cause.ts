@@ -1,5 +1,6 @@
 import { place } from '../../common/text/layout.ts';
 import type { Report, RootCause } from './contract.ts';
+import { isDeadEnd } from './offer.ts';
 
 /** One item on the screen: a cause, and the other servers or files that have it too. */
 export interface CauseItem {
@@ -7,9 +8,9 @@ export interface CauseItem {
   others: { root: RootCause; name: string }[];
 }
 
-/** The fix that a person should try first: one that changes something. */
+/** The fix that a person should try first: one that changes something, and can be done. */
 export const firstFix = ({ remedies }: Pick<RootCause, 'remedies'>): RootCause['remedies'][number] | undefined =>
-  remedies.find(({ changes }) => changes) ?? remedies[0];
+  remedies.find((fix) => fix.changes && !isDeadEnd(fix)) ?? remedies.find(({ changes }) => changes) ?? remedies[0];
 
 /** Several servers with the same cause and the same first fix become one item. */
 export function itemsOf(report: Report, roots: readonly RootCause[]): CauseItem[] {

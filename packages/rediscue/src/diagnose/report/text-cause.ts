@@ -1,9 +1,11 @@
+import { splitAdvice } from '../../common/printed-command.ts';
 import { clean, wrap } from '../../common/text/layout.ts';
 import { lowerFirst } from '../../common/text/letter-case.ts';
 import type { Paint } from '../../common/text/paint.ts';
 import { byHand, isInTitle, needed, notesOf } from './by-hand.ts';
 import type { Report, RootCause } from './contract.ts';
 import { setIn } from './declared-at.ts';
+import { isDeadEnd, isRefusalShown, offeredRunbook, refusalOf, usableCommands } from './offer.ts';
 import { type RenderOptions, withOption } from './options.ts';
 import { queueTableOf } from './queue-table.ts';
 import { needsPassword, runCommand } from './run-command.ts';
@@ -80,7 +82,7 @@ function fix(report: Report, roots: readonly RootCause[], options: RenderOptions
   const hands = unique(same.filter((each) => !isInTitle(each)).flatMap(byHand));
   const runs = runsOf(report, roots, options);
   // Servers may share a command, but a fix that repeats one needs it each time.
-  const ofServers = same.map((each) => each.commands.map(clean));
+  const ofServers = same.map((each) => usableCommands(each).map(clean));
   const byShell = ofServers.reduce((all, own) => all.concat(own.filter((line) => !all.includes(line))), []);
   // A run does the same, and can undo it: long commands are for those who want to see them.
   const isEasier = runs.length > 0 && byShell.some((line) => line.length > options.width - 4);
@@ -116,6 +118,21 @@ function fix(report: Report, roots: readonly RootCause[], options: RenderOptions
     ...(runs.length === 0 || isEasier ? [] : ['', `  ${offer}, with a plan and an undo:`]),
     ...forRun.flatMap(prose).map((line) => paint('dim', line)),
     ...runs.map((line) => `    ${paint('cyan', line)}`),
+    ...refusal(root, same, options, paint),
+  ];
+}
+
+/** Why a runbook isn't offered. A command that ends a sentence gets a line of its own, so that it can be pasted. */
+function refusal(root: RootCause, fixes: RootCause['remedies'], { width }: RenderOptions, paint: Paint): string[] {
+  const refused = fixes.find(isRefusalShown);
+  if (refused === undefined) return [];
+  const lines = [...refusalOf(refused), ...(isDeadEnd(refused) ? [`What to do: rediscue explain ${root.code}`] : [])];
+  return [
+    ...(usableCommands(refused).length > 0 ? [''] : []),
+    ...lines.map(clean).flatMap((line) => {
+      const { words, command } = splitAdvice(line);
+      return [...wrap(words, width - 2, '  '), ...(command ? [`    ${paint('cyan', command)}`] : [])];
+    }),
   ];
 }
 
@@ -124,8 +141,9 @@ function runsOf(report: Report, roots: readonly RootCause[], options: RenderOpti
   // An audit contacts nothing, so it can't know whether there is a server to fix.
   if (report.look === 'files') return [];
   const runs = roots.flatMap((root) => {
-    const runbook = firstFix(root)?.runbook;
-    const isGiven = firstFix(root)?.commands.some((line) => line.includes(`rediscue run ${runbook}`));
+    const remedy = firstFix(root);
+    const runbook = remedy && offeredRunbook(remedy);
+    const isGiven = remedy?.commands.some((line) => line.includes(`rediscue run ${runbook}`));
     return runbook == null || isGiven ? [] : [runCommand(report, root, runbook, options)];
   });
   return [...new Set(runs)];

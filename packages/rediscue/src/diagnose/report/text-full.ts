@@ -3,6 +3,7 @@ import type { Paint } from '../../common/text/paint.ts';
 import { byHand, needed, notesOf } from './by-hand.ts';
 import type { Report, RootCause } from './contract.ts';
 import { evidenceLine } from './evidence-line.ts';
+import { refusalOf } from './offer.ts';
 import type { RenderOptions } from './options.ts';
 import { queueTableOf } from './queue-table.ts';
 import { likelyCauses } from './text-app.ts';
@@ -96,6 +97,7 @@ function fixes(root: RootCause, { width }: RenderOptions, paint: Paint): string[
     lines.push(...needed(remedy).map((line) => `  ${paint('dim', line)}`));
     // Commands keep their lines whole, so that they can be copied.
     for (const command of remedy.commands) lines.push(`    ${paint('cyan', clean(command))}`);
+    lines.push(...refusalOf(remedy).flatMap((line) => wrap(clean(line), width - 2, '  ')));
   }
   const checks = new Map(root.remedies.map(({ verify, verifyIsObservation }) => [clean(verify), verifyIsObservation]));
   return [

@@ -9,6 +9,7 @@ import type { DiagnoseRequest } from '../../diagnose/request.ts';
 import { isPublishedTwin } from '../../diagnose/target-containers.ts';
 import { targetsOf } from '../../diagnose/targets.ts';
 import { type SettingsOfServers, withSettings } from '../../diagnose/with-settings.ts';
+import type { Facts } from '../../facts/index.ts';
 import { comparable, type Target } from '../../redis/target/index.ts';
 import { requestOf } from '../diagnose/request.ts';
 import { runErrors } from '../errors.ts';
@@ -57,10 +58,15 @@ export async function survey(
     throw thrown instanceof NoTarget ? errors.noTarget({}, { cause: thrown }) : thrown;
   });
   context.signal.throwIfAborted();
+  return await surveyOf(facts, request, context.signal);
+}
+
+/** The same from the facts of a diagnosis that is done. */
+export async function surveyOf(facts: Facts, request: DiagnoseRequest, signal: AbortSignal): Promise<ProjectSurvey> {
   // A part of its own: most commands that can change something never judge, and all causes take long to load.
   const { judgementOn } = await import('../../diagnose/verdict.ts');
   const { project, roots } = judgementOn(facts);
-  const { targets, model } = await targetsOf(request, null, context.signal);
+  const { targets, model } = await targetsOf(request, null, signal);
   return {
     request,
     all: project,

@@ -12,6 +12,7 @@ import type { DiagnoseRequest } from '../../diagnose/request.ts';
 import type { AppRun } from '../../diagnose/watched-app.ts';
 import type { Facts } from '../../facts/index.ts';
 import { offered } from '../fix/offered.ts';
+import { withCheckedOffers } from '../offers/index.ts';
 import { type DiagnoseOptions, requestOf } from './request.ts';
 
 export interface CheckOptions extends DiagnoseOptions, Pick<Progress, 'progress'> {
@@ -56,7 +57,7 @@ export async function diagnoseProject(options: DiagnoseOptions, context: Context
 export async function diagnoseServers(options: CheckOptions, context: Context & Progress): Promise<Diagnosis> {
   const request = await withRunningApps(options, context);
   const checked = await checkTargets(request, options, context);
-  const again = async () => (await diagnose(request, context.signal)).report;
+  const again = async () => withCheckedOffers(await diagnose(request, context.signal), request, context);
   return { ...(await diagnosisOf(checked, request, options, context)), again };
 }
 
@@ -83,7 +84,7 @@ export async function diagnoseCommand(options: AppOptions, context: Context): Pr
     checkWatched(options.onStart(isAgain), (run) =>
       diagnoseApp(request, { ...run, command, input: 'inherit' }, context.signal),
     );
-  const again = async () => (await check(true)).report;
+  const again = async () => withCheckedOffers(await check(true), request, context);
   return { ...(await diagnosisOf(await check(false), request, options, context)), again };
 }
 
@@ -127,17 +128,17 @@ export function diagnoseTargets(request: DiagnoseRequest, context: Context & Pro
 /** The last step of every diagnosis. It saves the facts. */
 export async function diagnosisOf(
   checked: Checked,
-  { project }: DiagnoseRequest,
+  request: DiagnoseRequest,
   options: CheckOptions,
-  { signal }: Context,
+  context: Context,
 ): Promise<Diagnosis> {
+  const report = await withCheckedOffers(checked, request, context);
   // An interrupted diagnosis is no verdict.
-  if (signal.aborted) throw errors.interrupted({});
-  const { report, facts } = checked;
-  if (options.saveFacts !== undefined) await saveFacts(options.saveFacts, facts);
+  if (context.signal.aborted) throw errors.interrupted({});
+  if (options.saveFacts !== undefined) await saveFacts(options.saveFacts, checked.facts);
   // With saved facts, the report itself is the answer.
   const isUnchecked = report.status === 'unknown' && options.facts === undefined;
-  return { report, project, failure: isUnchecked ? await whyUnchecked(checked) : null };
+  return { report, project: request.project, failure: isUnchecked ? await whyUnchecked(checked) : null };
 }
 
 async function whyUnchecked({ report, facts }: Checked): Promise<RediscueError> {

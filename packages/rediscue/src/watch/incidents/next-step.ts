@@ -3,6 +3,7 @@ import { quoted } from '../../common/quoted.ts';
 import { traitsOf } from '../../diagnose/causes/traits.ts';
 import { readLog, type UsualStep } from '../../diagnose/causes/usual-step.ts';
 import type { RootCause } from '../../diagnose/report/contract.ts';
+import { offeredRunbook, runsWithSudo, usableCommands } from '../../diagnose/report/offer.ts';
 import { runbookCommand, withoutPassword } from '../../diagnose/report/run-command.ts';
 import { firstFix } from '../../diagnose/report/same-cause.ts';
 import { configuredName } from '../../facts/source-name.ts';
@@ -17,7 +18,9 @@ type Cause = Pick<RootCause, 'remedies' | 'question'> & Partial<Pick<RootCause, 
 export function nextStep(cause: Cause, servers: readonly PlannedServer[] = []): Step | null {
   const remedy = firstFix(cause);
   if (remedy === undefined) return cause.question ? advice(cause.question.text) : null;
-  const { title, places, commands, runbook, given = {}, rights, needs } = remedy;
+  const { title, places, given = {}, rights, needs } = remedy;
+  const runbook = offeredRunbook(remedy);
+  const commands = usableCommands(remedy);
   const [place] = places;
   const where = place && `${place.file}${place.line === undefined ? '' : `:${place.line}`}`;
   const what = where === undefined || title.includes(where) ? title : `${title} (${where})`;
@@ -25,7 +28,7 @@ export function nextStep(cause: Cause, servers: readonly PlannedServer[] = []): 
   if (runbook !== null) {
     const command = runbookCommand(runbook, given, target);
     const text = what.replace(/[.:]$/, '');
-    if (remedy.usesSudo) return advice(`${text}. Runbook`, `sudo ${command}`);
+    if (runsWithSudo(remedy)) return advice(`${text}. Runbook`, `sudo ${command}`);
     return needs.includes('root') ? advice(`${text}. Runbook, as root`, command) : runbookStep(text, command);
   }
   // Unlike the fix's own commands, this one finds the password, and changes every server.

@@ -17,6 +17,10 @@ const Next = z.object({
   title: z.string().meta({ description: 'What to do, as a sentence without a full stop.' }),
   notes: z.array(z.string()).meta({ description: 'What to change in files, what is needed, and what it may harm.' }),
   runbook: z.string().nullable().meta({ description: 'It does this with a plan, checks and an undo.' }),
+  values: z
+    .record(z.string(), z.string())
+    .optional()
+    .meta({ description: 'For the runbook: which client, user or server is meant.' }),
   target: z
     .string()
     .nullable()

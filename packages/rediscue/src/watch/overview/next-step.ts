@@ -1,6 +1,8 @@
 import { numberText } from '../../common/number-text.ts';
+import { isRoot } from '../../common/os/root.ts';
 import { lowerFirst } from '../../common/text/letter-case.ts';
 import { byHand, isInTitle, needed } from '../../diagnose/report/by-hand.ts';
+import { isRefusalShown, offeredRunbook, refusalOf, usableCommands } from '../../diagnose/report/offer.ts';
 import { firstFix } from '../../diagnose/report/same-cause.ts';
 import { cautions } from '../../run/cautions.ts';
 import { fileFix, hasFileFix } from '../../run/file-fix.ts';
@@ -27,9 +29,12 @@ export function nextOf({ step, rootCause }: Wrong, hit: readonly Member[]): Next
   if (rootCause === null || remedy === undefined || stepText(nextStep(rootCause, servers)) !== stepText(step))
     return step && own(step);
   const { question } = rootCause;
-  const { title, commands, risk, edits = [] } = remedy;
+  const { title, risk, given, edits = [] } = remedy;
+  // A button has only the rights of the agent.
+  if (remedy.offer?.needsSudo && !isRoot()) return own({ text: title, command: step?.command ?? null });
+  const commands = usableCommands(remedy);
   const isEdited = edits.length + (question?.edits.length ?? 0) > 0;
-  const runbook = remedy.runbook ?? (hasFileFix(rootCause) ? fileFix.name : null);
+  const runbook = offeredRunbook(remedy) ?? (hasFileFix(rootCause) ? fileFix.name : null);
   const isEmpty = runbook === null && !isEdited && commands.length === 0 && remedy.places.length === 0;
   const help = isEmpty ? rootCause.remedies.find((each) => !each.changes && each.commands.length > 0) : undefined;
   // The plan follows the question: what else helps comes after it, as in a report.
@@ -44,12 +49,14 @@ export function nextOf({ step, rootCause }: Wrong, hit: readonly Member[]): Next
       ...(rootCause.code === 'network/connection-limit' ? holders(hit) : []),
       ...(runbook === null ? [] : [planned(runbook)]),
       ...(isInTitle(remedy) ? [] : byHand(remedy)),
+      ...(isRefusalShown(remedy) ? refusalOf(remedy) : []),
       ...needed(remedy),
       ...(risk === 'destructive' ? [careful] : []),
       ...(isAsked ? [`Or ${lowerFirst(wanted).replace(/[^.]$/, '$&.')}`] : []),
       ...(help === undefined ? [] : [`${help.title}:`]),
     ],
     runbook,
+    ...(given && runbook === remedy.runbook && { values: given }),
     target: runbook === fileFix.name ? null : rootCause.target,
     commands: [...(isEdited ? ['rediscue diagnose --fix'] : []), ...commands, ...(help?.commands ?? [])],
   };

@@ -1,4 +1,5 @@
 import type { Report } from '../../diagnose/report/contract.ts';
+import { offeredRunbook } from '../../diagnose/report/offer.ts';
 import type { RunbooksDocument } from '../../run/contract.ts';
 import { fileFix, hasFileFix } from '../../run/file-fix.ts';
 import type { PlannedServer } from '../agent/plan.ts';
@@ -7,10 +8,14 @@ import type { PlannedServer } from '../agent/plan.ts';
 export function fittingFirst({ runbooks, ...document }: RunbooksDocument, report: Report | null): RunbooksDocument {
   const roots = (report?.rootCauses ?? []).map((root) => ({
     ...root,
-    named: [...root.remedies.flatMap(({ runbook }) => runbook ?? []), ...(hasFileFix(root) ? [fileFix.name] : [])],
+    named: [...root.remedies.flatMap((fix) => offeredRunbook(fix) ?? []), ...(hasFileFix(root) ? [fileFix.name] : [])],
+    refused: root.remedies.filter(({ offer }) => offer?.state === 'refused').map(({ runbook }) => runbook),
   }));
   const ranked = runbooks.map((each) => {
-    const own = roots.filter(({ code, named }) => each.causes.includes(code) || named.includes(each.name));
+    const own = roots.filter(
+      ({ code, named, refused }) =>
+        (each.causes.includes(code) && !refused.includes(each.name)) || named.includes(each.name),
+    );
     const isFitting = own.length > 0;
     const isNamed = own.some(({ named }) => named.includes(each.name));
     return { each: { ...each, isFitting }, own, rank: isNamed ? 2 : Number(isFitting) };

@@ -1,6 +1,9 @@
 import { z } from 'zod';
+import { isRoot } from '../../../common/os/root.ts';
 import { type Evidence, Report, RootCause } from '../../../diagnose/report/contract.ts';
 import { evidenceLine } from '../../../diagnose/report/evidence-line.ts';
+import { offeredRunbook, refusalOf, runsWithSudo, usableCommands } from '../../../diagnose/report/offer.ts';
+import { runbookCommand } from '../../../diagnose/report/run-command.ts';
 import type { Kept } from '../tool.ts';
 import { data, evidence, more } from './parts.ts';
 
@@ -27,6 +30,17 @@ type ReportAnswer = z.infer<typeof ReportAnswer>;
 /** What shows that a server works. */
 const signsOfLife = ['role', 'ping', 'info'];
 
+/** `plan` has the arguments of that tool. A runbook that needs root is a command for the person instead. */
+function fixOf(fix: RootCause['remedies'][number]) {
+  const { title, risk, given: values = {}, offer } = fix;
+  const runbook = offeredRunbook(fix);
+  const shown = { title, commands: usableCommands(fix), risk };
+  if (runbook === null) return { ...shown, ...(offer && { refusal: refusalOf(fix).join(' ') }) };
+  if (runsWithSudo(fix) && !isRoot())
+    return { ...shown, runAsRoot: `sudo ${runbookCommand(runbook, values, offer?.target ?? null)}` };
+  return { ...shown, plan: { runbook, values, ...(offer?.target && { target: offer.target }) } };
+}
+
 /** What an assistant needs of a report: the root causes, how to fix them, and what proves them. */
 export async function answerOf({ id, document }: Kept<Report>): Promise<ReportAnswer> {
   const { manual } = await import('../../../diagnose/verdict.ts');
@@ -41,11 +55,11 @@ export async function answerOf({ id, document }: Kept<Report>): Promise<ReportAn
     ({ code, severity, basis, target, summary, where, chain, evidence: own, likely, remedies, question }) => ({
       ...{ code, severity, basis, title: manual(code)?.title ?? '' },
       evidence: [...new Set([...own, ...chain.flatMap((link) => link.evidence)])].map((name) => cite(name, code)),
-      runbooks: [...new Set(remedies.flatMap(({ runbook }) => runbook ?? []))],
+      runbooks: [...new Set(remedies.flatMap((fix) => offeredRunbook(fix) ?? []))],
       data: {
         ...{ summary, target, where: where.map(({ file, line }) => `${file}:${line}`) },
         ...(likely && { likely }),
-        fixes: remedies.map(({ title, commands, risk }) => ({ title, commands, risk })),
+        fixes: remedies.map(fixOf),
         ...(question && { question: question.text }),
       },
     }),

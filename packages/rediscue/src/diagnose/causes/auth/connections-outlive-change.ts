@@ -41,6 +41,7 @@ export default defineCause({
         evidence: ['clients', 'acl'],
         remedies: fix(`Close the connections of ${user.name}`, administer(at, 'CLIENT', 'KILL', 'USER', user.name), {
           runbook: 'kill-clients',
+          given: { who: `user:${user.name}` },
         }),
       };
     });

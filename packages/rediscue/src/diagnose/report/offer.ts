@@ -1,0 +1,34 @@
+import type { RootCause } from './contract.ts';
+
+type ReportedFix = RootCause['remedies'][number];
+
+/** The runbook of a fix, unless it has refused to make a plan. */
+export const offeredRunbook = ({ runbook, offer }: ReportedFix): string | null =>
+  offer?.state === 'refused' ? null : runbook;
+
+export const runsWithSudo = ({ usesSudo, offer }: ReportedFix): boolean => Boolean(usesSudo ?? offer?.needsSudo);
+
+/** Its runbook only applies a file that has to be changed first. */
+export const followsEdit = ({ runbook, places, edits = [] }: ReportedFix): boolean =>
+  runbook === 'recreate-container' && places.length + edits.length > 0;
+
+/** The commands of a fix. None if they only start a runbook that refuses. */
+export const usableCommands = ({ runbook, offer, commands }: ReportedFix): string[] =>
+  offer?.state === 'refused' && commands.every((line) => line.includes(`rediscue run ${runbook}`)) ? [] : commands;
+
+const hasSteps = (fix: ReportedFix): boolean =>
+  usableCommands(fix).length + fix.places.length + (fix.edits?.length ?? 0) > 0;
+
+/** Its runbook refuses, and it names nothing else to do. */
+export const isDeadEnd = (fix: ReportedFix): boolean =>
+  fix.offer?.state === 'refused' && fix.offer.hint === undefined && !hasSteps(fix);
+
+/** Why the runbook isn't offered, and its way on. */
+export function refusalOf({ runbook, offer }: ReportedFix): string[] {
+  if (offer?.state !== 'refused') return [];
+  return [`\`rediscue run ${runbook}\` can't do this now: ${offer.why}.`, ...(offer.hint?.split('\n') ?? [])];
+}
+
+/** A safe edit is all that a person needs. But commands may do the harm for which the runbook refuses. */
+export const isRefusalShown = (fix: ReportedFix): boolean =>
+  fix.offer?.state === 'refused' && (fix.commands.length > 0 || !hasSteps(fix));

@@ -1,0 +1,23 @@
+import type { Context } from '../../common/context.ts';
+import type { Report } from '../../diagnose/report/contract.ts';
+import type { DiagnoseRequest } from '../../diagnose/request.ts';
+import type { Facts } from '../../facts/index.ts';
+
+/** Somebody waits for the report, and most plans take a few milliseconds. */
+const longestMs = 2000;
+/** The part of the budget that loads the runbooks, and prints the report. */
+const reservedMs = 1000;
+
+/** The report, with what the plan of each of its runbooks says. A healthy one loads no code for that. */
+export async function withCheckedOffers(
+  { report, facts }: { report: Report; facts: Facts },
+  request: DiagnoseRequest,
+  context: Context,
+): Promise<Report> {
+  const withinMs = Math.min(longestMs, facts.budgetMs - report.durationMs - reservedMs);
+  const hasOffer = report.rootCauses.some(({ remedies }) => remedies.some(({ runbook }) => runbook !== null));
+  const isIll = report.status === 'down' || report.status === 'degraded';
+  // Saved facts may be about another machine, and the tunnels to a cluster are closed by now.
+  if (!isIll || !hasOffer || request.facts || request.kubernetes || withinMs <= 0) return report;
+  return (await import('./check-all.ts')).checkAll(report, facts, { ...request, budgetMs: withinMs }, context);
+}
