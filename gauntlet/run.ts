@@ -1,9 +1,9 @@
 // Makes real faults with real servers and judges what `rediscue diagnose` says of them.
-// usage: npm run gauntlet -- [PART-OF-ID …] [--jobs N] [--only alone|together] [--watched] [--verbose]
+// usage: npm run gauntlet -- [PART-OF-ID …] [--jobs N] [--only alone|together] [--watched] [--offers] [--verbose]
 import { readdirSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { writeResult } from '../scripts/check/result.ts';
-import { type Outcome, runScenario } from './harness/run-scenario.ts';
+import { type Mode, type Outcome, runScenario } from './harness/run-scenario.ts';
 import type { Scenario } from './harness/scenario.ts';
 import { endSessions } from './harness/sessions.ts';
 import { Strangers } from './harness/strangers.ts';
@@ -16,6 +16,7 @@ const { values, positionals } = parseArgs({
     jobs: { type: 'string', default: '4' },
     only: { type: 'string' },
     watched: { type: 'boolean', default: false },
+    offers: { type: 'boolean', default: false },
     verbose: { type: 'boolean', default: false },
   },
 });
@@ -36,6 +37,7 @@ const scenarios = await Promise.all(
     scenario: ((await import(new URL(`${id}.ts`, folder).href)) as { default: Scenario }).default,
   })),
 );
+const mode: Mode = (values.offers && 'offer') || (values.watched ? 'watched' : 'by-hand');
 const outcomes: Outcome[] = [];
 const strangers = await Strangers.start();
 
@@ -47,9 +49,9 @@ function tell(outcome: Outcome): void {
   const mark = { passed: 'ok  ', failed: 'FAIL', skipped: 'skip' }[outcome.state];
   const root = outcome.run?.report?.rootCauses[0]?.code ?? '–';
   const time = outcome.run ? `${Math.round(outcome.run.wallMs)} ms` : '–';
-  console.log(
-    `${mark} ${outcome.id.padEnd(52)} ${root.padEnd(40)} ${time.padStart(8)}  ${fixes[outcome.fix?.state ?? 'none']}`,
-  );
+  const { offer, fix } = outcome;
+  const result = offer ? `${offer.runbook}: ${offer.state}` : fixes[fix?.state ?? 'none'];
+  console.log(`${mark} ${outcome.id.padEnd(52)} ${root.padEnd(40)} ${time.padStart(8)}  ${result}`);
   for (const complaint of outcome.complaints) console.log(`       ${complaint}`);
   if (values.verbose && outcome.state === 'failed' && outcome.run?.report)
     console.log(JSON.stringify({ ...outcome.run.report, evidence: outcome.run.report.evidence }, null, 1));
@@ -60,7 +62,7 @@ async function inParallel(queue: typeof scenarios, jobs: number): Promise<void> 
   await Promise.all(
     Array.from({ length: jobs }, async () => {
       for (let one = waiting.shift(); one; one = waiting.shift())
-        tell(await strangers.beside(one.id, () => runScenario(one.id, one.scenario, values.watched)));
+        tell(await strangers.beside(one.id, () => runScenario(one.id, one.scenario, mode)));
     }),
   );
 }
@@ -103,6 +105,9 @@ console.log(
   `data compared after ${compared.length} of them, ${compared.filter(({ writes }) => writes > 0).length} with a ` +
     `writer; announced losses: ${compared.filter(({ missing }) => missing.keys + missing.writes > 0).length}`,
 );
+const offers = run.flatMap(({ offer }) => offer ?? []);
+const offerCounts = [...Map.groupBy(offers, ({ state }) => state)].map(([state, { length }]) => `${state} ${length}`);
+if (offers.length > 0) console.log(`runbooks of first fixes: ${offers.length}; ${offerCounts.join(', ')}`);
 const failed = outcomes.filter((outcome) => outcome.state === 'failed');
 const skipped = outcomes.length - run.length;
 console.log(

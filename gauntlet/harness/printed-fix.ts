@@ -7,6 +7,7 @@ export interface PrintedFix {
   commands: string[];
   /** All that the screen says about this cause. */
   text: string;
+  isRunbook?: true;
 }
 
 /** `screen`: what the diagnosis printed. Only `-v` shows the commands for a warning. */

@@ -4,6 +4,7 @@ import { complaints } from './judge-run.ts';
 import type { Arranged, Scenario } from './scenario.ts';
 import { endSessionsThrough } from './sessions.ts';
 import { type Fixed, tryFix } from './try-fix.ts';
+import { type TriedOffer, tryOffer } from './try-offer.ts';
 import { hiddenByWatching, withApp } from './watched.ts';
 import { missedWithoutCauses } from './without-causes.ts';
 
@@ -18,7 +19,12 @@ export interface Outcome {
   run: Run | null;
   /** The result of the first printed fix; null when there is nothing to fix. */
   fix?: Fixed | null;
+  /** The result of its runbook. */
+  offer?: TriedOffer;
 }
+
+/** `watched`: only compares with a watched app. `offer`: fixes the fault with the offered runbook. */
+export type Mode = 'by-hand' | 'watched' | 'offer';
 
 /** On a busy machine, a step gets more time, but at most half of the remaining budget. An engine may need more. */
 function withTimeForEngine(arranged: Arranged): Arranged {
@@ -27,8 +33,8 @@ function withTimeForEngine(arranged: Arranged): Arranged {
   return { ...arranged, options: [...options, '--budget', '25s'] };
 }
 
-/** Creates the fault, diagnoses it, fixes it, and diagnoses again. `isWatched`: only compares with a watched app. */
-export async function runScenario(id: string, scenario: Scenario, isWatched = false): Promise<Outcome> {
+/** Creates the fault, diagnoses it, fixes it, and diagnoses again. */
+export async function runScenario(id: string, scenario: Scenario, mode: Mode = 'by-hand'): Promise<Outcome> {
   const outcome = (
     state: Outcome['state'],
     wrong: string[],
@@ -54,7 +60,7 @@ export async function runScenario(id: string, scenario: Scenario, isWatched = fa
     arranged = await scenario.arrange(world);
     if (scenario.needs?.includes('containers')) arranged = withTimeForEngine(arranged);
     const isHealthySystem = arranged.expect.root === null;
-    if (isWatched) {
+    if (mode === 'watched') {
       const watched = withApp(arranged, world.folder);
       if (watched === null) return outcome('skipped', []);
       const hidden = await hiddenByWatching(watched, world.folder);
@@ -62,6 +68,12 @@ export async function runScenario(id: string, scenario: Scenario, isWatched = fa
     }
     const run = await runDiagnose(arranged, world.folder, !isHealthySystem);
     const wrong = complaints(run, arranged.expect, world.secrets);
+    if (mode === 'offer') {
+      const offer = await tryOffer(run, arranged, world);
+      if (offer === null) return outcome('skipped', []);
+      wrong.push(...offer.complaints.map((text) => `${offer.runbook}: ${text}`));
+      return { ...outcome(wrong.length === 0 ? 'passed' : 'failed', wrong, isHealthySystem, run), offer };
+    }
     wrong.push(...missedWithoutCauses(run));
     if (arranged.app) wrong.push(...(await hiddenByWatching(arranged, world.folder)));
     const fix = isHealthySystem || wrong.length > 0 ? null : await tryFix(run, arranged, world);

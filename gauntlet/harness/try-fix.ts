@@ -32,7 +32,6 @@ const patienceMs = 120_000;
  * the screen didn't announce.
  */
 export async function tryFix(run: Run, arranged: Arranged, world: World): Promise<Fixed> {
-  const { folder } = world;
   const root = run.report?.rootCauses[0];
   const remedy = root?.remedies[0];
   if (run.report == null || root === undefined || remedy === undefined)
@@ -41,13 +40,22 @@ export async function tryFix(run: Run, arranged: Arranged, world: World): Promis
   const why = leftOut(remedy);
   if (why !== null) return { state: 'left-out', why };
   if (!remedy.changes) return { state: 'failed', complaints: [`the first fix changes nothing: ${remedy.title}`] };
-  const before = new Set([
-    ...run.report.findings.filter(isSerious).map(({ code }) => code),
-    ...(arranged.traces ?? []),
-  ]);
   const printed = remedy.edits?.length ? null : printedFix(run.screen, run.report);
   if (printed?.commands.length === 0)
     return { state: 'failed', complaints: [`the screen has no commands for "${remedy.title}":\n${run.screen}`] };
+  return applyFix(printed, run.report, root, arranged, world);
+}
+
+/** Pastes the commands, and waits until the cause is gone. Without commands, it uses `--fix`. */
+export async function applyFix(
+  printed: PrintedFix | null,
+  { findings }: Report,
+  root: Report['rootCauses'][number],
+  arranged: Arranged,
+  world: World,
+): Promise<Fixed> {
+  const { folder } = world;
+  const before = new Set([...findings.filter(isSerious).map(({ code }) => code), ...(arranged.traces ?? [])]);
   const data = printed && (await DataInUse.begin(world));
   const pasted = await (printed === null ? edit(arranged, folder) : paste(printed, arranged, folder));
   await data?.stopWriting();
@@ -59,6 +67,8 @@ export async function tryFix(run: Run, arranged: Arranged, world: World): Promis
       `what it printed: ${pasted.output.slice(0, 600)}`,
     ],
   });
+  // Exit code 1 is for a run that has worked, but leaves something to do.
+  if (printed?.isRunbook && pasted.status !== 0 && pasted.status !== 1) return failed([`exit code ${pasted.status}`]);
   const until = performance.now() + patienceMs;
   for (let tries = 1; ; tries += 1) {
     const env = Object.fromEntries(
@@ -104,6 +114,8 @@ function leftOut({ needs, edits = [] }: Remedy): string | null {
 
 interface Pasted {
   output: string;
+  /** Of the last command. */
+  status: number | null;
   /** Variables that the fix changed in the shell; undefined: it removed them. */
   exported: Record<string, string | undefined>;
 }
@@ -122,10 +134,10 @@ async function edit(arranged: Arranged, home: string): Promise<Pasted> {
     ...(arranged.app ? ['--', ...arranged.app] : []),
   ];
   const printed = await runProgram(argv, { folder: project, home, env, through });
-  return { output: `${printed?.stdout}${printed?.stderr}`, exported: {} };
+  return { output: `${printed?.stdout}${printed?.stderr}`, status: printed?.status ?? null, exported: {} };
 }
 
-async function paste({ commands, text }: PrintedFix, arranged: Arranged, folder: string): Promise<Pasted> {
+export async function paste({ commands, text }: PrintedFix, arranged: Arranged, folder: string): Promise<Pasted> {
   const { env = {}, through = [], project = folder, targets = [] } = arranged;
   const application = arranged.passwords?.application ?? passwordIn([...targets, ...Object.values(env)]);
   let password: string | undefined;
@@ -134,7 +146,7 @@ async function paste({ commands, text }: PrintedFix, arranged: Arranged, folder:
   const lines = commands.flatMap((command) => {
     if (command.includes('read -rs ')) return [command, arranged.passwords?.asked ?? application ?? ''];
     // A person answers its question.
-    return /^rediscue run (?!.*--yes)/.test(command) ? `${command} --yes` : command;
+    return /^(sudo .*)?rediscue run (?!.*--yes)/.test(command) ? `${command} --yes` : command;
   });
   const marker = `exported-${Date.now()}`;
   const shell = [...(arranged.onServer ?? through), 'bash', '--noprofile', '--norc'];
@@ -157,7 +169,7 @@ async function paste({ commands, text }: PrintedFix, arranged: Arranged, folder:
   child.stdin.on('error', () => {});
   // The users of scenarios may not use sudo: a command has the rights that its scenario gives it.
   child.stdin.write('sudo() { case $1 in --preserve-env*) shift ;; esac; "$@"; }\n');
-  child.stdin.end(`${lines.join('\n')}\necho ${marker}; env -0\n`);
+  child.stdin.end(`${lines.join('\n')}\nexport PASTED_STATUS=$?; echo ${marker}; env -0\n`);
   // A server that the fix started in the background may keep the streams open.
   await new Promise((resolve) => child.on('exit', resolve));
   await sleep(20);
@@ -166,7 +178,11 @@ async function paste({ commands, text }: PrintedFix, arranged: Arranged, folder:
   const all = new Map(
     variables.split('\0').map((line) => [line.slice(0, line.indexOf('=')), line.slice(line.indexOf('=') + 1)]),
   );
-  return { output: printed, exported: Object.fromEntries(names.map((name) => [name, all.get(name)])) };
+  return {
+    output: printed,
+    status: all.has('PASTED_STATUS') ? Number(all.get('PASTED_STATUS')) : null,
+    exported: Object.fromEntries(names.map((name) => [name, all.get(name)])),
+  };
 }
 
 /** The application's password, from its URLs or variables. */
