@@ -18,6 +18,8 @@ export const BackupsFact = z.object({
   archivedUntil: z.string().optional(),
   /** In a shared store: the newest backup of the target in rediscue.yaml that has waited longest for one. */
   stalest: z.object({ id: z.string(), at: z.string(), target: z.string() }).optional(),
+  /** Of several targets in rediscue.yaml, those without any backup. */
+  withoutBackup: z.array(z.string()).optional(),
   /** The backup that was last restored into a scratch server and found equal, and when. */
   proven: backupReference,
   /** The last try to make one, where it failed and none came after it. */

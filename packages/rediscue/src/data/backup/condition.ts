@@ -5,6 +5,7 @@ import { isInFuture } from '../../common/is-in-future.ts';
 import { listBackups, manifestsOf, otherTargets, readManifest, whyIncomplete } from './catalogue.ts';
 import { type EmptiedServer, emptiedServers } from './emptied.ts';
 import { damageOf, isRegular, manifestOf, timeOf, verificationOf } from './identity.ts';
+import type { Manifest } from './manifest.ts';
 import { jsonContent } from './objects.ts';
 import { recentManifests } from './recent-manifests.ts';
 import type { BackupStore, StoredObject } from './stores/store.ts';
@@ -26,6 +27,8 @@ export interface BackupCondition {
   newest: DatedBackup | null;
   /** The newest backup of the server that has waited longest for one. `target` is its name in rediscue.yaml. */
   stalest?: (DatedBackup & { target: string }) | undefined;
+  /** Of several servers, those without any backup, by their names in rediscue.yaml. */
+  withoutBackup?: string[] | undefined;
   /** The backup that was verified last, and when. */
   proven: DatedBackup | null;
   /** The last failed backup, if none of that server succeeded since. */
@@ -88,11 +91,22 @@ export async function conditionOf(
     oldest,
     newest,
     ...(byTarget.length > 1 && stalest && { stalest }),
+    // A backup that wasn't read may be of any server.
+    ...(servers.size > 1 && recent.length === regular.length && { withoutBackup: withoutBackup(servers, recent) }),
     proven: latest(usable(dated.proven)),
     damaged: dated.damaged,
     failure: isOver ? null : failure,
     emptied: await emptiedServers(store, byTarget, signal),
   };
+}
+
+/** None if a backup is of an unknown address: another machine may know one of these servers by it. */
+function withoutBackup(servers: ReadonlyMap<string, string>, all: readonly Manifest[]): string[] {
+  const known = new Set([...servers.values()].flatMap((origin) => manifestsOf(origin, all)));
+  if (known.size < all.length) return [];
+  const lacking = [...servers].filter(([, origin]) => manifestsOf(origin, all).length === 0);
+  // One backup has all databases of a server.
+  return [...Map.groupBy(lacking, ([, origin]) => origin).values()].flatMap(([first]) => first?.[0] ?? []);
 }
 
 /** Leaves out the backups of other users, but throws if one of them is the newest: then the state is unknown. */

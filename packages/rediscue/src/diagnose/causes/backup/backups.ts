@@ -4,12 +4,14 @@ import { allOf, type CauseFile, type CauseFinding, defineCause } from '../define
 import { type ExampleFacts, exampleNow } from '../examples.ts';
 import { type Action, fix, run } from '../fixes/index.ts';
 
+type BackupFinding = Omit<CauseFinding, 'evidence' | 'where'>;
+
 /** A cause that the store of backups shows alone: `detect` sees it when it could be read. */
 export function defineBackupCause({
   detect,
   ...cause
 }: Omit<CauseFile<'project'>, 'scope' | 'detect'> & {
-  detect: (backups: BackupsFact, nowMs: number) => Omit<CauseFinding, 'evidence' | 'where'> | null;
+  detect: (backups: BackupsFact, nowMs: number) => BackupFinding | BackupFinding[] | null;
 }) {
   return defineCause({
     ...cause,
@@ -17,14 +19,12 @@ export function defineBackupCause({
     detect: ({ machine, nowMs }) => {
       const backups = machine.get('backups');
       const found = backups === undefined || backups.unreadable !== null ? null : detect(backups, nowMs);
-      return (
-        found && {
-          ...found,
-          evidence: 'backups',
-          where: backups?.place ?? { file: 'rediscue.yaml' },
-          remedies: allOf(found.remedies).map((action) => ({ verify: run('rediscue', 'backup', 'list'), ...action })),
-        }
-      );
+      return [found ?? []].flat().map((each) => ({
+        ...each,
+        evidence: 'backups',
+        where: backups?.place ?? { file: 'rediscue.yaml' },
+        remedies: allOf(each.remedies).map((action) => ({ verify: run('rediscue', 'backup', 'list'), ...action })),
+      }));
     },
   });
 }

@@ -1,3 +1,4 @@
+import { fix, run } from '../fixes/steps.ts';
 import { defineBackupCause, exampleStore, makeOne } from './backups.ts';
 
 export default defineBackupCause({
@@ -6,10 +7,22 @@ export default defineBackupCause({
   meaning:
     'rediscue.yaml says that this project needs backups, but the store has none. Data that is lost now cannot be ' +
     'restored.',
-  detection: 'Rediscue can read the store in `backup.store`, but finds no complete backup there, and no failed one.',
+  detection:
+    'Rediscue can read the store in `backup.store`, but finds no complete backup there, and no failed one. ' +
+    'Each target in rediscue.yaml needs its own.',
   advice: 'Make a backup now, and schedule the next ones.',
-  detect: ({ store, newest, failure }) =>
-    newest === null && failure === null ? { summary: `There is no backup in ${store}.`, remedies: makeOne } : null,
+  detect: ({ store, newest, failure, withoutBackup = [] }) => {
+    if (failure !== null) return null;
+    if (newest === null && withoutBackup.length === 0)
+      return { summary: `There is no backup in ${store}.`, remedies: makeOne };
+    return withoutBackup.map((target) => ({
+      which: target,
+      summary: `There is no backup of \`${target}\` in ${store}.`,
+      // It may be a cache that was left out on purpose.
+      severity: newest !== null && 'warning',
+      remedies: fix('Make a backup now', run('rediscue', 'backup', 'create', target)),
+    }));
+  },
   examples: {
     bad: [{ name: 'an empty store', facts: exampleStore({ oldest: null, newest: null, proven: null }) }],
     good: [
