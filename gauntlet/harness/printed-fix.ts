@@ -1,4 +1,6 @@
-import type { Report } from '../../packages/rediscue/src/diagnose/report/contract.ts';
+import type { Report, RootCause } from '../../packages/rediscue/src/diagnose/report/contract.ts';
+import { isLeftToRunbook } from '../../packages/rediscue/src/diagnose/report/offer.ts';
+import { plain } from '../../packages/rediscue/src/diagnose/report/options.ts';
 import { renderText } from '../../packages/rediscue/src/diagnose/report/text.ts';
 import { isSerious } from './judge-run.ts';
 
@@ -13,11 +15,21 @@ export interface PrintedFix {
 /** `screen`: what the diagnosis printed. Only `-v` shows the commands for a warning. */
 export function printedFix(screen: string, report: Report): PrintedFix {
   const [root] = report.rootCauses;
-  if (root !== undefined && isSerious(root)) return ofCause(screen, root.remedies[0]?.title ?? '');
+  if (root !== undefined && isSerious(root)) {
+    const [first] = root.remedies;
+    // A checked runbook takes the place of the steps by hand, and has a trial of its own.
+    const unchecked = { ...report, rootCauses: report.rootCauses.map(withoutOffers) };
+    return ofCause(first && isLeftToRunbook(first) ? renderText(unchecked, plain) : screen, first?.title ?? '');
+  }
   const details = renderText(report, { verbose: true, colour: false, unicode: true, width: 10_000 });
   const text = /^Warnings \(\d+\)\n {2}- .*\n(?: {4}.*\n)*/m.exec(details)?.[0] ?? '';
   return { commands: commandsIn(text, 6), text };
 }
+
+const withoutOffers = (root: RootCause): RootCause => ({
+  ...root,
+  remedies: root.remedies.map(({ offer: _, ...fix }) => fix),
+});
 
 /** The fix is the paragraph that begins with its title. */
 function ofCause(screen: string, title: string): PrintedFix {

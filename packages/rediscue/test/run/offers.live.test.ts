@@ -64,3 +64,25 @@ test('a runbook that refuses is offered nowhere, and stays in the JSON', async (
   expect(nextStep({ remedies })).toEqual({ text: expect.stringContaining('.env'), command: null });
   expect((await answerOf({ id: 'r1', document })).causes[0]?.runbooks).toEqual([]);
 });
+
+test('the first screen has only the runbook, and -v has the steps by hand', async () => {
+  const { url } = await refusing();
+  expect((await run('diagnose', url)).stdout.match(/(?<=^ {4})redis.*/gm)).toEqual([
+    expect.stringContaining('rediscue run allow-writes'),
+  ]);
+  expect((await run('diagnose', url, '-v')).stdout).toContain('CONFIG SET min-replicas-to-write 0');
+});
+
+test('each target without a backup is named, until it has one', async () => {
+  const urlOf = async () => ({ url: `redis://127.0.0.1:${(await startServer(world)).port}` });
+  configure({ targets: { cache: await urlOf(), jobs: await urlOf() }, backup: { store: 'backups' } });
+  const advised = async () =>
+    (await diagnose()).rootCauses.flatMap(({ code, remedies }) =>
+      code === 'backup/none' ? remedies[0]?.commands : [],
+    );
+  expect(await advised()).toEqual(['rediscue backup create cache', 'rediscue backup create jobs']);
+  await run('backup', 'create', 'cache');
+  expect(await advised()).toEqual(['rediscue backup create jobs']);
+  await run('backup', 'create', 'jobs');
+  expect(await advised()).toEqual([]);
+});

@@ -7,12 +7,13 @@ const at = ({ file, line }: { file: string; line?: number | undefined }): string
 
 /** Instructions for editing files: the exact change if it is known, otherwise the place. */
 export function byHand({ places, edits = [] }: ReportedFix): string[] {
-  if (edits.length === 0) return places.map((place) => `Edit ${at(place)}`);
-  return edits.map((edit) =>
+  const others = places.filter(({ file }) => !edits.some((edit) => edit.file === file));
+  const exact = edits.map((edit) =>
     'find' in edit
       ? `In ${at(edit)}, change \`${edit.find}\` to \`${edit.replace}\``
       : `In ${at(edit)}, add \`${edit.insertBelow.trim()}\` below`,
   );
+  return [...exact, ...others.map((place) => `Edit ${at(place)}`)];
 }
 
 /** A title that names the place says it all. */

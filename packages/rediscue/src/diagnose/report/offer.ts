@@ -32,3 +32,20 @@ export function refusalOf({ runbook, offer }: ReportedFix): string[] {
 /** A safe edit is all that a person needs. But commands may do the harm for which the runbook refuses. */
 export const isRefusalShown = (fix: ReportedFix): boolean =>
   fix.offer?.state === 'refused' && (fix.commands.length > 0 || !hasSteps(fix));
+
+/** These stop a server or change its data files. The same steps by hand have none of their guards. */
+const guardingData: readonly (string | null)[] = [
+  'free-disk-space',
+  'publish-port',
+  'recreate-container',
+  'remove-duplicate-container',
+  'repair-log',
+  'repair-snapshot',
+  'restart-container',
+  'restart-redis',
+  'restore-backup',
+];
+
+/** The first screen has only its runbook, and leaves the steps by hand to `-v`. */
+export const isLeftToRunbook = ({ runbook, offer }: ReportedFix): boolean =>
+  offer?.state === 'possible' || (offer?.state === 'unchecked' && guardingData.includes(runbook));

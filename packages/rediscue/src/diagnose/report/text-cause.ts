@@ -5,7 +5,15 @@ import type { Paint } from '../../common/text/paint.ts';
 import { byHand, isInTitle, needed, notesOf } from './by-hand.ts';
 import type { Report, RootCause } from './contract.ts';
 import { setIn } from './declared-at.ts';
-import { isDeadEnd, isRefusalShown, offeredRunbook, refusalOf, usableCommands } from './offer.ts';
+import {
+  followsEdit,
+  isDeadEnd,
+  isLeftToRunbook,
+  isRefusalShown,
+  offeredRunbook,
+  refusalOf,
+  usableCommands,
+} from './offer.ts';
 import { type RenderOptions, withOption } from './options.ts';
 import { queueTableOf } from './queue-table.ts';
 import { needsPassword, runCommand } from './run-command.ts';
@@ -79,30 +87,34 @@ function fix(report: Report, roots: readonly RootCause[], options: RenderOptions
   if (remedy === undefined) return [`  What to do: ${paint('cyan', `rediscue explain ${root.code}`)}`];
   const same = roots.flatMap((each) => firstFix(each) ?? []);
   const unique = (lines: string[]) => [...new Set(lines.map(clean))];
-  const hands = unique(same.filter((each) => !isInTitle(each)).flatMap(byHand));
   const runs = runsOf(report, roots, options);
+  const isRun = runs.length > 0 && same.every(isLeftToRunbook);
+  const toEdit = isRun ? same.filter(followsEdit) : same;
+  const hands = unique(toEdit.filter((each) => !isInTitle(each)).flatMap(byHand));
   // Servers may share a command, but a fix that repeats one needs it each time.
-  const ofServers = same.map((each) => usableCommands(each).map(clean));
+  const ofServers = same.map((each) => asking(usableCommands(each)).map(clean));
   const byShell = ofServers.reduce((all, own) => all.concat(own.filter((line) => !all.includes(line))), []);
   // A run does the same, and can undo it: long commands are for those who want to see them.
-  const isEasier = runs.length > 0 && byShell.some((line) => line.length > options.width - 4);
+  const isLong = byShell.some((line) => line.length > options.width - 4);
+  const isEasier = isRun ? byShell.length > 0 : runs.length > 0 && isLong && same.every(offeredRunbook);
   const commands = isEasier ? [] : byShell;
   const wanted = clean(remedy.title);
   const title = root.question ? `Or ${lowerFirst(wanted)}` : wanted;
   const isLast = (hands.length + commands.length === 0 && !isEasier) || /[.:] /.test(title);
   const end = isLast ? '.' : ':';
-  const files = [...new Set(same.flatMap(({ edits = [] }) => edits.map(({ file }) => file)))];
-  const notes = notesOf(same);
-  const isSaid = (line: string) => !isEasier && notes.includes(line);
+  const files = [...new Set(toEdit.flatMap(({ edits = [] }) => edits.map(({ file }) => file)))];
+  const notes = notesOf(isEasier ? same.map((each) => ({ ...each, needs: [] })) : same);
   const runNeeds = [
     ...(needsPassword(report, root) ? ['password' as const] : []),
     ...(same.some(({ needs, usesSudo }) => needs.includes('root') && !usesSudo) ? ['root' as const] : []),
   ];
-  const forRun = runs.length > 0 ? needed({ needs: runNeeds }).filter((line) => !isSaid(line)) : [];
+  const forRun = runs.length > 0 ? needed({ needs: runNeeds }).filter((line) => !notes.includes(line)) : [];
   // Half of a fix could stop a server, and not start it again.
   const shown = Math.max(maxCommands, remedy.commands.length);
   const left = commands.length - shown;
-  const offer = commands.length + files.length > 0 ? 'Or let Rediscue do it' : 'Let Rediscue do it';
+  const whole = commands.length + files.length > 0 ? 'Or let Rediscue do it' : 'Let Rediscue do it';
+  const isAfterEdit = same.some(followsEdit);
+  const offer = isAfterEdit ? 'After the edit, let Rediscue apply it' : whole;
   // Only commands are indented further, so that a block of them can be pasted.
   const prose = (line: string) => wrap(line, options.width - 2, '  ');
   return [
@@ -111,16 +123,22 @@ function fix(report: Report, roots: readonly RootCause[], options: RenderOptions
     ...(files.length === 0
       ? []
       : withFix(`change ${files.length === 1 ? 'this file' : 'these files'}`, options, paint)),
-    ...(isEasier ? [] : notes.flatMap(prose)).map((line) => paint('dim', line)),
+    ...notes.flatMap(prose).map((line) => paint('dim', line)),
     // Commands keep their lines whole, so that they can be copied.
     ...commands.slice(0, left > 1 ? shown : undefined).map((line) => `    ${paint('cyan', line)}`),
     ...(left > 1 ? [`  … and ${left} more commands with -v`] : []),
-    ...(runs.length === 0 || isEasier ? [] : ['', `  ${offer}, with a plan and an undo:`]),
+    ...(runs.length === 0 || (isEasier && !isAfterEdit) ? [] : ['', `  ${offer}, with a plan and an undo:`]),
     ...forRun.flatMap(prose).map((line) => paint('dim', line)),
     ...runs.map((line) => `    ${paint('cyan', line)}`),
     ...refusal(root, same, options, paint),
   ];
 }
+
+/** A start that is pasted twice restarts the server, so it asks first. Only the last line of a paste can ask. */
+const asking = (commands: readonly string[]): string[] =>
+  commands.map((line, index) =>
+    index === commands.length - 1 ? line.replace(/(?<=rediscue run restart-redis.*) --yes$/, '') : line,
+  );
 
 /** Why a runbook isn't offered. A command that ends a sentence gets a line of its own, so that it can be pasted. */
 function refusal(root: RootCause, fixes: RootCause['remedies'], { width }: RenderOptions, paint: Paint): string[] {

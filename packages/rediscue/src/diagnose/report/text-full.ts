@@ -36,7 +36,7 @@ export function fullCause(
     ...queueTableOf(report, root, options),
     ...likelyCauses(root, options),
     ...why(report, root, options, paint),
-    ...fixes(root, options, paint),
+    ...fixes(report, root, options, paint),
   ];
 }
 
@@ -79,7 +79,8 @@ function why(report: Report, root: RootCause, { width }: RenderOptions, paint: P
 
 const riskColour = { safe: 'green', disruptive: 'yellow', destructive: 'red' } as const;
 
-function fixes(root: RootCause, { width }: RenderOptions, paint: Paint): string[] {
+function fixes(report: Report, root: RootCause, options: RenderOptions, paint: Paint): string[] {
+  const { width } = options;
   if (root.remedies.length === 0) return [`  What to do: ${paint('cyan', `rediscue explain ${root.code}`)}`];
   const lines: string[] = [];
   for (const [index, remedy] of root.remedies.entries()) {
@@ -97,6 +98,8 @@ function fixes(root: RootCause, { width }: RenderOptions, paint: Paint): string[
     lines.push(...needed(remedy).map((line) => `  ${paint('dim', line)}`));
     // Commands keep their lines whole, so that they can be copied.
     for (const command of remedy.commands) lines.push(`    ${paint('cyan', clean(command))}`);
+    for (const run of onlyRun(report, { ...root, remedies: [remedy] }, options))
+      lines.push(`    ${paint('cyan', run)}`);
     lines.push(...refusalOf(remedy).flatMap((line) => wrap(clean(line), width - 2, '  ')));
   }
   const checks = new Map(root.remedies.map(({ verify, verifyIsObservation }) => [clean(verify), verifyIsObservation]));

@@ -9,7 +9,10 @@ import { checkOffer } from './check-offer.ts';
 
 type ReportedFix = RootCause['remedies'][number];
 
-/** Checks the first fixes first. What isn't done within the budget of `request` stays as it is. */
+const unchecked = (fix: ReportedFix): ReportedFix =>
+  fix.runbook === null ? fix : { ...fix, offer: { state: 'unchecked' } };
+
+/** Checks the first fixes first. What isn't done within the budget of `request` stays on offer. */
 export async function checkAll(
   report: Report,
   facts: Facts,
@@ -35,7 +38,7 @@ export async function checkAll(
   over.abort();
   const rootCauses = report.rootCauses.map((root) => ({
     ...root,
-    remedies: root.remedies.map((fix) => checked.get(fix) ?? fix),
+    remedies: root.remedies.map((fix) => checked.get(fix) ?? unchecked(fix)),
   }));
   return { ...report, rootCauses };
 }
