@@ -4,6 +4,7 @@ import type { EndpointView } from '../../diagnose/causes/view.ts';
 import { runErrors } from '../errors.ts';
 import { setConfig } from '../operations/set-config.ts';
 import { defineRunbook, type Situation } from '../runbook.ts';
+import { lastingOf } from '../settings/lasting.ts';
 
 const mebibyte = 1024 ** 2;
 
@@ -38,9 +39,21 @@ export const raiseMemoryLimit = defineRunbook({
         }),
       ),
       notes: ['This lasts until the server restarts. Find out what fills the memory: rediscue keys'],
+      caveats: howToKeep(limits, situation),
     };
   },
 });
+
+/** `config apply` gives all servers one value, so it only fits if they have the same. */
+function howToKeep(limits: readonly { at: EndpointView; raised: number }[], { project, view }: Situation): string[] {
+  const values = new Set(limits.map(({ raised }) => raised));
+  const [value = 0] = values;
+  const isSame = values.size === 1 && view.endpoints.every((at) => at.infoNumber('maxmemory') !== 0);
+  const size = (limit: number) => (limit % mebibyte === 0 ? `${limit / mebibyte}mb` : String(limit));
+  if (isSame && limits.every(({ at }) => lastingOf(at, 'maxmemory', project).by !== 'hand'))
+    return [`To keep the limit after a restart: rediscue config apply maxmemory=${size(value)}`];
+  return limits.map(({ at, raised }) => `To keep the limit, start ${at.subject} with \`maxmemory ${size(raised)}\`.`);
+}
 
 interface Limited {
   at: EndpointView;

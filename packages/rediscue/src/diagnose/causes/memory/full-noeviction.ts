@@ -5,7 +5,7 @@ import { changeSettings, fix, showKeys } from '../fixes/index.ts';
 import { keyCounts } from '../live/index.ts';
 import { fillerOf, withLastingAdvice } from './filler.ts';
 import { raisedMebibytes, room } from './room.ts';
-import { holdsDurableData } from './work.ts';
+import { holdsDurableData, looksLikeCache } from './work.ts';
 
 /** Why nothing can be evicted, in a few words; null when the policy leaves keys to evict. */
 function whyNothing(at: EndpointView, policy: string | undefined): string | null {
@@ -75,6 +75,16 @@ export default defineCause({
     const numbers = used !== undefined && limit ? ` (${bytes(used)} of ${bytes(limit)})` : '';
     const raised = limit ? raisedMebibytes(at, limit) : null;
     const filler = fillerOf(at);
+    const evict =
+      !holdsDurableData(at) &&
+      !filler.isOutsideKeys &&
+      changeSettings(
+        at,
+        { 'maxmemory-policy': 'allkeys-lru' },
+        { title: 'If this server is only a cache, let Redis remove the least used keys', isConditional: true },
+      );
+    // A cache fills any limit.
+    const isCache = reason !== null && looksLikeCache(at);
     return {
       summary:
         `${isPartly ? 'Larger writes' : 'Writes'} to ${at.subject} fail (OOM): its memory is full${numbers}, and ` +
@@ -83,6 +93,7 @@ export default defineCause({
       evidence: ['write', 'info', 'config', 'keys'],
       severity: isPartly && 'error',
       remedies: [
+        isCache && evict,
         raised !== null &&
           withLastingAdvice(
             at,
@@ -98,13 +109,7 @@ export default defineCause({
               },
             ),
           ),
-        !holdsDurableData(at) &&
-          !filler.isOutsideKeys &&
-          changeSettings(
-            at,
-            { 'maxmemory-policy': 'allkeys-lru' },
-            { title: 'If this server is only a cache, let Redis remove the least used keys', isConditional: true },
-          ),
+        !isCache && evict,
         fix('See what takes the memory, and let the application set a TTL', showKeys(at)),
       ],
     };

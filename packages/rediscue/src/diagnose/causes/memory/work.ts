@@ -1,5 +1,6 @@
 import type { EndpointView } from '../define.ts';
-import { isQueueName } from './key-names.ts';
+import { type KeyGroup, keyGroups } from './key-groups.ts';
+import { isCacheName, isQueueName, isSessionName } from './key-names.ts';
 
 /** Sampled keys that hold jobs, by their names and types. */
 function workKeys(at: EndpointView): string[] {
@@ -23,3 +24,15 @@ export const isDurableUse = (use: string | null | undefined): boolean => durable
 /** The server holds more than a cache, so Redis must not be allowed to evict any key. */
 export const holdsDurableData = (at: EndpointView): boolean =>
   isDurableUse(at.target.declared?.use) || (at.value('keys')?.lasting.length ?? 0) > 0 || workKeys(at).length > 0;
+
+/** WordPress's object cache names its keys by the table prefix and a group. A salt may come before them. */
+const wordpressKey = /(^|[:_])wp_?:/;
+
+/** Every sampled key is named like a cache, or is in the database that the app declares as its cache. */
+export function looksLikeCache(at: EndpointView): boolean {
+  const groups = keyGroups(at);
+  const isDeclared = at.target.declared?.use === 'cache';
+  const isCached = ({ pattern, name }: KeyGroup) =>
+    !isSessionName(pattern) && (isCacheName(pattern) || wordpressKey.test(pattern) || (isDeclared && name === pattern));
+  return groups.length > 0 && groups.every(isCached);
+}
