@@ -23,6 +23,7 @@ const grammar: Grammar = {
   endsWithLine: false,
   member: words('-> ::'),
   join: words('.'),
+  tableWord: 'array',
   typeFirst: true,
   assignsLocally: true,
   functions: words('function fn'),

@@ -30,6 +30,12 @@ describe('variables and what counts without them', () => {
     expect(settings("['stream' => ['verify_peer' => false]]")).toEqual([[null, 'REDIS_TLS_INSECURE', 'true']]);
     expect(settings("['stream' => ['verify_peer' => true]]")).toEqual([]);
   });
+  test('in `array (…)`, as Nextcloud writes its settings', () => {
+    expect(uses("$CONFIG = array (\n'redis' =>\narray (\n'host' => 'h',\n'password' => 'pw',\n),\n);")).toEqual([
+      [null, 'REDIS_HOST', 'h'],
+      [null, 'REDIS_PASSWORD', 'pw'],
+    ]);
+  });
   test('several in a row', () => {
     expect(uses(`new Predis\\Client(env('CACHE_URL', env('REDIS_URL', 'redis://h')));`)).toEqual([
       ['CACHE_URL', 'REDIS_CACHE_URL', null],

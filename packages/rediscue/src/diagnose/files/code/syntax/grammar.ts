@@ -48,6 +48,8 @@ export interface Grammar {
   returnsLast?: true;
   /** `Type{Field: value}` makes a value of that type. */
   typedTables?: true;
+  /** The word that makes a table of the round brackets behind it: `array('a' => 1)`. */
+  tableWord?: string;
   /** With `end`: words that open a block, at the next line or at once. */
   opens?: { later: Words; now: Words };
   /** `{` where a value may stand begins a function, not a table. */

@@ -86,6 +86,7 @@ function ofWord(c: Cursor, token: Token, from: number): Node {
     return c.operand();
   }
   c.at += 1;
+  if (text === c.grammar.tableWord && isSign(next, '(')) return tableOf(c, from, null);
   const span = spanTo(c, from);
   if (nothing.test(text)) return { kind: 'nothing', ...span };
   if (yesOrNo.test(text)) return { kind: 'text', text: text.toLowerCase(), ...span };
