@@ -87,7 +87,7 @@ export const keepSettings = (at: EndpointView): Step[] =>
   canRewrite(at) === false ? [] : [administer(at, 'CONFIG', 'REWRITE')];
 
 /** Logs in with the password that was just asked for: the one in REDISCLI_AUTH may no longer be valid. */
-const withNewPassword = (step: Step): Step =>
+export const withNewPassword = (step: Step): Step =>
   step.do === 'command' ? { ...step, server: { ...step.server, password: { secret: 'NEW_PASSWORD' } } } : step;
 
 /** Gives the server a password, which is asked for, and keeps it. */

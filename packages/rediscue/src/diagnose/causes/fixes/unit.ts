@@ -4,7 +4,10 @@ import { optionOf, placeIn } from '../live/unit.ts';
 import { ownUnit, systemctl } from './manager.ts';
 import { type Action, diagnoseTarget, edit, fix, run, type Step } from './steps.ts';
 
-/** Adds settings to a unit, in a drop-in of their own: an upgrade of the package keeps it. */
+/**
+ * Adds settings to a unit, in a drop-in of their own: an upgrade of the package keeps it. They are for `[Service]`,
+ * unless they begin with another section.
+ */
 export function dropIn(at: EndpointView, unit: string, name: string, ...lines: string[]): Step[] {
   const { isUser = false, files: [own = '', ...others] = [] } = at.get('unit') ?? {};
   const folder = `${isUser ? dirname(own) : '/etc/systemd/system'}/${unit}.d`;
@@ -17,7 +20,7 @@ export function dropIn(at: EndpointView, unit: string, name: string, ...lines: s
   const file = `${folder}/${last < name ? name : `${last}_${name}`}.conf`;
   return [
     run('mkdir', '-p', folder),
-    { do: 'write', file, text: ['[Service]', ...lines].join('\n') },
+    { do: 'write', file, text: (lines[0]?.startsWith('[') ? lines : ['[Service]', ...lines]).join('\n') },
     systemctl({ isUser }, 'daemon-reload'),
   ];
 }

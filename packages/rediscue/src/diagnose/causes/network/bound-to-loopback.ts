@@ -13,11 +13,15 @@ import {
   changeStart,
   correct,
   declaredStart,
+  dropIn,
   fix,
   keepSettings,
+  ownUnit,
   run,
   type Step,
+  setPassword,
 } from '../fixes/index.ts';
+import { withNewPassword } from '../fixes/server.ts';
 import {
   type Container,
   connectFailure,
@@ -56,6 +60,30 @@ function loopbackOfPod(at: EndpointView): CauseFinding | null {
 const onItsMachine = (step: Step): Step =>
   step.do === 'command' ? { ...step, server: { ...step.server, host: '127.0.0.1' } } : step;
 
+/** Redis doesn't start while an address of `bind` is missing. Docker makes those of its bridges late in a boot. */
+function startAfterNetwork(at: EndpointView, address: string): Step[] {
+  const unit = ownUnit(at);
+  if (unit === undefined || unit.isUser) return [];
+  const after = `After=network-online.target${/^172\.(1[7-9]|2\d|3[01])\./.test(address) ? ' docker.service' : ''}`;
+  return dropIn(at, unit.name, 'network', '[Unit]', 'Wants=network-online.target', after);
+}
+
+/** The password comes first: without one, the server would refuse the new clients, or be open to everybody. */
+function bindTo(at: EndpointView, address: string): Action {
+  const hasPassword =
+    at.target.declared?.password.set || at.get('configFile')?.directives.some(({ name }) => name === 'requirepass');
+  const bind = [administer(at, 'CONFIG', 'SET', 'bind', `127.0.0.1 -::1 ${address}`), ...keepSettings(at)];
+  const order = startAfterNetwork(at, address);
+  const password = hasPassword
+    ? 'It needs a password, because others can reach it then'
+    : 'This asks for a new password, because others can reach it then. Give it to all clients, and restart your app';
+  return fix(
+    `On its machine, let the server listen on ${address} too` +
+      `${order.length > 0 ? ', and wait for that address at boot' : ''}. ${password}`,
+    [order, (hasPassword ? bind : [...setPassword(at), ...bind.map(withNewPassword)]).map(onItsMachine)],
+  );
+}
+
 /**
  * The server listens on the address that the application uses. Where a container publishes it on loopback, its settings
  * change nothing.
@@ -74,12 +102,7 @@ function listenOn(at: EndpointView, address: string): Action[] {
     ];
   }
   return [
-    fix(
-      `On its machine, let the server listen on ${address} too. It needs a password, because others can reach it then`,
-      [administer(at, 'CONFIG', 'SET', 'bind', ['127.0.0.1', '-::1', address].join(' ')), ...keepSettings(at)].map(
-        onItsMachine,
-      ),
-    ),
+    bindTo(at, address),
     ...(at.isEntry
       ? [
           correct(at.target, 'If the application runs on the same machine, use 127.0.0.1', {

@@ -1,18 +1,28 @@
+import { isOwnMachine } from '../../../common/own-machine.ts';
 import { workloadName } from '../../../facts/program-name.ts';
+import { ownFile } from '../config/own-file.ts';
 import { about, inConnections } from '../declared/faults.ts';
 import { placeOf } from '../declared/places.ts';
 import { passedLiveCheck } from '../declared/purpose.ts';
 import { bindsLoopback, imageFamily, isOpen, majorVersion, placeOfSetting } from '../declared/server.ts';
 import { defineCause, type EndpointView, type ProgramView } from '../define.ts';
 import { answered, deniesOthers } from '../example-parts.ts';
+import type { EndpointExample } from '../examples.ts';
 import { fix, type Step, setPassword } from '../fixes/index.ts';
 import { hostOf, hurt, isOtherwiseUnseen } from '../live/index.ts';
-import { isProtected, whyRefusing } from './protection.ts';
+import { isProtected, whyRefused, whyRefusing } from './protection.ts';
 
 /** A forwarded port begins at the pod's own loopback, from which such a server takes everybody. */
 function wouldDeny(at: EndpointView): boolean {
   const cluster = at.get('kubernetes');
   return cluster !== undefined && cluster.leads !== 'own-pod' && isProtected(at) && isOtherwiseUnseen(at);
+}
+
+/** Somebody has set `bind` for other machines. The default of Redis, `* -::*`, says nothing about who connects. */
+function expectsOthers(at: EndpointView): boolean {
+  const bind = at.config('bind');
+  if (!bind || !isProtected(at) || at.get('kubernetes') !== undefined) return false;
+  return bind !== '* -::*' || ownFile(at)?.directives.some(({ name }) => name === 'bind') === true;
 }
 
 /** It takes commands from its own machine alone. */
@@ -25,6 +35,11 @@ const onItsMachine = (step: Step): Step => {
   };
 };
 
+const openOn = (bind: string): EndpointExample => ({
+  auth: { openWithoutLogin: true },
+  config: { value: { values: { 'protected-mode': 'yes', bind } } },
+});
+
 export default defineCause({
   code: 'network/protected-mode',
   title: 'Protected mode rejects clients from other hosts',
@@ -34,7 +49,8 @@ export default defineCause({
   detection:
     'The first reply is `-DENIED`. Or, seen through a port forwarded into its pod, protected mode is on and ' +
     'the default user has no password. On its own machine the server works, so there it is only found while ' +
-    '`rejected_connections` grows, far below `maxclients`.',
+    '`rejected_connections` grows, far below `maxclients`. Or `bind` was set to an outside address: that is ' +
+    'a warning until a client is refused.',
   advice:
     'Set a password on the server, and give it to the application. Turning protected mode off opens the data ' +
     'to everybody who can reach the port.',
@@ -44,15 +60,17 @@ export default defineCause({
   detect: (at) => {
     const speak = at.get('speak');
     const isDenied = speak?.error === 'DENIED' || wouldDeny(at);
-    if (!isDenied && whyRefusing(at) !== 'protected-mode') return null;
+    const isRefusing = isDenied || whyRefusing(at) === 'protected-mode';
+    if (!isRefusing && !expectsOthers(at)) return null;
+    const isSeen = isRefusing || (at.infoNumber('rejected_connections') && whyRefused(at) === 'protected-mode');
+    const where = at.get('kubernetes') || isOwnMachine(hostOf(at)) ? '' : ` Run this on ${hostOf(at)}`;
     return {
-      ...hurt(at, isDenied ? 'critical' : 'error'),
+      ...(isSeen ? hurt(at, isDenied ? 'critical' : 'error') : { severity: 'warning' }),
       summary: `${at.subject} rejects clients from other hosts: it has no password, and protected mode is on.`,
       why: `the server at ${at.subject} answers -DENIED to clients from other hosts`,
       evidence: speak?.error === 'DENIED' ? 'speak' : [isDenied ? 'kubernetes' : 'rates', 'config', 'auth'],
       remedies: fix(
-        'Set a password on the server, and the same in the ' +
-          `application.${at.get('kubernetes') ? '' : ` Run this on ${hostOf(at)}`}`,
+        `Set a password on the server, and the same in the application. Then restart the application.${where}`,
         setPassword(at).map(onItsMachine),
         // The runbook connects to the address that is rejected, also on the server's own machine.
         speak?.error === 'DENIED' ? {} : { runbook: 'set-app-password' },
@@ -83,6 +101,7 @@ export default defineCause({
   }),
   examples: {
     bad: [
+      { name: '`bind` is set for other machines, and none connects now', facts: openOn('0.0.0.0') },
       { name: 'this machine gets in, while others are refused', facts: deniesOthers },
       {
         name: 'a client from another host',
@@ -104,6 +123,9 @@ export default defineCause({
       },
     ],
     good: [
+      { name: 'the defaults of Redis', facts: openOn('* -::*') },
+      { name: 'the defaults of Debian', facts: openOn('127.0.0.1 -::1') },
+      { name: 'the defaults of Homebrew', facts: openOn('127.0.0.1 ::1') },
       { name: 'protected mode is on and a password is set', facts: {} },
       {
         name: 'a server without a password in protected mode, used from its own machine',

@@ -10,7 +10,11 @@ export function isProtected(at: EndpointView): boolean {
 
 /** Why the server refuses other clients during the check. Redis has one counter for both reasons. */
 export function whyRefusing(at: EndpointView): 'limit' | 'protected-mode' | null {
-  if (!at.rate('rejected_connections')) return null;
+  return at.rate('rejected_connections') ? whyRefused(at) : null;
+}
+
+/** The likelier reason for the clients that it has refused since its start. */
+export function whyRefused(at: EndpointView): 'limit' | 'protected-mode' {
   const limit = at.infoNumber('maxclients') ?? at.configNumber('maxclients') ?? 0;
   const hasRoom = (at.infoNumber('connected_clients') ?? limit) < limit / 2;
   return hasRoom && isProtected(at) ? 'protected-mode' : 'limit';
