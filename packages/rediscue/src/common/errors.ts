@@ -1,4 +1,5 @@
 import { defineErrors } from './define-errors.ts';
+import { againWithSudo } from './os/root.ts';
 import { hasWrittenTestKey } from './test-keys.ts';
 
 export { defineErrors, detailOf, isRediscueError, RediscueError } from './define-errors.ts';
@@ -22,6 +23,8 @@ const further = (more: number): string =>
 type NoTarget = {
   startCommand?: string | null;
   masked?: string;
+  /** This user may not read some of the project. */
+  hasClosedFiles?: boolean;
   /** The settings of a framework declare a Redis. `variable` makes one of its drivers use it. */
   unused?: { by: string; file: string; variable: string | null } | undefined;
 };
@@ -202,14 +205,16 @@ export const errors = defineErrors({
       if (unused) return `${unused.file} declares a Redis, but none of ${unused.by}'s drivers uses it`;
       return 'no Redis URL found in the environment or in this project';
     },
-    hint: ({ masked, startCommand, unused }: NoTarget) => {
+    hint: ({ masked, startCommand, unused, hasClosedFiles }: NoTarget) => {
       if (masked)
         return 'Run this in the folder of the project that uses it. Or leave `***` out, and set REDIS_PASSWORD.';
       const advice = unused?.variable
         ? `If a package uses it, check it anyway: \`${unused.variable}=redis rediscue diagnose\`.`
         : 'Add a URL, such as redis://127.0.0.1:6379, set REDIS_URL, or run this in your project folder. ' +
           'Put the password in REDIS_PASSWORD.';
-      return startCommand ? `${advice} Or see where your app connects: rediscue diagnose -- ${startCommand}` : advice;
+      const watch = startCommand ? ` Or see where your app connects: rediscue diagnose -- ${startCommand}` : '';
+      const sudo = hasClosedFiles ? `It may be in a file that you can't read. ${againWithSudo}\n` : '';
+      return sudo + advice + watch;
     },
   },
   appNotSeen: {

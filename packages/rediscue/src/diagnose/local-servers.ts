@@ -28,22 +28,23 @@ export async function localServers(engines: readonly Engine[], signal: AbortSign
       url: `redis://${addressText({ host: '127.0.0.1', port: Math.min(...hostPorts) })}`,
       state: `Redis is running in the container ${names[0]}`,
     }));
-  const down = ((await redisUnits(signal)) ?? []).flatMap(ifDown);
+  const units = (await redisUnits(signal)) ?? [];
+  const down = units.filter(({ unit }) => unit.state !== 'stopped' || unit.isEnabled).flatMap(ifDown);
   const all = [
     ...inContainers,
     ...urls.toSorted().map((url) => ({ url, state: 'Redis is running on this machine' })),
     ...down,
   ];
+  // Beside another server, a disabled unit is only an installed package.
+  if (all.length === 0) all.push(...units.filter(({ unit }) => unit.isDisabled).flatMap(ifDown));
   const rank = ({ url }: LocalServer) => (url.endsWith(':6379') ? 0 : 1);
   return all
     .filter(({ url }, at) => all.findIndex((other) => other.url === url) === at)
     .toSorted((one, other) => rank(one) - rank(other));
 }
 
-/** A unit that should run, and doesn't. */
 function ifDown({ unit, conf, port, tlsPort, socket }: RedisUnit): LocalServer[] {
-  const isOff = unit.state === 'stopped' && !unit.isEnabled;
-  if (unit.state === 'running' || isOff || unit.name.includes('sentinel') || conf?.sentinel) return [];
+  if (unit.state === 'running' || unit.name.includes('sentinel') || conf?.sentinel) return [];
   const bind = readServerArguments(unit.command).options.get('bind') ?? (conf && lastLine(conf, 'bind'));
   const settings: Record<string, string | number | null | undefined> = {
     port: port ?? 0,

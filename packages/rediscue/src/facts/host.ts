@@ -41,8 +41,21 @@ export const ProcessFact = z.object({
 });
 export type ProcessFact = z.infer<typeof ProcessFact>;
 
+/** Who on this machine has the most connections to a server: `count` of `total`. */
+const ConnectionHolder = z.object({
+  count: z.number(),
+  total: z.number(),
+  user: z.string(),
+  /** Null: only root and that user can see it. */
+  program: z.object({ pid: z.number(), name: z.string(), folder: z.string().nullable() }).nullable(),
+  unit: z.object({ name: z.string(), isUser: z.boolean() }).nullable(),
+});
+export type ConnectionHolder = z.infer<typeof ConnectionHolder>;
+
 /** Every listening TCP socket of interest: those on the target's port and those of Redis-like processes. */
 export const ListenersFact = z.object({
+  /** Only for a server that has no connection left. */
+  holder: ConnectionHolder.optional(),
   onPort: z.array(
     z.object({ address: z.string(), port: z.number(), pid: z.number().nullable(), name: z.string().nullable() }),
   ),
@@ -188,6 +201,15 @@ const SnapshotKeys = z.object({
   isLogNew: z.boolean(),
 });
 
+/** The largest files on a disk, without the data of Redis. */
+const LargeFiles = z.object({
+  files: z.array(z.object({ path: z.string(), bytes: z.number() })),
+  /** Where the disk is mounted. */
+  top: z.string(),
+  isCutShort: z.boolean(),
+});
+export type LargeFiles = z.infer<typeof LargeFiles>;
+
 /** The data directory as seen from this machine. */
 export const DataFact = z.object({
   directory: z.string(),
@@ -203,6 +225,8 @@ export const DataFact = z.object({
   freeBytes: z.number().nullable(),
   totalBytes: z.number().nullable(),
   freeInodes: z.number().nullable(),
+  /** Only for a disk that is full. */
+  largeFiles: LargeFiles.optional(),
   readOnly: z.boolean().nullable(),
   /**
    * The read-only mount of the folder, as the server sees it. `isOnlyServers`: the same folder is writable from here,

@@ -30,6 +30,8 @@ export const Unit = z.object({
   /** Its files have changed since systemd read them. */
   needsReload: z.boolean(),
   isEnabled: z.boolean(),
+  /** `systemctl enable` would start it at boot. A static or transient unit is neither enabled nor disabled. */
+  isDisabled: z.literal(true).optional(),
   /** `waiting`: for its next automatic start. */
   state: z.enum(['running', 'starting', 'waiting', 'stopping', 'stopped', 'failed']),
   pid: z.number().nullable(),
@@ -99,6 +101,8 @@ export type UnitFact = z.infer<typeof UnitFact>;
 /** The file of a Unix socket, as the user who asks finds it. With sudo, that is not root. */
 export const SocketFact = z.object({
   user: z.string(),
+  /** That user is a system account, and owns the file that names the socket. */
+  ownsSettings: z.literal(true).optional(),
   /** A process listens on this path, perhaps in its own view of the files. */
   isBound: z.boolean(),
   obstacle: Obstacle.nullable(),

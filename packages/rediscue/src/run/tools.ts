@@ -26,7 +26,7 @@ export interface Tools {
    */
   server(name: string, withinMs?: number): Promise<RunServer>;
   /** The same for a server that may have no free connection: it keeps trying, and a plan keeps it for its run. */
-  hold(name: string, withinMs: number): Promise<RunServer>;
+  hold(name: string, withinMs: number, advice?: string): Promise<RunServer>;
   /** Runs a program on this machine. Its status is part of the result; throws only if it can't be started. */
   program(argv: readonly string[], options?: { input?: string; timeoutMs?: number }): Promise<ProgramResult>;
   /** What the current step is doing now: `120,000 of 448,000 keys`. */
@@ -60,9 +60,9 @@ export function openTools(
       return target();
     },
     server: (name, withinMs) => servers().get(name, withinMs),
-    hold: (name, withinMs) =>
+    hold: (name, withinMs, advice = `Close any client of ${name}`) =>
       servers().hold(name, withinMs, () =>
-        given.progress(`Close any client of ${name} to let this in. Trying for ${duration(withinMs)}`),
+        given.progress(`${advice} to let this in. Trying for ${duration(withinMs)}`),
       ),
     program: (argv, options) => runProgram(withoutRunuser(argv), given.project, given.signal, options),
     [Symbol.asyncDispose]: async () => opened?.[Symbol.asyncDispose](),

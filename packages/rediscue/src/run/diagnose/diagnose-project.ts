@@ -1,6 +1,7 @@
 import type { Context, Progress } from '../../common/context.ts';
 import { durationOf } from '../../common/duration-option.ts';
 import { errors, type RediscueError } from '../../common/errors.ts';
+import { isRoot } from '../../common/os/root.ts';
 import { milliseconds, plural } from '../../common/text/layout.ts';
 import { saveFacts } from '../../diagnose/facts-file.ts';
 import { startCommandIn } from '../../diagnose/files/start-command.ts';
@@ -121,7 +122,8 @@ export function diagnoseTargets(request: DiagnoseRequest, context: Context & Pro
     if (!(thrown instanceof NoTarget)) throw thrown;
     for (const { what, why } of thrown.notChecked.slice(0, 3)) context.note?.(`Not checked: ${what}: ${why}\n`);
     const unused = thrown.unused && { by: thrown.unused.name, file: thrown.unused.place.file, ...thrown.unused.data };
-    throw errors.noTarget({ startCommand: startCommandIn(request.project), unused }, { cause: thrown });
+    const hasClosedFiles = !isRoot() && thrown.notChecked.some(({ why }) => why.includes('EACCES'));
+    throw errors.noTarget({ startCommand: startCommandIn(request.project), unused, hasClosedFiles }, { cause: thrown });
   });
 }
 

@@ -1,13 +1,15 @@
 import { realpath, stat, statfs } from 'node:fs/promises';
 import { dirname, join, relative, resolve } from 'node:path';
 import { bytes } from '../../common/bytes.ts';
-import { againWithSudo } from '../../common/os/root.ts';
+import { againWithSudo, usesSudo } from '../../common/os/root.ts';
 import { printable } from '../../common/printable.ts';
-import { quoted } from '../../common/quoted.ts';
 import { isSystemError, reason } from '../../common/system-error.ts';
 import { managerOf } from '../../diagnose/causes/fixes/manager.ts';
 import { directive } from '../../diagnose/causes/live/server.ts';
+import { diskFillers, showDiskUse } from '../../diagnose/causes/persistence/disk-fillers.ts';
+import { saveAgain } from '../../diagnose/causes/persistence/recover.ts';
 import type { EndpointView } from '../../diagnose/causes/view.ts';
+import { shellLine } from '../../diagnose/fixes/shell.ts';
 import { sumOfReported } from '../../facts/info.ts';
 import { runErrors } from '../errors.ts';
 import { leftoversIn, sizeOf, sizeOfAll } from '../leftovers.ts';
@@ -109,11 +111,17 @@ async function leftoversOf(at: EndpointView, folder: string) {
     throw runErrors.notPossible({ why: `can't read ${folder}: ${reason(error)}`, instead: againWithSudo });
   });
   if (found.length > 0) return found;
+  const show = `${usesSudo() ? 'sudo ' : ''}${shellLine(showDiskUse(at, folder))}`;
+  const next =
+    at.get('speak')?.state === 'resp'
+      ? `save again: ${shellLine(saveAgain(at))}`
+      : 'start the server: rediscue run restart-redis';
   throw runErrors.notPossible({
     why: `${folder} has no temporary files of interrupted saves`,
     instead:
-      `See what fills the disk: du -xh -d 1 ${quoted(folder)}\n` +
-      'Then move something away: rediscue run free-disk-space /path/of/file --set to=/another/disk',
+      `${diskFillers(at) ?? `See what fills the disk: ${show}`}\n` +
+      `Delete what you don't need, and ${next}\n` +
+      'Or move something away: rediscue run free-disk-space /path/of/file --set to=/another/disk',
   });
 }
 

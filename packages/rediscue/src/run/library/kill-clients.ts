@@ -4,6 +4,7 @@ import { isOwnMachine } from '../../common/own-machine.ts';
 import { plural } from '../../common/plural.ts';
 import { printable } from '../../common/printable.ts';
 import { listed } from '../../diagnose/causes/declared/server.ts';
+import { localHolder } from '../../diagnose/causes/network/local-holder.ts';
 import type { ClientLine } from '../../redis/index.ts';
 import { anyClient, appNames, type Clients, clientsOf } from '../clients.ts';
 import { runErrors } from '../errors.ts';
@@ -125,9 +126,11 @@ function blamed({ causes, view }: Situation): Choice[] {
   return found;
 }
 
-async function enter(server: string, withinMs: number, tools: Situation['tools']): Promise<RunServer> {
+async function enter(server: string, withinMs: number, { tools, view }: Situation): Promise<RunServer> {
+  const at = view.endpoint(server);
+  const holder = at && localHolder(at)?.text;
   try {
-    return await tools.hold(server, withinMs);
+    return await tools.hold(server, withinMs, holder && `${holder}. Restart that app, or close any client`);
   } catch (error) {
     if (!isFull(error)) throw error;
     const colon = server.lastIndexOf(':');
@@ -135,6 +138,7 @@ async function enter(server: string, withinMs: number, tools: Situation['tools']
     throw runErrors.notPossible({
       why: `${server} had no free connection for ${duration(withinMs)}, so nobody can disconnect others`,
       instead:
+        (holder ? `${holder}.\n` : '') +
         'One is enough: run this again, and close any client meanwhile. `rediscue watch` holds one, too.\n' +
         'Or restart the application that holds the most connections. ' +
         'On the machine of the server, this counts them:\n' +
@@ -158,14 +162,14 @@ async function holderOf(at: RunServer): Promise<Choice | null> {
     : { ...choice, words: `unnamed ${choice.words}`, clients: { ...choice.clients, name: '' } };
 }
 
-async function planFor(chosen: readonly Choice[], withinMs: number, { tools, ...situation }: Situation): Promise<Plan> {
+async function planFor(chosen: readonly Choice[], withinMs: number, situation: Situation): Promise<Plan> {
   const all = dataServers(situation).map(({ subject }) => subject);
   const operations = [];
   const meant = new Set<string>();
   const closed: ClientLine[] = [];
   for (const choice of chosen)
     for (const server of choice.servers ?? all) {
-      const at = await enter(server, withinMs, tools);
+      const at = await enter(server, withinMs, situation);
       const isEmpty = choice.orHolder && (await clientsOf(at, choice.clients)).length === 0;
       const { words, clients } = (isEmpty && (await holderOf(at))) || choice;
       const found = await clientsOf(at, clients);

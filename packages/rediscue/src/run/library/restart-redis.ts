@@ -1,11 +1,11 @@
 import { isRediscueError } from '../../common/errors.ts';
-import { againWithSudo, isRoot } from '../../common/os/root.ts';
+import { againWithSudo, isRoot, usesSudo } from '../../common/os/root.ts';
 import { ownFile } from '../../diagnose/causes/config/own-file.ts';
 import { containerSteps } from '../../diagnose/causes/fixes/containers.ts';
 import { notesOnStart } from '../../diagnose/causes/fixes/full-replicas.ts';
 import { hiddenStartNotes } from '../../diagnose/causes/fixes/hidden-start.ts';
 import { formulaOf } from '../../diagnose/causes/fixes/homebrew.ts';
-import { managerOf, ownUnit } from '../../diagnose/causes/fixes/manager.ts';
+import { managerOf, ownUnit, systemctl } from '../../diagnose/causes/fixes/manager.ts';
 import { runsOnThisMac } from '../../diagnose/causes/fixes/on-mac.ts';
 import { isOfStack, isOfStoppedStack } from '../../diagnose/causes/fixes/own-stack.ts';
 import { runningContainer } from '../../diagnose/causes/live/containers.ts';
@@ -70,9 +70,17 @@ export const restartRedis = defineRunbook({
       title,
       operations: [await startOf(at, situation)],
       notes: [...notes, ...hiddenStartNotes(at), ...notesOnStart(at)],
+      caveats: bootCaveats(at),
     };
   },
 });
+
+function bootCaveats(at: EndpointView): string[] {
+  const unit = ownUnit(at);
+  if (!unit?.isDisabled) return [];
+  const enable = `${usesSudo() && !unit.isUser ? 'sudo ' : ''}${shellLine(systemctl(unit, 'enable', unit.name))}`;
+  return [`${unit.name} doesn't start at boot. Enable it: ${enable}`];
+}
 
 /** Restarts a server by whatever runs it. Throws `run/not-possible` if data could be lost. */
 export async function restartOf(

@@ -3,7 +3,7 @@ import { serverContainer } from '../live/containers.ts';
 import { directive } from '../live/server.ts';
 import { startByHand } from './by-hand.ts';
 import { managerOf, ownUnit, systemctl } from './manager.ts';
-import type { Step } from './steps.ts';
+import { type Action, fix, type Step } from './steps.ts';
 
 /**
  * Starts this server again, as its files say. Empty where they don't. With `settings` for this one start (`--appendonly
@@ -13,6 +13,16 @@ export function start(at: EndpointView, ...settings: string[]): Step[] {
   const manager = managerOf(at);
   if (settings.length === 0) return manager.start;
   return manager.kind === 'process' || manager.kind === 'homebrew' ? startByHand(at, settings) : [];
+}
+
+/** The fix for a server that is only stopped. A disabled unit would be down again after the next reboot. */
+export function lastingStart(at: EndpointView): Action {
+  const unit = ownUnit(at);
+  if (!unit?.isDisabled) return fix('Start the server', start(at));
+  return fix(`${unit.name} is disabled, so it doesn't start at boot. Enable it, and start it`, [
+    systemctl(unit, 'enable', unit.name),
+    start(at),
+  ]);
 }
 
 /** Starts a unit with its new settings, whether it runs or not. */

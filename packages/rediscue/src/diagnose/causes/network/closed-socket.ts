@@ -2,22 +2,23 @@ import type { CauseFinding, EndpointView } from '../define.ts';
 import { fix, run, writeDirective } from '../fixes/index.ts';
 import { connectFailure, hurt } from '../live/index.ts';
 
-/** The mode of the socket or its folder keeps the user out. With sudo, that is the user who called it. */
+/** The mode of the socket or its folder keeps the user out. */
 export function closedSocket(at: EndpointView): CauseFinding | null {
   const socket = at.get('socket');
   const obstacle = socket?.obstacle;
   if (!socket || obstacle?.kind !== 'denied') return null;
-  const { user, members } = socket;
+  const { user, members, ownsSettings } = socket;
   const { owner, group, mode } = obstacle;
   const isFile = obstacle.at === at.subject;
   const letsGroupIn = (Number(mode[1]) & (isFile ? 2 : 1)) !== 0;
   const isRefused = connectFailure(at) === 'not-permitted';
   // Root got in. The app may well have another user than the person who asks.
-  if (!isRefused && (at.infoNumber('connected_clients') !== 1 || (letsGroupIn && members.length > 0))) return null;
+  const mayBeOther = !ownsSettings && letsGroupIn && members.length > 0;
+  if (!isRefused && (at.infoNumber('connected_clients') !== 1 || mayBeOther)) return null;
   const open = isFile
     ? [writeDirective(at, 'unixsocketperm', '770'), run('chmod', '770', at.subject)]
     : run('chmod', 'g+x', obstacle.at);
-  const again = 'log in again, or restart the service of your app';
+  const again = `${ownsSettings ? '' : 'log in again, or '}restart the service of your app`;
   const isMember = members.includes(user);
   return {
     ...hurt(at, isRefused ? 'critical' : 'error'),

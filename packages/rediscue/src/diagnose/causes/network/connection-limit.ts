@@ -1,16 +1,30 @@
 import { defineCause, type EndpointView } from '../define.ts';
 import { answered, deniesOthers, notSpoken, serverProcess } from '../example-parts.ts';
-import { changeSettings, fix, type Step, through } from '../fixes/index.ts';
+import { type Action, changeSettings, fix, type Step, systemctl, through } from '../fixes/index.ts';
 import { directive, hurt, portOf } from '../live/index.ts';
+import { localHolder } from './local-holder.ts';
 import { whyRefusing } from './protection.ts';
 
 /** Names the clients with the most connections, as far as our credentials can see them. */
 function holders(at: EndpointView): string {
+  const local = localHolder(at);
+  if (local !== null) return ` ${local.text}.${local.program ? '' : ' Root can see which ones.'}`;
   const clients = at.value('clients');
   const topAddresses = clients?.byAddress.toSorted((a, b) => b.count - a.count).slice(0, 3) ?? [];
   return topAddresses.length === 0
     ? ''
     : ` Most are held by ${topAddresses.map(({ address, count }) => `${address} (${count})`).join(', ')}.`;
+}
+
+/** Disconnecting its clients would need a free connection. A restart of the app needs none. */
+function restartHolder(at: EndpointView): Action | null {
+  const holder = localHolder(at);
+  if (holder === null) return null;
+  const { unit } = holder;
+  return fix(
+    'Restart that app. Let it reuse one client, or a pool of limited size, or this happens again',
+    unit && systemctl(unit, 'restart', unit.name),
+  );
 }
 
 function declaredLimit(at: EndpointView): number | undefined {
@@ -77,8 +91,9 @@ export default defineCause({
         `${starved && !refused ? 'it has no file descriptors left' : 'its limit is reached'}` +
         `${numbers.length > 0 ? ` (${numbers.join(', ')})` : ''}.${holders(at)}`,
       why: `the limit of connections of ${at.subject} is reached`,
-      evidence: ['speak', 'rates', 'clients', starved && 'process'],
+      evidence: ['speak', 'rates', 'clients', starved && 'process', localHolder(at) && 'listeners'],
       remedies: [
+        restartHolder(at),
         refused || starved
           ? fix('Restart the application that holds the most connections, and give it a pool of limited size', [], {
               runbook: 'kill-clients',

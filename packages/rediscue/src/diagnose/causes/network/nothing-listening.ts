@@ -3,6 +3,7 @@ import { cite, defineCause, type EndpointView } from '../define.ts';
 import { answered, unconnected } from '../example-parts.ts';
 import { type Action, brewServices, fix, promotingFirst, run, start } from '../fixes/index.ts';
 import { managerOf } from '../fixes/manager.ts';
+import { lastingStart } from '../fixes/start.ts';
 import { connectFailure, hostOf, hurt, isBetweenRuns, isNamedOnlyByReplica, portOf, seenFrom } from '../live/index.ts';
 import { learnedFrom, primaryAt, replicaAt } from '../topology-examples.ts';
 import { hiddenSocket } from './hidden-socket.ts';
@@ -22,8 +23,7 @@ function startServer(at: EndpointView, isHere: boolean): Action[] {
   const { kind, state, name } = managerOf(at);
   if (kind === 'unit' && state === 'running')
     return [fix(`Use the \`port\` or \`unixsocket\` in the configuration of ${name}, which is running`)];
-  const steps = isHere ? start(at) : [];
-  return steps.length > 0 ? [fix('Start the server', steps)] : promotingFirst(at, startUnknown(at, isHere));
+  return isHere && start(at).length > 0 ? [lastingStart(at)] : promotingFirst(at, startUnknown(at, isHere));
 }
 
 function startUnknown(at: EndpointView, isHere: boolean): Action[] {

@@ -6,6 +6,7 @@ import { dataOf, deadServer } from '../example-servers.ts';
 import { dataDirectory, fix, isRootsData, run, start } from '../fixes/index.ts';
 import { logPlace } from '../live/index.ts';
 import { explainedByFailedSave } from './consequences.ts';
+import { diskFillers, showDiskUse } from './disk-fillers.ts';
 import { saveAgain } from './recover.ts';
 import { saveFault } from './save-fault.ts';
 
@@ -42,15 +43,22 @@ export default defineCause({
     const directory = dataDirectory(at);
     const free = data === undefined ? '' : spaceLeft(data);
     const again = fault.effect === 'down' ? start(at) : [saveAgain(at)];
+    const fillers = diskFillers(at);
     return {
       summary:
         `No disk space is left for the data of ${at.subject}${directory ? ` in ${directory}` : ''}${free}: ` +
-        `${fault.words}.`,
+        `${fault.words}.${fillers === null ? '' : ` ${fillers}`}`,
       why: `the disk with the data directory is full${free}`,
       evidence: ['data', 'log', 'write', 'info'],
       where: logPlace(at, fault.event),
       ...fault.severity,
       remedies: [
+        fillers !== null &&
+          fix(
+            "Delete or move what you don't need. Empty a log with `truncate -s 0`: a deleted file keeps its space " +
+              `while it is open. Then ${fault.effect === 'down' ? 'start the server' : 'save again'}`,
+            again,
+          ),
         fix(
           `Free some space for ${directory ?? 'the data directory'}: delete or move other files, but not those ` +
             'of Redis',
@@ -62,9 +70,7 @@ export default defineCause({
             fault.effect === 'down' ? 'Then start the server' : 'Then save again, so that Redis accepts writes',
             again,
           ),
-        directory &&
-          data &&
-          fix('See what fills the disk', [run('df', '-h', directory), run('du', '-xh', '-d', '1', directory)]),
+        directory && data && fix('See what fills the disk', [run('df', '-h', directory), showDiskUse(at, directory)]),
       ],
     };
   },
@@ -151,6 +157,24 @@ export default defineCause({
             },
           ),
           data: dataOf({ freeBytes: 0 }),
+        },
+      },
+      {
+        name: "an app's log fills the disk",
+        says: '/var/log/shop.log takes 7.0 MiB.',
+        facts: {
+          data: dataOf({
+            freeBytes: 0,
+            totalBytes: 8388608,
+            largeFiles: {
+              top: '/',
+              files: [
+                { path: '/var/log/shop.log', bytes: 7340032 },
+                { path: '/etc/hosts', bytes: 4096 },
+              ],
+              isCutShort: false,
+            },
+          }),
         },
       },
       { name: 'no inode is left, but nothing has failed yet', facts: { data: dataOf({ freeInodes: 0 }) } },

@@ -3,16 +3,8 @@ import { listed } from '../declared/server.ts';
 import { type CauseFinding, defineCause, type EndpointView, type ProjectView, staleReplicas } from '../define.ts';
 import { logOf, serverProcess } from '../example-parts.ts';
 import { configFileOf, deadServer, expectedByFile } from '../example-servers.ts';
-import {
-  change,
-  declaredStart,
-  fix,
-  isOfStoppedStack,
-  managerOf,
-  ownUnit,
-  start,
-  stoppedStack,
-} from '../fixes/index.ts';
+import { change, declaredStart, fix, isOfStoppedStack, managerOf, ownUnit, stoppedStack } from '../fixes/index.ts';
+import { lastingStart } from '../fixes/start.ts';
 import { ago, hurt, isDown, isSocket, portOf, replicationNeighbours } from '../live/index.ts';
 import { stoppedUnit } from './stopped-unit.ts';
 
@@ -107,10 +99,7 @@ export default defineCause({
       where: expected.length > 0 ? expected.map((each) => each.place) : place,
       ...hurt(at, 'critical'),
       ...replicationNeighbours(at),
-      remedies: [
-        fix('Start the server', start(at), { runbook: 'restart-redis' }),
-        log && fix('See the end of its log', log),
-      ],
+      remedies: [{ ...lastingStart(at), runbook: 'restart-redis' }, log && fix('See the end of its log', log)],
       ...(unit && stoppedUnit(at, unit)),
     };
   },

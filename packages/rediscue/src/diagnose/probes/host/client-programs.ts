@@ -22,9 +22,7 @@ const searchMs = 10_000;
  * Clients on other machines and in containers are missing.
  */
 export function clientPrograms(addresses: readonly string[]): Map<string, LocalProgram> {
-  const inodes = new Map(
-    [procPath('net/tcp'), procPath('net/tcp6')].flatMap((file) => connectionsIn(readProc(file) ?? '')),
-  );
+  const inodes = new Map(connections().map(({ local, inode }) => [`${local.host} ${local.port}`, inode]));
   const machine = readMachine(searchMs);
   const found = new Map<string, LocalProgram>();
   for (const address of addresses) {
@@ -41,7 +39,7 @@ export function listeningProgram(port: number): LocalProgram | null {
   return listener === undefined ? null : programOf(readMachine(searchMs).ownerOf(listener.inode));
 }
 
-function programOf(pid: number | null): LocalProgram | null {
+export function programOf(pid: number | null): LocalProgram | null {
   const stat = pid === null ? null : statOf(pid);
   if (pid === null || stat === null) return null;
   // Node.js calls itself after its main thread.
@@ -54,13 +52,22 @@ function keyOf(address: string): string {
   return parsed === null ? address : `${plainAddress(parsed.host)} ${parsed.port}`;
 }
 
-/** Own ends of connections in a text of `/proc/net/tcp`, with their inodes. */
-function connectionsIn(text: string): [string, number][] {
-  return text.split('\n').flatMap((line): [string, number][] => {
-    const [, local = '', , state, , , , , , inode] = line.trim().split(/\s+/);
-    const [address = '', port = ''] = local.split(':');
-    return state === connected
-      ? [[`${plainAddress(parseHex(address))} ${Number.parseInt(port, 16)}`, Number(inode)]]
-      : [];
+interface SocketEnd {
+  host: string;
+  port: number;
+}
+
+function endOf(text: string): SocketEnd {
+  const [address = '', port = ''] = text.split(':');
+  return { host: plainAddress(parseHex(address)), port: Number.parseInt(port, 16) };
+}
+
+/** The open TCP connections of this machine. One between two of its programs is listed for each end. */
+export function connections(): { local: SocketEnd; remote: SocketEnd; uid: number; inode: number }[] {
+  const lines = ['net/tcp', 'net/tcp6'].flatMap((file) => (readProc(procPath(file)) ?? '').split('\n'));
+  return lines.flatMap((line) => {
+    const [, local = '', remote = '', state, , , , uid, , inode] = line.trim().split(/\s+/);
+    if (state !== connected) return [];
+    return { local: endOf(local), remote: endOf(remote), uid: Number(uid), inode: Number(inode) };
   });
 }

@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs';
 import { dirname, isAbsolute, join, resolve } from 'node:path';
+import { signalWithin } from '../../../common/deadline.ts';
 import { argumentsOf, linkOf, procPath, readProc, statusOf } from '../../../common/os/proc.ts';
 import type { FactData, LogFact, ProcessFact } from '../../../facts/index.ts';
 import { serverStartMs } from '../../../facts/info.ts';
@@ -21,6 +22,7 @@ import { baseFolders, findLog, findTrace } from './find-log.ts';
 import { hiddenLogOf } from './hidden-log.ts';
 import { recordKernel } from './kernel.ts';
 import { kernelKills } from './kernel-kills.ts';
+import { lacksSpace, largeFiles } from './large-files.ts';
 import type { LogSource } from './log/combine.ts';
 import { readRunningConf } from './running-conf.ts';
 import { sharedState } from './shared-state.ts';
@@ -30,6 +32,7 @@ import { sharedState } from './shared-state.ts';
  */
 const deadCheckMs = 2000;
 const liveCheckMs = 120;
+const diskSearchMs = 1000;
 const logMs = 300;
 
 /** A setting from the running server, else from its arguments, else from its file. */
@@ -398,6 +401,11 @@ async function recordData(server: Server, log: LogFact | null, isInContainer: bo
     deadlineMs: context.limit(running === null || pointsAtFiles ? deadCheckMs : liveCheckMs),
     signal: context.signal,
   });
+  if (!isInContainer && lacksSpace(fact, log, write?.error === 'MISCONF')) {
+    const own = [fact.snapshot, ...(fact.appendOnly?.parts ?? [])].flatMap((each) => each?.file ?? []);
+    const withinMs = Math.min(diskSearchMs, context.remaining() / 3);
+    fact.largeFiles = await largeFiles(fact.directory, own, signalWithin(Math.ceil(withinMs), context.signal));
+  }
   context.record('data', endpoint.subject, name, { ...fact, ...(hiddenLog && { hiddenLog }) }, startTick);
   if (isClosedToUs(fact)) context.skipForRoot(`the data files of ${endpoint.subject}`);
 }

@@ -5,6 +5,7 @@ import { readRedisConf } from '../../files/redis-conf/index.ts';
 import type { ProbeContext } from '../context.ts';
 import type { HostProbe, ReachedServer } from '../interface.ts';
 import { configFact } from './config-fact.ts';
+import { connectionHolder } from './connection-holder.ts';
 import { byInfo, byListener, byPort, covers, type MatchedProcess } from './find-server.ts';
 import { addressesFor, isLocal } from './is-local.ts';
 import { recordKernel } from './kernel.ts';
@@ -61,7 +62,7 @@ export const probeHost: HostProbe = async (endpoint, target, reached, context) =
   const addresses = addressesFor(endpoint, name, reached, context);
   const here = isLocal(endpoint, addresses, reached);
   if (!hasProc()) return here ? await probeWithoutProc(endpoint, target, reached, context, answersMs) : undefined;
-  if (endpoint.path !== null) recordSocket(endpoint.path, endpoint.subject, name, context);
+  if (endpoint.path !== null) recordSocket(endpoint.path, endpoint.subject, target, context);
   const machine = state.machine();
   let tied = byListener(machine, endpoint, addresses, here);
   const isServer = machine.servers.some(({ pid }) => pid === tied?.pid);
@@ -74,7 +75,7 @@ export const probeHost: HostProbe = async (endpoint, target, reached, context) =
   // It may run and listen only on other addresses of its host.
   if (!tied && reached.speaks === 'nothing') tied = byPort(machine, endpoint, addresses, here);
   const namespace = machine.servers.find(({ pid, isElsewhere }) => isElsewhere && pid === tied?.pid);
-  if (here) recordListeners(machine, endpoint, name, addresses, tied !== null, context, startTick);
+  if (here) await recordListeners(machine, endpoint, name, addresses, tied !== null, context, startTick);
   else if (namespace)
     context.record('listeners', endpoint.subject, name, listenersElsewhere(namespace, endpoint), startTick);
   if (!tied && !here) return;
@@ -111,7 +112,7 @@ function listenersElsewhere({ pid, name, listeners }: ServerProcess, endpoint: E
   return { onPort: servers.filter(({ port }) => port === reachedPort(endpoint)), servers };
 }
 
-function recordListeners(
+async function recordListeners(
   machine: Machine,
   endpoint: Endpoint,
   target: string,
@@ -119,12 +120,14 @@ function recordListeners(
   isTied: boolean,
   context: ProbeContext,
   startTick: number,
-): void {
+): Promise<void> {
   const nameOf = (pid: number | null) => (pid === null ? null : (statOf(pid)?.name ?? null));
   const onPort = endpoint.path === null ? machine.listeners.filter(({ port }) => port === reachedPort(endpoint)) : [];
   const servers = machine.servers
     .filter(({ isElsewhere }) => !isElsewhere)
     .flatMap(({ pid, name, listeners }) => listeners.map(({ address, port }) => ({ address, port, pid, name })));
+  const isFull = context.get('speak', endpoint.subject, target)?.reply?.includes('max number of clients');
+  const holder = isFull && (await connectionHolder(reachedPort(endpoint), addresses, machine, context.signal));
   context.record(
     'listeners',
     endpoint.subject,
@@ -135,6 +138,7 @@ function recordListeners(
         return { address, port, pid, name: nameOf(pid) };
       }),
       servers,
+      ...(holder && { holder }),
     },
     startTick,
   );

@@ -1,20 +1,42 @@
+import { statSync } from 'node:fs';
+import { resolve } from 'node:path';
 import { userName } from '../../../common/os/proc.ts';
+import type { Target } from '../../../redis/target/types.ts';
 import type { ProbeContext } from '../context.ts';
 import { identityNamed, membersOf, obstacleTo } from './obstacle.ts';
 import { unixInodes } from './sockets.ts';
 
-/** Root may open every socket, which says nothing about the app. With sudo, the user who called it is checked. */
-export function recordSocket(path: string, subject: string, target: string, context: ProbeContext): void {
+const firstPersonUid = 1000;
+
+/** A system account that owns the app's settings, such as www-data, probably runs the app. */
+function settingsOwner({ fact }: Target, project: string): string | null {
+  const file = fact.sources.find(({ kind }) => kind === 'file')?.place?.file;
+  // A redis.conf belongs to the server.
+  if (file === undefined || file.endsWith('.conf')) return null;
+  try {
+    const { uid } = statSync(resolve(project, file));
+    return uid > 0 && uid < firstPersonUid ? userName(uid) : null;
+  } catch {
+    return null;
+  }
+}
+
+/** Root may open every socket, which says nothing about the app. Its user is checked, or the caller of sudo. */
+export function recordSocket(path: string, subject: string, target: Target, context: ProbeContext): void {
   const startTick = context.clock.tick();
   const uid = process.getuid?.() ?? 0;
-  const user = (uid === 0 && context.options.environment.SUDO_USER) || userName(uid) || String(uid);
+  const owner = settingsOwner(target, context.options.project);
+  const ownsSettings = owner !== null && (uid === 0 || obstacleTo(path, identityNamed(owner), 'write') !== null);
+  const user =
+    (ownsSettings && owner) || (uid === 0 && context.options.environment.SUDO_USER) || userName(uid) || String(uid);
   // A process keeps the groups that its user had at the login.
   const own = { uid, gid: process.getgid?.() ?? null, groups: process.getgroups?.() ?? [], overrides: false };
-  const obstacle = obstacleTo(path, uid === 0 ? identityNamed(user) : own, 'write');
+  const obstacle = obstacleTo(path, uid === 0 || ownsSettings ? identityNamed(user) : own, 'write');
   const members = obstacle?.kind === 'denied' ? membersOf(obstacle.group) : [];
   const isBound = unixInodes(path).length > 0;
-  context.record('socket', subject, target, { user, isBound, obstacle, members }, startTick);
-  const closed = uid === 0 ? obstacleTo(path, identityNamed('nobody'), 'write') : null;
+  const fact = { user, isBound, obstacle, members, ...(ownsSettings && { ownsSettings }) };
+  context.record('socket', subject, target.fact.name, fact, startTick);
+  const closed = uid === 0 && !ownsSettings ? obstacleTo(path, identityNamed('nobody'), 'write') : null;
   if (closed?.kind === 'denied')
     context.skip(
       `whether the user of your app may open ${path}`,

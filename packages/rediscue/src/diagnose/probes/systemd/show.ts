@@ -72,6 +72,7 @@ function unitOf(shown: Properties, isUser: boolean): Unit {
     needsReload: shown.text('NeedDaemonReload') === 'yes',
     // A unit that is generated stands for a script in /etc/init.d.
     isEnabled: /^(enabled|generated)/.test(shown.text('UnitFileState')),
+    ...(shown.text('UnitFileState') === 'disabled' && { isDisabled: true as const }),
     state: states.get(shown.text('SubState')) ?? states.get(shown.text('ActiveState')) ?? 'running',
     pid: shown.number('ExecMainPID') || null,
     startedAt: shown.time('ExecMainStartTimestamp'),

@@ -98,14 +98,19 @@ export async function redisUnits(signal: AbortSignal): Promise<RedisUnit[] | nul
 
 /** The unit of a running server. Null also if that unit runs something else, which has started the server. */
 export async function unitOfProcess(pid: number, signal: AbortSignal): Promise<RedisUnit | null> {
+  const unit = await serviceOf(pid, signal);
+  return unit !== null && (unit.pid === pid || runsServer(unit)) ? withAddress(unit) : null;
+}
+
+/** The service in whose control group a process runs. */
+export async function serviceOf(pid: number, signal: AbortSignal): Promise<Unit | null> {
   const [, group, name] = serviceGroup.exec(readProc(procPath(pid, 'cgroup')) ?? '') ?? [];
   if (name === undefined || !hasSystemd()) return null;
   // The machine and a user may each have a unit of this name. Only one has the control group of the process.
   for (const isUser of [false, true]) {
     const { stdout } = await show([name], ['ControlGroup', ...shownProperties], isUser, signal);
     if (!stdout.split('\n').includes(`ControlGroup=${group}`)) continue;
-    const [unit] = parseUnits(stdout, isUser);
-    return unit !== undefined && (unit.pid === pid || runsServer(unit)) ? withAddress(unit) : null;
+    return parseUnits(stdout, isUser)[0] ?? null;
   }
   return null;
 }

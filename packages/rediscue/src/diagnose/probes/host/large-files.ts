@@ -1,0 +1,67 @@
+import { lstat, readdir } from 'node:fs/promises';
+import { join } from 'node:path';
+import { mebibyte } from '../../../common/bytes.ts';
+import type { DataFact, LargeFiles, LogFact } from '../../../facts/host.ts';
+import { mountOf, mountsOf, realPathIn } from './mounts.ts';
+
+/** Searched first, because the time may not be enough for a whole disk. */
+const usualFolders = ['/var/log', '/tmp', '/var/tmp', '/var/backups', '/var/lib/docker/containers', '/var/www', '/srv'];
+const maxFiles = 3;
+const batchSize = 64;
+/** Deleting one of these would lose the data of a Redis, or stop the machine. */
+const neededFile = /\.(rdb|aof)$|^\/swap[^/]*$|^\/(usr|boot)\//;
+
+/** Whether a search is worth its time. A failed save removes its file, so a full disk may show some free space. */
+export function lacksSpace(
+  { freeBytes, totalBytes }: DataFact,
+  log: LogFact | null | undefined,
+  isRefused: boolean,
+): boolean {
+  if (freeBytes === null || !totalBytes) return false;
+  const last = log?.events.findLast(({ kind, detail }) => kind === 'saved' || detail.errno === 'ENOSPC');
+  return (
+    freeBytes < (isRefused ? totalBytes / 10 : mebibyte) || (last?.afterLastStart === true && last.kind !== 'saved')
+  );
+}
+
+/** The largest files on the disk of a folder, without `ownFiles`. It reads only names and sizes. */
+export async function largeFiles(
+  folder: string,
+  ownFiles: readonly string[],
+  signal: AbortSignal,
+): Promise<LargeFiles> {
+  const look = (path: string) => lstat(path).catch(() => null);
+  const real = await realPathIn('', folder);
+  const device = (await look(real))?.dev;
+  const mounts = mountsOf('self') ?? [];
+  // A mount of another type is another disk. It isn't touched: a network disk may never answer.
+  const type = mountOf(mounts, real)?.type;
+  const mayBeOnDisk = (path: string) => mountOf(mounts, path)?.type === type;
+  const seen = new Set((await Promise.all(ownFiles.map(look))).map((stats) => stats?.ino));
+  const found: LargeFiles = { files: [], top: real, isCutShort: false };
+
+  const points = mounts.map(({ point }) => point).filter(mayBeOnDisk);
+  for (const point of points) {
+    const stats = await look(point);
+    if (stats?.isDirectory() && stats.dev === device && point.length < found.top.length) found.top = point;
+  }
+
+  async function visit(path: string, queue: string[]): Promise<void> {
+    const stats = mayBeOnDisk(path) ? await look(path) : null;
+    if (stats === null || stats.dev !== device || seen.has(stats.ino)) return;
+    seen.add(stats.ino);
+    if (stats.isFile() && !neededFile.test(path))
+      found.files = [...found.files, { path, bytes: stats.blocks * 512 }]
+        .toSorted((one, other) => other.bytes - one.bytes)
+        .slice(0, maxFiles);
+    if (!stats.isDirectory()) return;
+    for (const name of await readdir(path).catch(() => [])) queue.push(join(path, name));
+  }
+
+  for (const queue of [[real, ...usualFolders], points])
+    while (queue.length > 0) {
+      if (signal.aborted) return { ...found, isCutShort: true };
+      await Promise.all(queue.splice(0, batchSize).map((path) => visit(path, queue)));
+    }
+  return found;
+}
