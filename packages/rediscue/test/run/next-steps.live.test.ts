@@ -67,7 +67,7 @@ test('if the default user has to keep its rights, the proposal leads to a user t
 
 test('the steps for a full memory are about the typed server, and have the same limit', async () => {
   const server = await startServer(world, { config: { maxmemory: '10mb' } });
-  await fillMemory(await server.client(), 'cache');
+  await fillMemory(await server.client(), 'order');
   const url = `redis://127.0.0.1:${server.port}`;
   const report = await shell(`rediscue diagnose ${url}`);
   expect(report.text).toContain('Raise the limit to 15 MiB');
@@ -75,7 +75,7 @@ test('the steps for a full memory are about the typed server, and have the same 
   expect(offered(list, 'run raise-memory-limit')).toBe(offered(report, 'run raise-memory-limit'));
   const plan = await works(offered(list, 'run raise-memory-limit --dry-run'));
   expect(plan.text).toContain('10 MiB → 15 MiB');
-  expect((await shell(offered(plan, 'keys'))).text).toContain('cache:*');
+  expect((await shell(offered(plan, 'keys'))).text).toContain('order:*');
   const done = await works(`${offered(report, 'run raise-memory-limit')} --yes --budget 60s`);
   expect(await setting(server, 'maxmemory')).toBe(String(15 * 1024 ** 2));
   await server.call('FLUSHALL');
