@@ -70,7 +70,7 @@ const lossNotes = (gone: readonly string[], copies: RunRecord['copies']): string
   ...(gone.length === 0 ? [] : [`Can't come back: ${gone.join('; ')}.`]),
   ...copies.map(
     ({ server, keys, restore, needsPassword }) =>
-      `Saved first: ${plural(keys, 'key')} of ${server}. To add the missing ones` +
+      `Saved first: ${keys === 0 ? 'the data' : plural(keys, 'key')} of ${server}. To add the missing ones` +
       `${needsPassword ? ', with the password in REDISCLI_AUTH' : ''}: ${restore}`,
   ),
 ];

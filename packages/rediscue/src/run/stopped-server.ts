@@ -4,7 +4,12 @@ import { againWithSudo, isRoot } from '../common/os/root.ts';
 import { inTemporaryFolder } from '../common/temporary-folder.ts';
 import { type DataNames, defaultNames } from '../data/backup/restore/data-folder.ts';
 import { dataAtStart, lockedReplicaNotes } from '../diagnose/causes/fixes/full-replicas.ts';
-import { fileWithoutLog, hiddenStart, hiddenStartNotes } from '../diagnose/causes/fixes/hidden-start.ts';
+import {
+  fileWithoutLog,
+  hiddenStart,
+  hiddenStartNotes,
+  replicaWithoutPassword,
+} from '../diagnose/causes/fixes/hidden-start.ts';
 import { managerOf } from '../diagnose/causes/fixes/manager.ts';
 import { isOfStack } from '../diagnose/causes/fixes/own-stack.ts';
 import { dataDirectory, isRootsData } from '../diagnose/causes/fixes/start.ts';
@@ -119,11 +124,11 @@ function namesAt(at: EndpointView): DataNames {
 }
 
 /** The files that a stopped server will load, if this machine has them. */
-export function dataToLoad(at: EndpointView, keys: number | null = null): { data?: StartData } {
+export function dataToLoad(at: EndpointView): { data?: StartData } {
   const data = at.get('data');
   if (data?.state !== 'ok' || isOfStack(at)) return {};
   const folder = data.inContainer ? managerOf(at).pathHere(data.directory) : data.directory;
-  return folder === null || !existsSync(folder) ? {} : { data: { folder, names: namesAt(at), keys } };
+  return folder === null || !existsSync(folder) ? {} : { data: { folder, names: namesAt(at) } };
 }
 
 /** Gives `read` a folder of this machine with the data files: for a container, a copy. */
@@ -183,6 +188,14 @@ export function beyondFile(at: EndpointView): { hidden?: HiddenSettings } {
     throw runErrors.notPossible({
       why: `the newest data of ${at.subject} is in an append-only file, which ${managerOf(at).name} wouldn't load`,
       instead: `Add \`appendonly yes\` at the end of ${file}, and run this again.`,
+    });
+  const replica = replicaWithoutPassword(at);
+  if (replica !== undefined)
+    throw runErrors.notPossible({
+      why: `${at.subject} would start without a password, although its replica ${replica} has one`,
+      instead:
+        'Set REDIS_ADMIN_URL to its URL with the password of the user default.\n' +
+        `Or add \`requirepass\` to ${at.get('configFile')?.file}. If it had none, start it as you usually do.`,
     });
   const warning = hiddenStartNotes(at).join(' ');
   return warning === '' ? {} : { hidden: { ...hiddenStart(at), warning } };

@@ -101,6 +101,8 @@ export class Judge {
     const { traits = [], control } = this.#trial;
     if (machine || options.setup?.hasNoFile) return;
     const ofTraits = traits.flatMap(({ unexplained = [] }) => unexplained);
+    // Once a role is saved, no file shows what had made the server a replica.
+    if (options.setup?.replica === 'first' && this.#hasArguments) ofTraits.push('replicaof');
     const warning = falseAlarmIn(text, [...setByHand, ...(control?.changed ?? []), ...ofTraits]);
     if (warning !== undefined) this.#outcome.fail('false alarm', `The files explain it, but it warns: ${warning}`);
   }
@@ -202,8 +204,9 @@ export class Judge {
       else this.#app.acknowledged.set(name, found);
     // With the old role or password, links and logins fail. That is what the warning was about.
     if (warned.some(({ name }) => /^(default|app|replicaof|masterauth)$/.test(name))) return;
-    // The set-up's own command has changed a role, and Rediscue has changed none.
-    if (settings.some((each) => each.name === 'replicaof' && !ofChange.includes(each)) && !this.#isDone) return;
+    // The set-up's own command has changed a role. Rediscue has changed nothing, or has warned of that.
+    const roles = settings.filter((each) => each.name === 'replicaof' && !ofChange.includes(each));
+    if (roles.some((each) => !this.#isDone || warnsOf(each, answer, true))) return;
     await this.#expectReplicas('a restart', expected, after);
     if (!control?.locksAppOut) await this.#expectWrites('a restart', answer.text);
   }
@@ -243,7 +246,13 @@ export class Judge {
   #diedWithIt({ kind, name }: Difference): boolean {
     const isArgument = kind === 'setting' && this.#stage.options.setup?.places?.[name] === 'arguments';
     const isBare = !(this.#stage.first instanceof ManagedServer) && this.#scene.needsServerFiles === true;
+    // The default user of an ACL file overrides it, and users are compared.
+    if (isBare && name === 'requirepass' && this.#stage.options.setup?.places?.user === 'aclfile') return true;
     return this.#admitsArguments && isBare && isArgument && ['maxmemory', 'timeout', 'save'].includes(name);
+  }
+
+  get #hasArguments(): boolean {
+    return Object.values(this.#stage.options.setup?.places ?? {}).includes('arguments');
   }
 
   /** A server that was down has lost what it hadn't saved, whoever starts it. */

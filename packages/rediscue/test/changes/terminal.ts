@@ -22,7 +22,7 @@ export class Terminal {
   transcript = '';
   readonly #stage: Stage;
   readonly #program: { program?: string[] };
-  #admin: { REDIS_ADMIN_URL?: string } = {};
+  readonly #admin: { REDIS_ADMIN_URL?: string; REDIS_REPLICA_URL?: string } = {};
   #password: { REDIS_PASSWORD?: string } = {};
 
   constructor(stage: Stage, program: string | undefined) {
@@ -61,8 +61,12 @@ export class Terminal {
   async paste(lines: readonly string[], advice: string): Promise<Answer> {
     const { adminUrl } = this.#stage.started;
     if (adminUrl && asksForAdmin(advice)) {
-      this.#admin = { REDIS_ADMIN_URL: adminUrl };
+      this.#admin.REDIS_ADMIN_URL = adminUrl;
       this.transcript += '(REDIS_ADMIN_URL is set.)\n';
+    }
+    if (adminUrl && advice.includes('Set REDIS_REPLICA_URL')) {
+      this.#admin.REDIS_REPLICA_URL = adminUrl.replace(/\d+$/, String(this.#stage.servers.at(-1)?.port));
+      this.transcript += '(REDIS_REPLICA_URL is set.)\n';
     }
     let text = '';
     for (const line of lines) {
@@ -97,7 +101,7 @@ export class Terminal {
     if (/^(redis|valkey)-cli /.test(line)) return servers.some(({ port }) => line.includes(`-p ${port} `));
     if (/^(sudo )?(systemctl (start|stop|restart|reset-failed|kill)|docker (?!logs|inspect))/.test(line))
       return servers.some((server) => server instanceof ManagedServer && line.includes(server.name));
-    return /^\(?(cd|cp|mv|\S*(redis|valkey)-(server|check-\w+)) /.test(line) && line.includes(world.folder);
+    return /^\(?(cd|cp|mv|runuser|\S*(redis|valkey)-(server|check-\w+)) /.test(line) && line.includes(world.folder);
   }
 
   async #shell(line: string, advice: string): Promise<Answer> {

@@ -155,3 +155,31 @@ test('the fix for a script that has written saves the replica before the start',
   await run(null, 'backup', 'restore', file, '--keys', '*', '--to', `redis://127.0.0.1:${primary}`, '--yes');
   expect(call(primary, 'DBSIZE')).toBe('500');
 });
+
+test('a replica whose role and password were arguments is found, and nothing replaces its keys', async () => {
+  passwords = { [primary]: password, [replica]: password };
+  const login = ['--requirepass', password, '--masterauth', password];
+  await start(primary, ['save ""'], ...login);
+  await start(replica, [], ...login, '--replicaof', '127.0.0.1', String(primary));
+  fill();
+  await eventually('it has all keys', () => call(replica, 'DBSIZE') === '500');
+  await kill();
+  expect((await run('', 'diagnose')).stdout).toMatch(/replica\s+on\s+port\s+7002/);
+  const stopped = await run('', 'run', 'restart-redis', '--yes');
+  expect(stopped).toMatchObject({ status: 3, stdout: expect.stringContaining('Set REDIS_REPLICA_URL') });
+  const open = await run('app', 'run', 'restart-redis', '--dry-run');
+  expect(open).toMatchObject({ status: 3, stderr: expect.stringContaining('would start without a password') });
+  expect(call(replica, 'DBSIZE')).toBe('500');
+});
+
+test('after a restart, the usual command finds its log up to date', async () => {
+  await start(primary, [], '--appendonly', 'yes');
+  await sleep(100);
+  appendFileSync(join(project, `${primary}/redis.conf`), 'appendonly no\n');
+  const restarted = await run(null, 'run', 'restart-redis', '--yes');
+  expect(restarted).toMatchObject({ status: 0, stdout: expect.stringContaining('`appendonly` stays on') });
+  fill();
+  await kill();
+  await start(primary, [], '--appendonly', 'yes');
+  expect(call(primary, 'DBSIZE')).toBe('500');
+});

@@ -12,6 +12,7 @@ import { isListening } from '../operations/processes/answers.ts';
 import { type Held, heldBy, heldText } from '../operations/processes/held.ts';
 import { primaryOf } from '../operations/replication/role.ts';
 import type { KeysCopy } from '../records.ts';
+import { isRefusedLogin } from '../restart/login.ts';
 import type { RunServer } from '../server.ts';
 import { saveSnapshot } from '../snapshot.ts';
 import type { Tools } from '../tools.ts';
@@ -99,7 +100,8 @@ export async function saveFirst(
         if (!isWaived && !tools.acceptsDataLoss)
           throw new NotCopied(
             `${server} may lose ${heldText(held)} ${causeOf(risk)}, and no copy can be saved: ` +
-              (error as Error).message,
+              (error as Error).message +
+              ('isUp' in risk && isRefusedLogin(error) ? '. Set REDIS_REPLICA_URL to its URL, with its password' : ''),
             `rediscue ${way === 'do' ? 'run resume' : 'undo'} ${journal.record.id} --accept-data-loss`,
           );
         lost.push(`${held.keys === null ? 'the keys' : heldText(held)} that ${server} had (no copy could be saved)`);

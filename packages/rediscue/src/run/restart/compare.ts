@@ -55,9 +55,11 @@ export async function compare(start: PlannedStart, before: Before, journal: Jour
   await askServer(`whether ${server} has its keys`, async (at) => {
     if ((isReplica && !isDemoted) || isPlanned(start, 'keys')) return;
     const answer = await (last ? compareKeys(start, last, at, tools) : compareWithFiles(start, before, at, tools));
-    isWhole = answer === null ? before.files !== null : answer.is === 'clear';
-    if (answer?.is === 'clear') verdict.checked = ['key-counts'];
-    else if (answer !== null) await reportKeys(server, answer, before, verdict, journal, tools);
+    isWhole = answer?.is === 'clear';
+    if (answer === null) verdict.notes.push(`Not checked: whether ${server} has loaded all data in its files.`);
+    else if (!isWhole) await reportKeys(server, answer, before, verdict, journal, tools);
+    // Files don't say what a crash has lost.
+    else if (last) verdict.checked = ['key-counts'];
   });
 
   if (live !== null)

@@ -1,5 +1,5 @@
 import { constants, existsSync } from 'node:fs';
-import { chmod, copyFile, link, mkdir, readFile, rm, stat, statfs } from 'node:fs/promises';
+import { chmod, copyFile, link, mkdir, readdir, readFile, rm, stat, statfs } from 'node:fs/promises';
 import { basename, join, posix } from 'node:path';
 import { bytes } from '../../common/bytes.ts';
 import { syncPath } from '../../data/backup/restore/aside.ts';
@@ -46,6 +46,12 @@ export async function copyLog(place: DataPlace, to: string, parts: 'base' | 'all
       throw runErrors.notPossible({ why: `${name} is missing`, instead: null });
   }
   return manifest;
+}
+
+/** The size of a copied append-only file, as a server counts it: without its manifest. */
+export async function logBytesIn(copy: string): Promise<number> {
+  const parts = (await readdir(copy)).filter((name) => !name.endsWith(manifestOf('')));
+  return (await Promise.all(parts.map((name) => stat(join(copy, name))))).reduce((sum, { size }) => sum + size, 0);
 }
 
 /** A copy takes at most half of the room that the server doesn't need. */

@@ -6,6 +6,7 @@ import {
   comparable,
   fromArgument,
   optionsIn,
+  type ServerStart,
   serverStartOf,
 } from '../../diagnose/causes/config/server-start.ts';
 import type { EndpointView } from '../../diagnose/causes/view.ts';
@@ -26,7 +27,20 @@ export interface Foreseen {
   maySkipLog?: true;
   /** Settings that its hidden arguments may override when a person starts it again. */
   mayBeArguments?: string[];
+  /** What else its hidden arguments may do. */
+  warnings?: string[];
 }
+
+/** If we started it without its append-only file, its usual command would later load that file, out of date. */
+export const mayLogByArgument = (start: ServerStart): boolean =>
+  start.running.get('appendonly') === 'yes' && fromArgument(start, 'appendonly') === 'maybe';
+
+/** It was promoted, and nothing shows what had made it a replica. */
+const mayCopyByArgument = ({ info, running, seemsBare, command }: ServerStart): boolean =>
+  running.get('replicaof') === '' &&
+  (info('cmdstat_replicaof') ?? info('cmdstat_slaveof')) !== undefined &&
+  !seemsBare &&
+  (optionsIn(command).size === 0 || optionsIn(command).has('replicaof'));
 
 /** With another value of these, a start loads other files or evicts keys. */
 const decisive = ['appendonly', 'maxmemory', 'maxmemory-policy'];
@@ -54,12 +68,24 @@ export async function foresee(
   const maySkipLog = isRepeated && at.info('aof_enabled') === '1' && next?.toLowerCase() !== 'yes';
   const isEdited = by.kind !== 'stack' && server !== null && (await areFilesEdited(at, by, lines, signal));
   const keepsPassword = server !== null && (!isEdited || by.kind === 'nobody');
-  const isCarried = ({ name, to }: Change) => name === 'requirepass' && to === 'none' && keepsPassword;
+  const isOurStart = by.kind === 'nobody' && server !== null;
+  const keepsLog = isOurStart && mayLogByArgument(start) && ofFile.some(({ name }) => name === 'appendonly');
+  const isCarried = ({ name, to }: Change) =>
+    name === 'appendonly' ? keepsLog : name === 'requirepass' && to === 'none' && keepsPassword;
+  const warnings = [
+    isOurStart &&
+      mayCopyByArgument(start) &&
+      'It was a replica before. If it is started with `--replicaof`, remove that: it would replace its data.',
+    keepsLog &&
+      '`appendonly` stays on until Redis restarts again: its file turns it off, but its usual command may not. ' +
+        'If neither turns it on, turn it off now: rediscue config apply appendonly=no',
+  ].filter((warning) => warning !== false);
   const settings = [...ofFile, ...ofCommand].filter((change) => !isCarried(change));
   const mayBeArguments = settings.flatMap(({ name }) => (fromArgument(start, name) === 'maybe' ? name : []));
   return {
     settings,
     ...(by.kind === 'nobody' && mayBeArguments.length > 0 && { mayBeArguments }),
+    ...(warnings.length > 0 && { warnings }),
     ...(isEdited && { areUsersEdited: true }),
     ...(maySkipLog && { maySkipLog }),
   };

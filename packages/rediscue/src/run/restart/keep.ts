@@ -16,7 +16,7 @@ import { saveSnapshot } from '../snapshot.ts';
 import type { Tools } from '../tools.ts';
 import type { Before } from './before.ts';
 import { letExpire, newCopyFolder } from './copies.ts';
-import { copyLog, copySnapshot, type DataPlace, roomIn } from './files.ts';
+import { copyLog, copySnapshot, type DataPlace, logBytesIn, roomIn } from './files.ts';
 import { giveFirstLog } from './first-log.ts';
 import { allInfo, drawSample } from './keys.ts';
 import { isPlanned, type PlannedStart } from './start.ts';
@@ -85,12 +85,17 @@ export class Keeper implements AsyncDisposable {
       const snapshot = await this.#attempt('its snapshot', () => copySnapshot(place, to));
       if (snapshot === null) letExpire(to);
       const wasRunning = await isListening(this.#start.server, tools);
-      const files = { lackedLog: false, snapshot: snapshot && relative(tools.folder, snapshot), wasRunning };
+      const files: Before['files'] = {
+        lackedLog: false,
+        snapshot: snapshot && relative(tools.folder, snapshot),
+        wasRunning,
+      };
       this.#before.files = files;
       this.#note(snapshot, !wasRunning);
       const { server, replacesLog } = this.#start;
       const log = await copyLog(place, replacesLog ? newCopyFolder(tools.folder, 'log') : this.#spareFolder('log'));
       files.lackedLog = log === null && !replacesLog;
+      if (log !== null && !replacesLog) files.logBytes = await logBytesIn(dirname(log));
       const startsEmpty = files.lackedLog && place.names.usesLog && !wasRunning;
       if (startsEmpty && (await this.#attempt(null, () => giveFirstLog(place, snapshot)))) {
         files.lackedLog = false;

@@ -10,7 +10,7 @@ import type { Tools } from '../tools.ts';
 
 const backMs = 60_000;
 
-const isRefusedLogin = (error: unknown): boolean =>
+export const isRefusedLogin = (error: unknown): boolean =>
   detailOf(error, probeErrors.table.unusable)?.needsCredentials === true;
 
 /** A connection of its own. Null if the server refuses these credentials. */

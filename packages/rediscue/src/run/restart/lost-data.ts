@@ -1,4 +1,5 @@
 import { dirname, join, relative } from 'node:path';
+import { bytes } from '../../common/bytes.ts';
 import { plural } from '../../common/plural.ts';
 import { keysIn } from '../../diagnose/causes/replication/only-copy.ts';
 import { infoNumber, sumOfReported } from '../../facts/info.ts';
@@ -15,12 +16,14 @@ import { filesOf, placeOf } from './keep.ts';
 import { allInfo, missingOf } from './keys.ts';
 import type { PlannedStart } from './start.ts';
 
-/** `text`: what was seen, without a full stop. `keys`: how many the server had. */
+/** `text`: what was seen, without a full stop. `keys`: how many the server had; 0 if only a log says that. */
 export interface DataAnswer {
   is: CountAnswer;
   text: string;
   keys: number;
 }
+
+const tornBytes = 4096;
 
 /** What the last snapshot that it loaded had in it. Undefined before Redis 7.0. */
 const loadedKeys = (info: Info): number | undefined =>
@@ -63,7 +66,7 @@ export async function compareKeys(
   return { is: keysIn(now) === 0 && removals === 0 ? 'lost' : is, text, keys };
 }
 
-/** The same for a server that couldn't be asked before. Null: its files don't say what it had. */
+/** The same for a server that couldn't be asked before. Null: nothing shows whether it has loaded its files. */
 export async function compareWithFiles(
   start: PlannedStart,
   before: Before,
@@ -73,25 +76,35 @@ export async function compareWithFiles(
   const now = await allInfo(at);
   const has = `${at.name} has ${plural(keysIn(now), 'key')}`;
   const { files } = before;
-  const isIgnored = now.get('aof_enabled') === '1';
-  const isLogNew = isIgnored && files?.lackedLog === true && !loadedKeys(now);
+  const hasLog = now.get('aof_enabled') === '1';
+  const isLogNew = hasLog && files?.lackedLog === true && !loadedKeys(now);
   const place = isLogNew && files.wasRunning ? await placeOf(start, tools) : null;
   // It has saved when it stopped.
   const newer = place && (await copySnapshot(place, newCopyFolder(tools.folder, 'snapshot')));
   const file = newer ? relative(tools.folder, newer) : files?.snapshot;
-  const unloaded = file && isIgnored ? await keysInSnapshot(join(tools.folder, file), tools) : 0;
-  if (file && isLogNew && unloaded > 0) {
+  const saved = file ? await keysInSnapshot(join(tools.folder, file), tools) : 0;
+  if (file && isLogNew && saved > 0) {
     before.copy = { file, isLatest: true };
-    const text = `${has}: it has begun a new append-only file, and ignored its snapshot of ${plural(unloaded, 'key')}`;
-    return { is: 'lost', keys: unloaded, text };
+    const text = `${has}: it has begun a new append-only file, and ignored its snapshot of ${plural(saved, 'key')}`;
+    return { is: 'lost', keys: saved, text };
   }
-  // A snapshot with more keys than the append-only file may be the only copy of them.
-  if (file && keysIn(now) > 0 && unloaded <= keysIn(now)) before.spare.push(dirname(file));
-  const keys = start.files?.keys ?? 0;
-  const missing = keys - keysIn(now) - sumOfReported(now, 'evicted_keys');
-  if (missing <= 0) return null;
-  const is = judgeCounts({ missing, lasting: keys, removals: removalsIn(now), isAllCounted: true });
-  return is === 'clear' ? null : { is, keys, text: `${has}, and its files had at least ${plural(keys, 'key')}` };
+  if (files === null) return null;
+  const { logBytes = 0, wasRunning } = files;
+  const loaded = loadedKeys(now);
+  const isByLog = logBytes > 0 && (hasLog || start.files?.names.usesLog === true);
+  const logged = hasLog ? infoNumber(now, 'aof_current_size') : 0;
+  if (logged === undefined) return null;
+  if (isByLog ? logged >= logBytes : (loaded ?? keysIn(now)) >= saved) {
+    // A snapshot with more keys than the append-only file may be the only copy of them.
+    if (file && keysIn(now) > 0 && (!isByLog || saved <= keysIn(now))) before.spare.push(dirname(file));
+    return { is: 'clear', keys: saved, text: has };
+  }
+  // A server cuts off a command that was half written, and a rewrite shrinks the file.
+  const lacksLog = logBytes > 2 * logged + tornBytes && sumOfReported(now, 'aof_rewrites') === 0;
+  if (wasRunning || loaded !== 0 || (isByLog && !lacksLog)) return null;
+  if (file && !isByLog) before.copy = { file, isLatest: true };
+  const what = isByLog ? `append-only file of ${bytes(logBytes)}` : `snapshot of ${plural(saved, 'key')}`;
+  return { is: 'lost', keys: isByLog ? 0 : saved, text: `${has}: it hasn't loaded its ${what}` };
 }
 
 async function keysInSnapshot(file: string, { signal }: Tools): Promise<number> {

@@ -16,8 +16,8 @@ export interface PlannedStart {
   };
   /** The container that has its files. */
   container?: { engine: string; id: string };
-  /** Its files on this machine. `keys`: how many they have at least. */
-  files?: { folder: string; names: DataNames; keys: number | null };
+  /** Its files on this machine. */
+  files?: { folder: string; names: DataNames };
   /** It loads its snapshot, and then writes a new append-only file. */
   replacesLog?: boolean;
   mayDelete?: boolean;

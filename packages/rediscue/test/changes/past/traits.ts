@@ -39,6 +39,7 @@ const saves = (persistence: Scene['config']): Part => ({ group: 'data', persiste
 const user: Part = { appRights: '+@all', fits: ({ hasNoPassword }) => !hasNoPassword };
 const narrowUser: Part = { ...user, group: 'rights', appRights: '+@all -@admin -@dangerous +info' };
 const replica: Part = { group: 'replica', replica: 'second', fits: (_, topology) => topology === 'server' };
+const promoted: Part = { group: 'replica', replica: 'first' };
 const nobody: Part = { group: 'owner', runsAsNobody: true, fits: () => process.getuid?.() === 0 };
 const onHost: Part = { runners: ['process', 'systemd'] };
 const inContainer: Part = { runners: ['docker'] };
@@ -96,8 +97,8 @@ export const traits: readonly Trait[] = [
 
   { name: 'replica', oneIn: 4, ...replica },
   { name: 'stopped-replica', oneIn: 12, ...replica, later: stopReplica },
-  { name: 'promoted-earlier', oneIn: 12, group: 'replica', replica: 'first', goesWith: canRewrite, first: swapRoles },
-  { name: 'promoted-unsaved', oneIn: Infinity, group: 'replica', replica: 'first', first: promote },
+  { name: 'promoted-earlier', oneIn: 12, goesWith: canRewrite, first: swapRoles, ...promoted },
+  { name: 'promoted-unsaved', oneIn: Infinity, first: promote, ...promoted },
 
   { name: 'rewritten', oneIn: 7, fits: (scene) => !scene.traits, goesWith: canRewrite, later: rewrite },
   { name: 'edited-file', oneIn: 7, unexplained: ['maxmemory', 'hz'], goesWith: hasFile, later: editFile },

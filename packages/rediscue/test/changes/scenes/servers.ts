@@ -65,8 +65,8 @@ const one = ['server'] as const;
 
 /** First aid for a server: its process, files and clients. */
 export const serverScenes: readonly Scene[] = [
-  { command: 'run restart-redis', on: one },
-  { command: 'run restart-redis', situation: 'no persistence', on: one, config: {} },
+  { command: 'run restart-redis', on: one, isPerServer: true },
+  { command: 'run restart-redis', situation: 'no persistence', on: one, config: {}, isPerServer: true },
   { command: 'run restart-redis --set server=FIRST', isPerServer: true, on: ['pair', 'sentinel', 'cluster'] },
   { command: 'run continue-process', on: one, outage: freeze, undo: null },
   {

@@ -2,14 +2,17 @@ import { existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from 'no
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, test, vi } from 'vitest';
-import { projectFolder, type Server, startServer, World } from '../../../../../testbed/index.ts';
+import { projectFolder, type Server, serverBinary, startServer, World } from '../../../../../testbed/index.ts';
 import { statOf } from '../../../src/common/os/proc.ts';
+import { defaultNames } from '../../../src/data/backup/restore/data-folder.ts';
 import { targetAt } from '../../../src/run/crashes.fixture.ts';
 import { perform } from '../../../src/run/engine.ts';
 import { Journal } from '../../../src/run/journal.ts';
+import type { Operation } from '../../../src/run/operation.ts';
 import { restartServer } from '../../../src/run/operations/processes/restart-server.ts';
+import { startServer as startStopped } from '../../../src/run/operations/processes/start-server.ts';
 import { startWriting } from '../../../src/run/operations/replication/writers.fixture.ts';
-import { runsOf } from '../../../src/run/records.ts';
+import { type KeysCopy, runsOf } from '../../../src/run/records.ts';
 import { removeExpired } from '../../../src/run/restart/copies.ts';
 import { openTools } from '../../../src/run/tools.ts';
 import { runCommand } from '../../run.ts';
@@ -32,10 +35,14 @@ async function supervised(world: World, config: Record<string, string>, next: st
 async function restart(world: World, server: Server, login = '') {
   using _ = vi.spyOn(restartServer.behaviour, 'foresee').mockResolvedValue([]);
   const name = `127.0.0.1:${server.port}`;
-  const project = projectFolder(world, { '.env': `REDIS_URL=redis://${login}${name}\n` });
   const pid = Number(/process_id:(\d+)/.exec(String(await server.call('INFO')))?.[1]);
   const by = { kind: 'nobody', pid, startedAt: new Date(statOf(pid)?.startedAtMs ?? 0).toISOString() } as const;
   const operations = [restartServer({ server: name, canLogIn: true, file: server.configFile, settings: [], by })];
+  return await performed(world, operations, name, login);
+}
+
+async function performed(world: World, operations: Operation[], name: string, login: string) {
+  const project = projectFolder(world, { '.env': `REDIS_URL=redis://${login}${name}\n` });
   const about = { runbook: 'restart', title: '', named: null, target: name, by: 'person', causes: [] } as const;
   using journal = Journal.begin(runsOf(project), { ...about, operations });
   const { folder, record } = journal;
@@ -45,6 +52,13 @@ async function restart(world: World, server: Server, login = '') {
   expect(why).toBeNull();
   journal.write({ event: 'ended', outcome, why });
   return { ...verdict, project, folder, copies: record.copies };
+}
+
+async function restoreAll(world: World, copies: readonly KeysCopy[], project: string): Promise<void> {
+  for (const { restore } of copies) {
+    const words = restore.replace(/^rediscue |'/g, '').split(' ');
+    expect(await runCommand(world, [...words, '--yes'], { folder: project })).toMatchObject({ status: 0 });
+  }
 }
 
 const inAYear = (): number => new Date().setFullYear(new Date().getFullYear() + 1);
@@ -71,14 +85,43 @@ test.each([
   await server.call('SET', 'order:1', 'shipped');
   removeExpired(runsOf(project), inAYear());
   // On a busy machine, it may be the primary again before it has copied anything.
-  for (const { restore } of copies) {
-    const words = restore.replace(/^rediscue |'/g, '').split(' ');
-    expect(await runCommand(world, [...words, '--yes'], { folder: project })).toMatchObject({ status: 0 });
-  }
+  await restoreAll(world, copies, project);
   expect(await writing.lostAt(server)).toBe(0);
   expect(String(await server.call('MGET', 'order:1', 'order:500'))).toBe('shipped,paid');
   expect(String(await server.call('INFO', 'keyspace'))).toContain('db2:keys=50,expires=50');
 });
+
+test.each([withLog, withSnapshots])(
+  'a stopped server that starts without its files gets them back: %j',
+  async (saves) => {
+    await using world = new World();
+    const password = world.secret();
+    const server = await startServer(world, { config: { ...saves, requirepass: password }, login: { password } });
+    await server.call('EVAL', "for id = 1, 500 do redis.call('SET', 'order:' .. id, 'paid') end", '0');
+    await server.stop();
+    const [name, folder] = [`127.0.0.1:${server.port}`, join(server.folder, 'data')];
+    const argv = [
+      serverBinary,
+      server.configFile,
+      '--dir',
+      server.folder,
+      '--daemonize',
+      'yes',
+      '--pidfile',
+      'redis.pid',
+    ];
+    const data = { folder, names: { ...defaultNames, usesLog: saves === withLog } };
+    const step = startStopped({ server: name, by: { kind: 'program', argv }, log: null, data });
+    try {
+      const { harms, copies, project } = await performed(world, [step], name, `:${password}@`);
+      expect(harms).toMatchObject([{ key: 'run/keys-lost' }]);
+      await restoreAll(world, copies, project);
+      expect(await server.call('DBSIZE')).toBe(500);
+    } finally {
+      await server.call('SHUTDOWN', 'NOSAVE').catch(() => 'it stops without an answer');
+    }
+  },
+);
 
 test('a snapshot that somebody copied in is kept before the server saves over it', async () => {
   await using world = new World();

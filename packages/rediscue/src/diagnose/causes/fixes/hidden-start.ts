@@ -29,8 +29,20 @@ const isLocked = (at: EndpointView): boolean =>
 export function openDefaultNote(at: EndpointView): string | null {
   const hasOwnUser = (at.target.declared?.username ?? 'default') !== 'default';
   return hasOwnUser && !isLocked(at) && !directive(at, 'aclfile') && !hiddenLogin(at).password
-    ? 'The user default needs no password until Redis restarts with `requirepass`'
+    ? 'The user default gets no password. If it had `requirepass` as an argument, add that to its file'
     : null;
+}
+
+/** A replica that asks for a password shows that its primary had one. */
+const lockedReplica = (at: EndpointView): string | undefined =>
+  at.get('localReplicas')?.replicas.find(({ version }) => version === null)?.subject;
+
+/** The replica that needs the password of the default user, if the project has only that of another user. */
+export function replicaWithoutPassword(at: EndpointView): string | undefined {
+  const { username, adminGiven } = at.target.declared ?? {};
+  return hiddenStart(at)?.password && (username ?? 'default') !== 'default' && !adminGiven
+    ? lockedReplica(at)
+    : undefined;
 }
 
 /** Null if the file and the arguments of `start` are enough. */
@@ -57,7 +69,8 @@ function hiddenLogin(at: EndpointView): HiddenStart {
     project.targets.some((each) => each.declared?.password.set === false && each.endpoint(at.subject));
   // The password of another user would lock out a replica.
   const mayGuess = lacksUser && waitingReplicas(at).length === 0;
-  const lacksPassword = !isLocked(at) && !wasOpen && (name === 'default' || mayGuess || declared.adminGiven);
+  const hadPassword = name === 'default' || mayGuess || declared.adminGiven || lockedReplica(at) !== undefined;
+  const lacksPassword = !isLocked(at) && !wasOpen && hadPassword;
   const has = (...names: string[]): boolean => file.directives.some((each) => names.includes(each.name));
   return {
     ...(lacksUser && { user: true }),

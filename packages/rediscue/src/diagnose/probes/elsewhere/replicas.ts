@@ -1,5 +1,7 @@
 import { createConnection } from 'node:net';
+import { resolve } from 'node:path';
 import { isRediscueError } from '../../../common/errors.ts';
+import { linkOf, procPath } from '../../../common/os/proc.ts';
 import { isOwnMachine } from '../../../common/own-machine.ts';
 import type { FactData } from '../../../facts/index.ts';
 import { infoNumber } from '../../../facts/info.ts';
@@ -7,6 +9,7 @@ import { Connection, ConnectionLost, parseInfo } from '../../../redis/index.ts';
 import { endpointAt } from '../../../redis/target/index.ts';
 import type { RedisConf } from '../../files/redis-conf/index.ts';
 import type { ProbeContext } from '../context.ts';
+import { readTail } from '../host/log/tail.ts';
 import { sharedState } from '../host/shared-state.ts';
 import type { HostProbe } from '../interface.ts';
 import { openDirectly } from '../open-directly.ts';
@@ -16,6 +19,7 @@ type Replica = FactData<'localReplicas'>['replicas'][number];
 type Info = ReadonlyMap<string, string>;
 
 const answerMs = 1000;
+const tailBytes = 16 * 1024;
 
 /** A primary that is dead or blocked names no replicas, so the other servers of its machine are asked. */
 export const probeLocalReplicas: HostProbe = async ({ subject, port: primary }, target, _, context) => {
@@ -37,13 +41,25 @@ export const probeLocalReplicas: HostProbe = async ({ subject, port: primary }, 
       const info = await infoOf(server.port, conf, context);
       const source = info?.has('role')
         ? [info.get('master_host'), info.get('master_port')]
-        : conf?.directives.findLast((each) => /^(replica|slave)of$/.test(each.name))?.values;
+        : ((await primaryInLog(server.pid, conf)) ??
+          conf?.directives.findLast((each) => /^(replica|slave)of$/.test(each.name))?.values);
       return isPrimary(source ?? []) ? [replicaOf(server.port, info ?? new Map())] : [];
     },
   );
   const replicas = (await Promise.all(asked)).flat();
   if (replicas.length > 0) context.record('localReplicas', subject, name, { replicas }, tick);
 };
+
+/** A replica without a link logs each attempt, once a second. So its log names the primary, even if no file does. */
+async function primaryInLog(pid: number | null, conf: RedisConf | undefined): Promise<string[] | undefined> {
+  if (pid === null) return undefined;
+  const name = conf?.setting('logfile');
+  const file = name ? resolve(linkOf(procPath(pid, 'cwd')) ?? '/', name) : linkOf(procPath(pid, 'fd/1'));
+  const tail = file?.startsWith('/') && !file.startsWith('/dev/') ? await readTail(file, tailBytes) : null;
+  const own = tail?.text.split('\n').filter((line) => line.startsWith(`${pid}:`)) ?? [];
+  if (!own.at(-1)?.startsWith(`${pid}:S`)) return undefined;
+  return [...own.join('\n').matchAll(/onnecting to (?:MASTER|PRIMARY) (\S+):(\d+)/g)].at(-1)?.slice(1);
+}
 
 function replicaOf(port: number, info: Info): Replica {
   const counts = [...info].flatMap(([field, text]) =>

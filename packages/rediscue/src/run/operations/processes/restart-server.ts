@@ -36,6 +36,7 @@ const Input = z.object({
   mayLockOut: z.literal(true).exactOptional(),
   areUsersEdited: z.literal(true).exactOptional(),
   mayBeArguments: z.array(z.string()).exactOptional(),
+  warnings: z.array(z.string()).exactOptional(),
   maySkipLog: z.literal(true).exactOptional(),
   /** Its data is in a tmpfs, and the user accepts that. */
   startsEmpty: z.literal(true).exactOptional(),
@@ -103,7 +104,7 @@ export const restartServer = defineOperation('restart-server', Input, {
       start: by.kind === 'nobody' ? await readStart(by.pid, file, server, tools) : null,
     };
   },
-  do: async ({ server, canLogIn, by, mayBeArguments }, tools, { start }) => {
+  do: async ({ server, canLogIn, by, mayBeArguments, warnings = [] }, tools, { start }) => {
     if (!(await isRestarted(server, by, tools))) {
       // The engine leaves a stack to its supervisor.
       if (by.kind === 'stack' && canLogIn && isAlive(by)) await keepData(await tools.server(server), tools);
@@ -112,8 +113,8 @@ export const restartServer = defineOperation('restart-server', Input, {
     }
     if (by.kind === 'stack' && canLogIn) await steadily(server, tools, (at) => saveLive(at, 'after', tools));
     const options = mayBeArguments?.map((name) => `\`--${name}\``).join(' or ');
-    const warning = options ? `If it is started with ${options}, a restart undoes this. Change it there.` : null;
-    return { text: `${server} is restarted`, warning };
+    const undone = options ? [`If it is started with ${options}, a restart undoes this. Change it there.`] : [];
+    return { text: `${server} is restarted`, warning: [...undone, ...warnings].join(' ') || null };
   },
   // For a stack, and for a run that an earlier release began: the engine has compared all others.
   check: async ({ server, startsEmpty, mayLockOut }, tools, { held }) =>

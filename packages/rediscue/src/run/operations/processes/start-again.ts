@@ -15,6 +15,7 @@ import { readRedisConf } from '../../../diagnose/files/redis-conf/read.ts';
 import { startFolders } from '../../../diagnose/probes/host/running-conf.ts';
 import { namedFields, text } from '../../../redis/index.ts';
 import { runErrors } from '../../errors.ts';
+import { mayLogByArgument } from '../../restart/foreseen.ts';
 import { type RunningStart, runningStartOf } from '../../saving/running-start.ts';
 import { type RunServer, textsOf } from '../../server.ts';
 import type { Tools } from '../../tools.ts';
@@ -176,7 +177,8 @@ async function argumentLines(
   // A changed file may name another version of a module, and a server doesn't start with both.
   const lines = isChanged && conf.lines('loadmodule').length > 0 ? [] : await moduleLines(server, conf);
   const start = await runningStartOf(server, command);
-  const isArgument = (name: string) => fromArgument(start, name) === 'yes';
+  const isArgument = (name: string) =>
+    fromArgument(start, name) === 'yes' || (name === 'appendonly' && mayLogByArgument(start));
   const mayBeArgument = (name: string) =>
     !isChanged &&
     (conf === null ? isExplained({ ...start, lines: [] }, name) === false : fromArgument(start, name) !== 'no');
