@@ -1,0 +1,238 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import { addressText } from '../../../common/address.ts';
+import { until } from '../../../common/wait.ts';
+import { infoNumber } from '../../../facts/info.ts';
+import {
+  parseInfoReplicas,
+  parseSentinelAddress,
+  parseSentinelPeers,
+  parseSentinelPrimaries,
+  parseSentinelReplicas,
+  type Reply,
+} from '../../../redis/index.ts';
+import { runErrors } from '../../errors.ts';
+import { type RunServer, refusalIn } from '../../server.ts';
+import { steadily } from '../../steadily.ts';
+import type { Tools } from '../../tools.ts';
+import { runs } from '../processes/answers.ts';
+import { demote } from './clients.ts';
+import { currentPrimary, keepRole, primaryOf } from './role.ts';
+
+/** Writes continue after this time, whatever happens to us. */
+export const pauseMs = 30_000;
+/** While we wait for Sentinel, the pause starts again this often. */
+const renewMs = 20_000;
+const catchUpMs = 10_000;
+export const failoverMs = 15_000;
+/** TILT lasts 30 s. Source: sentinel.c, `SENTINEL_TILT_PERIOD`. */
+export const tiltMs = 30_000 + failoverMs;
+const answerMs = 5000;
+/** Sentinels announce a new primary to each other at once, and again every two seconds. */
+const agreeMs = 3000;
+const everyMs = 50;
+
+/**
+ * Fails over without losing a write, and without two primaries that accept writes. `connected` has sentences if the
+ * old primary keeps its clients, or can't save its role.
+ */
+export async function relieve(
+  sentinel: RunServer,
+  name: string,
+  from: string,
+  tools: Tools,
+): Promise<{ to: string; connected: string }> {
+  const peers = await peersOf(sentinel, name, tools);
+  await untilActive(sentinel, tools);
+  await refuseCutOff(sentinel, name, from, tools);
+  const old = await tools.server(from);
+  const pause = ['CLIENT', 'PAUSE', String(pauseMs), 'WRITE'];
+  let pausedAt = performance.now();
+  await old.call(...pause);
+  const keepPaused = async () => {
+    if (performance.now() - pausedAt < renewMs) return;
+    pausedAt = performance.now();
+    // If the primary has stopped meanwhile, the failover is all the more needed.
+    await tools
+      .server(from)
+      .then(({ connection }) => connection.call(pause, { timeoutMs: answerMs }))
+      .catch(() => undefined);
+  };
+  let isOnlyPrimary = true;
+  try {
+    if (!(await until(() => hasCopies(old), catchUpMs, tools)))
+      throw runErrors.notPossible({
+        why: `not every replica received all writes within ${catchUpMs / 1000} s, so ${from} is still the primary`,
+        instead: null,
+      });
+    isOnlyPrimary = false;
+    const to = await failOver(sentinel, name, from, tools, keepPaused).catch(async (error) => {
+      // Without the signal, because an interruption needs this answer, too.
+      const primaries = await sentinel.connection
+        .call(['SENTINEL', 'MASTERS'], { timeoutMs: answerMs })
+        .catch(() => null);
+      isOnlyPrimary = primaries !== null && !hasStarted(primaries, name, from);
+      throw error;
+    });
+    // A client that asks another Sentinel must not be sent back to the old primary.
+    await until(() => allKnow(peers, name, from), agreeMs, tools);
+    const connected = await follow(from, to, tools);
+    isOnlyPrimary = true;
+    return { to, connected };
+  } finally {
+    // If we are interrupted meanwhile, the pause lasts until Sentinel has made it a replica.
+    if (isOnlyPrimary) await old.connection.call(['CLIENT', 'UNPAUSE'], { timeoutMs: 1000 }).catch(() => undefined);
+  }
+}
+
+/**
+ * Makes the old primary a replica. Sentinel would do it too, but only after writes continue. It leaves a server alone
+ * that is a replica already, so it doesn't save the new role either. Returns sentences about what didn't work.
+ */
+async function follow(old: string, to: string, tools: Tools): Promise<string> {
+  const connected = await steadily(old, tools, async (server) =>
+    (await primaryOf(server)) === to ? '' : demote(server, to),
+  );
+  const { text } = await steadily(old, tools, (server) => keepRole(server, { folder: '' }));
+  return `${text}${connected}`;
+}
+
+/** Finishes a failover that Sentinel has made while we were interrupted. */
+export async function finish(old: string, to: string, tools: Tools): Promise<string> {
+  if (!(await runs(old, tools))) return `${to} is the primary now`;
+  const left = await follow(old, to, tools);
+  await (await tools.server(old)).all([['CLIENT', 'UNPAUSE']]);
+  return `${to} is the primary now, and ${old} copies it${left}`;
+}
+
+/**
+ * Sentinel takes the lowest priority, even if that replica is empty or cut off, and all others then copy it. Only among
+ * equals does the newest data win.
+ */
+async function refuseCutOff(sentinel: RunServer, name: string, from: string, tools: Tools): Promise<void> {
+  let preferred: string[] = [];
+  const isSafe = async () => {
+    const able = await candidatesOf(sentinel, name, tools);
+    const lowest = able.filter(({ priority }) => able.every((other) => priority <= other.priority));
+    preferred = lowest.map(({ address }) => address);
+    return lowest.length === 0 || lowest.some(({ linkOk }) => linkOk);
+  };
+  if (await until(isSafe, catchUpMs, tools)) return;
+  throw runErrors.notPossible({
+    why: `Sentinel prefers ${preferred.join(' or ')}, which doesn't copy ${from}. A failover would lose data`,
+    instead: 'Fix its replication, or set its replica-priority to 0. Find the cause: rediscue diagnose',
+  });
+}
+
+/** The replicas that Sentinel may choose. What it knows of their links can be ten seconds old, so they are asked. */
+export async function candidatesOf(
+  sentinel: RunServer,
+  name: string,
+  tools: Tools,
+): Promise<{ address: string; priority: number; linkOk: boolean }[]> {
+  const [reply = null] = await sentinel.all([['SENTINEL', 'SLAVES', name]]);
+  const able = (parseSentinelReplicas(reply) ?? []).filter((each) => each.downForMs === null && each.priority > 0);
+  return Promise.all(
+    able.map(async (replica) => {
+      const address = addressText(replica);
+      const link = await tools
+        .server(address)
+        .then(async (server) => (await server.info()).get('master_link_status'))
+        .catch(() => undefined);
+      return { address, priority: replica.priority, linkOk: link === undefined ? replica.linkOk : link === 'up' };
+    }),
+  );
+}
+
+/** The other Sentinels that answer. */
+async function peersOf(sentinel: RunServer, name: string, tools: Tools): Promise<RunServer[]> {
+  const [reply = null] = await sentinel.all([['SENTINEL', 'SENTINELS', name]]);
+  const running = (parseSentinelPeers(reply) ?? []).filter(({ flags }) => flags.join() === 'sentinel');
+  const opened = await Promise.allSettled(running.map((peer) => tools.server(addressText(peer))));
+  return opened.flatMap((each) => (each.status === 'fulfilled' ? [each.value] : []));
+}
+
+/** Whether none of these Sentinels names the old primary any more. */
+async function allKnow(sentinels: readonly RunServer[], name: string, old: string): Promise<boolean> {
+  const replies = await Promise.all(
+    sentinels.map(({ connection }) =>
+      connection.call(['SENTINEL', 'GET-MASTER-ADDR-BY-NAME', name], { timeoutMs: agreeMs }).catch(() => null),
+    ),
+  );
+  return replies.map(parseSentinelAddress).every((address) => !address || addressText(address) !== old);
+}
+
+/** All connected replicas have every write. */
+async function hasCopies(primary: RunServer): Promise<boolean> {
+  const info = await primary.info();
+  const offset = infoNumber(info, 'master_repl_offset');
+  if (offset === undefined) return false;
+  const online = parseInfoReplicas(info).filter(({ state }) => state === 'online').length;
+  const offsets = [...info].flatMap(([field, value]) =>
+    /^slave\d+$/.test(field) ? Number(/offset=(\d+)/.exec(value)?.[1]) : [],
+  );
+  // Pings for replicas move the offset, too.
+  return online > 0 && offsets.every((each) => each >= offset);
+}
+
+/** After its process stood still, a Sentinel accepts a request for a failover, but only starts it 30 s later. */
+const isTilted = async (sentinel: RunServer): Promise<boolean> => (await sentinel.info()).get('sentinel_tilt') === '1';
+
+export async function untilActive(sentinel: RunServer, tools: Tools): Promise<void> {
+  if (!(await isTilted(sentinel))) return;
+  tools.progress(`waiting up to 30 s for Sentinel ${sentinel.name}, which has paused failovers (TILT)`);
+  if (!(await until(async () => !(await isTilted(sentinel)), tiltMs, tools))) throw tilted(sentinel);
+}
+
+/** Whether it has started a failover, or finished one. One reply says both, so none can finish in between. */
+export function hasStarted(primaries: Reply, name: string, from: string): boolean {
+  const primary = parseSentinelPrimaries(primaries)?.find((each) => each.name === name);
+  return primary !== undefined && (primary.flags.includes('failover_in_progress') || addressText(primary) !== from);
+}
+
+/** Asks for a failover, and again if Sentinel aborts it. Returns the new primary. `meanwhile` runs while it waits. */
+export async function failOver(
+  sentinel: RunServer,
+  name: string,
+  from: string,
+  tools: Tools,
+  meanwhile = async () => {},
+): Promise<string> {
+  let end = performance.now() + catchUpMs;
+  const granted = new Set<number>();
+  // Each reason for more time counts once.
+  const grant = (ms: number) => {
+    if (!granted.has(ms)) end = Math.max(end, performance.now() + ms);
+    granted.add(ms);
+  };
+  for (;;) {
+    const now = await currentPrimary(sentinel, name);
+    if (now !== from) return now;
+    await meanwhile();
+    const isInTilt = await isTilted(sentinel);
+    if (isInTilt) grant(tiltMs);
+    if (performance.now() > end) throw isInTilt ? tilted(sentinel) : noReplica(from);
+    const isStarted = hasStarted(await sentinel.call('SENTINEL', 'MASTERS'), name, from);
+    if (isStarted || (!isInTilt && (await isAccepted(sentinel, name)))) grant(failoverMs);
+    await sleep(everyMs, undefined, { signal: tools.signal });
+  }
+}
+
+async function isAccepted(sentinel: RunServer, name: string): Promise<boolean> {
+  try {
+    await sentinel.call('SENTINEL', 'FAILOVER', name);
+    return true;
+  } catch (error) {
+    // It knows its replicas a moment after its start.
+    if (/INPROG|NOGOODSLAVE/.test(refusalIn(error))) return false;
+    throw error;
+  }
+}
+
+const tilted = ({ name }: RunServer) =>
+  runErrors.notPossible({
+    why: `Sentinel ${name} has paused failovers (TILT): its clock jumps, or its machine is overloaded`,
+    instead: 'rediscue diagnose',
+  });
+
+const noReplica = (primary: string) =>
+  runErrors.notPossible({ why: `Sentinel found no replica that can replace ${primary}`, instead: null });
