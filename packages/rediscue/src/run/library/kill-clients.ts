@@ -23,7 +23,7 @@ interface Choice {
   clients: Clients;
   /** Null: all servers of the target. */
   servers: readonly string[] | null;
-  /** If there are no such clients, those that hold most of the connections are meant. */
+  /** If all such clients wait for jobs or messages, those that hold most of the connections are meant. */
   orHolder?: true;
 }
 
@@ -88,7 +88,9 @@ function named(who: string | undefined, idle: string | undefined, idleSeconds: n
 
 /** The clients that the current problems name. Throws `run/bad-parameter` if there are none. */
 function blamed({ causes, view }: Situation): Choice[] {
-  const found = causes.flatMap(({ code, subjects }): Choice[] => {
+  const found = causes.flatMap(({ code, subjects, given }): Choice[] => {
+    if (code === 'network/connection-leak' && given?.idle !== undefined)
+      return [{ ...named(given.who, given.idle, secondsOf('idle', given.idle)), servers: subjects }];
     if (code === 'memory/client-buffers')
       return [
         {
@@ -97,7 +99,7 @@ function blamed({ causes, view }: Situation): Choice[] {
           servers: subjects,
         },
       ];
-    if (code === 'network/connection-limit' || code === 'network/connection-leak')
+    if (code === 'network/connection-limit')
       return [
         {
           words: 'clients that are idle for a minute',
@@ -163,14 +165,13 @@ async function holderOf(at: RunServer): Promise<Choice | null> {
 }
 
 async function planFor(chosen: readonly Choice[], withinMs: number, situation: Situation): Promise<Plan> {
-  const all = dataServers(situation).map(({ subject }) => subject);
   const operations = [];
   const meant = new Set<string>();
   const closed: ClientLine[] = [];
   for (const choice of chosen)
-    for (const server of choice.servers ?? all) {
+    for (const server of choice.servers ?? dataServers(situation).map(({ subject }) => subject)) {
       const at = await enter(server, withinMs, situation);
-      const isEmpty = choice.orHolder && (await clientsOf(at, choice.clients)).length === 0;
+      const isEmpty = choice.orHolder && (await clientsOf(at, choice.clients)).every(isWaiting);
       const { words, clients } = (isEmpty && (await holderOf(at))) || choice;
       const found = await clientsOf(at, clients);
       const count = found.length;
@@ -196,10 +197,12 @@ async function planFor(chosen: readonly Choice[], withinMs: number, situation: S
   };
 }
 
+const isWaiting = ({ flags }: ClientLine): boolean => flags.includes('b') || flags.includes('P');
+
 /** An address or an idle time may also match other apps, and workers that are idle because they wait. */
 function whoIsClosed(closed: readonly ClientLine[]): string[] {
   const apps = appNames(closed);
-  const waiting = closed.filter(({ flags }) => flags.includes('b') || flags.includes('P')).length;
+  const waiting = closed.filter(isWaiting).length;
   return [
     ...(apps.length > 1 ? [`They belong to ${listed(apps)}.`] : []),
     ...(waiting > 0 ? [`Waiting for jobs or messages, and so not leaked: ${plural(waiting, 'connection')}.`] : []),
