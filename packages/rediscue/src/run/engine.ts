@@ -123,7 +123,7 @@ async function doSteps(
       onStep(index);
       return {
         outcome: 'stopped',
-        why,
+        why: tools.signal.aborted ? why : why + wayOn(error),
         isOutdated: false,
         isUnsaved: error instanceof StepFailed && error.isUnsaved,
         error,
@@ -255,6 +255,15 @@ const refusals: readonly string[] = [
 ];
 const isRefusal = (error: unknown): boolean =>
   error instanceof NotCopied || (isRediscueError(error) && refusals.includes(error.code));
+
+/** A step that refuses would do so again, so to continue the run can't be the only advice. */
+function wayOn(error: unknown): string {
+  if (!isRediscueError(error) || !isRefusal(error) || error.hint === null) return '';
+  return error.hint
+    .split('\n')
+    .map((line) => `. ${line.replace(/\.$/, '')}`)
+    .join('');
+}
 
 /** A sentence for the person; a fault of ours is thrown on. */
 function whyOf(error: unknown): string {

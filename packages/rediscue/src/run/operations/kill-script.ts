@@ -38,7 +38,9 @@ export const killScriptStep = defineOperation('kill-script', Input, {
     if (reply instanceof RedisError && reply.code === 'UNKILLABLE')
       throw runErrors.notPossible({
         why: `the script has written data already, and ${server} doesn't stop it halfway`,
-        instead: 'Wait until it ends. To stop it now, kill the server: you lose what was written since the last save.',
+        instead:
+          'Wait until it ends. To stop it now, kill the server: you lose what was written since the last save. ' +
+          'For the commands, run `rediscue diagnose -v`.',
       });
     // It may have ended by itself.
     if (reply instanceof RedisError && reply.code !== 'NOTBUSY')
