@@ -50,11 +50,21 @@ function tell(outcome: Outcome): void {
   const root = outcome.run?.report?.rootCauses[0]?.code ?? '–';
   const time = outcome.run ? `${Math.round(outcome.run.wallMs)} ms` : '–';
   const { offer, fix } = outcome;
-  const result = offer ? `${offer.runbook}: ${offer.state}` : fixes[fix?.state ?? 'none'];
+  const result = [fixes[fix?.state ?? 'none'], offer && `${offer.runbook}: ${offer.state}`].filter(Boolean).join(', ');
   console.log(`${mark} ${outcome.id.padEnd(52)} ${root.padEnd(40)} ${time.padStart(8)}  ${result}`);
   for (const complaint of outcome.complaints) console.log(`       ${complaint}`);
   if (values.verbose && outcome.state === 'failed' && outcome.run?.report)
     console.log(JSON.stringify({ ...outcome.run.report, evidence: outcome.run.report.evidence }, null, 1));
+}
+
+/** A fix that has a runbook is tried twice, each time on a new fault. */
+async function runBothWays(id: string, scenario: Scenario): Promise<Outcome> {
+  const first = await runScenario(id, scenario, mode);
+  const report = first.run?.report;
+  const hasRunbook = report?.look === 'live' && !first.isHealthySystem && report.rootCauses[0]?.remedies[0]?.runbook;
+  if (mode !== 'by-hand' || first.state !== 'passed' || !hasRunbook) return first;
+  const second = await runScenario(id, scenario, 'offer');
+  return second.state === 'skipped' ? first : { ...second, fix: first.fix ?? null };
 }
 
 async function inParallel(queue: typeof scenarios, jobs: number): Promise<void> {
@@ -62,7 +72,7 @@ async function inParallel(queue: typeof scenarios, jobs: number): Promise<void> 
   await Promise.all(
     Array.from({ length: jobs }, async () => {
       for (let one = waiting.shift(); one; one = waiting.shift())
-        tell(await strangers.beside(one.id, () => runScenario(one.id, one.scenario, mode)));
+        tell(await strangers.beside(one.id, () => runBothWays(one.id, one.scenario)));
     }),
   );
 }

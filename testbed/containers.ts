@@ -40,6 +40,8 @@ export class Engine {
   readonly #group: string;
   #images = '';
   #init = 0;
+  /** Not that of Podman's process, whose main thread may stay in a container after it has copied a file from there. */
+  #mounts = '';
 
   constructor(world: World) {
     count += 1;
@@ -60,7 +62,15 @@ export class Engine {
    * processes.
    */
   get exec(): string[] {
-    return ['nsenter', '--target', String(this.#init), '--mount', '--net', '--pid', `--wdns=${this.#world.folder}`];
+    return [
+      'nsenter',
+      '--target',
+      String(this.#init),
+      `--mount=${this.#mounts}`,
+      '--net',
+      '--pid',
+      `--wdns=${this.#world.folder}`,
+    ];
   }
 
   /** Runs `diagnose` so that it sees the engine and its published ports. `podman` is this engine's client. */
@@ -319,6 +329,7 @@ export class Engine {
       if (outer.exitCode !== null) throw new Error(`it ended: ${said}`);
       return accepts(this.socket);
     });
+    this.#mounts = `/proc/${outer.pid}/ns/mnt`;
     this.#init = Number(readFileSync(`/proc/${outer.pid}/task/${outer.pid}/children`, 'utf8').trim());
     return this;
   }

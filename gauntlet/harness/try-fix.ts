@@ -1,4 +1,6 @@
 import { spawn } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import type { Report } from '../../packages/rediscue/src/diagnose/report/contract.ts';
@@ -69,14 +71,15 @@ export async function applyFix(
   });
   // Exit code 1 is for a run that has worked, but leaves something to do.
   if (printed?.isRunbook && pasted.status !== 0 && pasted.status !== 1) return failed([`exit code ${pasted.status}`]);
+  const app = withNewPassword(arranged, pasted.output, world);
   const until = performance.now() + patienceMs;
   for (let tries = 1; ; tries += 1) {
     const env = Object.fromEntries(
-      Object.entries({ ...arranged.env, ...pasted.exported }).flatMap(([name, value]) =>
+      Object.entries({ ...app.env, ...pasted.exported }).flatMap(([name, value]) =>
         value === undefined ? [] : [[name, value]],
       ),
     );
-    const { report, stderr } = await runDiagnose({ ...arranged, env }, folder);
+    const { report, stderr } = await runDiagnose({ ...app, env }, folder);
     const wrong = report === null ? [`no report: ${stderr.slice(0, 300)}`] : remaining(report, root, before);
     if (wrong.length === 0) {
       const compared = (await data?.compare(world.secrets)) ?? null;
@@ -87,6 +90,20 @@ export async function applyFix(
     if (performance.now() > until && tries >= 3) return failed(wrong);
     await sleep(500);
   }
+}
+
+/** A runbook can't change a typed URL or a variable of the shell. A person copies the password from its file. */
+function withNewPassword(arranged: Arranged, output: string, world: World): Arranged {
+  const file = /The new one is in (\S+)/.exec(output)?.[1];
+  if (file === undefined) return arranged;
+  const { targets = [], env = {}, project = world.folder } = arranged;
+  const password = readFileSync(resolve(project, file), 'utf8').trim();
+  world.secrets.push(password);
+  return {
+    ...arranged,
+    targets: targets.map((url) => Object.assign(new URL(url), { password }).href),
+    env: { ...env, ...(env.REDIS_PASSWORD !== undefined && { REDIS_PASSWORD: password }) },
+  };
 }
 
 function unannounced({ keys, writes, missing }: Compared, { text }: PrintedFix): string | null {

@@ -9,7 +9,7 @@ import { applyFix, paste } from './try-fix.ts';
 
 export interface TriedOffer {
   runbook: string;
-  state: 'worked' | 'failed' | 'withdrawn' | 'needs a provider' | 'needs an edit';
+  state: 'worked' | 'failed' | 'withdrawn' | 'stopped' | 'needs a provider' | 'needs an edit';
   complaints: string[];
 }
 
@@ -36,6 +36,11 @@ export async function tryOffer({ report, screen }: Run, arranged: Arranged, worl
   if (commands === null) return null;
   if ('cloud' in given) return result('needs a provider');
   if (followsEdit(fix)) return result('needs an edit');
+  if (arranged.offerStops !== undefined) {
+    const { status, output } = await paste({ commands, text: screen }, here, world.folder);
+    const isStopped = status === 3 && output.replace(/\s+/g, ' ').includes(arranged.offerStops);
+    return result('stopped', isStopped ? [] : [`it should stop with "${arranged.offerStops}": ${output}`]);
+  }
   const fixed = await applyFix({ commands, text: screen, isRunbook: true }, report, root, here, world);
   return fixed.state === 'failed' ? result('failed', [...fixed.complaints, screen]) : result('worked');
 }

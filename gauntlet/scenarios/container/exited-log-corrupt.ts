@@ -7,7 +7,9 @@ export default scenario({
   needs: ['containers'],
   arrange: async (world) => {
     const engine = await startEngine(world);
-    await engine.serve('shop-redis', { options: { restart: 'no' } });
+    // The repair uses the tools of the image.
+    await engine.official('redis:7');
+    await engine.serve('shop-redis', { image: 'redis:7', options: { restart: 'no' } });
     // As many writes in one process.
     await engine.cli('shop-redis', '-r', '20', 'SET', 'order', 'x'.repeat(50));
     await engine.podman('stop', '--time', '2', 'shop-redis');

@@ -8,9 +8,9 @@ export const offeredRunbook = ({ runbook, offer }: ReportedFix): string | null =
 
 export const runsWithSudo = ({ usesSudo, offer }: ReportedFix): boolean => Boolean(usesSudo ?? offer?.needsSudo);
 
-/** Its runbook only applies a file that has to be changed first. */
-export const followsEdit = ({ runbook, places, edits = [] }: ReportedFix): boolean =>
-  runbook === 'recreate-container' && places.length + edits.length > 0;
+/** Its runbook only applies what a person has to change first. */
+export const followsEdit = ({ runbook, places, edits = [], isConditional }: ReportedFix): boolean =>
+  runbook === 'recreate-container' && (isConditional || places.length + edits.length > 0);
 
 /** The commands of a fix. None if they only start a runbook that refuses. */
 export const usableCommands = ({ runbook, offer, commands }: ReportedFix): string[] =>

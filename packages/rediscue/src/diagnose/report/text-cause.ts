@@ -114,7 +114,7 @@ function fix(report: Report, roots: readonly RootCause[], options: RenderOptions
   const left = commands.length - shown;
   const whole = commands.length + files.length > 0 ? 'Or let Rediscue do it' : 'Let Rediscue do it';
   const isAfterEdit = same.some(followsEdit);
-  const offer = isAfterEdit ? 'After the edit, let Rediscue apply it' : whole;
+  const offer = isAfterEdit ? 'After that, let Rediscue apply it' : whole;
   // Only commands are indented further, so that a block of them can be pasted.
   const prose = (line: string) => wrap(line, options.width - 2, '  ');
   return [

@@ -50,7 +50,8 @@ export default defineCause({
       why: `the image ${container.image} is not available`,
       evidence: ['containers'],
       remedies: [
-        changeStart(at, title, ({ image }) => image?.place) ?? fix(title, [], { runbook: 'recreate-container' }),
+        changeStart(at, title, ({ image }) => image?.place) ??
+          fix(title, [], { runbook: 'recreate-container', isConditional: true }),
         container.pod === null
           ? fix('Try to download the image', run(program, 'pull', container.image), {
               verify: run(program, 'image', 'inspect', '--format', '{{.Id}}', container.image),

@@ -125,7 +125,7 @@ export default defineCause({
               `${source ?? 'the path that the container mounts'}${isFolder ? ', instead of the empty folder' : ''}, ` +
               `and start ${container.name} again`,
             [],
-            { runbook: 'recreate-container' },
+            { runbook: 'recreate-container', isConditional: true },
           ),
           isFolder &&
             source &&

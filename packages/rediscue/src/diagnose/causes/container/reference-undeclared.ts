@@ -76,7 +76,8 @@ export default defineCause({
       why: `the ${kind.toLowerCase()} of ${container.name} does not exist`,
       evidence: ['containers'],
       remedies: [
-        changeStart(at, title, () => undefined) ?? fix(title, [], { runbook: 'recreate-container' }),
+        changeStart(at, title, () => undefined) ??
+          fix(title, [], { runbook: 'recreate-container', isConditional: true }),
         fix(
           'See which ones exist',
           container.pod === null ? run(engine(at), kind.toLowerCase(), 'ls') : containerSteps(at, container).state,
