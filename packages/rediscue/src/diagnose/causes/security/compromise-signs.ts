@@ -1,8 +1,10 @@
 import { defineCause, type EndpointView } from '../define.ts';
+import type { ExampleFacts } from '../examples.ts';
 import { type Action, administer, call, fix, run, through } from '../fixes/index.ts';
 import { keepCopy } from '../fixes/keep-file.ts';
 import { replicaAt } from '../topology-examples.ts';
 import { attackSigns } from './attack-signs.ts';
+import { madeReplica } from './made-replica.ts';
 import { intrudersPlace, ownPlace } from './save-place.ts';
 
 /** The next save replaces the old snapshot, which may be the only copy of keys that the intruder has deleted. */
@@ -15,6 +17,15 @@ function backToOwnPlace(at: EndpointView): Action {
   ]);
 }
 
+const openReplica = (info: Record<string, string>): ExampleFacts => ({
+  endpoints: {
+    '192.0.2.10:6379': replicaAt('192.0.2.10:6379', '198.51.100.7:21000', undefined, {
+      info,
+      facts: { auth: { openWithoutLogin: true } },
+    }),
+  },
+});
+
 export default defineCause({
   code: 'security/compromise-signs',
   title: 'Signs of a known attack',
@@ -26,7 +37,8 @@ export default defineCause({
     'directory in a cron or .ssh folder, or a snapshot with the name of a file there; the module `system`. ' +
     'Some signs can be innocent, so two of them are needed: an unknown module from a temporary folder, a ' +
     'snapshot with the name of a program, a changed data directory or a web root together with such a name, and ' +
-    'replication from a public address that is declared nowhere.',
+    'replication from a public address that is declared nowhere. That alone is enough if it has never worked, and ' +
+    'other machines can use the server without a password.',
   advice:
     'Take the server off the network, and save the evidence before you change anything: snapshot, logs, ' +
     'processes, crontabs, authorized keys. Then set up a new machine. A new password alone is not enough, ' +
@@ -45,6 +57,8 @@ export default defineCause({
   detect: (at) => {
     const { plain, doubtful } = attackSigns(at);
     if (plain.length === 0 && doubtful.length < 2) {
+      const replica = madeReplica(at);
+      if (replica !== null) return replica;
       const [one] = doubtful;
       return one
         ? {
@@ -113,8 +127,18 @@ export default defineCause({
           },
         },
       },
+      {
+        name: 'an open server follows an unknown one that has never answered',
+        says: 'may be a break-in',
+        facts: openReplica({ master_link_status: 'down', master_link_down_since_seconds: '-1' }),
+      },
     ],
     good: [
+      { name: 'an open replica of a public address, in sync', facts: openReplica({}) },
+      {
+        name: 'the same after its primary has stopped',
+        facts: openReplica({ master_link_status: 'down', master_link_down_since_seconds: '40' }),
+      },
       {
         name: 'it was started in the folder of a web app',
         facts: { config: { value: { values: { dir: '/var/www/shop', dbfilename: 'dump.rdb' } } } },

@@ -12,6 +12,7 @@ import { isSentinel } from '../live/index.ts';
 import { declaredExposure } from './declared-exposure.ts';
 import { exposure, ignoresProtectedMode, isolatedContainer, usedAddress } from './exposure.ts';
 import { publishOnLoopback } from './loopback-port.ts';
+import { madeReplica } from './made-replica.ts';
 
 const open: EndpointExample = {
   auth: { openWithoutLogin: true, tries: [], outcome: 'not-needed' },
@@ -57,6 +58,8 @@ export default defineCause({
     return {
       summary: `${at.subject} needs no password, and other machines can reach it: ${exposed.how}.`,
       evidence: ['auth', 'connect', 'config', 'containers'],
+      // The fix for that closes the server, too.
+      ...(madeReplica(at) && { causedBy: ['security/compromise-signs'] }),
       remedies: [
         closed(at),
         fix(`Set ${newPassword}, here and in ${sourceText(at.target)}`, [setPassword(at), editDeclared(at.target)], {
