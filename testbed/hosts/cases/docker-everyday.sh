@@ -70,6 +70,12 @@ row_snapshot_too_new() {
   start && make_old_redis && sed -i 3s/redis/redis:7.0/ compose.yaml && docker compose up -d &&
     within 30 redis_logs "Can't handle RDB format"
 }
+row_replica_of_stranger() {
+  redis+=('ports:' '  - "6379:6379"')
+  if_asked 'break-in.*127.0.0.1:6379:6379' 'sed -i s/6379:6379/127.0.0.1:6379:6379/ compose.yaml'
+  # The guest itself plays the stranger's machine.
+  ip address add 203.0.113.9/32 dev lo && start && inside replicaof 203.0.113.9 8886 && fails READONLY
+}
 row_mac_folder_of_root() { row_folder_of_root && as_on_mac; }
 row_mac_no_volume() { row_no_volume && as_on_mac; }
 row_mac_damaged_aof() { row_damaged_aof && as_on_mac; }
@@ -103,7 +109,7 @@ as_on_mac() {
 
 start() {
   make_app && compose_file >compose.yaml && chown -R dev: . && docker compose up -d && within 30 inside ping &&
-    inside eval "for i = 1, $keys do redis.call('set', 'order:' .. i, 'paid-' .. i) end" 0 &&
+    inside eval "$fill_orders" 0 &&
     [ "$(count_keys)" = $keys ]
 }
 
@@ -118,33 +124,6 @@ app_service() {
   printf '    %s\n' "image: $image" "depends_on: [$service]" "${app[@]}" ${settings:+environment:} "${settings[@]/#/  }"
 }
 
-# The app writes twice a second, and logs "saved" or the error. As Immich, it takes its host from Immich's variable.
-make_app() {
-  local host=REDIS_HOST
-  [[ $image != *immich* ]] || host=REDIS_HOSTNAME
-  install -Dm 644 /dev/stdin /opt/app/main.js <<END
-const { REDIS_URL, $host: host = 'redis', REDIS_PORT = 6379, REDIS_PASSWORD } = process.env;
-const url = new URL(REDIS_URL ?? 'redis://' + host + ':' + REDIS_PORT);
-const password = REDIS_URL ? decodeURIComponent(url.password) : REDIS_PASSWORD;
-process.on('SIGTERM', () => process.exit());
-// The engine passes unknown names on to this address. Without "no such name", each lookup would take 10 s.
-const dns = require('dgram').createSocket('udp4').bind(53, '127.0.0.1');
-dns.on('message', (query, from) => dns.send(query.fill('8183', 2, 4, 'hex'), from.port, from.address));
-setInterval(() => {
-  const socket = require('net').connect({ host: url.hostname, port: url.port || 6379, family: 4 });
-  socket.end((password ? 'AUTH ' + password + '\r\n' : '') + 'INCR visits\r\n');
-  require('stream/consumers').text(socket).then((replies) => {
-    const refusal = /^-(.*)/m.exec(replies);
-    console.log(refusal ? 'ReplyError: ' + refusal[1] : /^:/m.test(replies) ? 'saved' : 'no reply');
-  }, (error) => console.log(String(error)));
-}, 500);
-END
-  [ -z "$image" ] || {
-    docker create --name draft node node /main.js && docker cp /opt/app/main.js draft:/ &&
-      docker commit draft "$image" && docker rm draft
-  } >/dev/null
-}
-
 app_log() { docker compose logs --since 2s app; }
 app_says() { app_log | tail -n 1 | grep -q "$1"; }
 app_writes() { app_says 'saved$'; }
@@ -153,7 +132,7 @@ inside() {
   timeout 20 env -C $redis_folder docker compose exec -T ${password:+-e REDISCLI_AUTH=$password} $service \
     redis-cli "$@" 2>/dev/null
 }
-count_keys() { inside mget order:{1..1000} | awk '$0 == "paid-" NR { count++ } END { print count + 0 }'; }
+count_keys() { inside mget order:{1..1000} | count_paid; }
 
 export COMPOSE_PROGRESS=quiet
 row=$(tr - _ </opt/hosts/row)

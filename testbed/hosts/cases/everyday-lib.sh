@@ -3,20 +3,20 @@
 #   app_writes    whether a write of the app works now
 #   count_keys    how many of the keys from before the trouble have their value
 
-keys=1000 asked="" edit="" commands=0 lines=0 again='rediscue diagnose'
+keys=1000 asked="" edit="" commands=0 lines=0 diagnose='rediscue diagnose'
 new_password=Vd41xs9QhhT2c7Lk # what the user types if a command asks for one
 
 # if_asked PATTERN COMMAND: an edit that the user makes, and that the report has to ask for.
 if_asked() { asked=$1 edit=$2; }
 
 follow_report() {
-  dev 'rediscue diagnose'
-  commands=1
+  dev "$diagnose"
+  commands=$((commands + 1))
   # Without a target, the error names the next call: with sudo, or for a server that it found.
   if says diagnose/no-target; then
-    again=$(grep -m 1 -E '^ +(sudo )?rediscue diagnose' $out) || wrong "no Redis is found"
-    dev "$again"
-    commands=2
+    diagnose=$(grep -m 1 -E '^ +(sudo )?rediscue diagnose' $out) || wrong "no Redis is found"
+    dev "$diagnose"
+    commands=$((commands + 1))
   fi
   lines=$(wc -l <$out)
   cp $out /tmp/told
@@ -39,6 +39,37 @@ check_fixed() {
   [ "$(count_keys)" = "$keys" ] || wrong "$1, $(count_keys) of $keys keys are left"
 }
 
-check_report() { dev "$again" || wrong "the app works, but diagnose still finds a fault"; }
+check_report() { dev "$diagnose" || wrong "the app works, but diagnose still finds a fault"; }
 
 effort() { echo "$commands commands${edit:+ and an edit}, a report of $lines lines, $keys keys"; }
+
+fill_orders="for i = 1, $keys do redis.call('set', 'order:' .. i, 'paid-' .. i) end"
+count_paid() { awk '$0 == "paid-" NR { count++ } END { print count + 0 }'; }
+
+# Makes the app of a compose project, as $image. It writes twice a second, and logs "saved" or the error.
+# As Immich, it takes its host from Immich's variable.
+make_app() {
+  local host=REDIS_HOST
+  [[ $image != *immich* ]] || host=REDIS_HOSTNAME
+  install -Dm 644 /dev/stdin /opt/app/main.js <<END
+const { REDIS_URL, $host: host = 'redis', REDIS_PORT = 6379, REDIS_PASSWORD } = process.env;
+const url = new URL(REDIS_URL ?? 'redis://' + host + ':' + REDIS_PORT);
+const password = REDIS_URL ? decodeURIComponent(url.password) : REDIS_PASSWORD;
+process.on('SIGTERM', () => process.exit());
+// The engine passes unknown names on to this address. Without "no such name", each lookup would take 10 s.
+const dns = require('dgram').createSocket('udp4').bind(53, '127.0.0.1');
+dns.on('message', (query, from) => dns.send(query.fill('8183', 2, 4, 'hex'), from.port, from.address));
+setInterval(() => {
+  const socket = require('net').connect({ host: url.hostname, port: url.port || 6379, family: 4 });
+  socket.end((password ? 'AUTH ' + password + '\r\n' : '') + 'INCR visits\r\n');
+  require('stream/consumers').text(socket).then((replies) => {
+    const refusal = /^-(.*)/m.exec(replies);
+    console.log(refusal ? 'ReplyError: ' + refusal[1] : /^:/m.test(replies) ? 'saved' : 'no reply');
+  }, (error) => console.log(String(error)));
+}, 500);
+END
+  [ -z "$image" ] || {
+    docker create --name draft node node /main.js && docker cp /opt/app/main.js draft:/ &&
+      docker commit draft "$image" && docker rm draft
+  } >/dev/null
+}

@@ -61,7 +61,8 @@ first_fix() {
   while IFS= read -r line; do
     if [ -n "$(bash -n <<<"$lines" 2>&1)" ]; then lines+=${line#    }$'\n' # a command of several lines goes on
     elif [[ $line != '    '* ]]; then [ -z "$lines" ] || break
-    elif [[ $line =~ ^\ +(sudo\ )?rediscue\ (run|config|diagnose.*--fix) ]]; then lines+="$line --yes"$'\n'
+    elif [[ $line =~ ^\ +(sudo\ )?rediscue\ (run|config|diagnose.*--fix)|'&& rediscue run '[a-z-]+$ ]]; then
+      lines+="$line --yes"$'\n'
     elif is_command "$line"; then lines+=$line$'\n'
     fi
   done <$out

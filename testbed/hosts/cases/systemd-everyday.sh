@@ -98,8 +98,7 @@ app_says() { tail -n 1 /run/shop.log | grep -q "$1"; }
 app_writes() { : >/run/shop.log && sleep 3 && [ "$(sort -u /run/shop.log)" = saved ]; }
 count_keys() {
   local password=$(sed -n 's|^REDIS_URL=.*:\(.*\)@.*|\1|p' $app_folder/.env)
-  env ${password:+REDISCLI_AUTH=$password} redis-cli mget order:{1..1000} |
-    awk '$0 == "paid-" NR { count++ } END { print count + 0 }'
+  env ${password:+REDISCLI_AUTH=$password} redis-cli mget order:{1..1000} | count_paid
 }
 give_password() {
   sed -i "s|//|//:$new_password@|" $app_folder/.env
@@ -109,7 +108,7 @@ before_reboot() { :; }
 
 row=$(tr - _ </opt/hosts/row)
 if [ "$BOOT" = 1 ]; then
-  redis-cli eval "for i = 1, $keys do redis.call('set', 'order:' .. i, 'paid-' .. i) end" 0 && "row_$row" &&
+  redis-cli eval "$fill_orders" 0 && "row_$row" &&
     install_app && keys=$(count_keys) || broken "can't set up \"$row\""
   declare -p error keys app_folder >/root/row
   next_boot

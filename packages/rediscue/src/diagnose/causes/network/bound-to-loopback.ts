@@ -1,5 +1,8 @@
+import { isIpAddress } from '../../../common/address.ts';
 import { bindsLoopbackOnly, isLoopback, isOwnMachine } from '../../../common/own-machine.ts';
 import { workloadName } from '../../../facts/program-name.ts';
+import { hostAndPort } from '../../../redis/errors/used-address.ts';
+import { isFailure, loggedErrors } from '../app/logged-errors.ts';
 import { about, inConnections } from '../declared/faults.ts';
 import { placeOf } from '../declared/places.ts';
 import { passedLiveCheck } from '../declared/purpose.ts';
@@ -70,8 +73,10 @@ function startAfterNetwork(at: EndpointView, address: string): Step[] {
 
 /** The password comes first: without one, the server would refuse the new clients, or be open to everybody. */
 function bindTo(at: EndpointView, address: string): Action {
-  const hasPassword =
+  const isDeclared =
     at.target.declared?.password.set || at.get('configFile')?.directives.some(({ name }) => name === 'requirepass');
+  const isOpen = at.get('auth')?.openWithoutLogin;
+  const hasPassword = isOpen === undefined ? isDeclared : !isOpen;
   const bind = [administer(at, 'CONFIG', 'SET', 'bind', `127.0.0.1 -::1 ${address}`), ...keepSettings(at)];
   const order = startAfterNetwork(at, address);
   const password = hasPassword
@@ -114,6 +119,27 @@ function listenOn(at: EndpointView, address: string): Action[] {
   ];
 }
 
+/** Only root can check from inside a container. But its log has the address at which the host refuses it. */
+function refusedAtGateway(at: EndpointView): CauseFinding | null {
+  const onPort = at.get('listeners')?.onPort ?? [];
+  if (hostOf(at) !== 'host.docker.internal' || at.get('speak')?.state !== 'resp') return null;
+  if (onPort.length === 0 || !onPort.every(({ address }) => isLoopback(address))) return null;
+  const error = loggedErrors(at.target.project).find(
+    (each) => isFailure(each) && each.row.kind === 'refused' && each.targets.includes(at.target),
+  );
+  const gateway = hostAndPort(error?.address ?? '')?.host ?? '';
+  if (!error?.log.container || !isIpAddress(gateway) || isOwnMachine(gateway)) return null;
+  return {
+    ...hurt(at, 'critical'),
+    summary:
+      `The server on port ${portOf(at)} listens only on ${onPort.map(({ address }) => address).join(' and ')}, but ` +
+      `the container ${error.log.container.name} reaches this machine at ${gateway}.`,
+    why: 'the server listens on loopback only',
+    evidence: 'listeners',
+    remedies: listenOn(at, gateway),
+  };
+}
+
 function serveOutside(at: EndpointView, { name }: Container): Action {
   const title = (of: string) => `Remove \`--bind 127.0.0.1\` from the command of ${of}, and create the container again`;
   const action = changeStart(at, title(declaredStart(at)?.name ?? name), ({ command }) => command?.place);
@@ -144,8 +170,8 @@ export default defineCause({
     'replication/stale-refused',
   ],
   detect: (at) => {
-    const inPod = loopbackOfPod(at);
-    if (inPod) return inPod;
+    const forOthers = loopbackOfPod(at) ?? refusedAtGateway(at);
+    if (forOthers) return forOthers;
     const failure = connectFailure(at);
     const shut = shutContainer(at);
     if (

@@ -156,7 +156,9 @@ export async function probeFiles(
   const isProjects = isContainers || (running === null && (await ranFromProject(forPort, project)));
   const own = forPort.filter(({ foundBy }) => foundBy === 'project');
   const confs = own.map(({ conf }) => conf.file);
-  const tied = isContainers ? null : await findUnit(endpoint, running, { confs, isProjects }, context);
+  // A container may also use a server of its host.
+  const runsOnHost = running?.containerId === null;
+  const tied = isContainers && !runsOnHost ? null : await findUnit(endpoint, running, { confs, isProjects }, context);
   const journal = tied && (await recordUnit(tied, endpoint.subject, name, context));
   const unit = tied?.isDisplaced === false ? tied : null;
   const fitting = confsOfUnit(unit) ?? (isProjects ? own : forPort);
