@@ -58,7 +58,9 @@ test('the message about a killed primary and the commands lead to its replica, w
   const page = await askUntil('the page arrives', () =>
     hook.accepted.map((body) => JSON.parse(body)).find(({ cause }) => cause === 'network/nothing-listening'),
   );
-  expect(page.next).toMatch(/^Promote the replica 127.*: rediscue run promote-replica --target cache$/);
+  expect(page.next).toMatch(
+    /^Promote the replica 127.*stays off.*: rediscue run promote-replica --set fenced=yes --target cache$/,
+  );
   const status = await agent.command('status', '--target', 'cache');
   expect(status).toMatch(/replica +127\.0\.0\.1:\d+ +not connected to its primary/);
   expect(await agent.command('diagnose', '--budget', '60s')).not.toContain(`running on port ${replica?.port}`);

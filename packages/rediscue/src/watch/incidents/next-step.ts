@@ -1,9 +1,9 @@
-import { commandFor, projectsRedis } from '../../common/printed-command.ts';
+import { commandFor, projectsRedis, splitAdvice } from '../../common/printed-command.ts';
 import { quoted } from '../../common/quoted.ts';
 import { traitsOf } from '../../diagnose/causes/traits.ts';
 import { readLog, type UsualStep } from '../../diagnose/causes/usual-step.ts';
 import type { RootCause } from '../../diagnose/report/contract.ts';
-import { offeredRunbook, runsWithSudo, usableCommands } from '../../diagnose/report/offer.ts';
+import { isRefusalShown, offeredRunbook, runsWithSudo, usableCommands } from '../../diagnose/report/offer.ts';
 import { runbookCommand, withoutPassword } from '../../diagnose/report/run-command.ts';
 import { firstFix } from '../../diagnose/report/same-cause.ts';
 import { configuredName } from '../../facts/source-name.ts';
@@ -30,6 +30,11 @@ export function nextStep(cause: Cause, servers: readonly PlannedServer[] = []): 
     const text = what.replace(/[.:]$/, '');
     if (runsWithSudo(remedy)) return advice(`${text}. Runbook`, `sudo ${command}`);
     return needs.includes('root') ? advice(`${text}. Runbook, as root`, command) : runbookStep(text, command);
+  }
+  const wayOn = splitAdvice(remedy.offer?.hint?.split('\n')[0] ?? '');
+  if (isRefusalShown(remedy) && wayOn.command !== null) {
+    const text = [what, remedy.offer?.why ?? '', wayOn.words].map((each) => each.replace(/[.:]$/, '')).join('. ');
+    return advice(text, commandFor(wayOn.command, { ...projectsRedis, target }));
   }
   // Unlike the fix's own commands, this one finds the password, and changes every server.
   if (rights !== undefined) {
