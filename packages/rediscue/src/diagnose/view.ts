@@ -108,6 +108,7 @@ export function projectView(facts: Facts): ProjectView {
   const objects = dataOf(facts, 'objects').flatMap(({ data }) => data.objects);
   const project: ProjectView = {
     look: facts.look,
+    isOutOfTime: facts.outOfTime !== undefined,
     targets,
     unused,
     programs: dataOf(facts, 'program').map(({ subject, data }) => programView(subject, data, targets)),

@@ -102,7 +102,9 @@ export class Judge {
     if (machine || options.setup?.hasNoFile) return;
     const ofTraits = traits.flatMap(({ unexplained = [] }) => unexplained);
     // Once a role is saved, no file shows what had made the server a replica.
-    if (options.setup?.replica === 'first' && this.#hasArguments) ofTraits.push('replicaof');
+    const mayHaveArguments =
+      this.#scene.needsServerFiles || Object.values(options.setup?.places ?? {}).includes('arguments');
+    if (options.setup?.replica === 'first' && mayHaveArguments) ofTraits.push('replicaof');
     const warning = falseAlarmIn(text, [...setByHand, ...(control?.changed ?? []), ...ofTraits]);
     if (warning !== undefined) this.#outcome.fail('false alarm', `The files explain it, but it warns: ${warning}`);
   }
@@ -249,10 +251,6 @@ export class Judge {
     // The default user of an ACL file overrides it, and users are compared.
     if (isBare && name === 'requirepass' && this.#stage.options.setup?.places?.user === 'aclfile') return true;
     return this.#admitsArguments && isBare && isArgument && ['maxmemory', 'timeout', 'save'].includes(name);
-  }
-
-  get #hasArguments(): boolean {
-    return Object.values(this.#stage.options.setup?.places ?? {}).includes('arguments');
   }
 
   /** A server that was down has lost what it hadn't saved, whoever starts it. */

@@ -41,8 +41,10 @@ async function start(port: number, lines: string[], ...args: string[]): Promise<
 
 const fill = () => call(primary, 'EVAL', "for id = 1, 500 do redis.call('SET', 'order:' .. id, id) end", '0');
 
+const pidOf = (port: number): number => Number(/process_id:(\d+)/.exec(call(port, 'INFO'))?.[1]);
+
 async function kill(): Promise<void> {
-  process.kill(Number(/process_id:(\d+)/.exec(call(primary, 'INFO'))?.[1]), 'SIGKILL');
+  process.kill(pidOf(primary), 'SIGKILL');
   await eventually('it is gone', () => call(primary, 'PING') === '');
 }
 
@@ -173,13 +175,37 @@ test('a replica whose role and password were arguments is found, and nothing rep
 });
 
 test('after a restart, the usual command finds its log up to date', async () => {
-  await start(primary, [], '--appendonly', 'yes');
-  await sleep(100);
+  await start(primary, [], '--appendonly', 'yes', '--timeout', '900');
+  await sleep(2500);
   appendFileSync(join(project, `${primary}/redis.conf`), 'appendonly no\n');
   const restarted = await run(null, 'run', 'restart-redis', '--yes');
   expect(restarted).toMatchObject({ status: 0, stdout: expect.stringContaining('`appendonly` stays on') });
+  expect(restarted.stdout).toContain('If it is started with `--timeout`, a restart undoes this');
   fill();
   await kill();
   await start(primary, [], '--appendonly', 'yes');
   expect(call(primary, 'DBSIZE')).toBe('500');
+});
+
+test("the project's second server isn't offered in the place of a dead one", async () => {
+  await start(primary, []);
+  await start(replica, []);
+  await kill();
+  expect((await run(null, 'diagnose', '--json')).stdout).not.toContain('config/wrong-port');
+  writeFileSync(join(project, '.env'), `REDIS_URL=redis://127.0.0.1:${primary}\n`);
+  const { stdout } = await runCommand(site.world, ['diagnose', '-v'], { folder: project, through: site.network.exec });
+  expect(stdout).not.toContain('config/wrong-port');
+  expect(stdout).toContain('process/not-running');
+});
+
+test('a plan whose time has run out checks again before it starts a primary', async () => {
+  await startPair('save ""');
+  await kill();
+  // Asking it takes longer than the budget.
+  const pid = pidOf(replica);
+  process.kill(pid, 'SIGSTOP');
+  const planning = run(null, 'run', 'restart-redis', '--dry-run', '--budget', '1s');
+  await sleep(4000);
+  process.kill(pid, 'SIGCONT');
+  expect((await planning).stdout).toContain(`127.0.0.1:${replica} may lose`);
 });

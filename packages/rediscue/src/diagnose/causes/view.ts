@@ -76,6 +76,8 @@ export interface ProgramView extends FactData<'program'> {
 export interface ProjectView {
   /** `files`: nothing was contacted, so that nothing can be said of what is live. */
   readonly look: 'live' | 'files';
+  /** The budget ended before all probes did. */
+  readonly isOutOfTime: boolean;
   readonly targets: readonly TargetView[];
   /** Declared targets that a watched app didn't use as they are written. Only whether they work is known. */
   readonly unused: readonly TargetView[];

@@ -69,7 +69,9 @@ export const freeDiskSpace = defineRunbook({
 function fullServer({ view, causes, target }: Situation): EndpointView {
   const ill = causes.filter(({ code }) => code === 'persistence/disk-full').flatMap(({ subjects }) => subjects);
   const known = view.endpoints.filter((at) => at.get('data')?.state === 'ok');
-  const found = known.find(({ subject }) => ill.includes(subject)) ?? (known.length === 1 ? known[0] : undefined);
+  const found =
+    known.find(({ subject }) => ill.includes(subject)) ??
+    (known.length === 1 ? known[0] : known.find((at) => at.isEntry));
   if (found !== undefined) return found;
   view.endpoints.forEach(refuseClosedData);
   throw runErrors.notPossible({

@@ -141,4 +141,9 @@ function reportSettings(start: PlannedStart, then: Live, now: Live, verdict: Ver
   const names = [...users.map((name) => `user ${name}`), ...settings.toSorted()];
   const more = names.length > shownNames ? ` and ${names.length - shownNames} more` : '';
   if (names.length > 0) verdict.notes.push(`Not as before: ${names.slice(0, shownNames).join(', ')}${more}.`);
+  const options = (start.running?.mayBeArguments ?? [])
+    .filter((name) => then.settings[name] !== now.settings[name])
+    .map((name) => `\`--${name}\``);
+  if (options.length > 0)
+    verdict.notes.push(`If it is started with ${options.join(' or ')}, a restart undoes this. Change it there.`);
 }

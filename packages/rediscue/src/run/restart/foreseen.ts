@@ -9,6 +9,7 @@ import {
   type ServerStart,
   serverStartOf,
 } from '../../diagnose/causes/config/server-start.ts';
+import { formerReplicaNote } from '../../diagnose/causes/fixes/hidden-start.ts';
 import type { EndpointView } from '../../diagnose/causes/view.ts';
 import { statIn } from '../../diagnose/probes/runtime/container-files.ts';
 import { EngineClient } from '../engine-client.ts';
@@ -73,15 +74,13 @@ export async function foresee(
   const isCarried = ({ name, to }: Change) =>
     name === 'appendonly' ? keepsLog : name === 'requirepass' && to === 'none' && keepsPassword;
   const warnings = [
-    isOurStart &&
-      mayCopyByArgument(start) &&
-      'It was a replica before. If it is started with `--replicaof`, remove that: it would replace its data.',
+    isOurStart && mayCopyByArgument(start) && formerReplicaNote,
     keepsLog &&
       '`appendonly` stays on until Redis restarts again: its file turns it off, but its usual command may not. ' +
         'If neither turns it on, turn it off now: rediscue config apply appendonly=no',
   ].filter((warning) => warning !== false);
   const settings = [...ofFile, ...ofCommand].filter((change) => !isCarried(change));
-  const mayBeArguments = settings.flatMap(({ name }) => (fromArgument(start, name) === 'maybe' ? name : []));
+  const mayBeArguments = [...start.running.keys()].filter((name) => fromArgument(start, name) === 'maybe');
   return {
     settings,
     ...(by.kind === 'nobody' && mayBeArguments.length > 0 && { mayBeArguments }),

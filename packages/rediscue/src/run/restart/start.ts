@@ -11,6 +11,8 @@ export interface PlannedStart {
     loadsLog: boolean | null;
     /** The step stops the server right away, so writes can wait for the last part of the copy. */
     stopsAtOnce: boolean;
+    /** Settings that its usual command may set, unlike this start. */
+    mayBeArguments?: readonly string[];
     /** `moved`: the step copies the files to where the start finds them. `saved`: it also has its own copy. */
     data?: 'moved' | 'saved';
   };

@@ -70,7 +70,7 @@ export const traits: readonly Trait[] = [
   { name: 'role-in-arguments', oneIn: 4, ...put('arguments', 'replicaof') },
   { name: 'include-first', oneIn: 3, includesFirst: true },
   { name: 'own-file', oneIn: Infinity, group: 'file' },
-  { name: 'no-file', oneIn: 14, group: 'file', hasNoFile: true },
+  { name: 'no-file', oneIn: 14, group: 'file', hasNoFile: true, fits: ({ situation }) => situation !== 'ignored' },
   { name: 'linked-file', oneIn: 10, group: 'file', isFileLinked: true },
   { name: 'relative-paths', oneIn: 5, ...onHost, hasRelativePaths: true },
   { name: 'outside-project', oneIn: 2, isOutsideProject: true, fits: ({ needsServerFiles }) => !needsServerFiles },

@@ -1,5 +1,5 @@
 import type { EndpointView } from '../define.ts';
-import { directive, isDown } from '../live/server.ts';
+import { directive, isDown, lastEvent } from '../live/server.ts';
 import { waitingReplicas } from '../live/waiting-replicas.ts';
 import { wouldIgnoreSnapshot } from './by-hand.ts';
 import { managerOf, ownUnit } from './manager.ts';
@@ -85,6 +85,9 @@ export function fileWithoutLog(at: EndpointView): string | undefined {
   return isService && at.get('data')?.hiddenLog === 'newest' ? at.get('configFile')?.file : undefined;
 }
 
+export const formerReplicaNote =
+  'It was a replica before. If it is started with `--replicaof`, remove that: it would replace its data.';
+
 /** For a plan: what the start adds to the file, and how to make that last. */
 export function hiddenStartNotes(at: EndpointView): string[] {
   const config = at.get('configFile');
@@ -107,6 +110,7 @@ export function hiddenStartNotes(at: EndpointView): string[] {
         `it last, add a \`user ${username}\` line there.`,
     openDefaultNote(at)?.concat('.'),
     'Any other arguments that it had are unknown, such as a memory limit. Its usual command sets them again.',
+    lastEvent(at, 'became-primary') && formerReplicaNote,
     declaredPassword?.is === 'other' &&
       `${declaredPassword.place.file} has another password than your app, which can't log in until they match.`,
   ].filter((note) => typeof note === 'string');

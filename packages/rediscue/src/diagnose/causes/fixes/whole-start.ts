@@ -1,4 +1,6 @@
+import { isOwnMachine } from '../../../common/own-machine.ts';
 import type { EndpointView } from '../define.ts';
+import { hostOf } from '../live/reach.ts';
 import { isDown } from '../live/server.ts';
 import { waitingReplicas } from '../live/waiting-replicas.ts';
 import { wouldIgnoreSnapshot } from './by-hand.ts';
@@ -16,6 +18,10 @@ export function startByRunbook(at: EndpointView): Step {
   return { ...diagnose, argv: ['rediscue', 'run', 'restart-redis', ...target, ...server, '--yes'] };
 }
 
+/** A stopped server of this machine whose data files and replicas we may not have had the time to find. */
+export const isHalfChecked = (at: EndpointView): boolean =>
+  at.target.project.isOutOfTime && isDown(at) && isOwnMachine(hostOf(at));
+
 /** Keeps a printed fix from starting a server empty, open, without the app's user, or over a replica's data. */
 export function withWholeStart(at: EndpointView, action: Action): Action {
   const own = start(at).at(-1);
@@ -32,7 +38,7 @@ export function withWholeStart(at: EndpointView, action: Action): Action {
     };
   const hidden = hiddenStart(at);
   const endangersReplica = action.losesData && isDown(at) && at.get('localReplicas') && waitingReplicas(at).length > 0;
-  if (hidden === null && !endangersReplica && !wouldIgnoreSnapshot(at)) {
+  if (hidden === null && !endangersReplica && !wouldIgnoreSnapshot(at) && !isHalfChecked(at)) {
     const hasRun = managerOf(at).kind === 'process' && at.get('log') !== undefined;
     return hasRun && action.runbook === 'restart-redis'
       ? {

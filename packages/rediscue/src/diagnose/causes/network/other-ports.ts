@@ -61,7 +61,9 @@ function byPublishedPort(at: EndpointView): Right | null {
   if (!at.isEntry || !isOwnMachine(hostOf(at)) || at.target.consumers.some(({ server }) => server !== null))
     return null;
   const servers = declaredServers(at.target.project).filter(({ variant }) => variant === null);
-  const found = answering(at).flatMap(({ port }) =>
+  const isSecondServer = (file: string | null) => file !== null && at.get('elsewhere')?.hasOwnConfig;
+  const others = answering(at).filter(({ configInProject }) => !isSecondServer(configInProject));
+  const found = others.flatMap(({ port }) =>
     servers.flatMap((server) =>
       server.ports
         .filter(({ outside }) => outside === port)

@@ -31,7 +31,8 @@ export function cutAndStart(
     return fix(`${title}. A copy of the file is kept`, inPod, more.keepsData ? more : { losesData: true });
   if (isInContainer(at))
     return fix(title, [], { runbook: 'repair-log', ...(more.keepsData ? more : { losesData: true }) });
-  return fix(title, [through(run('echo', 'y'), ['redis-check-aof', '--fix', repair]), start(at)], {
+  const where = repair.startsWith('./') && dataDirectory(at) === undefined ? '. Run this in its data folder' : '';
+  return fix(title + where, [through(run('echo', 'y'), ['redis-check-aof', '--fix', repair]), start(at)], {
     save: [keepCopy(copy, 'before-fix')],
     runbook: 'repair-log',
     needsRoot: isRootsData(at),

@@ -104,7 +104,7 @@ export const restartServer = defineOperation('restart-server', Input, {
       start: by.kind === 'nobody' ? await readStart(by.pid, file, server, tools) : null,
     };
   },
-  do: async ({ server, canLogIn, by, mayBeArguments, warnings = [] }, tools, { start }) => {
+  do: async ({ server, canLogIn, by, warnings = [] }, tools, { start }) => {
     if (!(await isRestarted(server, by, tools))) {
       // The engine leaves a stack to its supervisor.
       if (by.kind === 'stack' && canLogIn && isAlive(by)) await keepData(await tools.server(server), tools);
@@ -112,9 +112,7 @@ export const restartServer = defineOperation('restart-server', Input, {
       await restart(server, by, start, tools);
     }
     if (by.kind === 'stack' && canLogIn) await steadily(server, tools, (at) => saveLive(at, 'after', tools));
-    const options = mayBeArguments?.map((name) => `\`--${name}\``).join(' or ');
-    const undone = options ? [`If it is started with ${options}, a restart undoes this. Change it there.`] : [];
-    return { text: `${server} is restarted`, warning: [...undone, ...warnings].join(' ') || null };
+    return { text: `${server} is restarted`, warning: warnings.join(' ') || null };
   },
   // For a stack, and for a run that an earlier release began: the engine has compared all others.
   check: async ({ server, startsEmpty, mayLockOut }, tools, { held }) =>
@@ -131,13 +129,13 @@ export const restartServer = defineOperation('restart-server', Input, {
 });
 
 function startOf(input: Input): PlannedStart {
-  const { server, canLogIn, settings, by, data, mayDelete = false, mayLockOut = false } = input;
+  const { server, canLogIn, settings, by, data, mayBeArguments = [], mayDelete = false, mayLockOut = false } = input;
   const changes = settings.map(({ name }) => name);
   if (input.areUsersEdited) changes.push('users');
   if (input.startsEmpty) changes.push('keys');
   return {
     ...{ server, mayDelete, mayLockOut },
-    ...(canLogIn && { running: { changes, loadsLog: loadsLogBy(input), stopsAtOnce: true } }),
+    ...(canLogIn && { running: { changes, loadsLog: loadsLogBy(input), stopsAtOnce: true, mayBeArguments } }),
     ...(by.kind === 'container' && { container: by }),
     ...(data && { files: data }),
   };
