@@ -41,6 +41,8 @@ then_disk_full() {
     rm /var/lib/redis/dump.rdb && mount --bind /mnt/redis /var/lib/redis && restart_unit &&
     install -D -o dev -m 644 /dev/null /mnt/log/shop/debug.log && ! cat /dev/zero >>/mnt/log/shop/debug.log &&
     redis-cli bgsave || return
+  dev 'sudo rediscue run free-disk-space --dry-run'
+  says "$asked.*BGSAVE" || wrong "free-disk-space doesn't name the file, and the way on"
   before_reboot() { systemctl stop redis-server && umount /var/lib/redis && cp -a /mnt/redis /var/lib; }
 }
 
@@ -62,7 +64,14 @@ then_limit_raised_by_runbook() {
 
 row_max_clients() { error='max number of clients' habit=leaks; configure 'maxclients 60'; }
 # The user fixes the leak of the app that the report names.
-then_max_clients() { if_asked 'shop.service' 'sed -i /^HABIT/d .env'; }
+then_max_clients() {
+  if_asked 'shop.service' 'sed -i /^HABIT/d .env'
+  within 30 app_says "$error" || return
+  dev 'rediscue run kill-clients --set wait=1s --dry-run'
+  says shop.service || wrong "kill-clients doesn't name the app"
+  dev 'cd / && sudo -u nobody rediscue diagnose redis://localhost:6379'
+  says 'user dev hold.*sudo rediscue' || wrong "another user isn't told whose programs hold the connections"
+}
 
 configure() { printf '%s\n' "$@" >>$conf; }
 

@@ -140,9 +140,9 @@ async function enter(server: string, withinMs: number, { tools, view }: Situatio
     throw runErrors.notPossible({
       why: `${server} had no free connection for ${duration(withinMs)}, so nobody can disconnect others`,
       instead:
-        (holder ? `${holder}.\n` : '') +
         'One is enough: run this again, and close any client meanwhile. `rediscue watch` holds one, too.\n' +
         'Or restart the application that holds the most connections. ' +
+        (holder ? `${holder}. ` : '') +
         'On the machine of the server, this counts them:\n' +
         (process.platform === 'darwin' && isOwnMachine(server.slice(0, colon))
           ? `lsof -nP -iTCP:${port} -sTCP:ESTABLISHED | awk 'NR > 1 {print $1, $2}' | sort | uniq -c`

@@ -8,7 +8,7 @@ import { whyRefusing } from './protection.ts';
 /** Names the clients with the most connections, as far as our credentials can see them. */
 function holders(at: EndpointView): string {
   const local = localHolder(at);
-  if (local !== null) return ` ${local.text}.${local.program ? '' : ' Root can see which ones.'}`;
+  if (local !== null) return ` ${local.text}.`;
   const clients = at.value('clients');
   const topAddresses = clients?.byAddress.toSorted((a, b) => b.count - a.count).slice(0, 3) ?? [];
   return topAddresses.length === 0

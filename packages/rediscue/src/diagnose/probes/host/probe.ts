@@ -128,6 +128,8 @@ async function recordListeners(
     .flatMap(({ pid, name, listeners }) => listeners.map(({ address, port }) => ({ address, port, pid, name })));
   const isFull = context.get('speak', endpoint.subject, target)?.reply?.includes('max number of clients');
   const holder = isFull && (await connectionHolder(reachedPort(endpoint), addresses, machine, context.signal));
+  if (holder && holder.program === null)
+    context.skipForRoot(`which program holds the connections of ${endpoint.subject}`);
   context.record(
     'listeners',
     endpoint.subject,
