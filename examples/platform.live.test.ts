@@ -52,7 +52,7 @@ describe.skipIf(!runs && !process.env.CI)('the platform', () => {
       recursive: true,
       filter: (path) => !leftovers.includes(basename(path)),
     });
-    const render = await runCommand(world, ['render', 'compose', 'env', 'docs', '--stopped', '--json'], { folder });
+    const render = await runCommand(world, ['render', 'compose', 'env', 'docs', '--json'], { folder });
     expect(render).toMatchObject({ status: 0 });
     rendered = JSON.parse(render.stdout);
     await promisify(execFile)('sh', ['-ec', commands('deployment.md', 'touch')], { cwd: folder });

@@ -14,4 +14,6 @@ for command in 'diagnose --budget 40s' 'top --once' keys; do
   dev "(sleep 3; echo) | script -qec 'rediscue $command' /dev/null" || wrong "Enter doesn't take it for $command"
   grep -qFf deploy/compose/secrets/admin $out && wrong "it shows the password"
 done
+dev 'cp -r deploy/compose clone && rm -r clone/secrets && rediscue render compose --out clone'
+[ -e clone/secrets/app ] && wrong "a clone gets new passwords beside the running stack"
 right "the stack is found"

@@ -54,6 +54,15 @@ export function renderChange(
   };
 }
 
+/** Makes passwords in a fresh clone, for a machine that doesn't have the stack. */
+export function renderClone(format: Format, description: Deployment, existing: SecretReader): RenderResult {
+  const rendered = renderChange(format, description, existing, { isStopped: true });
+  const warning =
+    'This clone had no passwords, so secrets/ has new ones. To deploy a stack that has run before, replace ' +
+    'secrets/ with the one that it was deployed from, and render again.';
+  return { ...rendered, byHand: [warning, ...rendered.byHand] };
+}
+
 interface Shape extends EarlierStack {
   topology: Topology;
   primaries: number;

@@ -1,3 +1,4 @@
+import type { Context } from '../../common/context.ts';
 import type { Deployment } from './deployment.ts';
 
 export interface RenderedFile {
@@ -61,6 +62,8 @@ export interface StackFormat {
    * platform has its own copy of the secrets. Default: neither.
    */
   withoutSecrets?: 'render' | 'apply';
+  /** It runs where it is rendered, and this machine doesn't have it. Then a clone gets its own passwords. */
+  isNewHere?(deployment: Deployment, context: Context): Promise<boolean>;
   /** The folder of the start scripts, relative to the output folder. */
   serverFolder: string;
   /** The stack in the output folder; null when it has none. */

@@ -1,4 +1,4 @@
-export { renderChange } from './changes.ts';
+export { renderChange, renderClone } from './changes.ts';
 export type { Deployment } from './deployment.ts';
 export { deploymentOf } from './deployment-of.ts';
 export { renderErrors } from './errors.ts';

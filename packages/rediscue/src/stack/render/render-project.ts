@@ -17,6 +17,7 @@ import {
   projectIn,
   type RenderResult,
   renderChange,
+  renderClone,
   renderErrors,
   stackFromValues,
   writeFiles,
@@ -67,7 +68,7 @@ export async function renderProject(request: RenderRequest, context: Context) {
     return resolve(context.folder, out, chosen.length > 1 ? format.name : '.');
   };
   const planned = await Promise.all(
-    chosen.map((format) => plan(format, deployment, folderOf(format), context.folder, isStopped)),
+    chosen.map((format) => plan(format, deployment, folderOf(format), context, isStopped)),
   );
   const edited = planned.flatMap(({ folder, files }) =>
     files.filter(({ state }) => state === 'edited').map((file) => ({ ...file, path: join(folder, file.path) })),
@@ -89,13 +90,15 @@ async function plan(
   format: Format,
   deployment: Deployment,
   folder: string,
-  from: string,
+  context: Context,
   isStopped: boolean,
 ): Promise<Planned> {
   const existing = (path: string) => textOf(join(folder, path));
-  const rendered = renderChange(format, deployment, existing, { isStopped });
+  let rendered = renderChange(format, deployment, existing, { isStopped });
+  if (rendered.lacksSecrets && (await format.stack?.isNewHere?.(deployment, context)))
+    rendered = renderClone(format, deployment, existing);
   const certificates = rendered.lacksSecrets ? [] : ((await format.certificates?.(deployment, existing)) ?? []);
-  const shown = relative(from, folder) || '.';
+  const shown = relative(context.folder, folder) || '.';
   const inFolder = (texts: readonly string[]) =>
     format.folder === '.' ? texts : texts.map((text) => text.replaceAll(format.folder, () => quoted(shown)));
   return {

@@ -48,10 +48,6 @@ export function deploymentPage(deployment: Deployment): string {
     alignedTable(['what', 'value'], ...facts),
     '## For the first time',
     firstTime(deployment),
-    cloud === null
-      ? 'A fresh clone has no passwords. If the stack has never run, add `--stopped` to `rediscue render` to get ' +
-          'new ones. Otherwise, copy `secrets/` from the folder that it was deployed from.'
-      : '',
     passwords(deployment),
     '## Every change',
     'The workflow `.github/workflows/deliver.yml` (`rediscue render github-actions`) does this on each push to `main`:',

@@ -26,14 +26,12 @@ export function setUpPage(deployment: Deployment): string {
     `You need Node.js 24${postgres === null ? '' : ', Docker'} and redis-server. This starts ` +
       `${kindOf(deployment)}, as in production:`,
     commands('rediscue up'),
-    postgres === null
-      ? 'Start your application in another terminal:'
-      : 'Start your application in another terminal. In a fresh clone, `--stopped` makes passwords for your machine:',
+    'Start your application in another terminal:',
     commands(
       ...(postgres === null
         ? []
         : [
-            'rediscue render compose --stopped',
+            'rediscue render compose',
             `docker compose --project-directory deploy/compose up --detach --wait ${name}-postgres`,
             'export PGPASSWORD=$(cat deploy/compose/secrets/postgres)',
           ]),
