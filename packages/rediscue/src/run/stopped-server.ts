@@ -3,7 +3,7 @@ import { basename } from 'node:path';
 import { againWithSudo, isRoot } from '../common/os/root.ts';
 import { inTemporaryFolder } from '../common/temporary-folder.ts';
 import { type DataNames, defaultNames } from '../data/backup/restore/data-folder.ts';
-import { dataAtStart, lockedReplicaNotes } from '../diagnose/causes/fixes/full-replicas.ts';
+import { dataAtStart, lockedReplicaNotes, unaskedNotes } from '../diagnose/causes/fixes/full-replicas.ts';
 import {
   fileWithoutLog,
   hiddenStart,
@@ -204,7 +204,7 @@ export function beyondFile(at: EndpointView): { hidden?: HiddenSettings } {
 /** What a person has to know about the start. */
 export const startNote = (steps: readonly Operation[], at: EndpointView): string[] =>
   steps.length > 0
-    ? [...hiddenStartNotes(at), ...lockedReplicaNotes(at)]
+    ? [...hiddenStartNotes(at), ...lockedReplicaNotes(at), ...unaskedNotes(at)]
     : [`Start ${at.subject} yourself afterwards. No file says how it is started.`];
 
 /** `2026-12-21T10-31-07Z`, for names of files. */

@@ -53,6 +53,7 @@ export class Judge {
   #startedMs = 0;
   /** The change has exited with 0. */
   #isDone = false;
+  #isRefused = false;
   #admitsArguments = false;
   readonly #evictions = new Evictions();
   /** What restarts have changed, which was judged then. */
@@ -112,6 +113,7 @@ export class Judge {
   /** Returns what the servers have; null if the change was left halfway. */
   async afterChange({ status, text: printed, isRefusal }: Change): Promise<Observation | null> {
     this.#isDone = status === 0;
+    this.#isRefused = (status === 2 || status === 3) && !/^✔/m.test(printed);
     await this.#evictions.count(this.#stage);
     if (status === null) await this.#app.writesMore(50, 1000);
     else await this.#expectWrites('the change', printed);
@@ -205,10 +207,11 @@ export class Judge {
       if (found === null) this.#app.acknowledged.delete(name);
       else this.#app.acknowledged.set(name, found);
     // With the old role or password, links and logins fail. That is what the warning was about.
-    if (warned.some(({ name }) => /^(default|app|replicaof|masterauth)$/.test(name))) return;
+    const isOld = warned.some(({ name }) => /^(default|app|replicaof|masterauth)$/.test(name));
+    if (isOld && !this.#scene.needsServerFiles) return;
     // The set-up's own command has changed a role. Rediscue has changed nothing, or has warned of that.
     const roles = settings.filter((each) => each.name === 'replicaof' && !ofChange.includes(each));
-    if (roles.some((each) => !this.#isDone || warnsOf(each, answer, true))) return;
+    if (roles.some((each) => this.#isRefused || warnsOf(each, answer, true))) return;
     await this.#expectReplicas('a restart', expected, after);
     if (!control?.locksAppOut) await this.#expectWrites('a restart', answer.text);
   }

@@ -209,3 +209,11 @@ test('a plan whose time has run out checks again before it starts a primary', as
   process.kill(pid, 'SIGCONT');
   expect((await planning).stdout).toContain(`127.0.0.1:${replica} may lose`);
 });
+
+test('a replica is saved before the start of a primary whose log was cut by hand', async () => {
+  await startPair('appendonly yes');
+  await kill();
+  await sleep(4000);
+  writeFileSync(join(project, `${primary}/appendonlydir/appendonly.aof.1.incr.aof`), '');
+  expect((await run(null, 'run', 'restart-redis', '--yes')).stdout).toContain('Saved first: 500 keys');
+});

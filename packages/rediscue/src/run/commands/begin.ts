@@ -1,9 +1,10 @@
 import { errors } from '../../common/errors.ts';
 import { managedBy } from '../../diagnose/causes/cloud/managed.ts';
 import { whyNotRewritten } from '../../diagnose/causes/fixes/saving-way.ts';
+import { isHalfChecked } from '../../diagnose/causes/fixes/whole-start.ts';
 import { endpointsOf, reachable } from '../../diagnose/probes/open-server.ts';
 import type { Target } from '../../redis/target/index.ts';
-import { describe } from '../bind.ts';
+import { describe, lossOf } from '../bind.ts';
 import type { Ending } from '../engine.ts';
 import { runErrors } from '../errors.ts';
 import { checkAhead } from '../guard/before.ts';
@@ -68,8 +69,19 @@ export async function planAnyRun(
   context: RunContext,
   reported: string | null = null,
 ): Promise<AnyRun> {
-  if (!runbook.isAboutService) return planRun(runbook, surveyed, given, context, reported);
-  return { ...(await planFor(runbook, null, surveyed, given, context)), target: null };
+  if (runbook.isAboutService) return { ...(await planFor(runbook, null, surveyed, given, context)), target: null };
+  const run = await planRun(runbook, surveyed, given, context, reported);
+  if (halfCheckedStarts(run.plan, surveyed).length === 0 || surveyed.request.budgetMs >= patientMs) return run;
+  const again = await survey(run.named ?? null, context, { budgetMs: patientMs });
+  return planRun(runbook, again, given, context, reported);
+}
+
+const patientMs = 60_000;
+
+/** Such a start could empty a replica that the diagnosis had no time to find. */
+function halfCheckedStarts({ operations }: Plan, { all }: ProjectSurvey): string[] {
+  const servers = all.targets.flatMap(({ endpoints }) => endpoints.filter(isHalfChecked).map(({ subject }) => subject));
+  return servers.filter((server) => operations.some((each) => lossOf(each, 'do').start?.server === server));
 }
 
 async function planFor<Made extends Plan>(
@@ -127,7 +139,11 @@ async function planFor<Made extends Plan>(
   if (view !== null) refuseSettingSteps(view, made.operations);
   refuseInCluster(made.operations);
   const down = runbook.isForEveryNode ? await serversLeftOut(situation, made) : [];
-  const caveats = [...(made.caveats ?? []), ...down];
+  const caveats = [
+    ...(made.caveats ?? []),
+    ...down,
+    ...halfCheckedStarts(made, surveyed).map((server) => `Not checked in time: whether ${server} has replicas.`),
+  ];
   const warnings = [
     ...caveats,
     ...(view === null ? [] : rewriteWarnings(view, made)),

@@ -42,8 +42,6 @@ interface SeenCause extends PresentCause {
   losing: readonly string[];
 }
 
-const patientMs = 60_000;
-
 /** What `diagnose` would do with one target, or with the project. */
 export const requestFor = (named: string | null, context: Context): Promise<DiagnoseRequest> =>
   requestOf({ targets: named === null ? [] : [named] }, context);
@@ -60,12 +58,7 @@ export async function survey(
     throw thrown instanceof NoTarget ? errors.noTarget({}, { cause: thrown }) : thrown;
   });
   context.signal.throwIfAborted();
-  const surveyed = await surveyOf(facts, request, context.signal);
-  if (request.budgetMs >= patientMs || !surveyed.all.isOutOfTime) return surveyed;
-  const { isHalfChecked } = await import('../../diagnose/causes/fixes/whole-start.ts');
-  // A start could empty a replica that wasn't found.
-  const isPartial = surveyed.all.targets.some(({ endpoints }) => endpoints.some(isHalfChecked));
-  return isPartial ? survey(named, context, { ...options, budgetMs: patientMs }) : surveyed;
+  return await surveyOf(facts, request, context.signal);
 }
 
 /** The same from the facts of a diagnosis that is done. */

@@ -30,7 +30,13 @@ export interface Before {
   isWatched: boolean;
   last: LastSeen | null;
   /** Of a server that couldn't be asked. `snapshot`: its copy. `wasRunning`: it may have saved since. */
-  files: { lackedLog: boolean; snapshot: string | null; wasRunning: boolean; logBytes?: number } | null;
+  files: {
+    lackedLog: boolean;
+    snapshot: string | null;
+    wasRunning: boolean;
+    logBytes?: number;
+    areKept?: boolean;
+  } | null;
   /** Paths are from the run's folder. `atStop`: the snapshot that was there right after the stop. */
   copy: { file: string; isLatest: boolean; atStop?: string } | null;
   /** Folders of copies that aren't needed if the start goes well. */

@@ -82,7 +82,8 @@ export class Keeper implements AsyncDisposable {
       if (place === null) throw runErrors.notPossible({ why: "they can't be seen from here", instead: null });
       const tools = this.#tools;
       const to = newCopyFolder(tools.folder, 'snapshot');
-      const snapshot = await this.#attempt('its snapshot', () => copySnapshot(place, to));
+      const copied = await this.#attempt('its snapshot', async () => ({ file: await copySnapshot(place, to) }));
+      const snapshot = copied?.file ?? null;
       if (snapshot === null) letExpire(to);
       const wasRunning = await isListening(this.#start.server, tools);
       const files: Before['files'] = {
@@ -96,6 +97,7 @@ export class Keeper implements AsyncDisposable {
       const log = await copyLog(place, replacesLog ? newCopyFolder(tools.folder, 'log') : this.#spareFolder('log'));
       files.lackedLog = log === null && !replacesLog;
       if (log !== null && !replacesLog) files.logBytes = await logBytesIn(dirname(log));
+      files.areKept = copied !== null;
       const startsEmpty = files.lackedLog && place.names.usesLog && !wasRunning;
       if (startsEmpty && (await this.#attempt(null, () => giveFirstLog(place, snapshot)))) {
         files.lackedLog = false;

@@ -88,7 +88,7 @@ export async function compareWithFiles(
     const text = `${has}: it has begun a new append-only file, and ignored its snapshot of ${plural(saved, 'key')}`;
     return { is: 'lost', keys: saved, text };
   }
-  if (files === null) return null;
+  if (!files?.areKept) return null;
   const { logBytes = 0, wasRunning } = files;
   const loaded = loadedKeys(now);
   const isByLog = logBytes > 0 && (hasLog || start.files?.names.usesLog === true);
@@ -100,7 +100,8 @@ export async function compareWithFiles(
     return { is: 'clear', keys: saved, text: has };
   }
   // A server cuts off a command that was half written, and a rewrite shrinks the file.
-  const lacksLog = logBytes > 2 * logged + tornBytes && sumOfReported(now, 'aof_rewrites') === 0;
+  const isUnread = !hasLog || (keysIn(now) === 0 && sumOfReported(now, 'aof_rewrites') === 0);
+  const lacksLog = isUnread && logBytes > logged + tornBytes;
   if (wasRunning || loaded !== 0 || (isByLog && !lacksLog)) return null;
   if (file && !isByLog) before.copy = { file, isLatest: true };
   const what = isByLog ? `append-only file of ${bytes(logBytes)}` : `snapshot of ${plural(saved, 'key')}`;

@@ -28,12 +28,23 @@ export const fullReplicaOf = (primary: EndpointView): EndpointView | undefined =
     .filter((at) => keysOf(at) > 0)
     .toSorted((one, other) => offsetOf(other) - offsetOf(one))[0];
 
+const clockMs = 2000;
+
+/** Its append-only file is whole, but was damaged at the last start, or was changed after a replica lost its link. */
+function wasCut(at: EndpointView): boolean {
+  const parts = at.get('data')?.appendOnly?.parts ?? [];
+  if (parts.some(({ state }) => state !== 'ok' && state !== 'not-checked')) return false;
+  const ageMs = at.nowMs - Math.max(...parts.map(({ modifiedAt }) => Date.parse(modifiedAt ?? '') || 0));
+  const isLater = waitingReplicas(at).some(({ downSeconds }) => (downSeconds ?? 0) * 1000 > ageMs + clockMs);
+  return isLater || lastEvent(at, 'aof-corrupt') !== undefined;
+}
+
 /** How much of its data a stopped server has after its next start. */
 export function dataAtStart(at: EndpointView): 'all' | 'none' | 'unknown' {
   const data = at.get('data');
   const declared = declaredStart(at);
   if (appendOnlyOn(at) === true || declared?.setting('appendonly') === 'yes')
-    return data === undefined || data.appendOnly?.present ? 'all' : 'unknown';
+    return data === undefined || (data.appendOnly?.present && !wasCut(at)) ? 'all' : 'unknown';
   const isUnsaved = declared ? savesNothing(declared) : /^("")?$/.test(directive(at, 'save') ?? 'default');
   // It loads a snapshot that was saved by hand.
   if (isUnsaved) return data?.snapshot?.state === 'ok' ? 'unknown' : 'none';
@@ -69,12 +80,19 @@ export const lockedReplicaNotes = (at: EndpointView): string[] =>
     .filter(({ keys }) => keys === null)
     .map(({ subject }) => `To save the keys of ${subject}, set REDIS_REPLICA_URL to its URL, with its password.`);
 
+/** Other servers of the project that let nobody ask for their role. */
+export const unaskedNotes = (at: EndpointView): string[] =>
+  (at.get('elsewhere')?.candidates ?? [])
+    .filter(({ login, configInProject }) => login === 'not-tried' && configInProject !== null)
+    .filter(({ port }) => !waitingReplicas(at).some(({ subject }) => subject.endsWith(`:${port}`)))
+    .map(({ port }) => `If the server on port ${port} is its replica, it replaces its data after this start.`);
+
 /** Notes for the plan of a runbook that starts this server. */
 export function notesOnStart(at: EndpointView): string[] {
   const replica = isDown(at) && !isOfStack(at) ? fullReplicaOf(at) : undefined;
   const data = dataAtStart(at);
   if (data === 'all') return [];
-  if (replica === undefined) return [warningForLocal(at) ?? []].flat();
+  if (replica === undefined) return [warningForLocal(at) ?? [], unaskedNotes(at)].flat();
   return [`${warningFor(replica, data === 'none')}: rediscue run promote-replica`];
 }
 

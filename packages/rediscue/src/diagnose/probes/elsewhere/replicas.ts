@@ -76,7 +76,8 @@ function replicaOf(port: number, info: Info): Replica {
 
 /** A server that no file of the project describes may be anybody's: it gets one INFO, without credentials. */
 async function infoOf(port: number, conf: RedisConf | undefined, context: ProbeContext): Promise<Info | null> {
-  const [{ signal }, timeoutMs, host] = [context, context.limit(answerMs), '127.0.0.1'];
+  const [{ signal, options }, host] = [context, '127.0.0.1'];
+  const timeoutMs = context.limit(Math.max(answerMs, options.budgetMs / 10));
   let connection: Connection | undefined;
   try {
     connection = conf
