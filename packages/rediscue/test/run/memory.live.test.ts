@@ -178,5 +178,21 @@ test('a disk that a cut-off save has filled has room again, and Redis saves', as
   expect(existsSync(join(world.folder, 'project/.rediscue/runs/free-disk-space-1/moved/1', name))).toBe(true);
 });
 
+test('an append-only file that has filled its disk is rewritten, and a restart finds all keys', async () => {
+  const disk = join(world.folder, 'disk');
+  smallDisk(world, disk, 24 * 1024 ** 2);
+  const { server, client } = await start({ dir: disk, appendonly: 'yes' });
+  await client.call('MSET', ...randomKeys(0, 400, 5000));
+  while ((await client.refusal('SET', 'page', 'x'.repeat(50_000))) === null);
+  const { notes, cured } = await emergency.run('free-disk-space');
+  expect(cured).toEqual(['persistence/disk-full']);
+  expect(notes.join()).toContain('config apply auto-aof-rewrite-min-size=6mb');
+  expect(readdirSync(join(world.folder, 'project/.rediscue/runs/free-disk-space-1/old-log'))).not.toEqual([]);
+  await client.call('SET', 'a', '1');
+  await server.stop('SIGKILL');
+  await server.start();
+  await eventually('all keys are loaded', async () => (await server.call('DBSIZE').catch(() => 0)) === 402);
+});
+
 const randomKeys = (from: number, count: number, bytes: number): (string | Buffer)[] =>
   Array.from({ length: count }, (_, id) => [`key:${from}:${id}`, randomBytes(bytes)]).flat();

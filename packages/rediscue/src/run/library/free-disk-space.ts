@@ -1,4 +1,5 @@
 import { realpath, stat, statfs } from 'node:fs/promises';
+import { freemem } from 'node:os';
 import { dirname, join, relative, resolve } from 'node:path';
 import { bytes } from '../../common/bytes.ts';
 import { againWithSudo, usesSudo } from '../../common/os/root.ts';
@@ -6,6 +7,7 @@ import { printable } from '../../common/printable.ts';
 import { isSystemError, reason } from '../../common/system-error.ts';
 import { managerOf } from '../../diagnose/causes/fixes/manager.ts';
 import { directive } from '../../diagnose/causes/live/server.ts';
+import { bloatedLogBytes } from '../../diagnose/causes/persistence/bloated-log.ts';
 import { diskFillers, showDiskUse } from '../../diagnose/causes/persistence/disk-fillers.ts';
 import { saveAgain } from '../../diagnose/causes/persistence/recover.ts';
 import type { EndpointView } from '../../diagnose/causes/view.ts';
@@ -16,6 +18,7 @@ import { leftoversIn, sizeOf, sizeOfAll } from '../leftovers.ts';
 import { deleteFiles } from '../operations/delete-files.ts';
 import { moveFiles } from '../operations/move-files.ts';
 import { saveData } from '../operations/save-data.ts';
+import { shrinkLog } from '../operations/shrink-log.ts';
 import { defineRunbook, type Situation } from '../runbook.ts';
 import { refuseClosedData } from '../stopped-server.ts';
 
@@ -42,16 +45,32 @@ export const freeDiskSpace = defineRunbook({
     if (file === undefined && at.get('data')?.writableByUs === false)
       throw runErrors.notPossible({ why: `you may not change files in ${folder}`, instead: againWithSudo });
     const saving = await savingOf(at, situation);
-    const items =
+    const others =
       file === undefined ? await leftoversOf(at, folder) : [await fileOf(resolve(situation.project, file), folder, at)];
+    const isLog = others.length === 0 && saving !== null && bloatedLogBytes(at) !== null;
+    const items = isLog ? await logParts(at, folder) : others;
+    if (items.length === 0) throw nothingToFree(at, folder);
     const target = to === undefined ? situation.project : resolve(situation.project, to);
     const disk = to === undefined ? "this project's disk" : printable(to);
     const hasRoom = await canTake(target, folder, sizeOfAll(items));
+    if (!hasRoom && isLog && to === undefined) throw await needsOtherDisk(folder, sizeOfAll(items));
     if (!hasRoom && (file !== undefined || to !== undefined))
       throw runErrors.badParameter({
         why: `${disk} has no room for ${bytes(sizeOfAll(items))}, doesn't exist, or is the full disk itself`,
         right: 'Name a folder on another disk: --set to=/mnt/backup',
       });
+    if (isLog) {
+      const { what, ...running } = { server: at.subject, ...saving };
+      return {
+        title: `Shrink the append-only file of ${at.subject}`,
+        operations: [
+          shrinkLog({ ...running, items, to: to === undefined ? null : target }),
+          ...(what === 'snapshot' ? [saveData({ ...running, what })] : []),
+        ],
+        notes: ["Don't stop Redis during this run: its newest writes are only in memory."],
+        caveats: growthCaveats(at, sizeOfAll(items)),
+      };
+    }
     const files = file === undefined ? 'temporary files of interrupted saves' : printable(file);
     const title = `${hasRoom ? 'Move' : 'Delete'} ${files}`;
     return {
@@ -108,17 +127,51 @@ async function savingOf(at: EndpointView, { tools }: Situation) {
 async function leftoversOf(at: EndpointView, folder: string) {
   const manifest = at.get('data')?.appendOnly?.manifest ?? null;
   const inside = manifest === null ? null : join(folder, relative(at.get('data')?.directory ?? '', manifest));
-  const found = await leftoversIn(folder, inside).catch((error: unknown) => {
+  return leftoversIn(folder, inside).catch((error: unknown) => {
     if (!isSystemError(error)) throw error;
     throw runErrors.notPossible({ why: `can't read ${folder}: ${reason(error)}`, instead: againWithSudo });
   });
-  if (found.length > 0) return found;
+}
+
+function logParts(at: EndpointView, folder: string) {
+  const { directory, appendOnly } = at.get('data') ?? {};
+  const paths = (appendOnly?.parts ?? []).map(({ file }) => join(folder, relative(directory ?? folder, file)));
+  return Promise.all(paths.map(async (path) => ({ path, bytes: await sizeOf(path) })));
+}
+
+/** Many machines have one disk. Their memory can hold the old file, but only if the user chooses that. */
+async function needsOtherDisk(folder: string, size: number) {
+  const inMemory =
+    '\nOr keep it in memory. A reboot during the run then loses all data: ' +
+    'rediscue run free-disk-space --set to=/dev/shm';
+  const fitsInMemory = size < freemem() / 2 && (await canTake('/dev/shm', folder, size));
+  return runErrors.notPossible({
+    why: `the append-only file (${bytes(size)}) has to wait on another disk while Redis writes a smaller one`,
+    instead: `Name a folder there: rediscue run free-disk-space --set to=/another/disk${fitsInMemory ? inMemory : ''}`,
+  });
+}
+
+/** Settings that let the file grow to this size again. */
+function growthCaveats(at: EndpointView, size: number): string[] {
+  const percentage = Number(at.config('auto-aof-rewrite-percentage'));
+  const settings = [
+    (percentage === 0 || percentage > 100) && 'auto-aof-rewrite-percentage=100',
+    Number(at.config('auto-aof-rewrite-min-size')) > size / 2 &&
+      `auto-aof-rewrite-min-size=${Math.ceil(size / 4 / 1024 ** 2)}mb`,
+  ].filter((setting) => setting !== false);
+  if (settings.length === 0) return [];
+  return [
+    `The file will fill the disk again. Let Redis rewrite it in time: rediscue config apply ${settings.join(' ')}`,
+  ];
+}
+
+function nothingToFree(at: EndpointView, folder: string) {
   const show = `${usesSudo() ? 'sudo ' : ''}${shellLine(showDiskUse(at, folder))}`;
   const next =
     at.get('speak')?.state === 'resp'
       ? `save again: ${shellLine(saveAgain(at))}`
       : 'start the server: rediscue run restart-redis';
-  throw runErrors.notPossible({
+  return runErrors.notPossible({
     why: `${folder} has no temporary files of interrupted saves`,
     instead:
       `${diskFillers(at) ?? `See what fills the disk: ${show}`}\n` +

@@ -48,6 +48,7 @@ import { setReplicaPasswordStep } from './set-replica-password.ts';
 import { setRights } from './set-rights.ts';
 import { setStackDirectives } from './set-stack-directives.ts';
 import { shortenExpiryStep } from './shorten-expiry.ts';
+import { shrinkLog } from './shrink-log.ts';
 import { trimStreamStep } from './trim-stream.ts';
 import { tryOldPasswords } from './try-old-passwords.ts';
 import { updateSentinels } from './update-sentinels.ts';
@@ -102,6 +103,7 @@ export const operationKinds: readonly OperationKind[] = [
   setServiceVariable,
   setStackDirectives,
   shortenExpiryStep,
+  shrinkLog,
   stackFailover,
   startAsReplica,
   startServer,

@@ -3,6 +3,8 @@ import { poll } from '../../common/wait.ts';
 import { redisCli } from '../by-hand.ts';
 import { runErrors } from '../errors.ts';
 import { defineOperation, losesNothing } from '../operation.ts';
+import type { RunServer } from '../server.ts';
+import type { Tools } from '../tools.ts';
 
 const Input = z.object({
   server: z.string(),
@@ -36,28 +38,36 @@ export const saveData = defineOperation('save-data', Input, {
     seconds,
   }),
   loses: losesNothing,
-  do: async ({ server, what, runId }, tools) => {
-    const { command, name, busy, status } = kinds[what];
-    const running = await tools.server(server);
-    const whenOver = (fields: readonly string[]) =>
-      poll(
-        () => running.info(),
-        (info) => fields.every((field) => info.get(field) !== '1'),
-        Number.POSITIVE_INFINITY,
-        { signal: tools.signal, everyMs },
-      );
-    // A server refuses to write two files at a time. A save that is under way may have begun before the damage.
-    await whenOver([kinds.snapshot.busy, kinds.log.busy, scheduled]);
-    if (runId !== null && (await running.info()).get('run_id') !== runId)
-      throw runErrors.notPossible({
-        why: `${server} has restarted since the plan was made, and may have lost data`,
-        instead: 'Check it first: rediscue diagnose',
-      });
-    await running.refusePlanted();
-    await running.call(command);
-    const info = await whenOver([busy, scheduled]);
-    if (info.get(status) === 'ok') return `The ${name} of ${server} is new`;
-    throw runErrors.failed({ program: command, why: `see the log of ${server}` });
+  do: async (input, tools) => {
+    const { command, name } = kinds[input.what];
+    if (await trySaving(input, tools)) return `The ${name} of ${input.server} is new`;
+    throw runErrors.failed({ program: command, why: `see the log of ${input.server}` });
   },
   undo: async () => 'The new file has the same data',
 });
+
+/** Whether the server has written the file. `begin` sends the command, and says whether the save has begun. */
+export async function trySaving(
+  { server, what, runId }: Omit<z.infer<typeof Input>, 'seconds'>,
+  tools: Tools,
+  begin = (running: RunServer, command: string): Promise<boolean> => running.call(command).then(() => true),
+): Promise<boolean> {
+  const { command, busy, status } = kinds[what];
+  const running = await tools.server(server);
+  const whenOver = (fields: readonly string[]) =>
+    poll(
+      () => running.info(),
+      (info) => fields.every((field) => info.get(field) !== '1'),
+      Number.POSITIVE_INFINITY,
+      { signal: tools.signal, everyMs },
+    );
+  // A server refuses to write two files at a time. A save that is under way may have begun before the damage.
+  await whenOver([kinds.snapshot.busy, kinds.log.busy, scheduled]);
+  if (runId !== null && (await running.info()).get('run_id') !== runId)
+    throw runErrors.notPossible({
+      why: `${server} has restarted since the plan was made, and may have lost data`,
+      instead: 'Check it first: rediscue diagnose',
+    });
+  await running.refusePlanted();
+  return (await begin(running, command)) && (await whenOver([busy, scheduled])).get(status) === 'ok';
+}

@@ -5,6 +5,7 @@ import { logOf } from '../example-parts.ts';
 import { dataOf, deadServer } from '../example-servers.ts';
 import { dataDirectory, fix, isRootsData, run, start } from '../fixes/index.ts';
 import { logPlace } from '../live/index.ts';
+import { bloatedLogBytes } from './bloated-log.ts';
 import { explainedByFailedSave } from './consequences.ts';
 import { diskFillers, showDiskUse } from './disk-fillers.ts';
 import { saveAgain } from './recover.ts';
@@ -44,6 +45,7 @@ export default defineCause({
     const free = data === undefined ? '' : spaceLeft(data);
     const again = fault.effect === 'down' ? start(at) : [saveAgain(at)];
     const fillers = diskFillers(at);
+    const log = bloatedLogBytes(at);
     return {
       summary:
         `No disk space is left for the data of ${at.subject}${directory ? ` in ${directory}` : ''}${free}: ` +
@@ -60,8 +62,10 @@ export default defineCause({
             again,
           ),
         fix(
-          `Free some space for ${directory ?? 'the data directory'}: delete or move other files, but not those ` +
-            'of Redis',
+          log !== null
+            ? `The append-only file takes ${bytes(log)}, far more than the data. Make room to rewrite it`
+            : `Free some space for ${directory ?? 'the data directory'}: delete or move other files, but not those ` +
+                'of Redis',
           [],
           { runbook: 'free-disk-space', needsRoot: isRootsData(at) },
         ),
