@@ -96,9 +96,9 @@ export async function restartOf(
     },
   );
   if (!canLogIn) refuseForgetful(at);
-  refuseDeniedReplay(at);
   const by = await runnerOf(at, project, tools);
   const lines = await linesAtStart(at, by, tools.signal);
+  refuseDeniedReplay(at, lines);
   refuseOldRole(at, lines);
   refuseOtherFiles(at, lines);
   const server = canLogIn ? await tools.server(at.subject) : null;

@@ -1,5 +1,5 @@
 import { changedAfterStart, ownFile } from '../../diagnose/causes/config/own-file.ts';
-import { commandOf, optionsIn } from '../../diagnose/causes/config/server-start.ts';
+import { commandOf, nameOf, optionsIn } from '../../diagnose/causes/config/server-start.ts';
 import { placeText } from '../../diagnose/causes/declared/places.ts';
 import { managerOf, ownUnit } from '../../diagnose/causes/fixes/manager.ts';
 import { isOfStack } from '../../diagnose/causes/fixes/own-stack.ts';
@@ -7,10 +7,11 @@ import { runningContainer } from '../../diagnose/causes/live/containers.ts';
 import { portOf } from '../../diagnose/causes/live/reach.ts';
 import { directive } from '../../diagnose/causes/live/server.ts';
 import { roleOf } from '../../diagnose/causes/live/topology.ts';
-import { isReplayDenied } from '../../diagnose/causes/persistence/denied-replay.ts';
+import { isReplayDenied, replaysAsDefault } from '../../diagnose/causes/persistence/denied-replay.ts';
 import { type OtherStart, otherStart } from '../../diagnose/causes/persistence/next-start.ts';
 import { intrudersPlace, wasFolderChanged } from '../../diagnose/causes/security/save-place.ts';
 import type { EndpointView } from '../../diagnose/causes/view.ts';
+import { missingRights } from '../../diagnose/files/redis-conf/login.ts';
 import { isUnknownCommand } from '../../redis/errors/reply.ts';
 import { RedisError } from '../../redis/index.ts';
 import { runErrors } from '../errors.ts';
@@ -92,11 +93,31 @@ export function refuseOldRole(at: EndpointView, lines: Lines | null): void {
   });
 }
 
-export function refuseDeniedReplay(at: EndpointView): void {
-  if (!isReplayDenied(at)) return;
+/** The rights that count are those at the start, which an argument or a line may set. */
+export function refuseDeniedReplay(at: EndpointView, lines: Lines | null): void {
+  const [container, unit] = [runningContainer(at), ownUnit(at)];
+  // We start a bare process with the users that it has.
+  const argument = (container ?? unit) ? optionsIn(commandOf(at)).get('user default') : undefined;
+  const line = lines?.findLast((each) => nameOf(each) === 'user default');
+  const rules = argument?.split(' ') ?? line?.values.slice(1);
+  const isDenied = rules
+    ? replaysAsDefault(at) &&
+      (rules.includes('off') || isReplayDenied(at)) &&
+      missingRights(rules).some((right) => right !== 'channels')
+    : isReplayDenied(at);
+  if (!isDenied) return;
+  const inCommand =
+    "Add '~*' '&*' +@all to the end of its option `--user default`. The user stays off.\n" +
+    (container
+      ? `Do that in its compose file or script, and create ${container.name} again with that.`
+      : `Do that in ExecStart, and run this again: systemctl edit --full ${unit?.name}`);
+  const ways = [
+    isReplayDenied(at) && "Give it the rights first. It stays off: rediscue acl apply default '~*' '&*' +@all",
+    line && `${isReplayDenied(at) ? 'Or add' : 'Add'} \`~* &* +@all\` to the end of ${placeHere(at, line)}.`,
+  ];
   throw runErrors.notPossible({
     why: `a restart of ${at.subject} can lose what transactions and scripts wrote: its user default may not write`,
-    instead: "Give it the rights first. It stays off: rediscue acl apply default '~*' '&*' +@all",
+    instead: argument === undefined ? ways.filter(Boolean).join('\n') : inCommand,
   });
 }
 

@@ -6,12 +6,17 @@ const isAtLeast = (version: string, least: string): boolean =>
 /** With these rights, the default user can replay everything. They don't switch it on. */
 export const replayRules = ['~*', '&*', '+@all'] as const;
 
-/** Whether the next start skips the transactions in the append-only file, which it replays as the default user. */
-export function isReplayDenied(at: EndpointView): boolean {
-  const users = at.get('acl')?.users;
-  if (at.info('aof_enabled') !== '1' || users?.state !== 'ok') return false;
+/** Whether a start replays the transactions in the append-only file with the rights of the default user. */
+export function replaysAsDefault(at: EndpointView): boolean {
+  if (at.info('aof_enabled') !== '1') return false;
   const [valkey, redis = '0'] = [at.info('valkey_version'), at.info('redis_version')];
   // Later versions may have the fix.
-  const isAffected = valkey ? !isAtLeast(valkey, '9.1.1') : isAtLeast(redis, '7.0') && !isAtLeast(redis, '8.4.1');
-  return isAffected && users.value.some(({ name, noAccess }) => name === 'default' && noAccess);
+  return valkey ? !isAtLeast(valkey, '9.1.1') : isAtLeast(redis, '7.0') && !isAtLeast(redis, '8.4.1');
+}
+
+/** Whether a start with its present users skips those transactions. */
+export function isReplayDenied(at: EndpointView): boolean {
+  const users = at.get('acl')?.users;
+  if (!replaysAsDefault(at) || users?.state !== 'ok') return false;
+  return users.value.some(({ name, noAccess }) => name === 'default' && noAccess);
 }
