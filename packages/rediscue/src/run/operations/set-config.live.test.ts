@@ -88,7 +88,9 @@ test('a TLS setting that locks everybody out is set back, and not saved', async 
       }),
     ],
   });
-  await expect(doAndUndo(change('yes'), nothing, nothing)).rejects.toThrow(/new connections failed/);
+  await expect(doAndUndo(change('yes'), nothing, nothing)).rejects.toThrow(
+    /new connections failed.*REDIS_TLS_CERT_FILE/,
+  );
   expect(readFileSync(server.configFile, 'utf8')).toContain('tls-auth-clients no');
   await doAndUndo(change('optional'), nothing, nothing);
 });

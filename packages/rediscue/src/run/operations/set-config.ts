@@ -144,8 +144,22 @@ async function revertIfLockedOut(at: RunServer, settings: Input['settings'], too
   } catch (error) {
     await set(at, valuesOf(settings, 'from'));
     if (!isRediscueError(error)) throw error;
-    return `new connections failed, so the old values are back: ${error.message}`;
+    return [`new connections failed, so the old values are back: ${error.message}`, ...tlsAdvice(settings)].join('. ');
   }
+}
+
+/** The apps may be ready for a change that Rediscue isn't ready for. It has to get in before and after. */
+function tlsAdvice(settings: Input['settings']): string[] {
+  const changes = (pattern: RegExp) => settings.some(({ name }) => pattern.test(name));
+  return [
+    changes(/^tls-(auth-clients|ca-cert-)/) &&
+      'If your apps have client certificates, set REDIS_TLS_CERT_FILE and REDIS_TLS_KEY_FILE to one, ' +
+        'and run this again',
+    changes(/^tls-ca-cert-/) && 'To change the CA, first give the server a file with the old and the new one',
+    changes(/^tls-cert-file$/) &&
+      'If your apps trust the new certificate, set REDIS_TLS_CA_FILE to a file with the old and the new CA, ' +
+        'and run this again',
+  ].filter((advice) => advice !== false);
 }
 
 /** Saves last: with `appendonly yes` in its file and no append-only file yet, a server that crashes starts empty. */
