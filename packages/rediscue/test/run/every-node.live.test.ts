@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { projectFolder, type Server, startCluster, World } from '../../../../testbed/index.ts';
+import { eventually, projectFolder, type Server, startCluster, World } from '../../../../testbed/index.ts';
 import { runCommand } from '../run.ts';
 
 const config = { user: 'report on nopass ~* +@all', 'cluster-node-timeout': '20000' };
@@ -37,4 +37,21 @@ test("it doesn't begin if a node is missing", async () => {
   await gone?.stop('SIGKILL');
   for (const { stderr } of await apply(world, nodes)) expect(stderr).toContain(`127.0.0.1:${gone?.port}`);
   expect(await Promise.all(nodes.map(changesOn))).toEqual([0, 0]);
+});
+
+test('a dead replica keeps its settings until the command is repeated', async () => {
+  await using world = new World();
+  const { nodes } = await startCluster(world, { replicas: 1, config: { ...config, 'cluster-node-timeout': '3000' } });
+  const gone = nodes.pop() as Server;
+  await gone.stop('SIGKILL');
+  for (const node of nodes)
+    await eventually('it has failed', async () => String(await node.call('CLUSTER', 'NODES')).includes('slave,fail '));
+  const [, settings] = await apply(world, nodes);
+  expect(settings).toMatchObject({ status: 1, stdout: expect.stringContaining(`:${gone.port} doesn't answer`) });
+  expect(await Promise.all(nodes.map(changesOn))).toEqual(nodes.map(() => 1));
+  await gone.start();
+  for (const node of nodes)
+    await eventually('it is back', async () => !String(await node.call('CLUSTER', 'NODES')).includes('fail'));
+  for (const { status, stdout, stderr } of await apply(world, nodes)) expect(status, stdout + stderr).toBe(0);
+  expect(await changesOn(gone)).toBe(2);
 });

@@ -4,6 +4,12 @@ import { maxClusterNodes, parseClusterNodes, RedisError, text } from '../../redi
 import { runErrors } from '../errors.ts';
 import type { RunServer } from '../server.ts';
 
+interface MissingNode {
+  name: string;
+  isDown: boolean;
+  hasSlots: boolean;
+}
+
 const shownNodes = 5;
 
 const listOf = (names: readonly string[]): string =>
@@ -15,7 +21,19 @@ const listOf = (names: readonly string[]): string =>
  */
 export async function requireEveryNode(servers: readonly RunServer[], { mayBeDown = false } = {}): Promise<string[]> {
   const missing = await missingNodes(servers);
-  const names = missing.filter(({ isDown }) => !(mayBeDown && isDown)).map(({ name }) => name);
+  refuseMissing(missing.filter(({ isDown }) => !(mayBeDown && isDown)));
+  return missing.length === 0 ? [] : [`Down, and not changed: ${listOf(missing.map(({ name }) => name))}.`];
+}
+
+/** The same, except for failed nodes without slots, such as dead replicas. Returns their names. */
+export async function requireServingNodes(servers: readonly RunServer[]): Promise<string[]> {
+  const missing = await missingNodes(servers);
+  refuseMissing(missing.filter(({ isDown, hasSlots }) => !isDown || hasSlots));
+  return missing.map(({ name }) => name);
+}
+
+function refuseMissing(nodes: readonly MissingNode[]): void {
+  const names = nodes.map(({ name }) => name);
   if (names.length > 0)
     throw runErrors.notPossible({
       why: `the change wouldn't reach every node of the cluster: there was no answer from ${listOf(names)}`,
@@ -23,10 +41,9 @@ export async function requireEveryNode(servers: readonly RunServer[], { mayBeDow
         'Start what is down. A node that has no slots and is gone for good needs CLUSTER FORGET. For a large ' +
         "cluster, add --budget 60s.\nRunbooks for emergencies don't wait for a node that is down: rediscue run",
     });
-  return missing.length === 0 ? [] : [`Down, and not changed: ${listOf(missing.map(({ name }) => name))}.`];
 }
 
-async function missingNodes(servers: readonly RunServer[]): Promise<{ name: string; isDown: boolean }[]> {
+async function missingNodes(servers: readonly RunServer[]): Promise<MissingNode[]> {
   const [first] = servers;
   if (first === undefined || (await first.info()).get('cluster_enabled') !== '1') return [];
   const [table = null] = await first.all([['CLUSTER', 'NODES']]);
@@ -47,6 +64,7 @@ async function missingNodes(servers: readonly RunServer[]): Promise<{ name: stri
     .filter((node) => !reached.has(node.id) && !reached.has(addressText(node)))
     .map((node) => ({
       name: node.flags.includes('noaddr') ? `the node ${node.id}` : addressText(node),
+      hasSlots: node.slots > 0,
       isDown: node.flags.some((flag) => flag.startsWith('fail') || flag === 'noaddr'),
     }));
 }

@@ -3,7 +3,7 @@ import { endpointAt } from '../../diagnose/causes/live/topology.ts';
 import type { EndpointView } from '../../diagnose/causes/view.ts';
 import { parseInfoReplicas } from '../../redis/index.ts';
 import { runErrors } from '../errors.ts';
-import { requireEveryNode } from '../guard/every-node.ts';
+import { requireServingNodes } from '../guard/every-node.ts';
 import { isAnnouncedData } from '../guard/unreached.ts';
 import { dataServers } from '../library/steps/servers.ts';
 import type { Situation } from '../runbook.ts';
@@ -50,6 +50,6 @@ export async function groupOf(situation: Situation): Promise<{ servers: GroupSer
         instead: 'Nothing was changed. Run this again with --budget 60s.',
       });
   }
-  await requireEveryNode(await Promise.all(servers.map(({ at }) => tools.server(at.subject))));
-  return { servers, silent };
+  const failed = await requireServingNodes(await Promise.all(servers.map(({ at }) => tools.server(at.subject))));
+  return { servers, silent: [...new Set([...silent, ...failed])] };
 }
