@@ -104,3 +104,12 @@ test("a user who may not delete gets the server's own refusal", async () => {
   const { remove } = await start(['-unlink']);
   expect(await remove()).toMatchObject({ deleted: 0, failed: 20, firstFailure: expect.stringContaining('NOPERM') });
 });
+
+test("what its script calls isn't taken for the load of an app", async () => {
+  const { app, server, remove } = await start([]);
+  const ofOthers = async () => Number(await app.info('total_commands_processed')) - server.commands;
+  const before = await ofOthers();
+  await remove();
+  // The first INFO.
+  expect((await ofOthers()) - before).toBe(1);
+});

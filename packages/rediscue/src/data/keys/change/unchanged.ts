@@ -15,6 +15,9 @@ local left = redis.call('PTTL', KEYS[1])
 if redis.sha1hex(value) ~= ARGV[1] or left < tonumber(ARGV[2]) or left > tonumber(ARGV[3]) then return ${hasChanged} end
 return redis.call('UNLINK', KEYS[1])`;
 
+/** The server counts these as commands. If we didn't, we would take them for those of apps, and slow down. */
+const callsOfScript = (reply: number): number => ({ 0: 1, [hasChanged]: 2 })[reply] ?? 3;
+
 /** Allows for the time that a command takes to reach the server. */
 const ttlSlackMs = 1000;
 
@@ -63,6 +66,7 @@ export class UnchangedDeleter {
       const rest: CopiedKey[] = [];
       for (const [index, copy] of batch.entries()) {
         const reply = replies[index];
+        if (typeof reply === 'number') this.#server.commands += callsOfScript(reply);
         if (typeof reply === 'number') onReply(copy.key, reply);
         else rest.push(copy);
       }

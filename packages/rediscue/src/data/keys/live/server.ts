@@ -33,7 +33,7 @@ export class LiveServer {
   readonly role: 'primary' | 'replica';
   /** INFO, as it was when the connection was opened first. */
   readonly info: ReadonlyMap<string, string>;
-  /** Commands that were sent so far. */
+  /** Our commands so far, with those that our scripts have called. */
   commands = 0;
   readonly #address: ServerAddress;
   readonly #signal: AbortSignal;
@@ -129,6 +129,7 @@ export class LiveServer {
 
   /** Like `ask`, for commands that must not run twice: after a cut connection, nothing shows which of them ran. */
   async once(commands: readonly Command[]): Promise<Reply[]> {
+    this.commands += commands.length;
     try {
       return await this.#connection.pipeline(commands);
     } catch (error) {
