@@ -1,6 +1,7 @@
 import { withoutBrackets } from '../../common/address.ts';
 import { bytes } from '../../common/bytes.ts';
 import { defineErrors } from '../../common/errors.ts';
+import { againWithSudo } from '../../common/os/root.ts';
 import { plural } from '../../common/plural.ts';
 import { quoted } from '../../common/quoted.ts';
 import { replyClass } from '../../redis/errors/reply.ts';
@@ -86,6 +87,7 @@ interface NotWritten {
   why: string;
   /** It is the folder for temporary files. */
   isScratch?: boolean;
+  needsRoot?: true;
 }
 
 interface NoPrimary {
@@ -385,10 +387,12 @@ export const backupErrors = defineErrors({
     exit: 3,
     when: "The restored files can't be written, for example because the disk is full.",
     say: ({ folder, why }: NotWritten) => `can't write to ${folder}: ${why}`,
-    hint: ({ isScratch }: NotWritten) =>
-      isScratch
+    hint: ({ isScratch, needsRoot }: NotWritten) => {
+      if (needsRoot) return `Nothing was changed. ${againWithSudo}`;
+      return isScratch
         ? `Nothing was changed. ${scratchHint}`
-        : 'The folder needs space for the unpacked snapshot, and write permission. The old data is unchanged.',
+        : 'The folder needs space for the unpacked snapshot, and write permission. The old data is unchanged.';
+    },
   },
   notScanned: {
     code: 'backup/not-scanned',

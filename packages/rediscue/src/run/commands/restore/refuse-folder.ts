@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { readdir } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import type { Context } from '../../../common/context.ts';
@@ -5,8 +6,8 @@ import { errors } from '../../../common/errors.ts';
 import { printable } from '../../../common/printable.ts';
 import { loadConfig } from '../../../config/load.ts';
 import { timeOf } from '../../../data/backup/identity.ts';
+import { layout } from '../../../stack/layout.ts';
 import { locate } from '../../../stack/open-stack.ts';
-import { stackIn } from '../../../stack/owner.ts';
 import type { RestoreRequest } from './request.ts';
 
 /**
@@ -41,7 +42,7 @@ export async function refuseFolder({ to, store }: RestoreRequest, context: Conte
 
 async function kindOf(text: string, context: Context): Promise<'store' | 'folder' | null> {
   if (/^s3:\/\//i.test(text)) return 'store';
-  if (text.includes('://') || stackIn(locate(text, context).folder) !== null) return null;
+  if (text.includes('://') || existsSync(layout(locate(text, context).folder).stack)) return null;
   const names = await readdir(resolve(context.folder, text)).catch(() => null);
   if (names === null || Object.hasOwn((await loadConfig(context.folder))?.settings.targets ?? {}, text)) return null;
   if (names.some((name) => timeOf(name) !== null)) return 'store';

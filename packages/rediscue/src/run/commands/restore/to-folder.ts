@@ -1,4 +1,5 @@
-import { resolve } from 'node:path';
+import { access, constants } from 'node:fs/promises';
+import { dirname, resolve } from 'node:path';
 import { hasConsent } from '../../../common/consent.ts';
 import type { Context } from '../../../common/context.ts';
 import { errors, isRediscueError } from '../../../common/errors.ts';
@@ -37,6 +38,7 @@ export async function restoreIntoFolder(
   const { signal } = context;
   const folder = resolve(context.folder, dir);
   const places = foldersOf(manifest, folder);
+  if (!request.dryRun) for (const each of places) await refuseClosed(each);
   const restarting = await restartingIn(places, context);
   for (const each of places)
     await assertUnused(each).catch((error: unknown) => {
@@ -74,9 +76,9 @@ export async function restoreIntoFolder(
   if (!(await hasConsent(plan, request, errors.noConsent({ what: folder }), request)))
     return { kind, plan, outcome: 'declined' };
   // One may have recovered while the question was open.
-  for (const { engine, id, name } of restarting.length === 0 ? [] : await restartingIn(places, context)) {
+  for (const { engine, id, name, runtime } of restarting.length === 0 ? [] : await restartingIn(places, context)) {
     await stop(engine, id);
-    request.note?.(`Stopped the container ${name}.\n`);
+    request.note?.(`Stopped the container ${name}. If the restore fails, start it again: ${runtime} start ${name}\n`);
   }
   const ownFiles = own === null ? null : { file: own.file, users: own.setting('aclfile') || null };
   const operation = restoreFolder({
@@ -95,6 +97,17 @@ export async function restoreIntoFolder(
     ...done,
     document: { ...document, restored: true, folders, written, left },
   };
+}
+
+/** Before any container is stopped. Throws `backup/not-written`. */
+async function refuseClosed(folder: string): Promise<void> {
+  try {
+    await access(folder, constants.R_OK | constants.W_OK | constants.X_OK);
+  } catch (error) {
+    const { code } = error as NodeJS.ErrnoException;
+    if (code === 'ENOENT' && dirname(folder) !== folder) return refuseClosed(dirname(folder));
+    if (code === 'EACCES') throw backupErrors.notWritten({ folder, why: 'permission denied', needsRoot: true });
+  }
 }
 
 /** The containers to stop first. Throws `backup/folder-in-use` for one that runs normally. */
