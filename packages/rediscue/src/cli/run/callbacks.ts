@@ -3,20 +3,13 @@ import { clockTime } from '../../common/local-time.ts';
 import { clean, wrap } from '../../common/text/layout.ts';
 import { describe } from '../../run/bind.ts';
 import type { EndedRun, RunCallbacks, RunResult } from '../../run/commands/contract.ts';
-import type { RunDocument } from '../../run/contract.ts';
 import { isHarm } from '../../run/document.ts';
 import type { RunRecord } from '../../run/records.ts';
 import type { Outcome, Terminal, World } from '../command.ts';
 import { stepsText } from '../plan/steps.ts';
-import { endText, notesText } from './end-text.ts';
+import { endText, notesText, type RunWords } from './end-text.ts';
 import { askAbout } from './questions.ts';
-
-/** What a command of its own says about its run, in place of a line for each step. */
-export interface RunWords {
-  /** Whenever a step begins or ends; null: nothing. */
-  step(record: RunRecord, index: number): string | null;
-  end(record: RunRecord, document: RunDocument, terminal: Terminal): string;
-}
+import { wordsIfUnsaved } from './rotation-text.ts';
 
 interface Flags {
   json: boolean;
@@ -57,7 +50,7 @@ export function showRun(result: RunResult, { json }: Flags, world: World, words?
 function endedText(
   { kind, record, document, others, isShown }: EndedRun,
   terminal: Terminal,
-  words?: RunWords,
+  words = wordsIfUnsaved(record),
 ): string {
   if (isShown) return '';
   if (kind === 'interrupted' && record.confirmWithinMs !== undefined && !record.isUndoing)

@@ -3,7 +3,15 @@ import { clean } from '../../common/text/layout.ts';
 import { commandsFor } from '../../run/commands/own-commands.ts';
 import type { RunDocument } from '../../run/contract.ts';
 import { hasUndo } from '../../run/operation.ts';
+import type { RunRecord } from '../../run/records.ts';
 import type { Terminal } from '../command.ts';
+
+/** What a command of its own says about its run, in place of a line for each step. */
+export interface RunWords {
+  /** Whenever a step begins or ends; null: nothing. */
+  step(record: RunRecord, index: number): string | null;
+  end(record: RunRecord, document: RunDocument, terminal: Terminal): string;
+}
 
 /** In `remaining`: a change that wasn't saved. */
 const unsavedKey = 'run/not-saved';

@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import { duration } from '../../common/duration.ts';
 import { plural } from '../../common/plural.ts';
+import { quoted } from '../../common/quoted.ts';
 import { clean, wrap } from '../../common/text/layout.ts';
 import { upperArticle } from '../../common/text/letter-case.ts';
 import { othersText } from '../../run/password-in-files.ts';
@@ -11,8 +12,7 @@ import type { Edit } from '../../run/rotation/saved-by-hand.ts';
 import type { TrialResult } from '../../run/rotation/withdraw-old.ts';
 import { together, usersText } from '../../run/rotation/words.ts';
 import type { Terminal } from '../command.ts';
-import type { RunWords } from './callbacks.ts';
-import { endText } from './end-text.ts';
+import { endText, type RunWords } from './end-text.ts';
 
 /** What the steps of a rotation that matter here were given. */
 interface Withdrawn {
@@ -71,6 +71,15 @@ export const rotationWords = (again: string, { waitMs, closesOlder }: Patience):
       : screen(...stuckText(given, seen, placeWithWarning(record)), [`Finish:   ${again}`, undo], terminal);
   },
 });
+
+/** For a rotation that another command has begun: `run resume` can't say that a person has saved the password. */
+export function wordsIfUnsaved(record: RunRecord): RunWords | undefined {
+  const { edits = [] } = (record.steps.find(({ state }) => state === 'failed')?.data ?? {}) as { edits?: Edit[] };
+  if (record.runbook !== 'rotate-passwords' || !edits.some(({ has }) => has === 'unknown')) return undefined;
+  const { users = [] } = inputOf<Pick<Withdrawn, 'users'>>(record, 'check-saving') ?? {};
+  const patience = inputOf<Patience>(record, 'withdraw-passwords') ?? { waitMs: 0, closesOlder: false };
+  return rotationWords(['rediscue acl rotate', ...users.map(quoted)].join(' '), patience);
+}
 
 const inputOf = <Input>({ operations }: RunRecord, kind: string): Input | undefined =>
   operations.find((each) => each.kind === kind)?.input as Input | undefined;

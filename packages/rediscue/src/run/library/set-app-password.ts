@@ -74,7 +74,10 @@ export const setAppPassword = defineRunbook({
     if (source !== 'own' && operations.length === 0)
       throw runErrors.notPossible({
         why: 'no file of this project has the address of this Redis',
-        instead: notes[0] ?? null,
+        instead: isAccepted
+          ? 'Redis accepts this password. Set it where your app gets its address.'
+          : "Nothing was changed. Go to your app's folder, or set REDIS_URL in a .env file here. " +
+            'Then run this without --target, and without that variable in your shell.',
       });
     const names = servers.map(({ subject }) => subject);
     const old = isOpen ? 'go' : 'stay';

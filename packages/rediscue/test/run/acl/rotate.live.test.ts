@@ -211,3 +211,25 @@ test("a server that can't write its file needs no help if the file belongs to th
   expect(rotated, rotated.stdout).toMatchObject({ status: 0 });
   expect(readFileSync(server.configFile, 'utf8')).not.toContain(old);
 });
+
+test('`run rotate-passwords` names the command that takes your word for a saved password', async () => {
+  const old = world.secret();
+  const server = await startServer(world, { config: { requirepass: old }, login: { password: old } });
+  await server.call('ACL', 'SETUSER', 'default', '-config|rewrite');
+  rmSync(server.configFile);
+  writeFileSync(file('.env'), `REDIS_URL=redis://:${old}@127.0.0.1:${server.port}\n`);
+  const { stdout } = await runCommand(world, ['run', 'rotate-passwords', '--yes'], options());
+  expect(stdout).toContain('rediscue acl rotate default --saved\n');
+  const finished = await call('default', '--saved', '--yes');
+  expect(finished.status, finished.stdout).toBe(0);
+  expect(written()).not.toBe(old);
+  expect(await accepts(server, 'default', written())).toBe(true);
+});
+
+test('without a project, `set-app-password` names no password that it never made', async () => {
+  const url = `redis://127.0.0.1:${(await startServer(world)).port}`;
+  const run = (...args: string[]) => runCommand(world, ['run', 'set-app-password', ...args, '--yes'], options());
+  expect((await run('--target', url)).stderr).toContain('set REDIS_URL in a .env file');
+  writeFileSync(file('.env'), `REDIS_URL=${url}\n`);
+  expect(await run()).toMatchObject({ status: 0 });
+});
