@@ -62,7 +62,8 @@ async function play(trial: Trial, stage: Stage, app: App, terminal: Terminal, ou
   judge.expectNoFalseAlarm(undone);
   // What was unsaved before the change is unsaved again.
   const unsaved = [...stage.setByHand, ...(control?.changed ?? [])];
-  await judge.restart(seen, undone.status === 0 ? undone : { ...undone, text: change.text + undone.text }, unsaved);
+  const text = (undone.status === 0 ? '' : change.text) + undone.text + (undone.ofStart ?? '');
+  await judge.restart(seen, { ...undone, text }, unsaved);
 }
 
 /** What the Sentinels have done. */

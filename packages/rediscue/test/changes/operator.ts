@@ -77,7 +77,8 @@ export class Operator {
     return { text: printed, status: last.status, isRefusal: !isInterrupted && isRefusal(last) };
   }
 
-  async undo(command: string): Promise<Answer> {
+  /** `ofStart`: what the start after it has printed. */
+  async undo(command: string): Promise<Answer & { ofStart?: string }> {
     await this.#app.writesMore(50, 1000);
     let answer = await this.#rediscue(`${command} --yes`, this.#course.undoInterruption);
     if (answer.status === null) {
@@ -96,7 +97,9 @@ export class Operator {
       const { options, isDamaged, first } = this.#stage;
       // Damage in a container shows only in the log of its last start.
       if (options.runner === 'docker' && isDamaged) await this.#stage.failToStart(first);
-      this.#expectStatus(await this.#rediscue(`${this.#command} --yes`), [0]);
+      const again = await this.#rediscue(`${this.#command} --yes`);
+      this.#expectStatus(again, [0]);
+      return { ...answer, ofStart: again.text };
     }
     return answer;
   }
@@ -109,7 +112,9 @@ export class Operator {
   async #followAdvice(way: 'first' | 'runbook'): Promise<Answer> {
     const { text, status } = await this.#rediscue(this.#command);
     if (status === 0) this.#outcome.fail('false success', 'The diagnosis finds no fault');
-    const lines = adviceIn(text, way);
+    const [offered, refused] = [adviceIn(text, way), /`(rediscue run [\w-]+)`\s+can't/.exec(text)?.[1]];
+    // Its refusal has the way on.
+    const lines = offered.length === 0 && refused ? [refused] : offered;
     const changes = lines.some((line) => isChange(line) || !line.startsWith('rediscue '));
     if (!changes || !lines.every((line) => this.#terminal.canPaste(line)))
       return await this.#goOn('', { text: '', status: 3 }, text);

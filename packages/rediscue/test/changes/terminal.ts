@@ -50,6 +50,11 @@ export class Terminal {
     const { status, stdout, stderr } = await running;
     const signal = status === null || status === 130 ? interruption?.signal : undefined;
     this.transcript += `$ rediscue ${line}\n${stdout}${stderr}[${signal ?? `exit ${status}`}]\n`;
+    const { adminUrl } = stage.started;
+    if (adminUrl && /set\s+REDIS_REPLICA_URL/i.test(stdout)) {
+      this.#admin.REDIS_REPLICA_URL = adminUrl.replace(/\d+$/, String(this.#stage.servers.at(-1)?.port));
+      this.transcript += '(REDIS_REPLICA_URL is set.)\n';
+    }
     // It has asked for the password of a URL that it didn't store.
     const isAsked = stderr.includes('run/no-password') && this.#password.REDIS_PASSWORD === undefined;
     if (isAsked || stderr.includes('Set REDIS_PASSWORD')) this.#password = { REDIS_PASSWORD: stage.password ?? '' };
@@ -63,10 +68,6 @@ export class Terminal {
     if (adminUrl && asksForAdmin(advice)) {
       this.#admin.REDIS_ADMIN_URL = adminUrl;
       this.transcript += '(REDIS_ADMIN_URL is set.)\n';
-    }
-    if (adminUrl && advice.includes('Set REDIS_REPLICA_URL')) {
-      this.#admin.REDIS_REPLICA_URL = adminUrl.replace(/\d+$/, String(this.#stage.servers.at(-1)?.port));
-      this.transcript += '(REDIS_REPLICA_URL is set.)\n';
     }
     let text = '';
     for (const line of lines) {

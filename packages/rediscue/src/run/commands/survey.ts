@@ -157,7 +157,7 @@ export function targetFor(runbook: Runbook, surveyed: ProjectSurvey, reported: s
     const declared = surveyed.declared?.filter(({ target }) => some.includes(target)) ?? [];
     return distinct(some, runbook).filter((target) => !isPublishedTwin(target, declared));
   };
-  const affected = serversOf(targets.filter(({ fact }) => ill.has(fact.name)));
+  const affected = withoutWaiting(serversOf(targets.filter(({ fact }) => ill.has(fact.name))), surveyed);
   const all = serversOf(targets);
   const chosen = affected.length === 0 && all.length === 1 ? all : affected;
   const [first] = chosen;
@@ -165,6 +165,13 @@ export function targetFor(runbook: Runbook, surveyed: ProjectSurvey, reported: s
   if (first === undefined || chosen.length > 1)
     throw errors.severalTargets({ names: (first === undefined ? all : chosen).map(({ fact }) => fact.name) });
   return first;
+}
+
+/** The trouble of a stopped primary also shows at the target of its replica. */
+function withoutWaiting(targets: readonly Target[], { all }: ProjectSurvey): Target[] {
+  const entriesOf = ({ fact }: Target) => all.targets.find(({ name }) => name === fact.name)?.entries ?? [];
+  const waiting = targets.flatMap(entriesOf).flatMap((at) => at.get('localReplicas')?.replicas ?? []);
+  return targets.filter((target) => !waiting.some(({ subject }) => subject === entriesOf(target)[0]?.subject));
 }
 
 /** The first of each group of targets that differ only in spelling, such as no database and database 0. */

@@ -53,6 +53,7 @@ export const expectations: Readonly<Record<string, (input: Settings, way: Way) =
   'restore-keys': () => ({ addsData: true }),
   'restore-server': () => ({ addsData: true, otherData: true }),
   'restore-folder': () => ({ otherData: true }),
+  'copy-to-volume': () => ({ otherData: true }),
   'restore-volume': () => ({ otherData: true }),
   'repair-volume': () => ({ otherData: true }),
   'repair-data': () => ({ otherData: true }),

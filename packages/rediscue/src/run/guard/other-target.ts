@@ -1,5 +1,7 @@
 import { unattendedContext } from '../../common/context.ts';
 import { isRediscueError } from '../../common/errors.ts';
+import { ProbeContext } from '../../diagnose/probes/context.ts';
+import { containerReplicas, targetOfContainer } from '../../diagnose/probes/elsewhere/container-replicas.ts';
 import { confOfListener, targetOfListener } from '../../diagnose/probes/elsewhere/own-conf.ts';
 import { readConfs } from '../../diagnose/probes/host/find-conf.ts';
 import { readMachine } from '../../diagnose/probes/host/processes.ts';
@@ -22,12 +24,21 @@ export async function ofOtherTarget(server: string, tools: Tools): Promise<(Tool
   try {
     if (await answers(server, tools)) return null;
     const request = await requestOf({ targets: [] }, unattendedContext({ folder: project, environment, signal }));
-    const target = (await targetsOf(request, null, signal)).targets.find(namesIt) ?? (await localTarget(server, tools));
+    const target =
+      (await targetsOf(request, null, signal)).targets.find(namesIt) ??
+      (await containerTarget(server, tools)) ??
+      (await localTarget(server, tools));
     return target === undefined ? null : openTools({ project, folder, environment, signal, progress, target });
   } catch (error) {
     if (signal.aborted || !isRediscueError(error)) throw error;
     return null;
   }
+}
+
+async function containerTarget(server: string, { project, environment, signal }: Tools): Promise<Target | null> {
+  const context = new ProbeContext({ budgetMs: 40_000, windowMs: 0, write: false, project, environment }, signal);
+  const replica = (await containerReplicas(context)).find(({ endpoint }) => endpoint.subject === server);
+  return replica ? targetOfContainer(replica, context) : null;
 }
 
 async function localTarget(server: string, { project, signal }: Tools): Promise<Target | undefined> {

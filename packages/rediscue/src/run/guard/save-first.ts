@@ -65,7 +65,7 @@ export async function saveFirst(
   way: Way,
   tools: Tools,
 ): Promise<AsyncDisposable> {
-  const { isWaived = false } = lossOf(operation, way);
+  const { isWaived = false, start } = lossOf(operation, way);
   const lost: string[] = [];
   const pauses: AsyncDisposable[] = [];
   const resume = async (): Promise<void> => {
@@ -92,7 +92,9 @@ export async function saveFirst(
         if (pause) pauses.push(pause);
         tools.progress(`Saving ${heldText(held)} of ${server}`);
         const copy = await copyOf(server, way, own);
-        const restore = await restoreCommand(copy.file, risk, primary, journal.record.named, tools);
+        // A replica may know its primary by a name that only containers resolve.
+        const writable = 'isUp' in risk ? (start?.server ?? primary) : primary;
+        const restore = await restoreCommand(copy.file, risk, writable, journal.record.named, tools);
         journal.write({ event: 'copied', server, ...copy, ...restore });
         if (pause === null) lost.push(`writes to ${server} after its copy`);
       } catch (error) {
@@ -101,7 +103,7 @@ export async function saveFirst(
           throw new NotCopied(
             `${server} may lose ${heldText(held)} ${causeOf(risk)}, and no copy can be saved: ` +
               (error as Error).message +
-              ('isUp' in risk && isRefusedLogin(error) ? '. Set REDIS_REPLICA_URL to its URL, with its password' : ''),
+              ('isUp' in risk ? `. ${wayToReplica(error)}` : ''),
             `rediscue ${way === 'do' ? 'run resume' : 'undo'} ${journal.record.id} --accept-data-loss`,
           );
         lost.push(`${held.keys === null ? 'the keys' : heldText(held)} that ${server} had (no copy could be saved)`);
@@ -114,6 +116,12 @@ export async function saveFirst(
     throw error;
   }
 }
+
+/** A replica in a container hangs in each lookup of its stopped primary's name, if DNS is slow. */
+const wayToReplica = (error: unknown): string =>
+  isRefusedLogin(error)
+    ? 'Set REDIS_REPLICA_URL to its URL, with its password'
+    : 'To keep its keys there, send it `REPLICAOF NO ONE` first';
 
 function risksOf(operation: Operation, way: Way): readonly AtRisk[] {
   const { keys } = lossOf(operation, way);

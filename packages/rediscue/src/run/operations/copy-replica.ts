@@ -11,6 +11,7 @@ import { runErrors } from '../errors.ts';
 import { ofOtherTarget } from '../guard/other-target.ts';
 import { defineOperation } from '../operation.ts';
 import { saveSnapshot } from '../snapshot.ts';
+import type { Tools } from '../tools.ts';
 
 const Input = z.object({
   replica: z.string(),
@@ -41,12 +42,9 @@ export const copyReplica = defineOperation<typeof Input, { kept: string[] }>('co
     const { replica, folder, names, atMs } = input;
     await whenUnused(folder, tools.signal);
     await sweepDrafts(folder);
-    await using other = await ofOtherTarget(replica, tools);
     const file = draftIn(folder);
     try {
-      const keys = await saveSnapshot(replica, file, other ?? tools);
-      if (keys === 0) throw runErrors.notPossible({ why: `${replica} has no keys any more`, instead: null });
-      const rdbVersion = Number((await checkRdb(file, { signal: tools.signal })).version);
+      const { keys, rdbVersion } = await saveReplica(replica, file, tools);
       await replaceData(folder, { file, rdbVersion }, names, new Date(atMs), kept);
       return `${plural(keys, 'key')} can be loaded. The damaged files are in ${keptIn(input)}`;
     } finally {
@@ -61,3 +59,15 @@ export const copyReplica = defineOperation<typeof Input, { kept: string[] }>('co
     return `The damaged files are back in ${folder}. The replica's data, with any newer writes, is in ${to}`;
   },
 });
+
+export async function saveReplica(
+  replica: string,
+  file: string,
+  tools: Tools,
+): Promise<{ file: string; keys: number; rdbVersion: number }> {
+  await using other = await ofOtherTarget(replica, tools);
+  const keys = await saveSnapshot(replica, file, other ?? tools);
+  if (keys === 0) throw runErrors.notPossible({ why: `${replica} has no keys any more`, instead: null });
+  const rdbVersion = Number((await checkRdb(file, { signal: tools.signal })).version);
+  return { file, keys, rdbVersion };
+}

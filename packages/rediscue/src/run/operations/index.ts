@@ -2,6 +2,7 @@ import type { OperationKind } from '../operation.ts';
 import { callServer } from './call-server.ts';
 import { checkSaving } from './check-saving.ts';
 import { closeConnections } from './close-connections.ts';
+import { copyToVolume } from './containers/copy-to-volume.ts';
 import { removeContainer } from './containers/remove-container.ts';
 import { repairVolume } from './containers/repair-volume.ts';
 import { replaceContainer } from './containers/replace-container.ts';
@@ -89,6 +90,7 @@ export const operationKinds: readonly OperationKind[] = [
   restoreKeysStep,
   restoreServer,
   restoreVolume,
+  copyToVolume,
   rewriteConfig,
   runContainer,
   runProgramStep,

@@ -6,6 +6,7 @@
 import { isWatched } from '../../data/backup/sources/find.ts';
 import { parseClientList } from '../../redis/index.ts';
 import { bind, lossOf } from '../bind.ts';
+import { runErrors } from '../errors.ts';
 import { noVerdict, type Verdict } from '../guard/after.ts';
 import { answerOf } from '../guard/answer.ts';
 import type { Journal } from '../journal.ts';
@@ -19,7 +20,7 @@ import { type Before, beforeFile, nothingKnown } from './before.ts';
 import { compare } from './compare.ts';
 import { Keeper, saveForStart } from './keep.ts';
 import { allInfo } from './keys.ts';
-import { takesApp } from './login.ts';
+import { isRefusedLogin, takesApp } from './login.ts';
 import type { PlannedStart } from './start.ts';
 
 /** One step of a run, one way. */
@@ -60,6 +61,12 @@ export async function keepingData<Result>(step: StepOfRun, work: () => Promise<R
         : saveForStart(start, at, tools));
     file.write(before);
     return await work();
+  } catch (error) {
+    if (running || !isRefusedLogin(error)) throw error;
+    throw runErrors.notPossible({
+      why: `${server} runs, but refuses your app. Its user or password may have been only in memory`,
+      instead: 'Set REDIS_ADMIN_URL to a user that its configuration has, and see what is missing: rediscue diagnose',
+    });
   } finally {
     file.write(before);
   }

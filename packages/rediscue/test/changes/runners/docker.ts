@@ -36,6 +36,8 @@ export class DockerServer extends ManagedServer {
       `--name=${name}`,
       ...this.#mounts().map((mount) => `--volume=${mount}`),
       `--network=${setup.hasHostNetwork ? 'host' : 'shop'}`,
+      // This host has no DNS server, and a replica would hang for 10 s in each lookup of its stopped primary.
+      ...['--dns-opt=timeout:1', '--dns-opt=attempts:1'],
       ...(setup.hasHostNetwork ? [] : [`--publish=127.0.0.1:${this.port}:${this.innerPort}`]),
       ...(setup.hasRestartPolicy ? ['--restart=unless-stopped'] : []),
       ...['redis:8', 'redis-server', ...words],

@@ -61,14 +61,14 @@ const warningFor = (replica: EndpointView, isEmpty: boolean): string =>
 
 /** For replicas that no target leads to. `isOlder`: the fix cuts or restores the primary's data. */
 function warningForLocal(primary: EndpointView, isOlder = false): string | null {
-  const ports = waitingReplicas(primary).map(({ subject }) => subject.split(':').at(-1));
+  const found = waitingReplicas(primary)[0]?.subject.replace('127.0.0.1:', 'on port ');
   // Another user's server shows only by its port in a file of the project.
   const named = primary.get('elsewhere')?.candidates.find((each) => each.role === 'replica' && each.configInProject);
-  const port = ports[0] ?? (primary.get('localReplicas') ? undefined : named?.port);
-  if (port === undefined || isOfStack(primary) || (!isOlder && dataAtStart(primary) === 'all')) return null;
+  const which = found ?? (named && !primary.get('localReplicas') ? `on port ${named.port}` : undefined);
+  if (which === undefined || isOfStack(primary) || (!isOlder && dataAtStart(primary) === 'all')) return null;
   const [locked] = lockedReplicaNotes(primary);
   return (
-    `The replica on port ${port} may have newer data, and would lose it. To keep it, send that replica ` +
+    `The replica ${which} may have newer data, and would lose it. To keep it, send that replica ` +
     '`REPLICAOF NO ONE` and `CONFIG REWRITE` instead, and point your app to it' +
     (locked ? `. ${locked.slice(0, -1)}` : '')
   );

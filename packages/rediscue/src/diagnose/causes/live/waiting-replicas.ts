@@ -22,7 +22,8 @@ export const checkedReplicasOf = (primary: EndpointView): EndpointView[] =>
 export function waitingReplicas(primary: EndpointView): WaitingReplica[] {
   const checked = checkedReplicasOf(primary);
   const local = (primary.get('localReplicas')?.replicas ?? []).filter(
-    ({ subject }) => !checked.some((at) => standsAt(at, { host: '127.0.0.1', port: Number(subject.split(':')[1]) })),
+    ({ subject }) =>
+      !checked.some((at) => standsAt(at, { host: subject.split(':')[0] ?? '', port: Number(subject.split(':')[1]) })),
   );
   const all = checked.map(
     (at): WaitingReplica => ({
@@ -41,7 +42,7 @@ export function waitingReplicas(primary: EndpointView): WaitingReplica[] {
 /** The replica whose data can replace the damaged files of a dead primary: it was linked until their last write. */
 export function wholeReplica(primary: EndpointView): (WaitingReplica & { keys: number }) | undefined {
   const data = primary.get('data');
-  if (!isDown(primary) || data?.state !== 'ok' || serverContainer(primary) !== undefined) return undefined;
+  if (!isDown(primary) || data?.state !== 'ok' || serverContainer(primary)?.pod) return undefined;
   // A group that knows its replica promotes it instead.
   const isGroup = checkedReplicasOf(primary).some((at) => at.target === primary.target || isWatched(at));
   if (isGroup || directive(primary, 'cluster-enabled') === 'yes') return undefined;

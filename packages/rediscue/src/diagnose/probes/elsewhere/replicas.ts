@@ -6,29 +6,37 @@ import { isOwnMachine } from '../../../common/own-machine.ts';
 import type { FactData } from '../../../facts/index.ts';
 import { infoNumber } from '../../../facts/info.ts';
 import { Connection, ConnectionLost, parseInfo } from '../../../redis/index.ts';
-import { endpointAt } from '../../../redis/target/index.ts';
+import { type Endpoint, endpointAt, type Target } from '../../../redis/target/index.ts';
 import type { RedisConf } from '../../files/redis-conf/index.ts';
 import type { ProbeContext } from '../context.ts';
 import { readTail } from '../host/log/tail.ts';
 import { sharedState } from '../host/shared-state.ts';
 import type { HostProbe } from '../interface.ts';
 import { openDirectly } from '../open-directly.ts';
+import { replicasOfContainer, targetOfContainer } from './container-replicas.ts';
 import { confOfListener, targetOfListener } from './own-conf.ts';
 
 type Replica = FactData<'localReplicas'>['replicas'][number];
 type Info = ReadonlyMap<string, string>;
 
 const answerMs = 1000;
+/** A replica in a container stands still while it looks up the name of its stopped primary. */
+const lookupMs = 5000;
 const tailBytes = 16 * 1024;
 
 /** A primary that is dead or blocked names no replicas, so the other servers of its machine are asked. */
 export const probeLocalReplicas: HostProbe = async ({ subject, port: primary }, target, _, context) => {
   const name = target.fact.name;
-  const isDead = context.get('connect', subject, name)?.used === null;
   const replies = [context.get('speak', subject, name), context.get('info', subject, name)];
   const isBusy = replies.some((each) => each && 'reply' in each && /^-?BUSY /.test(each.reply ?? ''));
   // Without a sign of the server, the port may just be wrong.
-  const isKnown = context.get('configFile', subject, name) ?? context.get('expected', subject, name);
+  const container = context
+    .get('containers', subject, name)
+    ?.containers.find(
+      ({ part, pod, tiedBy }) => part === 'server' && !pod && tiedBy.some((tie) => tie !== 'port' && tie !== 'image'),
+    );
+  const isKnown = container ?? context.get('configFile', subject, name) ?? context.get('expected', subject, name);
+  const isDead = context.get('connect', subject, name)?.used === null || (container && container.state !== 'running');
   if (!isBusy && !(isDead && isKnown)) return;
   const tick = context.clock.tick();
   const servers = context.get('listeners', subject, name)?.servers.filter(({ port }) => port !== primary) ?? [];
@@ -38,17 +46,30 @@ export const probeLocalReplicas: HostProbe = async ({ subject, port: primary }, 
   const asked = [...new Map(servers.map((each) => [each.port, each])).values()].map(
     async (server): Promise<Replica[]> => {
       const conf = confOfListener(server, found, context.options.project);
-      const info = await infoOf(server.port, conf, context);
+      const endpoint = endpointAt('127.0.0.1', server.port);
+      const info = await infoOf(endpoint, conf && targetOfListener(server.port, conf), context);
       const source = info?.has('role')
         ? [info.get('master_host'), info.get('master_port')]
         : ((await primaryInLog(server.pid, conf)) ??
           conf?.directives.findLast((each) => /^(replica|slave)of$/.test(each.name))?.values);
-      return isPrimary(source ?? []) ? [replicaOf(server.port, info ?? new Map())] : [];
+      return isPrimary(source ?? []) ? [replicaOf(endpoint, info ?? new Map())] : [];
     },
   );
-  const replicas = (await Promise.all(asked)).flat();
+  // Sentinels and cluster nodes name the replicas themselves.
+  if (container && !['sentinel', 'cluster'].includes(target.fact.kind))
+    asked.push(inContainers(container.id, primary, context));
+  const replicas = [...new Map((await Promise.all(asked)).flat().map((each) => [each.subject, each])).values()];
   if (replicas.length > 0) context.record('localReplicas', subject, name, { replicas }, tick);
 };
+
+async function inContainers(id: string, port: number, context: ProbeContext): Promise<Replica[]> {
+  const asked = (await replicasOfContainer(id, port, context)).map(async (each) => {
+    const target = await targetOfContainer(each, context);
+    const info = target && (await infoOf(each.endpoint, target, context, lookupMs));
+    return info?.get('role') === 'master' ? [] : [replicaOf(each.endpoint, info ?? new Map())];
+  });
+  return (await Promise.all(asked)).flat();
+}
 
 /** A replica without a link logs each attempt, once a second. So its log names the primary, even if no file does. */
 async function primaryInLog(pid: number | null, conf: RedisConf | undefined): Promise<string[] | undefined> {
@@ -61,12 +82,12 @@ async function primaryInLog(pid: number | null, conf: RedisConf | undefined): Pr
   return [...own.join('\n').matchAll(/onnecting to (?:MASTER|PRIMARY) (\S+):(\d+)/g)].at(-1)?.slice(1);
 }
 
-function replicaOf(port: number, info: Info): Replica {
+function replicaOf({ subject }: Endpoint, info: Info): Replica {
   const counts = [...info].flatMap(([field, text]) =>
     /^db\d+$/.test(field) ? [Number(/keys=(\d+)/.exec(text)?.[1])] : [],
   );
   return {
-    subject: `127.0.0.1:${port}`,
+    subject,
     keys: info.get('loading') === '0' ? counts.reduce((sum, count) => sum + count, 0) : null,
     offset: infoNumber(info, 'slave_repl_offset') ?? -1,
     downSeconds: infoNumber(info, 'master_link_down_since_seconds') ?? null,
@@ -75,13 +96,18 @@ function replicaOf(port: number, info: Info): Replica {
 }
 
 /** A server that no file of the project describes may be anybody's: it gets one INFO, without credentials. */
-async function infoOf(port: number, conf: RedisConf | undefined, context: ProbeContext): Promise<Info | null> {
-  const [{ signal, options }, host] = [context, '127.0.0.1'];
-  const timeoutMs = context.limit(Math.max(answerMs, options.budgetMs / 10));
+async function infoOf(
+  endpoint: Endpoint,
+  target: Target | undefined,
+  context: ProbeContext,
+  withinMs = answerMs,
+): Promise<Info | null> {
+  const [{ signal, options }, { host, port }] = [context, endpoint];
+  const timeoutMs = context.limit(Math.max(withinMs, options.budgetMs / 10));
   let connection: Connection | undefined;
   try {
-    connection = conf
-      ? (await openDirectly(endpointAt(host, port), targetOfListener(port, conf), signal, timeoutMs)).connection
+    connection = target
+      ? (await openDirectly(endpoint, target, signal, timeoutMs)).connection
       : new Connection(createConnection({ host, port }));
     return parseInfo(await connection.call(['INFO'], { timeoutMs, signal })) ?? null;
   } catch (error) {

@@ -11,6 +11,8 @@ type Entry = FactData<'containers'>['containers'][number];
 export interface InspectedContainer {
   entry: Omit<Entry, 'tiedBy' | 'part' | 'kernelOomKill'>;
   environment: string[];
+  /** With its secrets. */
+  command: string[];
   /** Its names in each of its networks, in lower case. */
   knownAs: { network: string; names: string[] }[];
   origin: ContainerOrigin;
@@ -98,6 +100,7 @@ export function readInspect(value: unknown): InspectedContainer | null {
       pod: null,
     },
     environment: texts(config.Env),
+    command: started,
     knownAs: Object.entries(asObject(network.Networks)).map(([each, one]) => ({
       network: each,
       names: [name, ...texts(asObject(one).Aliases), ...texts(asObject(one).DNSNames)].map((known) =>

@@ -7,6 +7,7 @@ import { isOwnMachine } from '../../../common/own-machine.ts';
 import type { FactData } from '../../../facts/index.ts';
 import { type Endpoint, reachedPort, type Target } from '../../../redis/target/types.ts';
 import type { ProbeContext } from '../context.ts';
+import { startsServer } from '../host/arguments.ts';
 import { kernelRing } from '../host/kernel-kills.ts';
 import { endedOf } from '../host/log/ended.ts';
 import { type LogEvent, recognise, withoutLastStart } from '../host/log/recognise.ts';
@@ -19,6 +20,7 @@ import { EngineUnavailable, getLogs } from './engine-api.ts';
 import { engineLimit, enginesFor } from './engines.ts';
 import type { InspectedContainer } from './inspect.ts';
 import { neighboursOf } from './neighbours.ts';
+import { ownSettings } from './own-settings.ts';
 import { portHolder } from './port-holder.ts';
 import { type EndpointView, looksLikeRedis, partOf, tiesOf } from './tie.ts';
 
@@ -169,10 +171,16 @@ async function findContainers(
   const inspected = (await Promise.all(chosen.map(({ id }) => engine.inspect(id, signal)))).filter(
     (one): one is InspectedContainer => one !== null,
   );
-  const seen = inspected.map((container) => {
-    const ties = tiesOf(container, view);
-    return { container, ties, part: partOf(container, ties, view) };
-  });
+  const seen = await Promise.all(
+    inspected.map(async (container) => {
+      const ties = tiesOf(container, view);
+      // In the host's network, a stopped container has no published port and no process. Only its settings tie it.
+      const mayServe = failed && !view.answers && view.isHere && ties.includes('image') && isStoppedOnHost(container);
+      if (mayServe && (await ownSettings(engine, container, signal))?.port === view.endpoint.port)
+        ties.unshift('address');
+      return { container, ties, part: partOf(container, ties, view) };
+    }),
+  );
   // Another project's container that has the port explains why ours cannot start. It does not replace one that was
   // never created.
   const isDeclared = view.endpoint.declaredServer?.project != null;
@@ -211,6 +219,10 @@ async function findContainers(
         : [],
   };
 }
+
+/** People also run a client that way, from the server's image. */
+const isStoppedOnHost = ({ networkMode, entry }: InspectedContainer): boolean =>
+  networkMode === 'host' && entry.state !== 'running' && entry.command.some(startsServer);
 
 const isOfOthers = (container: InspectedContainer, view: EndpointView): boolean =>
   container.origin.project !== null && !view.isOwn(container);

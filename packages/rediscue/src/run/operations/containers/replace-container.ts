@@ -125,7 +125,9 @@ export const replaceContainer = defineOperation('replace-container', Input, {
     await goBack(input, tools);
     const { name, carried } = input;
     const failure = carried?.isInMemory ? `${name} is empty, because its data was on a tmpfs. Restore the copy` : null;
-    return { text: `${name} is as it was${input.isPromoted ? ', but without --replicaof' : ''}`, failure };
+    const edited = input.next?.settings.map((each) => each.name).join(', ');
+    const warning = edited ? `${name} has read its file again, so these may not be as before: ${edited}.` : null;
+    return { text: `${name} is as it was${input.isPromoted ? ', but without --replicaof' : ''}`, failure, warning };
   },
 });
 
