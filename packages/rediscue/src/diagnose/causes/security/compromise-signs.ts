@@ -17,10 +17,12 @@ function backToOwnPlace(at: EndpointView): Action {
   ]);
 }
 
+const neverConnected = { master_link_status: 'down', master_link_down_since_seconds: '-1' };
+
 const openReplica = (info: Record<string, string>): ExampleFacts => ({
   endpoints: {
     '192.0.2.10:6379': replicaAt('192.0.2.10:6379', '198.51.100.7:21000', undefined, {
-      info,
+      info: { cmdstat_slaveof: 'calls=1', ...info },
       facts: { auth: { openWithoutLogin: true } },
     }),
   },
@@ -37,8 +39,8 @@ export default defineCause({
     'directory in a cron or .ssh folder, or a snapshot with the name of a file there; the module `system`. ' +
     'Some signs can be innocent, so two of them are needed: an unknown module from a temporary folder, a ' +
     'snapshot with the name of a program, a changed data directory or a web root together with such a name, and ' +
-    'replication from a public address that is declared nowhere. That alone is enough if it has never worked, and ' +
-    'other machines can use the server without a password.',
+    'replication from a public address that is declared nowhere. That alone is enough if a client has set it, ' +
+    'it has never worked, and other machines can use the server without a password.',
   advice:
     'Take the server off the network, and save the evidence before you change anything: snapshot, logs, ' +
     'processes, crontabs, authorized keys. Then set up a new machine. A new password alone is not enough, ' +
@@ -130,10 +132,14 @@ export default defineCause({
       {
         name: 'an open server follows an unknown one that has never answered',
         says: 'may be a break-in',
-        facts: openReplica({ master_link_status: 'down', master_link_down_since_seconds: '-1' }),
+        facts: openReplica(neverConnected),
       },
     ],
     good: [
+      {
+        name: 'an open replica that was started before its primary',
+        facts: openReplica({ ...neverConnected, cmdstat_slaveof: 'calls=0' }),
+      },
       { name: 'an open replica of a public address, in sync', facts: openReplica({}) },
       {
         name: 'the same after its primary has stopped',

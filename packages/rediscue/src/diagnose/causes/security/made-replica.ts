@@ -3,7 +3,7 @@ import { publishedPorts } from '../declared/server.ts';
 import type { CauseFinding, EndpointView } from '../define.ts';
 import { type Action, administer, declaredStart, edit, fix, keepSettings, run, setPassword } from '../fixes/index.ts';
 import { withNewPassword } from '../fixes/server.ts';
-import { directive, runningContainer } from '../live/index.ts';
+import { directive, runningContainer, successfulCalls } from '../live/index.ts';
 import { attackTraces } from './attack-signs.ts';
 import { exposure, isolatedContainer } from './exposure.ts';
 import { openPort } from './loopback-port.ts';
@@ -38,6 +38,8 @@ function closeAndPromote(at: EndpointView): Action {
 export function madeReplica(at: EndpointView): CauseFinding | null {
   const { source } = attackTraces(at);
   if (source === null || at.info('master_link_down_since_seconds') !== '-1' || startsAsReplica(at)) return null;
+  // Redis hides its arguments, so only its counters show that the role came from a client.
+  if (successfulCalls(at, 'replicaof') + successfulCalls(at, 'slaveof') === 0) return null;
   const exposed = at.get('auth')?.openWithoutLogin ? exposure(at) : null;
   if (exposed === null || exposed.unknown !== undefined) return null;
   return {
