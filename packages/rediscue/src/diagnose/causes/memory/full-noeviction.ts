@@ -81,7 +81,10 @@ export default defineCause({
       changeSettings(
         at,
         { 'maxmemory-policy': 'allkeys-lru' },
-        { title: 'If this server is only a cache, let Redis remove the least used keys', isConditional: true },
+        {
+          title: 'If this server is only a cache, with no sessions or jobs, let Redis remove the least used keys',
+          isConditional: true,
+        },
       );
     // A cache fills any limit.
     const isCache = reason !== null && looksLikeCache(at);

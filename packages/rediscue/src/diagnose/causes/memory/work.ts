@@ -32,7 +32,10 @@ const wordpressKey = /(^|[:_])wp_?:/;
 export function looksLikeCache(at: EndpointView): boolean {
   const groups = keyGroups(at);
   const isDeclared = at.target.declared?.use === 'cache';
-  const isCached = ({ pattern, name }: KeyGroup) =>
-    !isSessionName(pattern) && (isCacheName(pattern) || wordpressKey.test(pattern) || (isDeclared && name === pattern));
+  const isCached = ({ pattern, name }: KeyGroup) => {
+    if (isSessionName(pattern)) return false;
+    if (isCacheName(pattern)) return true;
+    return !isQueueName(pattern) && (wordpressKey.test(pattern) || (isDeclared && name === pattern));
+  };
   return groups.length > 0 && groups.every(isCached);
 }
