@@ -28,8 +28,6 @@ volumes:
         says: ['shop-cache-1', 'docker-compose.yml:5', 'docker compose up -d --force-recreate cache'],
       },
       byHand: 'the containers of these tests are made without compose',
-      // `containers.live.test.ts` runs it with compose.
-      offerStops: 'compose failed',
       heal: async () => {
         await engine.remove('shop-cache-1');
         await engine.serve('shop-cache-1', { options: labels });

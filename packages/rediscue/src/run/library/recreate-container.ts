@@ -108,6 +108,7 @@ export async function replacement(
   const compose = composeOf(at, container);
   const isOpened = compose === null && shutContainer(at)?.id === id;
   const ofServer = container.part === 'consumer' ? {} : await forServer(at, container, engine, waived, situation);
+  if (compose !== null) await requireCompose(engineName(at), situation);
   const changes = [
     ...(how === undefined ? [] : [how]),
     ...(compose === null ? [] : ['from its compose file']),
@@ -120,6 +121,16 @@ export async function replacement(
     how: changes.length === 0 ? 'as it was' : changes.join(', '),
     canLogIn: container.part === 'server' && canLogIn(at),
     ...{ volume: null, loadsLog: null, ...ofServer },
+  });
+}
+
+/** Throws `run/not-possible`. Without this, the run would fail only after its first changes. */
+async function requireCompose(engine: string, { tools }: Situation): Promise<void> {
+  if ((await tools.program([engine, 'compose', 'version'])).status === 0) return;
+  const missing = engine === 'podman' ? 'Podman 4.7 or later, and docker-compose' : "Docker's Compose plugin";
+  throw runErrors.notPossible({
+    why: `\`${engine} compose\` doesn't work here`,
+    instead: `Install ${missing}. Then run this again.`,
   });
 }
 
