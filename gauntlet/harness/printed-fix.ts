@@ -1,5 +1,5 @@
 import type { Report, RootCause } from '../../packages/rediscue/src/diagnose/report/contract.ts';
-import { isLeftToRunbook } from '../../packages/rediscue/src/diagnose/report/offer.ts';
+import { isLeftToRunbook, isLeftToWayOn } from '../../packages/rediscue/src/diagnose/report/offer.ts';
 import { plain } from '../../packages/rediscue/src/diagnose/report/options.ts';
 import { renderText } from '../../packages/rediscue/src/diagnose/report/text.ts';
 import { isSerious } from './judge-run.ts';
@@ -19,7 +19,8 @@ export function printedFix(screen: string, report: Report): PrintedFix {
     const [first] = root.remedies;
     // A checked runbook takes the place of the steps by hand, and has a trial of its own.
     const unchecked = { ...report, rootCauses: report.rootCauses.map(withoutOffers) };
-    return ofCause(first && isLeftToRunbook(first) ? renderText(unchecked, plain) : screen, first?.title ?? '');
+    const isHidden = first && (isLeftToRunbook(first) || isLeftToWayOn(first));
+    return ofCause(isHidden ? renderText(unchecked, plain) : screen, first?.title ?? '');
   }
   const details = renderText(report, { verbose: true, colour: false, unicode: true, width: 10_000 });
   const text = /^Warnings \(\d+\)\n {2}- .*\n(?: {4}.*\n)*/m.exec(details)?.[0] ?? '';

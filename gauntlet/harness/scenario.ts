@@ -44,8 +44,8 @@ export interface Arranged {
   onServer?: string[];
   /** Why only a person can do the first fix, if the report does not say so itself. */
   byHand?: string;
-  /** No plan can know that the offered runbook fails here. It has to stop, and to print this. */
-  offerStops?: string;
+  /** Only the run can find out that the next fix is needed. It has to lead there, and that fix has to work. */
+  offerLeadsToNextFix?: true;
   /**
    * Does the first fix when only a person, a cluster or a provider can. Then a second diagnosis must find nothing above
    * `warning`.

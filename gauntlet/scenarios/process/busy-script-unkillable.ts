@@ -12,7 +12,8 @@ export default scenario({
     return {
       targets: [`redis://127.0.0.1:${server.port}`],
       expect: { root: 'process/busy-script', says: ['UNKILLABLE', 'SHUTDOWN NOSAVE'] },
-      offerStops: 'kill the server',
+      project: server.folder,
+      offerLeadsToNextFix: true,
       byHand:
         'only the answer to the first fix says that the script has written; what ends it then loses data, which ' +
         'a person has to want',

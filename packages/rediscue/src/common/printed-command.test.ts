@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { commandFor, documentFor, projectsRedis, textFor, type WhichRedis } from './printed-command.ts';
+import { commandFor, documentFor, projectsRedis, splitAdvice, textFor, type WhichRedis } from './printed-command.ts';
 
 const cache: WhichRedis = { ...projectsRedis, target: 'cache' };
 const inPods: WhichRedis = { ...cache, context: 'prod', namespace: 'shop' };
@@ -103,4 +103,9 @@ test('in a document, the next step and the advice of a finding mean that Redis',
 test('a line of many quoted words that is no command is left as it is', () => {
   const line = `rediscue keys delete${" $'a'".repeat(200)} "`;
   expect(textFor(line, cache)).toBe(line);
+});
+
+test('a pipeline that ends a line of advice stays whole', () => {
+  const command = 'du -xh /data | sort -h';
+  expect(splitAdvice(`See what fills it: ${command}`)).toEqual({ words: 'See what fills it:', command });
 });

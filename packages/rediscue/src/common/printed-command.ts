@@ -103,7 +103,7 @@ export function textFor(text: string, redis: WhichRedis): string {
 
 /** A line of advice, as its words and the command that ends it. */
 export function splitAdvice(line: string): { words: string; command: string | null } {
-  const [, words = line, command = null] = /^(.*?: |)((?:sudo|rediscue|redis-cli|docker) .*[^.])$/.exec(line) ?? [];
+  const [, words = line, command = null] = /^(.*?: |)((?:sudo|rediscue|redis-cli|docker|du) .*[^.])$/.exec(line) ?? [];
   return { words: words.trimEnd(), command };
 }
 

@@ -12,9 +12,12 @@ export const runsWithSudo = ({ usesSudo, offer }: ReportedFix): boolean => Boole
 export const followsEdit = ({ runbook, places, edits = [], isConditional }: ReportedFix): boolean =>
   runbook === 'recreate-container' && (isConditional || places.length + edits.length > 0);
 
-/** The commands of a fix. None if they only start a runbook that refuses. */
-export const usableCommands = ({ runbook, offer, commands }: ReportedFix): string[] =>
-  offer?.state === 'refused' && commands.every((line) => line.includes(`rediscue run ${runbook}`)) ? [] : commands;
+/** The commands of a fix. None if they only start a runbook that refuses, or would go around its guards. */
+export function usableCommands(fix: ReportedFix): string[] {
+  const { runbook, offer, commands } = fix;
+  if (offer?.state !== 'refused') return commands;
+  return isLeftToWayOn(fix) || commands.every((line) => line.includes(`rediscue run ${runbook}`)) ? [] : commands;
+}
 
 const hasSteps = (fix: ReportedFix): boolean =>
   usableCommands(fix).length + fix.places.length + (fix.edits?.length ?? 0) > 0;
@@ -35,6 +38,7 @@ export const isRefusalShown = (fix: ReportedFix): boolean =>
 
 /** These stop a server or change its data files. The same steps by hand have none of their guards. */
 const guardingData: readonly (string | null)[] = [
+  'enable-persistence',
   'free-disk-space',
   'publish-port',
   'recreate-container',
@@ -49,3 +53,7 @@ const guardingData: readonly (string | null)[] = [
 /** The first screen has only its runbook, and leaves the steps by hand to `-v`. */
 export const isLeftToRunbook = ({ runbook, offer }: ReportedFix): boolean =>
   offer?.state === 'possible' || (offer?.state === 'unchecked' && guardingData.includes(runbook));
+
+/** The first screen has only what its runbook needs first, and leaves the steps by hand to `-v`. */
+export const isLeftToWayOn = ({ runbook, offer }: ReportedFix): boolean =>
+  offer?.state === 'refused' && offer.hint !== undefined && guardingData.includes(runbook);

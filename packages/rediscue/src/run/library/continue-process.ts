@@ -1,3 +1,4 @@
+import { againWithSudo } from '../../common/os/root.ts';
 import { runErrors } from '../errors.ts';
 import { continueProcess as operation } from '../operations/processes/continue-process.ts';
 import { defineRunbook } from '../runbook.ts';
@@ -28,6 +29,16 @@ export const continueProcess = defineRunbook({
     return {
       title: `Let ${chosen.subject} continue`,
       operations: [operation({ server: chosen.subject, pid, startedAt })],
+      ...(isOfOtherUser(pid) && { notes: [`Process ${pid} belongs to another user. ${againWithSudo}`] }),
     };
   },
 });
+
+/** Signal 0 only checks the right to send one. */
+function isOfOtherUser(pid: number): boolean {
+  try {
+    return !process.kill(pid, 0);
+  } catch (error) {
+    return (error as NodeJS.ErrnoException).code === 'EPERM';
+  }
+}

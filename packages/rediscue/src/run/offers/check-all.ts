@@ -5,12 +5,10 @@ import { firstFix } from '../../diagnose/report/same-cause.ts';
 import type { DiagnoseRequest } from '../../diagnose/request.ts';
 import type { Facts } from '../../facts/index.ts';
 import { surveyOf } from '../commands/survey.ts';
+import { withAnswers } from './answers.ts';
 import { checkOffer } from './check-offer.ts';
 
 type ReportedFix = RootCause['remedies'][number];
-
-const unchecked = (fix: ReportedFix): ReportedFix =>
-  fix.runbook === null ? fix : { ...fix, offer: { state: 'unchecked' } };
 
 /** Checks the first fixes first. What isn't done within the budget of `request` stays on offer. */
 export async function checkAll(
@@ -36,9 +34,5 @@ export async function checkAll(
   // The diagnosis is complete, and no failure of this check may take it away.
   await Promise.race([check(), sleep(request.budgetMs, undefined, { signal })]).catch(() => undefined);
   over.abort();
-  const rootCauses = report.rootCauses.map((root) => ({
-    ...root,
-    remedies: root.remedies.map((fix) => checked.get(fix) ?? unchecked(fix)),
-  }));
-  return { ...report, rootCauses };
+  return withAnswers(report, checked);
 }

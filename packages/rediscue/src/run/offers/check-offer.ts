@@ -39,7 +39,8 @@ export async function checkOffer(
     ...(Object.keys(given).length > 0 && { given }),
     offer: { ...offer, ...(subject.target !== null && { target: subject.target }) },
   });
-  if (followsEdit(fix) || isCostly(runbook, subject.servers)) return answer({ state: 'unchecked' });
+  if (followsEdit(fix) || isCostly(runbook, subject.servers) || doesMoreThanRead(runbook, root, surveyed))
+    return answer({ state: 'unchecked' });
   try {
     const { plan } = await planRun(runbook, surveyed, valuesFor(runbook, [], [], given), context, root.target);
     // A plan that was made with sudo says nothing about one without it.
@@ -60,4 +61,11 @@ export async function checkOffer(
 function isCostly({ name }: Runbook, servers: readonly EndpointView[]): boolean {
   if (name === 'repair-log' || name === 'repair-snapshot') return servers.some((at) => serverContainer(at));
   return name === 'shorten-expiry' || (name === 'kill-clients' && !servers.every(canLogIn));
+}
+
+/** Plans that try rights on a temporary user, or that start the server program which the project names. */
+function doesMoreThanRead({ name }: Runbook, { target }: RootCause, { all }: ProjectSurvey): boolean {
+  const servers = all.targets.filter((each) => [null, each.name].includes(target)).flatMap((each) => each.endpoints);
+  if (name === 'promote-replica') return servers.some((at) => at.get('auth')?.outcome === 'rejected');
+  return name === 'deny-command' || (name === 'restore-backup' && servers.some(canLogIn));
 }

@@ -2,6 +2,7 @@ import type { Context } from '../../common/context.ts';
 import type { Report } from '../../diagnose/report/contract.ts';
 import type { DiagnoseRequest } from '../../diagnose/request.ts';
 import type { Facts } from '../../facts/index.ts';
+import { withAnswers } from './answers.ts';
 
 /** Somebody waits for the report, and most plans take a few milliseconds. */
 const longestMs = 2000;
@@ -18,6 +19,7 @@ export async function withCheckedOffers(
   const hasOffer = report.rootCauses.some(({ remedies }) => remedies.some(({ runbook }) => runbook !== null));
   const isIll = report.status === 'down' || report.status === 'degraded';
   // Saved facts may be about another machine, and the tunnels to a cluster are closed by now.
-  if (!isIll || !hasOffer || request.facts || request.kubernetes || withinMs <= 0) return report;
+  if (!isIll || !hasOffer || request.facts || request.kubernetes) return report;
+  if (withinMs <= 0) return withAnswers(report, new Map());
   return (await import('./check-all.ts')).checkAll(report, facts, { ...request, budgetMs: withinMs }, context);
 }
