@@ -184,6 +184,9 @@ test('an append-only file that has filled its disk is rewritten, and a restart f
   const { server, client } = await start({ dir: disk, appendonly: 'yes' });
   await client.call('MSET', ...randomKeys(0, 400, 5000));
   while ((await client.refusal('SET', 'page', 'x'.repeat(50_000))) === null);
+  const url = `redis://127.0.0.1:${server.port}`;
+  const onSameDisk = new Emergency(world, [], { REDIS_URL: url }, disk);
+  expect(await onSameDisk.refusal('free-disk-space')).toContain(`disk: rediscue run free-disk-space --target ${url}`);
   const { notes, cured } = await emergency.run('free-disk-space');
   expect(cured).toEqual(['persistence/disk-full']);
   expect(notes.join()).toContain('config apply auto-aof-rewrite-min-size=6mb');

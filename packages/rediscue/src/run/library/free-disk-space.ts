@@ -4,6 +4,7 @@ import { dirname, join, relative, resolve } from 'node:path';
 import { bytes } from '../../common/bytes.ts';
 import { againWithSudo, usesSudo } from '../../common/os/root.ts';
 import { printable } from '../../common/printable.ts';
+import { quoted } from '../../common/quoted.ts';
 import { isSystemError, reason } from '../../common/system-error.ts';
 import { managerOf } from '../../diagnose/causes/fixes/manager.ts';
 import { directive } from '../../diagnose/causes/live/server.ts';
@@ -12,6 +13,7 @@ import { diskFillers, showDiskUse } from '../../diagnose/causes/persistence/disk
 import { saveAgain } from '../../diagnose/causes/persistence/recover.ts';
 import type { EndpointView } from '../../diagnose/causes/view.ts';
 import { shellLine } from '../../diagnose/fixes/shell.ts';
+import { withoutPassword } from '../../diagnose/report/run-command.ts';
 import { sumOfReported } from '../../facts/info.ts';
 import { runErrors } from '../errors.ts';
 import { leftoversIn, sizeOf, sizeOfAll } from '../leftovers.ts';
@@ -53,7 +55,7 @@ export const freeDiskSpace = defineRunbook({
     const target = to === undefined ? situation.project : resolve(situation.project, to);
     const disk = to === undefined ? "this project's disk" : printable(to);
     const hasRoom = await canTake(target, folder, sizeOfAll(items));
-    if (!hasRoom && isLog && to === undefined) throw await needsOtherDisk(folder, sizeOfAll(items));
+    if (!hasRoom && isLog && to === undefined) throw await needsOtherDisk(folder, sizeOfAll(items), situation);
     if (!hasRoom && (file !== undefined || to !== undefined))
       throw runErrors.badParameter({
         why: `${disk} has no room for ${bytes(sizeOfAll(items))}, doesn't exist, or is the full disk itself`,
@@ -139,15 +141,22 @@ function logParts(at: EndpointView, folder: string) {
   return Promise.all(paths.map(async (path) => ({ path, bytes: await sizeOf(path) })));
 }
 
-/** Many machines have one disk. Their memory can hold the old file, but only if the user chooses that. */
-async function needsOtherDisk(folder: string, size: number) {
-  const inMemory =
-    '\nOr keep it in memory. A reboot during the run then loses all data: ' +
-    'rediscue run free-disk-space --set to=/dev/shm';
+/**
+ * The run's journal needs room, too, so it has to begin elsewhere. Many machines have one disk: their memory can hold
+ * the old file, but only if the user chooses that.
+ */
+async function needsOtherDisk(folder: string, size: number, { target: { fact } }: Situation) {
+  const again = `rediscue run free-disk-space --target ${quoted(withoutPassword(fact.name))}`;
   const fitsInMemory = size < freemem() / 2 && (await canTake('/dev/shm', folder, size));
+  const ways = [
+    `Run this in a folder on another disk: ${again}`,
+    fitsInMemory && 'Or in a folder in memory. A reboot during the run then loses all data:',
+    fitsInMemory && `  cd "$(mktemp -d -p /dev/shm)" && ${again}`,
+    fact.password.set && 'Set REDIS_PASSWORD to its password first.',
+  ];
   return runErrors.notPossible({
     why: `the append-only file (${bytes(size)}) has to wait on another disk while Redis writes a smaller one`,
-    instead: `Name a folder there: rediscue run free-disk-space --set to=/another/disk${fitsInMemory ? inMemory : ''}`,
+    instead: ways.filter(Boolean).join('\n'),
   });
 }
 
@@ -176,6 +185,9 @@ function nothingToFree(at: EndpointView, folder: string) {
     instead:
       `${diskFillers(at) ?? `See what fills the disk: ${show}`}\n` +
       `Delete what you don't need, and ${next}\n` +
+      (at.get('speak')?.state !== 'resp' && at.get('data')?.appendOnly?.present
+        ? 'If the append-only file fills the disk, stop your app, start the server, and run this again.\n'
+        : '') +
       'Or move something away: rediscue run free-disk-space /path/of/file --set to=/another/disk',
   });
 }
