@@ -1,5 +1,6 @@
 import type { Address } from '../common/address.ts';
 import type { OwnStackFact } from '../facts/index.ts';
+import { adminWithPassword } from '../redis/target/admin.ts';
 import { buildTarget, partsOfTarget, type Target } from '../redis/target/index.ts';
 import { isSame, isServerAt } from './configured.ts';
 import type { ProjectModel } from './files/project/index.ts';
@@ -29,7 +30,7 @@ export function withStackOf(own: OwnStack | null, model: ProjectModel): ProjectM
     const followed = behindProxy(own, declared.target);
     if (followed === declared.target && !isSame(declared.target, own.target)) return declared;
     const target = declared.askedPassword === passwordVariable ? withLogin(followed, own.target) : followed;
-    if (admin === null || target.admin !== null) return { ...declared, target };
+    if (admin === null || adminWithPassword(target) !== null) return { ...declared, target };
     return { ...declared, target: { ...target, admin, fact: { ...target.fact, adminGiven: true } } };
   });
   return { ...model, targets };

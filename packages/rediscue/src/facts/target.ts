@@ -96,6 +96,8 @@ export const TargetFact = z.object({
   credentialsProvider: FilePlace.optional(),
   /** A second credential with more rights (`REDIS_ADMIN_URL`) was given for this target. */
   adminGiven: z.boolean().default(false),
+  /** REDIS_ADMIN_URL says that the default user needs no password. */
+  adminIsOpen: z.literal(true).exactOptional(),
   /**
    * Name of the target that overrides this declaration. Such a shadow is only checked to see whether it works; it gets
    * no findings of its own.

@@ -14,6 +14,7 @@ import {
   text,
   type UsedDatabase,
 } from '../redis/index.ts';
+import { adminWithPassword } from '../redis/target/admin.ts';
 import type { Endpoint, Target } from '../redis/target/index.ts';
 import { lostReplicaNamed } from './diagnose/lost-replicas.ts';
 import { runErrors } from './errors.ts';
@@ -193,7 +194,8 @@ export class RunServers implements AsyncDisposable {
   async hold(name: string, withinMs: number, onFull: () => void): Promise<RunServer> {
     const known = this.#held?.get(name) ?? this.#open.get(name);
     if (known !== undefined && known.connection.lost === null) return known;
-    const { admin, fact } = this.#target;
+    const { fact } = this.#target;
+    const admin = adminWithPassword(this.#target);
     // The application's login beside the administrator's would need a second connection.
     const target = admin === null ? this.#target : { ...this.#target, credentials: admin, admin: null };
     const endpoint = await this.#endpoint(name, this.#target);
@@ -227,9 +229,10 @@ export class RunServers implements AsyncDisposable {
     const toTry = declared.flatMap((own) =>
       own === null ? [] : [...changed.filter(({ username }) => username === (own.username ?? 'default')), own],
     );
-    for (const credentials of toTry)
+    const openAdmin = adminWithPassword(this.#target) === null ? this.#target.admin : null;
+    for (const credentials of toTry.filter((each) => each !== openAdmin))
       try {
-        return await work({ ...this.#target, admin: null, credentials });
+        return await work({ ...this.#target, admin: openAdmin, credentials });
       } catch (error) {
         if (!isRediscueError(error)) throw error;
       }

@@ -20,7 +20,7 @@ export function targetOption(text: string | undefined, target: Target | undefine
   return ` --target ${quoted(clean(meantBy(text).reported ?? nameInJournal(text, target).named ?? text))}`;
 }
 
-const hasPassword = ({ credentials, admin }: Target): boolean => (admin ?? credentials).password !== null;
+const hasPassword = ({ credentials, admin }: Target): boolean => (admin?.password ?? credentials.password) !== null;
 
 /**
  * `--target` for going on with a run. A journal has no password. If the run was given a URL that is the project's own,

@@ -68,7 +68,7 @@ function hiddenLogin(at: EndpointView): HiddenStart {
     at.get('auth')?.openWithoutLogin === true ||
     project.targets.some((each) => each.declared?.password.set === false && each.endpoint(at.subject));
   // The password of another user would lock out a replica.
-  const mayGuess = lacksUser && waitingReplicas(at).length === 0;
+  const mayGuess = lacksUser && !declared.adminIsOpen && waitingReplicas(at).length === 0;
   const hadPassword = name === 'default' || mayGuess || declared.adminGiven || lockedReplica(at) !== undefined;
   const lacksPassword = !isLocked(at) && !wasOpen && hadPassword;
   const has = (...names: string[]): boolean => file.directives.some((each) => names.includes(each.name));

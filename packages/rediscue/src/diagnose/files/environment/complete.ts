@@ -1,4 +1,5 @@
 import type { Address } from '../../../common/address.ts';
+import { adminWithPassword } from '../../../redis/target/admin.ts';
 import {
   type Credentials,
   type Environment,
@@ -122,12 +123,15 @@ export function disabledProblem(reader: Reader): Problem | null {
 
 export const adminVariables = ['REDIS_ADMIN_URL', 'VALKEY_ADMIN_URL'];
 
+const isDefaultUser = ({ username }: Pick<Credentials, 'username'>): boolean => (username ?? 'default') === 'default';
+
 /** `REDIS_ADMIN_URL`, when it is for this target's servers: a credential is never shown to another server. */
 function adminFor(
-  target: { addresses: Address[]; path: string | null; kind: string },
+  target: { addresses: Address[]; path: string | null; kind: string; username: string | null },
   environment: Environment,
   sourceOf: SourceOf,
 ): Credentials | null {
+  let open: Credentials | null = null;
   for (const name of adminVariables) {
     const text = environment[name];
     if (!text) continue;
@@ -137,12 +141,15 @@ function adminFor(
       isSameServer(fact, target) ||
       ((target.kind === 'sentinel' || target.kind === 'cluster') && sharesHost(fact, target));
     if (fits && credentials.password !== null) return credentials;
+    // Beside an app with a user of its own, the default user may need no password.
+    if (fits && isDefaultUser(credentials) && !isDefaultUser(target)) open = { username: null, password: null };
   }
-  return null;
+  return open;
 }
 
 /** With the login of an administrator that the environment gives, unless the target has one. */
 export function withAdmin(target: Target, environment: Environment, sourceOf: SourceOf): Target {
-  const admin = target.admin ?? adminFor(target.fact, environment, sourceOf);
-  return { ...target, admin, fact: { ...target.fact, adminGiven: admin !== null } };
+  const admin = adminWithPassword(target) ?? adminFor(target.fact, environment, sourceOf) ?? target.admin;
+  const adminGiven = adminWithPassword({ admin }) !== null;
+  return { ...target, admin, fact: { ...target.fact, adminGiven, ...(admin && !adminGiven && { adminIsOpen: true }) } };
 }

@@ -2,6 +2,7 @@ import { stopwatch } from '../../../common/own-time.ts';
 import type { AuthFact, SpeakFact } from '../../../facts/index.ts';
 import { isTooManyClients } from '../../../redis/errors/reply.ts';
 import { type Connection, ConnectionLost, RedisError, text } from '../../../redis/index.ts';
+import { parseAclUser } from '../../../redis/replies/acl-list.ts';
 import type { Credentials } from '../../../redis/target/index.ts';
 import type { ReachedServer } from '../interface.ts';
 import { noteStall } from '../stall.ts';
@@ -47,7 +48,7 @@ export async function startSession(
     stage.record('auth', withoutLogin(open, given, false) as AuthFact, tick);
     return { connection, adminConnection: null, speaks: 'data' };
   }
-  const admin = openAdmin(own, stage);
+  const admin = openAdmin(own, open, stage);
   const roleBefore = open ? await askRole(connection, stage, tick) : null;
   tick = clock.tick();
   const { fact, ready } = await logIn(connection, open, given, roleBefore, stage);
@@ -72,9 +73,10 @@ export async function startSession(
 
 const isSentinel = (role: Role | null): boolean => role?.state === 'ok' && role.value.role === 'sentinel';
 
-async function openAdmin(own: OwnTls | null, stage: Stage): Promise<Connection | null> {
+async function openAdmin(own: OwnTls | null, open: boolean, stage: Stage): Promise<Connection | null> {
   const { admin } = stage.target;
   if (!admin) return null;
+  if (admin.password === null) return open ? openAsDefault(own, stage) : null;
   const connection = await openAgain(stage, own, admin, null);
   if (!connection)
     stage.context.skip(
@@ -82,6 +84,17 @@ async function openAdmin(own: OwnTls | null, stage: Stage): Promise<Connection |
       'the login by REDIS_ADMIN_URL was refused or did not work',
     );
   return connection;
+}
+
+/** Null unless the default user may do everything: otherwise the app's own user may be the better one. */
+async function openAsDefault(own: OwnTls | null, stage: Stage): Promise<Connection | null> {
+  const connection = await openAgain(stage, own, null, null);
+  const limits = { timeoutMs: stage.deadline(1), signal: stage.context.signal };
+  const reply = await connection?.call(['ACL', 'GETUSER', 'default'], limits).catch(() => null);
+  const user = parseAclUser('default', reply ?? null);
+  if (user?.allCommands && user.allKeys) return connection;
+  connection?.close();
+  return null;
 }
 
 function isEntry({ endpoint, target }: Stage): boolean {

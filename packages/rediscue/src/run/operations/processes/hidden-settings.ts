@@ -44,7 +44,7 @@ export async function startWith(
   const lines = [
     hidden.password && `requirepass ${escaped(own)}`,
     hidden.masterauth && `masterauth ${escaped(own)}`,
-    hidden.user && `user ${escaped(username ?? '')} on #${hash} ~* &* +@all${admin ? ' -@admin' : ''}`,
+    hidden.user && `user ${escaped(username ?? '')} on #${hash} ~* &* +@all${admin?.password ? ' -@admin' : ''}`,
   ];
   await callManager([...argv, '-'], tools, `\n${lines.filter(Boolean).join('\n')}\n`);
 }
