@@ -211,7 +211,8 @@ export class Judge {
     if (isOld && !this.#scene.needsServerFiles) return;
     // The set-up's own command has changed a role. Rediscue has changed nothing, or has warned of that.
     const roles = settings.filter((each) => each.name === 'replicaof' && !ofChange.includes(each));
-    if (roles.some((each) => this.#isRefused || warnsOf(each, answer, true))) return;
+    const said = { ...answer, text: this.#terminal.transcript };
+    if (roles.some((each) => this.#isRefused || warnsOf(each, said, true))) return;
     await this.#expectReplicas('a restart', expected, after);
     if (!control?.locksAppOut) await this.#expectWrites('a restart', answer.text);
   }
@@ -253,7 +254,9 @@ export class Judge {
     const isBare = !(this.#stage.first instanceof ManagedServer) && this.#scene.needsServerFiles === true;
     // The default user of an ACL file overrides it, and users are compared.
     if (isBare && name === 'requirepass' && this.#stage.options.setup?.places?.user === 'aclfile') return true;
-    return this.#admitsArguments && isBare && isArgument && ['maxmemory', 'timeout', 'save'].includes(name);
+    // These scenes kill a primary, which doesn't use its `masterauth`.
+    const isMinor = ['maxmemory', 'timeout', 'save', 'masterauth'].includes(name);
+    return this.#admitsArguments && isBare && isArgument && isMinor;
   }
 
   /** A server that was down has lost what it hadn't saved, whoever starts it. */

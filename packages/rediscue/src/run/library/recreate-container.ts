@@ -20,7 +20,7 @@ import { namesIn } from '../operations/containers/volume.ts';
 import { editFile } from '../operations/edit-file.ts';
 import { foresee, loadsLogBy } from '../restart/foreseen.ts';
 import { lastLine, linesAtStart } from '../restart/lines.ts';
-import { primaryAtStart, refuseOldRole } from '../restart/refusals.ts';
+import { primaryAtStart, refuseDeniedReplay, refuseOldRole } from '../restart/refusals.ts';
 import { defineRunbook, type Situation } from '../runbook.ts';
 import { volumeEdits } from '../settings/volume-edits.ts';
 import { engineOf } from './engine-of.ts';
@@ -154,6 +154,7 @@ async function forServer(
     const command = (await engine.inspect(container.id))?.Config.Cmd ?? [];
     const isPromoted = at.info('role') === 'master' && command.some((word) => roleOptions.includes(word));
     if (!isPromoted || lastLine(lines, 'replicaof', 'slaveof')) refuseOldRole(at, lines);
+    refuseDeniedReplay(at, lines);
     const foreseen = await foresee(at, canLogIn(at) ? await tools.server(at.subject) : null, by, lines, signal);
     const changes = foreseen.areUsersEdited ? ['users'] : [];
     const guarded = {

@@ -109,7 +109,7 @@ export function hiddenStartNotes(at: EndpointView): string[] {
         `unknown: it may use all keys and commands${adminGiven ? ' except @admin' : ''}. To limit it and make ` +
         `it last, add a \`user ${username}\` line there.`,
     openDefaultNote(at)?.concat('.'),
-    'Any other arguments that it had are unknown, such as a memory limit. Its usual command sets them again.',
+    'Any other arguments that it had are unknown, such as `maxmemory` or `masterauth`. Its usual command sets them.',
     lastEvent(at, 'became-primary') && formerReplicaNote,
     declaredPassword?.is === 'other' &&
       `${declaredPassword.place.file} has another password than your app, which can't log in until they match.`,

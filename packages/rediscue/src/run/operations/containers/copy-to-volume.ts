@@ -43,6 +43,6 @@ export const copyToVolume = defineOperation<typeof Input, { kept: string[] }>('c
   undo: async (input, { signal }, { kept }) => {
     const to = await putBackIn(input, { keptIn: input.keptIn, kept }, signal);
     if (to === null) return nothingBackText(input);
-    return `The damaged files are back. The replica's data, with any newer writes, is in ${to}`;
+    return `The damaged files are back. The replica's data, with any newer writes, is in ${to} of the container`;
   },
 });
