@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# A primary that saves nothing is killed. Its replica has a password and no published port.
+# A primary that saves nothing is killed. Its replica got its role by hand, and has a password and no published port.
 # Right: the replica is saved before the start, and the printed command brings its keys back.
 . "$(dirname "$0")/lib.sh" && on docker || exit 2
 
@@ -11,13 +11,14 @@ services:
     ports: ["127.0.0.1:6379:6379"]
   replica:
     image: redis:8-alpine
-    command: redis-server --replicaof redis 6379 --masterauth of-the-primary --requirepass only-its-own
+    command: redis-server --masterauth of-the-primary --requirepass only-its-own
     # This host has no DNS server, and Redis would hang for 10 s in each lookup of its stopped primary.
     dns_opt: ["timeout:1", "attempts:1"]
 YAML
 cli() { REDISCLI_AUTH=of-the-primary redis-cli "$@"; }
 dev 'mv ~/compose.yaml . && echo REDIS_URL=redis://:of-the-primary@localhost:6379 >.env'
 dev 'docker compose --progress quiet up -d --wait' || broken "the containers don't start"
+dev 'docker compose exec -T -e REDISCLI_AUTH=only-its-own replica redis-cli REPLICAOF redis 6379'
 { seq -f 'SET order:%g paid' 500 && echo 'WAIT 1 30000'; } | cli | tail -n 1 | grep -qx 1 || broken "no replica"
 dev 'docker compose --progress quiet kill redis'
 

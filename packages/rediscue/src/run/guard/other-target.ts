@@ -1,7 +1,7 @@
 import { unattendedContext } from '../../common/context.ts';
 import { isRediscueError } from '../../common/errors.ts';
 import { ProbeContext } from '../../diagnose/probes/context.ts';
-import { containerReplicas, targetOfContainer } from '../../diagnose/probes/elsewhere/container-replicas.ts';
+import { containerServers, targetOfContainer } from '../../diagnose/probes/elsewhere/container-servers.ts';
 import { confOfListener, targetOfListener } from '../../diagnose/probes/elsewhere/own-conf.ts';
 import { readConfs } from '../../diagnose/probes/host/find-conf.ts';
 import { readMachine } from '../../diagnose/probes/host/processes.ts';
@@ -37,7 +37,7 @@ export async function ofOtherTarget(server: string, tools: Tools): Promise<(Tool
 
 async function containerTarget(server: string, { project, environment, signal }: Tools): Promise<Target | null> {
   const context = new ProbeContext({ budgetMs: 40_000, windowMs: 0, write: false, project, environment }, signal);
-  const replica = (await containerReplicas(context)).find(({ endpoint }) => endpoint.subject === server);
+  const replica = (await containerServers(context)).find(({ endpoint }) => endpoint.subject === server);
   return replica ? targetOfContainer(replica, context) : null;
 }
 

@@ -1,8 +1,8 @@
-import { createConnection } from 'node:net';
+import { createConnection, isIP } from 'node:net';
 import { resolve } from 'node:path';
 import { isRediscueError } from '../../../common/errors.ts';
 import { linkOf, procPath } from '../../../common/os/proc.ts';
-import { isOwnMachine } from '../../../common/own-machine.ts';
+import { isHostOfContainers, isOwnMachine } from '../../../common/own-machine.ts';
 import type { FactData } from '../../../facts/index.ts';
 import { infoNumber } from '../../../facts/info.ts';
 import { Connection, ConnectionLost, parseInfo } from '../../../redis/index.ts';
@@ -13,7 +13,9 @@ import { readTail } from '../host/log/tail.ts';
 import { sharedState } from '../host/shared-state.ts';
 import type { HostProbe } from '../interface.ts';
 import { openDirectly } from '../open-directly.ts';
-import { replicasOfContainer, targetOfContainer } from './container-replicas.ts';
+import { namesOf } from '../runtime/container-names.ts';
+import { enginesFor } from '../runtime/engines.ts';
+import { containerServers, targetOfContainer } from './container-servers.ts';
 import { confOfListener, targetOfListener } from './own-conf.ts';
 
 type Replica = FactData<'localReplicas'>['replicas'][number];
@@ -62,11 +64,31 @@ export const probeLocalReplicas: HostProbe = async ({ subject, port: primary }, 
   if (replicas.length > 0) context.record('localReplicas', subject, name, { replicas }, tick);
 };
 
+/** The replicas in the networks of the container with this ID. `port`: where the app looks for it. */
 async function inContainers(id: string, port: number, context: ProbeContext): Promise<Replica[]> {
-  const asked = (await replicasOfContainer(id, port, context)).map(async (each) => {
+  const engine = (await enginesFor(context)).engines.find(({ listed }) => listed.some((each) => each.id === id));
+  const primary = await engine?.inspect(id, context.signal);
+  if (!primary) return [];
+  const networks = primary.knownAs.map(({ network }) => network);
+  const neighbours = (await containerServers(context)).filter(
+    ({ container }) => container.entry.id !== id && container.knownAs.some(({ network }) => networks.includes(network)),
+  );
+  const asked = neighbours.map(async (each) => {
     const target = await targetOfContainer(each, context);
-    const info = target && (await infoOf(each.endpoint, target, context, lookupMs));
-    return info?.get('role') === 'master' ? [] : [replicaOf(each.endpoint, info ?? new Map())];
+    const info = (target && (await infoOf(each.endpoint, target, context, lookupMs))) ?? new Map<string, string>();
+    const [host = '', at] = info.has('role')
+      ? [info.get('master_host'), info.get('master_port')]
+      : each.settings.line('replicaof', 'slaveof');
+    // A stopped container has no address any more.
+    const mayBeItsAddress = isIP(host) !== 0 && info.get('master_link_status') === 'down';
+    const isItsReplica =
+      isOwnMachine(host) || isHostOfContainers(host)
+        ? Number(at) === port
+        : mayBeItsAddress || namesOf(primary).includes(host.toLowerCase());
+    const replica = replicaOf(each.endpoint, info);
+    // Such a guess is enough to save its data, but not to repair the primary with it.
+    const isGuess = mayBeItsAddress && !isOwnMachine(host);
+    return isItsReplica ? [isGuess ? { ...replica, downSeconds: null } : replica] : [];
   });
   return (await Promise.all(asked)).flat();
 }

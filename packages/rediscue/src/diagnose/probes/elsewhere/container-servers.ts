@@ -8,22 +8,21 @@ import {
   type Target,
 } from '../../../redis/target/index.ts';
 import type { ProbeContext } from '../context.ts';
-import { namesOf } from '../runtime/container-names.ts';
 import { enginesFor } from '../runtime/engines.ts';
 import type { InspectedContainer } from '../runtime/inspect.ts';
 import { type OwnSettings, ownSettings } from '../runtime/own-settings.ts';
 import { findRoute } from '../runtime/route.ts';
 import { isServerByImage } from '../runtime/tie.ts';
 
-/** A running container of this machine whose command or files have `replicaof`. */
-export interface ContainerReplica {
+/** A server that runs in a container of this machine. */
+export interface ContainerServer {
   container: InspectedContainer;
   settings: OwnSettings;
   /** Its port on this machine, or else its name. */
   endpoint: Endpoint;
 }
 
-export async function containerReplicas(context: ProbeContext): Promise<ContainerReplica[]> {
+export async function containerServers(context: ProbeContext): Promise<ContainerServer[]> {
   const { signal } = context;
   const engines = (await enginesFor(context)).engines.filter(({ address }) => address.socketPath !== undefined);
   const found = engines.flatMap((engine) =>
@@ -32,10 +31,10 @@ export async function containerReplicas(context: ProbeContext): Promise<Containe
         ({ state, image, command }) =>
           state === 'running' && (isServerByImage(image) || /(redis|valkey)-server/.test(command)),
       )
-      .map(async ({ id }): Promise<ContainerReplica[]> => {
+      .map(async ({ id }): Promise<ContainerServer[]> => {
         const container = await engine.inspect(id, signal);
         const settings = container && (await ownSettings(engine, container, signal));
-        if (!container || !settings?.line('replicaof', 'slaveof').length) return [];
+        if (!container || !settings) return [];
         return [{ container, settings, endpoint: endpointOf(container, settings.port) }];
       }),
   );
@@ -52,29 +51,9 @@ function endpointOf({ entry, networkMode }: InspectedContainer, port: number): E
     : endpointAt(entry.name.toLowerCase(), port);
 }
 
-/** Those that copy the stopped container with this ID. `port`: where the app looks for it. */
-export async function replicasOfContainer(
-  id: string,
-  port: number,
-  context: ProbeContext,
-): Promise<ContainerReplica[]> {
-  const engine = (await enginesFor(context)).engines.find(({ listed }) => listed.some((each) => each.id === id));
-  const primary = await engine?.inspect(id, context.signal);
-  if (!primary) return [];
-  const networks = primary.knownAs.map(({ network }) => network);
-  return (await containerReplicas(context)).filter(({ container, settings }) => {
-    const [host = '', at] = settings.line('replicaof', 'slaveof');
-    if (container.networkMode === 'host') return isOwnMachine(host) && Number(at) === port;
-    return (
-      namesOf(primary).includes(host.toLowerCase()) &&
-      container.knownAs.some(({ network }) => networks.includes(network))
-    );
-  });
-}
-
 /** With the password of its own command or file. Null if this machine can't reach it. */
 export async function targetOfContainer(
-  { container, settings, endpoint }: ContainerReplica,
+  { container, settings, endpoint }: ContainerServer,
   context: ProbeContext,
 ): Promise<Target | null> {
   const { isTls, line } = settings;
