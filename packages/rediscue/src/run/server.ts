@@ -28,6 +28,8 @@ const everyMs = 200;
 export class RunServer {
   readonly name: string;
   readonly connection: Connection;
+  /** How many error replies `all` has returned, by their first word. */
+  readonly errorCounts = new Map<string, number>();
   readonly #signal: AbortSignal;
   readonly #database: number;
 
@@ -48,8 +50,11 @@ export class RunServer {
   }
 
   /** Sends several commands at once. Here, error replies are values. */
-  all(commands: readonly Command[]): Promise<Reply[]> {
-    return this.connection.pipeline(commands, { timeoutMs: answerMs, signal: this.#signal });
+  async all(commands: readonly Command[]): Promise<Reply[]> {
+    const replies = await this.connection.pipeline(commands, { timeoutMs: answerMs, signal: this.#signal });
+    for (const reply of replies)
+      if (reply instanceof RedisError) this.errorCounts.set(reply.code, (this.errorCounts.get(reply.code) ?? 0) + 1);
+    return replies;
   }
 
   /** The texts of an answer that is a list, such as that of ACL USERS. */

@@ -25,7 +25,7 @@ export function isKnownError(code: string, name: string, before: readonly Readin
   return (code === 'READONLY' && own.length > 0 ? own : before).some((reading) => {
     const wasSo = wasInState(code, reading);
     if (wasSo !== null) return wasSo;
-    if (!errorsIn(reading.info).get(code)) return false;
+    if (!errorsIn(reading).get(code)) return false;
     if (reading.refusals === null || (code !== 'NOPERM' && code !== 'WRONGPASS')) return true;
     return reading.refusals.some(
       ({ reason, ageSeconds }) => (reason === 'auth') === (code === 'WRONGPASS') && ageSeconds <= recentSeconds,
@@ -44,8 +44,8 @@ interface Watch {
 }
 
 /**
- * The errors that clients keep getting from a server, and didn't get before. We send only questions meanwhile, so the
- * errors aren't ours. It waits only if an app is at work, or if the server's state or counts give a reason.
+ * The errors that clients keep getting from a server, and didn't get before. Refusals of our own questions
+ * don't count. It waits only if an app is at work, or if the server's state or counts give a reason.
  */
 export async function newErrorsOn(first: Reading, watch: Watch): Promise<{ codes: string[]; last: Reading }> {
   const { before, readers, signal } = watch;
@@ -53,10 +53,8 @@ export async function newErrorsOn(first: Reading, watch: Watch): Promise<{ codes
   const isNew = (code: string) =>
     !routine.includes(code) && !watch.isExpected(code) && !isKnownError(code, name, before);
   const risen = (from: Reading | undefined, to: Reading): string[] => {
-    const earlier = errorsIn(from?.info ?? new Map());
-    return [...errorsIn(to.info)].flatMap(([code, count]) =>
-      count > (earlier.get(code) ?? 0) && isNew(code) ? code : [],
-    );
+    const earlier = from && errorsIn(from);
+    return [...errorsIn(to)].flatMap(([code, count]) => (count > (earlier?.get(code) ?? 0) && isNew(code) ? code : []));
   };
   const start = before.find((each) => idOf(each) === idOf(first));
   const isRefusing = (reading: Reading) => [...refusalsOf(reading).keys()].some(isNew);

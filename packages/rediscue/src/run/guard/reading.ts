@@ -15,6 +15,8 @@ export interface Reading {
   name: string;
   endpoint: Endpoint;
   info: Info;
+  /** The errors in `info` that were replies to the reader's own connection. */
+  ownErrors: ReadonlyMap<string, number>;
   /** `min-replicas-to-write`; null if the server doesn't show it. */
   neededReplicas: number | null;
   /** Whom it has refused, without our own connections; null if it doesn't show that. */
@@ -30,12 +32,14 @@ const answerMs = 2000;
 /** Which server it is: its `run_id`, or its name where it has none. */
 export const idOf = ({ info, name }: Reading): string => info.get('run_id') ?? name;
 
-/** The error replies since the server started, by their first word. */
-export const errorsIn = (info: Info): Map<string, number> =>
+/** The error replies since the server started, by their first word, without the reader's own. */
+export const errorsIn = ({ info, ownErrors }: Reading): Map<string, number> =>
   new Map(
-    [...info].flatMap(([field, value]) =>
-      field.startsWith('errorstat_') ? [[field.slice(10), Number(/count=(\d+)/.exec(value)?.[1] ?? 0)] as const] : [],
-    ),
+    [...info].flatMap(([field, value]) => {
+      if (!field.startsWith('errorstat_')) return [];
+      const code = field.slice(10);
+      return [[code, Number(/count=(\d+)/.exec(value)?.[1] ?? 0) - (ownErrors.get(code) ?? 0)] as const];
+    }),
   );
 
 /**
@@ -131,6 +135,7 @@ async function readingOf(server: RunServer, endpoint: Endpoint): Promise<Reading
   // Some proxies know no sections.
   const info = parseInfo(all) ?? parseInfo((await server.all([['INFO']]))[0] ?? null);
   if (info === undefined) return null;
+  const ownErrors = new Map(server.errorCounts);
   // Each refused command leaves a line in the server's log, so these are only sent where INFO shows a reason.
   const ask = async (isNeeded: boolean, ...words: string[]): Promise<Reply> =>
     isNeeded ? ((await server.all([words]))[0] ?? null) : null;
@@ -144,6 +149,7 @@ async function readingOf(server: RunServer, endpoint: Endpoint): Promise<Reading
     name: server.name,
     endpoint,
     info,
+    ownErrors,
     neededReplicas: needed == null ? null : Number(needed),
     refusals: log?.filter(({ client, clientName }) => !ours.has(client) && !isOwnName(clientName)) ?? null,
   };
