@@ -62,7 +62,7 @@ export const AclFact = z.object({
         noPassword: z.boolean(),
         allCommands: z.boolean(),
         allKeys: z.boolean(),
-        /** It is off, and has no commands or no keys either. */
+        /** It is off, and may not write all keys either. */
         noAccess: z.boolean().exactOptional(),
         hasPassword: z.boolean(),
       }),

@@ -20,6 +20,8 @@ test('with `user default off`, the rights in the file decide about a restart', a
 
   await server.call('ACL', 'SETUSER', 'default', 'reset');
   const text = readFileSync(server.configFile, 'utf8');
+  writeFileSync(server.configFile, text.replace('default off', 'default off ~* +@read'));
+  expect(await emergency.refusal('restart-redis')).toContain(`to the end of ${server.configFile}`);
   writeFileSync(server.configFile, text.replace('default off', 'default off ~* &* +@all'));
   const planned = await runCommand(world, ['run', 'restart-redis', '--dry-run'], {
     folder: join(world.folder, 'project'),

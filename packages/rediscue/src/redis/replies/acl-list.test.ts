@@ -34,6 +34,9 @@ it('is undefined for what is no list of users', () => {
   expect(parseAclList([])).toEqual([]);
 });
 
-it.each(['resetchannels -@all', '~* &* -@all', '+@all'])('a user that is off has no access with %s', (rules) => {
-  expect(parseAclList([`user default off ${rules}`])).toMatchObject([{ noAccess: true }]);
-});
+it.each(['resetchannels -@all', '~* &* -@all', '+@all', '~* +@read', '%R~* +@all', '~* +@all -@write'])(
+  'a user that is off has no access with %s',
+  (rules) => {
+    expect(parseAclList([`user default off ${rules}`])).toMatchObject([{ noAccess: true }]);
+  },
+);

@@ -9,7 +9,7 @@ export interface AclUser {
   /** `+@all` without anything taken away again. */
   allCommands: boolean;
   allKeys: boolean;
-  /** It is off, and has no commands or no keys either. */
+  /** It is off, and may not write all keys either. */
   noAccess?: boolean;
 }
 
@@ -66,7 +66,18 @@ function parseAclLine(line: string): AclUser | undefined {
     else if (rule === '+@all' || rule === 'allcommands') user.allCommands = true;
     else if (rule.startsWith('-')) user.allCommands = false;
   }
-  const hasAccess = [/^(\+|allcommands)/, /^([~%]|allkeys)/].every((grant) => rules.some((rule) => grant.test(rule)));
-  if (!user.enabled && !hasAccess) user.noAccess = true;
+  if (!user.enabled && !mayWriteAllKeys(rules)) user.noAccess = true;
   return user;
+}
+
+const revokesWrites =
+  /^(reset|nocommands|-@(all|write|fast|slow|keyspace|string|list|hash|set|sortedset|stream|bitmap|hyperloglog|geo))$/;
+
+/** Single commands that are taken away don't count: they are usually those of administrators. */
+export function mayWriteAllKeys(rules: readonly string[]): boolean {
+  const last = (pattern: RegExp) => rules.findLastIndex((rule) => pattern.test(rule.toLowerCase()));
+  return (
+    last(/^(allcommands|\+@all|\+@write)$/) > last(revokesWrites) &&
+    last(/^(allkeys|(%rw|%wr)?~\*)$/) > last(/^reset(keys)?$/)
+  );
 }

@@ -24,6 +24,7 @@ import { readStart, restartByHand } from '../operations/processes/start-again.ts
 import { foresee } from '../restart/foreseen.ts';
 import { linesAtStart } from '../restart/lines.ts';
 import {
+  refuseBusy,
   refuseDeniedReplay,
   refuseForgetful,
   refuseOldRole,
@@ -88,6 +89,7 @@ export async function restartOf(
   { project, tools }: Pick<Situation, 'project' | 'tools'>,
   waived: Readonly<Record<string, string>> = {},
 ) {
+  refuseBusy(at);
   const canLogIn = await tools.server(at.subject).then(
     () => true,
     (error: unknown) => {

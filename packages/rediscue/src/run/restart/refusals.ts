@@ -9,11 +9,12 @@ import { directive } from '../../diagnose/causes/live/server.ts';
 import { roleOf } from '../../diagnose/causes/live/topology.ts';
 import { isReplayDenied, replaysAsDefault } from '../../diagnose/causes/persistence/denied-replay.ts';
 import { type OtherStart, otherStart } from '../../diagnose/causes/persistence/next-start.ts';
+import { busyReply } from '../../diagnose/causes/process/busy-script.ts';
 import { intrudersPlace, wasFolderChanged } from '../../diagnose/causes/security/save-place.ts';
 import type { EndpointView } from '../../diagnose/causes/view.ts';
-import { missingRights } from '../../diagnose/files/redis-conf/login.ts';
 import { isUnknownCommand } from '../../redis/errors/reply.ts';
 import { RedisError } from '../../redis/index.ts';
+import { mayWriteAllKeys } from '../../redis/replies/acl-list.ts';
 import { runErrors } from '../errors.ts';
 import { refuseSkippedLog } from '../guard/skipped-log.ts';
 import { restartByHand } from '../operations/processes/start-again.ts';
@@ -25,6 +26,15 @@ import { type Lines, lastLine } from './lines.ts';
 /** What the command or the file of a server sets. */
 const settingAtStart = (at: EndpointView, name: string): string | undefined =>
   optionsIn(commandOf(at)).get(name) ?? directive(at, name);
+
+/** While a script blocks a server, it can't save its data, whoever asks. */
+export function refuseBusy(at: EndpointView): void {
+  if (busyReply(at) === undefined) return;
+  throw runErrors.notPossible({
+    why: `a script blocks ${at.subject}, so it can't save its data`,
+    instead: 'Stop the script: rediscue run kill-script',
+  });
+}
 
 /** If nobody can log in, nobody can make it save its data: then its file and options have to say that it does. */
 export function refuseForgetful(at: EndpointView): void {
@@ -101,9 +111,7 @@ export function refuseDeniedReplay(at: EndpointView, lines: Lines | null): void 
   const line = lines?.findLast((each) => nameOf(each) === 'user default');
   const rules = argument?.split(' ') ?? line?.values.slice(1);
   const isDenied = rules
-    ? replaysAsDefault(at) &&
-      (rules.includes('off') || isReplayDenied(at)) &&
-      missingRights(rules).some((right) => right !== 'channels')
+    ? replaysAsDefault(at) && (rules.includes('off') || isReplayDenied(at)) && !mayWriteAllKeys(rules)
     : isReplayDenied(at);
   if (!isDenied) return;
   const inCommand =

@@ -23,7 +23,7 @@ export default defineCause({
     'not do. The line `user default off` leaves it without any rights. Scripts with several writes are saved as ' +
     'transactions, too.',
   detection:
-    'The append-only file is on, and `default` is off and has no commands or no keys, on Redis 7.0 to 8.4.0 or ' +
+    'The append-only file is on, and `default` is off and may not write all keys, on Redis 7.0 to 8.4.0 or ' +
     'Valkey up to 9.1.0. It is a warning until a client has run a transaction or a script.',
   advice: 'Before the next restart, write `user default off ~* &* +@all`. Nobody can log in as a user that is off.',
   source: 'redis/redis#14541, valkey-io/valkey#3983; measured on Redis 7.0.15 and 8.8.0, and Valkey 9.1.0',

@@ -6,7 +6,7 @@ import { hurt, persists, replicationNeighbours } from '../live/index.ts';
 import { waitingReplicas } from '../live/waiting-replicas.ts';
 
 /** The BUSY reply, wherever a stage met it. */
-function busyReply(at: EndpointView): string | undefined {
+export function busyReply(at: EndpointView): string | undefined {
   const replies: (string | null | undefined)[] = [
     at.get('speak')?.reply,
     at.get('write')?.reply,
