@@ -188,6 +188,19 @@ test('a target with a password of its own also gets REDIS_ADMIN_URL, but only th
   expect(await hasAdmin(projectFolder(files), { REDIS_ADMIN_URL: `redis://:${password}@127.0.0.1:1` })).toBe(false);
 });
 
+test('a target of rediscue.yaml that the app declares too keeps an administrator without a password', async () => {
+  const { password, port } = await guarded();
+  const url = `redis://127.0.0.1:${port}`;
+  const project = projectFolder({
+    'rediscue.yaml': `targets:\n  redis:\n    url: ${url}\n`,
+    '.env': `REDIS_URL=redis://app:${password}@127.0.0.1:${port}\n`,
+  });
+  const [config, environment] = [await loadConfig(project), { REDIS_ADMIN_URL: url }];
+  const request = { targets: [], project, budgetMs: 10_000, windowMs: 50, write: false, environment, config };
+  const { facts } = await diagnose(request, new AbortController().signal);
+  expect(JSON.stringify(facts)).toContain('"adminIsOpen":true');
+});
+
 test('with urlEnv, a fault of the URL is reported where the variable is set', async () => {
   const { password, port } = await guarded();
   const address = `127.0.0.1:${port}`;

@@ -3,6 +3,7 @@ import { isLoopback, isOwnMachine } from '../common/own-machine.ts';
 import type { Config } from '../config/read.ts';
 import type { TargetSettings } from '../config/schema/index.ts';
 import { type TargetContext, targetOf } from '../config/targets.ts';
+import { withAdminOf } from '../redis/target/admin.ts';
 import { buildTarget, type Problem, partsOfTarget, type Target } from '../redis/target/index.ts';
 import type { SettingsLayer } from './files/app/index.ts';
 import { adminVariables, withAdmin } from './files/environment/complete.ts';
@@ -31,9 +32,7 @@ export function configuredTargets(
     // The application's own declaration already has what the application reads of the environment, and nothing else
     // counts.
     const isKnown = twin !== null && !twin.isLoginUnknown && !hasLogin(plain);
-    const given = isKnown
-      ? { ...plain, admin: ofEnvironment.admin, fact: { ...plain.fact, adminGiven: ofEnvironment.fact.adminGiven } }
-      : ofEnvironment;
+    const given = isKnown ? withAdminOf(ofEnvironment, plain) : ofEnvironment;
     const target = withAdmin(
       twin === null ? given : completedBy(twin.target, given, setsTls(name, config)),
       Object.fromEntries(adminVariables.map((each) => [each, readVariable(each)])),
@@ -180,10 +179,9 @@ function completedBy(twin: Target, target: Target, hasTls: boolean): Target {
   const { credentialsProvider } = twin.fact;
   const fact = {
     ...built.fact,
-    adminGiven: target.fact.adminGiven,
     ...(credentialsProvider && { credentialsProvider }),
   };
-  return { ...built, fact, admin: target.admin };
+  return withAdminOf(target, { ...built, fact });
 }
 
 /** A password that a container is given under that name. */

@@ -1,6 +1,6 @@
 import type { Address } from '../common/address.ts';
 import type { OwnStackFact } from '../facts/index.ts';
-import { adminWithPassword } from '../redis/target/admin.ts';
+import { adminWithPassword, withAdminOf } from '../redis/target/admin.ts';
 import { buildTarget, partsOfTarget, type Target } from '../redis/target/index.ts';
 import { isSame, isServerAt } from './configured.ts';
 import type { ProjectModel } from './files/project/index.ts';
@@ -52,7 +52,7 @@ export const isOfStack = ({ target: own, proxy }: OwnStack, target: Target): boo
 
 function withLogin(target: Target, { credentials, sentinelCredentials }: Target): Target {
   const built = buildTarget({ ...partsOfTarget(target), ...credentials, sentinelCredentials });
-  return { ...built, fact: { ...built.fact, adminGiven: target.fact.adminGiven }, admin: target.admin };
+  return withAdminOf(target, built);
 }
 
 /**

@@ -164,6 +164,19 @@ test('another Redis and PostgreSQL keep the password that they share with this o
   expect(await accepts(cache, 'default', old)).toBe(false);
 });
 
+test('the command that finishes a resumed rotation has its --target', async () => {
+  const old = world.secret();
+  const server = await startServer(world, { config: { requirepass: old }, login: { password: old } });
+  await server.call('ACL', 'SETUSER', 'default', '-config|rewrite');
+  rmSync(server.configFile);
+  writeFileSync(file('.env'), `REDIS_URL=redis://:${old}@127.0.0.1:${server.port}\n`);
+  writeFileSync(file('rediscue.yaml'), 'targets:\n  cache: { urlEnv: REDIS_URL }\n');
+  await call('--target', 'cache', '--reconnect', '--yes');
+  const options = { folder: file('.'), environment: { DOCKER_HOST: 'unix:///nonexistent' } };
+  const { stdout } = await rediscue(world, ['run', 'resume', '--yes'], options);
+  expect(stdout).toMatch(/Then finish: +rediscue acl rotate .*--target cache/);
+});
+
 test.each(['is read', 'is loaded', "can't be read"])(
   'a file that the server cannot write is changed by hand, and %s',
   async (way) => {

@@ -64,7 +64,10 @@ export default defineCause({
           changeSettings(
             at,
             { 'maxmemory-policy': 'allkeys-lru' },
-            { title: 'Let Redis remove the least used keys when memory is full' },
+            {
+              title: 'If this server is only a cache, let Redis remove the least used keys when memory is full',
+              isConditional: true,
+            },
           ),
         canName
           ? fix('See how many keys would expire', expire('--dry-run'))
