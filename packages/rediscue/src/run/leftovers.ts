@@ -67,6 +67,17 @@ export async function refuseUsed(path: string): Promise<void> {
   });
 }
 
+/** Whether a start loads this file. Before Redis 7, there is only one. */
+export async function isInLog(path: string): Promise<boolean> {
+  return !part.test(path) || (await namedIn(path.replace(part, '.manifest')))?.has(basename(path)) !== false;
+}
+
+/** What cut-off rewrites have left of the append-only file with this part. */
+export async function cutOffRewrites(path: string): Promise<string[]> {
+  const items = await leftoversIn(part.test(path) ? dirname(dirname(path)) : dirname(path), null);
+  return items.map((item) => item.path).filter((each) => each.endsWith('.aof'));
+}
+
 async function sized(paths: readonly string[]): Promise<DiskItems> {
   const items = await Promise.all(paths.map(async (path) => ({ path, bytes: await sizeOf(path) })));
   return items.toSorted((one, other) => other.bytes - one.bytes);

@@ -84,6 +84,8 @@ test('a run that is killed in the middle of its work is continued, and undone as
 test('a script that blocks a server is stopped', async () => {
   const { client } = await start({ 'busy-reply-threshold': '100' });
   const blocked = client.quietly('EVAL', 'while true do end', '0');
+  await eventually('it is busy', async () => (await emergency.causes()).includes('process/busy-script'));
+  expect(await emergency.refusal('restart-redis')).toContain('rediscue run kill-script');
   await fix('process/busy-script', 'kill-script');
   await blocked;
   expect(await emergency.refusal('kill-script')).toMatch(/no script blocks/);
@@ -186,7 +188,7 @@ test('an append-only file that has filled its disk is rewritten, and a restart f
   while ((await client.refusal('SET', 'page', 'x'.repeat(50_000))) === null);
   const url = `redis://127.0.0.1:${server.port}`;
   const onSameDisk = new Emergency(world, [], { REDIS_URL: url }, disk);
-  expect(await onSameDisk.refusal('free-disk-space')).toContain(`disk: rediscue run free-disk-space --target ${url}`);
+  expect(await onSameDisk.refusal('free-disk-space')).toContain(`rediscue run free-disk-space --target ${url}`);
   const { notes, cured } = await emergency.run('free-disk-space');
   expect(cured).toEqual(['persistence/disk-full']);
   expect(notes.join()).toContain('config apply auto-aof-rewrite-min-size=6mb');

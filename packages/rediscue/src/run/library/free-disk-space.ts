@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { realpath, stat, statfs } from 'node:fs/promises';
 import { freemem } from 'node:os';
 import { dirname, join, relative, resolve } from 'node:path';
@@ -69,7 +70,10 @@ export const freeDiskSpace = defineRunbook({
           shrinkLog({ ...running, items, to: to === undefined ? null : target }),
           ...(what === 'snapshot' ? [saveData({ ...running, what })] : []),
         ],
-        notes: ["Don't stop Redis during this run: its newest writes are only in memory."],
+        notes: [
+          'If the old file has to move, writes wait for the new one. After an interruption, they wait for: ' +
+            'rediscue run resume',
+        ],
         caveats: growthCaveats(at, sizeOfAll(items)),
       };
     }
@@ -145,14 +149,20 @@ function logParts(at: EndpointView, folder: string) {
  * The run's journal needs room, too, so it has to begin elsewhere. Many machines have one disk: their memory can hold
  * the old file, but only if the user chooses that.
  */
-async function needsOtherDisk(folder: string, size: number, { target: { fact } }: Situation) {
-  const again = `rediscue run free-disk-space --target ${quoted(withoutPassword(fact.name))}`;
+async function needsOtherDisk(folder: string, size: number, { project, target: { fact } }: Situation) {
+  const envFile = join(project, '.env');
+  const isInEnvFile = fact.sources.some(({ place }) => place && resolve(project, place.file) === envFile);
+  const target = quoted(isInEnvFile ? fact.name : withoutPassword(fact.name));
+  const againIn = (disk: string) =>
+    `  dir=$(mktemp -d -p ${disk}) && ${existsSync(envFile) ? `cp ${quoted(envFile)} "$dir" && ` : ''}` +
+    `rediscue run free-disk-space --target ${target} --project "$dir"`;
   const fitsInMemory = size < freemem() / 2 && (await canTake('/dev/shm', folder, size));
   const ways = [
-    `Run this in a folder on another disk: ${again}`,
-    fitsInMemory && 'Or in a folder in memory. A reboot during the run then loses all data:',
-    fitsInMemory && `  cd "$(mktemp -d -p /dev/shm)" && ${again}`,
-    fact.password.set && 'Set REDIS_PASSWORD to its password first.',
+    'Run this, with a folder on another disk in place of /mnt:',
+    againIn('/mnt'),
+    fitsInMemory && 'Or use a folder in memory. A reboot during the run then loses all data:',
+    fitsInMemory && againIn('/dev/shm'),
+    fact.password.set && !isInEnvFile && 'Set REDIS_PASSWORD to its password first.',
   ];
   return runErrors.notPossible({
     why: `the append-only file (${bytes(size)}) has to wait on another disk while Redis writes a smaller one`,

@@ -1,14 +1,21 @@
-import { constants, createReadStream } from 'node:fs';
-import { lstat, mkdir, open, readlink, rm, symlink, unlink, writeFile } from 'node:fs/promises';
-import { basename, join } from 'node:path';
+import { mkdir, rm, stat } from 'node:fs/promises';
+import { basename, dirname, join } from 'node:path';
 import { z } from 'zod';
 import { bytes } from '../../common/bytes.ts';
+import { weekMs } from '../../common/duration.ts';
+import { sudoUser } from '../../common/os/file-owner.ts';
+import { isSystemError } from '../../common/system-error.ts';
+import { sumOfReported } from '../../facts/info.ts';
 import { RedisError } from '../../redis/index.ts';
 import { redisCli } from '../by-hand.ts';
 import { runErrors } from '../errors.ts';
-import { DiskItems, sizeOfAll } from '../leftovers.ts';
+import { isOfServer } from '../guard/reading.ts';
+import { cutOffRewrites, DiskItems, sizeOf, sizeOfAll } from '../leftovers.ts';
 import { defineOperation, losesNothing } from '../operation.ts';
+import type { RunServer } from '../server.ts';
 import type { Tools } from '../tools.ts';
+import { copyBack, copyOf, entryAt, freeBytesAt, isMoved, moveAndLink, type Ownership } from './moved-log.ts';
+import { isListening } from './processes/answers.ts';
 import { trySaving } from './save-data.ts';
 
 const Input = z.object({
@@ -22,6 +29,10 @@ const Input = z.object({
 });
 type Input = z.infer<typeof Input>;
 
+/** The pause has to outlast us if we are killed: the server would acknowledge writes into a deleted file. */
+const pauseMs = 52 * weekMs;
+const unpauseWithinMs = 10_000;
+
 const folderOf = ({ to }: Input, { folder }: Tools): string =>
   join(to === null ? folder : join(to, basename(folder)), 'old-log');
 
@@ -32,58 +43,146 @@ export const shrinkLog = defineOperation('shrink-log', Input, {
     changes: [{ what: 'append-only file', from: bytes(sizeOfAll(items)), to: 'only the current data' }],
     effect: 'disruptive',
     saves: `the old file in ${to ?? "this run's folder"}, if the new one needs its room`,
-    undo: 'Nothing: the new file has the same data',
+    undo: 'Nothing: the new file has the same data. If Redis crashes first, it copies the old one back',
     commands: [redisCli(server, 'BGREWRITEAOF')],
     seconds,
   }),
   loses: losesNothing,
+  save: ({ items }) => Promise.all(items.map(({ path }) => ownershipOf(path))),
   do: async (input, tools) => {
-    const folder = folderOf(input, tools);
-    if (await rewrite(input, tools)) return 'it is rewritten';
-    await mkdir(folder, { recursive: true, mode: 0o700 });
-    for (const { path } of input.items) {
-      tools.progress(`moving ${path}`);
-      await moveAndLink(path, folder);
+    try {
+      return await shrink(input, tools);
+    } catch (error) {
+      if (tools.signal.aborted || !isOfServer(error) || (await movedParts(input, tools)).length === 0) throw error;
+      if (await isListening(input.server, tools)) throw stillMoved(input, tools, (error as Error).message);
+      throw runErrors.notPossible({
+        why: `${input.server} has stopped, and its append-only file is in ${folderOf(input, tools)}`,
+        instead: `Copy it back before you start Redis: ${commandFor('undo', tools)}`,
+      });
     }
-    if (await rewrite(input, tools)) return `it is rewritten, and the old file is in ${folder}`;
-    throw stillMoved(input, tools);
   },
-  undo: async (input, tools) => {
-    for (const { path } of input.items)
-      if ((await readlink(path).catch(() => '')).startsWith(folderOf(input, tools))) throw stillMoved(input, tools);
-    return 'The append-only file has the same data';
+  undo: async (input, tools, owners) => {
+    const moved = await movedParts(input, tools);
+    if (moved.length === 0) {
+      if (await isListening(input.server, tools)) await unpauseIfSafe(await tools.server(input.server), input, tools);
+      return 'The append-only file has the same data';
+    }
+    const folder = folderOf(input, tools);
+    const notBack = (why: string, todo: string) =>
+      runErrors.failed({ program: 'The undo', why: `${why}. Keep ${folder}, ${todo}, and undo this again` });
+    // A running server has a deleted file open, so only a rewrite helps it.
+    if (await isListening(input.server, tools))
+      return shrink(input, tools).catch((error: unknown) => {
+        throw isOfServer(error) ? notBack((error as Error).message, 'stop Redis') : error;
+      });
+    const refuseRunning = async () => {
+      if (await isListening(input.server, tools)) throw notBack(`${input.server} has started`, 'let it load its data');
+    };
+    for (const [index, { path }] of input.items.entries()) {
+      if (!moved.includes(path)) continue;
+      for (const leftover of await cutOffRewrites(path)) await rm(leftover, { force: true });
+      const owner = owners?.[index] ?? (await ownershipOf(dirname(path)));
+      await copyBack(path, folder, { owner, signal: tools.signal, refuseRunning }).catch(async (error: unknown) => {
+        if (!isSystemError(error) || error.code !== 'ENOSPC') throw error;
+        const size = bytes(await sizeOf(copyOf(path, folder)));
+        throw notBack(`${path} needs ${size}`, 'make room on the disk of Redis');
+      });
+    }
+    return 'The append-only file is back. Start the server: rediscue run restart-redis';
   },
 });
 
-const stillMoved = (input: Input, tools: Tools) =>
+async function ownershipOf(path: string): Promise<Ownership> {
+  const { uid, gid, mode } = (await entryAt(path)) ?? (await stat(dirname(path)));
+  return { uid, gid, mode };
+}
+
+async function movedParts(input: Input, tools: Tools): Promise<string[]> {
+  const moved: string[] = [];
+  for (const { path } of input.items) if (await isMoved(path, folderOf(input, tools))) moved.push(path);
+  return moved;
+}
+
+/** Writes wait until the rewrite ends. In a new part, they would take the room that an undo needs for the old ones. */
+async function shrink(input: Input, tools: Tools): Promise<string> {
+  const folder = folderOf(input, tools);
+  const running = await tools.server(input.server);
+  const info = await running.info();
+  const links = await Promise.all((await movedParts(input, tools)).map(entryAt));
+  // A server that has restarted with these links has loaded all data through them.
+  const hasAllData = links.length > 0 && !links.includes(null) && info.get('aof_enabled') === '1';
+  const { server } = input;
+  const runId = hasAllData ? (info.get('run_id') ?? null) : input.runId;
+  const freeBytes = () => freeBytesAt(input.items[0]?.path ?? '');
+  const begin = async () => {
+    // Don't just try it: Redis 7.0 would open a new part, and damage that with its next write to the full disk.
+    const missingBytes = sumOfReported(info, 'used_memory') - (await freeBytes());
+    if (missingBytes > 0) await makeRoom(missingBytes, running, input, tools);
+    return beginRewrite(running);
+  };
+  try {
+    if (await trySaving({ server, runId, what: 'log' }, tools, begin))
+      return (await sizeOf(folder)) > 0 ? `it is rewritten, and the old file is in ${folder}` : 'it is rewritten';
+    throw runErrors.notPossible({
+      why: `${server} can't rewrite its append-only file, although its disk has ${bytes(await freeBytes())} free`,
+      instead: 'Fix what its log says, then continue: rediscue run resume',
+    });
+  } finally {
+    await unpauseIfSafe(running, input, tools);
+  }
+}
+
+async function makeRoom(missingBytes: number, running: RunServer, input: Input, tools: Tools): Promise<void> {
+  const { server, items } = input;
+  const entries = await Promise.all(items.map(({ path }) => entryAt(path)));
+  const freed = entries.reduce((sum, entry) => sum + (entry?.isFile() && entry.nlink === 1 ? entry.size : 0), 0);
+  if (freed < missingBytes)
+    throw runErrors.notPossible({
+      why: `moving the append-only file of ${server} would free only ${bytes(freed)}`,
+      instead: `Free ${bytes(missingBytes)} on its disk, then continue: rediscue run resume`,
+    });
+  const folder = folderOf(input, tools);
+  await mkdir(folder, { recursive: true, mode: 0o700 });
+  await pause(running);
+  // The open part goes first: once there is room, Redis 7.0 may append to it after a gap of zeros.
+  for (const { path } of items.toReversed()) {
+    tools.progress(`moving ${path}`);
+    await moveAndLink(path, folder, tools.signal);
+  }
+}
+
+async function pause(running: RunServer): Promise<void> {
+  const [reply] = await running.all([['CLIENT', 'PAUSE', String(pauseMs), 'WRITE']]);
+  if (reply instanceof RedisError)
+    throw runErrors.notPossible({
+      why: `${running.name} refuses CLIENT PAUSE, so moving its append-only file could lose writes`,
+      instead:
+        'Set REDIS_ADMIN_URL to the URL of an administrator, or make room on its disk. Then: rediscue run resume',
+    });
+}
+
+/** Also ends the pause of a killed run. Without the signal, because an interruption must end it, too. */
+async function unpauseIfSafe({ connection }: RunServer, input: Input, tools: Tools): Promise<void> {
+  const mayBePaused = (await entryAt(folderOf(input, tools))) !== null;
+  if (mayBePaused && (await movedParts(input, tools)).length === 0)
+    await connection.ask([['CLIENT', 'UNPAUSE']], { timeoutMs: unpauseWithinMs });
+}
+
+const commandFor = (verb: 'undo' | 'resume', { folder }: Tools): string =>
+  `${sudoUser() === null ? '' : 'sudo '}rediscue run ${verb} ${basename(folder)}`;
+
+const stillMoved = (input: Input, tools: Tools, why: string) =>
   runErrors.notPossible({
-    why: `${input.server} hasn't written a new append-only file, and the old one is in ${folderOf(input, tools)}`,
-    instead: "Keep that folder, and don't restart Redis. Fix what its log says, then continue: rediscue run resume",
+    why: `the append-only file is still in ${folderOf(input, tools)} (${why.replace(/\.$/, '')})`,
+    instead:
+      'Keep that folder. Writes are paused until Redis has a new file. Fix what its log says, then continue: ' +
+      commandFor('resume', tools),
   });
 
-/** On a full disk, the command itself may fail: it begins with a new part and a new manifest. */
-const rewrite = ({ server, runId }: Input, tools: Tools): Promise<boolean> =>
-  trySaving({ server, runId, what: 'log' }, tools, async (running, command) => {
-    const [reply] = await running.all([[command]]);
-    if (!(reply instanceof RedisError)) return true;
-    if (/Can't execute an AOF background rewriting/.test(reply.text)) return false;
-    throw runErrors.failed({ program: command, why: reply.text });
-  });
-
-/** The link is for a server that crashes before its rewrite ends. A rewrite removes the link, and not the copy. */
-async function moveAndLink(path: string, folder: string): Promise<void> {
-  // It was moved before an interruption.
-  if (!(await lstat(path).catch(() => null))?.isFile()) return;
-  const kept = join(folder, basename(path));
-  await using source = await open(path, constants.O_RDWR | constants.O_NOFOLLOW);
-  await rm(kept, { force: true });
-  await using copy = await open(kept, 'wx', 0o600);
-  await writeFile(copy, createReadStream('', { fd: source.fd, autoClose: false }));
-  await copy.sync();
-  await using entries = await open(folder);
-  await entries.sync();
-  await unlink(path);
-  // The server has the file open, so it would keep its space. A hard link may be somebody's backup.
-  if ((await source.stat()).nlink === 0) await source.truncate(0);
-  await symlink(kept, path);
+/** The command itself may fail: it begins with a new part and a new manifest. */
+async function beginRewrite(running: RunServer): Promise<boolean> {
+  const [reply] = await running.all([['BGREWRITEAOF']]);
+  if (!(reply instanceof RedisError) || /already in progress/.test(reply.text)) return true;
+  if (/Can't execute an AOF background rewriting/.test(reply.text)) return false;
+  throw runErrors.failed({ program: 'BGREWRITEAOF', why: reply.text });
 }
