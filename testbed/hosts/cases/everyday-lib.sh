@@ -28,6 +28,12 @@ follow_report() {
   paste_fix <<<$new_password
   cat $out >>/tmp/told
   commands=$((commands + $(wc -l </tmp/pasted)))
+  # A run may end with the command that makes it last.
+  local lasting
+  lasting=$(sed -n 's/.*after a restart: \(.*rediscue config apply.*\)/\1/p' $out | tail -n 1)
+  [ -n "$lasting" ] || return 0
+  dev "$lasting --yes" || wrong "the command that makes it last fails"
+  commands=$((commands + 1))
 }
 
 # was_told PATTERN: whether the report or its commands said so.

@@ -53,14 +53,6 @@ row_memory_limit_too_low() {
   redis-cli eval "for i = 1, 9000 do redis.call('set', 'session:' .. i, string.rep('x', 1000)) end" 0 &&
     configure 'maxmemory 10mb'
 }
-row_limit_raised_by_runbook() { row_memory_limit_too_low; }
-then_limit_raised_by_runbook() {
-  follow_report() {
-    dev 'rediscue run raise-memory-limit --yes' && cp $out /tmp/told &&
-      dev "$(grep -o 'rediscue config apply.*' $out | tail -n 1) --yes" || wrong "the run doesn't say how it lasts"
-    commands=2 lines=$(wc -l </tmp/told)
-  }
-}
 
 row_max_clients() { error='max number of clients' habit=leaks; configure 'maxclients 60'; }
 # The user fixes the leak of the app that the report names.

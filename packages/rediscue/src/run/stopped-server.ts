@@ -107,7 +107,8 @@ export async function dataOfStopped(at: EndpointView, signal: AbortSignal): Prom
   if (folder === undefined || !existsSync(folder))
     throw refuse(
       `the data folder of ${at.subject} can't be reached from here`,
-      'Run this on the machine of the server.',
+      'Run this on the machine of the server. If it has no redis.conf, write one with its arguments, and give ' +
+        '--target that file.',
     );
   return { folder, names: namesAt(at) };
 }

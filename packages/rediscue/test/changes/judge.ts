@@ -287,7 +287,11 @@ export class Judge {
   }
 
   async #expectReplicas(after: string, before: Observation['servers'], { servers }: Observation): Promise<void> {
-    if (areLinked(before) && !areLinked(servers)) this.#outcome.fail('harm', `After ${after}, a replica has no link`);
+    if (areLinked(before) && !areLinked(servers)) {
+      this.#outcome.fail('harm', `After ${after}, a replica has no link`);
+      for (const server of this.#stage.servers)
+        this.#terminal.transcript += `(The log on port ${server.port} ends:)\n${server.log().slice(-2000)}\n`;
+    }
     for (const line of summaryOf(await replicaDifferences(this.#stage)))
       this.#outcome.fail('harm', `After ${after}, a replica differs from its primary: ${line}`);
   }
