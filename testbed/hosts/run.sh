@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# usage: npm run hosts [-- [--verbose] HOST or CASE …]     (as root; a part of a name is enough)
+# usage: npm run hosts [-- [--verbose] [--seed=N] HOST or CASE …]     (as root; a part of a name is enough)
 # Runs the cases, each on a fresh host. Exit 0: all passed. 1: the product is wrong. 2: a set-up broke.
 cases=$(dirname "$0")/cases
 passed=0 failed=0 worst=0 job="" verbose="" parts=()
@@ -15,6 +15,7 @@ names() {
 
 for word; do
   if [ "$word" = --verbose ]; then verbose=yes
+  elif [[ $word =~ ^--seed=(0|[1-9][0-9]*)$ ]]; then export HOSTS_SEED=${word#*=}
   elif [[ $(names) == *"$word"* ]]; then parts+=("$word")
   else { sed -n '2s/^# //p' "$0"; echo "No case has \"$word\" in its name. The cases are:"; names; } >&2; exit 2
   fi

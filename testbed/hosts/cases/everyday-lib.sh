@@ -6,6 +6,16 @@
 keys=1000 asked="" edit="" commands=0 lines=0 diagnose='rediscue diagnose'
 new_password=Vd41xs9QhhT2c7Lk # what the user types if a command asks for one
 
+# draw NAME ONE OTHER: sets the variable NAME by the seed and the row. Seed 0 always draws ONE. An even seed draws the
+# opposite of the seed before it, so that 1 and 2 try both values of each variation.
+drawn=""
+draw() {
+  local seed=$(</opt/hosts/seed) hash
+  hash=$(md5sum <<<"$(</opt/hosts/row) $1 $(((seed + 1) / 2))")
+  printf -v "$1" %s "${@:2 + (seed > 0 && (0x${hash:0:1} + seed) % 2):1}"
+  drawn+=" $1=${!1}"
+}
+
 # if_asked PATTERN COMMAND: an edit that the user makes, and that the report has to ask for.
 if_asked() { asked=$1 edit=$2; }
 
@@ -45,9 +55,10 @@ check_fixed() {
   [ "$(count_keys)" = "$keys" ] || wrong "$1, $(count_keys) of $keys keys are left"
 }
 
+check_healthy() { dev "$diagnose" || wrong "false alarm: diagnose finds a fault before the trouble"; }
 check_report() { dev "$diagnose" || wrong "the app works, but diagnose still finds a fault"; }
 
-effort() { echo "$commands commands${edit:+ and an edit}, a report of $lines lines, $keys keys"; }
+effort() { echo "$commands commands${edit:+ and an edit}, a report of $lines lines, $keys keys${drawn:+;$drawn}"; }
 
 fill_orders="for i = 1, $keys do redis.call('set', 'order:' .. i, 'paid-' .. i) end"
 count_paid() { awk '$0 == "paid-" NR { count++ } END { print count + 0 }'; }

@@ -18,6 +18,16 @@ fetch_systemd() {
     --include=systemd,systemd-sysv,dbus,sudo,redis-server,procps,iproute2,libstdc++6,ca-certificates,jq bookworm "$root"
 }
 
+# Debian's own packages of Valkey, for the cases that install them.
+fetch_valkey() {
+  local backports=(-o Dir::Etc::SourceList="$TMPDIR/sources.list" -o Dir::Etc::SourceParts=-
+    -o Dir::State::Lists="$TMPDIR/lists" -o Dir::Cache="$TMPDIR")
+  sed 's/ bookworm / bookworm-backports /' "$folder/../systemd/root/etc/apt/sources.list" >"$TMPDIR/sources.list"
+  mkdir "$TMPDIR/lists" && cd "$folder"
+  apt-get "${backports[@]}" update
+  apt-get "${backports[@]}" download valkey-server valkey-tools
+}
+
 fetch_docker() {
   local conda=$TMPDIR/conda
   cp -a "$folder/../systemd/root" "$root"
@@ -50,6 +60,8 @@ guest() {
 
   cp "$lib/images.sh" "$root/opt/hosts"
   echo "${HOSTS_ROW:-}" >"$root/opt/hosts/row"
+  echo "${HOSTS_SEED:-0}" >"$root/opt/hosts/seed"
+  install -Dm 644 -t "$root/opt/hosts/valkey" "$1"/../valkey/*.deb
   for script in "${@:2}"; do
     boot=$((boot + 1))
     install -Dt "$root/opt/hosts/$boot" "$script"
