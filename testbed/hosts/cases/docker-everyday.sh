@@ -1,97 +1,206 @@
 #!/usr/bin/env bash
-# Everyday troubles of a compose project, one for each row. Right: after the steps of the first report, the app writes,
-# and the keys that could be kept are there, also after `down` and `up`.
-. "$(dirname "$0")/lib.sh" && on docker && . "$(dirname "$0")/everyday-lib.sh" || exit 2
+# Everyday troubles of a compose project, one for each row. Right: no error before the trouble. After the steps of the
+# first report, the app writes, and the keys that could be kept are there, also after `down` and `up`.
+. "$(dirname "$0")/lib.sh" && on docker && . "$(dirname "$0")/everyday-lib.sh" &&
+  . "$(dirname "$0")/docker-project-lib.sh" || exit 2
 
-# A row changes the healthy project below, starts it, and waits for the trouble.
-redis=('volumes:' '  - data:/data') app=() settings=('REDIS_URL: redis://redis:6379') rest=('volumes:' '  data:')
-service=redis image=shop-app password="" redis_folder=.
+# A row starts the healthy project, changes it, and waits for the trouble. It may replace these two:
+check_more() { :; }
+start_again() { dev 'docker compose down && docker compose up -d'; }
 
-row_localhost_in_container() {
-  printf '%s\n' REDIS_HOST=localhost REDIS_PORT=6379 >.env
-  settings=() app=('env_file: .env')
-  start && fails ECONNREFUSED
-}
+# Trouble 1
+row_localhost_in_container() { healthy && app_host=localhost && up && app_gets ECONNREFUSED; }
+# Trouble 2
 row_service_has_another_name() {
-  service=immich_redis image=ghcr.io/immich-app/immich-server:release settings=('TZ: UTC')
-  start && fails getaddrinfo
+  service=immich_redis image=ghcr.io/immich-app/immich-server:release address=none
+  settings=(REDIS_HOSTNAME=immich_redis)
+  healthy && settings=() && up && app_gets getaddrinfo || return
+  [ $variables = environment ] ||
+    if_asked 'Set .REDIS_HOSTNAME=immich_redis' "sed -i '/env_file/i\\    environment: [REDIS_HOSTNAME=immich_redis]' compose.yaml"
 }
+# Trouble 3. Only the project's folder knows of an app that runs on the host.
 row_port_not_published() {
-  echo REDIS_URL=redis://localhost:6379 >.env
-  image=""
+  image="" app_host=localhost port=published variables=env_file typed=project
   if_asked 'add .ports: ."127.0.0.1:6379:6379"' "sed -i '2a\\    ports: [127.0.0.1:6379:6379]' compose.yaml"
   app_log() { timeout 1.5 node --env-file .env /opt/app/main.js 2>&1; }
-  start && fails ECONNREFUSED
+  healthy && port=closed && up && app_gets ECONNREFUSED
 }
+# Trouble 4
 row_different_networks() {
-  redis+=('networks:' '  - backend') rest+=('networks:' '  backend:')
-  start && fails getaddrinfo
+  healthy && redis+=('networks:' '  - backend') rest+=('networks:' '  backend:') && up && app_gets getaddrinfo
 }
 row_different_projects() {
   if_asked 'networks: .default, cache_default.*external: true' \
     "printf '%s\n' '    networks: [default, cache_default]' 'networks: { cache_default: { external: true } }' \
       >>compose.yaml"
-  mkdir ../cache && (cd ../cache && image="" start) && redis_folder=../cache && make_app &&
-    { echo services: && app_service | grep -v depends_on; } | install -o dev -m 644 /dev/stdin compose.yaml &&
-    docker compose up -d && fails getaddrinfo
+  healthy && docker compose down -v && rm -rf ./* && redis_folder=/home/dev/cache && mkdir $redis_folder &&
+    (cd $redis_folder && app_variables() { :; } && image="" start) && storage=none config=file up && app_gets getaddrinfo
 }
+# Trouble 6. The two directives stand in for a snapshot that takes five seconds to load.
+row_app_starts_first() {
+  habit=exits directives=('key-load-delay 5000' 'loading-process-events-interval-bytes 1024')
+  redis=('healthcheck: { test: "redis-cli ping | grep -E \"PONG|NOAUTH\"", interval: 1s, retries: 30 }')
+  depends='{ redis: { condition: service_healthy } }'
+  healthy && docker compose down && redis=() depends="" && up && app_gets 'LOADING|ECONNREFUSED' && within 30 answers
+}
+# Trouble 7
 row_port_in_use() {
-  redis+=('ports:' '  - "127.0.0.1:6379:6379"')
-  start && docker compose down && systemctl enable --now redis-server && ! docker compose up -d
+  port=published
+  healthy && docker compose down && systemctl enable --now redis-server && ! docker compose up -d
 }
-row_password_missing() { require_password; start && fails NOAUTH; }
-row_password_wrong() {
-  require_password
-  settings=('REDIS_HOST: redis' 'REDIS_PASSWORD: w7Rt20bnQx55LmPa')
-  start && fails WRONGPASS
+# Trouble 8. To containers, a restart of the engine is a reboot.
+row_down_after_reboot() {
+  app=('restart: unless-stopped') redis=('restart: unless-stopped')
+  start_again() { docker compose down && docker compose up -d && systemctl restart docker; }
+  healthy && redis=() && up && systemctl restart docker && app_gets getaddrinfo
 }
+# Trouble 9
+row_password_missing() { auth=password; healthy && app_password="" && up && app_gets NOAUTH; }
+row_password_wrong() { auth=password; healthy && app_password=w7Rt20bnQx55LmPa && up && app_gets WRONGPASS; }
 row_password_not_on_server() {
-  settings=('REDIS_HOST: redis' 'REDIS_PASSWORD: ${REDIS_PASSWORD}') password=kq83hvTz01mmXa7p
-  echo REDIS_PASSWORD=$password >.env
-  start && fails 'without any password'
+  auth=none
+  healthy && app_password=$secret && up && password=$secret && app_gets 'without any password'
 }
+# Trouble 10. Both lines come with a copy of the stock redis.conf.
+row_protected_mode() {
+  auth=none
+  healthy && directives=('protected-mode yes') && recreate && app_gets DENIED && asks_for_password
+}
+row_bound_to_loopback() {
+  healthy && directives=('bind 127.0.0.1') && recreate && app_gets ECONNREFUSED || return
+  [ $auth = password ] ||
+    asks_for_password 'bind 0.0.0.0' "sed -i 's/bind 127.0.0.1/bind 0.0.0.0/' $(grep -l 'bind 127' ./*.*)"
+}
+# Trouble 11
+row_socket_closed() {
+  address=socket directives=('unixsocket /run/redis/redis.sock' 'unixsocketperm 770') mounts=(./run:/run/redis)
+  app=('user: "33:33"' 'volumes:' '  - ./run:/run/redis' 'group_add: ["1000"]')
+  install -d -o 999 run && healthy && unset 'app[3]' && up && app_gets EACCES
+}
+# Trouble 12
 row_folder_of_root() {
-  redis=('user: "1001"' 'volumes:' '  - ./data/redis:/data') rest=()
-  start && inside bgsave && fails MISCONF
+  storage=folder redis=('user: "1001"')
+  install -d -o 1001 data/redis && healthy && start_empty && inside bgsave && app_gets MISCONF
 }
-row_no_volume() { redis=() rest=(); start; }
-row_volume_elsewhere() { redis=('volumes:' '  - data:/var/lib/redis'); start; }
+# Trouble 13. The guest has no disk to fill, so the data and the app's log share a tmpfs.
+row_disk_full() {
+  vary storage volume folder
+  local disk=$PWD/data log=$PWD/data/logs/debug.log source=./data/logs
+  [ $storage = folder ] || disk=/var/lib/docker/volumes log=$disk/shop_logs/_data/debug.log source=logs volumes=(logs:)
+  app=('volumes:' "  - $source:/var/log/shop")
+  if_asked debug.log "sudo truncate -s 0 $log"
+  mount --mkdir -t tmpfs -o size=128m,mode=755 none $disk && healthy && ! cat /dev/zero >$log && inside bgsave &&
+    app_gets MISCONF
+}
+# Trouble 14. The user asks about the warning in the log. The kernel is the machine's, so nothing is pasted.
+row_overcommit() {
+  healthy || return
+  docker logs shop-redis-1 | grep -m 1 overcommit_memory >warning || right "not tried: this machine overcommits"
+  dev 'rediscue explain "$(cat warning)"'
+  says 'overcommit_memory ?= ?1' && says /etc/sysctl && says host ||
+    wrong "the text doesn't say how to save the setting on the host"
+  right "the advice saves the setting (not pasted), a report of $(wc -l <$out) lines;$drawn"
+}
+# Trouble 15
+row_cache_full() {
+  directives=('maxmemory 16mb' 'maxmemory-policy allkeys-lru')
+  if_asked 'only a cache.*add .--maxmemory-policy allkeys-lru' "$(add_flag '--maxmemory-policy allkeys-lru')"
+  healthy && unset 'directives[1]' && become_cache && app_gets OOM
+}
+# Trouble 16
+row_jobs_fill_memory() {
+  directives=('maxmemory 10mb')
+  check_more() {
+    was_told bull:mail || wrong "the text doesn't name what grew"
+    is_set maxmemory-policy noeviction && [ "$(inside llen bull:mail:wait)" = 12000 ] || wrong "jobs can get lost"
+  }
+  healthy && add_jobs && app_gets OOM
+}
+# Trouble 17
+row_killed_for_memory() {
+  redis=('mem_limit: 64m' 'memswap_limit: 64m') directives=('maxmemory 24mb' 'maxmemory-policy allkeys-lru')
+  draw restart '"no"' unless-stopped
+  redis+=("restart: $restart")
+  if_asked 'Add .--maxmemory 32mb. to the command' "$(add_flag '--maxmemory 32mb')"
+  was_killed() { [ "$(docker inspect -f '{{.State.OOMKilled}} {{.RestartCount}}' shop-redis-1)" != 'false 0' ]; }
+  check_more() { ! is_set maxmemory 0 && ! within 12 was_killed && app_writes || wrong "Redis outgrows its limit again"; }
+  healthy && directives=('maxmemory-policy allkeys-lru') && become_cache && within 60 was_killed
+}
+# Trouble 18. The user fixes the leak of the app that the report names.
+row_max_clients() {
+  directives=('maxclients 60')
+  if_asked 'shop-app-1 holds' 'sed -i /HABIT/d $(grep -ls HABIT .env *.*) && docker compose up -d app'
+  healthy && habit=leaks && up && app_gets 'max number of clients'
+}
+# Trouble 19
+row_no_volume() { healthy && storage=none && start_empty; }
+row_volume_elsewhere() { healthy && data_path=/var/lib/redis && start_empty; }
+# Trouble 20
 row_damaged_aof() {
-  redis+=('command: redis-server --appendonly yes' 'restart: unless-stopped')
-  start && damage 'head -c 600 /dev/zero >>appendonlydir/appendonly.aof.1.incr.aof' 'Bad file format'
+  directives=('appendonly yes') redis=('restart: unless-stopped')
+  healthy && damage 'head -c 600 /dev/zero >>appendonlydir/appendonly.aof.1.incr.aof' 'Bad file format'
 }
+# Trouble 21. The file ends in the name of the 701st order.
 row_damaged_snapshot() {
-  # The file ends in the name of the 701st key.
-  start && keys=700 &&
+  healthy && keys=700 &&
     damage 'truncate -s $(grep -abo order: dump.rdb | sed -n "701s/:.*//p") dump.rdb' 'Unexpected EOF'
 }
+# Trouble 22. Redis 8 wrote the file.
 row_snapshot_too_new() {
-  if_asked 'Redis 8[.0-9]* or newer.*compose.yaml, line 3' 'sed -i 3s/redis:7.0/redis:8/ compose.yaml'
-  start && make_old_redis && sed -i 3s/redis/redis:7.0/ compose.yaml && docker compose up -d &&
-    within 30 redis_logs "Can't handle RDB format"
+  brand=redis
+  draw successor redis valkey
+  if_asked 'Redis 8[.0-9]* or newer.*compose.yaml, line 3' \
+    "sed -i '3s/image: .*/image: redis:8/; s/valkey-server/redis-server/' compose.yaml"
+  healthy && brand=$successor && { [ $brand = valkey ] || { tag=:7.0 && make_old_redis; }; } && up &&
+    complains "Can't handle RDB format"
 }
+# Trouble 23
+row_wrong_directive() { healthy && directives=('maxmemroy 256mb') && recreate && complains 'Bad directive|maxmemroy'; }
+row_log_folder_missing() {
+  healthy && directives=('logfile /var/log/redis/redis.log') && recreate && complains "Can't open the log file"
+}
+# Trouble 24. The guest itself plays the stranger's machine.
 row_replica_of_stranger() {
-  redis+=('ports:' '  - "6379:6379"')
+  auth=none port=published
   if_asked 'break-in.*127.0.0.1:6379:6379' 'sed -i s/6379:6379/127.0.0.1:6379:6379/ compose.yaml'
-  # The guest itself plays the stranger's machine.
-  ip address add 203.0.113.9/32 dev lo && start && inside replicaof 203.0.113.9 8886 && fails READONLY
+  healthy && listen="" && up && within 30 answers && ip address add 203.0.113.9/32 dev lo &&
+    inside replicaof 203.0.113.9 8886 && app_gets READONLY
 }
-row_mac_folder_of_root() { row_folder_of_root && as_on_mac; }
-row_mac_no_volume() { row_no_volume && as_on_mac; }
-row_mac_damaged_aof() { row_damaged_aof && as_on_mac; }
-row_mac_damaged_snapshot() { row_damaged_snapshot && as_on_mac; }
+# Trouble 25
+row_conf_not_read() {
+  auth=none
+  limit_in_file && reads_conf="" && up && within 30 answers && within 30 app_writes || return
+  local line="command: $brand-server $conf_path"
+  if_asked "Add .$line" "sed -i '3a\\    $line' compose.yaml"
+}
+row_conf_overridden() {
+  if_asked 'Remove .--maxmemory 10mb' "sed -i 's/ --maxmemory 10mb//' compose.yaml"
+  limit_in_file && arguments='--maxmemory 10mb' && up && within 30 answers && add_jobs && app_gets OOM
+}
+# Troubles 12 and 19 to 21, with Docker Desktop. Its imitation can't pass a published port on.
+row_mac_folder_of_root() { port=closed; row_folder_of_root && as_on_mac; }
+row_mac_no_volume() { port=closed; row_no_volume && as_on_mac; }
+row_mac_damaged_aof() { port=closed; row_damaged_aof && as_on_mac; }
+row_mac_damaged_snapshot() { port=closed; row_damaged_snapshot && as_on_mac; }
 
-require_password() {
-  password=kq83hvTz01mmXa7p redis+=('command: redis-server --requirepass ${REDIS_PASSWORD}')
-  echo REDIS_PASSWORD=$password >.env
+# A cache has no keys to keep, and never stops growing. A fix that only makes room doesn't last for many writes.
+become_cache() {
+  app_writes() { sleep 4 && [ "$(docker logs --since 4s shop-app-1 | sort -u)" = saved ]; }
+  keys=0 habit=caches && inside flushall && recreate
+}
+add_jobs() {
+  inside eval "for i = 1, 12000 do
+    redis.call('hset', 'bull:mail:' .. i, 'data', string.rep('x', 1000)) redis.call('lpush', 'bull:mail:wait', i) end" 0 &&
+    inside slowlog reset # real jobs don't come in one slow script
+}
+limit_in_file() {
+  config=file directives=('maxmemory 256mb')
+  check_more() { is_set maxmemory $((256 << 20)) || wrong "the limit in redis.conf has no effect"; }
+  healthy
 }
 
-# damage COMMAND COMPLAINT: runs the command in the volume of the stopped server.
-damage() {
-  docker compose stop && (cd "$(docker volume inspect -f '{{.Mountpoint}}' shop_data)" && bash -c "$1") &&
-    docker compose up -d && within 30 redis_logs "$2"
-}
-redis_logs() { docker compose logs $service | grep -q "$1"; }
+# damage COMMAND COMPLAINT: runs the command in the data folder of the stopped server.
+damage() { docker compose stop && env -C "$(data_folder)" bash -c "$1" && docker compose up -d && complains "$2"; }
 
 # The image redis:7.0 has Debian's server.
 make_old_redis() {
@@ -107,39 +216,13 @@ as_on_mac() {
   rm /usr/bin/redis-* && dev 'sudo test ! -e /var/lib/docker'
 }
 
-start() {
-  make_app && compose_file >compose.yaml && chown -R dev: . && docker compose up -d && within 30 inside ping &&
-    inside eval "$fill_orders" 0 &&
-    [ "$(count_keys)" = $keys ]
-}
-
-compose_file() {
-  printf '%s\n' services: "  $service:"
-  printf '    %s\n' 'image: redis' "${redis[@]}"
-  [ -z "$image" ] || app_service
-  printf '%s\n' "${rest[@]}"
-}
-app_service() {
-  echo '  app:'
-  printf '    %s\n' "image: $image" "depends_on: [$service]" "${app[@]}" ${settings:+environment:} "${settings[@]/#/  }"
-}
-
-app_log() { docker compose logs --since 2s app; }
-app_says() { app_log | tail -n 1 | grep -q "$1"; }
-app_writes() { app_says 'saved$'; }
-fails() { within 30 app_says "$1"; }
-inside() {
-  timeout 20 env -C $redis_folder docker compose exec -T ${password:+-e REDISCLI_AUTH=$password} $service \
-    redis-cli "$@" 2>/dev/null
-}
-count_keys() { inside mget order:{1..1000} | count_paid; }
-
 export COMPOSE_PROGRESS=quiet
 row=$(tr - _ </opt/hosts/row)
 "row_$row" || broken "can't make the trouble \"$row\""
-follow_report
+at_prompt follow_report
 check_fixed "after the printed steps"
 check_report
-dev 'docker compose down && docker compose up -d' || wrong "the project doesn't start again"
+start_again || wrong "the project doesn't start again"
 check_fixed "after down and up"
+check_more
 right "$(effort)"

@@ -30,14 +30,15 @@ finish() {
   cd / && rm -rf "$OLDPWD"
 }
 
-begin redis 999 1000
-add /usr/bin/{install,setpriv}
-cp -a /opt/hosts/redis/. usr/local
-libraries_of /opt/hosts/redis/bin/redis-{server,cli}
-install -d -o 999 -g 1000 data
-version=$(/opt/hosts/redis/bin/redis-server --version | grep -oP ' v=\K\S+')
-finish redis "alpine 8 8-alpine 8.10.2-alpine $version" \
-  -c 'CMD ["redis-server"]' -c 'VOLUME /data' -c 'WORKDIR /data' -c 'EXPOSE 6379' <<'END'
+# finish_server NAME 'TAG …'
+finish_server() {
+  local brand=${1#*/}
+  add /usr/bin/{install,setpriv}
+  install -d -o 999 -g 1000 data
+  finish "$@" -c "CMD [\"$brand-server\"]" -c 'VOLUME /data' -c 'WORKDIR /data' -c 'EXPOSE 6379' \
+    <<<"${server_entry//redis/$brand}"
+}
+server_entry=$(cat <<'END'
 #!/bin/sh
 case $1 in -* | *.conf) set -- redis-server "$@" ;; esac
 [ "$1" = redis-server ] || exec "$@"
@@ -51,6 +52,21 @@ esac
 chown -R redis .
 exec /usr/bin/setpriv --reuid 999 --regid 1000 --clear-groups redis-server "$@"
 END
+)
+
+begin redis 999 1000
+cp -a /opt/hosts/redis/. usr/local
+libraries_of /opt/hosts/redis/bin/redis-{server,cli}
+version=$(/opt/hosts/redis/bin/redis-server --version | grep -oP ' v=\K\S+')
+finish_server redis "alpine 8 8-alpine 8.10.2-alpine $version"
+
+begin valkey 999 1000
+for package in /opt/hosts/valkey/*.deb; do dpkg -x "$package" unpacked; done
+mv unpacked/usr/bin/valkey-* usr/local/bin && rm -r unpacked
+for name in server cli check-aof check-rdb; do ln -s valkey-$name usr/local/bin/redis-$name; done
+libraries_of usr/local/bin/valkey-{server,cli}
+version=$(usr/local/bin/valkey-server --version | grep -oP ' v=\K\S+')
+finish_server valkey/valkey "alpine 8 8-alpine $version"
 
 begin node 1000 1000
 add /usr/bin/install /usr/local/bin/node
