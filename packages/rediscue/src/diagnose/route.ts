@@ -37,6 +37,12 @@ export async function routeTo(
     );
     return 'not';
   }
+  const socket = entry?.path;
+  const mounts = declared.consumers.flatMap(({ program }) => context.get('program', program ?? '', null)?.mounts ?? []);
+  if (socket && runs === 'container' && mounts.some((mount) => isMountedFromElsewhere(socket, mount))) {
+    context.skip(`${target.fact.name} as ${nameOf(declared)}`, 'the socket has that path only inside the container');
+    return 'not';
+  }
   if (runs === 'host' || hostNetwork || entry === undefined || entry.path !== null) {
     recordExpected(declared, entry, context);
     return (await isOthers(entry, context)) ? 'absent' : 'here';
@@ -68,6 +74,15 @@ export async function routeTo(
     'no Docker or Podman answers here, and the port is not published',
   );
   return 'not';
+}
+
+/** On this machine, that path of a container leads nowhere, or to another server. */
+export function isMountedFromElsewhere(
+  path: string,
+  { source, target }: { source: string | null; target: string },
+): boolean {
+  const plain = (folder: string) => folder.replace(/^\/var\/run\b/, '/run').replace(/\/*$/, '/');
+  return plain(path).startsWith(plain(target)) && plain(source ?? '') !== plain(target);
 }
 
 /** The files publish the server here, and another project's container has the port. */

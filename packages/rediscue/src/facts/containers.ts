@@ -87,6 +87,8 @@ export const ContainerEntry = z.object({
   published: z.array(z.object({ hostAddress: z.string(), hostPort: z.number(), containerPort: z.number() })),
   /** Its start failed for a port that is still in use. */
   portHolder: PortHolder.optional(),
+  /** Only for a server that lets nobody in: the container that has most of its connections. */
+  mainClient: z.object({ name: z.string(), count: z.number(), total: z.number() }).optional(),
   exposed: z.array(z.number()),
   networks: z.array(z.object({ name: z.string(), address: z.string().nullable() })),
   /** Containers of other services that run, and have the endpoint's name too in one of its networks. */

@@ -6,13 +6,20 @@ import { reportedFixes } from '../reported-fixes.ts';
 import { projectView } from '../view.ts';
 import { event, withLog } from './app/example-looks.ts';
 import loggedError from './app/logged-error.ts';
+import { loggedErrors } from './app/logged-errors.ts';
+import changeNotApplied from './config/change-not-applied.ts';
+import fatalDirective from './config/fatal-directive.ts';
 import dataNotPersisted from './container/data-not-persisted.ts';
+import exited from './container/exited.ts';
 import mutableImage from './container/mutable-image.ts';
+import oomKilled from './container/oom-killed.ts';
 import type { Cause } from './define.ts';
 import { containers, exampleContainer, logOf } from './example-parts.ts';
 import { deadServer } from './example-servers.ts';
 import { type EndpointExample, type ExampleFacts, exampleFacts, exampleNow } from './examples.ts';
+import connectionLimit from './network/connection-limit.ts';
 import notSameNetwork from './network/not-same-network.ts';
+import protectedMode from './network/protected-mode.ts';
 import formatTooNew from './persistence/format-too-new.ts';
 
 const url = 'redis://redis:6379';
@@ -20,9 +27,9 @@ const app = `  app:\n    image: shop:1\n    environment: { REDIS_URL: "${url}" }
 const withRedis = (image: string, more = '') => `  redis:\n    image: ${image}\n${more}${app}`;
 
 /** The first fix of each finding, in a running compose project with these services. */
-async function fixesOf(cause: Cause, services: string, redis: EndpointExample, machine: object = {}) {
+async function fixesOf(cause: Cause, services: string, redis: EndpointExample, machine: object = {}, files = {}) {
   const live = exampleFacts({ targets: { [url]: { endpoints: { 'redis:6379': redis } } }, machine } as ExampleFacts);
-  const read = await factsOfFiles(filesOf({ 'compose.yaml': `services:\n${services}` }));
+  const read = await factsOfFiles(filesOf({ 'compose.yaml': `services:\n${services}`, ...files }));
   const all = [...read.facts, ...live.facts.filter(({ probe }) => probe !== 'target')];
   const facts = { ...live, facts: all.map((fact, index) => ({ ...fact, id: `e${index}` })) };
   const { findings } = detectAll(facts, projectView(facts), [cause]);
@@ -106,4 +113,87 @@ test.each([
     machine: { appLog },
   });
   expect(detectAll(facts, projectView(facts), [loggedError]).findings.map((each) => each.severity)).toEqual([severity]);
+});
+
+test('a Redis that stayed down when its app came back gets a restart policy', async () => {
+  const redis = exampleContainer({
+    state: 'exited',
+    exitCode: 0,
+    restartPolicy: 'no',
+    finishedAt: '2026-11-20T09:50:00Z',
+  });
+  const withApp = (since: string) =>
+    fixesOf(exited, withRedis('redis:8'), {
+      ...deadServer,
+      containers: containers(redis, exampleContainer({ part: 'consumer', startedAt: `2026-11-20T${since}:00Z` })),
+    });
+  expect(await withApp('09:51')).toMatchObject([{ edits: [{ insertBelow: '  restart: unless-stopped' }] }]);
+  expect(await withApp('09:00')).toMatchObject([{ runbook: 'restart-container' }]);
+});
+
+test('an error of the connection is over once the app gets a reply', async () => {
+  const errorsWith = async (agoMs: number) => {
+    const at = (ms: number) => new Date(new Date(exampleNow).getTime() - ms).toISOString();
+    const events = [
+      event({ error: 'connection/refused', address: 'redis:6379', at: at(5000) }),
+      event({ kind: 'no-auth', error: 'reply/noauth', address: null, at: at(agoMs) }),
+    ];
+    return fixesOf(loggedError, withRedis('redis:8'), running(), { appLog: { ...missesName.appLog, events } });
+  };
+  expect(await errorsWith(9000)).toHaveLength(2);
+  expect(await errorsWith(1000)).toHaveLength(1);
+});
+
+test("a container in protected mode gets its password in the files, and the host's Redis is left alone", async () => {
+  const [fix] = await fixesOf(protectedMode, withRedis('redis:8'), { ...running(), speak: { error: 'DENIED' } });
+  expect(fix?.commands).toEqual(['docker compose up -d --force-recreate redis', 'docker compose up -d --no-deps app']);
+});
+
+test('a misspelled flag is corrected, also behind a password', async () => {
+  const service = withRedis('redis:8', '    command: redis-server --requirepass kq83hvTz01 --maxmemroy 1gb\n');
+  const log = logOf('exited', { kind: 'config-fatal', text: 'Bad directive', detail: { directive: 'maxmemroy' } });
+  expect(await fixesOf(fatalDirective, service, { ...deadServer, log })).toMatchObject([
+    { edits: [{ find: '--maxmemroy', replace: '--maxmemory' }] },
+  ]);
+});
+
+test.each([
+  ['allkeys-lru', 'Add `--maxmemory 32mb`'],
+  ['noeviction', 'to 128 MiB, and add `--maxmemory 96mb`'],
+])('a killed container with %s gets a limit of its own', async (policy, advice) => {
+  const service = withRedis('redis:8', `    command: redis-server --maxmemory-policy ${policy}\n`);
+  const killed = running({ state: 'exited', oomKilled: true, memoryLimitBytes: 64 * 2 ** 20 });
+  expect((await fixesOf(oomKilled, service, { ...deadServer, ...killed }))[0]?.title).toContain(advice);
+});
+
+test('the container that holds the connections of a full server is restarted', async () => {
+  const full = running({ mainClient: { name: 'shop-app-1', count: 60, total: 60 } });
+  const speak = { reply: '-ERR max number of clients reached' };
+  expect(await fixesOf(connectionLimit, withRedis('redis:8'), { ...full, speak })).toMatchObject([
+    { commands: ['docker restart shop-app-1'] },
+  ]);
+});
+
+test('a mounted redis.conf that the command leaves out counts only if it would change something', async () => {
+  const service = withRedis('redis:8', '    volumes: ["./redis.conf:/etc/redis.conf"]\n');
+  const redis = {
+    ...running(),
+    info: { value: { config_file: '' } },
+    config: { value: { values: { maxmemory: '0' } } },
+  };
+  const withConf = (text: string) => fixesOf(changeNotApplied, service, redis, {}, { 'redis.conf': text });
+  expect(await withConf('maxmemory 1gb\n')).toMatchObject([
+    { title: 'Add `command: redis-server /etc/redis.conf` to `redis`' },
+  ]);
+  expect(await withConf('maxmemory 0\n')).toEqual([]);
+});
+
+test.each([
+  ['2000', 'warning'],
+  ['1010', 'error'],
+])('OOM in the log, with 1000 of %s bytes used now: %s', (maxmemory, severity) => {
+  const value = { maxmemory, used_memory: '1000', maxmemory_policy: 'noeviction' };
+  const { appLog } = appLogs({ kind: 'out-of-memory', error: 'reply/oom', address: null, at: exampleNow });
+  const facts = exampleFacts({ endpoints: { 'redis:6379': { info: { value } } }, machine: { appLog } } as ExampleFacts);
+  expect(loggedErrors(projectView(facts))).toMatchObject([{ severity }]);
 });

@@ -192,6 +192,7 @@ export default defineCause({
         says: 'your app runs somewhere else',
       },
       { name: 'the app exited before Redis started', facts: startedAt('09:59:02'), says: "wasn't running yet" },
+      { name: 'the app exited while Redis started', facts: startedAt('09:58:59'), says: "wasn't ready yet" },
       { name: 'the app exited while Redis ran', facts: startedAt('09:00:00'), says: 'Redis works from here' },
     ],
     good: [

@@ -99,11 +99,11 @@ function judged(event: AppLogEvent, log: AppLogFact, project: ProjectView): Logg
     return { ...error, severity: isOver ? 'warning' : severity, doubt: isOver ? 'server-came-later' : null };
   }
   if (isOtherAddress && log.isBesideNamed) return null;
-  if (isOverForPod(error, project) || hasSavedSince(error)) return null;
+  if (isOverForPod(error, project) || hasSavedSince(error) || gotReplySince(error, project)) return null;
   if (own.length > 0 && own.every((target) => problemsOf(target, 'disabled').length > 0)) return null;
   // Nobody has asked about this log, so a warning in it is not worth a line, and nor is an outage that is over.
   if (severity === 'warning' || (mayPass(row) && !hasStopped(log) && hasRestartedSince(error, project))) return null;
-  const isRecent = isCurrent(error, project) && !hasPasswordNow(error);
+  const isRecent = isCurrent(error, project) && !hasPasswordNow(error) && !hasRoomNow(error);
   return { ...error, severity: isRecent ? severity : 'warning', doubt: isRecent ? null : 'not-recent' };
 }
 
@@ -186,7 +186,9 @@ function serverStarts({ targets, isOtherAddress }: Unjudged): number[] {
 
 function hasRestartedSince(error: Unjudged, { nowMs }: ProjectView): boolean {
   const lastMs = error.event.at === null ? nowMs : Date.parse(error.event.at);
-  return serverStarts(error).some((startMs) => lastMs < startMs + 1000);
+  // Linux looks for a machine for three seconds before it fails the connection.
+  const lateMs = error.row.id === 'connection/unreachable' ? 4000 : 1000;
+  return serverStarts(error).some((startMs) => lastMs < startMs + lateMs);
 }
 
 /** MISCONF ends with the next good save. An app that has stopped still needs its reason. */
@@ -210,6 +212,28 @@ const hasPasswordNow = ({ log, event, targets }: Unjudged): boolean =>
     (target) =>
       stateOf(target) === 'healthy' && target.entries.every((at) => at.get('auth')?.openWithoutLogin === false),
   );
+
+/** Even a refusal shows that the app reaches its only Redis again. But one that loads may fail at each start. */
+const gotReplySince = ({ log, event, row, isOtherAddress }: Unjudged, { targets }: ProjectView): boolean =>
+  isOfConnection(row) &&
+  !isOtherAddress &&
+  targets.flatMap(({ endpoints }) => endpoints).length === 1 &&
+  log.events.some(
+    ({ error, kind, at }) =>
+      kind !== 'loading' &&
+      errorRow(error ?? '')?.origin === 'reply' &&
+      Date.parse(at ?? '') > Date.parse(event.at ?? ''),
+  );
+
+/** The server has room now, or may make it. That leaves a warning: a large write may still fail. */
+function hasRoomNow({ log, event, targets }: Unjudged): boolean {
+  if (event.kind !== 'out-of-memory' || targets.length === 0 || hasStopped(log)) return false;
+  const hasRoom = (at: EndpointView) =>
+    at.infoNumber('maxmemory') === 0 ||
+    at.info('maxmemory_policy')?.startsWith('allkeys-') ||
+    isAbove(at.infoNumber('maxmemory'), (at.infoNumber('used_memory') ?? Number.NaN) * 1.25);
+  return targets.every((target) => stateOf(target) === 'healthy' && target.endpoints.every(hasRoom));
+}
 
 /** A file that is copied or saved is written in less time than this. */
 const atOnceMs = 250;

@@ -2,7 +2,8 @@ import { milliseconds } from '../../../common/text/layout.ts';
 import { composeService } from '../declared/connections.ts';
 import type { CauseFinding } from '../define.ts';
 import { containers, exampleContainer } from '../example-parts.ts';
-import { change, fix, run } from '../fixes/index.ts';
+import { addRestart } from '../fixes/containers.ts';
+import { change, composeUp, fix, run } from '../fixes/index.ts';
 import { serverContainer } from '../live/index.ts';
 import { event as eventOf, withLog } from './example-looks.ts';
 import { stateOf } from './health-checks.ts';
@@ -11,7 +12,10 @@ import { isOfConnection, type LoggedError } from './logged-errors.ts';
 /** Containers that are started together are this close, also if an image has to be pulled. */
 const togetherMs = 120_000;
 
-/** The app's container exited on an error of the connection, and that of Redis started just after it. */
+/** A server takes a moment after the start of its container to open its port. */
+const openingMs = 2000;
+
+/** The app's container exited on an error, just before Redis had started or loaded its data. */
 export function startedTooEarly({
   log,
   event,
@@ -21,27 +25,41 @@ export function startedTooEarly({
 }: LoggedError): Partial<CauseFinding> | null {
   const { container } = log;
   const [target] = targets;
-  if (container?.state !== 'exited' || event.at === null || !isOfConnection(row) || isOtherAddress) return null;
+  const isLoading = row.id === 'reply/loading';
+  if (container?.state !== 'exited' || event.at === null || !(isLoading || isOfConnection(row)) || isOtherAddress)
+    return null;
   const at = target && targets.length === 1 && stateOf(target) === 'healthy' ? target.entries[0] : undefined;
   const server = at && serverContainer(at);
   const laterMs = Date.parse(server?.startedAt ?? '') - Date.parse(event.at);
-  if (!target || !server || !(laterMs > 0 && laterMs <= togetherMs)) return null;
+  const closedMs = row.kind === 'refused' ? openingMs : 0;
+  const startingMs = isLoading ? togetherMs : closedMs;
+  if (!target || !server || !(laterMs > -startingMs && laterMs <= togetherMs)) return null;
   const { project, consumers } = target;
   const apps = project.programs.filter(({ subject }) => consumers.some(({ program }) => program === subject));
   const app = composeService(project, apps.find(({ name }) => isOfService(container.name, name))?.name ?? null);
-  const waits = app?.dependsOn.some(({ name }) => name === server.service);
+  const waits = app?.dependsOn.find(({ name }) => name === server.service);
   const dependency = `\`depends_on\` for \`${server.service}\``;
+  const retry = app && addRestart(app, 'on-failure');
   return {
     summary:
-      `${container.name} exited because Redis wasn't running yet: ${server.name} started ${milliseconds(laterMs)} ` +
-      `after the error, and works now.${app && !waits ? ` \`${app.name}\` has no ${dependency}.` : ''}`,
+      `${container.name} exited because Redis wasn't ${laterMs > 0 ? 'running' : 'ready'} yet: ` +
+      `${server.name} started ${milliseconds(Math.abs(laterMs))} ${laterMs > 0 ? 'after' : 'before'} the error, ` +
+      `and works now.${app && !waits ? ` \`${app.name}\` has no ${dependency}.` : ''}`,
     where: [app?.place, event.source],
     likely: false,
     remedies: [
+      app &&
+        retry &&
+        change(
+          `Let \`${app.name}\` start again until Redis is ready`,
+          app.place,
+          retry,
+          composeUp(app, container.runtime, '--no-deps'),
+        ),
       fix('Start the app again', run(container.runtime, 'start', container.name)),
       app &&
         change(
-          waits
+          waits?.condition === 'service_healthy'
             ? `Let \`${app.name}\` try again when it can't connect, or give it \`restart: on-failure\``
             : `Give \`${app.name}\` ${dependency}, with \`condition: service_healthy\` and a health check`,
           app.place,

@@ -23,6 +23,7 @@ import {
 } from '../fixes/index.ts';
 import { hurt } from '../live/index.ts';
 import { cacheNotRenewed } from './cached-settings.ts';
+import { mountedInVain } from './mounted-file.ts';
 import { containerNotRenewed } from './not-renewed.ts';
 import { podsNotRestarted } from './older-pods.ts';
 import { bytesIn, changedAfterStart, type Difference, differences, differencesText, ownFile } from './own-file.ts';
@@ -184,6 +185,7 @@ export default defineCause({
     'one. Rediscue compares them in memory, as text or SHA-256, for `requirepass`, `user` lines and ACL files. ' +
     'For containers and pods: the application runs with other variables than its compose file or manifest now ' +
     'sets, and the old ones fail while the new ones work. If both work in a cluster, it is a warning. ' +
+    "For a mounted redis.conf: the service's command doesn't name it, or overrides the limit of a full server. " +
     'For Laravel: `bootstrap/cache/config.php` has another address or password than `.env`.',
   advice:
     'Set the values on the running server too (CONFIG SET), or restart it at a quiet time. Never apply a memory ' +
@@ -198,7 +200,7 @@ export default defineCause({
     'config/drift',
     'security/open-to-the-world',
   ],
-  detect: (at) => [cacheNotRenewed(at), notRestarted(at)],
+  detect: (at) => [cacheNotRenewed(at), notRestarted(at) ?? mountedInVain(at)],
   examples: {
     bad: [
       {

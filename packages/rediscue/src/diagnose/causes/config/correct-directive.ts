@@ -1,3 +1,5 @@
+import { knownDirectives } from '../../../common/known-directives.ts';
+import { nearestWord } from '../../../common/nearest-word.ts';
 import { hasOnlyOptions } from '../../../facts/unit-state.ts';
 import { placeOfSetting } from '../declared/server.ts';
 import type { EndpointView, FilePlace, ProgramView } from '../define.ts';
@@ -14,7 +16,7 @@ import {
   start,
   systemctl,
 } from '../fixes/index.ts';
-import { engine, optionOf, placeIn } from '../live/index.ts';
+import { engine, lastEvent, optionOf, placeIn } from '../live/index.ts';
 
 export const titleOf = ({ find, replace }: { find: string; replace: string }): string =>
   replace.trim() === '' ? `Remove \`${find.trim()}\`` : `Write \`${replace.trim()}\` instead of \`${find.trim()}\``;
@@ -65,16 +67,21 @@ export function refusedFlag(
   const server = declaredStart(at);
   if (!server?.command) return null;
   const words = server.command.value.flatMap((word) => word.toLowerCase().split(/\s+/));
-  // The log doesn't keep a name that may be part of a password.
+  // Neither the log nor the command keeps a name that may be part of a password.
+  const hasOnlyFlags =
+    words.some((word) => word.startsWith('--')) && !file && !words.some((word) => word.endsWith('.conf'));
   const isFlag =
-    directive === undefined
-      ? words.some((word) => word.startsWith('--')) && !file && !words.some((word) => word.endsWith('.conf'))
-      : words.includes(`--${directive}`);
+    (hasOnlyFlags && (directive === undefined || words.includes('***'))) || words.includes(`--${directive}`);
   return isFlag && !isInFile ? { flagOf: server, place: placeOfSetting(server, directive ?? '') } : null;
 }
 
 /** A container keeps its command, so starting it again doesn't help: it has to be created again. */
-export const correctFlag = (at: EndpointView, server: ProgramView, place: FilePlace): Action =>
-  server.format === 'compose'
-    ? change(`Correct the command of \`${server.name}\`, and start it`, place, null, composeUp(server, engine(at)))
-    : change(`Correct the command of \`${server.name}\`, and apply the change`, place);
+export function correctFlag(at: EndpointView, server: ProgramView, place: FilePlace): Action {
+  const title = `Correct the command of \`${server.name}\``;
+  if (server.format !== 'compose') return change(`${title}, and apply the change`, place);
+  const name = lastEvent(at, 'config-fatal')?.detail.directive;
+  const meant =
+    name && !knownDirectives.has(name) && nearestWord(name, knownDirectives.keys(), name.length <= 4 ? 1 : 2);
+  const exact = meant ? { find: `--${name}`, replace: `--${meant}` } : null;
+  return change(`${title}, and start it`, place, exact, composeUp(server, engine(at)));
+}

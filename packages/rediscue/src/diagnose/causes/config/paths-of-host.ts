@@ -3,7 +3,7 @@ import { inServers } from '../declared/faults.ts';
 import { placeOf } from '../declared/places.ts';
 import { covers, imageFamily, isContainer } from '../declared/server.ts';
 import type { FilePlace, ProgramView, ProjectView } from '../define.ts';
-import { change, type Edit, edit, fix } from '../fixes/index.ts';
+import { change, composeUp, type Edit, edit, fix } from '../fixes/index.ts';
 
 type Setting = NonNullable<ProgramView['server']>['settings'][number];
 
@@ -96,6 +96,7 @@ export const hostSettings = inServers((server) => {
     const folder = name === 'dir' ? path.replace(/(?<=.)\/$/, '') : dirname(path);
     return setting && isMissing(folder) ? [{ name, setting, path, folder }] : [];
   });
+  const start = server.createdIn !== undefined && composeUp(server, server.createdIn);
   return [
     ...(background?.values[0]?.toLowerCase() === 'yes'
       ? [
@@ -106,8 +107,12 @@ export const hostSettings = inServers((server) => {
               'background, and a container ends with its first process.',
             why: 'the server goes to the background, and its container ends',
             where: background.place,
-            fix: 'Write `daemonize no`',
-            exact: { find: 'daemonize yes', replace: 'daemonize no' },
+            remedies: change(
+              'Write `daemonize no`',
+              background.place,
+              { find: 'daemonize yes', replace: 'daemonize no' },
+              start,
+            ),
           },
         ]
       : []),
@@ -118,9 +123,13 @@ export const hostSettings = inServers((server) => {
         summary: `\`${server.name}\` does not start: its image has no folder ${folder}, which \`${name}\` needs.`,
         why: `the image has no folder ${folder}`,
         where: setting.place,
-        fix: `Write \`${name} ${right}\`, or mount a volume at ${folder}`,
-        // A path in quotes must not get a second pair.
-        exact: name === 'logfile' ? { find: `logfile ${path}`, replace: 'logfile ""' } : { find: path, replace: right },
+        remedies: change(
+          `Write \`${name} ${right}\`, or mount a volume at ${folder}`,
+          setting.place,
+          // A path in quotes must not get a second pair.
+          name === 'logfile' ? { find: `logfile ${path}`, replace: 'logfile ""' } : { find: path, replace: right },
+          start,
+        ),
       };
     }),
   ];

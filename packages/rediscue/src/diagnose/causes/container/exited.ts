@@ -3,6 +3,7 @@ import { containers, exampleContainer, unconnected } from '../example-parts.ts';
 import { containerSteps, fix, restartByDocker } from '../fixes/index.ts';
 import { ago, type Container, isUsable, stoppedContainer } from '../live/index.ts';
 import { heldPort } from './held-port.ts';
+import { restartPolicyFix } from './left-down.ts';
 import { stuckBeside, withoutPods } from './pods.ts';
 
 function endOf({ error, startedAt, finishedAt, exitCode, pod }: Container, at: EndpointView): string {
@@ -48,6 +49,7 @@ export default defineCause({
       why: `the container ${container.name} is not running (${container.state})`,
       evidence: ['containers', 'connect', 'log'],
       remedies: [
+        restartPolicyFix(at, container),
         // A new pod would wait for the same thing.
         isWaiting && fix('See what the pod waits for', steps.state),
         !isWaiting && fix('Start the container. Its volumes stay', steps.start, { runbook: 'restart-container' }),

@@ -1,11 +1,30 @@
 import { bytes, mebibyte } from '../../../common/bytes.ts';
-import { defineCause, failedStart } from '../define.ts';
+import { isKnown } from '../declared/server.ts';
+import { defineCause, type EndpointView, failedStart } from '../define.ts';
 import { containers, exampleContainer, unconnected } from '../example-parts.ts';
-import { changeStart, containerSteps, fix } from '../fixes/index.ts';
+import { type Action, changeStart, containerSteps, declaredStart, fix, losingData } from '../fixes/index.ts';
 import { ago, answersRedis, engine, secondsSince, servingContainers, wasKilledForMemory } from '../live/index.ts';
 
 const dead = unconnected('refused', ['127.0.0.1']);
 const limit = 64 * 1024 * 1024;
+
+/** Without `maxmemory`, Redis outgrows a higher limit too. */
+function lacksLimit(at: EndpointView): boolean {
+  const service = declaredStart(at);
+  return service?.format === 'compose' && isKnown(service) && service.setting('maxmemory') === undefined;
+}
+
+/** Its policy says that any key may go. Half of the limit leaves room for buffers and a snapshot. */
+function limitCache(at: EndpointView, limitMiB: number): Action | null {
+  const service = declaredStart(at);
+  const policy = service?.setting('maxmemory-policy');
+  if (!service || !lacksLimit(at) || !policy?.startsWith('allkeys-')) return null;
+  const title =
+    `${policy} evicts nothing without \`maxmemory\`. ` +
+    `Add \`--maxmemory ${Math.floor(limitMiB / 2)}mb\` to the command of \`${service.name}\``;
+  const action = changeStart(at, title, ({ command }) => command?.place);
+  return action && losingData(action, "Redis then deletes the keys that don't fit");
+}
 
 export default defineCause({
   code: 'container/oom-killed',
@@ -41,10 +60,16 @@ export default defineCause({
     // Podman can change the limit of a running container only.
     const raise = wanted === null ? [] : [steps.limitMemory(wanted)];
     const now = engine(at) === 'podman' ? [...again, ...raise] : [...raise, ...again];
+    const ownLimit =
+      wanted && lacksLimit(at) ? `, and add \`--maxmemory ${Math.floor(wanted * 0.75)}mb\` to its command` : '';
     const lasting =
       wanted === null
         ? null
-        : changeStart(at, `Raise its memory limit to ${wanted} MiB`, ({ memoryLimitBytes }) => memoryLimitBytes?.place);
+        : changeStart(
+            at,
+            `Raise its memory limit to ${wanted} MiB${ownLimit}`,
+            ({ memoryLimitBytes }) => memoryLimitBytes?.place,
+          );
     const reason =
       container.memoryLimitBytes === null
         ? 'although it has no limit of its own'
@@ -56,6 +81,7 @@ export default defineCause({
         `${ago(at, container.finishedAt)}, ${reason}.`,
       evidence: ['containers', 'log', 'connect'],
       remedies: [
+        limitMiB !== null && limitCache(at, limitMiB),
         lasting,
         wanted !== null &&
           fix(

@@ -1,3 +1,4 @@
+import { hasOwnLines } from '../declared/server.ts';
 import type { EndpointView, FilePlace, ProgramView } from '../define.ts';
 import { type Container, engine } from '../live/containers.ts';
 import { keepingData } from './keep-data.ts';
@@ -79,4 +80,10 @@ export const restartByDocker = (at: EndpointView, { name, pod }: Container, titl
     ? fix(title, run('docker', 'update', '--restart', 'unless-stopped', name), {
         verify: run('docker', 'inspect', '--format', '{{.HostConfig.RestartPolicy.Name}}', name),
       })
+    : null;
+
+/** Gives a compose service without a restart policy one, below the line of its name. */
+export const addRestart = (service: ProgramView, policy: string): ExactChange | null =>
+  service.restart === null && (service.image === null || hasOwnLines(service))
+    ? { insertBelow: `  restart: ${policy}` }
     : null;

@@ -36,6 +36,7 @@ import {
   misledByHostsFile,
   portOf,
 } from '../live/index.ts';
+import { openService } from './open-service.ts';
 import { shutContainer } from './shut-container.ts';
 
 /** A port-forward connects to the pod's own loopback: other clients may still be shut out. */
@@ -141,6 +142,8 @@ function refusedAtGateway(at: EndpointView): CauseFinding | null {
 }
 
 function serveOutside(at: EndpointView, { name }: Container): Action {
+  const service = declaredStart(at);
+  if (service?.createdIn && bindsLoopback(service)) return openService(at.target, service, service.setting('bind'));
   const title = (of: string) => `Remove \`--bind 127.0.0.1\` from the command of ${of}, and create the container again`;
   const action = changeStart(at, title(declaredStart(at)?.name ?? name), ({ command }) => command?.place);
   return { ...(action ?? fix(title(name))), runbook: 'recreate-container' };
@@ -242,6 +245,7 @@ export default defineCause({
       why: `inside its container ${server.name} listens on loopback only`,
       where: [placeOfSetting(server, 'bind'), placeOf(target, 'host') ?? server.place],
       fix: `Let ${server.name} listen on all addresses of its container (\`bind 0.0.0.0\`), with a password`,
+      ...(server.createdIn !== undefined && { remedies: openService(target, server, server.setting('bind')) }),
     };
   }),
   isProvedByFiles: true,

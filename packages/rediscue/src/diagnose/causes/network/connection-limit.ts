@@ -1,7 +1,8 @@
+import { numberText } from '../../../common/number-text.ts';
 import { defineCause, type EndpointView } from '../define.ts';
 import { answered, deniesOthers, notSpoken, serverProcess } from '../example-parts.ts';
-import { type Action, changeSettings, fix, type Step, systemctl, through } from '../fixes/index.ts';
-import { directive, hurt, portOf } from '../live/index.ts';
+import { type Action, changeSettings, fix, run, type Step, systemctl, through } from '../fixes/index.ts';
+import { directive, engine, hurt, portOf, runningContainer } from '../live/index.ts';
 import { localHolder } from './local-holder.ts';
 import { whyRefusing } from './protection.ts';
 
@@ -9,6 +10,8 @@ import { whyRefusing } from './protection.ts';
 function holders(at: EndpointView): string {
   const local = localHolder(at);
   if (local !== null) return ` ${local.text}.`;
+  const app = runningContainer(at)?.mainClient;
+  if (app) return ` The container ${app.name} holds ${numberText(app.count)} of ${numberText(app.total)} connections.`;
   const clients = at.value('clients');
   const topAddresses = clients?.byAddress.toSorted((a, b) => b.count - a.count).slice(0, 3) ?? [];
   return topAddresses.length === 0
@@ -19,11 +22,12 @@ function holders(at: EndpointView): string {
 /** Disconnecting its clients would need a free connection. A restart of the app needs none. */
 function restartHolder(at: EndpointView): Action | null {
   const holder = localHolder(at);
-  if (holder === null) return null;
-  const { unit } = holder;
+  const app = runningContainer(at)?.mainClient;
+  if (holder === null && app === undefined) return null;
+  const unit = holder?.unit;
   return fix(
     'Restart that app. Let it reuse one client, or a pool of limited size, or this happens again',
-    unit && systemctl(unit, 'restart', unit.name),
+    holder ? unit && systemctl(unit, 'restart', unit.name) : app && run(engine(at), 'restart', app.name),
   );
 }
 

@@ -8,8 +8,9 @@ import { bindsLoopback, imageFamily, isOpen, majorVersion, placeOfSetting } from
 import { defineCause, type EndpointView, type ProgramView } from '../define.ts';
 import { answered, deniesOthers } from '../example-parts.ts';
 import type { EndpointExample } from '../examples.ts';
-import { fix, type Step, setPassword } from '../fixes/index.ts';
-import { hostOf, hurt, isOtherwiseUnseen } from '../live/index.ts';
+import { declaredStart, fix, type Step, setPassword } from '../fixes/index.ts';
+import { hostOf, hurt, isOtherwiseUnseen, runningContainer } from '../live/index.ts';
+import { openService } from './open-service.ts';
 import { isProtected, whyRefused, whyRefusing } from './protection.ts';
 
 /** A forwarded port begins at the pod's own loopback, from which such a server takes everybody. */
@@ -63,18 +64,22 @@ export default defineCause({
     const isRefusing = isDenied || whyRefusing(at) === 'protected-mode';
     if (!isRefusing && !expectsOthers(at)) return null;
     const isSeen = isRefusing || (at.infoNumber('rejected_connections') && whyRefused(at) === 'protected-mode');
+    const service = speak?.error === 'DENIED' && runningContainer(at) ? declaredStart(at) : null;
     const where = at.get('kubernetes') || isOwnMachine(hostOf(at)) ? '' : ` Run this on ${hostOf(at)}`;
     return {
       ...(isSeen ? hurt(at, isDenied ? 'critical' : 'error') : { severity: 'warning' }),
       summary: `${at.subject} rejects clients from other hosts: it has no password, and protected mode is on.`,
       why: `the server at ${at.subject} answers -DENIED to clients from other hosts`,
       evidence: speak?.error === 'DENIED' ? 'speak' : [isDenied ? 'kubernetes' : 'rates', 'config', 'auth'],
-      remedies: fix(
-        `Set a password on the server, and the same in the application. Then restart the application.${where}`,
-        setPassword(at).map(onItsMachine),
-        // The runbook connects to the address that is rejected, also on the server's own machine.
-        speak?.error === 'DENIED' ? {} : { runbook: 'set-app-password' },
-      ),
+      remedies:
+        service?.format === 'compose'
+          ? openService(at.target, service)
+          : fix(
+              `Set a password on the server, and the same in the application. Then restart the application.${where}`,
+              setPassword(at).map(onItsMachine),
+              // The runbook connects to the address that is rejected, also on the server's own machine.
+              speak?.error === 'DENIED' ? {} : { runbook: 'set-app-password' },
+            ),
     };
   },
   inFiles: inConnections(({ target, consumer, program, server, link }, project) => {

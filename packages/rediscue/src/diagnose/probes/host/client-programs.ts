@@ -62,9 +62,11 @@ function endOf(text: string): SocketEnd {
   return { host: plainAddress(parseHex(address)), port: Number.parseInt(port, 16) };
 }
 
-/** The open TCP connections of this machine. One between two of its programs is listed for each end. */
-export function connections(): { local: SocketEnd; remote: SocketEnd; uid: number; inode: number }[] {
-  const lines = ['net/tcp', 'net/tcp6'].flatMap((file) => (readProc(procPath(file)) ?? '').split('\n'));
+/** The open TCP connections of this machine, or of a process's network. One within it is listed for each end. */
+export function connections(pid?: number): { local: SocketEnd; remote: SocketEnd; uid: number; inode: number }[] {
+  const lines = ['net/tcp', 'net/tcp6'].flatMap((file) =>
+    (readProc(pid ? procPath(pid, file) : procPath(file)) ?? '').split('\n'),
+  );
   return lines.flatMap((line) => {
     const [, local = '', remote = '', state, , , , uid, , inode] = line.trim().split(/\s+/);
     if (state !== connected) return [];

@@ -3,6 +3,7 @@ import { isSystemError } from '../../../common/system-error.ts';
 import type { DataFact, LogFact } from '../../../facts/index.ts';
 import { loadableBy } from '../../../redis/rdb/index.ts';
 import { isClosedToUs } from '../host/data-fact.ts';
+import { lacksSpace } from '../host/large-files.ts';
 import { endedOf } from '../host/log/ended.ts';
 import { recognise } from '../host/log/recognise.ts';
 import { selectEvents } from '../host/log/select.ts';
@@ -10,9 +11,11 @@ import type { HostProbe } from '../interface.ts';
 import { runningData, stoppedData } from './container-data.ts';
 import { EngineUnavailable, getLogs } from './engine-api.ts';
 import { engineLimit, enginesFor } from './engines.ts';
+import { filesBesideMount } from './full-mount.ts';
 import { cannotSave, logLines } from './probe.ts';
 
 const limitMs = 3000;
+const searchMs = 1000;
 
 /**
  * Asks the engine for what this machine didn't show of a server that is down or can't save: its log and its data. It
@@ -45,6 +48,11 @@ export const probeInside: HostProbe = async ({ subject }, { fact: { name } }, re
     const names = [dbfilename, appendfilename, appenddirname].filter((each) => each !== undefined);
     return runningData(container, { folder, names, pid: info.value.process_id ?? '1' }, signal);
   };
+  const addLargeFiles = async (data: DataFact): Promise<void> => {
+    if (data.largeFiles || !engine.address.socketPath || !lacksSpace(data, log, !hasFailed)) return;
+    const found = await filesBesideMount(entry.mounts, data, signalWithin(context.limit(searchMs), context.signal));
+    if (found !== null) data.largeFiles = found;
+  };
   const files = `the data files of ${subject}`;
   try {
     const events = log ? [] : selectEvents(recognise(await getLogs(engine.address, entry.id, logLines, signal), null));
@@ -53,9 +61,10 @@ export const probeInside: HostProbe = async ({ subject }, { fact: { name } }, re
       context.record('log', subject, name, { ...source, events, ended: endedOf(events) }, start);
     }
     const seen = context.get('data', subject, name);
-    if (seen !== undefined && !isClosedToUs(seen)) return;
+    if (seen !== undefined && !isClosedToUs(seen)) return await addLargeFiles(seen);
     const data = await (hasFailed ? stoppedData(container, inspected, versionIn(log), signal) : ofRunning());
     if (data === null) return;
+    await addLargeFiles(data);
     context.forget((fact) => fact.data === seen);
     context.unskip(files);
     context.record('data', subject, name, data, start);

@@ -19,6 +19,7 @@ import type { Engine, ListedContainer } from './engine.ts';
 import { EngineUnavailable, getLogs } from './engine-api.ts';
 import { engineLimit, enginesFor } from './engines.ts';
 import type { InspectedContainer } from './inspect.ts';
+import { mainClientOf } from './main-client.ts';
 import { neighboursOf } from './neighbours.ts';
 import { ownSettings } from './own-settings.ts';
 import { portHolder } from './port-holder.ts';
@@ -207,6 +208,7 @@ async function findContainers(
               : container.entry.mounts,
           kernelOomKill: isDead ? namedByKernel(container.entry.id) : null,
           ...(part === 'server' && namesakesOf(container, inspected, view.endpoint.host)),
+          ...(part === 'server' && failed && engine.address.socketPath && mainClientOf(container.entry, inspected)),
           tiedBy: ties,
           part,
         };

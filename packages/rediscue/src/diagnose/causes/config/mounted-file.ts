@@ -1,0 +1,66 @@
+import { isAbove } from '../../../facts/info.ts';
+import { imageFamily, isKnown, placeOfSetting } from '../declared/server.ts';
+import type { CauseFinding, EndpointView } from '../define.ts';
+import { change, declaredStart } from '../fixes/index.ts';
+import { runningContainer } from '../live/index.ts';
+import { bytesIn, differences, differencesText } from './own-file.ts';
+
+/** Unlike `compose up`, it keeps the keys, and refuses to lock clients out. */
+const guarded = { runbook: 'recreate-container' };
+
+/** A compose service mounts a redis.conf, but its command doesn't name the file, or overrides its memory limit. */
+export function mountedInVain(at: EndpointView): CauseFinding | null {
+  const service = declaredStart(at);
+  if (service?.format !== 'compose' || !runningContainer(at) || imageFamily(service) !== 'official') return null;
+  const [mounted, ...others] = at.target.project.programs.flatMap((conf) => {
+    const { file } = conf.place;
+    // A mounted folder may have a file that is meant for another server.
+    const mount = service.mounts.find(({ source }) => source === file);
+    return conf.format === 'redis-conf' && conf.kind === 'redis' && mount ? { conf, file, mount } : [];
+  });
+  if (!mounted || others.length > 0 || !isKnown(service)) return null;
+  const { conf, file, mount } = mounted;
+  const { name, command, place } = service;
+
+  if (at.info('config_file') === '') {
+    const different = differences(at, { directives: conf.server?.settings ?? [] }).filter((each) => each.place);
+    if (different.length === 0) return null;
+    const program = /valkey/.test(service.image?.value ?? '') ? 'valkey-server' : 'redis-server';
+    return {
+      summary:
+        `${file} has no effect: it is mounted, but \`${name}\` was started without it. ` +
+        `These settings differ: ${differencesText(different)}.`,
+      evidence: ['info', 'config'],
+      where: mount.place,
+      explainsNothing: true,
+      // No exact edit: all other lines of the file take effect too, so a person has to want that.
+      remedies: change(
+        command
+          ? `Begin the command of \`${name}\` with \`${program} ${mount.target}\``
+          : `Add \`command: ${program} ${mount.target}\` to \`${name}\``,
+        command?.place ?? place,
+        null,
+        [],
+        guarded,
+      ),
+    };
+  }
+
+  // Arguments often override a file on purpose, so this counts only while it hurts.
+  const [wanted = '', given = ''] = [conf.setting('maxmemory'), service.setting('maxmemory')];
+  const limit = bytesIn(given);
+  const used = at.infoNumber('used_memory');
+  const isFull = limit && limit === at.infoNumber('maxmemory') && at.get('write')?.error === 'OOM';
+  if (at.info('config_file') !== mount.target || !isFull) return null;
+  if (used === undefined || !isAbove(bytesIn(wanted) ?? 0, Math.max(limit, used))) return null;
+  const where = placeOfSetting(service, 'maxmemory');
+  return {
+    summary:
+      `\`maxmemory ${wanted}\` in ${file} has no effect: ` +
+      `\`--maxmemory ${given}\` in the command of \`${name}\` overrides it.`,
+    evidence: ['info', 'write'],
+    where,
+    explainsNothing: true,
+    remedies: change(`Remove \`--maxmemory ${given}\``, where, null, [], guarded),
+  };
+}
