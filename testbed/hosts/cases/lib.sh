@@ -71,6 +71,7 @@ first_fix() {
 paste_fix() {
   first_fix >/tmp/pasted
   [ -s /tmp/pasted ] || wrong "the text has no command to paste"
+  [ -z "${password:-}" ] || ! says 'Set REDISCLI_AUTH' || local -x REDISCLI_AUTH=$password
   dev 'bash -v /tmp/pasted'
 }
 is_command() { local word; read -r word _ <<<"$1"; [[ $word =~ ^[A-Za-z_]+= ]] || type -- "$word" &>/dev/null; }
