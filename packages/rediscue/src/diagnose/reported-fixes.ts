@@ -1,3 +1,4 @@
+import type { Fact, Facts } from '../facts/index.ts';
 import type { Action } from './fixes/action.ts';
 import { edited } from './fixes/edit.ts';
 import { needsOf } from './fixes/needs.ts';
@@ -5,6 +6,7 @@ import { powerShellLines } from './fixes/powershell.ts';
 import { riskOf } from './fixes/risk.ts';
 import { shellLine, shellLines } from './fixes/shell.ts';
 import { sudoLines } from './fixes/sudo.ts';
+import { withValkeyTools } from './fixes/valkey-tools.ts';
 import type { RootCause } from './report/contract.ts';
 
 type ReportedFix = RootCause['remedies'][number];
@@ -20,6 +22,12 @@ export const reportedFixes = (fixes: readonly Action[], read?: ReadFile, usesSud
   fixes
     .map((action) => shown(read ? withPossibleEdits(action, read) : action, usesSudo))
     .toSorted((one, other) => Number(other.changes) - Number(one.changes));
+
+/** The same fixes, with the programs that this machine has. */
+export const withOwnTools = (fixes: ReportedFix[], { facts }: Facts): ReportedFix[] =>
+  facts.some((fact) => fact.probe === 'unit' && (fact as Fact<'unit'>).data.hasOnlyValkeyTools)
+    ? fixes.map((fix) => ({ ...fix, commands: fix.commands.map(withValkeyTools), verify: withValkeyTools(fix.verify) }))
+    : fixes;
 
 /** A value may be written otherwise than a cause expects: as a list, or as a host without a scheme. */
 function withPossibleEdits(action: Action, read: ReadFile): Action {

@@ -76,7 +76,13 @@ async function chooseTargets(
     const hasApp = files.model.targets.some(({ consumers }) => consumers.some(({ program }) => cluster?.has(program)));
     // Other commands change data, so they need a target that was set explicitly.
     const servers = cluster && !hasApp && activeTunnel() === null ? await cluster.serverTargets(signal) : [];
-    return servers.length > 0 ? { ...files, targets: servers } : declaredIn(files, cluster, ownStack);
+    if (servers.length > 0) return { ...files, targets: servers };
+    const declared = declaredIn(files, cluster, ownStack);
+    if (cluster !== null || files.isCutShort || declared.targets.length + files.model.targets.length > 0)
+      return declared;
+    // On a server, the app's settings are often in its unit.
+    const targets = (await import('./probes/systemd/app-units.ts')).targetsOfUnits(request.project);
+    return targets.length === 0 ? declared : { ...declared, targets, model: null };
   }
   const chosen = named.length === 0 ? configured : named.filter((text) => configured.includes(text));
   return configuredIn(files, config, chosen, typed, request, signal);

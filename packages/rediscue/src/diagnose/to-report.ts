@@ -6,7 +6,7 @@ import { reportedHarm } from './explained-harm.ts';
 import type { JudgedFinding } from './findings.ts';
 import type { Judgement } from './judge.ts';
 import type { Report } from './report/contract.ts';
-import { type ReadFile, reportedFixes } from './reported-fixes.ts';
+import { type ReadFile, reportedFixes, withOwnTools } from './reported-fixes.ts';
 import { isOfWatchedApp } from './seen-wins.ts';
 import { wasLookedAt } from './unusable.ts';
 
@@ -54,7 +54,7 @@ export function toReport(
       })),
       evidence: finding.evidence,
       ...(finding.found.likely && { likely: [...finding.found.likely] }),
-      remedies: reportedFixes(finding.found.remedies ?? [], read, facts.usesSudo),
+      remedies: withOwnTools(reportedFixes(finding.found.remedies ?? [], read, facts.usesSudo), facts),
       ...(finding.found.question && { question: finding.found.question }),
     })),
     findings: findings.map(({ finding, explainedBy }) => ({

@@ -95,6 +95,10 @@ export const UnitFact = Unit.extend({
   addresses: z.array(z.string()),
   /** With control groups version 1, a kill for memory looks like any other. */
   reportsMemoryKills: z.boolean(),
+  /** The failed services that use this server, don't wait for it, and exited before it was ready. */
+  earlyApps: z.array(z.string()).optional(),
+  /** This machine has `valkey-cli`, and no `redis-cli`. */
+  hasOnlyValkeyTools: z.boolean().optional(),
 });
 export type UnitFact = z.infer<typeof UnitFact>;
 

@@ -7,6 +7,7 @@ import { rememberSecretsOf } from '../../common/secrets/known-secrets.ts';
 import { clean } from '../../common/text/layout.ts';
 import { type LocalServer, localServers } from '../../diagnose/local-servers.ts';
 import { openEngines } from '../../diagnose/probes/runtime/engines.ts';
+import { appUnits } from '../../diagnose/probes/systemd/app-units.ts';
 import { runningStacks } from '../../stack/render/running.ts';
 import type { World } from '../command.ts';
 import { lineWithTarget } from '../with-target.ts';
@@ -37,13 +38,20 @@ export async function withoutTarget(
   if (isOfStack && (await targetNames({ ...world, folder })).length > 0) throw failure;
   const servers = await find(folder, world);
   const [first] = servers;
-  if (first === undefined) throw failure;
+  // An app has the address and the password that matter, so it comes before the bare server.
+  const isPlainDiagnosis = command.name === 'diagnose' && options.project === undefined;
+  const apps = isPlainDiagnosis ? appUnits().filter((app) => resolve(app.folder) !== folder) : [];
+  const [app] = apps;
+  if (first === undefined && app === undefined) throw failure;
 
   const added = readers[command.name];
   const mayOffer = added && world.stdout.isTerminal && !options.json && options.format !== 'json' && !options.fix;
   const others = servers.length > 1 ? ` (1 of ${servers.length})` : '';
-  const question = `No Redis URL found. ${clean(first.state)}.\nCheck ${clean(first.url)}${others}?`;
-  if (mayOffer && (await world.ask(question, { enterAgrees: true }))) {
+  const agrees = (found: string, what: string) =>
+    world.ask(`No Redis URL found. ${clean(found)}.\nCheck ${clean(what)}?`, { enterAgrees: true });
+  if (mayOffer && app && (await agrees(`${app.name} uses Redis`, `the app in ${app.folder}`)))
+    return { words: ['--project', app.folder, ...added, ...words], world };
+  if (mayOffer && first && (await agrees(first.state, first.url + others))) {
     const password = first.passwordFile && textOf(first.passwordFile)?.trim();
     const environment = { ...world.environment, ...(password && { REDIS_PASSWORD: password }) };
     rememberSecretsOf(environment);
@@ -57,7 +65,13 @@ export async function withoutTarget(
       `  ${passwordFrom(server, world)}${lineFor(clean(server.url))}`,
     ]);
   if (servers.length > maxShown) lines.push(`  … and ${servers.length - maxShown} more`);
-  throw Object.assign(failure, { hint: [failure.hint, ...lines].join('\n') });
+  const ofApps = apps
+    .slice(0, maxShown)
+    .flatMap((each) => [
+      `${clean(each.name)} uses Redis. If you mean that app:`,
+      `  cd ${quoted(clean(each.folder))} && rediscue diagnose`,
+    ]);
+  throw Object.assign(failure, { hint: [failure.hint, ...ofApps, ...lines].join('\n') });
 }
 
 const passwordFrom = ({ passwordFile }: LocalServer, { folder }: World): string =>

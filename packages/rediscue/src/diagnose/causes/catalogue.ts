@@ -253,6 +253,7 @@ const rows = {
   'process/oom-killed': { severity: 'critical', urgency: 'now', effect: 'fails', harm: ['restart'], failsProbe: true },
   'process/restart-loop': { severity: 'error', urgency: 'now', effect: 'fails', harm: ['restart'], failsProbe: true },
   'process/outside-unit': { severity: 'error', urgency: 'now', effect: 'data-at-risk', failsProbe: false },
+  'process/unit-disabled': { severity: 'warning', urgency: 'standing-risk', effect: 'other' },
   'process/cpu-throttled': { severity: 'error', urgency: 'now', effect: 'fails', failsProbe: true },
   'process/open-files-limit': { severity: 'warning', urgency: 'now', effect: 'other' },
 
@@ -760,6 +761,7 @@ const rows = {
   'app/wrong-variable': { severity: 'critical', urgency: 'now', effect: 'fails', failsProbe: false },
   'app/never-connected': { severity: 'critical', urgency: 'now', effect: 'fails', failsProbe: false },
   'app/running-with-other-settings': { severity: 'warning', urgency: 'now', effect: 'other' },
+  'app/started-before-redis': { severity: 'error', urgency: 'now', effect: 'in-app', failsProbe: false },
   'app/left-without-redis': { severity: 'error', urgency: 'now', effect: 'in-app', failsProbe: false },
 
   'cloud/instance-missing': { severity: 'critical', urgency: 'now', effect: 'fails', failsProbe: true },

@@ -223,6 +223,19 @@ export default defineCause({
         offers: 'password beside the environment variable REDIS_HOST',
       },
       {
+        name: 'the URL is in the unit of the app',
+        facts: {
+          target: {
+            password: { set: false },
+            sources: [
+              { kind: 'file', name: 'REDIS_URL', place: { file: '/etc/systemd/system/shop.service', line: 5 } },
+            ],
+          },
+          ...loginRefused('missing', 'NOAUTH Authentication required.'),
+        },
+        offers: 'Then restart shop.service',
+      },
+      {
         name: 'a user is configured without a password',
         facts: {
           target: { username: 'app', password: { set: false } },

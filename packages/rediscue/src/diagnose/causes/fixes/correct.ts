@@ -52,6 +52,14 @@ export function correct(
     const changed = (value: string) => replaceLast(value, exact?.find ?? '', exact?.replace ?? '');
     const inPods = exact && objectAt(at) && source?.name ? changeInPods(target, source.name, changed) : null;
     if (inPods) return fix(title, inPods);
+    const service = /^\/etc\/systemd\/system\/([^/]+?\.service)(?:\.d\/|$)/.exec(at.file)?.[1];
+    // No runbook edits a unit, and systemd doesn't notice an edit.
+    if (service)
+      return fix(`${title}. Then restart ${service}`, [
+        edit(at),
+        run('systemctl', 'daemon-reload'),
+        run('systemctl', 'restart', service),
+      ]);
     const edits: Edit[] =
       exact && at.line !== undefined && !at.file.startsWith('/') ? [{ file: at.file, line: at.line, ...exact }] : [];
     return fix(title, edit(at), { runbook, ...(edits.length > 0 && { edits }) });

@@ -5,6 +5,7 @@ import { hostOf } from '../live/reach.ts';
 import { directive } from '../live/server.ts';
 import { lossBy } from './keep-data.ts';
 import { type Action, administer, composeUp, declaredStart, edit, fix, type Step, serverAt } from './steps.ts';
+import { changeOptions } from './unit-option.ts';
 
 /** The running server keeps what it is set to: it has a configuration file that it can rewrite. Undefined: unknown. */
 export function canRewrite(at: EndpointView): boolean | undefined {
@@ -58,6 +59,16 @@ export function changeSettings(at: EndpointView, settings: Readonly<Record<strin
     const wanted = Object.entries(settings).map(([name, value]) => `\`${name}: ${value}\``);
     return [fix(`${title}. To keep it after a restart, add ${wanted.join(', ')} ${inRenderedStack}`, now, more)];
   }
+  const inCommand = changeOptions(at, settings);
+  // The runbook of a new append-only file guards the data. The others can't change a unit.
+  if (inCommand.length > 0 && settings.appendonly === undefined)
+    return [
+      fix(
+        `${title}. An option in the unit's command sets this, and wins over the configuration file`,
+        [now, lines.length > 1 && keepSettings(at), inCommand],
+        { ...more, runbook: null },
+      ),
+    ];
   if (canRewrite(at) === false) {
     const file = at.get('configFile');
     const line = file?.directives.findLast(({ name }) => settings[name] !== undefined)?.place;

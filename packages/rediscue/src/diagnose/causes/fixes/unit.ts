@@ -1,8 +1,8 @@
 import { basename, dirname } from 'node:path/posix';
 import type { EndpointView } from '../define.ts';
-import { optionOf, placeIn } from '../live/unit.ts';
 import { ownUnit, systemctl } from './manager.ts';
-import { type Action, diagnoseTarget, edit, fix, run, type Step } from './steps.ts';
+import { type Action, diagnoseTarget, fix, run, type Step } from './steps.ts';
+import { changeOptions } from './unit-option.ts';
 
 /**
  * Adds settings to a unit, in a drop-in of their own: an upgrade of the package keeps it. They are for `[Service]`,
@@ -32,8 +32,8 @@ export const forUnit = (path: string): string =>
 /** Changes a setting of a server that can't be asked to. Without its line, it is added at the end, where it wins. */
 export function writeDirective(at: EndpointView, name: string, value: string): Step[] {
   const unit = ownUnit(at);
-  if (unit && optionOf(unit, name) !== undefined)
-    return [edit(placeIn(unit, 'ExecStart')), systemctl(unit, 'daemon-reload')];
+  const inCommand = changeOptions(at, { [name]: value });
+  if (inCommand.length > 0) return inCommand;
   const conf = at.get('configFile');
   const place = conf?.directives.findLast((each) => each.name.toLowerCase() === name)?.place;
   const file = place?.file ?? conf?.file ?? unit?.command.find((word) => /^\/.*\.conf$/.test(word));

@@ -15,6 +15,7 @@ import appReadinessBlind from '../app/readiness-blind.ts';
 import appReadinessTimeout from '../app/readiness-timeout.ts';
 import appRedisError from '../app/redis-error.ts';
 import appRunningWithOtherSettings from '../app/running-with-other-settings.ts';
+import appStartedBeforeRedis from '../app/started-before-redis.ts';
 import appWrongVariable from '../app/wrong-variable.ts';
 import authChannelDenied from '../auth/channel-denied.ts';
 import authCommandDenied from '../auth/command-denied.ts';
@@ -179,6 +180,7 @@ import processOpenFilesLimit from '../process/open-files-limit.ts';
 import processOutsideUnit from '../process/outside-unit.ts';
 import processRestartLoop from '../process/restart-loop.ts';
 import processStartTimeout from '../process/start-timeout.ts';
+import processUnitDisabled from '../process/unit-disabled.ts';
 import processUnitMisconfigured from '../process/unit-misconfigured.ts';
 import processUnresponsive from '../process/unresponsive.ts';
 import queueBacklog from '../queue/backlog.ts';
@@ -308,6 +310,7 @@ export const causes: readonly Cause[] = [
   processOomKilled as Cause<Scope>,
   processRestartLoop as Cause<Scope>,
   processOutsideUnit as Cause<Scope>,
+  processUnitDisabled as Cause<Scope>,
   processCpuThrottled as Cause<Scope>,
   processOpenFilesLimit as Cause<Scope>,
   containerExited as Cause<Scope>,
@@ -444,6 +447,7 @@ export const causes: readonly Cause[] = [
   appWrongVariable as Cause<Scope>,
   appNeverConnected as Cause<Scope>,
   appRunningWithOtherSettings as Cause<Scope>,
+  appStartedBeforeRedis as Cause<Scope>,
   appLeftWithoutRedis as Cause<Scope>,
   cloudInstanceMissing as Cause<Scope>,
   cloudInstanceNotReady as Cause<Scope>,

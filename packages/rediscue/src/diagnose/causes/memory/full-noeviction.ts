@@ -1,6 +1,7 @@
 import { bytes, mebibyte } from '../../../common/bytes.ts';
 import { sumOfReported } from '../../../facts/info.ts';
 import { defineCause, type EndpointView } from '../define.ts';
+import { debianUnit } from '../example-units.ts';
 import { changeSettings, fix, showKeys } from '../fixes/index.ts';
 import { keyCounts } from '../live/index.ts';
 import { fillerOf, withLastingAdvice } from './filler.ts';
@@ -161,6 +162,18 @@ export default defineCause({
       {
         name: 'no write was tried',
         facts: { write: { state: 'not-asked', why: '--no-write' }, info: { value: { used_memory: '1073750000' } } },
+      },
+      {
+        name: 'the limit is an option in a unit',
+        facts: {
+          write: oom,
+          info: { value: { used_memory: '2097152', maxmemory: '2097152' } },
+          unit: debianUnit({
+            files: ['/etc/systemd/system/redis-server.service'],
+            command: ['redis-server', '--maxmemory', '2mb'],
+          }),
+        },
+        offers: 's/(--maxmemory ',
       },
     ],
     good: [

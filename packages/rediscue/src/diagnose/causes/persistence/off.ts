@@ -5,10 +5,19 @@ import { inServers } from '../declared/faults.ts';
 import { isThrowaway } from '../declared/purpose.ts';
 import { covers, dataFolder, isContainer, placeOfSetting, restartsItself, savesNothing } from '../declared/server.ts';
 import { declaredReplicas, sourceOfReplica } from '../declared/topology.ts';
-import { defineCause, type EndpointView, type FilePlace, type ProgramView, type ProjectView } from '../define.ts';
-import { containers, exampleContainer } from '../example-parts.ts';
-import { type Action, backUpFirst, changeSettings, infoLines } from '../fixes/index.ts';
+import {
+  type CauseFinding,
+  defineCause,
+  type EndpointView,
+  type FilePlace,
+  type ProgramView,
+  type ProjectView,
+} from '../define.ts';
+import { containers, exampleContainer, serverProcess } from '../example-parts.ts';
+import { debianUnit } from '../example-units.ts';
+import { type Action, backUpFirst, changeSettings, fix, infoLines, ownUnit } from '../fixes/index.ts';
 import { keyCounts, persists, serverContainer } from '../live/index.ts';
+import { looksLikeCache } from '../memory/work.ts';
 
 /** Evidence that the data is meant to be kept; null when there is none: a cache needs no persistence. */
 function meantToLast(at: EndpointView): { words: string; evidence: 'keys' | 'containers' | 'target' } | null {
@@ -47,6 +56,22 @@ function switchOn(at: EndpointView): Action[] {
   return changeSettings(at, { appendonly: 'yes' }, { title, verify, runbook: 'enable-persistence' });
 }
 
+/** A service that neither evicts nor expires most of its keys isn't set up as a cache. Only its user knows. */
+function perhapsNoCache(at: EndpointView): CauseFinding | null {
+  const { keys = 0, expires = 0 } = keyCounts(at) ?? {};
+  if (!ownUnit(at) || expires * 2 >= keys || at.info('maxmemory_policy') !== 'noeviction' || looksLikeCache(at))
+    return null;
+  return {
+    severity: 'warning',
+    summary: `${at.subject} saves nothing (save "", appendonly no), so a restart loses its ${plural(keys, 'key')}.`,
+    evidence: ['config', 'info'],
+    remedies: fix('If it is more than a cache, turn on the append-only file', [], {
+      runbook: 'enable-persistence',
+      isConditional: true,
+    }),
+  };
+}
+
 export default defineCause({
   code: 'persistence/off',
   title: 'Nothing is saved, although the data should last',
@@ -54,7 +79,8 @@ export default defineCause({
   detection:
     '`save` is empty and `appendonly` is no, but something shows that the data should last: keys of a queue ' +
     'library, a target declared as a queue, or a named volume on the data directory. A cache without ' +
-    'persistence is fine, and so is a primary whose replica saves.',
+    'persistence is fine, and so is a primary whose replica saves. A systemd service that evicts nothing, and whose ' +
+    'keys mostly have no TTL, gets a warning.',
   advice:
     'Turn on the append-only file in the running server, which keeps all data, and then write it to the ' +
     'configuration. Do not do it with a restart: the server would start empty.',
@@ -63,7 +89,7 @@ export default defineCause({
   detect: (at) => {
     if (at.info('role') !== 'master' || persists(at) !== false || savedByReplica(at)) return null;
     const reason = meantToLast(at);
-    if (reason === null) return null;
+    if (reason === null) return perhapsNoCache(at);
     const keys = keyCounts(at)?.keys;
     return {
       summary:
@@ -126,6 +152,16 @@ export default defineCause({
           queue: 'command: ["redis-server", "--save", "", "--appendonly", "no"]',
         }),
         at: 'docker-compose.yml:8',
+      },
+      {
+        name: 'a service whose keys never expire',
+        facts: {
+          process: serverProcess(),
+          unit: debianUnit(),
+          info: { value: { aof_enabled: '0', maxmemory_policy: 'noeviction', db0: 'keys=1000,expires=0,avg_ttl=0' } },
+          config: { value: { values: { save: '', appendonly: 'no' } } },
+        },
+        says: 'a restart loses its 1,000 keys',
       },
     ],
     good: [

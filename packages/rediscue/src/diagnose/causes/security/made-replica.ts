@@ -24,7 +24,7 @@ function closeAndPromote(at: EndpointView): Action {
   if (!open || !port)
     return fix(
       "If you didn't do that, close the port in your firewall. Then set a password, also in your app, and make " +
-        'Redis a primary again',
+        'Redis a primary again. Then restart your app',
       [setPassword(at), promote.map(withNewPassword)],
     );
   return fix(

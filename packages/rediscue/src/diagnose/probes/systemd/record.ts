@@ -12,6 +12,7 @@ import { ownAddresses } from '../host/is-local.ts';
 import type { LogSource } from '../host/log/combine.ts';
 import { readTail } from '../host/log/tail.ts';
 import { identityNamed, isGroup, obstacleTo } from '../host/obstacle.ts';
+import { earlyApps } from './early-apps.ts';
 import type { FoundUnit } from './find.ts';
 import { type JournalEntry, lastRunIn, quotable, readJournal, sinceLastRun, stopsIn } from './journal.ts';
 import type { RedisUnit } from './units.ts';
@@ -47,6 +48,8 @@ export async function recordUnit(
     changedAt: await changedAt(unit),
     addresses: isFailing(unit) ? [...ownAddresses()] : [],
     reportsMemoryKills: !/^\d+:[^:]*\bmemory\b/m.test(readProc(procPath('self', 'cgroup')) ?? ''),
+    earlyApps: await earlyApps(found, context.signal),
+    hasOnlyValkeyTools: (await findProgram('redis-cli')) === null && (await findProgram('valkey-cli')) !== null,
   };
   context.record('unit', subject, target, fact, startTick);
   if (entries === null || isDisplaced) return null;

@@ -443,7 +443,10 @@ export const serverLogRows = rowsOf('server-log', [
     level: 'warning',
     title: 'Saves may fail when memory is low',
     meaning: "This is a warning at the start. It doesn't stop the server, and refuses no connection.",
-    causes: ['`vm.overcommit_memory` is 0. Set it to 1 with sysctl on the host, not in the container.'],
+    causes: [
+      '`vm.overcommit_memory` is 0. Set it on the host, not in the container: add `vm.overcommit_memory = 1` to ' +
+        '/etc/sysctl.d/60-redis.conf, and run `sudo sysctl --system`.',
+    ],
     check: checks.machine,
     code: 'host/kernel-setting',
     examples: ['WARNING Memory overcommit must be enabled!'],

@@ -1,0 +1,35 @@
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { appUnitsIn, targetsOfUnits } from './app-units.ts';
+import { earlyAppsIn } from './early-apps.ts';
+
+test('a folder has the Redis of the service that runs in it', () => {
+  const folder = mkdtempSync(join(tmpdir(), 'units-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const write = (name: string, ...lines: string[]) =>
+    writeFileSync(join(folder, name), ['[Service]', ...lines].join('\n'));
+  mkdirSync(join(folder, 'shop.service.d'));
+  write('shop.service', `WorkingDirectory=${folder}`, 'Environment=REDIS_HOST=localhost REDIS_PORT=1');
+  write('shop.service.d/port.conf', 'Environment=REDIS_PORT=2');
+  write('blog.service', 'WorkingDirectory=/srv/blog', 'Environment=REDIS_URL=redis://localhost:3');
+  write('box.service', `WorkingDirectory=${folder}`, 'ExecStart=docker compose up', 'Environment=REDIS_HOST=redis');
+  const targets = targetsOfUnits(folder, appUnitsIn(folder));
+  expect(targets.map(({ fact }) => fact.addresses)).toMatchObject([[{ host: 'localhost', port: 2 }]]);
+  expect(targets[0]?.fact.sources[0]?.place).toMatchObject({ file: join(folder, 'shop.service'), line: 3 });
+});
+
+test("an app is early if it failed before Redis was ready, and doesn't wait for it", () => {
+  const app = (name: string, state: string, exited: number, after = 'basic.target') =>
+    `Id=${name}\nActiveState=${state}\nExecMainExitTimestampMonotonic=${exited}\nAfter=${after}`;
+  const shown = [
+    'Names=redis-server.service redis.service\nActiveEnterTimestampMonotonic=5000',
+    app('early', 'failed', 4000),
+    app('late', 'failed', 6000),
+    app('stopped', 'inactive', 4000),
+    app('never-ran', 'failed', 0),
+    app('waits', 'failed', 4000, 'basic.target redis.service'),
+  ];
+  expect(earlyAppsIn(shown.join('\n\n'))).toEqual(['early']);
+});

@@ -1,0 +1,71 @@
+import { statSync } from 'node:fs';
+import { join } from 'node:path';
+import { namesIn, readProc } from '../../../common/os/proc.ts';
+import { realFolder } from '../../../redis/target/compose-origin.ts';
+import type { Target } from '../../../redis/target/index.ts';
+import { type Layer, targetsFromLayers } from '../../files/environment/index.ts';
+import type { Files, VariableLayer } from '../../files/reading.ts';
+import { readEnvironmentFile } from '../../files/systemd/environment-file.ts';
+import { programOf } from '../../files/systemd/program.ts';
+import { isUnitFile, readUnits } from '../../files/systemd/units.ts';
+import { startsServer } from '../host/arguments.ts';
+import { hasSystemd } from './units.ts';
+
+/** A service of this machine that uses a Redis. It holds secrets. */
+export interface AppUnit {
+  name: string;
+  /** Its `WorkingDirectory`. */
+  folder: string;
+  /** From the unit's variables, and from the `.env` in its folder. */
+  targets: Target[];
+}
+
+function isFile(path: string): boolean {
+  try {
+    return statSync(path).isFile();
+  } catch {
+    return false;
+  }
+}
+
+const machine: Files = {
+  ...{ paths: [], name: '', root: '/', environment: {}, bytes: () => null },
+  text: (path) => (isFile(path) ? readProc(path) : null),
+  kind: (path) => (isFile(path) ? 'file' : null),
+};
+
+const layerOf = ({ origin, variables }: VariableLayer): Layer => ({
+  origin,
+  values: Object.fromEntries(variables.map(({ name, value }) => [name, value ?? undefined])),
+  place: (name) => variables.find((each) => each.name === name)?.place ?? null,
+  unset: new Set(),
+});
+
+/** The apps that the administrator has installed, as far as this user may read their settings. */
+export const appUnits = (): AppUnit[] => (hasSystemd() ? appUnitsIn('/etc/systemd/system') : []);
+
+export function appUnitsIn(unitFolder: string): AppUnit[] {
+  const below = (folder: string) => (namesIn(folder) ?? []).map((name) => join(folder, name));
+  const paths = below(unitFolder).flatMap((path) => (path.endsWith('.service.d') ? below(path) : path));
+  return readUnits(paths.filter(isUnitFile), machine).units.flatMap((unit) => {
+    const folder = unit.entries.findLast(({ key }) => key === 'WorkingDirectory')?.value.replace(/^-/, '') ?? '';
+    if (!/^\/[^%]+$/.test(folder) || unit.name.includes('@')) return [];
+    const { layers, command } = programOf(unit, machine, []);
+    // The addresses of a container mean nothing on its host.
+    if (command?.value.some((word) => startsServer(word) || /\b(docker|podman)\b/.test(word))) return [];
+    const file = join(folder, '.env');
+    const dotenv: VariableLayer = {
+      origin: { kind: 'env-file', file, setting: 'EnvironmentFile' },
+      variables: readEnvironmentFile(file, machine.text(file) ?? ''),
+    };
+    const targets = targetsFromLayers([...layers, dotenv].map(layerOf));
+    return targets.length === 0 ? [] : { name: `${unit.name}.service`, folder, targets };
+  });
+}
+
+/** The targets of the services that run in this folder, each once. */
+export const targetsOfUnits = (project: string, units = appUnits()): Target[] =>
+  units
+    .filter(({ folder }) => realFolder(folder) === realFolder(project))
+    .flatMap(({ targets }) => targets)
+    .filter(({ fact }, index, all) => all.findIndex((other) => other.fact.name === fact.name) === index);
