@@ -16,4 +16,6 @@ for command in 'diagnose --budget 40s' 'top --once' keys; do
 done
 dev 'cp -r deploy/compose clone && rm -r clone/secrets && rediscue render compose --out clone'
 [ -e clone/secrets/app ] && wrong "a clone gets new passwords beside the running stack"
+dev 'docker compose -f deploy/compose/compose.yaml down 2>/dev/null && rediscue render compose --out clone'
+[ -e clone/secrets/app ] && wrong "a clone gets new passwords beside the stack's volumes"
 right "the stack is found"

@@ -40,12 +40,7 @@ export const compose: Format = {
   stack: {
     serverFolder: 'server',
     withoutSecrets: 'render',
-    isNewHere: async (deployment, { environment, signal }) => {
-      const { openEngines } = await import('../../../diagnose/probes/machine.ts');
-      const { engines } = await openEngines(environment, 5000, signal);
-      const services = new Set(engines.flatMap(({ listed }) => listed.map(({ service }) => service)));
-      return !serverContainers(deployment).some(({ name }) => services.has(name));
-    },
+    isNewHere: async (deployment, context) => (await import('./new-here.ts')).isNewHere(deployment, context),
     earlier: (existing) => {
       const text = existing('compose.yaml') ?? '';
       const servers = text.match(/\/start-node\.sh/g)?.length ?? 0;
