@@ -78,7 +78,7 @@ function warningForLocal(primary: EndpointView, isOlder = false): string | null 
 export const lockedReplicaNotes = (at: EndpointView): string[] =>
   waitingReplicas(at)
     .filter(({ keys }) => keys === null)
-    .map(({ subject }) => `To save the keys of ${subject}, set REDIS_REPLICA_URL to its URL, with its password.`);
+    .map(({ subject }) => `To save the keys of ${subject}, set REDIS_REPLICA_URL to its URL if it needs a password.`);
 
 /** Other servers of the project that let nobody ask for their role. */
 export const unaskedNotes = (at: EndpointView): string[] =>

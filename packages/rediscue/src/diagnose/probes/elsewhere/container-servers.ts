@@ -34,6 +34,8 @@ export async function containerServers(context: ProbeContext): Promise<Container
       .map(async ({ id }): Promise<ContainerServer[]> => {
         const container = await engine.inspect(id, signal);
         const settings = container && (await ownSettings(engine, container, signal));
+        if (container && !settings)
+          context.skip(`the server in the container ${container.entry.name}`, "its files can't be read");
         if (!container || !settings) return [];
         return [{ container, settings, endpoint: endpointOf(container, settings.port) }];
       }),

@@ -1,5 +1,6 @@
 import { createConnection, isIP } from 'node:net';
 import { resolve } from 'node:path';
+import { signalWithin } from '../../../common/deadline.ts';
 import { isRediscueError } from '../../../common/errors.ts';
 import { linkOf, procPath } from '../../../common/os/proc.ts';
 import { isHostOfContainers, isOwnMachine } from '../../../common/own-machine.ts';
@@ -14,6 +15,7 @@ import { sharedState } from '../host/shared-state.ts';
 import type { HostProbe } from '../interface.ts';
 import { openDirectly } from '../open-directly.ts';
 import { namesOf } from '../runtime/container-names.ts';
+import { getLogs } from '../runtime/engine-api.ts';
 import { enginesFor } from '../runtime/engines.ts';
 import { containerServers, targetOfContainer } from './container-servers.ts';
 import { confOfListener, targetOfListener } from './own-conf.ts';
@@ -24,6 +26,7 @@ type Info = ReadonlyMap<string, string>;
 const answerMs = 1000;
 /** A replica in a container stands still while it looks up the name of its stopped primary. */
 const lookupMs = 5000;
+const tailLines = 100;
 const tailBytes = 16 * 1024;
 
 /** A primary that is dead or blocked names no replicas, so the other servers of its machine are asked. */
@@ -68,17 +71,24 @@ export const probeLocalReplicas: HostProbe = async ({ subject, port: primary }, 
 async function inContainers(id: string, port: number, context: ProbeContext): Promise<Replica[]> {
   const engine = (await enginesFor(context)).engines.find(({ listed }) => listed.some((each) => each.id === id));
   const primary = await engine?.inspect(id, context.signal);
-  if (!primary) return [];
+  if (!engine || !primary) return [];
   const networks = primary.knownAs.map(({ network }) => network);
   const neighbours = (await containerServers(context)).filter(
     ({ container }) => container.entry.id !== id && container.knownAs.some(({ network }) => networks.includes(network)),
   );
   const asked = neighbours.map(async (each) => {
+    // It is read meanwhile, because a server that hangs may use up the time.
+    const log = getLogs(
+      engine.address,
+      each.container.entry.id,
+      tailLines,
+      signalWithin(context.limit(lookupMs), context.signal),
+    ).catch(() => '');
     const target = await targetOfContainer(each, context);
     const info = (target && (await infoOf(each.endpoint, target, context, lookupMs))) ?? new Map<string, string>();
     const [host = '', at] = info.has('role')
       ? [info.get('master_host'), info.get('master_port')]
-      : each.settings.line('replicaof', 'slaveof');
+      : (primaryIn((await log).split('\n')) ?? each.settings.line('replicaof', 'slaveof'));
     // A stopped container has no address any more.
     const mayBeItsAddress = isIP(host) !== 0 && info.get('master_link_status') === 'down';
     const isItsReplica =
@@ -99,9 +109,13 @@ async function primaryInLog(pid: number | null, conf: RedisConf | undefined): Pr
   const name = conf?.setting('logfile');
   const file = name ? resolve(linkOf(procPath(pid, 'cwd')) ?? '/', name) : linkOf(procPath(pid, 'fd/1'));
   const tail = file?.startsWith('/') && !file.startsWith('/dev/') ? await readTail(file, tailBytes) : null;
-  const own = tail?.text.split('\n').filter((line) => line.startsWith(`${pid}:`)) ?? [];
-  if (!own.at(-1)?.startsWith(`${pid}:S`)) return undefined;
-  return [...own.join('\n').matchAll(/onnecting to (?:MASTER|PRIMARY) (\S+):(\d+)/g)].at(-1)?.slice(1);
+  return primaryIn(tail?.text.split('\n').filter((line) => line.startsWith(`${pid}:`)) ?? []);
+}
+
+/** Each line has the server's role at that time: `S` is a replica. */
+function primaryIn(lines: readonly string[]): string[] | undefined {
+  if (lines.flatMap((line) => /(?:^|\s)\d+:([MS]) /.exec(line)?.[1] ?? []).at(-1) !== 'S') return undefined;
+  return [...lines.join('\n').matchAll(/onnecting to (?:MASTER|PRIMARY) (\S+):(\d+)/g)].at(-1)?.slice(1);
 }
 
 function replicaOf({ subject }: Endpoint, info: Info): Replica {
