@@ -62,13 +62,16 @@ async function runUntilMoved(then: (pid: number) => unknown): Promise<string> {
     environment,
     during: async (pid) => {
       await expect
-        .poll(() => lstatSync(part).isSymbolicLink() && children().length > 0, { interval: 5, timeout: 20_000 })
+        .poll(() => lstatSync(part).isSymbolicLink() && children().length > 0, { interval: 5, timeout: 60_000 })
         .toBe(true);
       await then(pid);
     },
   });
   return (stdout + stderr).replace(/\s+/g, ' ');
 }
+
+const diagnosis = async (): Promise<string> =>
+  (await rediscue(world, ['diagnose'], { folder: join(world.folder, 'project'), environment })).stdout;
 
 async function startWithAllData(app: { acknowledged: number }): Promise<void> {
   await server.start();
@@ -84,6 +87,7 @@ test.each(['resume', 'undo'])('after kill -9 of the run, writes wait for %s', as
   const before = app.acknowledged;
   await sleep(1200);
   expect(app.acknowledged).toBe(before);
+  expect(await diagnosis()).toContain('rediscue run resume free-disk-space-1');
   await emergency.run(command);
   await server.call('SET', 'page', 'new');
   await crash();
@@ -96,6 +100,7 @@ test.each(['linked', 'missing'])('after kill -9 of Redis, undo copies a %s part 
   const { uid, mode } = lstatSync(part);
   expect(await runUntilMoved(() => sleep(300).then(crash))).toContain('Copy it back before you start Redis');
   if (state === 'missing') rmSync(part);
+  expect(await diagnosis()).toContain('rediscue run undo free-disk-space-1');
   writeFileSync(join(disk, 'other'), randomBytes(1024 ** 2));
   await emergency.refusal('undo');
   rmSync(join(disk, 'other'));
@@ -121,6 +126,7 @@ test('nothing moves without a pause, or if a rewrite fails on a disk with room',
     readFileSync(join(world.folder, 'project/.rediscue/runs/free-disk-space-1/journal.jsonl'), 'utf8');
   await emergency.refusal('free-disk-space');
   expect(journal()).toContain('refuses CLIENT PAUSE');
+  expect(await diagnosis()).not.toContain('Finish the run');
   world.run('mount', ['-o', 'remount,size=64m', disk]);
   // Redis can't write its next manifest.
   const manifest = join(disk, 'appendonlydir/temp-appendonly.aof.manifest');

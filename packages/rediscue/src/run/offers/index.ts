@@ -19,7 +19,11 @@ export async function withCheckedOffers(
   const hasOffer = report.rootCauses.some(({ remedies }) => remedies.some(({ runbook }) => runbook !== null));
   const isIll = report.status === 'down' || report.status === 'degraded';
   // Saved facts may be about another machine, and the tunnels to a cluster are closed by now.
-  if (!isIll || !hasOffer || request.facts || request.kubernetes) return report;
-  if (withinMs <= 0) return withAnswers(report, new Map());
-  return (await import('./check-all.ts')).checkAll(report, facts, { ...request, budgetMs: withinMs }, context);
+  if (!isIll || request.facts || request.kubernetes) return report;
+  const checked =
+    hasOffer && withinMs > 0
+      ? await (await import('./check-all.ts')).checkAll(report, facts, { ...request, budgetMs: withinMs }, context)
+      : withAnswers(report, new Map());
+  // Journals that this user can't read don't take the diagnosis away.
+  return (await import('./unfinished.ts')).withUnfinishedRun(checked, facts, request.project).catch(() => checked);
 }

@@ -1,4 +1,4 @@
-import { mkdir, rm, stat } from 'node:fs/promises';
+import { lstat, mkdir, rm, stat } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { z } from 'zod';
 import { bytes } from '../../common/bytes.ts';
@@ -11,7 +11,7 @@ import { redisCli } from '../by-hand.ts';
 import { runErrors } from '../errors.ts';
 import { isOfServer } from '../guard/reading.ts';
 import { cutOffRewrites, DiskItems, sizeOf, sizeOfAll } from '../leftovers.ts';
-import { defineOperation, losesNothing } from '../operation.ts';
+import { defineOperation, losesNothing, type Operation } from '../operation.ts';
 import type { RunServer } from '../server.ts';
 import type { Tools } from '../tools.ts';
 import { copyBack, copyOf, entryAt, freeBytesAt, isMoved, moveAndLink, type Ownership } from './moved-log.ts';
@@ -33,7 +33,7 @@ type Input = z.infer<typeof Input>;
 const pauseMs = 52 * weekMs;
 const unpauseWithinMs = 10_000;
 
-const folderOf = ({ to }: Input, { folder }: Tools): string =>
+const folderOf = ({ to }: Input, { folder }: Pick<Tools, 'folder'>): string =>
   join(to === null ? folder : join(to, basename(folder)), 'old-log');
 
 /** Rewrites an append-only file that leaves no room for its own rewrite. */
@@ -97,7 +97,18 @@ async function ownershipOf(path: string): Promise<Ownership> {
   return { uid, gid, mode };
 }
 
-async function movedParts(input: Input, tools: Tools): Promise<string[]> {
+/** The server of this step, if its file is still on the other disk, or in a folder that this user may not read. */
+export async function serverWithMovedLog(step: Operation, folder: string): Promise<string | null> {
+  if (step.kind !== 'shrink-log') return null;
+  const input = Input.parse(step.input);
+  const isHidden = await lstat(input.items[0]?.path ?? '').then(
+    () => false,
+    (error: unknown) => isSystemError(error) && error.code === 'EACCES',
+  );
+  return isHidden || (await movedParts(input, { folder })).length > 0 ? input.server : null;
+}
+
+async function movedParts(input: Input, tools: Pick<Tools, 'folder'>): Promise<string[]> {
   const moved: string[] = [];
   for (const { path } of input.items) if (await isMoved(path, folderOf(input, tools))) moved.push(path);
   return moved;
