@@ -258,7 +258,8 @@ const isRefusal = (error: unknown): boolean =>
 
 /** A step that refuses would do so again, so to continue the run can't be the only advice. */
 function wayOn(error: unknown): string {
-  if (!isRediscueError(error) || !isRefusal(error) || error.hint === null) return '';
+  if (!isRediscueError(error) || error.hint === null) return '';
+  if (!isRefusal(error) && error.code !== runErrors.table.refused.code) return '';
   return error.hint
     .split('\n')
     .map((line) => `. ${line.replace(/\.$/, '')}`)

@@ -19,6 +19,7 @@ import type { Endpoint, Target } from '../redis/target/index.ts';
 import { lostReplicaNamed } from './diagnose/lost-replicas.ts';
 import { runErrors } from './errors.ts';
 import { findMember } from './members.ts';
+import { refuseChanges } from './only-reads.ts';
 import { newCredentials } from './passwords.ts';
 
 const answerMs = 30_000;
@@ -32,9 +33,11 @@ export class RunServer {
   readonly errorCounts = new Map<string, number>();
   readonly #signal: AbortSignal;
   readonly #database: number;
+  readonly #onlyReads: boolean;
 
   /** `database`: the one that the connection has selected. */
-  constructor(name: string, connection: Connection, signal: AbortSignal, database = 0) {
+  constructor(name: string, connection: Connection, signal: AbortSignal, database = 0, onlyReads = false) {
+    this.#onlyReads = onlyReads;
     this.#database = database;
     this.name = name;
     this.connection = connection;
@@ -43,6 +46,7 @@ export class RunServer {
 
   /** Throws `run/refused`, which names the command without its values: they may be secret. */
   async call(...words: (string | Buffer)[]): Promise<Reply> {
+    if (this.#onlyReads) refuseChanges([words]);
     const reply = await this.connection.call(words, { timeoutMs: answerMs, signal: this.#signal });
     if (reply instanceof RedisError)
       throw runErrors.refused({ server: this.name, command: commandOf(words), reply: reply.text });
@@ -51,6 +55,7 @@ export class RunServer {
 
   /** Sends several commands at once. Here, error replies are values. */
   async all(commands: readonly Command[]): Promise<Reply[]> {
+    if (this.#onlyReads) refuseChanges(commands);
     const replies = await this.connection.pipeline(commands, { timeoutMs: answerMs, signal: this.#signal });
     for (const reply of replies)
       if (reply instanceof RedisError) this.errorCounts.set(reply.code, (this.errorCounts.get(reply.code) ?? 0) + 1);
@@ -149,6 +154,8 @@ interface ServerOptions {
   known?: Endpoint;
   /** Its agent may know replicas of a primary that is down. */
   project?: string;
+  /** Its servers throw instead of sending a command that may change something. */
+  onlyReads?: boolean | undefined;
 }
 
 /** One that the target names, or that its servers announce as one of their group. Throws `run/no-server`. */
@@ -173,8 +180,10 @@ export class RunServers implements AsyncDisposable {
   readonly #held: HeldServers | undefined;
   readonly #known: Endpoint | undefined;
   readonly #project: string | undefined;
+  readonly #onlyReads: boolean;
 
-  constructor({ target, folder, signal, held, known, project }: ServerOptions) {
+  constructor({ target, folder, signal, held, known, project, onlyReads = false }: ServerOptions) {
+    this.#onlyReads = onlyReads;
     this.#project = project;
     this.#held = held;
     this.#known = known;
@@ -190,7 +199,7 @@ export class RunServers implements AsyncDisposable {
     const signal = this.#signal;
     const open = () => this.#loggedIn(async (target) => openServer(await this.#endpoint(name, target), target, signal));
     const { connection } = await retry(open, withinMs, { signal, everyMs, mayRetry: isRediscueError });
-    const server = new RunServer(name, connection, signal, this.#target.fact.database ?? 0);
+    const server = new RunServer(name, connection, signal, this.#target.fact.database ?? 0, this.#onlyReads);
     this.#open.set(name, server);
     return server;
   }
@@ -209,7 +218,7 @@ export class RunServers implements AsyncDisposable {
     for (;;) {
       try {
         const { connection } = await openServer(endpoint, target, this.#signal);
-        const server = new RunServer(name, connection, this.#signal, fact.database ?? 0);
+        const server = new RunServer(name, connection, this.#signal, fact.database ?? 0, this.#onlyReads);
         this.#held?.delete(name);
         (this.#held ?? this.#open).set(name, server);
         return server;

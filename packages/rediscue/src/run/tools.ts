@@ -40,6 +40,7 @@ export function openTools(
     acceptsDataLoss?: boolean;
     acceptsErrors?: boolean;
     held?: HeldServers | undefined;
+    onlyReads?: boolean | undefined;
   },
 ): Tools & AsyncDisposable {
   const { target: known, acceptsDataLoss = false, acceptsErrors = false, held: _, ...others } = given;

@@ -102,6 +102,7 @@ async function planFor<Made extends Plan>(
     target,
     signal: context.signal,
     held: context.held,
+    onlyReads: context.onlyReads,
     progress: (text) => {
       doing = text;
     },

@@ -10,6 +10,8 @@ import type { AclPlanDocument } from '../users/contract.ts';
 export interface RunContext extends Context, Progress {
   /** Connections that a plan keeps open for its run. */
   held?: HeldServers;
+  /** Nobody has asked for this plan, so it fails if it would try something on a server. */
+  onlyReads?: boolean;
 }
 
 /** A planned change of a user's rights. `allowing`: rules that would keep what clients lose. */

@@ -42,7 +42,13 @@ export async function checkOffer(
   if (followsEdit(fix) || isCostly(runbook, subject.servers) || doesMoreThanRead(runbook, root, surveyed))
     return answer({ state: 'unchecked' });
   try {
-    const { plan } = await planRun(runbook, surveyed, valuesFor(runbook, [], [], given), context, root.target);
+    const { plan } = await planRun(
+      runbook,
+      surveyed,
+      valuesFor(runbook, [], [], given),
+      { ...context, onlyReads: true },
+      root.target,
+    );
     // A plan that was made with sudo says nothing about one without it.
     const needsSudo = isRoot() ? usesSudo() : plan.notes?.some((note) => note.includes(againWithSudo));
     return answer({ state: 'possible', ...(needsSudo && { needsSudo }) });
@@ -63,9 +69,9 @@ function isCostly({ name }: Runbook, servers: readonly EndpointView[]): boolean 
   return name === 'shorten-expiry' || (name === 'kill-clients' && !servers.every(canLogIn));
 }
 
-/** Plans that try rights on a temporary user, or that start the server program which the project names. */
+/** Plans that diagnose again as administrator, or that start the server program which the project names. */
 function doesMoreThanRead({ name }: Runbook, { target }: RootCause, { all }: ProjectSurvey): boolean {
   const servers = all.targets.filter((each) => [null, each.name].includes(target)).flatMap((each) => each.endpoints);
   if (name === 'promote-replica') return servers.some((at) => at.get('auth')?.outcome === 'rejected');
-  return name === 'deny-command' || (name === 'restore-backup' && servers.some(canLogIn));
+  return name === 'restore-backup' && servers.some(canLogIn);
 }
