@@ -1,7 +1,9 @@
 import { rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
+import { addressText } from '../../../common/address.ts';
 import { until } from '../../../common/wait.ts';
+import { parseClusterNodes } from '../../../redis/index.ts';
 import { redisCli } from '../../by-hand.ts';
 import { runErrors } from '../../errors.ts';
 import { defineOperation } from '../../operation.ts';
@@ -53,6 +55,7 @@ export const clusterFailover = defineOperation('cluster-failover', Input, {
   },
   do: async ({ from, to, how }, tools) => {
     await takeOver(to, how, tools);
+    if (how !== 'planned') await untilAllHaveHeard(to, tools);
     const follows = how === 'planned' && (await becomesReplica(from, tools));
     return `${to} is the primary now${follows ? `, and ${from} copies it` : ''}`;
   },
@@ -83,6 +86,19 @@ const becomesReplica = async (name: string, tools: Tools): Promise<boolean> => {
   const server = await tools.server(name);
   return until(async () => (await primaryOf(server)) !== null, attemptMs, tools);
 };
+
+/** Until a node hears of the new primary, it sends clients to the dead one, or refuses them. */
+async function untilAllHaveHeard(primary: string, tools: Tools): Promise<void> {
+  const nodesOf = async (name: string) =>
+    parseClusterNodes(await (await tools.server(name)).call('CLUSTER', 'NODES')) ?? [];
+  const nodes = await nodesOf(primary).catch(() => []);
+  const id = nodes.find(({ myself }) => myself)?.id;
+  const others = nodes.filter(
+    ({ myself, flags }) => !myself && !flags.some((flag) => /fail|noaddr|handshake/.test(flag)),
+  );
+  const hasHeard = async (name: string) => (await nodesOf(name)).some((node) => node.id === id && node.slots > 0);
+  await Promise.allSettled(others.map((node) => until(() => hasHeard(addressText(node)), attemptMs, tools)));
+}
 
 /** Makes a replica the primary of its slots. */
 export async function takeOver(name: string, how: How, tools: Tools): Promise<void> {
