@@ -122,15 +122,22 @@ class ServerGroup {
     if (await checkServer(reachable, asTarget, from, this.#consumers, this.#run)) this.isUsable = true;
     if (depth >= maxDepth) return;
     await Promise.all(
-      this.#announcedBy(reachable).map(async ({ endpoint: announced, as }) => {
+      this.#announcedBy(reachable).map(async ({ endpoint: announced, as, from: source }) => {
         const own = await this.#toMember(announced);
         if (own !== null) return this.#check(own.endpoint, this.#learnedTarget(as), own.route, depth + 1);
         // A server of the cluster names others by addresses that mean nothing here.
         const onward = this.#inCluster === null ? 'here' : await this.#inCluster.toLearned(announced);
         const published = this.#target.routes?.[announced.subject];
-        await this.#check(announced, this.#learnedTarget(as), published ?? onward, depth + 1);
+        // Clients use the addresses of Sentinel and cluster, so those have to work as they are.
+        const isBetweenServers = source === 'replication' && this.#inCluster === null;
+        const via = published ?? (isBetweenServers ? await this.#toNeighbour(announced, reachable) : undefined);
+        await this.#check(announced, this.#learnedTarget(as), via ?? onward, depth + 1);
       }),
     );
+  }
+
+  async #toNeighbour(announced: Endpoint, by: Endpoint): Promise<Endpoint['via']> {
+    return (await import('./probes/machine.ts')).routeToNeighbour(announced, by, this.#run.context);
   }
 
   /** Announced servers that weren't known before. */

@@ -13,6 +13,7 @@ import {
 } from '../redis/index.ts';
 import { announcedAt, type Endpoint, type Target } from '../redis/target/index.ts';
 import { runErrors } from './errors.ts';
+import { memberCalled, withRoute } from './member-address.ts';
 
 /** Addresses that are followed at most. Each node of the largest cluster may have two. */
 export const maxMembers = 2 * maxClusterNodes;
@@ -29,7 +30,7 @@ export async function findMember(name: string, target: Target, signal: AbortSign
     if (known.has(name)) break;
     withEndpoints(known, (await announced(next, target, signal, { withSentinels: true })) ?? []);
   }
-  return known.get(name) ?? null;
+  return known.get(name) ?? memberCalled(name, [...known.values()], target, signal);
 }
 
 function withEndpoints(known: Map<string, Endpoint>, more: readonly Endpoint[]): Map<string, Endpoint> {
@@ -107,7 +108,9 @@ export async function announcedOn(
   const port = numberOf(info.get('master_port'));
   const primary = port === undefined ? [] : [{ host: info.get('master_host') ?? '', port }];
   // A loopback address means the machine of the server that names it.
-  return [...primary, ...parseInfoReplicas(info)]
-    .filter(({ host }) => !isOwnMachine(host) || isOwnMachine(endpoint.host))
-    .map(({ host, port: at }) => announcedAt(host, at, endpoint));
+  return Promise.all(
+    [...primary, ...parseInfoReplicas(info)]
+      .filter(({ host }) => !isOwnMachine(host) || isOwnMachine(endpoint.host))
+      .map(({ host, port: at }) => withRoute(announcedAt(host, at, endpoint), endpoint, target, signal)),
+  );
 }

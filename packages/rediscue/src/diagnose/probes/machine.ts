@@ -7,5 +7,6 @@ export { probeLocalReplicas } from './elsewhere/replicas.ts';
 export { type Consumers, probeFromContainers, type SeenFrom } from './from-container/index.ts';
 export { probeHost } from './host/index.ts';
 export { findRoute, isHeldByOthers, openEngines, probeRuntime, runningServices } from './runtime/index.ts';
+export { routeToNeighbour } from './runtime/neighbour.ts';
 export { throughEngine } from './runtime/own-container.ts';
 export { probeInside } from './runtime/probe-inside.ts';

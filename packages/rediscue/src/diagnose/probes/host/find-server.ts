@@ -1,6 +1,8 @@
+import { procPath, readProc, statOf } from '../../../common/os/proc.ts';
 import { isEveryAddress, isOwnMachine } from '../../../common/own-machine.ts';
-import type { ProcessFact } from '../../../facts/index.ts';
+import type { FactData, ProcessFact } from '../../../facts/index.ts';
 import { type Endpoint, reachedPort } from '../../../redis/target/types.ts';
+import { containerIn } from './process-fact.ts';
 import type { Machine, ServerProcess } from './processes.ts';
 import { addressesOf, unixInodes } from './sockets.ts';
 
@@ -47,6 +49,19 @@ export function byPort(
       (isLocal || hasAddress(server.pid, addresses)) &&
       server.listeners.some(({ port }) => port === reachedPort(endpoint)),
   );
+  return found ? { pid: found.pid, tiedBy: 'listener' } : null;
+}
+
+/** A stopped server behind a published port, which the engine's own process holds. */
+export function byContainer(machine: Machine, containers: FactData<'containers'>['containers']): MatchedProcess | null {
+  const own = containers.find(
+    ({ part, state, tiedBy }) => part === 'server' && state === 'running' && tiedBy.includes('published'),
+  );
+  const found =
+    own &&
+    machine.servers.find(
+      ({ pid }) => statOf(pid)?.state === 'T' && containerIn(readProc(procPath(pid, 'cgroup')) ?? '') === own.id,
+    );
   return found ? { pid: found.pid, tiedBy: 'listener' } : null;
 }
 

@@ -6,7 +6,7 @@ import type { ProbeContext } from '../context.ts';
 import type { HostProbe, ReachedServer } from '../interface.ts';
 import { configFact } from './config-fact.ts';
 import { connectionHolder } from './connection-holder.ts';
-import { byInfo, byListener, byPort, covers, type MatchedProcess } from './find-server.ts';
+import { byContainer, byInfo, byListener, byPort, covers, type MatchedProcess } from './find-server.ts';
 import { addressesFor, isLocal } from './is-local.ts';
 import { recordKernel } from './kernel.ts';
 import { probeFiles } from './probe-files.ts';
@@ -72,6 +72,9 @@ export const probeHost: HostProbe = async (endpoint, target, reached, context) =
     const info = context.get('info', endpoint.subject, name);
     if (info?.state === 'ok') tied = byInfo(machine.servers, info.value, context.clock.now(), addresses) ?? tied;
   }
+  // A server that doesn't answer can't say that, but its engine has.
+  if (!isServer && reached.speaks === 'nothing')
+    tied = byContainer(machine, context.get('containers', endpoint.subject, name)?.containers ?? []) ?? tied;
   // It may run and listen only on other addresses of its host.
   if (!tied && reached.speaks === 'nothing') tied = byPort(machine, endpoint, addresses, here);
   const namespace = machine.servers.find(({ pid, isElsewhere }) => isElsewhere && pid === tied?.pid);

@@ -171,7 +171,7 @@ async function isKnownHere(host: string): Promise<boolean> {
 /**
  * This machine has an interface in the network of the address. It has none for rootless engines and virtual machines.
  */
-function isAttachedTo(address: string): boolean {
+export function isAttachedTo(address: string): boolean {
   if (!isIPv4(address)) return true;
   const own = new BlockList();
   for (const each of Object.values(networkInterfaces()))

@@ -69,7 +69,7 @@ export function tiesOf(container: InspectedContainer, view: EndpointView): Entry
   return ties;
 }
 
-function bindingFits(hostAddress: string, addresses: readonly string[]): boolean {
+export function bindingFits(hostAddress: string, addresses: readonly string[]): boolean {
   if (isEveryAddress(hostAddress)) return true;
   return addresses.some((address) => address === hostAddress || (isOwnMachine(address) && isLoopback(hostAddress)));
 }

@@ -2,7 +2,7 @@ import { addressText } from '../../../common/address.ts';
 import { lacksConfig } from '../../../diagnose/causes/fixes/saving-way.ts';
 import { isWithoutCopy } from '../../../diagnose/causes/live/index.ts';
 import { isUsable } from '../../../diagnose/causes/live/reach.ts';
-import { endpointAt, replicasOf, roleOf, sourceOf, standsAt } from '../../../diagnose/causes/live/topology.ts';
+import { endpointAt, roleOf, sourceOf } from '../../../diagnose/causes/live/topology.ts';
 import type { EndpointView } from '../../../diagnose/causes/view.ts';
 import { namedFields } from '../../../redis/index.ts';
 import { runErrors } from '../../errors.ts';
@@ -15,6 +15,7 @@ import { startAsReplica } from '../../operations/replication/start-as-replica.ts
 import type { Situation } from '../../runbook.ts';
 import { textsOf } from '../../server.ts';
 import { type Promotion, refuseClosed } from './compare.ts';
+import { lastingName, listedAddress, namesOf, twinsOf } from './names.ts';
 import { lossBy } from './no-copy.ts';
 import { isStopped, named, notFenced, type PromotionOptions } from './options.ts';
 
@@ -23,7 +24,9 @@ export async function withoutSentinel(situation: Situation, options: PromotionOp
   const { view, tools } = situation;
   const { to, isFenced } = options;
   const replicas = view.endpoints
-    .filter((at) => roleOf(at) === 'replica' && at.get('speak')?.state === 'resp')
+    .filter(
+      (at) => roleOf(at) === 'replica' && at.get('speak')?.state === 'resp' && twinsOf(at)[0]?.subject === at.subject,
+    )
     .map((at) => ({
       at,
       name: at.subject,
@@ -45,7 +48,8 @@ export async function withoutSentinel(situation: Situation, options: PromotionOp
   const ready = able.find(
     ({ at, old }) => old && isUsable(old) && isUsable(at) && at.info('master_link_status') === 'up',
   );
-  const best = to === null ? (ready ?? able[0]) : named(to, able);
+  const [meant, second] = able.filter(({ at }) => to !== null && namesOf(at).includes(to));
+  const best = to === null ? (ready ?? able[0]) : named(meant && !second ? meant.name : to, able);
   const alone = view.endpoints.find((at) => roleOf(at) === 'primary' && at.infoNumber('connected_slaves') === 0);
   if (best === undefined && alone !== undefined)
     throw runErrors.notPossible({
@@ -68,22 +72,28 @@ export async function withoutSentinel(situation: Situation, options: PromotionOp
           : [replicate({ server: name, from: addressText(from), to: primary, stopped: null })];
       });
   const caveats = unreachedServers(situation, [])
-    .filter((name) => name !== old?.subject)
+    .filter((name) => name !== old?.subject && name !== (source && addressText(source)))
     .map((name) => `Not reached, and not changed: ${name}. If it still belongs here, let it copy ${best.name}.`);
   const about = { title: `Make ${best.name} the primary`, successors: [best], caveats };
   if (source === undefined) return { ...about, operations: [promotion(best.at, null), ...follow(best.name)] };
   if (old && isUsable(old)) {
-    const primary = addressBetween(old, best.at);
+    const called = { from: addressText(source), to: listedAddress(old, best.at) };
+    const primary = lastingName(old, best.at) ?? called.to;
     await refuseWithSentinels(old.subject, tools);
     // Without CONFIG, only the failover shows that. It is aborted then.
     if (![old, best.at].some(lacksConfig)) await refuseWithoutPassword(old.subject, best.name, tools);
     const from = old.subject;
     return {
       ...about,
-      operations: [failOver({ from, to: primary }), ...follow(primary), checkClients({ server: from })],
+      operations: [
+        failOver({ from, to: primary, ...((called.from !== from || called.to !== primary) && { called }) }),
+        ...follow(primary),
+        checkClients({ server: from }),
+      ],
     };
   }
   const name = old?.subject ?? addressText(source);
+  if (!isFenced && best.between === 0) refuseRunning(name, old, best.at);
   const loss = lossBy(best.at, name, options);
   return {
     ...about,
@@ -98,7 +108,7 @@ function primaryAbove(replica: EndpointView) {
   for (let at = replica; !seen.has(at.subject); ) {
     const source = sourceOf(at);
     const old = source && endpointAt(at.target, source);
-    if (!old || roleOf(old) !== 'replica') return { source, old, between: seen.size };
+    if (!old || roleOf(old) !== 'replica') return { source, old: linkedPrimary(at) ?? old, between: seen.size };
     seen.add(at.subject);
     at = old;
   }
@@ -110,14 +120,27 @@ const promotion = (at: EndpointView, stopped: string | null): Operation => {
   return replicate({ server: at.subject, from: source ? addressText(source) : null, to: null, stopped });
 };
 
-/** How the servers of a group call this replica: a name that works here may not work there. */
-const addressBetween = (primary: EndpointView, replica: EndpointView): string =>
-  addressText(
-    replicasOf(primary).find(({ address }) => standsAt(replica, address))?.address ?? {
-      host: replica.subject.slice(0, replica.subject.lastIndexOf(':')),
-      port: Number(replica.subject.slice(replica.subject.lastIndexOf(':') + 1)),
-    },
-  );
+/** The primary whose writes a replica gets now, whatever the replica calls it. */
+const linkedPrimary = (replica: EndpointView): EndpointView | undefined =>
+  replica.info('master_link_status') === 'up' && replica.info('master_replid') !== undefined
+    ? replica.target.endpoints.find(
+        (at) => roleOf(at) === 'primary' && at.info('master_replid') === replica.info('master_replid'),
+      )
+    : undefined;
+
+/** A primary pings its replicas every 10 s. */
+const pingSeconds = 10;
+
+/** What this machine can't reach isn't always down. */
+function refuseRunning(name: string, old: EndpointView | undefined, replica: EndpointView): void {
+  const silence = replica.infoNumber('master_last_io_seconds_ago');
+  const isHeard = replica.info('master_link_status') === 'up' && silence !== undefined && silence <= pingSeconds;
+  if (isHeard && !old?.get('connect')?.used)
+    throw runErrors.notPossible({
+      why: `this machine can't reach ${name}, but ${replica.subject} heard from it ${silence} s ago`,
+      instead: `Give --target its address for this machine. If it has just died, try again in ${pingSeconds} s.`,
+    });
+}
 
 /** Keeps a stopped primary from starting as a second one. */
 function fence(old: EndpointView | undefined, name: string, primary: string): Operation[] {

@@ -17,6 +17,8 @@ import { hasHistoryOf, hostAndPort, keepRole, primaryOf } from './role.ts';
 const Input = z.object({
   from: z.string(),
   to: z.string(),
+  /** What the replica calls `from` now, and the address under which the primary lists `to`. */
+  called: z.object({ from: z.string(), to: z.string() }).exactOptional(),
 });
 
 /** How long the primary pauses writes for a replica that lags. Then it continues as if nothing had happened. */
@@ -31,13 +33,13 @@ const lateMs = 500;
  * replica has them all, and becomes a replica before the other becomes the primary.
  */
 export const failOver = defineOperation('fail-over', Input, {
-  describe: ({ from, to }) => ({
+  describe: ({ from, to, called }) => ({
     title: `Make ${to} the primary instead of ${from}`,
     changes: [{ what: 'primary', from, to }],
     effect: 'disruptive',
     undo: `Make ${from} the primary again`,
     commands: [
-      redisCli(from, 'FAILOVER', 'TO', ...hostAndPort(to), 'TIMEOUT', String(pauseMs)),
+      redisCli(from, 'FAILOVER', 'TO', ...hostAndPort(called?.to ?? to), 'TIMEOUT', String(pauseMs)),
       ...disconnectByHand(from),
     ],
     seconds: 2,
@@ -62,25 +64,26 @@ export const failOver = defineOperation('fail-over', Input, {
   },
   // The roles may have been exchanged, and not be saved yet.
   isRepeatable: true,
-  do: ({ from, to }, tools) => exchange(from, to, tools),
-  undo: async ({ from, to }, tools) => ({
-    ...(await exchange(to, from, tools)),
+  do: ({ from, to, called }, tools) => exchange(from, to, tools, called && to),
+  undo: async ({ from, to, called }, tools) => ({
+    ...(await exchange(to, from, tools, called?.from)),
     failure: await clientsLeftOn(to, tools),
   }),
 });
 
-/** Makes a primary and its replica exchange their roles, and saves them. */
-export async function exchange(from: string, to: string, tools: Tools): Promise<Result> {
+/** Makes a primary and its replica exchange their roles, and saves them. `called`: what `from` calls `to` then. */
+export async function exchange(from: string, to: string, tools: Tools, called?: string): Promise<Result> {
   const [old, next] = [await tools.server(from), await tools.server(to)];
   for (const server of [old, next]) await noteStart(server, tools.folder);
   let connected: string;
   try {
     if ((await primaryOf(next)) !== null) {
-      await until(() => isSynced(old, next, to), pauseMs, tools);
+      await until(async () => isSynced(old, next, await listedAs(old, next, tools)), pauseMs, tools);
+      const listed = await listedAs(old, next, tools);
       // The pause of FAILOVER ends before we can disconnect the clients, and their writes would get READONLY. Since 7.0
       // this one outlasts it.
       await old.all([['CLIENT', 'PAUSE', String(pauseMs), 'WRITE']]);
-      await old.call('FAILOVER', 'TO', ...hostAndPort(to), 'TIMEOUT', String(pauseMs));
+      await old.call('FAILOVER', 'TO', ...hostAndPort(listed), 'TIMEOUT', String(pauseMs));
       await settled(from, tools);
       await abortIfStuck(from, to, tools);
     }
@@ -99,6 +102,7 @@ export async function exchange(from: string, to: string, tools: Tools): Promise<
     // Without the signal, because an interruption must end the pause, too.
     await old.connection.call(['CLIENT', 'UNPAUSE'], { timeoutMs: 1000 }).catch(() => undefined);
   }
+  if (called !== undefined) await callPrimary(from, called, tools);
   const done = `${to} is the primary now, and ${from} copies it`;
   const keep = (name: string) => steadily(name, tools, (server) => keepRole(server, tools));
   const kept = [await keep(to), await keep(from)];
@@ -108,6 +112,34 @@ export async function exchange(from: string, to: string, tools: Tools): Promise<
     unsaved: joined('unsaved'),
     warning: joined('warning'),
   };
+}
+
+/** FAILOVER takes only the address under which the primary lists its replica. */
+async function listedAs(primary: RunServer, replica: RunServer, tools: Tools): Promise<string> {
+  const listed = parseInfoReplicas(await primary.info()).map(addressText);
+  if (listed.includes(replica.name)) return replica.name;
+  const id = (await replica.info()).get('run_id');
+  for (const address of listed) {
+    const info = await tools.server(address).then(
+      (server) => server.info(),
+      () => null,
+    );
+    if (id !== undefined && info?.get('run_id') === id) return address;
+  }
+  return replica.name;
+}
+
+/** Gives a replica another name for the same primary. It keeps the address if that name doesn't work. */
+async function callPrimary(replica: string, name: string, tools: Tools): Promise<void> {
+  const address = await steadily(replica, tools, primaryOf);
+  if (address === null || address === name) return;
+  const isLinked = () =>
+    steadily(replica, tools, async (server) => (await server.info()).get('master_link_status') === 'up');
+  const follow = (primary: string) =>
+    steadily(replica, tools, (server) => server.all([['REPLICAOF', ...hostAndPort(primary)]]));
+  await until(isLinked, handoverMs, tools);
+  await follow(name);
+  if (!(await until(isLinked, pauseMs, tools))) await follow(address);
 }
 
 /** A replica knows before its primary that a full sync is over, and the primary refuses FAILOVER until then. */
@@ -133,6 +165,7 @@ async function abortIfStuck(from: string, to: string, tools: Tools): Promise<voi
   const old = await tools.server(from);
   const isPromoted = async () => (await steadily(to, tools, primaryOf)) === null;
   if ((await old.info()).get('master_failover_state') !== 'failover-in-progress' || (await isPromoted())) return;
+  const address = await primaryOf(old);
   // The replica may take over at this very moment, so writes wait until that is known.
   await old.all([
     ['CLIENT', 'PAUSE', String(pauseMs), 'WRITE'],
@@ -145,7 +178,7 @@ async function abortIfStuck(from: string, to: string, tools: Tools): Promise<voi
         '`masteruser`, `masterauth` and `tls-replication`',
       instead: null,
     });
-  await demote(old, to);
+  await demote(old, address ?? to);
 }
 
 /** Waits until no failover is going on, or one is stuck: the old primary knows how it ended. */

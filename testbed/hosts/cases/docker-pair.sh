@@ -1,0 +1,35 @@
+#!/usr/bin/env bash
+# Two containers whose replica calls its primary by name. Right: a failover and its undo keep all keys, and the roles
+# last through a restart in which the two swap their addresses. A frozen primary is found behind its published port.
+. "$(dirname "$0")/lib.sh" && on docker || exit 2
+
+row_by_primary() { port=7001 successor=localhost:7002; }
+row_by_replica() { port=7002 successor=second; }
+
+start() {
+  printf '%s\n' 'requirepass of-both' 'masterauth of-both' 'repl-diskless-sync-delay 0' "${3:-}" |
+    install -Dm 666 /dev/stdin /srv/$1/redis.conf && chown 999 /srv/$1 &&
+    docker run -d --name $1 --network shop --dns-opt timeout:1 --dns-opt attempts:1 -p 127.0.0.1:$2:6379 \
+      -v /srv/$1:/etc/redis redis /etc/redis/redis.conf
+}
+cli() { REDISCLI_AUTH=of-both redis-cli -p "$@"; }
+copies() { cli $1 role | xargs | grep -q "^slave $2 6379 connected" && [ "$(cli $1 dbsize)" = 500 ]; }
+
+"row_$(tr - _ </opt/hosts/row)"
+docker network create shop && start first 7001 && start second 7002 'replicaof first 6379' && within 30 cli 7001 ping &&
+  seq -f 'SET order:%g paid' 500 | cli 7001 >/dev/null && within 30 copies 7002 first || broken "no pair"
+dev "echo REDIS_URL=redis://:of-both@localhost:$port >.env"
+
+dev "rediscue run promote-replica --set to=$successor --yes" && within 10 copies 7001 second ||
+  wrong "no failover"
+dev 'rediscue undo --yes' && within 10 copies 7002 first || wrong "no undo"
+dev "rediscue run promote-replica --yes" || wrong "no second failover"
+docker stop first second && docker start second && docker start first
+within 30 copies 7001 second || wrong "the roles don't last"
+dev 'rediscue undo --yes' && within 10 copies 7002 first || wrong "no undo after the restart"
+
+kill -STOP "$(docker inspect -f '{{.State.Pid}}' first)"
+dev 'echo REDIS_URL=redis://:of-both@localhost:7001 >.env && rediscue diagnose --budget 40s'
+paste_fix
+REDISCLI_AUTH=of-both replies PONG -p 7001 ping || wrong "it stays frozen"
+right "the roles last"
