@@ -62,31 +62,3 @@ effort() { echo "$commands commands${edit:+ and an edit}, a report of $lines lin
 
 fill_orders="for i = 1, $keys do redis.call('set', 'order:' .. i, 'paid-' .. i) end"
 count_paid() { awk '$0 == "paid-" NR { count++ } END { print count + 0 }'; }
-
-# Makes the app of a compose project, as $image. It writes twice a second, and logs "saved" or the error.
-# As Immich, it takes its host from Immich's variable.
-make_app() {
-  local host=REDIS_HOST
-  [[ $image != *immich* ]] || host=REDIS_HOSTNAME
-  install -Dm 644 /dev/stdin /opt/app/main.js <<END
-const { REDIS_URL, $host: host = 'redis', REDIS_PORT = 6379, REDIS_PASSWORD } = process.env;
-const url = new URL(REDIS_URL ?? 'redis://' + host + ':' + REDIS_PORT);
-const password = REDIS_URL ? decodeURIComponent(url.password) : REDIS_PASSWORD;
-process.on('SIGTERM', () => process.exit());
-// The engine passes unknown names on to this address. Without "no such name", each lookup would take 10 s.
-const dns = require('dgram').createSocket('udp4').bind(53, '127.0.0.1');
-dns.on('message', (query, from) => dns.send(query.fill('8183', 2, 4, 'hex'), from.port, from.address));
-setInterval(() => {
-  const socket = require('net').connect({ host: url.hostname, port: url.port || 6379, family: 4 });
-  socket.end((password ? 'AUTH ' + password + '\r\n' : '') + 'INCR visits\r\n');
-  require('stream/consumers').text(socket).then((replies) => {
-    const refusal = /^-(.*)/m.exec(replies);
-    console.log(refusal ? 'ReplyError: ' + refusal[1] : /^:/m.test(replies) ? 'saved' : 'no reply');
-  }, (error) => console.log(String(error)));
-}, 500);
-END
-  [ -z "$image" ] || {
-    docker create --name draft node node /main.js && docker cp /opt/app/main.js draft:/ &&
-      docker commit draft "$image" && docker rm draft
-  } >/dev/null
-}

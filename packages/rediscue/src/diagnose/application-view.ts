@@ -90,13 +90,13 @@ function differenceOf(
  * sent from there.
  */
 function recordAsSeen(
-  { subject }: Endpoint,
+  { subject, path }: Endpoint,
   { fact, credentials }: Target,
   { from, resolve, connect, speak, reaches: isReached }: PlaceLook,
   context: ProbeContext,
   tick: number,
 ): void {
-  context.record('resolve', subject, fact.name, { ...resolve, from }, tick);
+  if (path === null) context.record('resolve', subject, fact.name, { ...resolve, from }, tick);
   if (connect !== null) context.record('connect', subject, fact.name, { ...connect, from }, tick);
   if (speak !== null) context.record('speak', subject, fact.name, { ...speak, from }, tick);
   if (!isReached || speak === null) return;

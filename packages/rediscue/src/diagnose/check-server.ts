@@ -139,8 +139,8 @@ async function seenByApplication(
 }
 
 /**
- * Checks `localhost` in a container from that container. Returns whether a server answers there, or null if the
- * container can't be entered.
+ * Checks `localhost` or a socket in a container from that container. Returns whether a server answers there, or null if
+ * the container can't be entered.
  */
 export async function checkInPlace(
   entries: readonly Endpoint[],
@@ -148,11 +148,12 @@ export async function checkInPlace(
   consumers: Consumers,
   context: ProbeContext,
 ): Promise<boolean | null> {
-  const { probeFromContainers, probeRuntime } = await import('./probes/machine.ts');
+  const { probeFromContainers, probeRuntime, probeSharedSocket } = await import('./probes/machine.ts');
   const answers = await Promise.all(
     entries.map(async (endpoint) => {
       const tick = context.clock.tick();
-      const seen = await probeFromContainers(endpoint, target, consumers, context);
+      const probe = endpoint.path === null ? probeFromContainers : probeSharedSocket;
+      const seen = await probe(endpoint, target, consumers, context);
       if (seen.length === 0) return null;
       const learned = { from: 'target', by: 'target', as: 'entry' } as const;
       context.record('learned', endpoint.subject, target.fact.name, learned, tick);

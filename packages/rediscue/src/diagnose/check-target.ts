@@ -137,7 +137,8 @@ class ServerGroup {
   }
 
   async #toNeighbour(announced: Endpoint, by: Endpoint): Promise<Endpoint['via']> {
-    return (await import('./probes/machine.ts')).routeToNeighbour(announced, by, this.#run.context);
+    const { findNeighbour } = await import('./probes/machine.ts');
+    return (await findNeighbour(announced, by, this.#run.context))?.via;
   }
 
   /** Announced servers that weren't known before. */

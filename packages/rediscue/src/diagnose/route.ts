@@ -39,10 +39,8 @@ export async function routeTo(
   }
   const socket = entry?.path;
   const mounts = declared.consumers.flatMap(({ program }) => context.get('program', program ?? '', null)?.mounts ?? []);
-  if (socket && runs === 'container' && mounts.some((mount) => isMountedFromElsewhere(socket, mount))) {
-    context.skip(`${target.fact.name} as ${nameOf(declared)}`, 'the socket has that path only inside the container');
-    return 'not';
-  }
+  if (socket && runs === 'container' && mounts.some((mount) => isMountedFromElsewhere(socket, mount)))
+    return 'in-place';
   if (runs === 'host' || hostNetwork || entry === undefined || entry.path !== null) {
     recordExpected(declared, entry, context);
     return (await isOthers(entry, context)) ? 'absent' : 'here';
@@ -111,6 +109,13 @@ const nameOf = ({ consumers, container }: DeclaredTarget): string =>
 /** Reports a target that only the application's own container could check, and that container can't be entered. */
 export function skipPlace(declared: DeclaredTarget | null, context: ProbeContext): void {
   if (declared === null) return;
+  if (declared.target.fact.path !== null) {
+    context.skip(
+      `${declared.target.fact.name} as ${nameOf(declared)}`,
+      'the socket has that path only inside the container',
+    );
+    return;
+  }
   const host = declared.target.fact.addresses[0]?.host ?? 'its address';
   const why = isOwnMachine(host)
     ? `${nameOf(declared)} runs in a container, where ${host} is the container itself`

@@ -8,10 +8,10 @@ const PlaceLook = z.object({
   /** Its service of compose. */
   service: z.string().nullable(),
   /**
-   * A process of our own in the container's network, which reads its hosts file and its resolv.conf; nothing is run in
-   * the container.
+   * `network-namespace`: a process of our own in the container's network, which reads its hosts file and its
+   * resolv.conf. `shared-socket`: a shell in the container tests the file, and the server's own container sends PING.
    */
-  how: z.enum(['network-namespace']),
+  how: z.enum(['network-namespace', 'shared-socket']),
   /** Names of its networks, by the engine. */
   networks: z.array(z.string()),
   /** It has an interface that is up beside its loopback. */

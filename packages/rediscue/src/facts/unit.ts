@@ -112,4 +112,6 @@ export const SocketFact = z.object({
   obstacle: Obstacle.nullable(),
   /** The users in the group of the obstacle. */
   members: z.array(z.string()),
+  /** The two services or containers that mount it. Users and groups are numbers then. */
+  shared: z.object({ app: z.string(), server: z.string() }).optional(),
 });

@@ -3,8 +3,9 @@ import { parseAddress } from '../common/address.ts';
 import { isOwnMachine } from '../common/own-machine.ts';
 import { ProbeContext } from '../diagnose/probes/context.ts';
 import { reachable } from '../diagnose/probes/open-server.ts';
+import type { Neighbour } from '../diagnose/probes/runtime/neighbour.ts';
 import { resolveHost } from '../diagnose/probes/wire/resolve.ts';
-import { announcedAt, type Endpoint, reachedPort, type Target } from '../redis/target/index.ts';
+import { announcedAt, type Endpoint, type Target } from '../redis/target/index.ts';
 
 const budgetMs = 20_000;
 
@@ -15,12 +16,21 @@ export async function withRoute(
   target: Target,
   signal: AbortSignal,
 ): Promise<Endpoint> {
-  if (isOwnMachine(member.host) || target.routes?.[member.subject]) return member;
+  const found = await neighbourOf(member, by, target, signal);
+  return found ? { ...member, via: found.via } : member;
+}
+
+async function neighbourOf(
+  member: Endpoint,
+  by: Endpoint,
+  target: Target,
+  signal: AbortSignal,
+): Promise<Neighbour | undefined> {
+  if (isOwnMachine(member.host) || target.routes?.[member.subject]) return undefined;
   const environment = target.containers?.environment ?? process.env;
   const context = new ProbeContext({ budgetMs, windowMs: 0, write: false, project: '.', environment }, signal);
-  const { routeToNeighbour } = await import('../diagnose/probes/machine.ts');
-  const via = await routeToNeighbour(member, await reachable(by, target, signal).catch(() => by), context);
-  return via === undefined ? member : { ...member, via };
+  const { findNeighbour } = await import('../diagnose/probes/machine.ts');
+  return findNeighbour(member, await reachable(by, target, signal).catch(() => by), context);
 }
 
 /**
@@ -35,10 +45,13 @@ export async function memberCalled(
 ): Promise<Endpoint | null> {
   const [address, [entry]] = [parseAddress(name), members];
   if (!address || !entry || isIP(address.host) !== 0 || members.length === 1) return null;
-  const called = await withRoute(announcedAt(address.host, address.port, entry), entry, target, signal);
-  if (called.via?.container) return members.some(({ via }) => via?.container === called.via?.container) ? called : null;
-  const leadsTo = called.via ? [called.via] : (await resolveHost(called.host, (ms) => ms, signal)).addresses;
-  const isMember = (host: string) =>
-    members.some((each) => (each.via?.address ?? each.host) === host && reachedPort(each) === reachedPort(called));
-  return leadsTo.length > 0 && leadsTo.every((each) => isMember(each.address)) ? called : null;
+  const called = announcedAt(address.host, address.port, entry);
+  const isMember = (host: string) => members.some((each) => each.host === host && each.port === called.port);
+  // The entry may be a proxy, and then only the next one is a container.
+  for (const by of members.slice(0, 2)) {
+    const found = await neighbourOf(called, by, target, signal);
+    if (found) return found.addresses.some(isMember) ? { ...called, via: found.via } : null;
+  }
+  const { addresses } = await resolveHost(called.host, (ms) => ms, signal);
+  return addresses.length > 0 && addresses.every((each) => isMember(each.address)) ? called : null;
 }

@@ -1,5 +1,7 @@
+import { composeService } from '../declared/connections.ts';
+import { hasOwnLines } from '../declared/server.ts';
 import type { CauseFinding, EndpointView } from '../define.ts';
-import { fix, run, writeDirective } from '../fixes/index.ts';
+import { type Action, change, composeUp, fix, run, writeDirective } from '../fixes/index.ts';
 import { connectFailure, hurt } from '../live/index.ts';
 
 /** The mode of the socket or its folder keeps the user out. */
@@ -15,6 +17,21 @@ export function closedSocket(at: EndpointView): CauseFinding | null {
   // Root got in. The app may well have another user than the person who asks.
   const mayBeOther = !ownsSettings && letsGroupIn && members.length > 0;
   if (!isRefused && (at.infoNumber('connected_clients') !== 1 || mayBeOther)) return null;
+  const why =
+    `may not open the socket ${at.subject}: ${isFile ? 'it' : obstacle.at} belongs to ${owner}:${group}, ` +
+    `with mode ${mode}.`;
+  const { shared } = socket;
+  if (shared) {
+    const first = isFile
+      ? `Give \`${shared.server}\` the setting \`unixsocketperm 770\`, and restart it`
+      : `Run \`chmod g+x\` on the folder that is mounted at ${obstacle.at}`;
+    return {
+      ...hurt(at, 'critical'),
+      summary: `\`${shared.app}\` runs as user ${user}, and ${why}`,
+      evidence: ['connect', 'socket'],
+      remedies: joinGroup(at, shared.app, group, letsGroupIn ? null : first),
+    };
+  }
   const open = isFile
     ? [writeDirective(at, 'unixsocketperm', '770'), run('chmod', '770', at.subject)]
     : run('chmod', 'g+x', obstacle.at);
@@ -22,9 +39,7 @@ export function closedSocket(at: EndpointView): CauseFinding | null {
   const isMember = members.includes(user);
   return {
     ...hurt(at, isRefused ? 'critical' : 'error'),
-    summary:
-      `The user ${user} may not open the socket ${at.subject}: ${isFile ? 'it' : obstacle.at} belongs to ` +
-      `${owner}:${group}, with mode ${mode}.`,
+    summary: `The user ${user} ${why}`,
     evidence: ['connect', 'socket'],
     remedies:
       // That group opens much more than this socket.
@@ -37,4 +52,19 @@ export function closedSocket(at: EndpointView): CauseFinding | null {
             [!letsGroupIn && open, !isMember && run('usermod', '-aG', group, user)],
           ),
   };
+}
+
+/** `first`: what has to be done before the group helps. */
+function joinGroup(at: EndpointView, name: string, group: string, first: string | null): Action {
+  const app = composeService(at.target.project, name);
+  const line = `group_add: ["${group}"]`;
+  const title = `${first === null ? 'Add' : `${first}. Then add`} \`${line}\` to \`${name}\``;
+  if (!app) return fix(title);
+  const isExact = first === null && group !== '0' && (app.image === null || hasOwnLines(app));
+  return change(
+    title,
+    app.place,
+    isExact ? { insertBelow: `  ${line}` } : null,
+    composeUp(app, app.createdIn, '--no-deps'),
+  );
 }

@@ -52,7 +52,7 @@ export async function probeFromContainers(
 }
 
 /** Running containers of the consumers, one for each service. */
-async function consumersHere(
+export async function consumersHere(
   endpoint: Endpoint,
   consumers: Consumers,
   context: ProbeContext,
