@@ -5,6 +5,8 @@
 
 row_by_primary() { port=7001 successor=localhost:7002; }
 row_by_replica() { port=7002 successor=second; }
+row_with_third() { row_by_primary; third=third; }
+third=""
 
 start() {
   printf '%s\n' 'requirepass of-both' 'masterauth of-both' 'repl-diskless-sync-delay 0' "${3:-}" |
@@ -18,15 +20,20 @@ copies() { cli $1 role | xargs | grep -q "^slave $2 6379 connected" && [ "$(cli 
 "row_$(tr - _ </opt/hosts/row)"
 docker network create shop && start first 7001 && start second 7002 'replicaof first 6379' && within 30 cli 7001 ping &&
   seq -f 'SET order:%g paid' 500 | cli 7001 >/dev/null && within 30 copies 7002 first || broken "no pair"
+[ -z "$third" ] || {
+  start third 7003 'replicaof first 6379' && within 30 copies 7003 first && docker network create other &&
+    docker network connect other first && docker network connect other second
+} || broken "no third server"
 dev "echo REDIS_URL=redis://:of-both@localhost:$port >.env"
 
 dev "rediscue run promote-replica --set to=$successor --yes" && within 10 copies 7001 second ||
   wrong "no failover"
 dev 'rediscue undo --yes' && within 10 copies 7002 first || wrong "no undo"
-dev "rediscue run promote-replica --yes" || wrong "no second failover"
-docker stop first second && docker start second && docker start first
+dev "rediscue run promote-replica ${third:+--set to=second} --yes" || wrong "no second failover"
+docker stop first second $third && docker start $third second first
 within 30 copies 7001 second || wrong "the roles don't last"
 dev 'rediscue undo --yes' && within 10 copies 7002 first || wrong "no undo after the restart"
+[ -z "$third" ] || within 10 copies 7003 first || wrong "the third server is lost"
 
 kill -STOP "$(docker inspect -f '{{.State.Pid}}' first)"
 dev 'echo REDIS_URL=redis://:of-both@localhost:7001 >.env && rediscue diagnose --budget 40s'

@@ -94,6 +94,14 @@ test.each(['resume', 'undo'])('after kill -9 of the run, writes wait for %s', as
   await startWithAllData(app);
 });
 
+test('the pause of a killed run is found after Redis has finished alone', async () => {
+  await runUntilMoved((pid) => process.kill(pid, 'SIGKILL'));
+  await eventually('it is rewritten', () => lstatSync(part, { throwIfNoEntry: false }) === undefined);
+  expect(await diagnosis()).toContain('rediscue run resume free-disk-space-1');
+  await emergency.run('resume');
+  await server.call('SET', 'page', 'new');
+});
+
 test.each(['linked', 'missing'])('after kill -9 of Redis, undo copies a %s part back', async (state) => {
   const app = await startApp();
   chownSync(part, 999, 999);

@@ -3,6 +3,7 @@ import { plural } from '../../common/plural.ts';
 import { printable } from '../../common/printable.ts';
 import { ownStackOf } from '../../diagnose/causes/fixes/own-stack.ts';
 import { isSentinel, isUsable } from '../../diagnose/causes/live/reach.ts';
+import { withoutInnerNames } from '../../diagnose/causes/live/topology.ts';
 import type { EndpointView } from '../../diagnose/causes/view.ts';
 import { runErrors } from '../errors.ts';
 import type { Situation } from '../runbook.ts';
@@ -12,7 +13,7 @@ import type { Situation } from '../runbook.ts';
  * Throws `run/bad-parameter`: of several none is chosen, and never all.
  */
 export function oneServer({ view, causes }: Situation, named: string | undefined, runbook: string): EndpointView {
-  const servers = view.endpoints.filter((at) => !isSentinel(at));
+  const servers = withoutInnerNames(view).filter((at) => !isSentinel(at));
   const right = (name = servers[0]?.subject) =>
     name === undefined ? 'See what is wrong: rediscue diagnose' : `For example: rediscue run ${runbook} ${name}`;
   if (named !== undefined) {

@@ -1,4 +1,5 @@
 import { bytes, parseBytes } from '../../common/bytes.ts';
+import { withoutInnerNames } from '../../diagnose/causes/live/topology.ts';
 import { raisedMebibytes, room } from '../../diagnose/causes/memory/room.ts';
 import type { EndpointView } from '../../diagnose/causes/view.ts';
 import { runErrors } from '../errors.ts';
@@ -63,7 +64,9 @@ interface Limited {
 
 /** Data servers of the target that have a limit: replicas too, as one of them may become the primary. */
 function limited({ view, target }: Situation): Limited[] {
-  const data = view.endpoints.filter((at) => at.info('role') !== undefined && at.get('speak')?.state === 'resp');
+  const data = withoutInnerNames(view).filter(
+    (at) => at.info('role') !== undefined && at.get('speak')?.state === 'resp',
+  );
   const unnamed = view.endpoints.find(
     (at) => at.get('info')?.state === 'unknown-command' || at.info('redis_version') !== undefined,
   );

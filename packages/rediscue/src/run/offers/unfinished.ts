@@ -17,9 +17,15 @@ export async function withUnfinishedRun(report: Report, facts: Facts, project: s
   for (const { id, operations, steps } of readRuns(runs)) {
     const step = operations[steps.findIndex(({ state }) => state === 'begun' || state === 'failed')];
     if (step?.kind !== 'shrink-log' || holderOf(runs) === id) continue;
-    const server = await (await import('../operations/shrink-log.ts')).serverWithMovedLog(step, join(runs, id));
-    const views = projectView(facts).targets.flatMap((target) => (server && target.endpoint(server)) || []);
-    if (views.length === 0) continue;
+    const { server, pausedId, hasMoved } = await (await import('../operations/shrink-log.ts')).leftBy(
+      step,
+      join(runs, id),
+    );
+    const views = projectView(facts).targets.flatMap((target) => target.endpoint(server) ?? []);
+    // The write of a diagnosis waits in a pause, and may hold up its INFO.
+    const isPaused =
+      pausedId !== null && views.some((at) => at.get('connect')?.used && (at.info('run_id') ?? pausedId) === pausedId);
+    if (views.length === 0 || !(hasMoved || isPaused)) continue;
     const fix = finishing(
       id,
       views.some((at) => at.get('connect')?.used),

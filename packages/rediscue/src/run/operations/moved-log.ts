@@ -1,8 +1,11 @@
 // Parts of an append-only file that wait on another disk. A part's name always exists, as a whole file or as a link:
 // Redis 6 starts empty without its file, but no server starts with a link that it can't follow.
-import { constants, fstatSync, ftruncateSync, renameSync, rmSync, symlinkSync } from 'node:fs';
+import { constants, fstatSync, ftruncateSync, renameSync, rmSync, type Stats, symlinkSync } from 'node:fs';
 import { type FileHandle, lstat, open, readlink, rename, rm, statfs, writeFile } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
+import { againWithSudo } from '../../common/os/root.ts';
+import { isSystemError } from '../../common/system-error.ts';
+import { runErrors } from '../errors.ts';
 import { isInLog } from '../leftovers.ts';
 
 export type Ownership = { uid: number; gid: number; mode: number };
@@ -12,7 +15,13 @@ const placeholder = 'moved-by-rediscue/run-undo';
 
 export const copyOf = (path: string, folder: string): string => join(folder, basename(path));
 const temporaryOf = (path: string): string => `${path}.rediscue`;
-export const entryAt = (path: string) => lstat(path).catch(() => null);
+
+/** Null if there is none. Throws `run/not-possible` if this user can't tell. */
+export const entryAt = (path: string): Promise<Stats | null> =>
+  lstat(path).catch((error: unknown) => {
+    if (!isSystemError(error) || error.code !== 'EACCES') return null;
+    throw runErrors.notPossible({ why: `this user may not read ${dirname(path)}`, instead: againWithSudo });
+  });
 
 export async function freeBytesAt(path: string): Promise<number> {
   const { bavail, bsize } = await statfs(dirname(path));

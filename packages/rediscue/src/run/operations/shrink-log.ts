@@ -1,4 +1,4 @@
-import { lstat, mkdir, rm, stat } from 'node:fs/promises';
+import { mkdir, readFile, rm, stat, writeFile } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { z } from 'zod';
 import { bytes } from '../../common/bytes.ts';
@@ -62,7 +62,10 @@ export const shrinkLog = defineOperation('shrink-log', Input, {
     }
   },
   undo: async (input, tools, owners) => {
-    const moved = await movedParts(input, tools);
+    // A refusal would count as final, but root can still undo this.
+    const moved = await movedParts(input, tools).catch((error: unknown) => {
+      throw runErrors.failed({ program: 'The undo', why: `${(error as Error).message}. Undo this again with sudo` });
+    });
     if (moved.length === 0) {
       if (await isListening(input.server, tools)) await unpauseIfSafe(await tools.server(input.server), input, tools);
       return 'The append-only file has the same data';
@@ -97,15 +100,21 @@ async function ownershipOf(path: string): Promise<Ownership> {
   return { uid, gid, mode };
 }
 
-/** The server of this step, if its file is still on the other disk, or in a folder that this user may not read. */
-export async function serverWithMovedLog(step: Operation, folder: string): Promise<string | null> {
-  if (step.kind !== 'shrink-log') return null;
+/** While writes are paused, it has the `run_id` of that server. */
+const pauseFileIn = (folder: string): string => join(folder, 'paused');
+
+/** What a step that was cut off has left. If this user can't see the file, a pause suggests that it has moved. */
+export async function leftBy(
+  step: Operation,
+  folder: string,
+): Promise<{ server: string; pausedId: string | null; hasMoved: boolean }> {
   const input = Input.parse(step.input);
-  const isHidden = await lstat(input.items[0]?.path ?? '').then(
-    () => false,
-    (error: unknown) => isSystemError(error) && error.code === 'EACCES',
+  const pausedId = await readFile(pauseFileIn(folder), 'utf8').catch(() => null);
+  const hasMoved = await movedParts(input, { folder }).then(
+    ({ length }) => length > 0,
+    () => pausedId !== null,
   );
-  return isHidden || (await movedParts(input, { folder })).length > 0 ? input.server : null;
+  return { server: input.server, pausedId, hasMoved };
 }
 
 async function movedParts(input: Input, tools: Pick<Tools, 'folder'>): Promise<string[]> {
@@ -154,7 +163,9 @@ async function makeRoom(missingBytes: number, running: RunServer, input: Input, 
     });
   const folder = folderOf(input, tools);
   await mkdir(folder, { recursive: true, mode: 0o700 });
+  const runId = (await running.info()).get('run_id') ?? '';
   await pause(running);
+  await writeFile(pauseFileIn(tools.folder), runId);
   // The open part goes first: once there is room, Redis 7.0 may append to it after a gap of zeros.
   for (const { path } of items.toReversed()) {
     tools.progress(`moving ${path}`);
@@ -175,8 +186,9 @@ async function pause(running: RunServer): Promise<void> {
 /** Also ends the pause of a killed run. Without the signal, because an interruption must end it, too. */
 async function unpauseIfSafe({ connection }: RunServer, input: Input, tools: Tools): Promise<void> {
   const mayBePaused = (await entryAt(folderOf(input, tools))) !== null;
-  if (mayBePaused && (await movedParts(input, tools)).length === 0)
-    await connection.ask([['CLIENT', 'UNPAUSE']], { timeoutMs: unpauseWithinMs });
+  if (!mayBePaused || (await movedParts(input, tools)).length > 0) return;
+  await connection.ask([['CLIENT', 'UNPAUSE']], { timeoutMs: unpauseWithinMs });
+  if (!connection.lost) await rm(pauseFileIn(tools.folder), { force: true });
 }
 
 const commandFor = (verb: 'undo' | 'resume', { folder }: Tools): string =>

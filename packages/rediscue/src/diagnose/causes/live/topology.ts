@@ -42,6 +42,12 @@ export function isSameServer(one: EndpointView, other: EndpointView): boolean {
   return one.subject === other.subject || (id !== undefined && id === other.info('run_id'));
 }
 
+/** The endpoints, without the names that containers have for a server that the target itself names. */
+export const withoutInnerNames = ({ endpoints, entries }: TargetView): EndpointView[] =>
+  endpoints.filter(
+    (at) => at.isEntry || !at.get('resolve')?.standIn || !entries.some((entry) => isSameServer(entry, at)),
+  );
+
 /** One history of writes: a replica keeps its former primary's replication id when it is promoted. */
 export function sharesHistory(one: EndpointView, other: EndpointView): boolean {
   const ids = (at: EndpointView) =>

@@ -5,6 +5,7 @@ import { serverContainer } from '../../../diagnose/causes/live/containers.ts';
 import { hostOf, portOf } from '../../../diagnose/causes/live/reach.ts';
 import { isSameServer, replicasOf, sourceOf, standsAt } from '../../../diagnose/causes/live/topology.ts';
 import type { EndpointView } from '../../../diagnose/causes/view.ts';
+import type { Situation } from '../../runbook.ts';
 
 /** One server may have been reached at several addresses. */
 export const twinsOf = (at: EndpointView): EndpointView[] =>
@@ -33,7 +34,7 @@ export function listedAddress(primary: EndpointView, replica: EndpointView): str
  * The name of a replica's container, if it calls its primary by a name too, and the two share a network. Its address
  * may be another container's after a restart.
  */
-export function lastingName(primary: EndpointView, replica: EndpointView): string | undefined {
+function lastingName(primary: EndpointView, replica: EndpointView): string | undefined {
   const host = sourceOf(replica)?.host;
   if (host === undefined || isIP(host) !== 0 || isOwnMachine(host) || isHostOfContainers(host)) return undefined;
   const listed = replica.target.endpoint(listedAddress(primary, replica));
@@ -42,4 +43,19 @@ export function lastingName(primary: EndpointView, replica: EndpointView): strin
   const network = container.networks.find(({ address }) => address === hostOf(listed));
   // The default network has no DNS.
   return network && network.name !== 'bridge' ? `${container.name}:${portOf(listed)}` : undefined;
+}
+
+/** Those of these names by which a run finds the same server. */
+export async function lastingNames(
+  primary: EndpointView,
+  replicas: readonly EndpointView[],
+  tools: Situation['tools'],
+): Promise<Map<EndpointView, string>> {
+  const names = new Map<EndpointView, string>();
+  for (const at of replicas) {
+    const name = lastingName(primary, at);
+    const server = name === undefined ? null : await tools.server(name).catch(() => null);
+    if (server && (await server.info()).get('run_id') === at.info('run_id')) names.set(at, server.name);
+  }
+  return names;
 }

@@ -15,7 +15,7 @@ import { startAsReplica } from '../../operations/replication/start-as-replica.ts
 import type { Situation } from '../../runbook.ts';
 import { textsOf } from '../../server.ts';
 import { type Promotion, refuseClosed } from './compare.ts';
-import { lastingName, listedAddress, namesOf, twinsOf } from './names.ts';
+import { lastingNames, listedAddress, namesOf, twinsOf } from './names.ts';
 import { lossBy } from './no-copy.ts';
 import { isStopped, named, notFenced, type PromotionOptions } from './options.ts';
 
@@ -62,14 +62,16 @@ export async function withoutSentinel(situation: Situation, options: PromotionOp
       instead: "A dead server can't name its replicas. Name one: rediscue run promote-replica --target redis://…",
     });
   const { source, old } = best;
-  const follow = (primary: string): Operation[] =>
+  const follow = (primary: string, lasting = new Map<EndpointView, string>()): Operation[] =>
     replicas
       .filter((each) => each !== best)
       .flatMap(({ at, name }) => {
         const from = sourceOf(at);
+        // Only a container of that network knows the new primary by name.
+        const next = (lasting.has(at) && lasting.get(best.at)) || primary;
         return from === undefined
           ? []
-          : [replicate({ server: name, from: addressText(from), to: primary, stopped: null })];
+          : [replicate({ server: lasting.get(at) ?? name, from: addressText(from), to: next, stopped: null })];
       });
   const caveats = unreachedServers(situation, [])
     .filter((name) => name !== old?.subject && name !== (source && addressText(source)))
@@ -78,7 +80,12 @@ export async function withoutSentinel(situation: Situation, options: PromotionOp
   if (source === undefined) return { ...about, operations: [promotion(best.at, null), ...follow(best.name)] };
   if (old && isUsable(old)) {
     const called = { from: addressText(source), to: listedAddress(old, best.at) };
-    const primary = lastingName(old, best.at) ?? called.to;
+    const lasting = await lastingNames(
+      old,
+      replicas.map(({ at }) => at),
+      tools,
+    );
+    const primary = lasting.get(best.at) ?? called.to;
     await refuseWithSentinels(old.subject, tools);
     // Without CONFIG, only the failover shows that. It is aborted then.
     if (![old, best.at].some(lacksConfig)) await refuseWithoutPassword(old.subject, best.name, tools);
@@ -87,7 +94,7 @@ export async function withoutSentinel(situation: Situation, options: PromotionOp
       ...about,
       operations: [
         failOver({ from, to: primary, ...((called.from !== from || called.to !== primary) && { called }) }),
-        ...follow(primary),
+        ...follow(called.to, lasting),
         checkClients({ server: from }),
       ],
     };
@@ -108,7 +115,8 @@ function primaryAbove(replica: EndpointView) {
   for (let at = replica; !seen.has(at.subject); ) {
     const source = sourceOf(at);
     const old = source && endpointAt(at.target, source);
-    if (!old || roleOf(old) !== 'replica') return { source, old: linkedPrimary(at) ?? old, between: seen.size };
+    if (!old || roleOf(old) !== 'replica')
+      return { source, old: old && roleOf(old) ? old : (linkedPrimary(at) ?? old), between: seen.size };
     seen.add(at.subject);
     at = old;
   }

@@ -1,13 +1,13 @@
 import { quoted } from '../../../common/quoted.ts';
 import { ownStackOf } from '../../../diagnose/causes/fixes/own-stack.ts';
-import { roleOf } from '../../../diagnose/causes/live/topology.ts';
+import { roleOf, withoutInnerNames } from '../../../diagnose/causes/live/topology.ts';
 import type { EndpointView } from '../../../diagnose/causes/view.ts';
 import { runErrors } from '../../errors.ts';
 import type { Situation } from '../../runbook.ts';
 
 /** The servers of the target that have data, the primary first. Throws `run/not-possible` if none answers. */
 export function dataServers({ view, target }: Pick<Situation, 'view' | 'target'>): EndpointView[] {
-  const found = view.endpoints.filter((at) => at.get('speak')?.state === 'resp' && roleOf(at) !== 'sentinel');
+  const found = withoutInnerNames(view).filter((at) => at.get('speak')?.state === 'resp' && roleOf(at) !== 'sentinel');
   if (found.length === 0)
     throw runErrors.notPossible({
       why: `no server of ${target.fact.name} answers`,

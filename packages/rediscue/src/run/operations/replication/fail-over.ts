@@ -1,3 +1,4 @@
+import { isIP } from 'node:net';
 import { z } from 'zod';
 import { addressText } from '../../../common/address.ts';
 import { until } from '../../../common/wait.ts';
@@ -102,10 +103,15 @@ export async function exchange(from: string, to: string, tools: Tools, called?: 
     // Without the signal, because an interruption must end the pause, too.
     await old.connection.call(['CLIENT', 'UNPAUSE'], { timeoutMs: 1000 }).catch(() => undefined);
   }
-  if (called !== undefined) await callPrimary(from, called, tools);
   const done = `${to} is the primary now, and ${from} copies it`;
   const keep = (name: string) => steadily(name, tools, (server) => keepRole(server, tools));
   const kept = [await keep(to), await keep(from)];
+  // An address may be another container's by now.
+  const isName = called !== undefined && isIP(hostAndPort(called)[0] ?? '') === 0;
+  if (isName && (await leadsTo(called, await tools.server(to), tools))) {
+    await callPrimary(from, called, tools);
+    kept[1] = await keep(from);
+  }
   const joined = (part: 'unsaved' | 'warning') => kept.flatMap((each) => each[part] ?? []).join(' ') || null;
   return {
     text: `${done}${kept.find(({ text }) => text !== '')?.text ?? ''}${connected}`,
@@ -118,15 +124,13 @@ export async function exchange(from: string, to: string, tools: Tools, called?: 
 async function listedAs(primary: RunServer, replica: RunServer, tools: Tools): Promise<string> {
   const listed = parseInfoReplicas(await primary.info()).map(addressText);
   if (listed.includes(replica.name)) return replica.name;
-  const id = (await replica.info()).get('run_id');
-  for (const address of listed) {
-    const info = await tools.server(address).then(
-      (server) => server.info(),
-      () => null,
-    );
-    if (id !== undefined && info?.get('run_id') === id) return address;
-  }
+  for (const address of listed) if (await leadsTo(address, replica, tools)) return address;
   return replica.name;
+}
+
+async function leadsTo(name: string, server: RunServer, tools: Tools): Promise<boolean> {
+  const [id, other] = [(await server.info()).get('run_id'), await tools.server(name).catch(() => null)];
+  return id !== undefined && (await other?.info())?.get('run_id') === id;
 }
 
 /** Gives a replica another name for the same primary. It keeps the address if that name doesn't work. */
