@@ -90,7 +90,7 @@ row_disk_full() {
   app=('volumes:' "  - $source:/var/log/shop")
   if_asked debug.log "sudo truncate -s 0 $log"
   mount --mkdir -t tmpfs -o size=128m,mode=755 none $disk && healthy && ! cat /dev/zero >$log && inside bgsave &&
-    app_gets MISCONF
+    app_gets MISCONF && allow_sudo
 }
 # Trouble 14. The user asks about the warning in the log. The kernel is the machine's, so nothing is pasted.
 row_overcommit() {
@@ -163,7 +163,7 @@ row_log_folder_missing() {
 row_replica_of_stranger() {
   auth=none port=published
   if_asked 'break-in.*127.0.0.1:6379:6379' 'sed -i s/6379:6379/127.0.0.1:6379:6379/ compose.yaml'
-  healthy && listen="" && up && within 30 answers && ip address add 203.0.113.9/32 dev lo &&
+  healthy && listen="" && up && within 30 answers && ip address replace 203.0.113.9/32 dev lo &&
     inside replicaof 203.0.113.9 8886 && app_gets READONLY
 }
 # Trouble 25

@@ -37,9 +37,15 @@ at_prompt() {
   if [ $typed = elsewhere ]; then
     install -d -o dev /home/dev/other && dev "cd /home/dev/other && $diagnose"
     says "cd $project && rediscue diagnose" || wrong "from another folder, the text doesn't lead to the project"
-    [ "$1" != follow_report ] || commands=1
+    [ "$1" != follow_report ] || commands=$((commands + 1))
   fi
   "$@"
+}
+
+# The first report may only ask for a second one, by root.
+allow_sudo() {
+  dev "$diagnose"
+  [ "$(first_fix)" != "    sudo $diagnose" ] || diagnose="sudo $diagnose" commands=1
 }
 
 write_project() {

@@ -74,7 +74,8 @@ paste_fix() {
   [ -z "${password:-}" ] || ! says 'Set REDISCLI_AUTH' || local -x REDISCLI_AUTH=$password
   dev 'bash -v /tmp/pasted'
 }
-is_command() { local word; read -r word _ <<<"$1"; [[ $word =~ ^[A-Za-z_]+= ]] || type -- "$word" &>/dev/null; }
+# The user's shell doesn't have our functions, such as `on` and `start`.
+is_command() { local word; read -r word _ <<<"$1"; [[ $word =~ ^[A-Za-z_]+= ]] || type -f -- "$word" &>/dev/null; }
 unit_complaint() { journalctl -b -o cat | grep -m 1 'redis-server.service.d/'; }
 
 # The stack of `render systemd`.

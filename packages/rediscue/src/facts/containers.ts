@@ -100,6 +100,8 @@ export const ContainerEntry = z.object({
       destination: z.string(),
       /** The type of the source on this machine; null when it wasn't checked (a volume, another host). */
       sourceIs: z.enum(['file', 'folder', 'empty-folder', 'missing']).nullable(),
+      /** A volume on this machine that this user may not reach. */
+      needsSudo: z.literal(true).optional(),
     }),
   ),
   /** Entry point and arguments, secrets masked. */

@@ -5,6 +5,7 @@ import { readProc as textOf } from '../../common/os/proc.ts';
 import { quoted } from '../../common/quoted.ts';
 import { rememberSecretsOf } from '../../common/secrets/known-secrets.ts';
 import { clean } from '../../common/text/layout.ts';
+import { composeApps } from '../../diagnose/compose-apps.ts';
 import { type LocalServer, localServers } from '../../diagnose/local-servers.ts';
 import { openEngines } from '../../diagnose/probes/runtime/engines.ts';
 import { appUnits } from '../../diagnose/probes/systemd/app-units.ts';
@@ -36,11 +37,11 @@ export async function withoutTarget(
     elsewhere.some((name) => String(options[name] ?? '') !== '') || options.dir !== command.options.dir?.default;
   if (meansOther || lineFor('any') === null) throw failure;
   if (isOfStack && (await targetNames({ ...world, folder })).length > 0) throw failure;
-  const servers = await find(folder, world);
+  const { servers, projects } = await find(folder, world);
   const [first] = servers;
   // An app has the address and the password that matter, so it comes before the bare server.
   const isPlainDiagnosis = command.name === 'diagnose' && options.project === undefined;
-  const apps = isPlainDiagnosis ? appUnits().filter((app) => resolve(app.folder) !== folder) : [];
+  const apps = isPlainDiagnosis ? [...appUnits(), ...projects].filter((app) => resolve(app.folder) !== folder) : [];
   const [app] = apps;
   if (first === undefined && app === undefined) throw failure;
 
@@ -77,9 +78,10 @@ export async function withoutTarget(
 const passwordFrom = ({ passwordFile }: LocalServer, { folder }: World): string =>
   passwordFile === undefined ? '' : `REDIS_PASSWORD=$(cat ${quoted(relative(folder, passwordFile))}) `;
 
-async function find(folder: string, { environment, signal }: World): Promise<LocalServer[]> {
+async function find(folder: string, { environment, signal }: World) {
   const { engines } = await openEngines(environment, 1500, signal);
   const here = engines.filter(({ address }) => address.socketPath !== undefined);
   const stacks = await runningStacks(folder, here, signalWithin(3000, signal));
-  return stacks.length > 0 ? stacks : localServers(here, signal);
+  const servers: LocalServer[] = stacks.length > 0 ? stacks : await localServers(here, signal);
+  return { servers, projects: await composeApps(here, signalWithin(1500, signal)) };
 }

@@ -15,26 +15,32 @@ import mutableImage from './container/mutable-image.ts';
 import oomKilled from './container/oom-killed.ts';
 import type { Cause } from './define.ts';
 import { containers, exampleContainer, logOf } from './example-parts.ts';
-import { deadServer } from './example-servers.ts';
+import { dataOf, deadServer } from './example-servers.ts';
 import { type EndpointExample, type ExampleFacts, exampleFacts, exampleNow } from './examples.ts';
+import fullNoeviction from './memory/full-noeviction.ts';
 import connectionLimit from './network/connection-limit.ts';
 import notSameNetwork from './network/not-same-network.ts';
 import protectedMode from './network/protected-mode.ts';
+import diskFull from './persistence/disk-full.ts';
 import formatTooNew from './persistence/format-too-new.ts';
 
 const url = 'redis://redis:6379';
 const app = `  app:\n    image: shop:1\n    environment: { REDIS_URL: "${url}" }\n`;
 const withRedis = (image: string, more = '') => `  redis:\n    image: ${image}\n${more}${app}`;
 
-/** The first fix of each finding, in a running compose project with these services. */
-async function fixesOf(cause: Cause, services: string, redis: EndpointExample, machine: object = {}, files = {}) {
+/** What a cause finds in a running compose project with these services. */
+async function findingsOf(cause: Cause, services: string, redis: EndpointExample, machine: object = {}, files = {}) {
   const live = exampleFacts({ targets: { [url]: { endpoints: { 'redis:6379': redis } } }, machine } as ExampleFacts);
   const read = await factsOfFiles(filesOf({ 'compose.yaml': `services:\n${services}`, ...files }));
   const all = [...read.facts, ...live.facts.filter(({ probe }) => probe !== 'target')];
   const facts = { ...live, facts: all.map((fact, index) => ({ ...fact, id: `e${index}` })) };
   const { findings } = detectAll(facts, projectView(facts), [cause]);
-  return findings.map(({ found }) => reportedFixes(found.remedies ?? [])[0]);
+  return findings.map(({ found }) => found);
 }
+
+/** The first fix of each finding. */
+const fixesOf = async (...project: Parameters<typeof findingsOf>) =>
+  (await findingsOf(...project)).map(({ remedies }) => reportedFixes(remedies ?? [])[0]);
 
 const running = (over: Parameters<typeof exampleContainer>[0] = {}) => ({
   containers: containers(exampleContainer(over)),
@@ -196,4 +202,62 @@ test.each([
   const { appLog } = appLogs({ kind: 'out-of-memory', error: 'reply/oom', address: null, at: exampleNow });
   const facts = exampleFacts({ endpoints: { 'redis:6379': { info: { value } } }, machine: { appLog } } as ExampleFacts);
   expect(loggedErrors(projectView(facts))).toMatchObject([{ severity }]);
+});
+
+const withConfFile = (flags = '') =>
+  withRedis('redis:8', `    command: redis-server /r.conf${flags}\n    volumes: ["./redis.conf:/r.conf"]\n`);
+
+test.each([
+  ['maxmemroy 1gb', { directive: 'maxmemroy' }, { edits: [{ file: 'redis.conf', line: 2 }] }],
+  ['maxmemroy 1gb', { directive: 'maxmemroy', line: '2' }, { edits: [{ file: 'redis.conf', line: 2 }] }],
+  ['io-threads 4', { directive: 'io-threads', line: '2' }, { places: [{ file: 'redis.conf', line: 2 }] }],
+])('`%s` in a mounted redis.conf is found by %o', async (line, detail, fix) => {
+  const redis = { ...deadServer, log: logOf('exited', { kind: 'config-fatal', text: 'Bad directive', detail }) };
+  const fixes = await fixesOf(fatalDirective, withConfFile(), redis, {}, { 'redis.conf': `dir /data\n${line}\n` });
+  expect(fixes).toMatchObject([{ ...fix, commands: ['docker compose up -d redis'] }]);
+});
+
+test.each([
+  ['1gb', ['config/change-not-applied']],
+  ['1000', undefined],
+])('memory is full at the limit of an argument, and the file has %s', async (wanted, causedBy) => {
+  const value = { config_file: '/r.conf', maxmemory: '1000', used_memory: '2000' };
+  const redis = { ...running(), info: { value }, write: { error: 'OOM' } };
+  const files = { 'redis.conf': `maxmemory ${wanted}\n` };
+  const found = await findingsOf(fullNoeviction, withConfFile(' --maxmemory 1000'), redis, {}, files);
+  expect(found.map((each) => each.causedBy)).toEqual([causedBy]);
+});
+
+test('a damaged file explains why the app got LOADING', async () => {
+  const log = logOf('exited', { kind: 'aof-corrupt', text: 'Bad file format' });
+  const loading = appLogs({ kind: 'loading', error: 'reply/loading', address: null, at: exampleNow });
+  const [found] = await findingsOf(loggedError, withRedis('redis:8'), { ...deadServer, log }, loading);
+  expect(found?.causedBy).toContain('persistence/log-corrupt');
+});
+
+test.each([
+  ['0', ['read-only']],
+  ['1', ['refused', 'read-only']],
+])('a reply ends an error of the connection, unless the app needs other nodes (cluster: %s)', (cluster, kinds) => {
+  const earlier = new Date(Date.parse(exampleNow) - 5000).toISOString();
+  const events = [
+    event({ error: 'connection/refused', address: 'redis:6379', at: earlier }),
+    event({ kind: 'read-only', error: 'reply/readonly', address: null, at: exampleNow }),
+  ];
+  const endpoints = {
+    'redis:6379': { info: { value: { role: 'slave', cluster_enabled: cluster } } },
+    '203.0.113.9:8886': { ...deadServer, learned: { from: 'replication', by: 'redis:6379', as: 'primary' } },
+  };
+  const machine = { appLog: { ...missesName.appLog, events } };
+  const facts = exampleFacts({ targets: { [url]: { endpoints } }, machine } as ExampleFacts);
+  expect(loggedErrors(projectView(facts)).map((each) => each.event.kind)).toEqual(kinds);
+});
+
+test('a full disk that only root can search leads to sudo', async () => {
+  const volume = { type: 'volume', source: 'shop_data', destination: '/data', sourceIs: null } as const;
+  const data = dataOf({ directory: '/data', freeInodes: 0 });
+  const withVolume = (more: object) =>
+    fixesOf(diskFull, withRedis('redis:8'), { ...running({ mounts: [{ ...volume, ...more }] }), data });
+  expect(await withVolume({ needsSudo: true })).toMatchObject([{ commands: ['sudo rediscue diagnose'] }]);
+  expect(await withVolume({})).toMatchObject([{ commands: [] }]);
 });

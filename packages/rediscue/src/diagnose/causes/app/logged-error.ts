@@ -6,6 +6,7 @@ import { placeOf, placeText, sourceOfPart } from '../declared/places.ts';
 import { type CauseFinding, defineCause, type ProjectView } from '../define.ts';
 import { type Action, change, composeUp, fix, run } from '../fixes/index.ts';
 import { hasNoReadyPod } from '../live/index.ts';
+import { loadFault } from '../persistence/load-fault.ts';
 import { event, withLog } from './example-looks.ts';
 import { eventPlaces, eventText, follow, lineText, stateOf, usedEndpoints } from './health-checks.ts';
 import { hostedErrors, hostedFinding } from './hosted-errors.ts';
@@ -26,9 +27,12 @@ import { ownReadTimeout, workingAttempts } from './watched/read-timeout.ts';
 function causesOf({ row, address, targets, isOtherAddress }: LoggedError): string[] {
   if (isOtherAddress) return ['app/other-address'];
   if (address !== null && targets.length === 0) return [];
+  // A server that fails on its data answers LOADING for a moment at each start.
+  const loadFaults = targets.flatMap(({ entries }) => entries).flatMap((at) => loadFault(at) ?? []);
+  const unloadable = row.kind === 'loading' ? loadFaults.filter(({ isLive }) => !isLive).map(({ code }) => code) : [];
   // A Service has no way to a pod that isn't ready, but a forwarded port has.
   const isShut = targets.some(({ entries }) => entries.some(hasNoReadyPod));
-  return [...explainingCodes(row), ...(isShut && isOfConnection(row) ? ['container/unhealthy'] : [])];
+  return [...explainingCodes(row), ...unloadable, ...(isShut && isOfConnection(row) ? ['container/unhealthy'] : [])];
 }
 
 const doubts = {

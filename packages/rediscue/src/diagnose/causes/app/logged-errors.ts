@@ -213,11 +213,15 @@ const hasPasswordNow = ({ log, event, targets }: Unjudged): boolean =>
       stateOf(target) === 'healthy' && target.entries.every((at) => at.get('auth')?.openWithoutLogin === false),
   );
 
+/** An app follows a cluster or a Sentinel to other servers, but not a plain server to its primary or its replicas. */
+const serversOfApp = ({ entries, endpoints }: TargetView): readonly EndpointView[] =>
+  entries.every((at) => at.info('cluster_enabled') === '0') ? entries : endpoints;
+
 /** Even a refusal shows that the app reaches its only Redis again. But one that loads may fail at each start. */
 const gotReplySince = ({ log, event, row, isOtherAddress }: Unjudged, { targets }: ProjectView): boolean =>
   isOfConnection(row) &&
   !isOtherAddress &&
-  targets.flatMap(({ endpoints }) => endpoints).length === 1 &&
+  targets.flatMap(serversOfApp).length === 1 &&
   log.events.some(
     ({ error, kind, at }) =>
       kind !== 'loading' &&

@@ -85,3 +85,38 @@ export function correctFlag(at: EndpointView, server: ProgramView, place: FilePl
   const exact = meant ? { find: `--${name}`, replace: `--${meant}` } : null;
   return change(`${title}, and start it`, place, exact, composeUp(server, engine(at)));
 }
+
+/** The file is mounted, and the server's command names it. */
+export const isRead = ({ mounts, command }: ProgramView, file: string): boolean =>
+  mounts.some(
+    ({ source, target }) =>
+      source !== null &&
+      (file === source || file.startsWith(`${source}/`)) &&
+      command?.value.some((word) => word.includes(`${target.replace(/\/$/, '')}${file.slice(source.length)}`)),
+  );
+
+/** The refused line in the redis.conf that a compose service mounts. Redis 8 names only the directive. */
+export function mountedLine(
+  at: EndpointView,
+  directive: string | undefined,
+  line: number,
+): { place: FilePlace; fix: Action } | null {
+  const server = declaredStart(at);
+  if (server?.format !== 'compose') return null;
+  const { project } = at.target;
+  const isRefused = (name: string | null | undefined, place: FilePlace) =>
+    isRead(server, place.file) && (line > 0 ? place.line === line : name === directive);
+  const problem = project
+    .objects('redis-conf')
+    .flatMap(({ data }) => data.problems)
+    .find((each) => isRefused(each.directive, each.place));
+  // We know the directive, but this version doesn't, or refuses its value.
+  const setting = project.programs
+    .flatMap((each) => each.server?.settings ?? [])
+    .find(({ name, place }) => name === directive && isRefused(name, place));
+  const place = (problem ?? setting)?.place;
+  if (!place) return null;
+  const exact = problem?.correction?.find ? problem.correction : null;
+  const title = `${exact ? titleOf(exact) : 'Correct the line'}, and start \`${server.name}\``;
+  return { place, fix: change(title, place, exact, composeUp(server, engine(at))) };
+}

@@ -11,9 +11,9 @@ import {
 } from '../define.ts';
 import { configFile, containers, exampleContainer, logOf, unconnected } from '../example-parts.ts';
 import { failedUnit } from '../example-units.ts';
-import { change, declaredStart } from '../fixes/index.ts';
+import { type Action, change, declaredStart } from '../fixes/index.ts';
 import { connectFailure, isAccepting, lastEvent, lineOf } from '../live/index.ts';
-import { correctFlag, correctLine, refusedFlag, titleOf } from './correct-directive.ts';
+import { correctFlag, correctLine, isRead, mountedLine, refusedFlag, titleOf } from './correct-directive.ts';
 import { directiveInPod } from './directive-in-pod.ts';
 import { lacksValue } from './lost-password.ts';
 import { hostSettings, unwritablePaths } from './paths-of-host.ts';
@@ -35,6 +35,7 @@ interface Refusal {
   flagOf?: ProgramView;
   directive?: string | undefined;
   lineOfLog?: FilePlace;
+  fix?: Action;
   evidence: Citation;
 }
 
@@ -64,7 +65,7 @@ function bySaying(at: EndpointView): Refusal | null {
       .filter(Boolean)
       .join(': '),
     place: inFile,
-    ...flag,
+    ...(flag ?? (event.kind === 'config-fatal' && !conf && mountedLine(at, directive, number))),
     directive,
     lineOfLog: lineOf(log, event),
     evidence: 'log',
@@ -103,15 +104,6 @@ function byMounting(at: EndpointView): Refusal | null {
         evidence: { probe: 'objects', subject: read.place.file },
       };
 }
-
-/** The file is mounted, and the server's command names it. */
-const isRead = ({ mounts, command }: ProgramView, file: string): boolean =>
-  mounts.some(
-    ({ source, target }) =>
-      source !== null &&
-      (file === source || file.startsWith(`${source}/`)) &&
-      command?.value.some((word) => word.includes(`${target.replace(/\/$/, '')}${file.slice(source.length)}`)),
-  );
 
 const withConf =
   'services:\n  redis:\n    image: redis:7.2\n    command: redis-server /etc/redis.conf\n    volumes:\n' +
@@ -166,7 +158,8 @@ export default defineCause({
       evidence: [refusal.evidence, at.get('configFile') && 'configFile'],
       where: shown,
       causedBy: flagOf && lacksValue(at.target.project, flagOf, refusal.directive) && ['config/unset-variable'],
-      remedies: inPod?.fix ?? (flagOf && place ? correctFlag(at, flagOf, place) : correctLine(at, place)),
+      remedies:
+        inPod?.fix ?? refusal.fix ?? (flagOf && place ? correctFlag(at, flagOf, place) : correctLine(at, place)),
     };
   },
   inFiles: [unwritablePaths, hostSettings, refusedLines],

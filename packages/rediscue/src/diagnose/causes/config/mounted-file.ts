@@ -8,8 +8,8 @@ import { bytesIn, differences, differencesText } from './own-file.ts';
 /** Unlike `compose up`, it keeps the keys, and refuses to lock clients out. */
 const guarded = { runbook: 'recreate-container' };
 
-/** A compose service mounts a redis.conf, but its command doesn't name the file, or overrides its memory limit. */
-export function mountedInVain(at: EndpointView): CauseFinding | null {
+/** The running compose service, and the one redis.conf that it mounts. */
+function mountedConf(at: EndpointView) {
   const service = declaredStart(at);
   if (service?.format !== 'compose' || !runningContainer(at) || imageFamily(service) !== 'official') return null;
   const [mounted, ...others] = at.target.project.programs.flatMap((conf) => {
@@ -18,35 +18,46 @@ export function mountedInVain(at: EndpointView): CauseFinding | null {
     const mount = service.mounts.find(({ source }) => source === file);
     return conf.format === 'redis-conf' && conf.kind === 'redis' && mount ? { conf, file, mount } : [];
   });
-  if (!mounted || others.length > 0 || !isKnown(service)) return null;
-  const { conf, file, mount } = mounted;
+  return mounted && others.length === 0 && isKnown(service) ? { ...mounted, service } : null;
+}
+
+/** A compose service mounts a redis.conf, but its command doesn't name the file, or overrides its memory limit. */
+export const mountedInVain = (at: EndpointView): CauseFinding | null =>
+  at.info('config_file') === '' ? unreadFile(at) : overriddenLimit(at);
+
+function unreadFile(at: EndpointView): CauseFinding | null {
+  const mounted = mountedConf(at);
+  if (!mounted) return null;
+  const { conf, file, mount, service } = mounted;
   const { name, command, place } = service;
+  const different = differences(at, { directives: conf.server?.settings ?? [] }).filter((each) => each.place);
+  if (different.length === 0) return null;
+  const program = /valkey/.test(service.image?.value ?? '') ? 'valkey-server' : 'redis-server';
+  return {
+    summary:
+      `${file} has no effect: it is mounted, but \`${name}\` was started without it. ` +
+      `These settings differ: ${differencesText(different)}.`,
+    evidence: ['info', 'config'],
+    where: mount.place,
+    explainsNothing: true,
+    // No exact edit: all other lines of the file take effect too, so a person has to want that.
+    remedies: change(
+      command
+        ? `Begin the command of \`${name}\` with \`${program} ${mount.target}\``
+        : `Add \`command: ${program} ${mount.target}\` to \`${name}\``,
+      command?.place ?? place,
+      null,
+      [],
+      guarded,
+    ),
+  };
+}
 
-  if (at.info('config_file') === '') {
-    const different = differences(at, { directives: conf.server?.settings ?? [] }).filter((each) => each.place);
-    if (different.length === 0) return null;
-    const program = /valkey/.test(service.image?.value ?? '') ? 'valkey-server' : 'redis-server';
-    return {
-      summary:
-        `${file} has no effect: it is mounted, but \`${name}\` was started without it. ` +
-        `These settings differ: ${differencesText(different)}.`,
-      evidence: ['info', 'config'],
-      where: mount.place,
-      explainsNothing: true,
-      // No exact edit: all other lines of the file take effect too, so a person has to want that.
-      remedies: change(
-        command
-          ? `Begin the command of \`${name}\` with \`${program} ${mount.target}\``
-          : `Add \`command: ${program} ${mount.target}\` to \`${name}\``,
-        command?.place ?? place,
-        null,
-        [],
-        guarded,
-      ),
-    };
-  }
-
-  // Arguments often override a file on purpose, so this counts only while it hurts.
+/** Arguments often override a file on purpose, so this counts only while it hurts. */
+export function overriddenLimit(at: EndpointView): CauseFinding | null {
+  const mounted = mountedConf(at);
+  if (!mounted) return null;
+  const { conf, file, mount, service } = mounted;
   const [wanted = '', given = ''] = [conf.setting('maxmemory'), service.setting('maxmemory')];
   const limit = bytesIn(given);
   const used = at.infoNumber('used_memory');
@@ -57,7 +68,7 @@ export function mountedInVain(at: EndpointView): CauseFinding | null {
   return {
     summary:
       `\`maxmemory ${wanted}\` in ${file} has no effect: ` +
-      `\`--maxmemory ${given}\` in the command of \`${name}\` overrides it.`,
+      `\`--maxmemory ${given}\` in the command of \`${service.name}\` overrides it, and that memory is full.`,
     evidence: ['info', 'write'],
     where,
     explainsNothing: true,

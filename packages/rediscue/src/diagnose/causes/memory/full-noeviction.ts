@@ -1,5 +1,6 @@
 import { bytes, mebibyte } from '../../../common/bytes.ts';
 import { sumOfReported } from '../../../facts/info.ts';
+import { overriddenLimit } from '../config/mounted-file.ts';
 import { defineCause, type EndpointView } from '../define.ts';
 import { debianUnit } from '../example-units.ts';
 import { changeSettings, fix, showKeys } from '../fixes/index.ts';
@@ -96,6 +97,7 @@ export default defineCause({
       why: `the memory is full${numbers}, and ${reason ?? 'eviction does not free enough'}`,
       evidence: ['write', 'info', 'config', 'keys'],
       severity: isPartly && 'error',
+      causedBy: overriddenLimit(at) && ['config/change-not-applied'],
       remedies: [
         isCache && evict,
         raised !== null &&

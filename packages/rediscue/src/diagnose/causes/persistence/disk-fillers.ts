@@ -2,7 +2,8 @@ import { bytes } from '../../../common/bytes.ts';
 import { printable } from '../../../common/printable.ts';
 import { listed } from '../declared/server.ts';
 import type { EndpointView } from '../define.ts';
-import { run, type Step, through } from '../fixes/index.ts';
+import { dataDirectory, diagnoseTarget, run, type Step, through } from '../fixes/index.ts';
+import { serverContainer } from '../live/containers.ts';
 
 /** A sentence on the files that each take a twentieth of the disk or more; null if none was seen. */
 export function diskFillers(at: EndpointView): string | null {
@@ -16,3 +17,13 @@ export function diskFillers(at: EndpointView): string | null {
 /** Lists the largest folders of the whole disk: many small files fill one, too. */
 export const showDiskUse = (at: EndpointView, folder: string): Step =>
   through(run('du', '-xh', '-d', '3', at.get('data')?.largeFiles?.top ?? folder), ['sort', '-h'], ['tail']);
+
+/** The engine's folder, with the volumes and the logs of all containers, is closed to other users. */
+export function searchAsRoot(at: EndpointView): Step | null {
+  const folder = `${dataDirectory(at)}/`;
+  const mount = serverContainer(at)?.mounts.find(({ destination }) => folder.startsWith(`${destination}/`));
+  const again = diagnoseTarget(at.target);
+  // sudo drops the variables that have the URL or the password.
+  const isInFile = at.target.declared?.sources[0]?.kind === 'file';
+  return mount?.needsSudo && isInFile && again.do === 'run' ? run('sudo', ...again.argv) : null;
+}

@@ -7,7 +7,7 @@ import { dataDirectory, fix, isRootsData, run, start } from '../fixes/index.ts';
 import { logPlace } from '../live/index.ts';
 import { bloatedLogBytes } from './bloated-log.ts';
 import { explainedByFailedSave } from './consequences.ts';
-import { diskFillers, showDiskUse } from './disk-fillers.ts';
+import { diskFillers, searchAsRoot, showDiskUse } from './disk-fillers.ts';
 import { saveAgain } from './recover.ts';
 import { saveFault } from './save-fault.ts';
 
@@ -46,6 +46,7 @@ export default defineCause({
     const again = fault.effect === 'down' ? start(at) : [saveAgain(at)];
     const fillers = diskFillers(at);
     const log = bloatedLogBytes(at);
+    const search = fillers === null && log === null && searchAsRoot(at);
     return {
       summary:
         `No disk space is left for the data of ${at.subject}${directory ? ` in ${directory}` : ''}${free}: ` +
@@ -65,11 +66,13 @@ export default defineCause({
           log !== null
             ? `The append-only file takes ${bytes(log)}, far more than the data. Make room to rewrite it`
             : `Free some space for ${directory ?? 'the data directory'}: delete or move other files, but not those ` +
-                'of Redis',
-          [],
+                `of Redis${search ? '. Only root can find the large ones in the volumes and logs of containers' : ''}`,
+          [search],
           { runbook: 'free-disk-space', needsRoot: isRootsData(at) },
         ),
-        again.length !== 0 &&
+        // Root's report has this step. Here it would come before the search.
+        !search &&
+          again.length !== 0 &&
           fix(
             fault.effect === 'down' ? 'Then start the server' : 'Then save again, so that Redis accepts writes',
             again,

@@ -8,7 +8,8 @@ export interface Engine {
   /** `docker` or `podman`. */
   runtime: string;
   listed: readonly ListedContainer[];
-  inspect(id: string, signal: AbortSignal): Promise<InspectedContainer | null>;
+  /** All callers get the same answer, until one asks for a fresh one. */
+  inspect(id: string, signal: AbortSignal, options?: { isFresh: boolean }): Promise<InspectedContainer | null>;
 }
 
 export interface ListedContainer {

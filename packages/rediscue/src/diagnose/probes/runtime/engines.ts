@@ -62,7 +62,8 @@ async function open(address: EngineAddress, signal: AbortSignal): Promise<Engine
     address,
     runtime: /libpod|podman/i.test(server) ? 'podman' : 'docker',
     listed: list(value).flatMap((one) => readListed(one) ?? []),
-    inspect: (id, until) => {
+    inspect: (id, until, options) => {
+      if (options?.isFresh) inspected.delete(id);
       const known =
         inspected.get(id) ??
         getJson(address, `/containers/${id}/json`, until).then(

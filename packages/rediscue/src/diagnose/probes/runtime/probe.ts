@@ -146,9 +146,18 @@ type Mount = FactData<'containers'>['containers'][number]['mounts'][number];
  */
 function withSources(mounts: readonly Mount[]): Promise<Mount[]> {
   return Promise.all(
-    mounts.map(async (mount) => (mount.type === 'bind' ? { ...mount, sourceIs: await kindAt(mount.source) } : mount)),
+    mounts.map(async (mount): Promise<Mount> => {
+      if (mount.type === 'bind') return { ...mount, sourceIs: await kindAt(mount.source) };
+      return (await isClosed(mount.source)) ? { ...mount, needsSudo: true } : mount;
+    }),
   );
 }
+
+const isClosed = (path: string): Promise<boolean> =>
+  stat(path).then(
+    () => false,
+    ({ code }: NodeJS.ErrnoException) => code === 'EACCES',
+  );
 
 async function kindAt(path: string): Promise<Mount['sourceIs']> {
   try {
@@ -176,7 +185,7 @@ async function findContainers(
     inspected.map(async (container) => {
       const ties = tiesOf(container, view);
       // In the host's network, a stopped container has no published port and no process. Only its settings tie it.
-      const mayServe = failed && !view.answers && view.isHere && ties.includes('image') && isStoppedOnHost(container);
+      const mayServe = failed && !view.answers && view.isHere && ties.includes('image') && mayBeDownOnHost(container);
       if (mayServe && (await ownSettings(engine, container, signal))?.port === view.endpoint.port)
         ties.unshift('address');
       return { container, ties, part: partOf(container, ties, view) };
@@ -222,9 +231,9 @@ async function findContainers(
   };
 }
 
-/** People also run a client that way, from the server's image. */
-const isStoppedOnHost = ({ networkMode, entry }: InspectedContainer): boolean =>
-  networkMode === 'host' && entry.state !== 'running' && entry.command.some(startsServer);
+/** One that fails at each start counts as running for a moment. People also run a client from the server's image. */
+const mayBeDownOnHost = ({ networkMode, entry }: InspectedContainer): boolean =>
+  networkMode === 'host' && (entry.state !== 'running' || entry.restartCount > 0) && entry.command.some(startsServer);
 
 const isOfOthers = (container: InspectedContainer, view: EndpointView): boolean =>
   container.origin.project !== null && !view.isOwn(container);
@@ -302,8 +311,10 @@ async function readLog(
     return '';
   });
   const all = recognise(text, null);
+  const { state, restartCount, startedAt } = last.container;
+  // The next run may have begun since the container was inspected.
   const isYoung =
-    last.container.restartCount > 0 && context.clock.now() - Date.parse(last.container.startedAt ?? '') < youngMs;
+    state === 'restarting' || (restartCount > 0 && context.clock.now() - Date.parse(startedAt ?? '') < youngMs);
   const events = selectEvents(isYoung && reached.speaks === 'nothing' ? untilFailure(all) : all);
   if (events.length > 0)
     context.record(

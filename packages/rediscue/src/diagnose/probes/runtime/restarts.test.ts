@@ -17,7 +17,7 @@ const denied = `${started}${line("Can't open or create append-only dir appendonl
 const crashed = `${ready}${line('Redis 7.2.5 crashed by signal: 11')}`;
 
 /** What the probe records of a container with this output. Null: the engine refuses to return it. */
-async function probe(output: string | null, startedAgoMs: number, { isWorking = false, delayMs = 0 } = {}) {
+async function probe(output: string | null, startedAgoMs: number, { isWorking = false, delayMs = 0, over = {} } = {}) {
   const folder = mkdtempSync(join(tmpdir(), 'rediscue-restarts-'));
   const socketPath = join(folder, 'engine.sock');
   const server = createServer((_, response) => response.writeHead(output === null ? 500 : 200).end(output ?? ''));
@@ -34,6 +34,7 @@ async function probe(output: string | null, startedAgoMs: number, { isWorking = 
     State: { Status: 'running', StartedAt: new Date(now - startedAgoMs).toISOString() },
     Config: { Image: 'redis:7.2' },
     HostConfig: { PortBindings: { '6379/tcp': [{ HostIp: '127.0.0.1', HostPort: '6379' }] } },
+    ...over,
   });
   const listed = { id: 'c1', names: ['cache'], image: 'redis:7.2', command: '', state: 'running', service: null };
   const engine = {
@@ -77,4 +78,18 @@ test("a log that the engine doesn't return is listed as not checked", async () =
 
 test('a larger budget gives a slow engine more time', async () => {
   expect((await probe('', 500, { isWorking: true, delayMs: 700 })).notChecked).toEqual([]);
+});
+
+test("a failing container in the host's network is found in the moment that it runs", async () => {
+  const over = {
+    Path: 'redis-server',
+    Config: { Image: 'redis:7.2', Cmd: ['redis-server'] },
+    HostConfig: { NetworkMode: 'host' },
+  };
+  expect((await probe(denied + started, 500, { over })).log?.ended).toBe('exited');
+});
+
+test('a run that began after a long pause, and after the inspection, hides no failure', async () => {
+  const over = { State: { Status: 'restarting', StartedAt: '2026-11-20T09:59:00Z' } };
+  expect((await probe(denied + started, 0, { over })).log?.ended).toBe('exited');
 });

@@ -14,6 +14,7 @@ import { engineLimit, enginesFor } from './engines.ts';
 import { forwardTo } from './forward.ts';
 import type { InspectedContainer } from './inspect.ts';
 import { youngMs } from './probe.ts';
+import { settled } from './settled.ts';
 
 /** Port of this machine where the files publish a server. */
 export interface PublishedAddress {
@@ -55,7 +56,9 @@ export async function findRoute(
     new Promise<null>((resolve) => signal.addEventListener('abort', () => resolve(null), { once: true })),
   ]);
   const wanted = new Set([endpoint.host, ...declared.names].map((name) => name.toLowerCase()));
-  const containers = (
+  const isWanted = (each: InspectedContainer) =>
+    namesOf(each).some((name) => wanted.has(name)) && isMeant(each, endpoint.host, declared);
+  const meant = (
     await Promise.all(
       (found?.engines ?? []).map(async (engine) => {
         const listed = engine.listed.filter(
@@ -63,15 +66,12 @@ export async function findRoute(
             one.names.some((name) => [...wanted].some((each) => name.toLowerCase().includes(each))) ||
             /redis|valkey|keydb/i.test(one.image + one.command),
         );
-        return (await Promise.all(listed.slice(0, 24).map(({ id }) => engine.inspect(id, signal)))).filter(
-          (container): container is InspectedContainer => container !== null,
-        );
+        const inspected = await Promise.all(listed.slice(0, 24).map(({ id }) => engine.inspect(id, signal)));
+        const own = inspected.filter((each) => each !== null).filter(isWanted);
+        return Promise.all(own.map((each) => settled(engine, each, () => context.clock.now(), signal)));
       }),
     )
   ).flat();
-  const meant = containers.filter(
-    (each) => namesOf(each).some((name) => wanted.has(name)) && isMeant(each, endpoint.host, declared),
-  );
   // `compose run redis redis-cli` has the labels of the service, too.
   const lasting = meant.filter(({ isOneOff }) => !isOneOff);
   const candidates = lasting.length > 0 ? lasting : meant;
