@@ -35,6 +35,8 @@ export interface DiagnoseRequest {
   named?: string;
   /** The stack that `rediscue up` keeps for the project. */
   ownStack?: OwnStack | null;
+  /** The caller has a stack to fall back on, which wins over the settings of a systemd unit. */
+  skipsUnits?: boolean;
   /** The project's rediscue.yaml. */
   config?: Config | null;
   log?: ApplicationLog;

@@ -80,6 +80,7 @@ async function chooseTargets(
     const declared = declaredIn(files, cluster, ownStack);
     if (cluster !== null || files.isCutShort || declared.targets.length + files.model.targets.length > 0)
       return declared;
+    if (request.skipsUnits) return declared;
     // On a server, the app's settings are often in its unit.
     const targets = (await import('./probes/systemd/app-units.ts')).targetsOfUnits(request.project);
     return targets.length === 0 ? declared : { ...declared, targets, model: null };

@@ -49,6 +49,7 @@ export const projectTargets = async (context: ProjectContext): Promise<readonly 
 async function readTargets(
   text: string | undefined,
   { folder, environment, signal, budgetMs = readingMs }: ProjectContext,
+  skipsUnits = false,
 ) {
   const config = await loadConfig(folder);
   if (text !== undefined) refuseNearMiss(text, Object.keys(config?.settings.targets ?? {}));
@@ -62,6 +63,7 @@ async function readTargets(
     write: false,
     environment,
     config,
+    skipsUnits,
   };
   const found = await withTimeToRead(request.budgetMs, (ms) => targetsOf({ ...request, budgetMs: ms }, null, signal));
   return { found, request, reported };
@@ -73,7 +75,7 @@ async function declaredTarget(
   context: Context,
   stack: { target: Target; proxy: Address | null } | null = null,
 ): Promise<Target> {
-  const { found, request, reported } = await readTargets(text, context);
+  const { found, request, reported } = await readTargets(text, context, stack !== null && text === undefined);
   const meant = async (target: Target): Promise<Target> => {
     const isOfStack = stack !== null && isSame(target, stack.target);
     const why = isOfStack ? null : await whyOtherServer(target, found.model, request, context.signal);

@@ -155,6 +155,18 @@ test("a container in protected mode gets its password in the files, and the host
   expect(fix?.commands).toEqual(['docker compose up -d --force-recreate redis', 'docker compose up -d --no-deps app']);
 });
 
+test('a new container for a server that lets nobody in warns of a missing volume', async () => {
+  const redis = { ...running({ mounts: [] }), speak: { error: 'DENIED' } };
+  expect(await fixesOf(protectedMode, withRedis('redis:8'), redis)).toMatchObject([{ risk: 'destructive' }]);
+});
+
+test('a misspelled appendonly is left to a person', async () => {
+  const service = withRedis('redis:8', '    command: redis-server --apendonly yes\n');
+  const log = logOf('exited', { kind: 'config-fatal', text: 'Bad directive', detail: { directive: 'apendonly' } });
+  const [fix] = await fixesOf(fatalDirective, service, { ...deadServer, log });
+  expect([fix?.risk, fix?.edits]).toEqual(['destructive', undefined]);
+});
+
 test('a misspelled flag is corrected, also behind a password', async () => {
   const service = withRedis('redis:8', '    command: redis-server --requirepass kq83hvTz01 --maxmemroy 1gb\n');
   const log = logOf('exited', { kind: 'config-fatal', text: 'Bad directive', detail: { directive: 'maxmemroy' } });

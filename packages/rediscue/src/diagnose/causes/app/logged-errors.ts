@@ -221,6 +221,7 @@ const serversOfApp = ({ entries, endpoints }: TargetView): readonly EndpointView
 const gotReplySince = ({ log, event, row, isOtherAddress }: Unjudged, { targets }: ProjectView): boolean =>
   isOfConnection(row) &&
   !isOtherAddress &&
+  !hasStopped(log) &&
   targets.flatMap(serversOfApp).length === 1 &&
   log.events.some(
     ({ error, kind, at }) =>

@@ -1,3 +1,4 @@
+import { runsOnce } from '../../../common/one-off.ts';
 import { milliseconds } from '../../../common/text/layout.ts';
 import { composeService } from '../declared/connections.ts';
 import type { CauseFinding } from '../define.ts';
@@ -39,7 +40,8 @@ export function startedTooEarly({
   const app = composeService(project, apps.find(({ name }) => isOfService(container.name, name))?.name ?? null);
   const waits = app?.dependsOn.find(({ name }) => name === server.service);
   const dependency = `\`depends_on\` for \`${server.service}\``;
-  const retry = app && addRestart(app, 'on-failure');
+  // A job that fails for another reason would repeat its writes.
+  const retry = app && !runsOnce(app, project.programs) && addRestart(app, 'on-failure');
   return {
     summary:
       `${container.name} exited because Redis wasn't ${laterMs > 0 ? 'running' : 'ready'} yet: ` +

@@ -10,6 +10,7 @@ import {
   declaredStart,
   edit,
   fix,
+  losingData,
   ownUnit,
   run,
   type Step,
@@ -83,7 +84,23 @@ export function correctFlag(at: EndpointView, server: ProgramView, place: FilePl
   const meant =
     name && !knownDirectives.has(name) && nearestWord(name, knownDirectives.keys(), name.length <= 4 ? 1 : 2);
   const exact = meant ? { find: `--${name}`, replace: `--${meant}` } : null;
-  return change(`${title}, and start it`, place, exact, composeUp(server, engine(at)));
+  return correction(`${title}, and start it`, place, exact, composeUp(server, engine(at)));
+}
+
+/** A setting that chooses the data files is left to a person: once it works, Redis may start empty. */
+function correction(
+  title: string,
+  place: FilePlace,
+  exact: { find: string; replace: string } | null,
+  up: Step,
+): Action {
+  const [name] = /\b(appendonly|appendfilename|appenddirname|dbfilename|dir)\b/.exec(exact?.replace ?? '') ?? [];
+  return name === undefined
+    ? change(title, place, exact, up)
+    : losingData(
+        change(title, place, null, up),
+        `If \`${name}\` is new here, remove it instead: Redis would ignore the data that it has saved`,
+      );
 }
 
 /** The file is mounted, and the server's command names it. */
@@ -118,5 +135,5 @@ export function mountedLine(
   if (!place) return null;
   const exact = problem?.correction?.find ? problem.correction : null;
   const title = `${exact ? titleOf(exact) : 'Correct the line'}, and start \`${server.name}\``;
-  return { place, fix: change(title, place, exact, composeUp(server, engine(at))) };
+  return { place, fix: correction(title, place, exact, composeUp(server, engine(at))) };
 }

@@ -33,7 +33,9 @@ function unreadFile(at: EndpointView): CauseFinding | null {
   const different = differences(at, { directives: conf.server?.settings ?? [] }).filter((each) => each.place);
   if (different.length === 0) return null;
   const program = /valkey/.test(service.image?.value ?? '') ? 'valkey-server' : 'redis-server';
+  const isHarmless = !different.some((each) => /^(appendonly|save|requirepass|maxmemory(-policy)?)$/.test(each.name));
   return {
+    severity: isHarmless && 'warning',
     summary:
       `${file} has no effect: it is mounted, but \`${name}\` was started without it. ` +
       `These settings differ: ${differencesText(different)}.`,

@@ -4,6 +4,7 @@ import { placeOf } from '../declared/places.ts';
 import { covers, imageFamily, isContainer } from '../declared/server.ts';
 import type { FilePlace, ProgramView, ProjectView } from '../define.ts';
 import { change, composeUp, type Edit, edit, fix } from '../fixes/index.ts';
+import { answersRedis, runningContainer } from '../live/index.ts';
 
 type Setting = NonNullable<ProgramView['server']>['settings'][number];
 
@@ -79,7 +80,7 @@ const inImage =
   /^\/(?:|data|tmp|run|etc|home|mnt|opt|srv|root|dev(?:\/.*)?|proc\/.*|var(?:\/(?:log|lib|run|tmp|cache))?)$/;
 
 /** A container that starts a server with the configuration of a host. */
-export const hostSettings = inServers((server) => {
+export const hostSettings = inServers((server, project) => {
   const [first = ''] = server.command?.value ?? [];
   const isDirect = /(^|\/)(redis|valkey)-server$|\.conf$/.test(first);
   if (!isContainer(server) || server.isBuilt || imageFamily(server) !== 'official' || !isDirect) return null;
@@ -96,7 +97,11 @@ export const hostSettings = inServers((server) => {
     const folder = name === 'dir' ? path.replace(/(?<=.)\/$/, '') : dirname(path);
     return setting && isMissing(folder) ? [{ name, setting, path, folder }] : [];
   });
-  const start = server.createdIn !== undefined && composeUp(server, server.createdIn);
+  // A container that still runs with earlier settings may have the only copy of the data.
+  const isUp = project.targets.some(({ endpoints }) =>
+    endpoints.some((at) => answersRedis(at) && runningContainer(at)?.service === server.name),
+  );
+  const start = !isUp && server.createdIn !== undefined && composeUp(server, server.createdIn);
   return [
     ...(background?.values[0]?.toLowerCase() === 'yes'
       ? [

@@ -60,10 +60,7 @@ const isOnlyCache = (at: EndpointView): boolean =>
 export function lossBy(at: EndpointView, stop: Stop, isSaved = false): string | null {
   const keys = keyCounts(at)?.keys;
   const container = runningContainer(at);
-  if (keys === undefined) {
-    const declared = container && declaredStart(at);
-    return declared && savesNothing(declared) ? 'loses its data, because Redis saves nothing' : null;
-  }
+  if (keys === undefined) return lossByFiles(at, stop);
   if (keys === 0 || roleOf(at) !== 'primary' || isOnlyCache(at)) return null;
   const all = `loses ${allKeys(keys)}, because`;
   const folder = at.config('dir');
@@ -80,6 +77,18 @@ export function lossBy(at: EndpointView, stop: Stop, isSaved = false): string | 
   if (saveFault(at) !== null) return "loses recent writes, because Redis can't save them";
   const other = isSaved ? null : otherStart(at);
   return other && `${all} ${otherStartText(other)}`;
+}
+
+/** The same for a server that lets nobody in, or that was killed for its memory. */
+function lossByFiles(at: EndpointView, stop: Stop): string | null {
+  const running = runningContainer(at);
+  const container = running ?? serverContainer(at);
+  const declared = (running || container?.oomKilled) && declaredStart(at);
+  if (!container || !declared) return null;
+  if (savesNothing(declared)) return running ? 'loses its data, because Redis saves nothing' : null;
+  return stop === 'new container' && declared.format === 'compose' && !passesDataOn(container, declared)
+    ? "loses its data, because it doesn't get the data folder of this one"
+    : null;
 }
 
 /** A server that can't save can't write a copy for a client to its disk either, which is the default before 7.0. */

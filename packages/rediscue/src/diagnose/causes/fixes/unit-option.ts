@@ -14,8 +14,13 @@ export function changeOptions(at: EndpointView, settings: Readonly<Record<string
     return next.startsWith('--') && [old, value].every((word) => /^[\w-]+$/.test(word));
   };
   // Without a line number, because the command may go on over several lines.
-  const script = options.map(([name, value]) => `s/(--${name} +"?)[[:alnum:]_-]+/\\1${value}/g`).join('; ');
+  const script = options
+    .map(([name, value]) => `/^Exec(StartP|Stop|Reload)/!s/(--${name} +["\\x27]?)[[:alnum:]_-]+/\\1${value}/g`)
+    .join('; ');
   // An upgrade replaces the files of the package.
   const isExact = options.every(isOneWord) && !/^(\/usr)?\/lib\//.test(place.file);
-  return [isExact ? run('sed', '-i', '-E', script, place.file) : edit(place), systemctl(unit, 'daemon-reload')];
+  return [
+    isExact ? run('sed', '-i', '--follow-symlinks', '-E', script, place.file) : edit(place),
+    systemctl(unit, 'daemon-reload'),
+  ];
 }

@@ -94,6 +94,7 @@ export default defineCause({
       port === null
         ? `No server uses the socket ${at.subject}${failure === 'no-socket' ? ': that file does not exist' : ''}.`
         : `${isOfSentinel(at) ? 'No Sentinel' : 'Nothing'} is running on ${at.subject}${seenFrom(at, 'connect')}.`;
+    const shared = at.get('socket')?.shared;
     const question = isOfSentinel(at) ? null : didYouMean(at);
     return {
       ...hurt(at, 'critical'),
@@ -101,11 +102,13 @@ export default defineCause({
       summary,
       why: `nothing is running on ${at.subject}${seenFrom(at, 'connect')}`,
       evidence: ['connect', cite('connect', ...goneSentinels(at)), listeners && 'listeners', question && 'elsewhere'],
-      remedies: [
-        startServer(at, local === true),
-        local &&
-          fix('See what listens on this machine', port === null ? run('ls', '-l', at.subject) : run('ss', '-ltnp')),
-      ],
+      remedies: shared
+        ? fix(`Start Redis. Its \`unixsocket\` has to be the file that \`${shared.app}\` sees at this path`)
+        : [
+            startServer(at, local === true),
+            local &&
+              fix('See what listens on this machine', port === null ? run('ls', '-l', at.subject) : run('ss', '-ltnp')),
+          ],
     };
   },
   inFiles: hiddenSocket,

@@ -10,6 +10,11 @@ import { type Consumers, consumersHere, type SeenFrom } from './probe.ts';
 import { accessScript, parseAccess } from './socket-access.ts';
 
 const timeoutMs = 5000;
+const outcomes = {
+  open: { state: 'connected', code: null },
+  denied: { state: 'not-permitted', code: 'EACCES' },
+  missing: { state: 'no-socket', code: 'ENOENT' },
+} as const;
 const pingScript = 'unset REDISCLI_AUTH VALKEYCLI_AUTH; "$(command -v redis-cli || echo valkey-cli)" -s "$0" PING';
 
 /**
@@ -44,22 +49,23 @@ export async function probeSharedSocket(
   const seen = apps.map(async (app): Promise<SeenFrom[]> => {
     const { name: from, service } = app.entry;
     const source = sourceOf(app, path);
-    const server = source && sockets.find(({ container, socket }) => sourceOf(container, socket) === source);
-    const access = server && parseAccess(await inside(app, accessScript, path));
-    const speak = server && access && spoken(await inside(server.container, pingScript, server.socket));
-    if (!server || !access || !speak) {
+    const server = sockets.find(({ container, socket }) => source && sourceOf(container, socket) === source);
+    const access = parseAccess(await inside(app, accessScript, path));
+    const speak = server ? spoken(await inside(server.container, pingScript, server.socket)) : null;
+    if (!access || !(speak || access.obstacle)) {
       context.skip(`${path} from the container ${from}`, 'no running container was seen to serve it');
       return [];
     }
     const { user, obstacle } = access;
-    const shared = { app: service ?? from, server: server.container.entry.service ?? server.container.entry.name };
+    const shared = {
+      app: service ?? from,
+      server: server?.container.entry.service ?? server?.container.entry.name ?? 'Redis',
+    };
     if (obstacle)
-      context.record('socket', path, fact.name, { user, isBound: true, obstacle, members: [], shared }, tick);
+      context.record('socket', path, fact.name, { user, isBound: speak !== null, obstacle, members: [], shared }, tick);
     if (access.isOnlyShownForRoot)
       context.skip(`whether the user of your app may open ${path}`, `${from} starts as root, who may open everything`);
-    const outcome = obstacle
-      ? ({ state: 'not-permitted', code: 'EACCES' } as const)
-      : ({ state: 'connected', code: null } as const);
+    const outcome = outcomes[obstacle?.kind ?? 'open'];
     return [
       {
         from,

@@ -25,7 +25,7 @@ test.runIf(process.platform === 'linux')(
     chmodSync(folder, 0o755);
     chmodSync(path, 0o777);
     expect(access()).toMatchObject({ obstacle: null });
-    expect(access(join(folder, 'other/redis.sock'))).toBeNull();
+    expect(access(join(folder, 'other/redis.sock'))).toMatchObject({ obstacle: { kind: 'missing' } });
     chmodSync(path, 0o070);
     expect(access()).toMatchObject({ obstacle: { at: path, mode: '070' } });
     chmodSync(folder, 0o600);

@@ -13,11 +13,12 @@ export interface SocketAccess {
   isOnlyShownForRoot: boolean;
 }
 
-/** Null: there is no socket, or the image lacks one of the script's programs. */
+/** Null: the image lacks one of the script's programs. */
 export function parseAccess(output: string): SocketAccess | null {
   const [, is, user = '', owner = '', group = '', bits = '', at = ''] =
-    /^(open|denied) (\d+) (\d+) (\d+) ([0-7]+) (.+)$/m.exec(output) ?? [];
+    /^(open|denied|missing) (\d+) (\d+) (\d+) ([0-7]+) (.+)$/m.exec(output) ?? [];
   if (is === undefined) return null;
+  if (is === 'missing') return { user, obstacle: { kind: 'missing', at }, isOnlyShownForRoot: false };
   const mode = bits.padStart(3, '0').slice(-3);
   return {
     user,

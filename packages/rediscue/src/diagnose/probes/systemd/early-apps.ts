@@ -1,9 +1,13 @@
 import { ownAddresses } from '../host/is-local.ts';
 import { askSystemd, type RedisUnit } from './units.ts';
 
-const properties = '--property=Id,Names,ActiveState,After,ExecMainExitTimestampMonotonic,ActiveEnterTimestampMonotonic';
+const properties =
+  '--property=Id,Names,ActiveState,After,ExecMainStatus,ExecMainStartTimestampMonotonic,' +
+  'ExecMainExitTimestampMonotonic,ActiveEnterTimestampMonotonic';
 /** A large snapshot takes minutes to load. An app that failed earlier had another reason. */
 const togetherMicros = 600e6;
+/** An app that has run for longer didn't fail at its start. */
+const startMicros = 120e6;
 
 /** The failed services that use this server, don't wait for it, and exited before it was ready. */
 export async function earlyApps({ unit, port, socket }: RedisUnit, signal: AbortSignal): Promise<string[]> {
@@ -31,7 +35,9 @@ export function earlyAppsIn(shown: string): string[] {
     const exited = Number(value(app, 'ExecMainExitTimestampMonotonic'));
     const after = value(app, 'After').split(' ');
     const isEarly = exited > 0 && exited < ready && ready - exited < togetherMicros;
-    const isFailed = value(app, 'ActiveState') === 'failed';
+    const isAtStart = exited - Number(value(app, 'ExecMainStartTimestampMonotonic')) < startMicros;
+    // Many apps exit with 143 when somebody stops them.
+    const isFailed = value(app, 'ActiveState') === 'failed' && isAtStart && value(app, 'ExecMainStatus') !== '143';
     return isFailed && isEarly && !after.some((name) => names.includes(name)) ? value(app, 'Id') : [];
   });
 }
