@@ -35,6 +35,8 @@ follow_report() {
     out=/tmp/edited dev "$edit" || broken "the edit fails"
   fi
   [[ $(first_fix) != *--follow* ]] || wrong "the text only says to watch the log"
+  # The edit may be the whole fix.
+  [ -z "$edit" ] || [ -n "$(first_fix)" ] || { : >/tmp/pasted; return; }
   paste_fix <<<$new_password
   cat $out >>/tmp/told
   commands=$((commands + $(wc -l </tmp/pasted)))

@@ -27,7 +27,10 @@ row_down_after_reboot() { error=ECONNREFUSED; works && systemctl disable -q $uni
 row_password_missing() { error=NOAUTH password=$new_password; works && configure_app ""; }
 row_password_wrong() { error=WRONGPASS password=$new_password; works && configure_app Old5Tq81LxWz; }
 then_password_missing() {
-  [ $app_settings = unit ] || { if_asked 'write it to a file' "echo $password >redis-password.txt"; return; }
+  if [ $app_settings = .env ]; then
+    if_asked "server's password.* in \.env" "echo '$(app_variables $password)' >.env"
+    return
+  fi
   cp $app_unit /tmp/shop.service && (app_unit=/tmp/shop.service configure_app $password) &&
     if_asked "server's password.*$app_unit" "sudo cp /tmp/shop.service $app_unit"
 }
@@ -167,6 +170,15 @@ holds_made_a_replica() {
 # 25. The user raises the limit where the file explains it. A later line, or an argument, wins.
 row_edit_has_no_effect() {
   row_memory_limit_too_low && sed -i 's/^# maxmemory <bytes>/maxmemory 200mb/' $conf
+}
+# Only root may read the file. So the report has to send a user who has made this edit to sudo.
+then_edit_has_no_effect() {
+  within 30 app_says $error || return
+  has_project || name_server
+  dev "$diagnose"
+  says 'If you have raised .maxmemory.*with sudo' && diagnose=$(grep -om 1 'sudo .*rediscue diagnose.*' $out) ||
+    wrong "the text doesn't say how to check the edit"
+  commands=$((commands + 1))
 }
 holds_edit_has_no_effect() { answers 209715200 config get maxmemory; }
 

@@ -1,4 +1,5 @@
 import { daySeconds } from '../common/duration.ts';
+import type { Facts } from '../facts/index.ts';
 import { distinctServers } from '../facts/info.ts';
 import { catalogue } from './causes/catalogue.ts';
 import { harmAt, nameOf } from './causes/harm/account.ts';
@@ -8,7 +9,7 @@ import { keyText } from './finding-key.ts';
 import { type JudgedFinding, targetsWay } from './findings.ts';
 import type { ReportedHarm } from './report/contract.ts';
 import { isSerious } from './report/verdict-line.ts';
-import { reportedFixes } from './reported-fixes.ts';
+import { reportedFixes, withOwnTools } from './reported-fixes.ts';
 import { isSwitchedOff, wasLookedAt } from './unusable.ts';
 
 export interface JudgedHarm {
@@ -63,14 +64,15 @@ export function judgeHarm(project: ProjectView, findings: readonly JudgedFinding
 }
 
 /** A line in the words of the contract. */
-export function reportedHarm({ at, line, cause, finding }: JudgedHarm, usesSudo = false): ReportedHarm {
+export function reportedHarm({ at, line, cause, finding }: JudgedHarm, facts?: Facts): ReportedHarm {
   const { kind, reason = null, count, ageSeconds, isOngoing = false, commands = [], clients = [], summary } = line;
   const timeOf = (age: number | undefined) => {
     const time = new Date(at.nowMs - (age ?? Number.NaN) * 1000);
     return Number.isNaN(time.getTime()) ? null : time.toISOString();
   };
   const action = targetsWay(line.next, at.target);
-  const [next] = reportedFixes([action], undefined, usesSudo);
+  const fixes = reportedFixes([action], undefined, facts?.usesSudo);
+  const [next] = facts ? withOwnTools(fixes, facts) : fixes;
   return {
     kind,
     reason,

@@ -68,7 +68,7 @@ export function toReport(
       evidence: finding.evidence,
       explainedBy: explainedBy?.cause.code ?? null,
     })),
-    ...(harm.length > 0 && { harm: harm.map((line) => reportedHarm(line, facts.usesSudo)) }),
+    ...(harm.length > 0 && { harm: harm.map((line) => reportedHarm(line, facts)) }),
     evidence: facts.facts.map(({ id, probe, subject, target, at, durationMs: took, data }) => ({
       id,
       probe,

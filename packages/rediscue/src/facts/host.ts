@@ -254,6 +254,8 @@ export const DataFact = z.object({
    */
   hiddenLog: z.enum(['newest', 'older']).optional(),
   snapshot: FileCheck.nullable(),
+  /** The newest whole copy beside the damaged snapshot of a stopped server. */
+  wholeCopy: FileCheck.optional(),
   appendOnly: z
     .object({
       present: z.boolean(),

@@ -1,10 +1,12 @@
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { bytes } from '../../common/bytes.ts';
 import { plural } from '../../common/plural.ts';
+import { copyBeside } from '../../diagnose/causes/persistence/copy-beside.ts';
 import { type ReadablePart, readablePart } from '../../redis/rdb/index.ts';
 import { runErrors } from '../errors.ts';
 import { loadIgnored } from '../ignored-snapshot.ts';
 import { backupNotes } from '../newest-backup.ts';
+import type { RepairInput } from '../operations/repair-data.ts';
 import { saveData } from '../operations/save-data.ts';
 import { defineRunbook } from '../runbook.ts';
 import {
@@ -45,27 +47,34 @@ export const repairSnapshot = defineRunbook({
     const { folder, names } = data;
     const file = join(folder, names.snapshot);
     const part = await readData(data, (here) => readablePart(join(here, names.snapshot), 'snapshot', signal), signal);
+    const planOf = async (repair: Pick<RepairInput, 'title' | 'from' | 'to' | 'copy'>, losses: string[]) => {
+      const start = starting(at, seconds, { loads: 'snapshot' });
+      const keptIn = `before-repair-${stampOf(at.nowMs)}`;
+      return {
+        title: `Repair the snapshot of ${at.subject}`,
+        operations: [...repairing(at, { ...data, what: 'snapshot', seconds, keptIn, ...repair }), ...start],
+        notes: [...losses, ...(await backupNotes(situation)), ...startNote(start, at)],
+      };
+    };
+    const copy = copyBeside(at);
+    if (copy?.isBetter && !part?.isWhole && data.container === undefined)
+      return planOf(
+        {
+          title: `Replace ${file} with its copy`,
+          from: 'damaged',
+          to: plural(copy.keys, 'key'),
+          copy: basename(copy.file),
+        },
+        [`The copy is ${copy.words}. Later writes are lost.`],
+      );
     if (part === null || part.isWhole || part.keys === 0)
       throw runErrors.notPossible({
         why: part?.isWhole ? `${file} can be read` : `nothing in ${file} can be read`,
         instead: 'Restore a backup: rediscue run restore-backup',
       });
     const { keys, announced } = part;
-    const start = starting(at, seconds, { loads: 'snapshot' });
-    return {
-      title: `Repair the snapshot of ${at.subject}`,
-      operations: [
-        ...repairing(at, {
-          ...{ ...data, what: 'snapshot', seconds },
-          keptIn: `before-repair-${stampOf(at.nowMs)}`,
-          title: `Keep what can be read of ${file}`,
-          from: announced === null ? bytes(fault.file?.bytes ?? 0) : plural(announced, 'key'),
-          to: plural(keys, 'key'),
-        }),
-        ...start,
-      ],
-      notes: [...lossNotes(part), ...(await backupNotes(situation)), ...startNote(start, at)],
-    };
+    const from = announced === null ? bytes(fault.file?.bytes ?? 0) : plural(announced, 'key');
+    return planOf({ title: `Keep what can be read of ${file}`, from, to: plural(keys, 'key') }, lossNotes(part));
   },
 });
 

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { z } from 'zod';
 import { examineLog, repairLog } from '../../data/backup/repair/log.ts';
-import { writeRepaired } from '../../data/backup/repair/write-repaired.ts';
+import { writeRepaired, writeWhole } from '../../data/backup/repair/write-repaired.ts';
 import { keepAside, putBack } from '../../data/backup/restore/aside.ts';
 import { DataNames, dataIn, namesOf } from '../../data/backup/restore/data-folder.ts';
 import { whenUnused } from '../../data/backup/restore/running-server.ts';
@@ -14,6 +14,8 @@ export const RepairInput = z.object({
   what: z.enum(['snapshot', 'log']),
   /** Below the data folder: `before-repair-2026-12-21T10-31-07Z`. */
   keptIn: z.string(),
+  /** The name of a whole snapshot in the folder, which takes the place of the damaged one. */
+  copy: z.string().exactOptional(),
   title: z.string(),
   /** The data before and after: `5,000 keys`, `3,120 keys`. */
   from: z.string(),
@@ -34,7 +36,7 @@ export const describeRepair = ({ folder, keptIn, title, from, to, what, seconds 
 
 /** `kept`: the names of the data files that the folder has. */
 export async function repairFiles(
-  { folder, names, what, keptIn }: RepairInput,
+  { folder, names, what, keptIn, copy }: RepairInput,
   kept: readonly string[],
   signal: AbortSignal,
 ): Promise<void> {
@@ -42,6 +44,7 @@ export async function repairFiles(
   await keepAside(folder, kept, original);
   if (what === 'log') return repairLog(folder, original, names, signal);
   const file = join(original, names.snapshot);
+  if (copy !== undefined) return writeWhole(join(folder, copy), join(folder, names.snapshot), file);
   const part = await readablePart(file, 'snapshot', signal);
   if (part !== null && !part.isWhole) await writeRepaired(file, part, join(folder, names.snapshot), signal);
 }

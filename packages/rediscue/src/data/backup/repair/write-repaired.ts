@@ -10,8 +10,8 @@ export const writeRepaired = (original: string, part: ReadablePart, file: string
   replaced(file, original, (draft) => writeReadable(original, part, draft, signal));
 
 /** The same with all of a file: the new one has bytes of its own. */
-export const writeWhole = (original: string, file: string): Promise<void> =>
-  replaced(file, original, async (draft) => {
+export const writeWhole = (original: string, file: string, like = original): Promise<void> =>
+  replaced(file, like, async (draft) => {
     await copyFile(original, draft, constants.COPYFILE_FICLONE);
     await syncPath(draft);
   });

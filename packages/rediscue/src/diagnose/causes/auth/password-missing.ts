@@ -5,7 +5,7 @@ import { lostPart } from '../declared/lost-parts.ts';
 import { inSettings, placeOf, placeText, problemsOf, sourceOfPart, sourceText } from '../declared/places.ts';
 import { type CauseFinding, defineCause, type ProgramView, type ProjectView, type TargetView } from '../define.ts';
 import { consumer, loginRefused, problem, takenApart } from '../example-parts.ts';
-import { change, correct, ownStackOf } from '../fixes/index.ts';
+import { andRestartApp, change, correct, ownStackOf } from '../fixes/index.ts';
 import { filesThatAgree } from './auth-examples.ts';
 import { sentinelNeedsPassword, withoutSentinelLogin } from './sentinel-login.ts';
 
@@ -142,10 +142,14 @@ export default defineCause({
       why: `${at.subject} answers -NOAUTH`,
       evidence: ['auth', 'speak', 'target'],
       remedies: [
-        correct(at.target, `${isHostAlone ? beside : "Add the server's password to"} ${from}`, {
-          part: 'password',
-          runbook: 'set-app-password',
-        }),
+        correct(
+          at.target,
+          `${isHostAlone ? beside : "Add the server's password to"} ${from}${andRestartApp(at, 'password')}`,
+          {
+            part: 'password',
+            runbook: 'set-app-password',
+          },
+        ),
         seePassword(at.target),
       ],
     };

@@ -5,7 +5,8 @@ import { lostPart } from '../declared/lost-parts.ts';
 import { inSettings, type Problem, placeText, problemsOf, sourceText } from '../declared/places.ts';
 import { defineCause, type FilePlace, type ProgramView, type ProjectView, type TargetView } from '../define.ts';
 import { loginRefused, problem, takenApart, wrongPass } from '../example-parts.ts';
-import { type Action, change, correct } from '../fixes/index.ts';
+import { debianUnit } from '../example-units.ts';
+import { type Action, andRestartApp, change, correct } from '../fixes/index.ts';
 import { seenUser } from './acl-rules.ts';
 import { filesThatAgree } from './auth-examples.ts';
 import { withoutSentinelLogin } from './sentinel-login.ts';
@@ -111,7 +112,7 @@ export default defineCause({
         correct(
           at.target,
           padded === ''
-            ? `Write the server's password to ${from}`
+            ? `Write the server's password to ${from}${andRestartApp(at, 'password')}`
             : `Remove the white space around the password in ${from}`,
           { part: 'password', runbook: 'set-app-password' },
         ),
@@ -226,6 +227,15 @@ export default defineCause({
           'redis.yaml': 'architecture: standalone\nexistingSecret: shop-redis\n',
         },
         at: 'redis.yaml:2',
+      },
+      {
+        name: 'the app of a service has an old password in its .env',
+        facts: {
+          ...loginRefused('rejected'),
+          unit: debianUnit({}),
+          target: { sources: [{ kind: 'file', name: 'REDIS_URL', place: { file: '.env', line: 1 } }] },
+        },
+        offers: 'and restart your app',
       },
     ],
     good: [

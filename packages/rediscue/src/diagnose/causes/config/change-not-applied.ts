@@ -10,6 +10,7 @@ import {
   wrongTls,
 } from '../define.ts';
 import { configFile, containers, exampleContainer, loginRefused, serverProcess } from '../example-parts.ts';
+import { debianUnit } from '../example-units.ts';
 import {
   type Action,
   administer,
@@ -26,6 +27,7 @@ import { cacheNotRenewed } from './cached-settings.ts';
 import { mountedInVain } from './mounted-file.ts';
 import { containerNotRenewed } from './not-renewed.ts';
 import { podsNotRestarted } from './older-pods.ts';
+import { overriddenLine } from './overridden-line.ts';
 import { bytesIn, changedAfterStart, type Difference, differences, differencesText, ownFile } from './own-file.ts';
 import { tooLittleMemoryText, withTooLittleMemory } from './too-little-memory.ts';
 
@@ -40,6 +42,15 @@ const passwordFile = (is: 'same' | 'other', changedAt: string) =>
     ],
     { modifiedAt: changedAt, declaredPassword: { is, place: { file: '/srv/app/redis.conf', line: 2 }, changedAt } },
   );
+
+const limitsInFile = (...limits: string[]) => ({
+  info: { value: { maxmemory: '10485760', used_memory: '11000000' } },
+  configFile: configFile(
+    limits.map((limit) => ['maxmemory', limit]),
+    { foundBy: 'info', modifiedAt: null },
+  ),
+});
+const full = { write: { state: 'refused', step: 'set', error: 'OOM', reply: 'OOM command not allowed' } } as const;
 
 /** Two equal passwords are proof enough, so this only allows for clocks that differ a little. */
 const passwordMarginMs = 200;
@@ -186,6 +197,7 @@ export default defineCause({
     'For containers and pods: the application runs with other variables than its compose file or manifest now ' +
     'sets, and the old ones fail while the new ones work. If both work in a cluster, it is a warning. ' +
     "For a mounted redis.conf: the service's command doesn't name it, or overrides the limit of a full server. " +
+    'For a full server: a later line, or an option of its unit, overrides a higher `maxmemory`. ' +
     'For Laravel: `bootstrap/cache/config.php` has another address or password than `.env`.',
   advice:
     'Set the values on the running server too (CONFIG SET), or restart it at a quiet time. Never apply a memory ' +
@@ -200,7 +212,7 @@ export default defineCause({
     'config/drift',
     'security/open-to-the-world',
   ],
-  detect: (at) => [cacheNotRenewed(at), notRestarted(at) ?? mountedInVain(at)],
+  detect: (at) => [cacheNotRenewed(at), notRestarted(at) ?? mountedInVain(at) ?? overriddenLine(at)],
   examples: {
     bad: [
       {
@@ -250,8 +262,26 @@ export default defineCause({
           configFile: passwordFile('same', '2026-11-19T08:00:00.000Z'),
         },
       },
+      {
+        name: 'a later line overrides the higher limit of a full server',
+        facts: { ...full, ...limitsInFile('200mb', '10mb') },
+        offers: '2s/^/# /',
+      },
+      {
+        name: 'an option of the unit overrides it',
+        facts: {
+          ...full,
+          ...limitsInFile('200mb'),
+          unit: debianUnit({
+            command: ['redis-server', '--maxmemory', '10mb'],
+            places: { ExecStart: { file: '/etc/systemd/system/redis-server.service', line: 3 } },
+          }),
+        },
+        says: "`--maxmemory 10mb` in the unit's command",
+      },
     ],
     good: [
+      { name: 'a later line overrides a higher limit, and writes work', facts: limitsInFile('200mb', '10mb') },
       {
         name: "the application's password matches neither the file nor the server",
         facts: {

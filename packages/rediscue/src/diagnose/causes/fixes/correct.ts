@@ -1,7 +1,7 @@
 import { type Address, addressText } from '../../../common/address.ts';
 import { withoutPassword } from '../../../common/secrets/without-password.ts';
 import { declarationsOf, isPartAlone, placeOf, sourceOfPart } from '../declared/places.ts';
-import type { FilePlace, TargetView } from '../define.ts';
+import type { EndpointView, FilePlace, TargetView } from '../define.ts';
 import { changeInPods } from './pods.ts';
 import { type Action, type Edit, edit, fix, objectAt, run, type Step } from './steps.ts';
 
@@ -73,6 +73,10 @@ export function correct(
     { runbook },
   );
 }
+
+/** The end of a title. An app beside a service runs for long, and reads its `.env` only when it starts. */
+export const andRestartApp = (at: EndpointView, part: string): string =>
+  at.get('unit') && /(^|\/)\.env\b/.test(placeOf(at.target, part)?.file ?? '') ? ', and restart your app' : '';
 
 /** Checks what an argument should have been: what found the fault would check the wrong one again. */
 function diagnoseWith({ name }: TargetView, { find, replace }: { find: string; replace: string }): Step {

@@ -1,6 +1,7 @@
 import { bytes, mebibyte } from '../../../common/bytes.ts';
 import { sumOfReported } from '../../../facts/info.ts';
 import { overriddenLimit } from '../config/mounted-file.ts';
+import { ifRaisedInVain, overriddenLine } from '../config/overridden-line.ts';
 import { defineCause, type EndpointView } from '../define.ts';
 import { debianUnit } from '../example-units.ts';
 import { changeSettings, fix, showKeys } from '../fixes/index.ts';
@@ -93,11 +94,11 @@ export default defineCause({
     return {
       summary:
         `${isPartly ? 'Larger writes' : 'Writes'} to ${at.subject} fail (OOM): its memory is full${numbers}, and ` +
-        `${reason ?? 'eviction does not free enough'}.${filler.text}`,
+        `${reason ?? 'eviction does not free enough'}.${filler.text}${ifRaisedInVain(at)}`,
       why: `the memory is full${numbers}, and ${reason ?? 'eviction does not free enough'}`,
       evidence: ['write', 'info', 'config', 'keys'],
       severity: isPartly && 'error',
-      causedBy: overriddenLimit(at) && ['config/change-not-applied'],
+      causedBy: (overriddenLimit(at) ?? overriddenLine(at)) && ['config/change-not-applied'],
       remedies: [
         isCache && evict,
         raised !== null &&

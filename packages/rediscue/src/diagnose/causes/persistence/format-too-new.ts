@@ -1,8 +1,10 @@
+import { lowerFirst } from '../../../common/text/letter-case.ts';
 import { firstRedisFor, moduleWith } from '../../../redis/rdb/index.ts';
 import { useWorkingImage } from '../container/pods.ts';
 import { defineCause, type EndpointView } from '../define.ts';
 import { logOf } from '../example-parts.ts';
 import { configFileOf, dataOf, deadServer, fileOf } from '../example-servers.ts';
+import { failedUnit } from '../example-units.ts';
 import {
   type Action,
   changeStart,
@@ -10,12 +12,14 @@ import {
   declaredStart,
   diagnoseTarget,
   fix,
+  ownUnit,
   run,
   serverAt,
   start,
 } from '../fixes/index.ts';
 import { datedName, moveAside } from '../fixes/keep-file.ts';
 import { appendOnlyOn, hurt, isDown, logPlace, serverContainer } from '../live/index.ts';
+import { wholeReplica } from '../live/waiting-replicas.ts';
 import { explainedByUnreadableData } from './consequences.ts';
 import { loadFault } from './load-fault.ts';
 
@@ -62,10 +66,23 @@ function startWithout(at: EndpointView, file: string | undefined): Action | null
   ]);
 }
 
+/** A distribution often has no newer package. Null if the server has known replicas, which would become empty too. */
+function orStartEmpty(at: EndpointView, title: string): Action | null {
+  const file = at.get('data')?.snapshot?.file;
+  const isAlone = at.target.endpoints.length === 1 && wholeReplica(at) === undefined;
+  if (!file || !ownUnit(at) || !isDown(at) || appendOnlyOn(at) !== false || !isAlone) return null;
+  return fix(
+    `If you need its keys, ${lowerFirst(title)}. If not, keep the file under another name, and start this server empty`,
+    [moveAside(file, datedName(file, 'aside', at.nowMs)), start(at)],
+    { isConditional: true, losesData: true },
+  );
+}
+
 /** A compose service gets another version from its image. */
 function startNewer(at: EndpointView, title: string): Action {
   const declared = declaredStart(at);
-  if (declared?.format !== 'compose' || !declared.image || declared.isBuilt) return fix(title);
+  if (declared?.format !== 'compose' || !declared.image || declared.isBuilt)
+    return orStartEmpty(at, title) ?? fix(title);
   return (
     changeStart(at, `${title}: change the image of \`${declared.name}\``, ({ image }) => image?.place) ?? fix(title)
   );
@@ -191,6 +208,16 @@ export default defineCause({
             text: "Can't handle RDB format version 12",
             detail: { version: '12' },
           }),
+        },
+      },
+      {
+        name: "a package's server",
+        offers: 'start this server empty',
+        facts: {
+          ...deadServer,
+          unit: failedUnit({ exitCode: 1 }),
+          configFile: configFileOf('appendonly no'),
+          data: dataOf({ snapshot: fileOf({ state: 'format-too-new', version: '12' }) }),
         },
       },
     ],

@@ -8,7 +8,7 @@ import { logOf, serverProcess } from '../example-parts.ts';
 import { cgroupOf, configFileOf, dataOf, deadServer } from '../example-servers.ts';
 import type { EndpointExample } from '../examples.ts';
 import { type Action, dataDirectory, fix, run, type Step, serverUser, start, through } from '../fixes/index.ts';
-import { logPlace, serverContainer } from '../live/index.ts';
+import { appendOnlyOn, logPlace, serverContainer } from '../live/index.ts';
 import { explainedByFailedSave } from './consequences.ts';
 import { ownInContainer } from './in-container.ts';
 import { mountedReadOnly, readOnlyOf } from './read-only.ts';
@@ -38,7 +38,10 @@ function giveToServer(at: EndpointView, directory: string, isDown: boolean, agai
   const folder = (container?.pod === null && hostPathOf(container, directory)) || directory;
   // A server that was started in a project's folder must not get the whole project.
   const isOwn = container !== undefined || /\/(redis|valkey|keydb)([-_/]?(\d+|data|server))?\/?$/.test(folder);
-  const [deep, paths] = isOwn ? [['-R'], [folder]] : [[], [...new Set([folder, ...dataPaths(at)])]];
+  // A new snapshot replaces the old one, whoever owns that.
+  const isFolderEnough = !container && !isDown && appendOnlyOn(at) === false && at.info('cluster_enabled') !== '1';
+  const deep = isOwn && !isFolderEnough ? ['-R'] : [];
+  const paths = isOwn ? [folder] : [...new Set([folder, ...dataPaths(at)])];
   return fix(title(folder), [run('chown', ...deep, user, ...paths), run('chmod', ...deep, 'u+rwX', ...paths), again]);
 }
 

@@ -1,10 +1,11 @@
-import { defineCause } from '../define.ts';
+import { defineCause, type EndpointView } from '../define.ts';
 import { logOf } from '../example-parts.ts';
 import { beforeLastStart, configFileOf, dataOf, deadServer, expectedByFile, fileOf } from '../example-servers.ts';
 import { administer, dataDirectory, fix, isRootsData, run } from '../fixes/index.ts';
 import { datedName, keepOnce } from '../fixes/keep-file.ts';
 import { directive, hurt, logPlace } from '../live/index.ts';
 import { explainedByUnreadableData } from './consequences.ts';
+import { copyBeside } from './copy-beside.ts';
 import { isInContainer, restoreInContainer } from './in-container.ts';
 import { damage, hasRepeatedKey, type LoadFault, loadFault } from './load-fault.ts';
 import { mergeRepeated, restoreBackup } from './recover.ts';
@@ -16,6 +17,17 @@ function stateOf(fault: LoadFault): string {
   if (hasRepeatedKey(fault))
     return `has ${(event?.detail.reason ?? file?.reason ?? 'a key').replace(/ twice$/, '')} twice`;
   return file?.state === 'truncated' && file.bytes === 0 ? 'is empty (0 bytes)' : `is damaged${damage(fault)}`;
+}
+
+/** Says what `repair-snapshot` will do. */
+function repairTitle(at: EndpointView, file: string): string {
+  const copy = copyBeside(at);
+  if (copy?.isBetter) return `Start the server with the whole copy ${copy.words}. The damaged file is kept`;
+  const replace = `Replace ${file} with a good copy from a backup or a replica, and start the server`;
+  if (at.get('data')?.snapshot?.keys === 0) return replace;
+  return copy
+    ? `Keep the keys that can be read, and start the server. The others may be in ${copy.words}`
+    : `${replace}. If you have none, keep only the keys that can be read`;
 }
 
 const salvage = fix('Keep the keys that can be read, and start the container. The damaged file is kept', [], {
@@ -54,7 +66,7 @@ export default defineCause({
     const state = stateOf(fault);
     const log = unusedLog(at);
     const besides = log === null || log.isBest ? '' : `. ${log.words}`;
-    const replace = `Replace ${file} with a good copy from a backup or a replica, and start the server${besides}`;
+    const repair = fix(repairTitle(at, file) + besides, [], { runbook: 'repair-snapshot', needsRoot: isRootsData(at) });
     const restore = `Restore the newest backup, and start the server. What was written after it is lost${besides}`;
     return {
       summary:
@@ -75,12 +87,13 @@ export default defineCause({
             isRepeated && mergeRepeated(at, file),
             log?.isBest && fix(log.words),
             backup === null
-              ? fix(replace, [], { runbook: 'repair-snapshot', needsRoot: isRootsData(at) })
+              ? repair
               : fix(restore, backup, {
                   save: [copy],
                   runbook: 'restore-backup',
                   needsRoot: isRootsData(at),
                 }),
+            backup !== null && copyBeside(at)?.isBetter && repair,
             fix('Keep a copy of the damaged file', copy, { verify: run('cmp', file, kept) }),
             fix('See what is damaged', run('redis-check-rdb', file)),
           ],
@@ -195,6 +208,16 @@ export default defineCause({
           data: dataOf({ snapshot: fileOf({ state: 'damaged', offset: 4096, reason: 'checksum' }) }),
         },
       },
+      {
+        name: 'a whole copy is beside it',
+        offers: 'whole copy /var/lib/redis/dump.rdb.bak (1,000 keys',
+        facts: besideCopy({}),
+      },
+      {
+        name: 'that copy is old, and most keys can be read',
+        offers: 'The others may be in',
+        facts: besideCopy({ modifiedAt: '2026-10-01T09:50:00.000Z' }),
+      },
     ],
     good: [
       {
@@ -216,6 +239,17 @@ export default defineCause({
     ],
   },
 });
+
+function besideCopy(copy: Parameters<typeof fileOf>[0]) {
+  return {
+    ...deadServer,
+    configFile: configFileOf('port 6379'),
+    data: dataOf({
+      snapshot: fileOf({ state: 'truncated', offset: 4096, keys: 900 }),
+      wholeCopy: fileOf({ file: '/var/lib/redis/dump.rdb.bak', keys: 1000, ...copy }),
+    }),
+  };
+}
 
 /** A damaged snapshot, and an append-only file with such a last part. */
 function besideLog(part: Parameters<typeof fileOf>[0]) {

@@ -72,6 +72,13 @@ function inFiles(at: EndpointView, unit: UnitFact, path: Path): Blocker | null {
   const user = unit.user ?? 'root';
   if (obstacle.kind === 'missing') {
     const why = `${obstacle.at} doesn't exist`;
+    if (path.setting === 'include' && obstacle.at === path.path && !/[*?[]/.test(path.path))
+      return {
+        why: "an `include` names it, but it doesn't exist",
+        title:
+          'Put it back if it had settings that you need, such as a password or `appendonly`. If not, create it empty',
+        steps: [run('touch', path.path)],
+      };
     if (!isWritten(path)) return { why, title: `Put ${obstacle.at} back or correct its name`, steps: [] };
     const runtime = inRun(obstacle.at);
     // systemd removes its own while the unit is stopped.

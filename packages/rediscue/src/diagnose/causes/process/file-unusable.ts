@@ -7,7 +7,7 @@ import { logOf } from '../example-parts.ts';
 import { deadServer } from '../example-servers.ts';
 import { failedUnit, fromDebian } from '../example-units.ts';
 import { edit, fix, managerOf, ownUnit, run, serverUser, start } from '../fixes/index.ts';
-import { hurt, isDown, lastEvent, replicationNeighbours } from '../live/index.ts';
+import { hurt, isDown, lastEvent, optionOf, placeIn, replicationNeighbours } from '../live/index.ts';
 import { blockerOf } from './blocked-path.ts';
 
 /** For each setting: what it names, and the error with which the server exits. */
@@ -38,7 +38,10 @@ function ofUnit(at: EndpointView, unit: UnitFact): CauseFinding | null {
   const [first] = blocked;
   if (first === undefined) return null;
   const lines = at.get('configFile')?.directives.filter(({ name }) => name === first.setting) ?? [];
-  const where = (lines.findLast(({ values }) => values[0] === first.path) ?? lines.at(-1))?.place;
+  const isOption = optionOf(unit, first.setting) === first.path;
+  const where = isOption
+    ? placeIn(unit, 'ExecStart')
+    : (lines.findLast(({ values }) => values[0] === first.path) ?? lines.at(-1))?.place;
   // The server names only the first of its TLS files that it can't read.
   const steps = blocked
     .filter((each) => each === first || each.setting.startsWith('tls-'))
@@ -148,6 +151,15 @@ export default defineCause({
         name: "the log is in somebody's project",
         facts: failing('log-unwritable', { ...logfile, path: '/home/a/redis/log', obstacle: closed('/home/a/redis') }),
         offers: 'touch',
+      },
+      {
+        name: 'an included file is missing',
+        facts: failing('config-unreadable', {
+          setting: 'include',
+          path: '/etc/redis/local.conf',
+          obstacle: { ...closed('/etc/redis/local.conf'), kind: 'missing' },
+        }),
+        offers: '"touch","/etc/redis/local.conf"',
       },
     ],
     good: [

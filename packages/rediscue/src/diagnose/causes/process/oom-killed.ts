@@ -4,8 +4,9 @@ import { isFailing } from '../../../facts/unit-state.ts';
 import { defineCause, type EndpointView, failedStart, staleReplicas } from '../define.ts';
 import { deadServer } from '../example-servers.ts';
 import { debianUnit, failedUnit, fromDebian, stopOf } from '../example-units.ts';
-import { dropIn, fix, managerOf, ownUnit, start } from '../fixes/index.ts';
+import { type Action, changeSettings, dropIn, fix, managerOf, ownUnit, start } from '../fixes/index.ts';
 import { ago, failsToStart, hurt, lastEvent, placeIn, replicationNeighbours, secondsSince } from '../live/index.ts';
+import { holdsDurableData, looksLikeCache } from '../memory/work.ts';
 
 const recentSeconds = 600;
 /** A smaller limit can be filled between two saves, so the data that came back says nothing. */
@@ -21,6 +22,21 @@ function isLikely(at: EndpointView, unit: UnitFact): boolean {
   if (lastStop === null) return unit.journal === null && maxmemory !== undefined;
   const isKilled = lastStop.result === 'signal' && lastStop.signal === 9 && !unit.reportsMemoryKills;
   return isKilled && (maxmemory !== undefined || unit.restarts > 1 || lastEvent(at, 'ready') === undefined);
+}
+
+/** A cache fills any limit, so a higher one only delays the next kill. The other half is for saves and buffers. */
+function limitCache(at: EndpointView, limit: number | null): Action[] {
+  if (limit === null || !looksLikeCache(at) || holdsDurableData(at)) return [];
+  const size = Math.ceil(limit / 2 / mebibyte);
+  if ((at.infoNumber('maxmemory') || limit) <= size * mebibyte) return [];
+  const title =
+    `If this server is only a cache, with no sessions or jobs, limit it to ${size} MiB, and let Redis remove ` +
+    'the least used keys';
+  return changeSettings(
+    at,
+    { 'maxmemory-policy': 'allkeys-lru', maxmemory: `${size}mb` },
+    { title, isConditional: true },
+  );
 }
 
 const killed = { result: 'signal', signal: 9 };
@@ -61,6 +77,11 @@ export default defineCause({
     // Nothing says how much it needs to load.
     const isOpen = failsToStart(unit) && loadedMiB === 0;
     const wanted = Math.ceil(Math.max((limit ?? 0) / mebibyte, loadedMiB) * 2);
+    const maxmemory = `${Math.floor(wanted * 0.75)}mb`;
+    // With another policy, a limit would delete keys.
+    const canLimit = isBack && at.infoNumber('maxmemory') === 0 && at.info('maxmemory_policy') === 'noeviction';
+    const title = 'Then set `maxmemory` to at most 75 % of that';
+    const [limiting] = canLimit ? changeSettings(at, { maxmemory }, { title }) : [];
     const again = isBack ? [] : start(at);
     return {
       summary:
@@ -73,15 +94,21 @@ export default defineCause({
       where: limit !== null && (unit.places.MemoryLimit ?? placeIn(unit, 'MemoryMax')),
       ...hurt(at, isBack ? 'error' : 'critical'),
       ...replicationNeighbours(at),
-      remedies:
+      remedies: [
+        limitCache(at, limit),
         limit === null
           ? fix('Add memory, or set `maxmemory` to at most 75 % of what other programs leave free', again)
           : fix(
               isOpen
                 ? 'Start it without the limit. Then set one that fits its data'
-                : `Raise the limit to ${wanted} MiB. Then set \`maxmemory\` to at most 75 % of that`,
-              [dropIn(at, unit.name, 'size', `MemoryMax=${isOpen ? 'infinity' : `${wanted}M`}`), again],
+                : `Raise the limit to ${wanted} MiB. ${limiting?.title ?? title}`,
+              [
+                dropIn(at, unit.name, 'size', `MemoryMax=${isOpen ? 'infinity' : `${wanted}M`}`),
+                again,
+                limiting?.steps,
+              ],
             ),
+      ],
     };
   },
   examples: {
@@ -91,7 +118,20 @@ export default defineCause({
         facts: { ...deadServer, unit: failedUnit(killed, limited) },
         recordedFrom: fromDebian,
       },
-      { name: 'killed and restarted', facts: { info: { value: { maxmemory: '0' } }, unit: debianUnit(restarted) } },
+      {
+        name: 'killed and restarted',
+        facts: { info: { value: { maxmemory: '0' } }, unit: debianUnit(restarted) },
+        offers: '96mb',
+      },
+      {
+        name: 'a cache without `maxmemory`',
+        facts: {
+          info: { value: { maxmemory: '0' } },
+          unit: debianUnit(restarted),
+          keys: { value: { sampled: 100, prefixes: [{ prefix: 'cache:', keys: 100, withoutExpiry: 100 }] } },
+        },
+        offers: 'limit it to 32 MiB',
+      },
     ],
     good: [
       {

@@ -1,6 +1,6 @@
 import { constants, type Stats } from 'node:fs';
 import { access, realpath, stat, statfs } from 'node:fs/promises';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { sudoUser } from '../../../common/os/file-owner.ts';
 import { procPath, statOf, userName } from '../../../common/os/proc.ts';
@@ -18,6 +18,7 @@ import { flushIn } from './flushed-log.ts';
 import { mountOf, mountsOf, realPathIn } from './mounts.ts';
 import { snapshotInLog } from './snapshot-in-log.ts';
 import { logBefore, unreadLogs } from './unread-logs.ts';
+import { wholeCopyIn } from './whole-copy.ts';
 import { writtenLog } from './written-log.ts';
 
 export interface DataSearch {
@@ -122,9 +123,14 @@ export async function dataFact(search: DataSearch): Promise<DataFact> {
   const snapshot = await withEndChecked(await checkRdb(join(whole, search.dbFileName), options()));
   fact.snapshot = await asServerSees(search, whole, { ...snapshot, file: join(search.directory, search.dbFileName) });
   fact.appendOnly = await appendOnly(search, whole, options(), snapshot);
+  const copy = needsReplacing(search, snapshot) ? await wholeCopyIn(whole, search.dbFileName, options) : null;
+  if (copy) fact.wholeCopy = { ...copy, file: join(search.directory, basename(copy.file)) };
   const oddFiles = search.isRunning ? [] : await oddFilesIn(search, fact);
   return oddFiles.length === 0 ? fact : { ...fact, oddFiles };
 }
+
+const needsReplacing = ({ isRunning }: DataSearch, { state }: FileCheck): boolean =>
+  !isRunning && (state === 'damaged' || state === 'truncated');
 
 /** Owner and mode can be seen even of a file that we may not read. */
 async function oddFilesIn(search: DataSearch, fact: DataFact): Promise<NonNullable<DataFact['oddFiles']>> {
@@ -202,7 +208,7 @@ async function appendOnly(
   options: { signal: AbortSignal; deadlineMs: number; loadable: Loadable | null; maxBytes?: number },
   snapshot: FileCheck,
 ): Promise<DataFact['appendOnly']> {
-  const mayReplaceSnapshot = !search.isRunning && (snapshot.state === 'damaged' || snapshot.state === 'truncated');
+  const mayReplaceSnapshot = needsReplacing(search, snapshot);
   const inner = (file: string) => (file.startsWith(whole) ? search.directory + file.slice(whole.length) : file);
   const place = {
     directory: whole,

@@ -18,6 +18,10 @@ test('a folder has the Redis of the service that runs in it', () => {
   const targets = targetsOfUnits(folder, appUnitsIn(folder));
   expect(targets.map(({ fact }) => fact.addresses)).toMatchObject([[{ host: 'localhost', port: 2 }]]);
   expect(targets[0]?.fact.sources[0]?.place).toMatchObject({ file: join(folder, 'shop.service'), line: 3 });
+
+  write('main.js');
+  write('mail.service', `ExecStart=/usr/bin/node ${folder}/main.js`, 'Environment=REDIS_URL=redis://localhost:4');
+  expect(appUnitsIn(folder).find(({ name }) => name === 'mail.service')?.folder).toBe(folder);
 });
 
 test("an app is early if it failed before Redis was ready, and doesn't wait for it", () => {

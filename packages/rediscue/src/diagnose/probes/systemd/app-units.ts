@@ -1,5 +1,5 @@
 import { statSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { namesIn, readProc } from '../../../common/os/proc.ts';
 import { realFolder } from '../../../redis/target/compose-origin.ts';
 import type { Target } from '../../../redis/target/index.ts';
@@ -14,7 +14,7 @@ import { hasSystemd } from './units.ts';
 /** A service of this machine that uses a Redis. It holds secrets. */
 export interface AppUnit {
   name: string;
-  /** Its `WorkingDirectory`. */
+  /** Its `WorkingDirectory`, or else the folder of its script or program. */
   folder: string;
   /** From the unit's variables, and from the `.env` in its folder. */
   targets: Target[];
@@ -41,6 +41,12 @@ const layerOf = ({ origin, variables }: VariableLayer): Layer => ({
   unset: new Set(),
 });
 
+/** An interpreter comes before its script, and is no part of the app. */
+function folderOfCode(command: readonly string[]): string {
+  const files = command.slice(0, 3).filter((word) => /^\/(?!etc\/|(usr\/)?s?bin\/)/.test(word) && isFile(word));
+  return dirname(files.at(-1) ?? '');
+}
+
 /** The apps that the administrator has installed, as far as this user may read their settings. */
 export const appUnits = (): AppUnit[] => (hasSystemd() ? appUnitsIn('/etc/systemd/system') : []);
 
@@ -48,9 +54,10 @@ export function appUnitsIn(unitFolder: string): AppUnit[] {
   const below = (folder: string) => (namesIn(folder) ?? []).map((name) => join(folder, name));
   const paths = below(unitFolder).flatMap((path) => (path.endsWith('.service.d') ? below(path) : path));
   return readUnits(paths.filter(isUnitFile), machine).units.flatMap((unit) => {
-    const folder = unit.entries.findLast(({ key }) => key === 'WorkingDirectory')?.value.replace(/^-/, '') ?? '';
-    if (!/^\/[^%]+$/.test(folder) || unit.name.includes('@')) return [];
+    const working = unit.entries.findLast(({ key }) => key === 'WorkingDirectory')?.value.replace(/^-/, '');
     const { layers, command } = programOf(unit, machine, []);
+    const folder = working ?? folderOfCode(command?.value ?? []);
+    if (!/^\/[^%]+$/.test(folder) || unit.name.includes('@')) return [];
     // The addresses of a container mean nothing on its host.
     if (command?.value.some((word) => startsServer(word) || /\b(docker|podman)\b/.test(word))) return [];
     const file = join(folder, '.env');
@@ -58,7 +65,7 @@ export function appUnitsIn(unitFolder: string): AppUnit[] {
       origin: { kind: 'env-file', file, setting: 'EnvironmentFile' },
       variables: readEnvironmentFile(file, machine.text(file) ?? ''),
     };
-    const targets = targetsFromLayers([...layers, dotenv].map(layerOf));
+    const targets = targetsFromLayers([...layers, ...(working ? [dotenv] : [])].map(layerOf));
     return targets.length === 0 ? [] : { name: `${unit.name}.service`, folder, targets };
   });
 }

@@ -113,6 +113,7 @@ function pathsOf(found: RedisUnit): UnitFact['paths'] {
     ...unit.required.flatMap((each) => check(each.setting, each.path, 'read', null)),
     ...check('configuration', conf?.file, 'read'),
     ...repeated.flatMap(({ name, values }) => check(name, values[0], 'read')),
+    ...check('include', readServerArguments(unit.command).options.get('include'), 'read'),
     ...(['create', 'enter', 'read'] as const).flatMap((want) =>
       uses[want].flatMap((name) => check(name, settingOf(found, name), want)),
     ),
