@@ -2,6 +2,7 @@ import { basename, join } from 'node:path';
 import { bytes } from '../../common/bytes.ts';
 import { plural } from '../../common/plural.ts';
 import { copyBeside } from '../../diagnose/causes/persistence/copy-beside.ts';
+import { copiesIn } from '../../diagnose/probes/host/whole-copy.ts';
 import { type ReadablePart, readablePart } from '../../redis/rdb/index.ts';
 import { runErrors } from '../errors.ts';
 import { loadIgnored } from '../ignored-snapshot.ts';
@@ -56,7 +57,7 @@ export const repairSnapshot = defineRunbook({
         notes: [...losses, ...(await backupNotes(situation)), ...startNote(start, at)],
       };
     };
-    const copy = copyBeside(at);
+    const copy = copyBeside(at, part?.keys ?? 0);
     if (copy?.isBetter && !part?.isWhole && data.container === undefined)
       return planOf(
         {
@@ -65,7 +66,10 @@ export const repairSnapshot = defineRunbook({
           to: plural(copy.keys, 'key'),
           copy: basename(copy.file),
         },
-        [`The copy is ${copy.words}. Later writes are lost.`],
+        [
+          `The copy is ${copy.words}. Later writes are lost.`,
+          `The damaged file is kept. It has ${plural(part?.keys ?? 0, 'readable key')}.`,
+        ],
       );
     if (part === null || part.isWhole || part.keys === 0)
       throw runErrors.notPossible({
@@ -74,7 +78,12 @@ export const repairSnapshot = defineRunbook({
       });
     const { keys, announced } = part;
     const from = announced === null ? bytes(fault.file?.bytes ?? 0) : plural(announced, 'key');
-    return planOf({ title: `Keep what can be read of ${file}`, from, to: plural(keys, 'key') }, lossNotes(part));
+    // A diagnosis has no time to check a large one.
+    const [unused] = data.container === undefined ? await copiesIn(folder, names.snapshot) : [];
+    return planOf({ title: `Keep what can be read of ${file}`, from, to: plural(keys, 'key') }, [
+      ...lossNotes(part),
+      ...(unused ? [`${unused} isn't used, and may have the lost keys.`] : []),
+    ]);
   },
 });
 

@@ -28,13 +28,13 @@ export const holdsDurableData = (at: EndpointView): boolean =>
 /** WordPress's object cache names its keys by the table prefix and a group. A salt may come before them. */
 const wordpressKey = /(^|[:_])wp_?:/;
 
-/** Keys are only measured near `maxmemory`. Without that, these are the prefixes, if they cover nearly all keys. */
+/** Keys are only measured near `maxmemory`. Without that, these are the prefixes, if they cover all sampled keys. */
 function namedGroups(at: EndpointView): Pick<KeyGroup, 'pattern' | 'name'>[] {
   const measured = keyGroups(at);
   const keys = at.value('keys');
   if (measured.length > 0 || keys?.databases.length !== 1) return measured;
   const covered = keys.prefixes.reduce((sum, each) => sum + each.keys, 0);
-  return covered < keys.sampled * 0.95 ? [] : keys.prefixes.map(({ prefix }) => ({ pattern: prefix, name: prefix }));
+  return covered < keys.sampled ? [] : keys.prefixes.map(({ prefix }) => ({ pattern: prefix, name: prefix }));
 }
 
 /** Every sampled key is named like a cache, or is in the database that the app declares as its cache. */

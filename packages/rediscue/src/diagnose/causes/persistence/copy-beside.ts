@@ -14,17 +14,16 @@ interface Copy {
 }
 
 /** The whole copy beside a damaged snapshot. Null if there is none. */
-export function copyBeside(at: EndpointView): Copy | null {
+export function copyBeside(at: EndpointView, readable = at.get('data')?.snapshot?.keys ?? 0): Copy | null {
   const { snapshot, wholeCopy } = at.get('data') ?? {};
   if (!snapshot || !wholeCopy?.keys || isInContainer(at)) return null;
   const { file, keys, modifiedAt } = wholeCopy;
-  const readable = snapshot.keys ?? 0;
   const isRecent = Date.parse(snapshot.modifiedAt ?? '') - Date.parse(modifiedAt ?? '') < daySeconds * 1000;
   return {
     file,
     keys,
     words: `${file} (${plural(keys, 'key')}, written ${ago(at, modifiedAt)})`,
-    // Most of today's keys are worth more than all of last month's.
-    isBetter: keys > readable * (isRecent ? 1 : 2),
+    // Most of today's keys are worth more than all of yesterday's.
+    isBetter: keys > readable * (isRecent ? 1.25 : 10),
   };
 }

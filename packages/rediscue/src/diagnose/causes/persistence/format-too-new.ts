@@ -19,7 +19,7 @@ import {
 } from '../fixes/index.ts';
 import { datedName, moveAside } from '../fixes/keep-file.ts';
 import { appendOnlyOn, hurt, isDown, logPlace, serverContainer } from '../live/index.ts';
-import { wholeReplica } from '../live/waiting-replicas.ts';
+import { waitingReplicas } from '../live/waiting-replicas.ts';
 import { explainedByUnreadableData } from './consequences.ts';
 import { loadFault } from './load-fault.ts';
 
@@ -69,7 +69,7 @@ function startWithout(at: EndpointView, file: string | undefined): Action | null
 /** A distribution often has no newer package. Null if the server has known replicas, which would become empty too. */
 function orStartEmpty(at: EndpointView, title: string): Action | null {
   const file = at.get('data')?.snapshot?.file;
-  const isAlone = at.target.endpoints.length === 1 && wholeReplica(at) === undefined;
+  const isAlone = at.target.endpoints.length === 1 && waitingReplicas(at).length === 0;
   if (!file || !ownUnit(at) || !isDown(at) || appendOnlyOn(at) !== false || !isAlone) return null;
   return fix(
     `If you need its keys, ${lowerFirst(title)}. If not, keep the file under another name, and start this server empty`,

@@ -66,7 +66,11 @@ export default defineCause({
     const state = stateOf(fault);
     const log = unusedLog(at);
     const besides = log === null || log.isBest ? '' : `. ${log.words}`;
-    const repair = fix(repairTitle(at, file) + besides, [], { runbook: 'repair-snapshot', needsRoot: isRootsData(at) });
+    const repair = fix(repairTitle(at, file) + besides, [], {
+      ...(copyBeside(at)?.isBetter && { losesData: true }),
+      runbook: 'repair-snapshot',
+      needsRoot: isRootsData(at),
+    });
     const restore = `Restore the newest backup, and start the server. What was written after it is lost${besides}`;
     return {
       summary:
@@ -245,7 +249,7 @@ function besideCopy(copy: Parameters<typeof fileOf>[0]) {
     ...deadServer,
     configFile: configFileOf('port 6379'),
     data: dataOf({
-      snapshot: fileOf({ state: 'truncated', offset: 4096, keys: 900 }),
+      snapshot: fileOf({ state: 'truncated', offset: 4096, keys: 700 }),
       wholeCopy: fileOf({ file: '/var/lib/redis/dump.rdb.bak', keys: 1000, ...copy }),
     }),
   };

@@ -8,9 +8,18 @@ test("finds the newest whole copy, and not another server's snapshot", async () 
   const folder = mkdtempSync(join(tmpdir(), 'copies-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const whole = readFileSync(join(import.meta.dirname, '../../../redis/rdb/fixtures/redis-7.0.15.rdb'));
-  const oldestFirst = ['dump.rdb.1', 'dump.rdb.bak', 'dump.rdb.cut', 'dump-6380.rdb', 'dump.rdb.6380', 'dump.rdb'];
+  const oldestFirst = [
+    'dump.rdb.1',
+    'dump.rdb.bak',
+    'dump.rdb.old',
+    'dump.rdb.6380.bak',
+    'dump.rdb-staging',
+    'dump-6380.rdb',
+    'dump.rdb.6380',
+    'dump.rdb',
+  ];
   for (const [time, name] of oldestFirst.entries()) {
-    writeFileSync(join(folder, name), name.endsWith('cut') ? whole.subarray(0, 1000) : whole);
+    writeFileSync(join(folder, name), name.endsWith('old') ? whole.subarray(0, 1000) : whole);
     utimesSync(join(folder, name), time, time);
   }
   expect((await wholeCopyIn(folder, 'dump.rdb', () => ({})))?.file).toBe(join(folder, 'dump.rdb.bak'));
