@@ -34,7 +34,7 @@ follow_report() {
     says "$asked" || wrong "the text doesn't ask for the edit ($asked)"
     out=/tmp/edited dev "$edit" || broken "the edit fails"
   fi
-  [[ $(first_fix) != *--follow* ]] || wrong "the text only says to watch the log"
+  [[ $(first_fix) != *'--follow '* ]] || wrong "the text only says to watch the log"
   # The edit may be the whole fix.
   [ -z "$edit" ] || [ -n "$(first_fix)" ] || { : >/tmp/pasted; return; }
   paste_fix <<<$new_password

@@ -231,6 +231,8 @@ if [ "$BOOT" = 1 ]; then
   install_server >/dev/null && "row_$row" && remember || broken "can't set up \"$row\""
   next_boot
 fi
+# A row that only reads advice has had its verdict in the first boot.
+[ -f /root/row ] || exit 0
 . /root/row
 if [ "$BOOT" = 2 ]; then
   if_defined "then_$row" && within 30 app_says "$error" || broken "can't make the trouble \"$row\""

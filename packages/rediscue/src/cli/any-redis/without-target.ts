@@ -2,6 +2,7 @@ import { relative, resolve } from 'node:path';
 import { signalWithin } from '../../common/deadline.ts';
 import type { RediscueError } from '../../common/errors.ts';
 import { readProc as textOf } from '../../common/os/proc.ts';
+import { againWithSudo } from '../../common/os/root.ts';
 import { quoted } from '../../common/quoted.ts';
 import { rememberSecretsOf } from '../../common/secrets/known-secrets.ts';
 import { clean } from '../../common/text/layout.ts';
@@ -43,6 +44,11 @@ export async function withoutTarget(
   const isPlainDiagnosis = command.name === 'diagnose' && options.project === undefined;
   const apps = isPlainDiagnosis ? [...appUnits(), ...projects].filter((app) => resolve(app.folder) !== folder) : [];
   const [app] = apps;
+  const closed = appUnits().find((each) => each.isClosed && resolve(each.folder) === folder);
+  if (closed)
+    throw Object.assign(failure, {
+      hint: `This user may not read the settings of ${clean(closed.name)}. ${againWithSudo}`,
+    });
   if (first === undefined && app === undefined) throw failure;
 
   const added = readers[command.name];
@@ -78,10 +84,14 @@ export async function withoutTarget(
 const passwordFrom = ({ passwordFile }: LocalServer, { folder }: World): string =>
   passwordFile === undefined ? '' : `REDIS_PASSWORD=$(cat ${quoted(relative(folder, passwordFile))}) `;
 
-async function find(folder: string, { environment, signal }: World) {
+async function find(
+  folder: string,
+  { environment, signal }: World,
+): Promise<{ servers: LocalServer[]; projects: { name: string; folder: string }[] }> {
   const { engines } = await openEngines(environment, 1500, signal);
   const here = engines.filter(({ address }) => address.socketPath !== undefined);
   const stacks = await runningStacks(folder, here, signalWithin(3000, signal));
-  const servers: LocalServer[] = stacks.length > 0 ? stacks : await localServers(here, signal);
+  if (stacks.length > 0) return { servers: stacks, projects: [] };
+  const servers = await localServers(here, signal);
   return { servers, projects: await composeApps(here, signalWithin(1500, signal)) };
 }

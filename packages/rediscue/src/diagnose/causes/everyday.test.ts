@@ -273,3 +273,21 @@ test('a full disk that only root can search leads to sudo', async () => {
   expect(await withVolume({ needsSudo: true })).toMatchObject([{ commands: ['sudo rediscue diagnose'] }]);
   expect(await withVolume({})).toMatchObject([{ commands: [] }]);
 });
+
+test.each([
+  ['172.17.0.1', 'warning'],
+  ['127.0.0.1', 'critical'],
+])('the app was refused at the gateway, and Redis listens on %s now: %s', (address, severity) => {
+  const { appLog } = appLogs({
+    kind: 'refused',
+    error: 'connection/refused',
+    address: '172.17.0.1:6379',
+    at: exampleNow,
+  });
+  const listeners = { onPort: [{ address, port: 6379, pid: null, name: null }], servers: [] };
+  const facts = exampleFacts({
+    endpoints: { 'host.docker.internal:6379': { listeners } },
+    machine: { appLog },
+  } as ExampleFacts);
+  expect(loggedErrors(projectView(facts))).toMatchObject([{ severity }]);
+});

@@ -103,7 +103,7 @@ function judged(event: AppLogEvent, log: AppLogFact, project: ProjectView): Logg
   if (own.length > 0 && own.every((target) => problemsOf(target, 'disabled').length > 0)) return null;
   // Nobody has asked about this log, so a warning in it is not worth a line, and nor is an outage that is over.
   if (severity === 'warning' || (mayPass(row) && !hasStopped(log) && hasRestartedSince(error, project))) return null;
-  const isRecent = isCurrent(error, project) && !hasPasswordNow(error) && !hasRoomNow(error);
+  const isRecent = isCurrent(error, project) && !hasPasswordNow(error) && !hasRoomNow(error) && !isBoundNow(error);
   return { ...error, severity: isRecent ? severity : 'warning', doubt: isRecent ? null : 'not-recent' };
 }
 
@@ -229,6 +229,14 @@ const gotReplySince = ({ log, event, row, isOtherAddress }: Unjudged, { targets 
       errorRow(error ?? '')?.origin === 'reply' &&
       Date.parse(at ?? '') > Date.parse(event.at ?? ''),
   );
+
+/** `bind` changes without a restart. That leaves a warning: a firewall may refuse the connection too. */
+function isBoundNow({ log, event, address, targets }: Unjudged): boolean {
+  const host = hostAndPort(address ?? '')?.host;
+  if (event.kind !== 'refused' || host === undefined || isOwnMachine(host) || !mayBeOver(log)) return false;
+  const listens = (at: EndpointView) => at.get('listeners')?.onPort.some((each) => each.address === host);
+  return targets.some((target) => stateOf(target) === 'healthy' && target.entries.some(listens));
+}
 
 /** The server has room now, or may make it. That leaves a warning: a large write may still fail. */
 function hasRoomNow({ log, event, targets }: Unjudged): boolean {

@@ -21,16 +21,22 @@ import { engine, lastEvent, optionOf, placeIn } from '../live/index.ts';
 
 export const titleOf = ({ find, replace }: { find: string; replace: string }): string =>
   replace.trim() === '' ? `Remove \`${find.trim()}\`` : `Write \`${replace.trim()}\` instead of \`${find.trim()}\``;
+const choosesData = /\b(appendonly|appendfilename|appenddirname|dbfilename|dir)\b/;
 const forSed = (text: string): string => text.replace(/[.*[\]^$/\\&]/g, '\\$&');
 
 /** A misspelled directive is corrected automatically. For other errors, only a person knows the right value. */
 export function correctLine(at: EndpointView, refused: FilePlace | null): Action {
   const unit = ownUnit(at);
-  if (refused && unit?.files.includes(refused.file))
-    return change("Correct the unit's command, and start it", refused, null, [
-      systemctl(unit, 'daemon-reload'),
-      start(at),
+  if (refused && unit?.files.includes(refused.file)) {
+    const [exact, again] = [misspelledFlag(at), [systemctl(unit, 'daemon-reload'), start(at)]];
+    if (!exact || choosesData.test(exact.replace))
+      return change("Correct the unit's command, and start it", refused, null, again);
+    const script = `s/${forSed(exact.find)} /${exact.replace} /I`;
+    return fix(`${titleOf(exact)}, and start the server`, [
+      run('sed', '-i', '--follow-symlinks', script, refused.file),
+      again,
     ]);
+  }
   const problems = at.get('configFile')?.problems ?? [];
   const isThere = (other: FilePlace) =>
     other.file === refused?.file && (refused.line === undefined || other.line === refused.line);
@@ -80,11 +86,14 @@ export function refusedFlag(
 export function correctFlag(at: EndpointView, server: ProgramView, place: FilePlace): Action {
   const title = `Correct the command of \`${server.name}\``;
   if (server.format !== 'compose') return change(`${title}, and apply the change`, place);
+  return correction(`${title}, and start it`, place, misspelledFlag(at), composeUp(server, engine(at)));
+}
+
+function misspelledFlag(at: EndpointView): { find: string; replace: string } | null {
   const name = lastEvent(at, 'config-fatal')?.detail.directive;
   const meant =
     name && !knownDirectives.has(name) && nearestWord(name, knownDirectives.keys(), name.length <= 4 ? 1 : 2);
-  const exact = meant ? { find: `--${name}`, replace: `--${meant}` } : null;
-  return correction(`${title}, and start it`, place, exact, composeUp(server, engine(at)));
+  return meant ? { find: `--${name}`, replace: `--${meant}` } : null;
 }
 
 /** A setting that chooses the data files is left to a person: once it works, Redis may start empty. */
@@ -94,7 +103,7 @@ function correction(
   exact: { find: string; replace: string } | null,
   up: Step,
 ): Action {
-  const [name] = /\b(appendonly|appendfilename|appenddirname|dbfilename|dir)\b/.exec(exact?.replace ?? '') ?? [];
+  const [name] = choosesData.exec(exact?.replace ?? '') ?? [];
   return name === undefined
     ? change(title, place, exact, up)
     : losingData(

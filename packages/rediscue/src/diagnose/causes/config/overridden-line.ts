@@ -32,7 +32,9 @@ export function overriddenLine(at: EndpointView): CauseFinding | null {
     explainsNothing: true,
     remedies: fix(`Raise the limit to ${wanted} now, and ${later ? `comment out line ${where.line}` : 'in the unit'}`, [
       administer(at, 'CONFIG', 'SET', 'maxmemory', wanted),
-      later ? run('sed', '-i', `${where.line}s/^/# /`, where.file) : changeOptions(at, { maxmemory: wanted }),
+      later
+        ? run('sed', '-i', ...(ownUnit(at) ? ['--follow-symlinks'] : []), `${where.line}s/^/# /`, where.file)
+        : changeOptions(at, { maxmemory: wanted }),
     ]),
   };
 }

@@ -66,13 +66,24 @@ function elsewhere(at: EndpointView, unit: UnitFact, { setting, path }: Path): O
 
 const inRun = (path: string): string | undefined => /^(?:\/var)?\/run\/(.+)/.exec(path)?.[1];
 
+/** The app sends a password, and nothing that can be read sets one. */
+const mayLackPassword = (at: EndpointView, unit: UnitFact): boolean =>
+  at.target.declared?.password.set === true &&
+  !unit.command.includes('--requirepass') &&
+  !at.get('configFile')?.directives.some(({ name }) => name === 'requirepass');
+
 function inFiles(at: EndpointView, unit: UnitFact, path: Path): Blocker | null {
   const { obstacle } = path;
   if (obstacle === null) return null;
   const user = unit.user ?? 'root';
   if (obstacle.kind === 'missing') {
     const why = `${obstacle.at} doesn't exist`;
-    if (path.setting === 'include' && obstacle.at === path.path && !/[*?[]/.test(path.path))
+    if (
+      path.setting === 'include' &&
+      obstacle.at === path.path &&
+      !/[*?[]/.test(path.path) &&
+      !mayLackPassword(at, unit)
+    )
       return {
         why: "an `include` names it, but it doesn't exist",
         title:

@@ -82,6 +82,12 @@ const failing = (kind: LogKind, ...paths: UnitFact['paths']) => ({
 const closed = (at: string) => ({ kind: 'denied' as const, at, owner: 'root', group: 'root', mode: '750' });
 const logfile = { setting: 'logfile', path: '/var/log/redis/redis-server.log' };
 
+const missingInclude = failing('config-unreadable', {
+  setting: 'include',
+  path: '/etc/redis/local.conf',
+  obstacle: { ...closed('/etc/redis/local.conf'), kind: 'missing' },
+});
+
 export default defineCause({
   code: 'process/file-unusable',
   title: "The server can't use a file that it needs to start",
@@ -154,13 +160,10 @@ export default defineCause({
       },
       {
         name: 'an included file is missing',
-        facts: failing('config-unreadable', {
-          setting: 'include',
-          path: '/etc/redis/local.conf',
-          obstacle: { ...closed('/etc/redis/local.conf'), kind: 'missing' },
-        }),
+        facts: { ...missingInclude, target: { password: { set: false } } },
         offers: '"touch","/etc/redis/local.conf"',
       },
+      { name: 'that file may have had the password', facts: missingInclude, offers: 'back or correct its name' },
     ],
     good: [
       { name: 'the folder was made again since', facts: failing('log-unwritable', { ...logfile, obstacle: null }) },

@@ -12,21 +12,26 @@ export default defineCause({
     'reboot, the unit takes the port back, with its own data.',
   detection:
     'An enabled unit for this port has failed, and the server on the port is not its process. If that server is in ' +
-    "a container or in your stack, or the unit's port can't be read, it is a warning.",
+    "a container or in your stack, it is a warning. So it is if the unit's port can't be read, and your app gets in.",
   advice: 'Keep one of the two. Back up the running server before you stop it.',
+  explains: ['auth/password-missing', 'auth/password-wrong', 'auth/server-has-no-password', 'auth/user-unknown'],
   detect: (at) => {
     const [unit, process] = [at.get('unit'), at.get('process')];
     if (!unit?.isDisplaced || !unit.isEnabled || process === undefined) return null;
+    const isMeant = process.containerId !== null || isOfStack(at);
+    // A fix of the password would send the app to the wrong data.
+    const refusesApp = !isMeant && ['missing', 'rejected', 'server-has-none'].includes(at.get('auth')?.outcome ?? '');
     if (unit.isPortGuessed)
       return {
-        severity: 'warning',
+        severity: !refusesApp && 'warning',
+        explainsNothing: !refusesApp,
         summary: `${unit.name} has failed, perhaps because another Redis (pid ${process.pid}) is on ${at.subject}.`,
         evidence: ['unit', 'process'],
-        remedies: unit.journal
-          ? fix('See whether the unit has that port', systemctl(unit, 'cat', unit.name))
-          : askRoot(at, 'Use sudo to see whether the unit has that port'),
+        remedies:
+          unit.journal && !refusesApp
+            ? fix('See whether the unit has that port', systemctl(unit, 'cat', unit.name))
+            : askRoot(at, 'Use sudo to see whether the unit has that port'),
       };
-    const isMeant = process.containerId !== null || isOfStack(at);
     const reset = systemctl(unit, 'reset-failed', unit.name);
     const swap = fix('Stop this server, and start the unit', [
       administer(at, 'SHUTDOWN'),
@@ -36,6 +41,7 @@ export default defineCause({
     const warning = 'The unit may have other data, so this saves a backup first';
     return {
       severity: isMeant && 'warning',
+      explainsNothing: isMeant,
       summary:
         `${unit.name} has failed, and another Redis (pid ${process.pid}) has its port ${at.subject}. After a ` +
         'reboot, the unit may take it back, with other data.',

@@ -1,6 +1,7 @@
-import { statSync } from 'node:fs';
+import { accessSync, constants, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { namesIn, readProc } from '../../../common/os/proc.ts';
+import { isSystemError } from '../../../common/system-error.ts';
 import { realFolder } from '../../../redis/target/compose-origin.ts';
 import type { Target } from '../../../redis/target/index.ts';
 import { type Layer, targetsFromLayers } from '../../files/environment/index.ts';
@@ -18,6 +19,8 @@ export interface AppUnit {
   folder: string;
   /** From the unit's variables, and from the `.env` in its folder. */
   targets: Target[];
+  /** This user may not read a file that could change them, so it has no targets. */
+  isClosed: boolean;
 }
 
 function isFile(path: string): boolean {
@@ -25,6 +28,15 @@ function isFile(path: string): boolean {
     return statSync(path).isFile();
   } catch {
     return false;
+  }
+}
+
+function isForbidden(path: string): boolean {
+  try {
+    accessSync(path, constants.R_OK);
+    return false;
+  } catch (error) {
+    return isSystemError(error) && error.code === 'EACCES';
   }
 }
 
@@ -66,7 +78,13 @@ export function appUnitsIn(unitFolder: string): AppUnit[] {
       variables: readEnvironmentFile(file, machine.text(file) ?? ''),
     };
     const targets = targetsFromLayers([...layers, ...(working ? [dotenv] : [])].map(layerOf));
-    return targets.length === 0 ? [] : { name: `${unit.name}.service`, folder, targets };
+    const named = unit.entries.flatMap(({ key, value }) =>
+      key === 'EnvironmentFile' ? value.replace(/^-|["']/g, '') : [],
+    );
+    const isClosed = [...named, ...(working ? [file] : [])].some(isForbidden);
+    return targets.length === 0
+      ? []
+      : { name: `${unit.name}.service`, folder, targets: isClosed ? [] : targets, isClosed };
   });
 }
 
