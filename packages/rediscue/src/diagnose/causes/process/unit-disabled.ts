@@ -1,6 +1,6 @@
 import { defineCause } from '../define.ts';
 import { serverProcess } from '../example-parts.ts';
-import { debianUnit } from '../example-units.ts';
+import { debianUnit, fromDebian } from '../example-units.ts';
 import { fix, ownUnit, systemctl } from '../fixes/index.ts';
 
 export default defineCause({
@@ -24,6 +24,7 @@ export default defineCause({
       {
         name: 'it was only started',
         facts: { process: serverProcess(), unit: debianUnit({ isEnabled: false, isDisabled: true }) },
+        recordedFrom: fromDebian,
       },
     ],
     good: [
