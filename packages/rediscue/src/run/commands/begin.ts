@@ -42,8 +42,11 @@ export interface PlannedRun<Made extends Plan = Plan, About extends Target | nul
   /** The problems that it is for. */
   causes: RunStart['causes'];
   starts?: SeenStarts;
+}
+
+interface Diagnosed {
   /** Runbooks that can lose data here, by the diagnosis that the plan was made from. */
-  losing?: readonly string[];
+  losing: readonly string[];
 }
 
 /** Of any runbook. */
@@ -58,7 +61,7 @@ export async function planRun<Made extends Plan>(
   given: ParameterValues,
   context: RunContext,
   reported: string | null = null,
-): Promise<PlannedRun<Made>> {
+): Promise<PlannedRun<Made> & Diagnosed> {
   const target = targetFor(runbook, surveyed, reported);
   return { ...(await planFor(runbook, target, surveyed, given, context)), target };
 }
@@ -70,7 +73,7 @@ export async function planAnyRun(
   given: ParameterValues,
   context: RunContext,
   reported: string | null = null,
-): Promise<AnyRun> {
+): Promise<AnyRun & Diagnosed> {
   if (runbook.isAboutService) return { ...(await planFor(runbook, null, surveyed, given, context)), target: null };
   const plan = (from: ProjectSurvey) => planRun(runbook, from, given, context, reported);
   const { all, request } = surveyed;
@@ -100,7 +103,7 @@ async function planFor<Made extends Plan>(
   surveyed: ProjectSurvey,
   given: ParameterValues,
   context: RunContext,
-): Promise<Omit<PlannedRun<Made>, 'target'>> {
+): Promise<Omit<PlannedRun<Made>, 'target'> & Diagnosed> {
   const view = target && surveyed.all.targets.find(({ name }) => name === target.fact.name);
   if (view === undefined) throw runErrors.notPossible({ why: `${target?.fact.name} was not checked`, instead: null });
   let doing = 'Making a plan';
