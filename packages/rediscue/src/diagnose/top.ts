@@ -63,6 +63,7 @@ export class TargetMeter implements Disposable {
   readonly #target: Target;
   readonly #meters: { endpoint: Endpoint; meter: ServerMeter; queueMeter: QueueMeter }[];
   readonly #leftOut: number;
+  readonly #unlisted: NotChecked | null;
   readonly #sentToFind: number;
   readonly #signal: AbortSignal;
   #hasMeasured = false;
@@ -70,11 +71,12 @@ export class TargetMeter implements Disposable {
 
   private constructor(
     { target, sample, environment, kubernetes }: MeterOptions,
-    { endpoints, sent }: DataServers,
+    { endpoints, unlisted, sent }: DataServers,
     signal: AbortSignal,
   ) {
     this.#target = target;
     this.#signal = signal;
+    this.#unlisted = unlisted ? { what: unlisted.what, why: unlisted.why } : null;
     this.#sentToFind = sent;
     this.#leftOut = Math.max(0, endpoints.length - maxServers);
     // The addresses of this machine's containers mean nothing to a server elsewhere.
@@ -93,7 +95,7 @@ export class TargetMeter implements Disposable {
       return {
         endpoint,
         meter: new ServerMeter({ server: endpoint.subject, open, sample, hotKeys: true, nameHosts, signal }),
-        queueMeter: new QueueMeter(open, target.fact.database ?? 0, signal),
+        queueMeter: new QueueMeter(endpoint, open, target.fact.database ?? 0, signal),
       };
     });
   }
@@ -135,6 +137,7 @@ export class TargetMeter implements Disposable {
     const { findings, harm } = judgeWindows(this.#target, windows, history);
     const [first] = servers.flatMap(({ traffic }) => traffic ?? []);
     if (history?.unreadable) notChecked.set('history', { what: "the agent's incidents", why: history.unreadable });
+    if (this.#unlisted !== null) notChecked.set('unlisted', this.#unlisted);
     if (this.#leftOut > 0)
       notChecked.set('', { what: `${this.#leftOut} more servers`, why: `top measures at most ${maxServers}` });
     return {

@@ -1,10 +1,10 @@
 import { isOwnMachine } from '../common/own-machine.ts';
 import { endpointsOf, openServer } from '../diagnose/probes/open-server.ts';
+import { listCluster } from '../redis/cluster-members.ts';
 import {
   type Connection,
   maxClusterNodes,
   numberOf,
-  parseClusterNodes,
   parseInfo,
   parseInfoReplicas,
   parseSentinelAddress,
@@ -28,7 +28,8 @@ export async function findMember(name: string, target: Target, signal: AbortSign
   // The loop also visits what is added while it runs.
   for (const next of known.values()) {
     if (known.has(name)) break;
-    withEndpoints(known, (await announced(next, target, signal, { withSentinels: true })) ?? []);
+    const others = await announced(next, target, signal, { withSentinels: true });
+    if (Array.isArray(others)) withEndpoints(known, others);
   }
   return known.get(name) ?? memberCalled(name, [...known.values()], target, signal);
 }
@@ -40,6 +41,12 @@ function withEndpoints(known: Map<string, Endpoint>, more: readonly Endpoint[]):
   return known;
 }
 
+export const nodesUnlisted = (server: string): Error =>
+  runErrors.notPossible({
+    why: `${server} doesn't list the other nodes of its cluster`,
+    instead: 'Set REDIS_ADMIN_URL to a user that may run CLUSTER NODES.',
+  });
+
 interface Members {
   /** Those that answer, also Sentinels, each once by each address. */
   present: Endpoint[];
@@ -50,34 +57,39 @@ interface Members {
 export async function allMembers(target: Target, signal: AbortSignal): Promise<Members> {
   const known = withEndpoints(new Map(), endpointsOf(target));
   const absent: Endpoint[] = [];
+  const unlisted: Endpoint[] = [];
   // What is added while the list is walked through is walked through too.
   for (const endpoint of known.values()) {
     const others = await announced(endpoint, target, signal);
-    if (others === null) absent.push(endpoint);
-    withEndpoints(known, others ?? []);
+    if (Array.isArray(others)) withEndpoints(known, others);
+    else (others === 'absent' ? absent : unlisted).push(endpoint);
   }
+  // One node's list is enough.
+  if (unlisted[0] && unlisted.length + absent.length === known.size) throw nodesUnlisted(unlisted[0].subject);
   return { present: [...known.values()].filter((endpoint) => !absent.includes(endpoint)), absent };
 }
 
-/** What a server says of its group; null if it can't be asked. */
+/** What a server says of its group. */
 async function announced(
   endpoint: Endpoint,
   target: Target,
   signal: AbortSignal,
   { withSentinels = false } = {},
-): Promise<Endpoint[] | null> {
+): Promise<Endpoint[] | 'absent' | 'unlisted'> {
   const opened = await openServer(endpoint, target, signal).catch(() => null);
   signal.throwIfAborted();
-  if (opened === null) return null;
+  if (opened === null) return 'absent';
   const { connection, speaks } = opened;
   try {
-    return await announcedOn(connection, speaks === 'sentinel', endpoint, target, signal, withSentinels);
+    return (
+      (await announcedOn(connection, speaks === 'sentinel', endpoint, target, signal, withSentinels)) ?? 'unlisted'
+    );
   } finally {
     connection.close();
   }
 }
 
-/** The same over an open connection. It leaves out Sentinels unless `withSentinels`. */
+/** The same over an open connection, with Sentinels only if `withSentinels`. Null: a cluster node lists no nodes. */
 export async function announcedOn(
   connection: Connection,
   isSentinel: boolean,
@@ -85,7 +97,7 @@ export async function announcedOn(
   target: Target,
   signal: AbortSignal,
   withSentinels = false,
-): Promise<Endpoint[]> {
+): Promise<Endpoint[] | null> {
   const call = (...command: string[]) => connection.call(command, { timeoutMs: answerMs, signal });
   if (isSentinel) {
     const primary = target.fact.primaryName ?? 'mymaster';
@@ -101,10 +113,10 @@ export async function announcedOn(
     );
   }
   const info = parseInfo(await call('INFO')) ?? new Map<string, string>();
-  if (info.get('cluster_enabled') === '1')
-    return (parseClusterNodes(await call('CLUSTER', 'NODES')) ?? [])
-      .filter(({ flags }) => !flags.includes('noaddr') && !flags.includes('handshake'))
-      .map(({ host, port }) => announcedAt(host || endpoint.host, port, endpoint));
+  if (info.get('cluster_enabled') === '1') {
+    const { state, members = [] } = await listCluster((command) => call(...command), endpoint);
+    return state === 'refused' || state === 'no-answer' ? null : members.flatMap((member) => member.endpoint ?? []);
+  }
   const port = numberOf(info.get('master_port'));
   const primary = port === undefined ? [] : [{ host: info.get('master_host') ?? '', port }];
   // A loopback address means the machine of the server that names it.

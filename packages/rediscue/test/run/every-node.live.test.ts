@@ -56,3 +56,21 @@ test('a dead replica keeps its settings until the command is repeated', async ()
   for (const { status, stdout, stderr } of await apply(world, nodes)) expect(status, stdout + stderr).toBe(0);
   expect(await changesOn(gone)).toBe(2);
 });
+
+test("a node that refuses to list the others isn't taken for the whole cluster", async () => {
+  await using world = new World();
+  const { nodes } = await startCluster(world, { config });
+  const folder = projectFolder(world, { '.env': `REDIS_URL=cluster://localhost:${nodes[0]?.port}\n` });
+  const run = (...words: string[]) => rediscue(world, words, { folder });
+  const top = async () => JSON.parse((await run('top', '--once', '--json')).stdout);
+  const naming = (what: string) =>
+    expect.arrayContaining([{ what: expect.stringContaining(what), why: expect.stringContaining('+cluster|nodes') }]);
+  for (const node of nodes) await node.call('ACL', 'SETUSER', 'default', '-cluster|nodes', '-cluster|myid');
+  expect(await top()).toMatchObject({ servers: [{}, {}, {}], notChecked: naming('empty cluster nodes') });
+  expect((await run('diagnose', '--json')).stdout).toContain('other cluster nodes');
+  expect(await run('backup', 'create')).toMatchObject({ status: 0 });
+  for (const { stderr } of await apply(world, nodes)) expect(stderr).toMatch(/CLUSTER\s+NODES/);
+  expect(await Promise.all(nodes.map(changesOn))).toEqual([0, 0, 0]);
+  for (const node of nodes) await node.call('ACL', 'SETUSER', 'default', '-cluster|slots');
+  expect(await top()).toMatchObject({ servers: [{}], notChecked: naming('other nodes') });
+});

@@ -1,14 +1,9 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { retry } from '../../common/wait.ts';
 import { openAny, openServer } from '../../diagnose/probes/open-server.ts';
-import {
-  hasKeyspaceSection,
-  parseClusterNodes,
-  parseClusterSlots,
-  parseInfo,
-  parseKeyspace,
-} from '../../redis/index.ts';
-import { announcedAt, type Endpoint, type Target } from '../../redis/target/index.ts';
+import { listFromNodes, listFromSlots } from '../../redis/cluster-members.ts';
+import { hasKeyspaceSection, parseInfo, parseKeyspace } from '../../redis/index.ts';
+import type { Endpoint, Target } from '../../redis/target/index.ts';
 import { originOf } from '../backup/identity.ts';
 import { clusterGroups } from '../backup/sources/cluster-groups.ts';
 import type { SourceGroup } from '../backup/sources/find.ts';
@@ -83,14 +78,15 @@ async function askCluster(
       { timeoutMs, signal },
     )
     .finally(() => connection.close());
-  const { groups, lost } = clusterGroups(parseClusterSlots(slots) ?? [], endpoint);
+  const { groups, lost } = clusterGroups(listFromSlots(slots, endpoint).members ?? []);
   if (lost !== null) return null;
-  const asked = parseClusterNodes(nodes)
-    ?.filter((node) => node.role === 'primary' && node.slots === 0 && node.flags.every((flag) => flag === 'nofailover'))
-    .map(({ host, port }) =>
-      askNewcomer(announcedAt(host, port, endpoint), target, signal).catch((): Newcomer => 'unknown'),
-    );
-  return { groups, newcomers: asked === undefined ? ['unknown'] : await Promise.all(asked) };
+  const { members = [], leftOut } = listFromNodes(nodes, endpoint);
+  const asked = members
+    .filter(({ role, ranges, isDown }) => role === 'primary' && ranges.length === 0 && !isDown)
+    .flatMap((member) => member.endpoint ?? [])
+    .map((newcomer) => askNewcomer(newcomer, target, signal).catch((): Newcomer => 'unknown'));
+  const newcomers = await Promise.all(asked);
+  return { groups, newcomers: leftOut === null ? newcomers : [...newcomers, 'unknown'] };
 }
 
 async function askNewcomer(endpoint: Endpoint, target: Target, signal: AbortSignal): Promise<Newcomer> {

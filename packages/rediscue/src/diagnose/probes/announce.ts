@@ -1,6 +1,9 @@
 import { networkInterfaces } from 'node:os';
 import { isOwnMachine } from '../../common/own-machine.ts';
 import type { Answer } from '../../facts/index.ts';
+import { otherUserAdvice } from '../../facts/not-checked.ts';
+import { isAddress, membersOf } from '../../redis/cluster-members.ts';
+import { needsOtherUser } from '../../redis/errors/reply.ts';
 import { numberOf, parseInfoReplicas } from '../../redis/index.ts';
 import { endpointAt } from '../../redis/target/render.ts';
 import type { Endpoint, Target } from '../../redis/target/types.ts';
@@ -26,7 +29,13 @@ export const announcements: Announcements = (endpoint, target, context) => {
     const sentinel = value('sentinel');
     if (sentinel !== undefined) return ofSentinel(sentinel, target.fact.primaryName);
     const cluster = value('cluster');
-    if (cluster !== undefined) return ofCluster(cluster);
+    if (cluster !== undefined) return ofCluster(cluster, endpoint);
+    const listing = context.get('cluster', endpoint.subject, name);
+    if (listing?.state === 'refused' && needsOtherUser(listing.reply) && endpoint.announcedBy === undefined)
+      context.skip(
+        `other cluster nodes of ${name}`,
+        `the user may not list them. ${otherUserAdvice('+cluster|info +cluster|nodes')}`,
+      );
     const replication = ofReplication(value('role'), value('info'));
     return [
       ...ofName(endpoint, target, context),
@@ -54,14 +63,10 @@ function ofSentinel({ primaries }: Answer<'sentinel'>, wanted: string | null): A
   return found;
 }
 
-function ofCluster({ nodes }: Answer<'cluster'>): AnnouncedEndpoint[] {
-  return nodes
-    .filter((node) => !node.myself && !node.flags.includes('noaddr') && !node.flags.includes('handshake'))
-    .flatMap((node) => {
-      const endpoint = announcedAt(node.host, node.port);
-      return endpoint === null ? [] : [{ endpoint, as: 'node' as const, from: 'cluster' as const }];
-    });
-}
+const ofCluster = ({ nodes }: Answer<'cluster'>, asked: Endpoint): AnnouncedEndpoint[] =>
+  membersOf(nodes, asked).flatMap(({ endpoint, isAsked }): AnnouncedEndpoint[] =>
+    endpoint === null || isAsked ? [] : [{ endpoint, as: 'node', from: 'cluster' }],
+  );
 
 /**
  * One name may have several servers, and each connection reaches another of them. The IPv4 and IPv6 address of one host
@@ -99,9 +104,7 @@ function ofReplication(role: Answer<'role'> | undefined, info: Answer<'info'> | 
 
 /** Null for what is no address: an empty host, or the port 0 of a server without a plain port. */
 export function announcedAt(host: string, port: number): Endpoint | null {
-  if (host === '' || host === '?' || /[\s/]/.test(host) || !Number.isInteger(port) || port < 1 || port > 65535)
-    return null;
-  return endpointAt(host, port);
+  return isAddress(host, port) ? endpointAt(host, port) : null;
 }
 
 /** Whether the server is on this machine, by the address that was connected to. */

@@ -1,8 +1,10 @@
 import { isRediscueError } from '../../common/errors.ts';
 import { isOwnMachine } from '../../common/own-machine.ts';
+import { otherUserAdvice } from '../../facts/not-checked.ts';
+import { type ClusterList, listCluster } from '../../redis/cluster-members.ts';
 import {
   type Connection,
-  parseClusterNodes,
+  maxClusterNodes,
   parseInfo,
   parseInfoReplicas,
   parseSentinelAddress,
@@ -16,6 +18,8 @@ const answerMs = 15_000;
 
 export interface DataServers {
   endpoints: Endpoint[];
+  /** Cluster nodes that may be missing. */
+  unlisted?: { what: string; why: string; mayHaveSlots: boolean };
   /** The commands that it took to find them. */
   sent: number;
 }
@@ -24,7 +28,7 @@ export interface DataServers {
 export async function dataServersOf(target: Target, signal: AbortSignal): Promise<DataServers> {
   const entry = await patiently(() => openAny(target, signal));
   try {
-    return { endpoints: await announcedBy(entry, target, signal), sent: entry.connection.commands };
+    return { ...(await announcedBy(entry, target, signal)), sent: entry.connection.commands };
   } finally {
     entry.connection.close();
   }
@@ -34,7 +38,7 @@ async function announcedBy(
   { connection, endpoint, speaks }: OpenedServer & { endpoint: Endpoint },
   target: Target,
   signal: AbortSignal,
-): Promise<Endpoint[]> {
+): Promise<Omit<DataServers, 'sent'>> {
   const ask = asker(connection, signal);
   const announced = ({ host, port }: { host: string; port: number }) => announcedAt(host, port, endpoint);
   if (speaks === 'sentinel') {
@@ -46,19 +50,32 @@ async function announcedBy(
     const replicas =
       parseSentinelReplicas(await ask('SENTINEL', 'SLAVES', name)) ??
       parseSentinelReplicas(await ask('SENTINEL', 'REPLICAS', name));
-    return [primary, ...(replicas ?? [])].map(announced);
+    return { endpoints: [primary, ...(replicas ?? [])].map(announced) };
   }
   const info = parseInfo(await ask('INFO')) ?? new Map<string, string>();
-  if (info.get('cluster_enabled') === '1') {
-    const nodes = parseClusterNodes(await ask('CLUSTER', 'NODES')) ?? [];
-    const others = nodes.filter(
-      ({ myself, host, port, flags }) => !myself && host && port && !flags.includes('handshake'),
-    );
-    return [endpoint, ...others.sort((a, b) => a.host.localeCompare(b.host) || a.port - b.port).map(announced)];
-  }
+  if (info.get('cluster_enabled') === '1')
+    return ofCluster(await listCluster((command) => ask(...command), endpoint), endpoint);
   // A replica's loopback address is one of the primary's machine.
   const replicas = parseInfoReplicas(info).filter(({ host }) => !isOwnMachine(host) || isOwnMachine(endpoint.host));
-  return [endpoint, ...replicas.map(announced)];
+  return { endpoints: [endpoint, ...replicas.map(announced)] };
+}
+
+function ofCluster({ state, members, leftOut }: ClusterList, entry: Endpoint): Omit<DataServers, 'sent'> {
+  if (state === 'proxy') return { endpoints: [entry] };
+  const what = 'the other nodes of the cluster';
+  const why =
+    state === 'no-answer'
+      ? `${entry.subject} didn't list them`
+      : `${entry.subject} refused CLUSTER NODES. ${otherUserAdvice('+cluster|nodes')}`;
+  // If the entry is listed by another address, it would be counted twice.
+  if (!members || (leftOut === 'idle' && !members.some(({ isAsked }) => isAsked)))
+    return { endpoints: [entry], unlisted: { what, why, mayHaveSlots: true } };
+  const others = members.flatMap(({ isAsked, endpoint }) => (isAsked ? [] : (endpoint ?? [])));
+  const endpoints = [entry, ...others.sort((a, b) => a.host.localeCompare(b.host) || a.port - b.port)];
+  if (leftOut === null) return { endpoints };
+  return leftOut === 'idle'
+    ? { endpoints, unlisted: { what: 'empty cluster nodes and failed replicas', why, mayHaveSlots: false } }
+    : { endpoints, unlisted: { what, why: `it has more than ${maxClusterNodes}`, mayHaveSlots: true } };
 }
 
 /** No answer is like a refusal here: measuring the server says what is wrong with it. */

@@ -11,8 +11,8 @@ it('reads ranges with their nodes, an unknown host as null', () => {
       from: 0,
       to: 5460,
       nodes: [
-        { host: '10.0.0.1', port: 7000 },
-        { host: null, port: 7001 },
+        { host: '10.0.0.1', port: 7000, id: 'id' },
+        { host: null, port: 7001, id: 'id' },
       ],
     },
   ]);

@@ -1,12 +1,12 @@
 import type { Reply } from '../resp.ts';
 import { clipped, list, number, portOf } from './shape.ts';
 
-export interface SlotRange {
+interface SlotRange {
   /** Both ends belong to it. */
   from: number;
   to: number;
   /** The primary first, then its replicas. A null host is the one that was asked. */
-  nodes: { host: string | null; port: number }[];
+  nodes: { host: string | null; port: number; id?: string }[];
 }
 
 /** CLUSTER SLOTS, which every version with clusters has. Undefined when the reply is no such list. */
@@ -24,10 +24,11 @@ export function parseClusterSlots(reply: Reply): SlotRange[] | undefined {
 }
 
 function parseNode(reply: Reply): SlotRange['nodes'][number] | undefined {
-  const [host, number] = list(reply) ?? [];
+  const [host, number, listedId] = list(reply) ?? [];
   const port = portOf(number);
   const name = clipped(host, 256);
+  const id = clipped(listedId, 64);
   return port === undefined
     ? undefined
-    : { host: name === undefined || name === '' || name === '?' ? null : name, port };
+    : { host: name === undefined || name === '' || name === '?' ? null : name, port, ...(id && { id }) };
 }

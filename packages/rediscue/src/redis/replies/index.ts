@@ -4,8 +4,6 @@ export { parseAclGetUser } from './acl-rules.ts';
 export { type ClientLine, parseClientList } from './client-list.ts';
 export { parseClusterInfo } from './cluster-info.ts';
 export { maxClusterNodes, parseClusterNodes } from './cluster-nodes.ts';
-export { parseClusterShards } from './cluster-shards.ts';
-export { parseClusterSlots, type SlotRange } from './cluster-slots.ts';
 export { parseCommandCategories } from './command-info.ts';
 export { nameCommand } from './command-name.ts';
 export { type CommandEntry, parseCommandTable } from './command-table.ts';

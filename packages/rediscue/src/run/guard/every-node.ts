@@ -1,7 +1,9 @@
-import { addressText } from '../../common/address.ts';
-import { isUnknownCommand } from '../../redis/errors/reply.ts';
-import { maxClusterNodes, parseClusterNodes, RedisError, text } from '../../redis/index.ts';
+import { parseAddress } from '../../common/address.ts';
+import { listFromNodes } from '../../redis/cluster-members.ts';
+import { maxClusterNodes, text } from '../../redis/index.ts';
+import { endpointAt } from '../../redis/target/index.ts';
 import { runErrors } from '../errors.ts';
+import { nodesUnlisted } from '../members.ts';
 import type { RunServer } from '../server.ts';
 
 interface MissingNode {
@@ -47,24 +49,24 @@ async function missingNodes(servers: readonly RunServer[]): Promise<MissingNode[
   const [first] = servers;
   if (first === undefined || (await first.info()).get('cluster_enabled') !== '1') return [];
   const [table = null] = await first.all([['CLUSTER', 'NODES']]);
+  const { host, port } = parseAddress(first.name) ?? { host: 'localhost', port: 0 };
+  // CLUSTER SLOTS isn't enough: the nodes that it leaves out need the change too.
+  const list = listFromNodes(table, endpointAt(host, port));
   // A proxy that hides the nodes passes changes on itself.
-  if (isUnknownCommand(table)) return [];
-  if (table instanceof RedisError)
-    throw runErrors.notPossible({
-      why: `${first.name} doesn't list the other nodes of its cluster`,
-      instead: 'Set REDIS_ADMIN_URL to a user that may run CLUSTER NODES.',
-    });
-  if ((text(table) ?? '').trim().split('\n').length > maxClusterNodes)
+  if (list.state === 'proxy') return [];
+  if (list.state !== 'listed') throw nodesUnlisted(first.name);
+  if (list.leftOut === 'over-limit')
     throw runErrors.notPossible({ why: `the cluster has more than ${maxClusterNodes} nodes`, instead: null });
   const reached = new Set(servers.map(({ name }) => name));
   for (const server of servers) reached.add(text((await server.all([['CLUSTER', 'MYID']]))[0] ?? null) ?? '');
-  return (parseClusterNodes(table) ?? [])
-    .filter(({ myself, flags }) => !myself && !flags.includes('handshake'))
-    .filter(({ flags, slots }) => slots > 0 || !flags.includes('noaddr'))
-    .filter((node) => !reached.has(node.id) && !reached.has(addressText(node)))
-    .map((node) => ({
-      name: node.flags.includes('noaddr') ? `the node ${node.id}` : addressText(node),
-      hasSlots: node.slots > 0,
-      isDown: node.flags.some((flag) => flag.startsWith('fail') || flag === 'noaddr'),
-    }));
+  return list.members
+    .filter(
+      ({ id, isAsked, endpoint, ranges }) => !isAsked && !reached.has(id) && (endpoint !== null || ranges.length > 0),
+    )
+    .map(({ id, endpoint, ranges, isDown }) => ({
+      name: endpoint?.subject ?? `the node ${id}`,
+      hasSlots: ranges.length > 0,
+      isDown,
+    }))
+    .filter(({ name }) => !reached.has(name));
 }

@@ -1,8 +1,9 @@
 import { isLoopback } from '../../common/own-machine.ts';
 import { loadConfig } from '../../config/load.ts';
 import { openAny } from '../../diagnose/probes/open-server.ts';
+import { listCluster } from '../../redis/cluster-members.ts';
 import { parseInfo } from '../../redis/index.ts';
-import { comparable, type Target } from '../../redis/target/index.ts';
+import { comparable, type Endpoint, type Target } from '../../redis/target/index.ts';
 import { announcedOn } from '../members.ts';
 
 const answerMs = 5000;
@@ -36,12 +37,13 @@ async function isMember(server: Target, group: Target): Promise<boolean | null> 
         () => group.fact.addresses.some(({ host }) => Array.isArray(hello) && host === endpoint.host) || null,
       );
     }
-    const members = await announcedOn(connection, speaks === 'sentinel', endpoint, asked, signal);
-    if (kind === 'cluster' && members.length === 0) {
-      const info = parseInfo(await connection.call(['INFO', 'cluster'], { timeoutMs: answerMs, signal }));
-      if (info?.get('cluster_enabled') !== '0') return null;
-    }
-    return members.some((member) => placesOf(other).includes(placeOf(member)));
+    const isNamed = (member: Endpoint | null) => member !== null && placesOf(other).includes(placeOf(member));
+    if (kind === 'sentinel')
+      return (await announcedOn(connection, speaks === 'sentinel', endpoint, asked, signal))?.some(isNamed) ?? null;
+    const ask = (command: string[]) => connection.call(command, { timeoutMs: answerMs, signal });
+    if (parseInfo(await ask(['INFO', 'cluster']))?.get('cluster_enabled') === '0') return false;
+    const { members, leftOut } = await listCluster(ask, endpoint);
+    return members?.some((member) => isNamed(member.endpoint)) || (leftOut === null ? false : null);
   };
   return names(server, group);
 }

@@ -52,7 +52,8 @@ const whyFar = (endpoint: Endpoint, target: Target, signal: AbortSignal): Promis
 async function hasFarNodes(endpoint: Endpoint, target: Target, signal: AbortSignal): Promise<boolean> {
   if (!isOwnMachine(endpoint.host) || (await forwardersAt(endpoint)).length === 0) return false;
   try {
-    const { endpoints } = await dataServersOf(target, signal);
+    const { endpoints, unlisted } = await dataServersOf(target, signal);
+    if (unlisted?.mayHaveSlots) return true;
     return (await Promise.all(endpoints.map((each) => whyFar(each, target, signal)))).some((why) => why !== null);
   } catch (error) {
     if (isRediscueError(error)) return true;

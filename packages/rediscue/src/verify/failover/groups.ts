@@ -1,8 +1,9 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isRediscueError } from '../../common/errors.ts';
 import { CheckFailed } from '../../redis/checks/check.ts';
-import { ConnectionLost, parseClusterNodes, parseInfo } from '../../redis/index.ts';
-import { announcedAt, type Endpoint } from '../../redis/target/index.ts';
+import { listCluster } from '../../redis/cluster-members.ts';
+import { ConnectionLost, parseInfo } from '../../redis/index.ts';
+import type { Endpoint } from '../../redis/target/index.ts';
 import type { Subject } from '../subject.ts';
 import type { UsedRedis } from '../used-redis.ts';
 
@@ -37,19 +38,23 @@ export async function groupsOf(redis: UsedRedis): Promise<Group[]> {
   });
 }
 
-/** CLUSTER SLOTS leaves out replicas that have nothing to copy yet. */
 async function ofCluster(redis: UsedRedis): Promise<Group[]> {
   const [entry] = await redis.writable();
-  const nodes = parseClusterNodes(await redis.ask(entry, ['CLUSTER', 'NODES'])) ?? [];
-  const endpointOf = ({ host, port }: (typeof nodes)[number]) => announcedAt(host || entry.host, port, entry);
-  const isWorking = ({ flags, linkState }: (typeof nodes)[number]) => flags.length === 0 && linkState === 'connected';
-  return nodes
-    .filter(({ slots }) => slots > 0)
+  const { state, members = [], leftOut } = await listCluster((command) => redis.ask(entry, command), entry);
+  const groups = members
+    .filter(({ ranges }) => ranges.length > 0)
     .toSorted((one, other) => (one.ranges[0]?.[0] ?? 0) - (other.ranges[0]?.[0] ?? 0))
-    .map((node) => ({
-      primary: endpointOf(node),
-      replicas: nodes.filter((other) => other.primaryId === node.id && isWorking(other)).map(endpointOf),
-    }));
+    .flatMap(({ id, endpoint: primary }): Group[] => {
+      const replicas = members.filter(({ primaryId, mayTakeOver }) => primaryId === id && mayTakeOver);
+      return primary === null ? [] : [{ primary, replicas: replicas.flatMap(({ endpoint }) => endpoint ?? []) }];
+    });
+  // A part of the list can show that there is a replica, but not that there is none.
+  const hasReplicas = groups.length > 0 && groups.every(({ replicas }) => replicas.length > 0);
+  if (state === 'proxy' || leftOut === null || hasReplicas) return groups;
+  throw new CheckFailed(
+    `${entry.subject} doesn't list all nodes of its cluster.`,
+    'Set REDIS_ADMIN_URL to a user that may run CLUSTER NODES.',
+  );
 }
 
 interface ReplacementWait {

@@ -6,7 +6,6 @@ import {
   parseClientList,
   parseClusterInfo,
   parseClusterNodes,
-  parseClusterShards,
   parseConfig,
   parseFunctionStats,
   parseInfo,
@@ -169,15 +168,6 @@ describe.each(servers)('replies of %s', (server) => {
       expect(nodes.find(({ role }) => role === 'replica')?.primaryId).toBe(
         nodes.find(({ role }) => role === 'primary')?.id,
       );
-      const shards = reply('cluster', 'CLUSTER SHARDS');
-      if (isOld) expect(shards).toBeInstanceOf(RedisError);
-      else
-        expect(parseClusterShards(shards)).toMatchObject([
-          {
-            slots: [{ from: 0, to: 16383 }],
-            nodes: expect.arrayContaining([expect.objectContaining({ role: 'primary', health: 'online' })]),
-          },
-        ]);
     });
 
     it('SENTINEL', () => {

@@ -1,38 +1,34 @@
 import { numberText } from '../../../common/number-text.ts';
 import { plural } from '../../../common/plural.ts';
-import { type SlotRange, slotCount } from '../../../redis/index.ts';
-import { announcedAt, type Endpoint } from '../../../redis/target/index.ts';
+import type { ClusterMember } from '../../../redis/cluster-members.ts';
+import { slotCount } from '../../../redis/index.ts';
 import type { Candidate, LostSlots, SourceGroup } from './source-group.ts';
 
-/** The servers that hold the slots of a cluster, as `entry` lists them, and the slots that nobody can be asked for. */
-export function clusterGroups(
-  ranges: readonly SlotRange[],
-  entry: Endpoint,
-): { groups: SourceGroup[]; lost: LostSlots | null } {
+/** The servers that hold the slots of a cluster, and the slots that nobody can be asked for. */
+export function clusterGroups(members: readonly ClusterMember[]): { groups: SourceGroup[]; lost: LostSlots | null } {
   const groups = new Map<string, SourceGroup & { slots: [number, number][] }>();
   const nameless: [number, number][] = [];
   let assigned = 0;
-  for (const { from, to, nodes } of ranges) {
-    assigned += to - from + 1;
-    // A server that started without its nodes.conf has a new identity. The old one stays listed without an address.
-    const [first, ...others] = nodes.flatMap(({ host, port }, index): Candidate[] =>
-      port === 0
-        ? []
-        : [{ endpoint: announcedAt(host ?? entry.host, port, entry), role: index === 0 ? 'primary' : 'replica' }],
+  for (const primary of members.filter(({ ranges }) => ranges.length > 0)) {
+    const { id, ranges } = primary;
+    for (const [from, to] of ranges) assigned += to - from + 1;
+    const [first, ...others] = [primary, ...members.filter(({ primaryId }) => primaryId === id)].flatMap(
+      ({ endpoint, role }): Candidate[] => (endpoint === null ? [] : [{ endpoint, role }]),
     );
     if (first === undefined) {
-      nameless.push([from, to]);
+      nameless.push(...ranges);
       continue;
     }
+    // A proxy may list all shards at its own address.
     const group = groups.get(first.endpoint.subject);
     if (group === undefined)
       groups.set(first.endpoint.subject, {
         candidates: [...others, first],
-        slots: [[from, to]],
+        slots: [...ranges],
         isWatched: false,
         replicationId: null,
       });
-    else group.slots.push([from, to]);
+    else group.slots.push(...ranges);
   }
   return { groups: [...groups.values()], lost: lostSlots(nameless, slotCount - assigned) };
 }

@@ -1,10 +1,10 @@
 import { isOwnMachine } from '../../../common/own-machine.ts';
 import { openAny } from '../../../diagnose/probes/open-server.ts';
-import { isErrorOf } from '../../../redis/errors/reply.ts';
+import { listFromSlots } from '../../../redis/cluster-members.ts';
 import {
   type Connection,
+  maxClusterNodes,
   namedFields,
-  parseClusterSlots,
   parseInfo,
   parseInfoReplicas,
   parseKeyspace,
@@ -101,9 +101,16 @@ async function ofCluster(
   onLost: ((lost: LostSlots) => void) | undefined,
 ): Promise<SourceGroup[]> {
   const reply = await connection.call(['CLUSTER', 'SLOTS'], { timeoutMs: answerMs, signal });
-  if (isErrorOf(reply, 'no-right')) throw createErrors.shardsHidden({ server: entry.subject });
-  const ranges = parseClusterSlots(reply) ?? [];
-  const { groups, lost } = clusterGroups(ranges, entry);
+  const { state, members, leftOut } = listFromSlots(reply, entry);
+  if (state === 'refused') throw createErrors.shardsHidden({ server: entry.subject });
+  if (!members || leftOut === 'over-limit')
+    throw backupErrors.noPrimary({
+      target: target.fact.name,
+      why: members
+        ? `the cluster has more than ${maxClusterNodes} nodes`
+        : `${entry.subject} doesn't list the slots of its cluster`,
+    });
+  const { groups, lost } = clusterGroups(members);
   if (lost !== null && (onLost === undefined || groups.length === 0))
     throw backupErrors.noPrimary({
       target: target.fact.name,

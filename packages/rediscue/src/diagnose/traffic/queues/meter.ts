@@ -4,8 +4,10 @@ import { isPattern } from '../../../common/key-tokens.ts';
 import { infoNumber } from '../../../facts/info.ts';
 import type { Queues } from '../../../facts/queues.ts';
 import type { TrafficLine } from '../../../facts/traffic.ts';
-import { type Command, type Connection, parseClusterNodes, parseInfo } from '../../../redis/index.ts';
-import { answer, type Outcome } from '../../probes/server/question.ts';
+import { listCluster } from '../../../redis/cluster-members.ts';
+import { type Command, type Connection, parseInfo } from '../../../redis/index.ts';
+import type { Endpoint } from '../../../redis/target/index.ts';
+import { answer, isReply, type Outcome } from '../../probes/server/question.ts';
 import type { SeenKey } from './finder.ts';
 import { isInSlots, listClients } from './lookup.ts';
 import { QueueReader } from './reader.ts';
@@ -23,6 +25,7 @@ const searchEvery = 10;
  * selected. Read only between two windows of traffic, or its look-ups would count as somebody's commands.
  */
 export class QueueMeter implements Disposable {
+  readonly #endpoint: Endpoint;
   readonly #open: () => Promise<Connection>;
   readonly #database: number;
   readonly #signal: AbortSignal;
@@ -34,7 +37,8 @@ export class QueueMeter implements Disposable {
   #hasQueues = false;
   #sentEarlier = 0;
 
-  constructor(open: () => Promise<Connection>, database: number, signal: AbortSignal) {
+  constructor(endpoint: Endpoint, open: () => Promise<Connection>, database: number, signal: AbortSignal) {
+    this.#endpoint = endpoint;
     this.#open = open;
     this.#database = database;
     this.#signal = signal;
@@ -76,7 +80,7 @@ export class QueueMeter implements Disposable {
     const info = answered.value;
     this.#session ??= {
       connection,
-      reader: new QueueReader({ ask, mayRead: await ownKeys(info, ask) }, info, this.#database),
+      reader: new QueueReader({ ask, mayRead: await ownKeys(this.#endpoint, info, ask) }, info, this.#database),
     };
     const { reader } = this.#session;
     this.#hasQueues = await reader.find({ info, keys, steps: isSearchDue ? searchSteps : 0 });
@@ -115,11 +119,12 @@ function keyOf({ command, keys }: TrafficLine): SeenKey[] {
 }
 
 async function ownKeys(
+  endpoint: Endpoint,
   info: ReadonlyMap<string, string>,
   ask: (commands: readonly Command[]) => Promise<Outcome[]>,
 ): Promise<(key: string) => boolean> {
   if (info.get('cluster_enabled') !== '1') return () => true;
-  const nodes = answer((await ask([['CLUSTER', 'NODES']]))[0], parseClusterNodes);
-  const ranges = nodes.state === 'ok' ? nodes.value.find(({ myself }) => myself)?.ranges : undefined;
+  const { members } = await listCluster(async (command) => (await ask([command])).find(isReply) ?? null, endpoint);
+  const ranges = members?.find(({ isAsked }) => isAsked)?.ranges;
   return (key) => ranges === undefined || isInSlots(key, ranges);
 }
