@@ -80,7 +80,7 @@ interface StopOptions {
 
 /**
  * Stops all servers of a stack, in an order that loses no writes. Returns the names of those that still run when time
- * is over. Throws `stack/not-saved`.
+ * is over. Throws `stack/not-saved` and `stack/exited-unsaved`.
  */
 export async function takeDown(
   folder: string,
@@ -91,7 +91,8 @@ export async function takeDown(
   const end = performance.now() + endingMs;
   let supervisedAt = performance.now();
   for (;;) {
-    const servers = readWanted(folder)?.unsaved;
+    const { unsaved: servers, exited } = readWanted(folder) ?? {};
+    if (exited !== undefined) throw stackCommandErrors.exitedUnsaved({ folder: shown, servers: exited });
     if (servers !== undefined) throw stackCommandErrors.notSaved({ folder: shown, servers });
     const files = layout(folder);
     const left = [...findMembers(files, stack).keys(), ...(findProxy(files, stack) === null ? [] : ['proxy'])];

@@ -63,6 +63,8 @@ export interface DesiredState {
   discardsData?: true;
   /** With `up`: the supervisor has cancelled a stop, because these servers can't save their data. */
   unsaved?: string[];
+  /** Those of `unsaved` that exited without their last snapshot. */
+  exited?: string[];
 }
 
 /** The name that Sentinels use for the primary. */

@@ -1,4 +1,4 @@
-import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { Client, eventually, World } from '../../../../testbed/index.ts';
@@ -85,4 +85,29 @@ test('a cluster without replicas keeps running if a data folder is gone', async 
   expect(await stack.attempt('down')).toMatchObject({ status: 3 });
   expect((await rediscue(world, ['cli', 'GET', 'b'])).stdout).toContain('paid');
   expect(await runCommand(world, ['down', '--delete-data', '--yes'])).toMatchObject({ status: 0 });
+});
+
+test.each(['standalone', 'replicated', 'cluster'])('a %s primary is killed during its last save', async (topology) => {
+  await using world = new World();
+  const { stack, clear } = await unableToSave(world, topology);
+  clear();
+  const saving: { pid: number; file: string }[] = [];
+  for (const { name, port, pid } of (await stack.status()).nodes.filter(({ role }) => role === 'primary')) {
+    const client = await Client.open({ port, ...stack.login('admin') });
+    world.defer(() => client.close());
+    if (pid === null || (await client.call('EXISTS', 'order').catch(() => 0)) !== 1) continue;
+    await client.call('CONFIG', 'SET', 'rdb-key-save-delay', '60000000');
+    saving.push({ pid, file: join(stack.folder, name, `data/temp-${pid}.rdb`) });
+  }
+  const down = stack.attempt('down');
+  for (const { pid, file } of saving) {
+    await eventually('it saves', () => existsSync(file));
+    process.kill(pid, 'SIGKILL');
+  }
+  const { status, stdout, stderr } = await down;
+  expect([status, stdout + stderr]).toEqual([3, expect.stringContaining('stack/exited-unsaved')]);
+  await stack.run('down');
+  if (topology === 'standalone') return;
+  await stack.run('up');
+  expect((await rediscue(world, ['cli', 'GET', 'order'])).stdout).toContain('paid');
 });

@@ -139,6 +139,17 @@ export const stackCommandErrors = defineErrors({
       "--target if this stack isn't your project's Redis. Then delete it here: " +
       stackCommand('down --delete-data', folder),
   },
+  exitedUnsaved: {
+    code: 'stack/exited-unsaved',
+    exit: 3,
+    when: 'A primary exited without the last snapshot that its data needs, as when it crashes or is killed.',
+    say: ({ servers }: StackFolder & { servers: readonly string[] }) =>
+      `${servers.join(', ')} exited without saving, so the stop was cancelled`,
+    hint: ({ folder }: StackFolder & { servers: readonly string[] }) =>
+      'A replica takes over if there is one. Otherwise the writes since the last snapshot are lost. ' +
+      `\`${stackCommand('logs', folder)}\` shows what happened. Check \`${stackCommand('status', folder)}\`, then ` +
+      `run \`${stackCommand('down', folder)}\` again.`,
+  },
   interruptedDown: {
     code: 'stack/down-interrupted',
     exit: 130,

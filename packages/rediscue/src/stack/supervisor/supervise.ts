@@ -69,10 +69,10 @@ export async function supervise(folder: string, secret: string): Promise<void> {
       if (cluster === null) for (const node of homeless) await attempts.one(() => rescueData(members, node));
       await members.held.saved();
       const notRescued = homeless.filter((node) => node.process === 'running').map(({ member }) => member.name);
-      const unsaved = notRescued.length > 0 ? notRescued : await stopAll(members);
-      if (unsaved.length === 0) return;
+      const failed = notRescued.length > 0 ? { unsaved: notRescued } : await stopAll(members);
+      if (failed === null) return;
       // Their data is only in memory, so the stack goes on. A newer request of `up` stays as it is.
-      if (readWanted(folder)?.state !== 'up') writeWanted(folder, { state: 'up', unsaved });
+      if (readWanted(folder)?.state !== 'up') writeWanted(folder, { state: 'up', ...failed });
       continue;
     }
     await attempts.one(async () => leadership.learn(members.nodes));
