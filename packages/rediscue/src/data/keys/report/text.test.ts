@@ -80,6 +80,13 @@ describe('toText', () => {
     expect(text).toContain("rediscue keys expire 'tmp:*' redis://cache.internal/3 --in 1d --dry-run");
   });
 
+  it("doesn't call a snapshot empty that it can't read", () => {
+    const empty = reportOn([]);
+    const source = { ...empty.source, kind: 'snapshot', name: 'dump.rdb' } as const;
+    const notChecked = [{ what: 'dump.rdb from byte 0 on', why: 'it is compressed' }];
+    expect(toText({ ...empty, source, notChecked }, screen)).toMatch(/^No key was read from dump.rdb\n\nNot checked/);
+  });
+
   it('writes a single key as one', () => {
     expect(toText(reportOn([['a', 56]]), screen)).toMatch(/^1 key, 56 B in /);
     expect(toText(reportOn([]), screen)).toBe('0 keys, 0 B in redis://cache.internal\n');

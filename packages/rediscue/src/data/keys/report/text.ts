@@ -64,7 +64,16 @@ const overview = (report: KeysReport, screen: Screen, most: { rows: number; keys
   ];
 };
 
-function head({ source, keys, bytes: total, sample }: KeysReport, { width }: Screen, paint: Paint): string[] {
+function head(
+  { source, keys, bytes: total, sample, notChecked }: KeysReport,
+  { width }: Screen,
+  paint: Paint,
+): string[] {
+  // The number of keys is unknown then.
+  if (keys === 0 && source.kind === 'snapshot' && notChecked.length > 0) {
+    const none = 'No key was read';
+    return [`${paint('bold', none)} from ${cut(source.name, Math.max(minNameWidth, width - none.length - 6))}`];
+  }
   const at = `${source.at.slice(0, 16).replace('T', ' ')} UTC`;
   const notes = [
     ...(sample === null ? [] : [`estimated from ${grouped(sample.keys)} random keys`]),
