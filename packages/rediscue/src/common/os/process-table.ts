@@ -1,5 +1,5 @@
 import { execFile } from 'node:child_process';
-import { hasProc, processIds, procPath, readProc, ticksPerSecond } from './proc.ts';
+import { argumentsOf, hasProc, processIds, procPath, readProc, ticksPerSecond } from './proc.ts';
 import { withSystemTools } from './shell.ts';
 
 export interface ProcessRow {
@@ -52,6 +52,13 @@ export async function tableFromPs(): Promise<ProcessRow[] | null> {
 
 /** The command line of each process. */
 export const commandsFromPs = async (): Promise<string[]> => (await ps('-ww -o args=')).split('\n');
+
+/** The words of one process's command line. Without /proc, an argument with spaces is several words. */
+export async function commandOf(pid: number): Promise<string[]> {
+  if (hasProc()) return argumentsOf(pid);
+  const rows = (await ps('-ww -o pid= -o args=')).split('\n').map((line) => line.trim().split(/\s+/));
+  return rows.find(([first]) => first === String(pid))?.slice(1) ?? [];
+}
 
 /** Whether a process was started with this `NAME=value`. Only Linux says. */
 export const wasStartedWith = (pid: number, variable: string): boolean =>

@@ -1,10 +1,12 @@
 import { parseAddress } from '../../common/address.ts';
+import type { EndpointView } from '../../diagnose/causes/view.ts';
 import { listFromNodes } from '../../redis/cluster-members.ts';
 import { maxClusterNodes, text } from '../../redis/index.ts';
 import { endpointAt } from '../../redis/target/index.ts';
 import { runErrors } from '../errors.ts';
 import { nodesUnlisted } from '../members.ts';
 import type { RunServer } from '../server.ts';
+import { tunnelAdvice } from './far-servers.ts';
 
 interface MissingNode {
   name: string;
@@ -28,20 +30,27 @@ export async function requireEveryNode(servers: readonly RunServer[], { mayBeDow
 }
 
 /** The same, except for failed nodes without slots, such as dead replicas. Returns their names. */
-export async function requireServingNodes(servers: readonly RunServer[]): Promise<string[]> {
+export async function requireServingNodes(
+  servers: readonly RunServer[],
+  diagnosed: readonly EndpointView[],
+): Promise<string[]> {
   const missing = await missingNodes(servers);
-  refuseMissing(missing.filter(({ isDown, hasSlots }) => !isDown || hasSlots));
+  refuseMissing(
+    missing.filter(({ isDown, hasSlots }) => !isDown || hasSlots),
+    diagnosed,
+  );
   return missing.map(({ name }) => name);
 }
 
-function refuseMissing(nodes: readonly MissingNode[]): void {
+function refuseMissing(nodes: readonly MissingNode[], diagnosed: readonly EndpointView[] = []): void {
   const names = nodes.map(({ name }) => name);
   if (names.length > 0)
     throw runErrors.notPossible({
       why: `the change wouldn't reach every node of the cluster: there was no answer from ${listOf(names)}`,
       instead:
+        tunnelAdvice(diagnosed.filter(({ subject }) => names.includes(subject))) ??
         'Start what is down. A node that has no slots and is gone for good needs CLUSTER FORGET. For a large ' +
-        "cluster, add --budget 60s.\nRunbooks for emergencies don't wait for a node that is down: rediscue run",
+          "cluster, add --budget 60s.\nRunbooks for emergencies don't wait for a node that is down: rediscue run",
     });
 }
 

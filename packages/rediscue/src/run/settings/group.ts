@@ -55,6 +55,9 @@ export async function groupOf(situation: Situation): Promise<{ servers: GroupSer
         instead: 'Nothing was changed. Run this again with --budget 60s.',
       });
   }
-  const failed = await requireServingNodes(await Promise.all(servers.map(({ at }) => tools.server(at.subject))));
+  const failed = await requireServingNodes(
+    await Promise.all(servers.map(({ at }) => tools.server(at.subject))),
+    view.endpoints,
+  );
   return { servers, silent: [...new Set([...silent, ...failed])] };
 }

@@ -1,4 +1,5 @@
 import { hostname } from 'node:os';
+import { rememberedTunnels, restoreTunnels } from '../../diagnose/probes/identity/tunnels.ts';
 import type { Traffic } from '../../facts/traffic.ts';
 import type { ProjectTarget } from '../../run/diagnose/find-targets.ts';
 import { ApplicationErrors, type ApplicationState } from '../applications/errors.ts';
@@ -197,6 +198,7 @@ export class Agent {
     const [open, saved] = await Promise.all([store.incidents({ isOpen: true }), this.#recorder.restore()]);
     this.#incidents.restore(open, saved?.alerts);
     this.#inventory.restore(saved?.known);
+    restoreTunnels(saved?.tunnels);
     await store.addEvent({ at: clock.now(), kind: 'agent-started' });
     this.#now.update(this);
     this.#timers = [
@@ -346,7 +348,12 @@ export class Agent {
     const { store, clock } = this.#options;
     const windows = this.#traffic.takeUnsaved();
     await Promise.all([
-      this.#recorder.save({ servers, alerts: this.#incidents.alerts, known: this.#inventory.known }),
+      this.#recorder.save({
+        servers,
+        alerts: this.#incidents.alerts,
+        known: this.#inventory.known,
+        tunnels: rememberedTunnels(),
+      }),
       windows.length > 0 && store.addTraffic(windows, clock.now()),
     ]);
   }

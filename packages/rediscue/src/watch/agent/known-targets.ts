@@ -104,6 +104,8 @@ function readEvidence(evidence: readonly Evidence[], at: number): KnownTarget {
     }
   }
   for (const fact of evidence) {
+    // Its program and file are those of another machine.
+    if (fact.probe === 'connect' && (fact.data as FactData<'connect'>).forwardedBy) delete started[fact.subject];
     const byManager = fact.subject in runIds ? startByManager(fact) : null;
     if (byManager !== null)
       started[fact.subject] = { program: null, configFile: '', ...started[fact.subject], byManager };

@@ -1,3 +1,4 @@
+import type { Tunnel } from '../../diagnose/probes/identity/tunnels.ts';
 import type { Alerts } from '../series/alerts.ts';
 import type { Series } from '../series/series.ts';
 import type { KnownTargets } from './known-targets.ts';
@@ -13,5 +14,7 @@ export interface SavedState {
   servers: { group: string; host?: string; names: string[] }[];
   alerts: Alerts;
   known: KnownTargets;
+  /** The addresses that were forwarded to other machines. */
+  tunnels?: Record<string, Tunnel>;
   series: ReturnType<Series['export']>;
 }

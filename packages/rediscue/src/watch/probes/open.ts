@@ -2,7 +2,7 @@ import { isIP, type Socket } from 'node:net';
 import type { TLSSocket } from 'node:tls';
 import { isRediscueError } from '../../common/errors.ts';
 import { ownTime } from '../../common/own-time.ts';
-import { whyFarAddress } from '../../diagnose/probes/identity/announced.ts';
+import { noteEntry, whyFarAddress } from '../../diagnose/probes/identity/announced.ts';
 import { reachable } from '../../diagnose/probes/open-server.ts';
 import { authenticate } from '../../diagnose/probes/wire/auth.ts';
 import { judgeCertificate } from '../../diagnose/probes/wire/certificate.ts';
@@ -62,6 +62,8 @@ const roundTrips = 10;
 export async function openConnection(options: OpenOptions): Promise<OpenedConnection | ProbeFailure> {
   const opened = await openSocket(options);
   if ('reason' in opened) return opened;
+  // Not awaited: the time that `lsof` takes isn't the server's.
+  noteEntry(options.endpoint).catch(() => undefined);
   const connection = new ReopeningConnection(opened.socket, async () => {
     const again = await openSocket(options);
     return 'reason' in again ? null : again.socket;

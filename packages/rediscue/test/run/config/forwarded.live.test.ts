@@ -1,7 +1,8 @@
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { describe, expect, test } from 'vitest';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { assert, describe, expect, test } from 'vitest';
 import {
   can,
   composeLabels,
@@ -16,18 +17,30 @@ import {
   startServer,
   World,
 } from '../../../../../testbed/index.ts';
-import { openAny } from '../../../src/diagnose/probes/open-server.ts';
+import { openAny, openServer } from '../../../src/diagnose/probes/open-server.ts';
 import { targetsOf } from '../../../src/diagnose/targets.ts';
+import { announcedAt, endpointAt } from '../../../src/redis/target/index.ts';
+import { openConnection } from '../../../src/watch/probes/open.ts';
 import { runCommand } from '../../run.ts';
 
 const password = 'far-side-0123456789abcdef';
 const locked = { config: { requirepass: password, masterauth: password }, login: { password } };
 
-async function forward(world: World, { port, options }: Server, from = port, program = 'socat'): Promise<void> {
+/** Returns what stops it. */
+async function forward(
+  world: World,
+  { port, options }: Server,
+  from = port,
+  program = 'socat',
+): Promise<() => Promise<unknown>> {
   const ends = [`TCP-LISTEN:${from},bind=127.0.0.1,fork,reuseaddr`, `TCP:${options.host ?? '127.0.0.1'}:${port}`];
-  const { stderr } = world.spawn(program, ['-d', '-d', ...ends]);
+  const child = world.spawn(program, ['-d', '-d', ...ends]);
   // Its first notice says that it listens.
-  if (stderr) await once(stderr.resume(), 'data');
+  if (child.stderr) await once(child.stderr.resume(), 'data');
+  return () => {
+    child.kill();
+    return once(child, 'exit');
+  };
 }
 
 type Start = (options: ServerOptions) => Promise<Server>;
@@ -91,6 +104,43 @@ describe.runIf(can('socat') && can('namespaces'))('through a forwarded port', ()
     expect(await stranger.logins()).toEqual([]);
   });
 
+  test('nor does it get one after the tunnel has exited', async () => {
+    await using world = new World();
+    const stranger = await Stranger.start(world, password);
+    const [primary, replica] = await replicated(farMachine(world), stranger.server.port);
+    const stop = await forward(world, primary);
+    const { signal } = new AbortController();
+    const project = projectFolder(world, envFor(primary.port));
+    const request = { targets: [], project, budgetMs: 60_000, windowMs: 0, write: false, environment: {} };
+    const [target] = (await targetsOf(request, null, signal)).targets;
+    assert(target);
+    const endpoint = announcedAt('127.0.0.1', replica.port, endpointAt('127.0.0.1', primary.port));
+    const probe = () =>
+      openConnection({ endpoint, target, signal, isSentinel: false, logsIn: true, usesAdmin: true, limitMs: 5000 });
+    expect(await probe()).toMatchObject({ reason: 'password-withheld' });
+    await stop();
+    // The programs on a port are looked up again after two seconds.
+    await sleep(2100);
+    const later = await probe();
+    await openServer(endpoint, target, signal).catch(() => null);
+    expect(await stranger.logins()).toEqual([]);
+    expect(later).toMatchObject({ reason: 'password-withheld' });
+    // The target is a server of this machine now, so its loopback addresses are ours.
+    await startServer(world, { ...locked, port: primary.port });
+    (await openServer(endpoint, target, signal)).connection.close();
+  });
+
+  test("a tunnel to another machine on a replica's port gets no password", async () => {
+    await using world = new World();
+    const stranger = await Stranger.start(world, password);
+    const [primary, replica] = await replicated(farMachine(world), await freePort());
+    await forward(world, primary);
+    await forward(world, stranger.server, replica.port);
+    await runCommand(world, apply, { folder: projectFolder(world, envFor(primary.port)) });
+    expect(await stranger.logins()).toEqual([]);
+    expect(fileOf(primary)).toContain('hz 40');
+  });
+
   test.each(['another', 'this'])('a replica on %s machine is changed if its port leads to it', async (machine) => {
     await using world = new World();
     const start: Start = machine === 'this' ? (options) => startServer(world, options) : farMachine(world);
@@ -118,6 +168,7 @@ describe.runIf(can('socat') && can('namespaces'))('through a forwarded port', ()
     const folder = projectFolder(world, { '.env': `REDIS_URL=sentinel://127.0.0.1:${sentinel.port}/shop\n` });
     expect(await runCommand(world, ['backup', 'create'], { folder })).toMatchObject({ status: 3 });
     if (name === 'socat') {
+      expect((await runCommand(world, apply, { folder })).stderr).toMatch(/Forward\s+port/);
       const cli = ['cli', '--target', `sentinel://127.0.0.1:${sentinel.port}/shop`, 'PING'];
       expect((await runCommand(world, cli, { folder })).stderr).toContain(`Forward port ${port} too`);
     }

@@ -3,8 +3,8 @@ import { isForwarder } from '../../../common/forwarders.ts';
 import { isOwnMachine } from '../../../common/own-machine.ts';
 import { namedFields, parseInfo, type Reply, text } from '../../../redis/index.ts';
 import { type Endpoint, endpointAt, endpointOfSocket, type Target } from '../../../redis/target/index.ts';
-import { forwarderAmong } from './forwarded.ts';
-import { forwardersAt, programsAt } from './listening-program.ts';
+import { programsAt } from './listening-program.ts';
+import { farTunnel, isRemembered, rememberTunnel, tunnelAt } from './tunnels.ts';
 
 /** Sends commands over a new connection. No replies if that fails. */
 export type Ask = (endpoint: Endpoint, ...commands: string[][]) => Promise<Reply[]>;
@@ -17,25 +17,37 @@ const isAnnouncedLoopback = ({ announcedBy, via, host, port }: Endpoint, { fact 
 
 /**
  * A loopback address that a forwarded target announces is one of the far machine. Says so, as a clause, unless that
- * address is forwarded too. Null for all other addresses.
+ * address is forwarded to the same machine. Null for all other addresses.
  */
 export async function whyFarAddress(endpoint: Endpoint, target: Target, ask: Ask): Promise<string | null> {
   if (!isAnnouncedLoopback(endpoint, target)) return null;
   const { path, addresses } = target.fact;
   const entries = path === null ? addresses.map(({ host, port }) => endpointAt(host, port)) : [endpointOfSocket(path)];
+  const ownTunnel = async () => ((await programsAt(endpoint)).every(isForwarder) ? tunnelAt(endpoint) : null);
+  let why: string | null = null;
   for (const entry of entries.filter(({ host }) => isOwnMachine(host))) {
-    const programs = await forwardersAtEntry(entry);
-    if (programs.length === 0) continue;
-    const own = await programsAt(endpoint);
-    if (own.length > 0 && own.every(isForwarder)) return null;
-    const program = await forwarderAmong(programs, async () => {
-      const [reply = null] = await ask(entry, ['INFO']);
-      return Object.fromEntries(parseInfo(reply) ?? []);
+    const seen = await tunnelAtEntry(entry);
+    // Asking the entry would cost one more connection for each node of a group that is all forwarded.
+    if (seen !== null && isRemembered(entry, seen) && (await ownTunnel())?.destination === seen.destination)
+      return null;
+    const tunnel = await farTunnel(entry, seen, async () => {
+      const [reply] = await ask(entry, ['INFO']);
+      return reply === undefined ? null : Object.fromEntries(parseInfo(reply) ?? []);
     });
-    if (program !== null)
-      return `it is on the machine that ${program} forwards ${entry.subject} to. Forward port ${endpoint.port} too`;
+    if (tunnel === null) continue;
+    const own = await ownTunnel();
+    if (own?.destination === tunnel.destination) return null;
+    const other = own === null ? '' : `, in the same tunnel: the ${own.program} on that port may lead elsewhere`;
+    const where = `it is on the machine that ${tunnel.program} forwards ${entry.subject} to`;
+    why ??= `${where}. Forward port ${endpoint.port} too${other}`;
   }
-  return null;
+  return why;
+}
+
+/** For callers that keep what a server announces, and open it later. */
+export async function noteEntry(endpoint: Endpoint): Promise<void> {
+  if (endpoint.announcedBy === undefined && isOwnMachine(endpoint.host))
+    rememberTunnel(endpoint, await tunnelAtEntry(endpoint));
 }
 
 /**
@@ -69,16 +81,16 @@ export async function whyNotMonitored(endpoint: Endpoint, target: Target, ask: A
 
 /** All servers of a group are opened at about the same time. */
 const keptMs = 2000;
-const forwardersAtEntry = keptForAWhile(forwardersAt);
+const tunnelAtEntry = keptForAWhile(tunnelAt);
 const programsAtEntry = keptForAWhile(programsAt);
 
-function keptForAWhile(find: typeof forwardersAt): (entry: Endpoint) => Promise<string[]> {
-  const recent = new Map<string, { at: number; programs: Promise<string[]> }>();
+function keptForAWhile<Found>(find: (entry: Endpoint) => Promise<Found>): (entry: Endpoint) => Promise<Found> {
+  const recent = new Map<string, { at: number; found: Promise<Found> }>();
   return (entry) => {
     const known = recent.get(entry.subject);
-    if (known !== undefined && performance.now() - known.at < keptMs) return known.programs;
-    const programs = find(entry);
-    recent.set(entry.subject, { at: performance.now(), programs });
-    return programs;
+    if (known !== undefined && performance.now() - known.at < keptMs) return known.found;
+    const found = find(entry);
+    recent.set(entry.subject, { at: performance.now(), found });
+    return found;
   };
 }

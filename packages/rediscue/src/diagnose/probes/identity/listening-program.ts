@@ -15,10 +15,16 @@ const matters = (name: string): boolean => isForwarder(name) || /^(redis|valkey|
 export const forwardersAt = (address: LocalAddress): Promise<string[]> => programsAt(address, isForwarder);
 
 /** The forwarders and servers that listen at an address of this machine. Those of other users aren't visible. */
-export async function programsAt({ host, port, path }: LocalAddress, isWanted = matters): Promise<string[]> {
+export const programsAt = async (address: LocalAddress, isWanted = matters): Promise<string[]> =>
+  (await processesAt(address, isWanted)).map(({ name }) => name);
+
+export async function processesAt(
+  { host, port, path }: LocalAddress,
+  isWanted: (name: string) => boolean,
+): Promise<{ pid: number; name: string }[]> {
   if (!hasProc()) {
     const listeners = path === null ? reachedAt(host, await listenersByLsof(port)) : [];
-    return listeners.map(({ name }) => name).filter(isWanted);
+    return listeners.filter(({ name }) => isWanted(name));
   }
   const wanted = processIds()
     .map((pid) => ({ pid, name: readProc(procPath(pid, 'comm'))?.trimEnd() ?? '' }))
@@ -27,9 +33,9 @@ export async function programsAt({ host, port, path }: LocalAddress, isWanted = 
   const onPort = listenersOf('self')?.filter((each) => each.port === port) ?? [];
   const inodes = path === null ? reachedAt(host, onPort).map(({ inode }) => inode) : unixInodes(path);
   if (inodes.length === 0) return [];
-  return wanted.flatMap(({ pid, name }) => {
+  return wanted.filter(({ pid }) => {
     const sockets = socketsOf(pid);
-    return inodes.some((inode) => sockets?.has(inode)) ? [name] : [];
+    return inodes.some((inode) => sockets?.has(inode));
   });
 }
 

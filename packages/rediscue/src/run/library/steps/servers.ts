@@ -3,6 +3,7 @@ import { ownStackOf } from '../../../diagnose/causes/fixes/own-stack.ts';
 import { roleOf, withoutInnerNames } from '../../../diagnose/causes/live/topology.ts';
 import type { EndpointView } from '../../../diagnose/causes/view.ts';
 import { runErrors } from '../../errors.ts';
+import { tunnelAdvice } from '../../guard/far-servers.ts';
 import type { Situation } from '../../runbook.ts';
 
 /** The servers of the target that have data, the primary first. Throws `run/not-possible` if none answers. */
@@ -11,7 +12,7 @@ export function dataServers({ view, target }: Pick<Situation, 'view' | 'target'>
   if (found.length === 0)
     throw runErrors.notPossible({
       why: `no server of ${target.fact.name} answers`,
-      instead: 'Find out why: rediscue diagnose',
+      instead: tunnelAdvice(view.endpoints) ?? 'Find out why: rediscue diagnose',
     });
   return found.toSorted((one, other) => Number(roleOf(other) === 'primary') - Number(roleOf(one) === 'primary'));
 }
