@@ -52,8 +52,10 @@ export const benches: Readonly<Record<string, Bench>> = {
     async ({ runs }) => (await import('./keys.ts')).keysBench(runs),
     alternating,
   ),
-  'change-keys': bench('what other clients wait while keys are deleted, or given a TTL', async () =>
-    (await import('./change-keys.ts')).changeKeys(),
+  'change-keys': bench(
+    'work on keys by size and distance, beside a plain loop',
+    async ({ runs }) => (await import('./change-keys.ts')).changeKeys(runs),
+    alternating,
   ),
   restart: bench(
     "how long an app can't write during a restart with a million keys",

@@ -1,62 +1,64 @@
-// What other clients of a server wait while many of its keys are deleted, or given a TTL.
-import { execFileSync } from 'node:child_process';
+// Work on keys by size and distance, as ratios to a plain loop of SCAN and UNLINK. Needs GNU time.
+import { readFileSync } from 'node:fs';
+import { loadavg } from 'node:os';
 import { join } from 'node:path';
-import { eventually, type Server, startServer, World } from '../testbed/index.ts';
+import { listenApart, startServer, World } from '../testbed/index.ts';
+import { type Cost, costOf } from './client-waits.ts';
 import { median, table } from './measure.ts';
-import { p99 } from './watch/latency.ts';
 
 const program = join(import.meta.dirname, '../packages/rediscue/bin/rediscue.js');
-const keys = 100_000;
-/** The server under load and its clients have one core, and the change the other. */
-const [loadCore, changeCore] = ['0', '1'] as const;
-const slowMs = 10;
+const pattern = 'cache:*';
+const scenes = [
+  { keys: 100_000, awayMs: 0 },
+  { keys: 1_000_000, awayMs: 0 },
+  { keys: 200_000, awayMs: 20 },
+];
 
-const changes = {
-  'keys delete': { words: ['keys', 'delete', 'key:*'], command: 'unlink' },
-  'keys expire': { words: ['keys', 'expire', 'key:*', '--in', '1d'], command: 'pexpire' },
-} as const;
+type Measured = Cost & { mebibytes: number };
 
-/** Compares with the same work on another server: the difference is what the server's clients wait for it. */
-export async function changeKeys(rounds = 5): Promise<string> {
-  await using world = new World('rediscue-bench-');
-  const config = { 'slowlog-log-slower-than': String(slowMs * 1000) };
-  const server = await startServer(world, { config });
-  const other = await startServer(world, { config });
-  pin(process.pid, loadCore);
-  pin(server.pid, loadCore);
-  pin(other.pid, changeCore);
-  const rows: string[][] = [
-    ['p99 of GET and SET, four clients, ms', 'another server', 'this server', 'ratio', 'slow commands'],
-  ];
-  for (const [name, { words, command }] of Object.entries(changes)) {
-    const waits = { other: [] as number[], own: [] as number[] };
-    const slow = { other: 0, own: 0 };
-    for (let round = 0; round < rounds; round += 1)
-      for (const [where, changed] of Object.entries({ other, own: server }) as ['other' | 'own', Server][]) {
-        // Both are in the same state, whichever is changed: a table of keys that grows costs time, too.
-        for (const each of ['FLUSHALL', `DEBUG POPULATE ${keys} key 100`, 'CONFIG RESETSTAT', 'SLOWLOG RESET'])
-          for (const one of [server, other]) await one.call(...each.split(' '));
-        const argv = ['-c', changeCore, process.execPath, program, ...words, `redis://127.0.0.1:${changed.port}`];
-        const child = world.spawn('taskset', [...argv, '--yes']);
-        const client = await changed.client();
-        await eventually('it has begun', async () => (await client.info(`cmdstat_${command}`)) !== undefined);
-        waits[where].push(await p99(server, 20_000));
-        if (child.exitCode !== null) throw new Error(`${name} was done before its effect was measured`);
-        child.kill('SIGKILL');
-        slow[where] += Number(await server.call('SLOWLOG', 'LEN'));
-        client.close();
-      }
-    const [without, during] = [median(waits.other), median(waits.own)];
-    rows.push([
-      name,
-      without.toFixed(3),
-      during.toFixed(3),
-      (during / without).toFixed(2),
-      `${slow.other}, ${slow.own}`,
-    ]);
+export async function changeKeys(rounds: number): Promise<string> {
+  const rows = [['keys', 'ms away', '', 'wall, ms', 'p99 of another client, ms', 'MiB']];
+  for (const { keys, awayMs } of scenes) {
+    const jobs = await measure(keys, awayMs, rounds);
+    for (const [name, own] of jobs) {
+      const of = (field: keyof Measured, all = own): number => median(all.map((each) => each[field]));
+      const cell = (field: keyof Measured, digits: number): string =>
+        `${of(field).toFixed(digits)} (${(of(field) / of(field, jobs.get('plain loop'))).toFixed(2)})`;
+      rows.push([`${keys}`, `${awayMs}`, name, cell('wallMs', 0), cell('p99Ms', 2), of('mebibytes').toFixed(0)]);
+    }
   }
-  return `${keys} keys; slow: over ${slowMs} ms on this server, in ${rounds} rounds of each\n\n${table(rows)}`;
+  return [
+    `One key in ten matches. Medians of ${rounds} rounds at load ${loadavg()[0]}; in brackets the ratio to the loop`,
+    table(rows),
+    'limits for `keys delete`: wall 4, p99 1; for ten times the keys, 12 times the time and 300 MiB',
+  ].join('\n\n');
 }
 
-const pin = (pid: number, core: string) =>
-  execFileSync('taskset', ['--all-tasks', '--cpu-list', '--pid', core, String(pid)], { stdio: 'ignore' });
+async function measure(keys: number, awayMs: number, rounds: number): Promise<Map<string, Measured[]>> {
+  await using world = new World('rediscue-bench-');
+  const server = await startServer(world);
+  const port = awayMs ? await listenApart(world, { kind: 'slow', to: server.port, delayMs: awayMs / 2 }) : server.port;
+  const url = `redis://127.0.0.1:${port}`;
+  const others = keys * 0.9;
+  const jobs = [
+    { name: 'plain loop', left: others, words: [join(import.meta.dirname, 'plain-loop.ts'), `${port}`, pattern] },
+    { name: 'keys', left: keys, words: [program, 'keys', url] },
+    { name: 'keys delete', left: others, words: [program, 'keys', 'delete', pattern, url, '--yes'] },
+    { name: 'keys expire', left: keys, words: [program, 'keys', 'expire', pattern, url, '--in', '1d', '--yes'] },
+  ];
+  const peak = join(world.folder, 'peak');
+  const seen = new Map<string, Measured[]>(jobs.map(({ name }) => [name, []]));
+  await server.call('DEBUG', 'POPULATE', `${others}`, 'user', '100');
+  for (let round = 0; round < rounds; round += 1)
+    for (const { name, left, words } of jobs) {
+      await server.call('DEBUG', 'POPULATE', `${keys - others}`, 'cache', '100');
+      const cost = await costOf(
+        ['time', '-o', peak, '-f', '%M', process.execPath, ...words],
+        server.port,
+        world.folder,
+      );
+      if ((await server.call('DBSIZE')) !== left) throw new Error(`${name} didn't leave ${left} keys`);
+      seen.get(name)?.push({ ...cost, mebibytes: Number(readFileSync(peak, 'utf8')) / 1024 });
+    }
+  return seen;
+}

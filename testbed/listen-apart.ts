@@ -25,9 +25,10 @@ function order(what: Order): Promise<void> {
     thread.on('message', (done: Done) => {
       waiting.get(done.id)?.(done);
       waiting.delete(done.id);
+      if (waiting.size === 0) thread?.unref();
     });
-    thread.unref();
   }
+  thread.ref();
   const done = new Promise<void>((resolve, reject) =>
     waiting.set(what.id, ({ error }) => (error === undefined ? resolve() : reject(error))),
   );

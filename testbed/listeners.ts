@@ -138,6 +138,7 @@ export function listenSlowly(
   at: { host?: string; port?: number } = {},
 ): Promise<Listener> {
   const later = (from: Socket, into: Socket) => {
+    into.setNoDelay();
     from.on('data', (bytes) => setTimeout(() => !into.destroyed && into.write(bytes), delayMs));
     from.once('close', () => setTimeout(() => into.destroy(), delayMs));
   };

@@ -76,7 +76,8 @@ describe.runIf(can('mounts'))('a server with little disk space', () => {
   });
 
   it('takes writes after a deletion has run out of space, which says how far it came', async () => {
-    const { client, project, run, url } = await onDisk(3_000_000, { appendonly: 'yes' });
+    // The first batch of copies fits.
+    const { client, project, run, url } = await onDisk(3_600_000, { appendonly: 'yes' });
     const report = await run(project, 'keys', 'delete', 'key:*', url, '--yes');
     expect(report).toContain(`Before that: ${100 - Number(await client.call('DBSIZE'))} keys deleted`);
     expect(await run(project, 'undo', '--target', url, '--yes')).toContain('the restore needs about');

@@ -15,9 +15,6 @@ export type Copy = z.infer<typeof Copy>;
 
 type Folders = Pick<Tools, 'project' | 'folder'>;
 
-/** After a power cut, a server may have lost its last second. So may the copy, but not more. */
-const syncEveryMs = 1000;
-
 /** Lists the files that a step has written. */
 const listOf = ({ file }: Copy, { folder }: Folders): string => join(folder, `${basename(file)}.files`);
 
@@ -54,11 +51,11 @@ export async function newCopy(copy: Copy, folders: Folders & Partial<Pick<Tools,
     throw failed(error);
   }
   let isEmpty = true;
-  let syncedAt = performance.now();
   return {
     get isEmpty() {
       return isEmpty;
     },
+    /** Takes a whole batch, and resolves once it is on the disk. */
     add: async (content: Buffer) => {
       await assertSpace?.(content.length);
       try {
@@ -66,9 +63,7 @@ export async function newCopy(copy: Copy, folders: Folders & Partial<Pick<Tools,
         const whole = isEmpty ? Buffer.concat([begin, content]) : content;
         isEmpty = false;
         await file.appendFile(whole);
-        if (performance.now() - syncedAt < syncEveryMs) return;
         await file.datasync();
-        syncedAt = performance.now();
       } catch (error) {
         throw failed(error);
       }

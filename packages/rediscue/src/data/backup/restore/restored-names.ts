@@ -1,3 +1,5 @@
+import { isFullBatch } from '../../keys/pace/batches.ts';
+import { Pacer } from '../../keys/pace/pacer.ts';
 import { findSources } from '../sources/find.ts';
 import { readDumps } from './dumps.ts';
 import { nameFor, type RestoreKeysRequest } from './some-keys.ts';
@@ -28,42 +30,45 @@ export async function listNames(
     for (const group of await findSources(target, signal))
       destinations.push(await openDestination(group, target, databases, signal));
     const found: (KeyName & { dump: Buffer })[] = [];
+    let bytes = 0;
+    const pacers = new Map(destinations.map((at) => [at, Pacer.on(at.connection, { timeoutMs: answerMs, signal })]));
+    const pacerOf = (key: Buffer) => pacers.get(destinationOf(destinations, key)) as Pacer;
+    const flush = async (): Promise<void> => {
+      const digests = valueDigests(found.map(({ dump }) => dump));
+      const names = found
+        .splice(0)
+        .map(({ db, key, dump }, index) => ({ db, key, digest: digests[index] ?? null, bytes: dump.length }));
+      bytes = 0;
+      if (names.length > 0) await onNames(await arePresent(names, pacerOf));
+    };
     await readDumps(backup, {
       wants: (key) => nameFor(selection, key) !== null,
       onDump: (key, dump) => {
         const name = nameFor(selection, key);
         if (name !== null) found.push({ db: selection.into ?? key.db, key: Buffer.from(name), dump });
+        bytes += dump.length;
       },
       onPause: async () => {
-        const digests = valueDigests(found.map(({ dump }) => dump));
-        const names = found
-          .splice(0)
-          .map(({ db, key, dump }, index) => ({ db, key, digest: digests[index] ?? null, bytes: dump.length }));
-        if (names.length > 0) await onNames(await arePresent(names, destinations, signal));
+        if (isFullBatch(found.length, bytes)) await flush();
       },
     });
+    await flush();
   } finally {
     for (const { connection } of destinations) connection.close();
   }
 }
 
-/** Few enough for others not to wait. */
-const askedAtOnce = 500;
-
 async function arePresent(
   names: readonly Omit<RestoredName, 'isThere'>[],
-  destinations: readonly Destination[],
-  signal: AbortSignal,
+  pacerOf: (key: Buffer) => Pacer,
 ): Promise<RestoredName[]> {
   const known: RestoredName[] = [];
-  for (const [at, some] of Map.groupBy(names, ({ key }) => destinationOf(destinations, key)))
-    for (const [db, all] of Map.groupBy(some, (each) => each.db))
-      for (let from = 0; from < all.length; from += askedAtOnce) {
-        const asked = all.slice(from, from + askedAtOnce);
-        const commands = [['SELECT', String(db)], ...asked.map(({ key }) => ['EXISTS', key])];
-        const [, ...replies] = await at.connection.pipeline(commands, { timeoutMs: answerMs, signal });
-        // After an error, the key counts as present: an undo must not delete it.
-        known.push(...asked.map((each, index) => ({ ...each, isThere: replies[index] !== 0 })));
-      }
+  for (const [pacer, some] of Map.groupBy(names, ({ key }) => pacerOf(key)))
+    for (const [db, asked] of Map.groupBy(some, (each) => each.db)) {
+      const commands = [['SELECT', String(db)], ...asked.map(({ key }) => ['EXISTS', key])];
+      const [, ...replies] = await pacer.ask(commands);
+      // After an error, the key counts as present: an undo must not delete it.
+      for (const [index, each] of asked.entries()) known.push({ ...each, isThere: replies[index] !== 0 });
+    }
   return known;
 }

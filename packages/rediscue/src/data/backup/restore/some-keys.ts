@@ -104,7 +104,10 @@ export async function restoreKeys({
   try {
     for (const group of await settledSources(target, signal))
       destinations.push(await openDestination(group, target, databases, signal));
-    for (const { writer } of destinations) writer.onKeys = onKeys;
+    for (const { writer } of destinations) {
+      writer.onKeys = onKeys;
+      writer.leaveTimeForOthers();
+    }
     const backup = { readable, manifest, signal };
     const { samples } = await countKeys(readable, manifest, selection, signal);
     const transfer = await planTransfer({ ...backup, servers: destinations, samples, only: isSelected(selection) });

@@ -1,7 +1,9 @@
 import { createHash } from 'node:crypto';
-import { mebibyte } from '../../../common/bytes.ts';
 import { type Command, RedisError, type Reply } from '../../../redis/index.ts';
 import type { Target } from '../../../redis/target/index.ts';
+import { batchesOf } from '../../keys/pace/batches.ts';
+import { weightOf } from '../../keys/pace/governor.ts';
+import { type Ask, Pacer } from '../../keys/pace/pacer.ts';
 import { backupErrors } from '../errors.ts';
 import { readValue, type ValueSource } from '../sources/read-value.ts';
 import { settledSources } from '../sources/reshard.ts';
@@ -12,8 +14,6 @@ import { valueDigests } from './value-digest.ts';
 import { type Destination, destinationOf } from './write-backup.ts';
 
 const answerMs = 120_000;
-/** Small enough for others not to wait. */
-const batch = { keys: 500, bytes: mebibyte };
 
 type Names = readonly RestoredName[];
 interface Servers {
@@ -30,11 +30,20 @@ const deleteIfSame = `local dump = redis.call('DUMP', KEYS[1])
 if dump and redis.sha1hex(dump) ~= ARGV[1] then return -1 end
 return redis.call('UNLINK', KEYS[1])`;
 
+const comparisonWeight = ({ bytes }: RestoredName): number => weightOf(4, bytes);
+
 /** Deletes keys, whatever their values. Returns how many there were. */
 export async function deleteNames(names: Names, servers: Servers): Promise<number> {
   let deleted = 0;
-  for await (const [at, some] of batchesOf(names, servers))
-    deleted += (await at.ask(...some.map(({ key }) => ['UNLINK', key]))).filter((reply) => reply === 1).length;
+  await inSlices(
+    names,
+    servers,
+    () => 2,
+    async (at, some) => {
+      const replies = await at.ask(...some.map(({ key }) => ['UNLINK', key]));
+      deleted += replies.filter((reply) => reply === 1).length;
+    },
+  );
   return deleted;
 }
 
@@ -42,7 +51,7 @@ export async function deleteNames(names: Names, servers: Servers): Promise<numbe
 export async function deleteUnchanged(names: Names, servers: Servers): Promise<{ deleted: number; changed: Names }> {
   let deleted = 0;
   const changed: RestoredName[] = [];
-  for await (const [at, some] of batchesOf(names, servers)) {
+  await inSlices(names, servers, comparisonWeight, async (at, some) => {
     const values = await valuesOf(some, at);
     changed.push(...values.filter(({ isSame }) => !isSame).map(({ name }) => name));
     const same = values.filter(({ isSame }) => isSame);
@@ -60,15 +69,16 @@ export async function deleteUnchanged(names: Names, servers: Servers): Promise<{
     const plain = await at.ask(...refused.map(({ name }) => ['UNLINK', name.key]));
     deleted += [...replies, ...plain].filter((reply) => reply === 1).length;
     changed.push(...same.filter((_, index) => replies[index] === -1).map(({ name }) => name));
-  }
+  });
   return { deleted, changed };
 }
 
 /** The keys that have the value of the backup. */
 export async function unchangedOf(names: Names, servers: Servers): Promise<Names> {
   const same: RestoredName[] = [];
-  for await (const [at, some] of batchesOf(names, servers))
+  await inSlices(names, servers, comparisonWeight, async (at, some) => {
     for (const { name, isSame } of await valuesOf(some, at)) if (isSame) same.push(name);
+  });
   return same;
 }
 
@@ -97,39 +107,38 @@ async function dumpByCommands(key: Buffer, at: Database): Promise<Buffer | null>
   return value && Buffer.concat([Buffer.of(value.type), value.body, Buffer.of(oldestFormat, 0), Buffer.alloc(8)]);
 }
 
-async function* batchesOf(names: Names, { target, signal }: Servers): AsyncGenerator<[Database, Names]> {
+async function inSlices(
+  names: Names,
+  { target, signal }: Servers,
+  weigh: (name: RestoredName) => number,
+  work: (at: Database, some: Names) => Promise<void>,
+): Promise<void> {
   if (names.length === 0) return;
   const destinations: Destination[] = [];
   try {
     const databases = new Set(names.map(({ db }) => db));
     for (const group of await settledSources(target, signal))
       destinations.push(await openDestination(group, target, databases, signal));
-    for (const [destination, own] of Map.groupBy(names, ({ key }) => destinationOf(destinations, key)))
+    for (const [{ connection, server }, own] of Map.groupBy(names, ({ key }) => destinationOf(destinations, key))) {
+      connection.allow(wholeValues);
+      const pacer = Pacer.on(connection, { timeoutMs: answerMs, signal });
       for (const [db, all] of Map.groupBy(own, (each) => each.db)) {
-        const at = await select(destination, db, signal);
-        let [from, bytes] = [0, 0];
-        for (const [index, name] of all.entries()) {
-          bytes += name.bytes;
-          const end = index + 1;
-          if (end < all.length && end - from < batch.keys && bytes < batch.bytes) continue;
-          yield [at, all.slice(from, end)];
-          [from, bytes] = [end, 0];
-        }
+        await databaseAt(server, pacer.ask).ask(['SELECT', String(db)]);
+        for (const batch of batchesOf(all))
+          await pacer.each(batch, { kind: 'undo', weigh }, (some, ask) => work(databaseAt(server, ask), some));
       }
+    }
   } finally {
     for (const { connection } of destinations) connection.close();
   }
 }
 
-async function select({ connection, server }: Destination, db: number, signal: AbortSignal): Promise<Database> {
-  connection.allow(wholeValues);
-  const all: Database['all'] = (commands) => connection.pipeline(commands, { timeoutMs: answerMs, signal });
+function databaseAt(server: string, all: Ask): Database {
   const ask: Database['ask'] = async (...commands) => {
     const replies = await all(commands);
     const refusal = replies.find((reply) => reply instanceof RedisError);
     if (refusal !== undefined) throw backupErrors.refused({ server, reply: refusal.text });
     return replies;
   };
-  await ask(['SELECT', String(db)]);
   return { all, ask, call: async (command) => (await all([command]))[0] ?? null };
 }

@@ -2,6 +2,8 @@ import { randomUUID } from 'node:crypto';
 import { dayMs } from '../../../common/duration.ts';
 import { type Command, type Connection, RedisError, type Reply, slotOf } from '../../../redis/index.ts';
 import type { KeyRecord } from '../../../redis/rdb/index.ts';
+import { isFullBatch } from '../../keys/pace/batches.ts';
+import { type Ask, commandWeight, Pacer } from '../../keys/pace/pacer.ts';
 import { backupErrors } from '../errors.ts';
 import { exactTime } from '../sources/encode-rdb.ts';
 import { type Dialect, valueCommands } from './commands/value.ts';
@@ -47,6 +49,7 @@ export class KeyWriter {
   #keys = new Map<number, KeyName>();
   #bytes = 0;
   #database = 0;
+  #pacer: Pacer | null = null;
   readonly #underWay: Promise<void>[] = [];
   /** Keys that the server has taken. */
   written = 0;
@@ -62,7 +65,13 @@ export class KeyWriter {
     this.#signal = signal;
   }
 
+  /** For a server that apps use meanwhile. One that was emptied is of no use to them until all is written. */
+  leaveTimeForOthers(): void {
+    this.#pacer = Pacer.on(this.#connection, { timeoutMs: answerMs, signal: this.#signal });
+  }
+
   get isFull(): boolean {
+    if (this.#pacer) return isFullBatch(this.#commands.length, this.#bytes);
     return this.#bytes >= batch.bytes || this.#commands.length >= batch.commands;
   }
 
@@ -126,8 +135,9 @@ export class KeyWriter {
 
   /** Sends what was added, and waits while enough is unanswered. Throws `backup/refused` and `backup/memory-full`. */
   async flush(): Promise<void> {
+    // A pacer takes one batch at a time.
+    if (this.#pacer) await this.#underWay.shift();
     if (this.#commands.length > 0) {
-      this.onKeys?.('sent', [...this.#keys.values()]);
       const sent = this.#send(this.#commands, this.#readers, this.#keys);
       // Its outcome is read later.
       sent.catch(() => undefined);
@@ -166,7 +176,24 @@ export class KeyWriter {
     readers: ReadonlyMap<number, (reply: Reply) => void>,
     keys: ReadonlyMap<number, KeyName>,
   ): Promise<void> {
-    const replies = await this.#connection.pipeline(commands, { timeoutMs: answerMs, signal: this.#signal });
+    let next = 0;
+    const send = async (slice: readonly Command[], ask: Ask): Promise<void> => {
+      const from = next;
+      next += slice.length;
+      await this.#sendSlice(slice, ask, within(readers, from, next), within(keys, from, next));
+    };
+    if (this.#pacer) await this.#pacer.each(commands, { kind: 'restore', weigh: commandWeight }, send);
+    else await send(commands, (all) => this.#connection.pipeline(all, { timeoutMs: answerMs, signal: this.#signal }));
+  }
+
+  async #sendSlice(
+    commands: readonly Command[],
+    ask: Ask,
+    readers: ReadonlyMap<number, (reply: Reply) => void>,
+    keys: ReadonlyMap<number, KeyName>,
+  ): Promise<void> {
+    this.onKeys?.('sent', [...keys.values()]);
+    const replies = await ask(commands);
     const eventOf = (reply: Reply | undefined): WriteEvent =>
       reply === 0 || reply instanceof RedisError ? 'refused' : 'written';
     for (const [event, some] of Map.groupBy(keys, ([index]) => eventOf(replies[index])))
@@ -190,6 +217,16 @@ export class KeyWriter {
     if (reply.code === 'OOM') throw backupErrors.memoryFull({ server: this.#server, deleted: 0 });
     throw backupErrors.refused({ server: this.#server, reply: reply.text });
   }
+}
+
+/** The entries for a slice of a batch, by their index in the slice. */
+function within<Value>(all: ReadonlyMap<number, Value>, from: number, end: number): Map<number, Value> {
+  const some = new Map<number, Value>();
+  for (let index = from; index < end; index++) {
+    const value = all.get(index);
+    if (value !== undefined) some.set(index - from, value);
+  }
+  return some;
 }
 
 /** An unused name in the same slot, which RENAME needs in a cluster. */

@@ -4,6 +4,10 @@ import { isUnknownCommand, withoutArguments } from '../../../redis/errors/reply.
 import { type Command, findUsedDatabases, parseInfo, RedisError, type Reply, text } from '../../../redis/index.ts';
 import type { Target } from '../../../redis/target/index.ts';
 import { seriesWithRules } from '../../compaction-rules.ts';
+import { batchesOf, batchLimit } from '../../keys/pace/batches.ts';
+import { weightOf } from '../../keys/pace/governor.ts';
+import { listKeys } from '../../keys/pace/list-keys.ts';
+import { type Ask, Pacer } from '../../keys/pace/pacer.ts';
 import { backupErrors } from '../errors.ts';
 import { addKey, type NamedKeys } from '../restore/key-names.ts';
 import { indexesIn } from '../search-indexes.ts';
@@ -13,8 +17,8 @@ import type { SourceGroup } from './find.ts';
 import { type EncodedValue, readValue, type ValueSource, valueTypes } from './read-value.ts';
 
 const answerMs = 60_000;
-/** Few enough for others not to wait. */
-const scannedAtOnce = '200';
+/** If a server doesn't say how large its keys are, a batch has 200. */
+const unknownBytes = batchLimit.bytes / 200;
 /** Keys come and go during a scan, so one that finds too few is repeated before it counts as incomplete. */
 const maxScans = 3;
 /** Behind each dumped value: the version of the format in two bytes, and a checksum of eight. */
@@ -49,6 +53,9 @@ interface Scan extends ValueSource {
   hasExactExpiry: boolean;
   streamRefusal: string | null;
   withRules: NamedKeys;
+  pacer: Pacer;
+  /** Whether it answers MEMORY USAGE, once that was tried. */
+  hasSizes?: boolean;
   /** Never throws on an error reply. */
   pipeline(commands: readonly Command[]): Promise<Reply[]>;
 }
@@ -96,6 +103,7 @@ export async function scanServer(
     hasExactExpiry,
     streamRefusal: null,
     withRules: { count: 0, names: [] },
+    pacer: Pacer.on(connection, { timeoutMs: answerMs, signal }),
     pipeline,
     call,
     ask,
@@ -151,12 +159,10 @@ async function* snapshotBy(scan: Scan, libraries: Reply): AsyncGenerator<Buffer,
     // The server may give a key twice, and no server loads such a snapshot.
     const seen = new SeenKeys();
     for (let scans = 1; ; scans++) {
-      for (let cursor = ''; cursor !== '0'; ) {
-        const [reply] = await ask(['SCAN', cursor || '0', 'COUNT', scannedAtOnce]);
-        const [next, found] = reply as [Buffer, Buffer[]];
-        cursor = String(next);
+      for await (const found of listKeys(scan.pacer, {}, (reply) => backupErrors.notScanned({ server, reply }))) {
         const keys = found.filter((key) => seen.add(key.toString('latin1')));
-        if (keys.length > 0) yield Buffer.concat(await valuesOf(keys, database, scan));
+        for (const batch of batchesOf(await withSizes(keys, scan)))
+          yield Buffer.concat(await valuesOf(batch, database, scan));
       }
       if (before === null || seen.size * 2 >= before) break;
       const after = await scan.call(['DBSIZE']);
@@ -170,21 +176,46 @@ async function* snapshotBy(scan: Scan, libraries: Reply): AsyncGenerator<Buffer,
   yield Buffer.concat([Buffer.from([ends]), Buffer.alloc(8)]);
 }
 
-async function valuesOf(keys: readonly Buffer[], db: number, scan: Scan): Promise<Buffer[]> {
-  const { server, hasExactExpiry } = scan;
+interface SizedKey {
+  key: Buffer;
+  bytes: number;
+}
+
+async function withSizes(keys: readonly Buffer[], scan: Scan): Promise<SizedKey[]> {
+  const questions = keys.map((key): Command => ['MEMORY', 'USAGE', key]);
+  // One key goes first, so that a user without this right is refused only once.
+  if (questions[0]) scan.hasSizes ??= !((await scan.call(questions[0])) instanceof RedisError);
+  const sizes = scan.hasSizes ? await scan.pacer.ask(questions) : [];
+  return keys.map((key, index) => ({ key, bytes: Number(sizes[index]) || unknownBytes }));
+}
+
+interface Dump {
+  key: Buffer;
+  left: Reply | undefined;
+  dump: Reply;
+  nowMs: number;
+}
+
+async function dumpsOf(keys: readonly SizedKey[], ask: Ask, hasExactExpiry: boolean): Promise<Dump[]> {
   const expiry = hasExactExpiry ? 'PEXPIRETIME' : 'PTTL';
-  const [time, ...replies] = await scan.pipeline([
+  const [time, ...replies] = await ask([
     ['TIME'],
-    ...keys.flatMap((key): Command[] => [
+    ...keys.flatMap(({ key }): Command[] => [
       [expiry, key],
       ['DUMP', key],
     ]),
   ]);
   // Without the server's clock, ours has to do.
   const nowMs = Array.isArray(time) ? Number(time[0]) * 1000 + Math.floor(Number(time[1]) / 1000) : Date.now();
+  return keys.map(({ key }, at) => ({ key, left: replies[2 * at], dump: replies[2 * at + 1] ?? null, nowMs }));
+}
+
+async function valuesOf(batch: readonly SizedKey[], db: number, scan: Scan): Promise<Buffer[]> {
+  const { server, hasExactExpiry, hasSizes, pacer } = scan;
+  const work = { kind: 'copy', weigh: ({ bytes }: SizedKey) => weightOf(2, hasSizes ? bytes : 0) };
+  const dumps = await pacer.map(batch, work, (slice, ask) => dumpsOf(slice, ask, hasExactExpiry));
   const pieces: Buffer[] = [];
-  for (const [index, key] of keys.entries()) {
-    const [left, dump] = [replies[2 * index], replies[2 * index + 1] ?? null];
+  for (const { key, left, dump, nowMs } of dumps) {
     if (left instanceof RedisError) throw backupErrors.notScanned({ server, reply: left.text });
     // A key that was missing a moment ago may be back, and would be saved without its TTL.
     const value = left === -2 ? null : await encodedValue(key, dump, scan);
@@ -193,7 +224,8 @@ async function valuesOf(keys: readonly Buffer[], db: number, scan: Scan): Promis
     if (Number(left) >= 0) pieces.push(Buffer.from([expires]), timeOf(Number(left) + (hasExactExpiry ? 0 : nowMs)));
     pieces.push(Buffer.from([value.type]), stringOf(key), value.body);
   }
-  for (const key of await seriesWithRules(scan.pipeline, keys, (index) => replies[2 * index + 1]))
+  const keys = batch.map(({ key }) => key);
+  for (const key of await seriesWithRules(pacer.ask, keys, (index) => dumps[index]?.dump))
     addKey(scan.withRules, { db, key });
   return pieces;
 }

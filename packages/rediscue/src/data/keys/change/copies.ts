@@ -4,21 +4,23 @@ import { type Command, isAtLeast, RedisError, type Reply, text } from '../../../
 import { seriesWithRules } from '../../compaction-rules.ts';
 import { keysErrors } from '../errors.ts';
 import type { LiveServer } from '../live/server.ts';
-import type { Ask } from './pages.ts';
+import { batchesOf } from '../pace/batches.ts';
+import { weightOf } from '../pace/governor.ts';
+import type { Ask, Pacer } from '../pace/pacer.ts';
 import { restoring } from './restoring.ts';
 
 /**
  * A server serializes a key in one go, and others wait for it, up to 5 ms for this much: bigger ones are not copied.
  */
 const maxCopyBytes = 1024 * 1024;
-/** Several keys are asked for at a time where they have no more than this together. */
-const pieceBytes = 256 * 1024;
 
 export interface CopiedKey {
   key: Buffer;
   /** The replies to DUMP and PTTL. */
   value: Buffer;
   leftMs: number;
+  /** Its memory, which says more about the work of a DUMP than the compressed value. */
+  bytes: number;
   /** By `performance.now`. */
   askedAt: number;
 }
@@ -36,8 +38,8 @@ interface NotCopied {
   onRefused(reply: RedisError): void;
 }
 
-/** The command that measures a key for `copiesOf`. It samples only a few elements of a collection of any size. */
-export const sizeOf = (key: Buffer): Command => ['MEMORY', 'USAGE', key];
+/** The command that measures a key. It samples only a few elements of a collection of any size. */
+const sizeOf = (key: Buffer): Command => ['MEMORY', 'USAGE', key];
 
 export const dumpOf = (key: Buffer): Command[] => [
   ['PTTL', key],
@@ -49,72 +51,57 @@ interface SizedKey {
   bytes: number;
 }
 
-/** Keys in their order, as many at a time as have `most` bytes together; at least one. */
-function* piecesOf(keys: readonly SizedKey[], most: number): Generator<Buffer[]> {
-  let piece: Buffer[] = [];
-  let sum = 0;
-  for (const { key, bytes } of keys) {
-    if (piece.length > 0 && sum + bytes > most) {
-      yield piece;
-      piece = [];
-      sum = 0;
-    }
-    piece.push(key);
-    sum += bytes;
-  }
-  if (piece.length > 0) yield piece;
-}
-
-/**
- * Copies keys without a stall. `sizes` answers `sizeOf` each; keys that are gone are passed over. Throws `keys/refused`
- * where they are refused.
- */
+/** Copies keys without a stall. Those that are gone are passed over. Throws `keys/refused`. */
 export async function* copiesOf(
   server: LiveServer,
-  ask: Ask,
   keys: readonly Buffer[],
-  sizes: readonly Reply[],
   { onTooBig, onRefused }: NotCopied,
 ): AsyncGenerator<Copies> {
+  const { pacer } = server;
   const takesTime = server.isValkey || isAtLeast(server.version ?? '0', '5.0');
-  const small = (measured: readonly Buffer[], replies: readonly Reply[]): SizedKey[] =>
-    measured.flatMap((key, index) => {
-      const bytes = replies[index];
-      if (bytes instanceof RedisError) throw keysErrors.refused({ server: server.name, reply: bytes.text });
-      if (typeof bytes !== 'number') return [];
-      if (bytes <= maxCopyBytes) return { key, bytes };
-      onTooBig();
-      return [];
-    });
-  const rough = sizes.some(isUnknownCommand) ? await estimatedSizes(ask, keys) : sizes;
-  const roughOf = new Map(keys.map((key, index) => [key, rough[index] ?? null]));
-  for (const some of piecesOf(small(keys, rough), pieceBytes)) {
+  const small = (key: Buffer, bytes: Reply | undefined): SizedKey | [] => {
+    if (bytes instanceof RedisError) throw keysErrors.refused({ server: server.name, reply: bytes.text });
+    if (typeof bytes !== 'number') return [];
+    // An estimate lacks the name.
+    if (bytes <= maxCopyBytes) return { key, bytes: Math.max(bytes, key.length) };
+    onTooBig();
+    return [];
+  };
+  const sizes = await pacer.ask(keys.map(sizeOf));
+  const rough = sizes.some(isUnknownCommand) ? await estimatedSizes(pacer.ask, keys) : sizes;
+  for (const some of batchesOf(keys.flatMap((key, index) => small(key, rough[index])))) {
     // A key that seems small has few enough elements to measure them all, and one of them may be big.
-    const measured = rough === sizes ? await ask(some.map((key) => [...sizeOf(key), 'SAMPLES', '0'])) : [];
-    // Kvrocks knows no SAMPLES.
-    const exact = some.map((key, index) => {
+    const measured = rough === sizes ? await exactSizes(pacer, some) : [];
+    const exact = some.flatMap((sized, index) => {
       const bytes = measured[index];
-      return bytes === undefined || isErrorOf(bytes, 'bad-request') ? (roughOf.get(key) ?? null) : bytes;
+      // Kvrocks knows no SAMPLES.
+      return bytes === undefined || isErrorOf(bytes, 'bad-request') ? sized : small(sized.key, bytes);
     });
-    for (const piece of piecesOf(small(some, exact), pieceBytes)) {
-      const askedAt = performance.now();
-      const replies = await dumpsOf(ask, piece, onTooBig);
-      const now = Date.now();
-      const series = await seriesWithRules(ask, piece, (index) => replies[2 * index + 1]);
+    for (const batch of batchesOf(exact)) {
+      const dumps = await dumpsOf(pacer, batch, onTooBig);
+      const series = await seriesWithRules(
+        pacer.ask,
+        dumps.map(({ key }) => key),
+        (index) => dumps[index]?.value,
+      );
       const copies: Copies = { keys: [], restores: [], withoutRules: series.length };
-      for (const [index, key] of piece.entries()) {
-        const [left, value] = [replies[2 * index], replies[2 * index + 1]];
+      for (const { key, bytes, left, value, askedAt, now } of dumps) {
         const refusal = [value, left].find((reply) => reply instanceof RedisError);
         if (refusal) onRefused(refusal);
         if (refusal || !Buffer.isBuffer(value)) continue;
         const leftMs = Number(left);
-        copies.keys.push({ key, value, leftMs, askedAt });
+        copies.keys.push({ key, bytes, value, leftMs, askedAt });
         copies.restores.push(...restoring(key, value, leftMs, now, takesTime));
       }
       if (copies.keys.length > 0) yield copies;
     }
   }
 }
+
+const exactSizes = (pacer: Pacer, keys: readonly SizedKey[]): Promise<Reply[]> =>
+  pacer.map(keys, { kind: 'exact size', weigh: ({ bytes }) => weightOf(1, bytes) }, (slice, ask) =>
+    ask(slice.map(({ key }) => [...sizeOf(key), 'SAMPLES', '0'])),
+  );
 
 const lengthCommands = new Map(
   Object.entries({ string: 'STRLEN', list: 'LLEN', set: 'SCARD', zset: 'ZCARD', hash: 'HLEN', stream: 'XLEN' }),
@@ -131,21 +118,40 @@ async function estimatedSizes(ask: Ask, keys: readonly Buffer[]): Promise<Reply[
   );
 }
 
+interface Dump extends Pick<CopiedKey, 'key' | 'bytes' | 'askedAt'> {
+  left: Reply | undefined;
+  value: Reply | undefined;
+  /** The time of day of the answer. */
+  now: number;
+}
+
 /**
- * Time left and value of each key. Modules cannot always say how big theirs are: where an answer is larger than any
- * should be, it is null.
+ * Time left and value of each key. Modules cannot always say how big theirs are: a key whose answer is larger than any
+ * should be is left out.
  */
-async function dumpsOf(ask: Ask, keys: readonly Buffer[], onTooBig: () => void): Promise<Reply[]> {
+async function dumpsOf(pacer: Pacer, keys: readonly SizedKey[], onTooBig: () => void): Promise<Dump[]> {
   try {
-    return await ask(keys.flatMap(dumpOf));
+    return await pacer.map(keys, { kind: 'copy', weigh: ({ bytes }) => weightOf(2, bytes) }, async (slice, ask) => {
+      const askedAt = performance.now();
+      const replies = await ask(slice.flatMap(({ key }) => dumpOf(key)));
+      const now = Date.now();
+      return slice.map(({ key, bytes }, at) => ({
+        key,
+        bytes,
+        left: replies[2 * at],
+        value: replies[2 * at + 1],
+        askedAt,
+        now,
+      }));
+    });
   } catch (error) {
     if (!isRediscueError(error) || error.code !== 'keys/unreadable') throw error;
     if (keys.length === 1) {
       onTooBig();
-      return [null, null];
+      return [];
     }
-    const replies: Reply[] = [];
-    for (const key of keys) replies.push(...(await dumpsOf(ask, [key], onTooBig)));
-    return replies;
+    const dumps: Dump[] = [];
+    for (const key of keys) dumps.push(...(await dumpsOf(pacer, [key], onTooBig)));
+    return dumps;
   }
 }

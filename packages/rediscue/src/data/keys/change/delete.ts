@@ -1,8 +1,7 @@
 import { encodeCommands, RedisError, type Reply } from '../../../redis/index.ts';
 import type { LiveServer } from '../live/server.ts';
-import { type Copies, copiesOf, sizeOf } from './copies.ts';
+import { type Copies, copiesOf } from './copies.ts';
 import { recopyBytes } from './newest-copies.ts';
-import { type Ask, changePages } from './pages.ts';
 import { hasChanged, UnchangedDeleter } from './unchanged.ts';
 
 export interface DeleteResult {
@@ -44,14 +43,16 @@ export async function deleteKeys(
     if (reply instanceof RedisError) fail(reply);
     else done.deleted += Number(reply);
   };
-  const onChanged = (replies: readonly Reply[]) => {
-    replies.forEach(count);
-    onProgress(done.deleted);
-  };
-  // One command a key: a cluster's keys lie in many slots.
-  const unlink = (keys: readonly Buffer[]) => keys.map((key) => ['UNLINK', key]);
+  /** What was deleted before an interruption counts too. */
+  const report = (): void => onProgress(done.deleted);
   if (keep === null) {
-    await changePages(server, match, { change: (keys) => [unlink(keys)], onChanged }, signal);
+    for await (const keys of server.keys({ match }))
+      await server.pacer
+        .each(keys, { kind: 'delete', weigh: () => 2 }, async (slice, ask) => {
+          // One command a key: a cluster's keys lie in many slots.
+          (await ask(slice.map((key) => ['UNLINK', key]))).forEach(count);
+        })
+        .finally(report);
     return done;
   }
   const notCopied = { onTooBig: () => void done.tooBig++, onRefused: fail };
@@ -59,39 +60,27 @@ export async function deleteKeys(
   const changing = new Set<string>();
   const leave = (key: Buffer): void => void changing.add(key.toString('latin1'));
   let pieceBytes = 0;
-  const saveAndDelete = async ({ keys, restores }: Copies, ask: Ask, attempt: number): Promise<void> => {
+  const saveAndDelete = async ({ keys, restores }: Copies, attempt: number): Promise<void> => {
     const records = encodeCommands(restores);
     pieceBytes = records.length + (attempt === 1 ? 0 : pieceBytes);
     if (attempt > 1 && pieceBytes > recopyBytes) return keys.map(({ key }) => key).forEach(leave);
+    signal.throwIfAborted();
     await keep(records);
     const changed: Buffer[] = [];
-    await deleter.delete(keys, ask, (key, reply) => (reply === hasChanged ? changed.push(key) : count(reply)));
-    onProgress(done.deleted);
+    await deleter
+      .delete(keys, (key, reply) => (reply === hasChanged ? changed.push(key) : count(reply)))
+      .finally(report);
     if (attempt === maxCopies) return changed.forEach(leave);
-    for await (const copies of copiesOf(server, ask, changed, await ask(changed.map(sizeOf)), notCopied))
-      await saveAndDelete(copies, ask, attempt + 1);
+    for await (const copies of copiesOf(server, changed, notCopied)) await saveAndDelete(copies, attempt + 1);
   };
-  await changePages(
-    server,
-    match,
-    {
-      ask: (key) => [sizeOf(key)],
-      change: async function* (keys, replies, ask) {
-        // SCAN may name a key twice. One that was left is passed over, as if it were gone.
-        const sizes = keys.map((key, index) =>
-          changing.has(key.toString('latin1')) ? null : (replies[index] ?? null),
-        );
-        for await (const copies of copiesOf(server, ask, keys, sizes, notCopied)) {
-          await saveAndDelete(copies, ask, 1);
-          if (copies.withoutRules > 0) done.withoutRules = (done.withoutRules ?? 0) + copies.withoutRules;
-          // Only the pause is still due.
-          yield [];
-        }
-      },
-      onChanged,
-    },
-    signal,
-  );
+  for await (const listed of server.keys({ match })) {
+    // SCAN may name a key twice. One that was left is passed over.
+    const keys = changing.size === 0 ? listed : listed.filter((key) => !changing.has(key.toString('latin1')));
+    for await (const copies of copiesOf(server, keys, notCopied)) {
+      await saveAndDelete(copies, 1);
+      if (copies.withoutRules > 0) done.withoutRules = (done.withoutRules ?? 0) + copies.withoutRules;
+    }
+  }
   if (changing.size > 0) done.changing = changing.size;
   if (deleter.unguarded > 0) done.unguarded = deleter.unguarded;
   return done;

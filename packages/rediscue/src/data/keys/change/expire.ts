@@ -1,6 +1,5 @@
 import { type Command, encodeCommands, isAtLeast, RedisError } from '../../../redis/index.ts';
 import type { LiveServer } from '../live/server.ts';
-import { changePages } from './pages.ts';
 import { expiryAt } from './restoring.ts';
 
 export interface ExpireResult {
@@ -45,41 +44,43 @@ export async function expireKeys(
     done.failed++;
     done.firstFailure ??= reply.text;
   };
-  await changePages(
-    server,
-    match,
-    {
-      ask: (key) => [['PTTL', key]],
-      change: async function* (keys, replies) {
-        const now = Date.now();
-        const records: Command[] = [];
-        const commands: Command[] = [];
-        for (const [index, key] of keys.entries()) {
-          const reply = replies[index];
-          if (reply instanceof RedisError) fail(reply);
-          const left = Number(reply);
-          if (Number.isNaN(left) || left === -2) continue;
-          if (left >= 0 && left <= withinMs) {
-            done.left++;
-            continue;
-          }
-          const ms = Math.max(1, Math.round(withinMs * (1 - jitter * Math.random())));
-          records.push(['EXPIRY', key, left < 0 ? '-1' : expiryAt(now, left), String(now + ms)]);
-          commands.push(shorten(key, String(ms)));
+  const { pacer } = server;
+  for await (const keys of server.keys({ match })) {
+    const records: Command[] = [];
+    const changes: { key: Buffer; endsAt: number }[] = [];
+    await pacer.each(keys, { kind: 'PTTL', weigh: () => 1 }, async (slice, ask) => {
+      const replies = await ask(slice.map((key) => ['PTTL', key]));
+      const now = Date.now();
+      for (const [index, key] of slice.entries()) {
+        const reply = replies[index];
+        if (reply instanceof RedisError) fail(reply);
+        const left = Number(reply);
+        if (Number.isNaN(left) || left === -2) continue;
+        if (left >= 0 && left <= withinMs) {
+          done.left++;
+          continue;
         }
-        if (commands.length === 0) return;
-        await keep(encodeCommands(records));
-        yield commands;
-      },
-      onChanged: (replies) => {
-        for (const reply of replies)
+        const endsAt = now + Math.max(1, Math.round(withinMs * (1 - jitter * Math.random())));
+        records.push(['EXPIRY', key, left < 0 ? '-1' : expiryAt(now, left), String(endsAt)]);
+        changes.push({ key, endsAt });
+      }
+    });
+    signal.throwIfAborted();
+    if (records.length > 0) await keep(encodeCommands(records));
+    await pacer
+      .each(changes, { kind: 'shorten', weigh: () => (canShorten ? 2 : 8) }, async (slice, ask) => {
+        // An undo knows its own TTLs by the recorded time, however long the disk and the pauses have taken since.
+        const now = Date.now();
+        for (const reply of await ask(
+          slice.map(({ key, endsAt }) => shorten(key, String(Math.max(1, endsAt - now)))),
+        )) {
           if (reply instanceof RedisError) fail(reply);
           else if (reply === 1) done.shortened++;
           else done.left++;
-        onProgress(done.shortened + done.left);
-      },
-    },
-    signal,
-  );
+          if (!canShorten) server.commands += reply === 1 ? 2 : 1;
+        }
+      })
+      .finally(() => onProgress(done.shortened + done.left));
+  }
   return done;
 }

@@ -1,10 +1,9 @@
 import type { Command } from '../../../redis/index.ts';
 import { nameOf } from '../load/commands.ts';
+import { bytesOf } from '../pace/batches.ts';
 
 /** All copies of one key lie within this many bytes of a file. */
 export const recopyBytes = 4 * 1024 * 1024;
-
-export const bytesOf = (words: Command): number => words.reduce((sum, word) => sum + word.length, 0);
 
 /** A key that was written after its copy is copied again. Leaves out the records of its older copies. */
 export async function* newestCopies(records: AsyncIterable<Command>): AsyncGenerator<Command> {

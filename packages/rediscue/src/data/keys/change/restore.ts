@@ -1,7 +1,10 @@
 import { type Command, RedisError, type Reply } from '../../../redis/index.ts';
 import { nameOf, readCommands } from '../load/commands.ts';
 import { type LoadTarget, partOf } from '../load/load.ts';
-import { bytesOf, newestCopies } from './newest-copies.ts';
+import { bytesOf, isFullBatch } from '../pace/batches.ts';
+import { weightOf } from '../pace/governor.ts';
+import type { Ask } from '../pace/pacer.ts';
+import { newestCopies } from './newest-copies.ts';
 
 /** The servers that have the keys: one, or the parts of a cluster. */
 export type KeyServers = readonly [LoadTarget, ...LoadTarget[]];
@@ -14,9 +17,6 @@ export interface RestoreResult {
   firstFailure: string | null;
 }
 
-/** Few enough for others not to wait. */
-const batchKeys = 200;
-const batchBytes = 256 * 1024;
 /** If a TTL differs by more from the one that was set, somebody has changed it since. */
 const sameMs = 1000;
 
@@ -26,8 +26,8 @@ export const restoreKeys = (
   servers: KeyServers,
   onProgress: (done: number) => void,
 ): Promise<RestoreResult> =>
-  restore(newestCopies(recordsIn(content)), servers, onProgress, async ({ server }, commands) => {
-    const replies = await server.ask(
+  restore(newestCopies(recordsIn(content)), servers, onProgress, async (ask, commands) => {
+    const replies = await ask(
       commands.map((words) => words.filter((word, index) => index < 4 || String(word) !== 'REPLACE')),
     );
     const exists = (index: number) => {
@@ -35,7 +35,7 @@ export const restoreKeys = (
       return reply instanceof RedisError && reply.code === 'BUSYKEY';
     };
     const existing = commands.filter((_, index) => exists(index));
-    const values = await server.ask(existing.map(([, key = '']) => ['DUMP', key]));
+    const values = await ask(existing.map(([, key = '']) => ['DUMP', key]));
     // It was written since, or restored by an attempt before this one.
     const same = new Set(existing.filter(([, , , value], index) => isEqual(value, values[index])));
     return commands.map((command, index) => {
@@ -53,15 +53,15 @@ export const restoreExpiry = (
   servers: KeyServers,
   onProgress: (done: number) => void,
 ): Promise<RestoreResult> =>
-  restore(recordsIn(records), servers, onProgress, async ({ server }, shortened) => {
+  restore(recordsIn(records), servers, onProgress, async (ask, shortened) => {
     const now = Date.now();
-    const lefts = await server.ask(shortened.map(([, key = '']) => ['PTTL', key]));
+    const lefts = await ask(shortened.map(([, key = '']) => ['PTTL', key]));
     const expires = (index: number, at: number) => {
       const left = Number(lefts[index]);
       return left < 0 || at < 0 ? left === at : Math.abs(now + left - at) < sameMs;
     };
     const own = shortened.filter(([, , , given], index) => expires(index, Number(given)));
-    const replies = await server.ask(
+    const replies = await ask(
       own.map(([, key = '', before]) =>
         Number(before) < 0 ? ['PERSIST', key] : ['PEXPIRE', key, String(Math.max(1, Number(before) - now))],
       ),
@@ -80,12 +80,14 @@ async function* recordsIn(content: AsyncIterable<Buffer>): AsyncGenerator<Comman
     for (const { words, fault } of commands) if (fault === null && nameOf(words) !== 'SELECT') yield words;
 }
 
+const weigh = (record: Command): number => weightOf(2, bytesOf(record));
+
 /** `work` answers for each key with a reply, or with null if it stays. */
 async function restore(
   records: AsyncIterable<Command>,
   servers: KeyServers,
   onProgress: (done: number) => void,
-  work: (part: LoadTarget, commands: readonly Command[]) => Promise<(Reply | null)[]>,
+  work: (ask: Ask, commands: readonly Command[]) => Promise<(Reply | null)[]>,
 ): Promise<RestoreResult> {
   const done: RestoreResult = { restored: 0, left: 0, failed: 0, firstFailure: null };
   const take = (reply: Reply | null) => {
@@ -99,7 +101,9 @@ async function restore(
   let bytes = 0;
   const send = async () => {
     for (const [part, commands] of Map.groupBy(batch, (words) => partOf(words, servers)))
-      (await work(part, commands)).forEach(take);
+      await part.server.pacer.each(commands, { kind: 'undo', weigh }, async (slice, ask) =>
+        (await work(ask, slice)).forEach(take),
+      );
     batch = [];
     bytes = 0;
     onProgress(done.restored + done.left);
@@ -107,7 +111,7 @@ async function restore(
   for await (const words of records) {
     batch.push(words);
     bytes += bytesOf(words);
-    if (batch.length >= batchKeys || bytes >= batchBytes) await send();
+    if (isFullBatch(batch.length, bytes)) await send();
   }
   if (batch.length > 0) await send();
   return done;

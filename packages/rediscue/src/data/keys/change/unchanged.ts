@@ -1,22 +1,34 @@
 import { createHash } from 'node:crypto';
 import { type Command, RedisError, type Reply, slotOf } from '../../../redis/index.ts';
 import type { LiveServer } from '../live/server.ts';
+import { weightOf } from '../pace/governor.ts';
+import type { Ask } from '../pace/pacer.ts';
 import { type CopiedKey, dumpOf } from './copies.ts';
-import type { Ask } from './pages.ts';
 
 /** In place of UNLINK's reply: the key differs from its copy, and stays. */
 export const hasChanged = -1;
 
-/** ARGV: the SHA-1 of the copy, and the lowest and highest PTTL. It also runs on a server whose memory is full. */
+/**
+ * ARGV, for each key: the SHA-1 of the copy, and the lowest and highest PTTL. It also runs on a server whose memory is
+ * full. An error is nil, so that it doesn't hide what was deleted before it.
+ */
 const script = `
-local value = redis.call('DUMP', KEYS[1])
-if not value then return 0 end
-local left = redis.call('PTTL', KEYS[1])
-if redis.sha1hex(value) ~= ARGV[1] or left < tonumber(ARGV[2]) or left > tonumber(ARGV[3]) then return ${hasChanged} end
-return redis.call('UNLINK', KEYS[1])`;
+local function delete(key, at)
+  local value = redis.call('DUMP', key)
+  if not value then return 0 end
+  local left = redis.call('PTTL', key)
+  local isSame = redis.sha1hex(value) == ARGV[at - 2] and left >= tonumber(ARGV[at - 1]) and left <= tonumber(ARGV[at])
+  return isSame and redis.call('UNLINK', key) or ${hasChanged}
+end
+local replies = {}
+for index, key in ipairs(KEYS) do
+  local worked, reply = pcall(delete, key, 3 * index)
+  replies[index] = worked and reply
+end
+return replies`;
 
 /** The server counts these as commands. If we didn't, we would take them for those of apps, and slow down. */
-const callsOfScript = (reply: number): number => ({ 0: 1, [hasChanged]: 2 })[reply] ?? 3;
+const callsOfScript = (reply: number): number => (reply === 1 ? 3 : 1 + Number(reply === hasChanged));
 
 /** Allows for the time that a command takes to reach the server. */
 const ttlSlackMs = 1000;
@@ -25,9 +37,11 @@ const ttlSlackMs = 1000;
 const ttlRange = ({ leftMs, askedAt }: CopiedKey): [number, number] =>
   leftMs < 0 ? [leftMs, leftMs] : [Math.max(0, leftMs - Math.ceil(performance.now() - askedAt) - ttlSlackMs), leftMs];
 
-function scriptFor(copy: CopiedKey): Command {
-  const checksum = createHash('sha1').update(copy.value).digest('hex');
-  return ['EVAL', script, '1', copy.key, checksum, ...ttlRange(copy).map(String)];
+function scriptFor(copies: readonly CopiedKey[]): Command {
+  const words = ['EVAL', script, String(copies.length), ...copies.map(({ key }) => key)];
+  for (const copy of copies)
+    words.push(createHash('sha1').update(copy.value).digest('hex'), ...ttlRange(copy).map(String));
+  return words;
 }
 
 /** The script's comparison, made here. Null: the key may be deleted. */
@@ -38,6 +52,9 @@ function objectionTo(copy: CopiedKey, leftMs: Reply | undefined, value: Reply | 
 }
 
 const isError = (reply: Reply | undefined): reply is RedisError => reply instanceof RedisError;
+
+/** A key is serialized and hashed, and a script's calls cost more than a client's. */
+const weigh = ({ bytes }: CopiedKey): number => weightOf(8, 2 * bytes);
 
 type OnReply = (key: Buffer, reply: Reply) => void;
 
@@ -50,33 +67,59 @@ export class UnchangedDeleter {
   unguarded = 0;
   readonly #server: LiveServer;
   #hasScripts: boolean | undefined;
+  readonly #isCluster: boolean;
+  /** Whether a script may have keys of several slots. A proxy only tells by refusing it. */
+  #takesMany: boolean;
   #hasWatch: boolean | undefined;
 
   constructor(server: LiveServer) {
     this.#server = server;
+    this.#isCluster = server.info.get('cluster_enabled') === '1';
+    this.#takesMany = !this.#isCluster;
   }
 
   /** `onReply` gets UNLINK's reply for each key, or `hasChanged`. */
-  async delete(copies: readonly CopiedKey[], ask: Ask, onReply: OnReply): Promise<void> {
+  async delete(copies: readonly CopiedKey[], onReply: OnReply): Promise<void> {
     // One key goes first, so that a user without scripts is refused only once.
     const batches = this.#hasScripts === undefined ? [copies.slice(0, 1), copies.slice(1)] : [copies];
-    const isCluster = this.#server.info.get('cluster_enabled') === '1';
     for (const batch of batches) {
-      const replies = this.#hasScripts === false ? [] : await ask(batch.map(scriptFor));
-      const rest: CopiedKey[] = [];
-      for (const [index, copy] of batch.entries()) {
-        const reply = replies[index];
-        if (typeof reply === 'number') this.#server.commands += callsOfScript(reply);
-        if (typeof reply === 'number') onReply(copy.key, reply);
-        else rest.push(copy);
-      }
+      const rest = this.#hasScripts === false ? batch : await this.#withScript(batch, onReply);
       if (rest.length < batch.length) this.#hasScripts = true;
-      for (const some of Map.groupBy(rest, ({ key }) => (isCluster ? slotOf(key) : 0)).values())
-        await this.#withoutScript(some, ask, (key, reply) => {
-          if (reply === 1) this.#hasScripts ??= false;
-          onReply(key, reply);
-        });
+      // A connection has only one set of watched keys.
+      await this.#server.pacer.each(rest, { kind: 'watch', weigh, inTurn: true }, async (slice, ask) => {
+        for (const some of Map.groupBy(slice, ({ key }) => (this.#isCluster ? slotOf(key) : 0)).values())
+          await this.#withoutScript(some, ask, (key, reply) => {
+            if (reply === 1) this.#hasScripts ??= false;
+            onReply(key, reply);
+          });
+      });
     }
+  }
+
+  /** Returns the keys for which the script was refused. */
+  #withScript(copies: readonly CopiedKey[], onReply: OnReply): Promise<CopiedKey[]> {
+    return this.#server.pacer.map(copies, { kind: 'script', weigh }, async (slice, ask) => {
+      const unsettled = (some: CopiedKey[], replies: readonly Reply[]): CopiedKey[] =>
+        some.filter(({ key }, index) => {
+          const reply = replies[index];
+          if (typeof reply !== 'number') return true;
+          this.#server.commands += callsOfScript(reply);
+          onReply(key, reply);
+          return false;
+        });
+      let rest = slice;
+      if (this.#takesMany && slice.length > 1) {
+        const [replies] = await ask([scriptFor(slice)]);
+        // A proxy may send all to the shard of the first key, where the others only seem to be gone.
+        if (Array.isArray(replies))
+          rest = unsettled(
+            slice,
+            replies.map((reply) => reply || null),
+          );
+        else this.#takesMany = false;
+      }
+      return unsettled(rest, (await ask(rest.map((copy) => scriptFor([copy])))).flat());
+    });
   }
 
   async #withoutScript(copies: readonly CopiedKey[], ask: Ask, onReply: OnReply): Promise<void> {

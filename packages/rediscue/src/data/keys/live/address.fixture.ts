@@ -12,7 +12,7 @@ interface AddressOptions {
 
 /** The address of a server without a password. */
 export const addressOf = (
-  { port }: Server,
+  { port }: Pick<Server, 'port'>,
   { sockets = [], replyBytes = 16 * 1024 * 1024 }: AddressOptions = {},
 ): ServerAddress => ({
   name: `127.0.0.1:${port}`,

@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { startServer, World } from '../../../../../../testbed/index.ts';
+import { paces } from '../pace/governor.ts';
 import { prefixesOf } from '../prefixes/prefixes-of.ts';
 import { addressOf } from './address.fixture.ts';
-import { paces } from './governor.ts';
 import { type InspectOptions, inspectServers } from './inspect.ts';
 import type { ServerAddress } from './server.ts';
 
@@ -85,7 +85,7 @@ describe('inspectServers', () => {
     };
     // Pages are small and waits are long, so that it cannot be over before the server is.
     await expect(
-      look([{ ...address, open }], { onProgress, pace: { ...paces.gentle, maxCpu: 0.0001 } }),
+      look([{ ...address, open }], { onProgress, pace: { ...paces.gentle, maxCpu: 0.005 } }),
     ).rejects.toMatchObject({ code: 'keys/server-lost' });
   });
 

@@ -1,7 +1,7 @@
 import { plural } from '../../../common/plural.ts';
 import type { UsedDatabase } from '../../../redis/index.ts';
 import { Keyspace } from '../keyspace.ts';
-import type { Pace } from './governor.ts';
+import type { Pace } from '../pace/governor.ts';
 import { scanDatabase, type Unseen } from './scan.ts';
 import { LiveServer, type ServerAddress } from './server.ts';
 
@@ -33,7 +33,7 @@ export type Holders = readonly ServerAddress[];
 export async function inspectServers(groups: readonly Holders[], options: InspectOptions): Promise<Inspection> {
   const servers: LiveServer[] = [];
   try {
-    for (const holders of groups) servers.push(await openFirst(holders, options.signal));
+    for (const holders of groups) servers.push(await openFirst(holders, options));
     const keyspace = new Keyspace(Date.now());
     const used: (UsedDatabase & { server: LiveServer })[] = [];
     for (const server of servers) used.push(...(await server.usedDatabases()).map((each) => ({ server, ...each })));
@@ -49,7 +49,7 @@ export async function inspectServers(groups: readonly Holders[], options: Inspec
       // that small parts do not count for more.
       const atMost = sample === undefined ? undefined : Math.floor((sample * (keys ?? 0)) / total + Math.random());
       if (atMost === 0) continue;
-      const unseen = await scanDatabase(server, database, expires !== 0, { ...options, atMost }, (key) => {
+      const unseen = await scanDatabase(server, database, expires !== 0, { match: options.match, atMost }, (key) => {
         keyspace.add(key);
         if (keys === null) total += 1;
         if (keyspace.keys % 1000 === 0) options.onProgress?.(keyspace.keys, total);
@@ -81,11 +81,11 @@ function unseenOf({ hidden, whyHidden, noMemory, noTtl }: Unseen, where: string)
 }
 
 /** Throws the error of the last one: the primary, whose answer counts. */
-async function openFirst(holders: Holders, signal: AbortSignal): Promise<LiveServer> {
+async function openFirst(holders: Holders, { signal, pace }: InspectOptions): Promise<LiveServer> {
   let failure: unknown;
   for (const address of holders) {
     try {
-      return await LiveServer.open(address, signal);
+      return await LiveServer.open(address, signal, pace);
     } catch (error) {
       signal.throwIfAborted();
       failure = error;

@@ -11,6 +11,9 @@ import {
   type UsedDatabase,
 } from '../../../redis/index.ts';
 import { keysErrors } from '../errors.ts';
+import type { Pace } from '../pace/governor.ts';
+import { type Listing, listKeys } from '../pace/list-keys.ts';
+import { Pacer } from '../pace/pacer.ts';
 
 /** One server, and how a connection to it is had: logged in, and ready for commands. */
 export interface ServerAddress {
@@ -35,6 +38,8 @@ export class LiveServer {
   readonly info: ReadonlyMap<string, string>;
   /** Our commands so far, with those that our scripts have called. */
   commands = 0;
+  /** For work on many keys. It uses `ask`. */
+  readonly pacer: Pacer;
   readonly #address: ServerAddress;
   readonly #signal: AbortSignal;
   readonly #runId: string | null;
@@ -48,7 +53,9 @@ export class LiveServer {
     info: ReadonlyMap<string, string>,
     address: ServerAddress,
     signal: AbortSignal,
+    pace: Pace | undefined,
   ) {
+    this.pacer = new Pacer({ ask: (commands) => this.ask(commands), sent: () => this.commands }, signal, pace);
     this.name = address.name;
     this.info = info;
     this.version = info.get('valkey_version') ?? info.get('redis_version') ?? null;
@@ -62,7 +69,7 @@ export class LiveServer {
   }
 
   /** Throws `keys/refused`, and what opening throws. */
-  static async open(address: ServerAddress, signal: AbortSignal): Promise<LiveServer> {
+  static async open(address: ServerAddress, signal: AbortSignal, pace?: Pace): Promise<LiveServer> {
     const connection = await address.open(signal);
     try {
       const reply = await connection.call(['INFO'], { timeoutMs: answerMs, signal });
@@ -72,7 +79,7 @@ export class LiveServer {
           server: address.name,
           reply: reply instanceof RedisError ? reply.text : 'INFO has no answer',
         });
-      const server = new LiveServer(connection, info, address, signal);
+      const server = new LiveServer(connection, info, address, signal, pace);
       await server.#prepare(connection);
       return server;
     } catch (error) {
@@ -88,6 +95,11 @@ export class LiveServer {
     if (used === null)
       throw keysErrors.refused({ server: this.name, reply: "it doesn't say which databases have keys" });
     return used;
+  }
+
+  /** The keys of the selected database, in batches. Throws `keys/refused`. */
+  keys(listing: Listing): AsyncGenerator<Buffer[]> {
+    return listKeys(this.pacer, listing, (reply) => keysErrors.refused({ server: this.name, reply }));
   }
 
   async select(database: number): Promise<void> {

@@ -1,5 +1,7 @@
 import { type Command, RedisError, type Reply, slotOf } from '../../../redis/index.ts';
 import type { LiveServer } from '../live/server.ts';
+import { bytesOf, isFullBatch } from '../pace/batches.ts';
+import { commandWeight, Pacer } from '../pace/pacer.ts';
 import { type FileCommand, nameOf, readCommands } from './commands.ts';
 
 export interface LoadResult {
@@ -25,10 +27,13 @@ interface Failure {
  */
 class Transaction {
   #queued: FileCommand[] = [];
+  /** Whatever is sent now would become a part of it. */
+  isOpen = false;
 
   /** Handles the reply to a command; returns the failures that it shows. */
   onReply(command: FileCommand, reply: Reply): Failure[] {
     const name = nameOf(command.words);
+    if (name === 'MULTI' || name === 'EXEC' || name === 'DISCARD') this.isOpen = name === 'MULTI';
     if (reply === 'QUEUED') this.#queued.push(command);
     else if (reply instanceof RedisError) return [{ command, why: reply.text }, ...(name === 'EXEC' ? this.end() : [])];
     else if (name === 'DISCARD' && command.fault !== null) return this.end();
@@ -50,15 +55,27 @@ class Transaction {
 
 interface Part extends LoadTarget {
   transaction: Transaction;
+  pacer: Pacer;
+}
+
+/** Its pacer never opens another connection, which would lack what the file has selected or watched. */
+function partFor({ server, slots }: LoadTarget, signal: AbortSignal): Part {
+  const transaction = new Transaction();
+  const pacer = new Pacer(
+    {
+      ask: (commands) => server.once(commands),
+      sent: () => server.commands,
+      isInTransaction: () => transaction.isOpen,
+    },
+    signal,
+  );
+  return { server, slots, transaction, pacer };
 }
 
 /** The users that the server has, or null if it doesn't say. Without this, commands may lock clients out. */
 export type Lockout = { users: readonly string[] | null } | null;
 
 const shownFailures = 10;
-/** Unanswered commands: enough to keep the network busy, and few enough to keep in memory. */
-const batchBytes = 256 * 1024;
-const batchCommands = 500;
 
 /** After these, replies no longer follow commands one by one, or the connection is another. */
 const unfit = new Set([
@@ -150,12 +167,13 @@ export async function loadCommands(
     done.failed++;
     if (done.failures.length < shownFailures) done.failures.push({ number, command: nameOf(words), why });
   };
-  const parts = targets.map((target) => ({ ...target, transaction: new Transaction() })) as [Part, ...Part[]];
+  const parts = targets.map((target) => partFor(target, signal)) as [Part, ...Part[]];
   /** Sends commands to one shard, and reports failures. */
-  const sendTo = async ({ server, transaction }: Part, commands: readonly FileCommand[]): Promise<Failure[]> => {
-    const replies = await server.once(commands.map(({ words }) => words));
-    return replies.flatMap((reply, index) => transaction.onReply(commands[index] as FileCommand, reply));
-  };
+  const sendTo = ({ pacer, transaction }: Part, commands: readonly FileCommand[]): Promise<Failure[]> =>
+    pacer.map(commands, { kind: 'load', weigh: ({ words }) => commandWeight(words) }, async (slice, ask) => {
+      const replies = await ask(slice.map(({ words }) => words));
+      return replies.flatMap((reply, index) => transaction.onReply(slice[index] as FileCommand, reply));
+    });
   const send = async (batch: readonly FileCommand[]) => {
     const owners = batch.map(({ words }) => (forEveryShard.has(nameOf(words)) ? null : partOf(words, parts)));
     await Promise.all(
@@ -199,9 +217,8 @@ export async function loadCommands(
       // The server doesn't know that a command is missing, and would run the rest of the transaction.
       const isIncomplete = name === 'EXEC' && faultSinceMulti !== null;
       batch.push(isIncomplete ? { ...command, words: ['DISCARD'], fault: faultSinceMulti } : command);
-      bytes += command.words.reduce((sum, word) => sum + word.length, 0);
-      if (batch.length < batchCommands && bytes < batchBytes) continue;
-      await sendBatch();
+      bytes += bytesOf(command.words);
+      if (isFullBatch(batch.length, bytes)) await sendBatch();
     }
   await sendBatch();
   for (const { transaction } of parts) transaction.end().forEach(fail);
