@@ -9,6 +9,7 @@ import { declaredServerOf } from './declared-server.ts';
 import type { DeclaredTarget } from './files/project/index.ts';
 import { type MemberRoutes, memberRoutes } from './member-routes.ts';
 import { announcements } from './probes/announce.ts';
+import { compareViews } from './probes/cluster-views.ts';
 import { whyFarAddress } from './probes/identity/announced.ts';
 import type { AnnouncedEndpoint } from './probes/interface.ts';
 import type { LostReplica } from './probes/lost-replica.ts';
@@ -82,6 +83,7 @@ class ServerGroup {
   readonly #toMember: MemberRoutes;
   readonly #run: Run;
   readonly #seen = new Set<string>();
+  readonly #checked: Endpoint[] = [];
 
   constructor(target: Target, consumers: Consumers, inCluster: ClusterRoutes | null, toMember: MemberRoutes, run: Run) {
     this.#target = target;
@@ -103,6 +105,7 @@ class ServerGroup {
     );
     const lost = route === 'here' ? this.#lostReplicas() : [];
     await Promise.all([checked, ...lost.map((each) => this.#checkLost(each, checked))]);
+    await compareViews(this.#checked, this.#target, this.#run.context);
   }
 
   #lostReplicas(): LostReplica[] {
@@ -129,6 +132,7 @@ class ServerGroup {
   async #check(endpoint: Endpoint, asTarget: Target, route: Route, depth: number): Promise<void> {
     if (route === 'not') return;
     const reachable = typeof route === 'object' ? { ...endpoint, via: route } : endpoint;
+    this.#checked.push(reachable);
     const from = { isAbsent: route === 'absent' || route === 'refused', isElsewhere: this.#inCluster !== null };
     if (await checkServer(reachable, asTarget, from, this.#consumers, this.#run)) this.isUsable = true;
     if (depth >= maxDepth) return;

@@ -294,6 +294,8 @@ export const ClusterFact = asked(
         myself: z.boolean(),
         flags: z.array(z.string()),
         linkState: z.string(),
+        /** The last ping to it has no answer: for seconds, or while it counts as failed. */
+        isAwaited: z.literal(true).optional(),
         slots: z.number(),
         ranges: z.array(z.tuple([z.number(), z.number()])).default([]),
         open: z
@@ -301,6 +303,8 @@ export const ClusterFact = asked(
           .optional(),
       }),
     ),
+    /** The IP address at which our connection arrived, behind any NAT. Only asked of a node that misses others. */
+    localHost: z.string().optional(),
     /** Its own open slots were watched for this time. `keys`: those that it has in the first of them. */
     migration: z.object({ isMoving: z.boolean(), watchedMs: z.number(), keys: z.number().nullable() }).optional(),
   }),
@@ -311,6 +315,8 @@ const SentinelReplica = z.object({
   port: z.number(),
   flags: z.array(z.string()),
   linkOk: z.boolean(),
+  /** How long it has had no link to its primary. Negative: it never had one. */
+  linkDownMs: z.number().optional(),
   priority: z.number(),
   downForMs: z.number().nullable(),
   /** Milliseconds since it last answered a PING of this Sentinel; null when the Sentinel does not say. */
@@ -326,6 +332,8 @@ const SentinelPrimary = z.object({
   otherSentinels: z.number(),
   replicas: z.number(),
   downAfterMs: z.number(),
+  /** How long Sentinel has held it for down. */
+  downForMs: z.number().optional(),
   failoverTimeoutMs: z.number(),
   configEpoch: z.number(),
   /** SENTINEL CKQUORUM: `OK …` or the error's text. */

@@ -32,7 +32,7 @@ afterEach(() => world.end());
 const rolesOf = (...servers: Server[]): Promise<string[]> =>
   Promise.all(servers.map(async (server) => String(((await server.call('ROLE')) as unknown[])[0])));
 
-test('the primary is lost: a replica takes writes, once somebody has made sure that there is no second one', async () => {
+test('the primary is lost: a replica takes writes, once somebody made sure that there is no second one', async () => {
   const options = site.options({ config: { 'replica-serve-stale-data': 'no' } });
   const { primary, replicas } = await startReplicated(world, { primary: options, replica: options });
   const [replica] = replicas as [Server];
@@ -122,4 +122,40 @@ test('a replica takes over from a node of a cluster: from a running one and back
   );
   expect((await emergency.run('promote-replica', '--target', target)).cured).toEqual(['cluster/slots-uncovered']);
   expect(await rolesOf(replica)).toEqual(['master']);
+});
+
+test('two of three primaries of a cluster are dead: no vote is tried, and their replicas take over', async () => {
+  const { nodes } = await startCluster(world, { replicas: 1, ...site.options({ config: patientReplicas }) });
+  const target = `cluster://:${site.password}@127.0.0.1:${nodes[2]?.port}`;
+  await Promise.all(nodes.slice(0, 2).map((node) => node.stop('SIGKILL')));
+  await eventually('the last primary notices', async () =>
+    String(await nodes[2]?.call('CLUSTER', 'INFO')).includes('state:fail'),
+  );
+  expect(await emergency.refusal('promote-replica', '--target', target)).toMatch(/no\s+majority.*--set fenced=yes/s);
+  const { cured } = await emergency.run('promote-replica', '--target', target, '--set', 'fenced=yes');
+  expect(cured).toEqual(['cluster/slots-uncovered']);
+  expect(await rolesOf(...nodes.slice(3, 5))).toEqual(['master', 'master']);
+});
+
+test('the replica was cut off too long for Sentinel: it is promoted if the primary is gone for good', async () => {
+  const { primary, replicas, sentinels, target } = await startSentinels(world, {
+    ...{ sentinels: 1, quorum: 1, primary: site.options(), replica: site.options() },
+    sentinel: { host: site.network.inside, through: site.network.exec, config: { bind: '0.0.0.0' } },
+    lines: { ...patientSentinels, 'sentinel auth-pass': `mymaster ${site.password}` },
+  });
+  const [[replica], [sentinel]] = [replicas as [Server], sentinels as [Server]];
+  await replica.call('CONFIG', 'SET', 'masterauth', 'outdated');
+  await primary.call('CLIENT', 'KILL', 'TYPE', 'replica');
+  await eventually('Sentinel sees that the link has been down for long', async () => {
+    const listed = String(await sentinel.call('SENTINEL', 'REPLICAS', 'mymaster'));
+    return Number(/master-link-down-time,(\d+)/.exec(listed)?.[1]) >= 14_000;
+  });
+  await primary.stop('SIGKILL');
+  await detectSoon(sentinel);
+  await sentinel.logs('no-good-slave');
+  const words = ['promote-replica', '--target', target('mymaster', site.password)];
+  expect(await emergency.refusal(...words)).toMatch(/Sentinel\s+promotes\s+none.*--set fenced=yes/s);
+  expect((await emergency.run(...words, '--set', 'fenced=yes')).cured).toEqual(['sentinel/primary-down']);
+  expect(await rolesOf(replica)).toEqual(['master']);
+  expect(String(await sentinel.call('SENTINEL', 'MASTERS'))).toContain('down-after-milliseconds,1000,');
 });

@@ -666,6 +666,21 @@ const rows = {
     failsProbe: true,
     usualStep: { text: 'Start the missing node, or let its replica take over', runbook: 'promote-replica' },
   },
+  'cluster/address-changed': {
+    severity: 'critical',
+    urgency: 'now',
+    effect: 'fails',
+    harm: ['CLUSTERDOWN'],
+    failsProbe: true,
+  },
+  'cluster/bus-unreachable': {
+    severity: 'critical',
+    urgency: 'now',
+    effect: 'fails',
+    harm: ['CLUSTERDOWN'],
+    failsProbe: true,
+  },
+  'cluster/slots-disputed': { severity: 'error', urgency: 'now', effect: 'fails', failsProbe: false },
   'cluster/client-not-cluster-aware': {
     severity: 'critical',
     urgency: 'now',
@@ -691,6 +706,8 @@ const rows = {
     usualStep: { text: 'Start the missing replica, or add one with `CLUSTER REPLICATE`' },
   },
   'cluster/failover-disabled': { severity: 'warning', urgency: 'now', effect: 'other' },
+  'cluster/shard-on-one-machine': { severity: 'warning', urgency: 'now', effect: 'other' },
+  'cluster/too-few-voters': { severity: 'warning', urgency: 'now', effect: 'other' },
   'cluster/unreachable-announcement': { severity: 'critical', urgency: 'now', effect: 'fails', failsProbe: true },
 
   'security/open-to-the-world': { severity: 'error', urgency: 'standing-risk', effect: 'exposed', failsProbe: false },

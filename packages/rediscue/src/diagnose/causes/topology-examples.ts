@@ -254,3 +254,16 @@ export function clusterNodeAt(
     ...facts,
   };
 }
+
+/** A healthy cluster. Each shard is its primary and its replicas, by the end of their address: `11:6379`. */
+export function clusterOf(...shards: [string, ...string[]][]): { endpoints: Record<string, EndpointExample> } {
+  const whole = (end: string) => `192.0.2.${end}`;
+  const nodes = shards.flatMap(([primary, ...replicas], index) => [
+    nodeSeen(whole(primary), { slots: Math.floor((16384 + index) / shards.length) }),
+    ...replicas.map((replica) => nodeSeen(whole(replica), { role: 'replica', primaryId: nodeId(whole(primary)) })),
+  ]);
+  const subjects = shards.flat().map(whole);
+  return {
+    endpoints: Object.fromEntries(subjects.map((at, index) => [at, clusterNodeAt(at, nodes, { entry: index === 0 })])),
+  };
+}

@@ -60,7 +60,18 @@ export function cause(
       options,
       paint,
     ),
+    ...otherwise(report, root, options, paint),
   ];
+}
+
+/** A first fix that is only a sentence, such as "Start it again", leaves a person without a way on if that fails. */
+export function otherwise(report: Report, root: RootCause, options: RenderOptions, paint: Paint): string[] {
+  const first = firstFix(root);
+  if (first === undefined || first.runbook !== null || first.commands.length + byHand(first).length > 0) return [];
+  const next = root.remedies[root.remedies.indexOf(first) + 1];
+  if (!next?.isConditional || next.risk === 'destructive' || next.commands.length === 0) return [];
+  if (next.commands.length > 2 * maxCommands) return [];
+  return ['', ...fix(report, [{ ...root, remedies: [next] }], options, paint)];
 }
 
 /** Names the target, if there are several, and neither a place nor the sentence says which one it is. */

@@ -11,7 +11,7 @@ import { type CauseItem, firstFix, itemsOf } from './same-cause.ts';
 import { byFix, type FixItem } from './same-fix.ts';
 import { isUnexplained } from './status.ts';
 import { appNotSeen, loggedError } from './text-app.ts';
-import { cause, onlyRun } from './text-cause.ts';
+import { cause, onlyRun, otherwise } from './text-cause.ts';
 import { copyHint, stoppedContainers } from './text-container.ts';
 import { details } from './text-details.ts';
 import { allUnchecked, allWarnings, fullCause } from './text-full.ts';
@@ -145,6 +145,9 @@ function warning(report: Report, item: FixItem, options: RenderOptions, paint: P
     `  ${paint(['yellow', 'bold'], '!')} ${head}`,
     ...rest,
     ...onlyRun(report, item.root, options).map((line) => `      ${paint('cyan', line)}`),
+    ...otherwise(report, item.root, { ...options, width: options.width - 2 }, paint).flatMap((line) =>
+      line ? `  ${line}` : [],
+    ),
   ];
 }
 

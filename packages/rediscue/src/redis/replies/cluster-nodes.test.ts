@@ -34,3 +34,14 @@ it('is undefined without a node', () => {
   expect(parseClusterNodes(Buffer.from('hello\n'))).toBeUndefined();
   expect(parseClusterNodes(null)).toBeUndefined();
 });
+
+it('tells an overdue ping from one that is on its way', () => {
+  const lines = ['master - 99990 100000', 'master - 90000 89000', 'master,fail - 99990 0', 'master,fail - 0 99000'];
+  const table = lines.map((line, index) => `${String(index).repeat(40)} 192.0.2.1:6379@16379 ${line} 1 connected`);
+  expect(parseClusterNodes(table.join('\n'))?.map(({ isAwaited }) => isAwaited)).toEqual([
+    undefined,
+    true,
+    true,
+    undefined,
+  ]);
+});

@@ -14,6 +14,8 @@ export interface ClusterNode {
   /** Beside role and myself: `fail?`, `fail`, `handshake`, `noaddr`, `nofailover`. */
   flags: string[];
   linkState: string;
+  /** The last ping to it has no answer: for seconds, or while it counts as failed. */
+  isAwaited?: true;
   /** Number of slots that it owns. */
   slots: number;
   /** First and last slot of each range of them. */
@@ -32,16 +34,17 @@ export const maxClusterNodes = 1000;
 export function parseClusterNodes(reply: Reply): ClusterNode[] | undefined {
   const whole = text(reply);
   if (whole === undefined) return undefined;
-  const nodes: ClusterNode[] = [];
-  for (const line of whole.split('\n', maxClusterNodes)) {
-    const node = parseLine(line.trim());
-    if (node) nodes.push(node);
-  }
+  const lines = whole.split('\n', maxClusterNodes).map((line) => line.trim().split(' '));
+  // The reply has no time of its own, but a node hears from some other every second.
+  const lastPongAt = Math.max(...lines.map((words) => numberOf(words[5]) ?? 0));
+  const nodes = lines.flatMap((words) => parseLine(words, lastPongAt) ?? []);
   return nodes.length > 0 ? nodes : undefined;
 }
 
-function parseLine(line: string): ClusterNode | undefined {
-  const [id, where, flagList, primary, , , , linkState, ...slots] = line.split(' ');
+const overdueMs = 5000;
+
+function parseLine(words: readonly string[], lastPongAt: number): ClusterNode | undefined {
+  const [id, where, flagList, primary, pingSent, , , linkState, ...slots] = words;
   if (!id || !/^[0-9a-f]{40}$/.test(id) || where === undefined || flagList === undefined) return undefined;
   const [address = '', ...extras] = where.split(',');
   const parts = /^(.*):(\d{1,5})(?:@(\d{1,5}))?$/.exec(address);
@@ -50,6 +53,8 @@ function parseLine(line: string): ClusterNode | undefined {
   const hostname = extras[0];
   const ranges = rangesIn(slots);
   const open = openIn(slots);
+  const pingAt = numberOf(pingSent) ?? 0;
+  const isAwaited = pingAt > 0 && (flags.includes('fail') || lastPongAt - pingAt > overdueMs);
   return {
     id,
     host: clip((parts[1] ?? '').replace(/^\[(.*)\]$/, '$1'), 256),
@@ -62,6 +67,7 @@ function parseLine(line: string): ClusterNode | undefined {
     myself: flags.includes('myself'),
     flags: flags.filter((flag) => !['myself', 'master', 'primary', 'slave', 'replica', 'noflags', ''].includes(flag)),
     linkState: clip(linkState ?? 'unknown', 32),
+    ...(isAwaited && { isAwaited }),
     slots: Math.min(
       ranges.reduce((sum, [first, last]) => sum + last - first + 1, 0),
       16384,

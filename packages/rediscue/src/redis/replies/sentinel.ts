@@ -20,6 +20,8 @@ export interface SentinelPrimaryLine {
    */
   lastReplyMs: number | null;
   lastOkPingMs: number | null;
+  /** How long Sentinel has held it for down (`s-down-time`). */
+  downForMs?: number | undefined;
 }
 
 export interface SentinelReplicaLine {
@@ -28,6 +30,8 @@ export interface SentinelReplicaLine {
   flags: string[];
   /** `master-link-status` is `ok`. */
   linkOk: boolean;
+  /** How long it has had no link to its primary (`master-link-down-time`). Negative: it never had one. */
+  linkDownMs?: number | undefined;
   priority: number;
   /** How long Sentinel has held it for down (`s-down-time`); null while it does not. */
   downForMs: number | null;
@@ -62,6 +66,7 @@ export const parseSentinelPrimaries = (reply: Reply): SentinelPrimaryLine[] | un
       failoverTimeoutMs,
       configEpoch,
       runId: clipped(named.get('runid'), 64) || null,
+      downForMs: count('s-down-time'),
       lastReplyMs: count('last-ping-reply') ?? null,
       lastOkPingMs: count('last-ok-ping-reply') ?? null,
     };
@@ -79,6 +84,7 @@ export const parseSentinelReplicas = (reply: Reply): SentinelReplicaLine[] | und
     return {
       ...at,
       linkOk: link === 'ok',
+      linkDownMs: number(named.get('master-link-down-time') ?? named.get('primary-link-down-time')) || undefined,
       priority,
       downForMs: number(named.get('s-down-time')) ?? null,
       lastOkPingMs: number(named.get('last-ok-ping-reply')) ?? null,

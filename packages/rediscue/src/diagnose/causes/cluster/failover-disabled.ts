@@ -1,10 +1,9 @@
 import { addressText } from '../../../common/address.ts';
-import { serverKind } from '../../../facts/server-kind.ts';
 import { cite, defineCause, type EndpointView, type TargetView } from '../define.ts';
 import { changeSettings, fix } from '../fixes/index.ts';
-import { hostOf, isUsable } from '../live/index.ts';
+import { isUsable } from '../live/index.ts';
 import { clusterNodeAt, nodeId, nodeSeen } from '../topology-examples.ts';
-import { announcedBy, clusterViews, endpointOfNode, isNodeGone } from './nodes.ts';
+import { announcedBy, clusterViews, endpointOfNode, isManaged, isNodeGone } from './nodes.ts';
 
 export const noFailover = 'cluster-replica-no-failover';
 
@@ -91,7 +90,7 @@ export function shardsWithoutFailover(target: TargetView): Shard[] {
   const [first] = clusterViews(target);
   if (!first) return [];
   const { at: seenBy, view } = first;
-  if (serverKind({ host: hostOf(seenBy), info: { get: seenBy.info } })?.service) return [];
+  if (isManaged(seenBy)) return [];
   return view.nodes.flatMap((primary) => {
     if (primary.role !== 'primary' || primary.slots === 0 || isNodeGone(primary, first)) return [];
     const replicas = view.nodes

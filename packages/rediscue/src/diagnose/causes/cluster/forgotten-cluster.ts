@@ -1,15 +1,10 @@
 import { withoutBrackets } from '../../../common/address.ts';
 import { numberText } from '../../../common/number-text.ts';
-import type { CauseFinding, EndpointView } from '../define.ts';
-import { type Action, administer, fix, words } from '../fixes/index.ts';
+import { countOf, type Range, rangeWords, without, withoutOwner } from '../../../facts/slots.ts';
+import type { CauseFinding } from '../define.ts';
+import { type Action, administer, fix, type Step, words } from '../fixes/index.ts';
 import { atLeast, hostOf, portOf } from '../live/index.ts';
-import { type ClusterNode, type ClusterView, isWithoutAddress } from './nodes.ts';
-import { countOf, type Range, rangeWords, without, withoutOwner } from './slots.ts';
-
-interface NodeView {
-  at: EndpointView;
-  view: ClusterView;
-}
+import { type ClusterNode, isWithoutAddress, membersOf, type NodeView } from './nodes.ts';
 
 /** Nodes of the target that know no other node, beside a cluster that does not know them. */
 export function strangersIn(views: readonly NodeView[]): NodeView[] {
@@ -28,6 +23,8 @@ export function forgotten(views: readonly NodeView[]): CauseFinding[] {
   const lost = new Map<string | null, readonly Range[]>(
     members.flatMap(({ view }) => view.nodes.filter(isWithoutAddress).map(({ id, ranges }) => [id, ranges] as const)),
   );
+  // Nodes that have swapped addresses lose each other in the same way, but have kept their IDs.
+  for (const id of membersOf(first.at.target).keys()) lost.delete(id);
   // Somebody made the others forget the old identity, and stopped there.
   const free = withoutOwner(first.view.nodes);
   if (free.length > 0) lost.set(null, free);
@@ -68,7 +65,7 @@ export function forgotten(views: readonly NodeView[]): CauseFinding[] {
 
 const ownRanges = ({ view }: NodeView): ClusterNode['ranges'] => view.nodes.find(({ myself }) => myself)?.ranges ?? [];
 
-function meeting(member: NodeView, { at, view }: NodeView) {
+export function meeting(member: NodeView, { at, view }: NodeView): Step {
   const busPort = view.nodes.find(({ myself }) => myself)?.busPort;
   const host = at.get('connect')?.used ?? hostOf(at);
   return administer(member.at, ...words`CLUSTER MEET ${host} ${String(portOf(at))} ${busPort ?? []}`);

@@ -1,10 +1,18 @@
 import { addressText } from '../../../common/address.ts';
-import { defineCause } from '../define.ts';
-import { administer, diagnoseServer, fix, startAgain } from '../fixes/index.ts';
+import { plural } from '../../../common/plural.ts';
+import { cite, defineCause, type TargetView } from '../define.ts';
+import { administer, diagnoseServer, fix, type Step, startAgain } from '../fixes/index.ts';
 import { clusterNodeAt, nodeId, nodeSeen } from '../topology-examples.ts';
-import { announcedBy, clusterViews, endpointOfNode, isNodeGone } from './nodes.ts';
+import { type ClusterNode, clusterViews, endpointOfNode, isNodeGone, membersOf, nodeName, someOf } from './nodes.ts';
 
 const [a, b, c] = ['192.0.2.11:6379', '192.0.2.12:6379', '192.0.2.13:6379'] as const;
+
+const forget = (nodes: readonly ClusterNode[], target: TargetView): Step[] =>
+  nodes.flatMap((node) =>
+    [...membersOf(target).values()]
+      .filter(({ view }) => view.nodes.some(({ id }) => id === node.id))
+      .map(({ at }) => administer(at, 'CLUSTER', 'FORGET', node.id)),
+  );
 
 export default defineCause({
   code: 'cluster/node-failed',
@@ -15,7 +23,7 @@ export default defineCause({
     'become unavailable.',
   detection:
     'The cluster reports a node as failed, or has lost the connection to it and Rediscue cannot reach it either. ' +
-    'The node owns no slots, or no longer owns any.',
+    'Or the node has no address, because another one has taken its place. It owns no slots.',
   advice:
     'Start the node again: it comes back as a replica. If it is gone for good, remove it with CLUSTER FORGET on ' +
     'every node.',
@@ -44,33 +52,56 @@ export default defineCause({
     for (const { view } of views) for (const node of view.nodes) if (node.slots > 0) gone.delete(node.id);
     if (gone.size === 0) return null;
     const all = [...gone.values()];
-    const names = all.map((node) => addressText(announcedBy(node, first.at)));
-    return {
-      summary:
-        `${all.length === 1 ? 'The cluster node' : 'The cluster nodes'} ${names.join(', ')} ` +
-        `${all.length === 1 ? 'has failed. It owns' : 'have failed. They own'} no slots.`,
-      evidence: { probe: 'cluster', subject: first.at.subject },
-      concerns: all.map((node) => endpointOfNode(node, first.at)?.subject ?? addressText(node)),
-      remedies: [
-        startAgain(target, names.join(', ')),
-        fix(
-          `If ${all.length === 1 ? 'it is' : 'they are'} gone for good, remove ` +
-            `${all.length === 1 ? 'it' : 'them'} from the cluster on every other node`,
-          all.flatMap((node) =>
-            views.flatMap(({ at, view }) =>
-              view.nodes.some(({ id, myself }) => id === node.id && !myself)
-                ? [administer(at, 'CLUSTER', 'FORGET', node.id)]
-                : [],
-            ),
-          ),
-          { isConditional: true },
+    // Another server answers where such a node was, so there is nothing to start.
+    const isGhost = ({ flags }: ClusterNode) => flags.includes('noaddr');
+    const [ghosts, failed] = [all.filter(isGhost), all.filter((node) => !isGhost(node))];
+    const names = failed.map((node) => nodeName(node, first.at));
+    const [are, them] = failed.length === 1 ? ['it is', 'it'] : ['they are', 'them'];
+    return [
+      failed.length > 0 && {
+        summary:
+          `${failed.length === 1 ? 'The cluster node' : 'The cluster nodes'} ${names.join(', ')} ` +
+          `${failed.length === 1 ? 'has failed. It owns' : 'have failed. They own'} no slots.`,
+        evidence: cite('cluster', first.at),
+        concerns: failed.map((node) => endpointOfNode(node, first.at)?.subject ?? addressText(node)),
+        remedies: [
+          startAgain(target, names.join(', ')),
+          fix(`If ${are} gone for good, remove ${them} from the cluster on every other node`, forget(failed, target), {
+            isConditional: true,
+          }),
+          names.map((name) => fix(`Check ${name}`, diagnoseServer(target, name))),
+        ],
+      },
+      ghosts.length > 0 && {
+        which: 'without an address',
+        explainsNothing: true,
+        summary:
+          `The cluster still lists ${plural(ghosts.length, 'node')} without an address or slots: ` +
+          `${someOf(ghosts.map((node) => nodeName(node, first.at)))}. A server was replaced, or lost its nodes.conf.`,
+        evidence: cite('cluster', first.at),
+        remedies: fix(
+          `Remove ${ghosts.length === 1 ? 'it' : 'them'} on every node, within one minute`,
+          forget(ghosts, target),
         ),
-        names.map((name) => fix(`Check ${name}`, diagnoseServer(target, name))),
-      ],
-    };
+      },
+    ];
   },
   examples: {
     bad: [
+      {
+        name: 'a replica was replaced at the same address',
+        says: '1 node without an address',
+        offers: 'FORGET',
+        facts: {
+          endpoints: {
+            [a]: clusterNodeAt(
+              a,
+              [nodeSeen(a, { slots: 16384 }), nodeSeen(c, { host: '', port: 0, flags: ['fail', 'noaddr'] })],
+              { entry: true },
+            ),
+          },
+        },
+      },
       {
         name: 'a former primary has failed, and its replica took over',
         facts: {

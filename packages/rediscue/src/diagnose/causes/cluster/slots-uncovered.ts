@@ -1,6 +1,9 @@
 import { addressText, withoutBrackets } from '../../../common/address.ts';
 import { numberText } from '../../../common/number-text.ts';
-import { defineCause, type EndpointView, lostServer } from '../define.ts';
+import { isOwnMachine } from '../../../common/own-machine.ts';
+import { plural } from '../../../common/plural.ts';
+import { allSlots, countOf, rangeWords, without, withoutOwner } from '../../../facts/slots.ts';
+import { defineCause, lostServer } from '../define.ts';
 import { unconnected } from '../example-parts.ts';
 import {
   type Action,
@@ -13,9 +16,18 @@ import {
 } from '../fixes/index.ts';
 import { atLeast, isWithoutCopy } from '../live/index.ts';
 import { clusterNodeAt, nodeId, nodeSeen } from '../topology-examples.ts';
-import { forgotten, introduced, strangersIn } from './forgotten-cluster.ts';
-import { announcedBy, type ClusterView, clusterViews, endpointOfNode, isNodeGone } from './nodes.ts';
-import { allSlots, rangeWords, withoutOwner } from './slots.ts';
+import { localHost } from './cut-off.ts';
+import { forgotten, introduced, meeting, strangersIn } from './forgotten-cluster.ts';
+import {
+  clusterViews,
+  endpointOfNode,
+  hasLostMajority,
+  isNodeGone,
+  membersOf,
+  type NodeView,
+  nodeName,
+  someOf,
+} from './nodes.ts';
 
 const [a, b, c] = ['192.0.2.11:6379', '192.0.2.12:6379', '192.0.2.13:6379'] as const;
 const healthy = [nodeSeen(a, { slots: 5461 }), nodeSeen(b, { slots: 5462 }), nodeSeen(c, { slots: 5461 })];
@@ -91,26 +103,39 @@ export default defineCause({
     const { at, gone, unassigned, missing, view } = first;
     const isPartial = judged.some((each) => each.missing === 0 && each.view.state === 'ok');
     const verify = diagnoseTarget(target);
-    const owners = gone.map((node) => addressText(announcedBy(node, at)));
+    const owners = gone.map((node) => nodeName(node, at));
+    const cannotVote = gone.length > 0 && hasLostMajority(first);
+    const returned = view.nodes.filter((node) => node.slots > 0 && node.flags.includes('fail') && !gone.includes(node));
     const areApart =
       views.every((each) => each.view.knownNodes === 1) && views.some((each) => each.view.slotsAssigned > 0);
     const withoutOwner =
-      unassigned === allSlots ? 'no slot was ever assigned' : `${numberText(unassigned)} slots are not assigned`;
+      unassigned === allSlots
+        ? 'no slot was ever assigned'
+        : `${plural(unassigned, 'slot is', 'slots are')} not assigned`;
     const reason = [
       areApart ? `${at.subject} knows no other node` : unassigned > 0 && withoutOwner,
       owners.length > 0
         ? `${owners.join(', ')} ${owners.length === 1 ? 'is' : 'are'} down, and no replica took over`
         : null,
+      cannotVote &&
+        view.nodes.some(({ role }) => role === 'replica') &&
+        `with ${gone.length} of ${view.size} primaries down, no majority is left to elect one`,
+      returned.length > 0 &&
+        `${someOf(returned.map((node) => nodeName(node, at)))} ` +
+          `${returned.length === 1 ? 'runs, but still counts' : 'run, but still count'} as failed`,
       missing === 0 ? `${at.subject} cannot reach a majority of the primaries` : null,
     ].filter(Boolean);
     const replicas = gone.flatMap((node) =>
       view.nodes.filter((other) => other.primaryId === node.id && !isNodeGone(other, first)),
     );
     const replicated = gone.find(({ id }) => id === replicas[0]?.primaryId);
-    const [best] = replicas
-      .flatMap((replica) => endpointOfNode(replica, at) ?? [])
-      .filter((replica) => !isWithoutCopy(replica))
-      .toSorted((x, y) => (y.infoNumber('slave_repl_offset') ?? -1) - (x.infoNumber('slave_repl_offset') ?? -1));
+    const successors = gone.flatMap(({ id }) =>
+      replicas
+        .flatMap((replica) => (replica.primaryId === id && endpointOfNode(replica, at)) || [])
+        .filter((replica) => !isWithoutCopy(replica))
+        .toSorted((x, y) => (y.infoNumber('slave_repl_offset') ?? -1) - (x.infoNumber('slave_repl_offset') ?? -1))
+        .slice(0, 1),
+    );
     const isNew = !areApart && unassigned === allSlots && view.knownNodes === 1;
     const symptom =
       missing > 0
@@ -130,14 +155,18 @@ export default defineCause({
         ...gone.map((node) => endpointOfNode(node, at)?.subject ?? addressText(node)),
       ],
       remedies: [
+        views.length === 1 && owners.length > 0 && mayHaveMoved(first),
         owners.length > 0 &&
           sparingReplicas(replicated && endpointOfNode(replicated, at), startAgain(target, owners.join(', '))),
-        best &&
+        successors.length > 0 &&
           fix(
-            `Promote its replica ${best.subject}. Writes that it has not copied are lost`,
-            administer(best, 'CLUSTER', 'FAILOVER', 'TAKEOVER'),
-            { verify, runbook: 'promote-replica' },
+            `If ${gone.length === 1 ? 'it is off and stays' : 'they are off and stay'} off, promote ` +
+              `${someOf(successors.map(({ subject }) => subject))}. Writes that weren't copied are lost`,
+            successors.map((replica) => administer(replica, 'CLUSTER', 'FAILOVER', 'TAKEOVER')),
+            { verify, runbook: 'promote-replica', isConditional: true },
           ),
+        returned.length > 0 &&
+          fix('Wait: the cluster accepts a primary again within twice `cluster-node-timeout`', [], { verify }),
         isNew && created(views),
         unassigned > 0 && !isNew && (areApart ? introduced(views) : assigned(first)),
         owners.map((owner) => fix(`Check ${owner}`, diagnoseServer(target, owner), { verify })),
@@ -250,11 +279,6 @@ export default defineCause({
   },
 });
 
-interface NodeView {
-  at: EndpointView;
-  view: ClusterView;
-}
-
 /** Servers in cluster mode that have never been joined. */
 function created(views: readonly NodeView[]): Action[] {
   const [{ at }] = views as [NodeView];
@@ -282,20 +306,49 @@ function created(views: readonly NodeView[]): Action[] {
   ];
 }
 
+/** The only node that answers is no longer where it was, so the others may not be either. */
+function mayHaveMoved(seen: NodeView): Action | null {
+  const { at, view } = seen;
+  const own = view.nodes.find(({ myself }) => myself);
+  const host = localHost(at);
+  if (!own?.host || own.host === host || isOwnMachine(host)) return null;
+  if (!view.nodes.every((node) => node.myself || isNodeGone(node, seen))) return null;
+  return fix(
+    `If the nodes have new addresses (${at.subject} knows itself as ${addressText(own)}), run \`rediscue diagnose\` ` +
+      'with all of them for the CLUSTER MEET commands. Otherwise start the nodes again',
+    [],
+    { isConditional: true },
+  );
+}
+
 /** Each free range takes a command. */
 const maxRanges = 10;
 
 /**
- * The free slots go to the node that owns their neighbours. Most likely they were its own, and it still has their keys.
+ * The free slots go to the node that others still list as their owner, or else to the owner of their neighbours. Most
+ * likely they were its own, and it still has their keys.
  */
 function assigned({ at, view }: NodeView): Action[] {
   const free = withoutOwner(view.nodes);
+  const members = [...membersOf(at.target).values()].filter((each) => each.view.knownNodes > 1);
+  // Slots that a running node serves aren't free: if another took them, it would delete their keys.
+  const serving = members.filter(({ own }) => countOf(without(free, own.ranges)) < countOf(free));
+  if (serving.length > 0)
+    return [
+      fix(
+        `Introduce ${someOf(serving.map((each) => each.at.subject))} to ${at.subject} again: these slots are there`,
+        serving.map((owner) => meeting({ at, view }, owner)),
+      ),
+    ];
   if (free.length > maxRanges)
     return [
       fix(`If no node is missing, assign the free slots: \`redis-cli --cluster fix ${withoutBrackets(at.subject)}\``),
     ];
+  const listed = members.flatMap((each) => each.view.nodes);
   const steps = free.flatMap((range) => {
+    const former = listed.find(({ ranges }) => without([range], ranges).length === 0);
     const beside =
+      view.nodes.find(({ id }) => id === former?.id) ??
       view.nodes.find(({ ranges }) => ranges.some(([first]) => first === range[1] + 1)) ??
       view.nodes.find(({ ranges }) => ranges.some(([, last]) => last === range[0] - 1));
     const owner = beside && endpointOfNode(beside, at);

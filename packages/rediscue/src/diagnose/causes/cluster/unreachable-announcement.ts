@@ -9,7 +9,7 @@ import { fix } from '../fixes/index.ts';
 import { isForwarded } from '../live/containers.ts';
 import { endpointAt, hostOf, isOnThisMachine, isOutOfReach } from '../live/index.ts';
 import { clusterNodeAt, nodeSeen } from '../topology-examples.ts';
-import { announcedBy, clusterViews, namesNode } from './nodes.ts';
+import { announcedBy, clusterViews, isManaged, namesNode } from './nodes.ts';
 
 /** Addresses that the app couldn't connect to, and that can't be reached from here either. */
 function missedByApp(project: ProjectView): string[] {
@@ -38,7 +38,7 @@ export default defineCause({
     'keys on these nodes.',
   detection:
     'The cluster reports a node as connected and healthy, but its announced address cannot be reached from here, ' +
-    'while another node answers.',
+    'while another node answers. It is a `warning` for a replica, or if no cluster client is known to use the target.',
   advice:
     'Let each node announce an address that clients can reach: set `cluster-announce-ip`, ' +
     '`cluster-announce-port` and `cluster-announce-bus-port`. Since 7.0 you can also use ' +
@@ -54,7 +54,9 @@ export default defineCause({
     const isMissed = (node: (typeof view.nodes)[number]) =>
       missed.some((each) => namesNode(each, announcedBy(node, at)));
     // An app that goes to an announced address has a cluster client, whatever its URL says.
-    if (target.declared?.kind !== 'cluster' && !view.nodes.some(isMissed)) return null;
+    const isNeeded = target.declared?.kind === 'cluster' || view.nodes.some(isMissed);
+    // A provider may put a proxy before its nodes.
+    if (!isNeeded && isManaged(at)) return null;
     const lost = view.nodes.flatMap((node) => {
       if (
         node.flags.some((flag) => flag.startsWith('fail') || flag === 'handshake' || flag === 'noaddr') ||
@@ -77,7 +79,7 @@ export default defineCause({
     if (lost.length === 0) return null;
     const primaries = lost.filter(({ node }) => node.role === 'primary');
     return {
-      severity: primaries.length === 0 && 'warning',
+      severity: (!isNeeded || primaries.length === 0) && 'warning',
       summary:
         `The cluster sends clients to ${lost.map(({ address }) => addressText(address)).join(', ')}, but ` +
         `${lost.length === 1 ? 'this address' : 'these addresses'} cannot be reached from here. ${at.subject} ` +
@@ -98,7 +100,7 @@ export default defineCause({
           ? forwardToo(lost.map(({ address }) => address))
           : fix(
               `On ${lost.map(({ address }) => addressText(address)).join(', ')}, set \`cluster-announce-ip\` and ` +
-                '`cluster-announce-port` to an address that the application can reach',
+                '`cluster-announce-port` to an address that the application can reach, or open the firewall',
             ),
     };
   },

@@ -52,13 +52,18 @@ import cloudRegionMismatch from '../cloud/region-mismatch.ts';
 import cloudSecretInvalid from '../cloud/secret-invalid.ts';
 import cloudSecretMissing from '../cloud/secret-missing.ts';
 import cloudWrongVariable from '../cloud/wrong-variable.ts';
+import clusterAddressChanged from '../cluster/address-changed.ts';
+import clusterBusUnreachable from '../cluster/bus-unreachable.ts';
 import clusterClientNotClusterAware from '../cluster/client-not-cluster-aware.ts';
 import clusterCrossSlot from '../cluster/cross-slot.ts';
 import clusterFailoverDisabled from '../cluster/failover-disabled.ts';
 import clusterNoReplica from '../cluster/no-replica.ts';
 import clusterNodeFailed from '../cluster/node-failed.ts';
+import clusterShardOnOneMachine from '../cluster/shard-on-one-machine.ts';
 import clusterSlotOpen from '../cluster/slot-open.ts';
+import clusterSlotsDisputed from '../cluster/slots-disputed.ts';
 import clusterSlotsUncovered from '../cluster/slots-uncovered.ts';
+import clusterTooFewVoters from '../cluster/too-few-voters.ts';
 import clusterUnevenShards from '../cluster/uneven-shards.ts';
 import clusterUnreachableAnnouncement from '../cluster/unreachable-announcement.ts';
 import configCannotListen from '../config/cannot-listen.ts';
@@ -414,6 +419,9 @@ export const causes: readonly Cause[] = [
   sentinelDisagreement as Cause<Scope>,
   sentinelTilt as Cause<Scope>,
   clusterSlotsUncovered as Cause<Scope>,
+  clusterAddressChanged as Cause<Scope>,
+  clusterBusUnreachable as Cause<Scope>,
+  clusterSlotsDisputed as Cause<Scope>,
   clusterClientNotClusterAware as Cause<Scope>,
   clusterCrossSlot as Cause<Scope>,
   clusterSlotOpen as Cause<Scope>,
@@ -421,6 +429,8 @@ export const causes: readonly Cause[] = [
   clusterUnevenShards as Cause<Scope>,
   clusterNoReplica as Cause<Scope>,
   clusterFailoverDisabled as Cause<Scope>,
+  clusterShardOnOneMachine as Cause<Scope>,
+  clusterTooFewVoters as Cause<Scope>,
   clusterUnreachableAnnouncement as Cause<Scope>,
   securityOpenToTheWorld as Cause<Scope>,
   securityWeakPassword as Cause<Scope>,

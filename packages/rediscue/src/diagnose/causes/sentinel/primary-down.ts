@@ -1,7 +1,18 @@
 import { addressText } from '../../../common/address.ts';
-import { cite, defineCause, lostServer, type TargetView } from '../define.ts';
+import { age } from '../../../common/text/layout.ts';
+import { cite, defineCause, type EndpointView, lostServer, type TargetView } from '../define.ts';
 import { unconnected } from '../example-parts.ts';
-import { type Action, administer, call, fix, run, sparingReplicas, startAgain } from '../fixes/index.ts';
+import {
+  type Action,
+  administer,
+  call,
+  fix,
+  run,
+  type Step,
+  sparingReplicas,
+  startAgain,
+  words,
+} from '../fixes/index.ts';
 import { isRootsData } from '../fixes/start.ts';
 import { answeredBy, endpointAt, isFlaggedDown, type MonitoredPrimary, roleOf, watchersOf } from '../live/index.ts';
 import {
@@ -13,6 +24,7 @@ import {
   sentinelAt,
   sentinelGroup,
 } from '../topology-examples.ts';
+import { outdatedReplicas, runningReplicas } from './outdated-replicas.ts';
 
 const alone = [
   peerSeen('192.0.2.22:26379', { flags: ['s_down', 'sentinel'] }),
@@ -35,7 +47,8 @@ export default defineCause({
     'the list of replicas and the flags show why no replica was promoted.',
   advice:
     'Start the primary again, or fix what blocks the failover. `SENTINEL FAILOVER` works without the ' +
-    'agreement of the others, but it needs a replica.',
+    'agreement of the others, but it needs a replica. Sentinel refuses one that lost its link more than ten times ' +
+    '`down-after-milliseconds` before the primary went down: raise that setting for the failover.',
   source: 'redis.io, "High availability with Redis Sentinel", SDOWN and ODOWN',
   needs: ['sentinel'],
   explains: [
@@ -71,8 +84,8 @@ export default defineCause({
         primary.replicaList.some((replica) => !isFlaggedDown(replica) && replica.priority > 0) &&
           fix(
             'If the primary is lost for good, promote a replica. Writes that it did not copy are lost',
-            administer(at, 'SENTINEL', 'FAILOVER', primary.name),
-            { runbook: 'promote-replica' },
+            failover(at, primary),
+            { runbook: 'promote-replica', isConditional: true },
           ),
         fix('See what Sentinel needs for a failover', [
           call(at, 'SENTINEL', 'CKQUORUM', primary.name),
@@ -104,6 +117,27 @@ export default defineCause({
             },
             primary: deadPrimary,
           }),
+        },
+      },
+      {
+        name: 'the replica lost its link long before the primary died',
+        says: 'no-good-slave',
+        offers: 'down-after-milliseconds',
+        facts: {
+          endpoints: {
+            '192.0.2.21:26379': sentinelAt(
+              '192.0.2.21:26379',
+              [
+                monitored('192.0.2.11:6379', {
+                  flags: ['s_down', 'o_down', 'master'],
+                  downForMs: 20_000,
+                  replicaList: [replicaSeen('192.0.2.12:6379', { linkOk: false, linkDownMs: 900_000 })],
+                }),
+              ],
+              { entry: true },
+            ),
+            '192.0.2.11:6379': deadPrimary,
+          },
         },
       },
       {
@@ -185,11 +219,19 @@ function resumed(target: TargetView): Action[] {
   ];
 }
 
+function failover(at: EndpointView, primary: MonitoredPrimary): Step[] {
+  const ask = administer(at, 'SENTINEL', 'FAILOVER', primary.name);
+  const outdated = outdatedReplicas(primary);
+  if (outdated === null) return [ask];
+  const downAfter = (ms: number) =>
+    administer(at, ...words`SENTINEL SET ${primary.name} down-after-milliseconds ${ms}`);
+  // Sentinel chooses the replica a moment after it has answered.
+  return [downAfter(outdated.acceptingMs), ask, run('sleep', '5'), downAfter(primary.downAfterMs)];
+}
+
 /** Why there is no new primary, as a clause. */
 function why(primary: MonitoredPrimary): string {
-  const fit = primary.replicaList.filter(
-    (replica) => !isFlaggedDown(replica) && !replica.flags.includes('disconnected') && replica.priority > 0,
-  );
+  const [fit, outdated] = [runningReplicas(primary), outdatedReplicas(primary)];
   const reasons: string[] = [];
   if (primary.quorumCheck !== null && !primary.quorumCheck.startsWith('OK'))
     reasons.push('too few Sentinels are left to agree');
@@ -199,6 +241,11 @@ function why(primary: MonitoredPrimary): string {
       primary.replicaList.length === 1
         ? "its only replica can't be promoted"
         : `none of its ${primary.replicaList.length} replicas can be promoted`,
+    );
+  if (outdated !== null)
+    reasons.push(
+      `${fit.length === 1 ? 'its replica has' : 'its replicas have'} been cut off for ` +
+        `${age(outdated.linkDownMs / 1000)}, too long for Sentinel to promote (no-good-slave)`,
     );
   if (reasons.length > 0) return reasons.join(', and ');
   if (primary.flags.includes('failover_in_progress')) return 'a failover is in progress';

@@ -62,6 +62,7 @@ export default defineCause({
             watchers.map(({ at }) => at),
             first.primary.name,
           ),
+          { isConditional: true },
         ),
       ],
     };

@@ -1,5 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { type Command, infoParts, parseClusterInfo, parseClusterNodes, parseInfo } from '../../../redis/index.ts';
+import { isSilent } from '../../../facts/cluster-views.ts';
+import type { FactData } from '../../../facts/index.ts';
+import { type Command, infoParts, parseClusterInfo, parseClusterNodes, parseInfo, text } from '../../../redis/index.ts';
 import { answer, defineServerProbe, type Outcome, otherState } from './question.ts';
 
 /** A reshard that moves no key for this long has stopped. */
@@ -34,7 +36,8 @@ export const cluster = defineServerProbe({
       },
     };
   },
-  complete: async (data, ask, { context }) => {
+  complete: async (read, ask, { context }) => {
+    const data = await withLocalHost(read, ask);
     const slot = data.state === 'ok' ? data.value.nodes.find(({ myself }) => myself)?.open?.[0]?.slot : undefined;
     if (data.state !== 'ok' || slot === undefined || context.remaining() < stillMs + reserveMs) return data;
     const began = performance.now();
@@ -50,10 +53,20 @@ export const cluster = defineServerProbe({
   },
 });
 
+type Ask = (commands: readonly Command[]) => Promise<Outcome[]>;
+
+/** A node's own line of CLUSTER NODES keeps the address from before its restart. */
+async function withLocalHost(data: FactData<'cluster'>, ask: Ask): Promise<FactData<'cluster'>> {
+  if (data.state !== 'ok' || !data.value.nodes.some(isSilent)) return data;
+  const [client] = await ask([['CLIENT', 'INFO']]);
+  const local = answer(client, (reply) => / laddr=\[?([\da-f.:]{1,45})\]?:\d+ /.exec(text(reply) ?? '')?.[1]);
+  return local.state === 'ok' ? { state: 'ok', value: { ...data.value, localHost: local.value } } : data;
+}
+
 /** The app changes the number of keys too, so only the commands of a reshard show progress. Null: no answer. */
 async function readMigration(
   slot: number,
-  ask: (commands: readonly Command[]) => Promise<Outcome[]>,
+  ask: Ask,
 ): Promise<{ isOpen: boolean; moves: number; keys: number | null } | null> {
   const [list, counted, keys] = await ask([
     ['CLUSTER', 'NODES'],

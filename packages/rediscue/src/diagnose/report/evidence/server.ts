@@ -2,6 +2,7 @@ import { addressText } from '../../../common/address.ts';
 import { bytes } from '../../../common/bytes.ts';
 import { milliseconds, plural } from '../../../common/text/layout.ts';
 import { queueLabel } from '../../../facts/queue-names.ts';
+import { countOf } from '../../../facts/slots.ts';
 import { answered, type Describers, fields, list } from './words.ts';
 
 /** The fields that a family of causes uses. */
@@ -167,6 +168,8 @@ export const server = {
       data,
       (value) => `cluster ${value.state}, ${value.slotsOk} of 16384 slots ok, ${value.knownNodes} nodes known`,
     ),
+  clusterViews: ({ watchedMs, unanswered, disputed }) =>
+    `asked again for ${watchedMs} ms: ${unanswered.length} nodes unanswered, ${countOf(disputed)} slots disputed`,
   sentinel: (data) =>
     answered<'sentinel'>(
       data,

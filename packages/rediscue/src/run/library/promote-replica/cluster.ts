@@ -1,4 +1,5 @@
 import { addressText } from '../../../common/address.ts';
+import { clusterViews, hasLostMajority } from '../../../diagnose/causes/cluster/nodes.ts';
 import { isWithoutCopy } from '../../../diagnose/causes/live/index.ts';
 import { isUsable } from '../../../diagnose/causes/live/reach.ts';
 import { endpointAt, roleOf, sourceOf } from '../../../diagnose/causes/live/topology.ts';
@@ -40,6 +41,13 @@ export function inCluster(situation: Situation, options: PromotionOptions): Prom
         replicas[0] === undefined
           ? 'It has no replica that could take over.'
           : `Choose the replica that should become one: rediscue run promote-replica --set to=${replicas[0].name}`,
+    });
+  if (!isFenced && clusterViews(view).some(hasLostMajority))
+    throw runErrors.notPossible({
+      why: 'the primaries that run are no majority, so they cannot elect a replica',
+      instead:
+        'Start the others again. Or make sure that they are off and stay off. Then: ' +
+        `rediscue run promote-replica --set fenced=yes${to === null ? '' : ` --set to=${first.name}`}`,
     });
   const forced = isFenced ? 'alone' : 'voted';
   return {

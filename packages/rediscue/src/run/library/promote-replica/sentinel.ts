@@ -1,7 +1,9 @@
 import { addressText } from '../../../common/address.ts';
+import { age } from '../../../common/text/layout.ts';
 import { isWithoutCopy } from '../../../diagnose/causes/live/index.ts';
 import { isUsable } from '../../../diagnose/causes/live/reach.ts';
 import { answeredBy, endpointAt, isFlaggedDown, watchersOf } from '../../../diagnose/causes/live/topology.ts';
+import { outdatedReplicas } from '../../../diagnose/causes/sentinel/outdated-replicas.ts';
 import { runErrors } from '../../errors.ts';
 import { sentinelFailover } from '../../operations/replication/sentinel-failover.ts';
 import type { Situation } from '../../runbook.ts';
@@ -29,6 +31,14 @@ export function withSentinel({ view }: Situation, options: PromotionOptions): Pr
   const old = endpointAt(view, answeredBy(primary));
   const isAlive = old !== undefined && isUsable(old);
   if (!isAlive && !isFenced && !isStopped(old)) throw notFenced(from, "doesn't answer, but it may still accept writes");
+  const outdated = isAlive ? null : outdatedReplicas(primary);
+  const cutOff = outdated && `no replica has copied ${from} for ${age(outdated.linkDownMs / 1000)}`;
+  if (cutOff !== null && !isFenced && !options.acceptsDataLoss)
+    throw runErrors.notPossible({
+      why: `${cutOff}, so Sentinel promotes none. All writes since then would be lost`,
+      instead: `Start ${from} again. If it is gone for good: rediscue run promote-replica --set fenced=yes`,
+    });
+  const patience = outdated && { downAfterMs: { usual: primary.downAfterMs, raised: outdated.acceptingMs } };
   // Sentinel takes the lowest priority, whatever data that replica has.
   const lowest = Math.min(...able.map(({ priority }) => priority));
   const successors = able
@@ -39,10 +49,13 @@ export function withSentinel({ view }: Situation, options: PromotionOptions): Pr
     });
   const chosen = successors.map((each) => each.at);
   const [empty] = chosen.every((each) => each !== undefined && isWithoutCopy(each)) ? chosen : [];
-  const usual = isAlive ? [] : [`Writes that ${from} accepted and the replica didn't copy are lost.`];
+  const since = cutOff === null ? '' : `: ${cutOff}`;
+  const usual = isAlive ? [] : [`Writes that ${from} accepted and the replica didn't copy are lost${since}.`];
   return {
     title: `Make a replica of ${from} the primary`,
-    operations: [sentinelFailover({ sentinel: at.subject, name: primary.name, from, isStopped: !isAlive })],
+    operations: [
+      sentinelFailover({ sentinel: at.subject, name: primary.name, from, isStopped: !isAlive, ...patience }),
+    ],
     successors,
     chosenBy: { server: at.subject, name: primary.name },
     notes: empty === undefined || isAlive ? usual : [lossBy(empty, from, options)],

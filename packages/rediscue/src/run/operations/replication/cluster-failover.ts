@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { z } from 'zod';
 import { addressText } from '../../../common/address.ts';
 import { until } from '../../../common/wait.ts';
-import { parseClusterNodes } from '../../../redis/index.ts';
+import { parseClusterInfo, parseClusterNodes } from '../../../redis/index.ts';
 import { redisCli } from '../../by-hand.ts';
 import { runErrors } from '../../errors.ts';
 import { defineOperation } from '../../operation.ts';
@@ -29,6 +29,8 @@ const option: Record<How, string[]> = { planned: [], voted: ['FORCE'], alone: ['
 const linkMs = 20_000;
 /** A replica gives up after five seconds. */
 const attemptMs = 6000;
+/** A primary that was in the minority refuses keys this much longer. Source: `CLUSTER_MAX_REJOIN_DELAY`. */
+const rejoinMs = 5000;
 
 /** A replica of a cluster takes over the slots of its primary. */
 export const clusterFailover = defineOperation('cluster-failover', Input, {
@@ -93,11 +95,16 @@ async function untilAllHaveHeard(primary: string, tools: Tools): Promise<void> {
     parseClusterNodes(await (await tools.server(name)).call('CLUSTER', 'NODES')) ?? [];
   const nodes = await nodesOf(primary).catch(() => []);
   const id = nodes.find(({ myself }) => myself)?.id;
-  const others = nodes.filter(
-    ({ myself, flags }) => !myself && !flags.some((flag) => /fail|noaddr|handshake/.test(flag)),
-  );
-  const hasHeard = async (name: string) => (await nodesOf(name)).some((node) => node.id === id && node.slots > 0);
-  await Promise.allSettled(others.map((node) => until(() => hasHeard(addressText(node)), attemptMs, tools)));
+  const others = nodes.filter(({ myself, flags }) => !myself && flags.every((flag) => flag === 'nofailover'));
+  const hasHeard = async (name: string) => {
+    const owners = (await nodesOf(name)).filter(({ slots }) => slots > 0);
+    if (!owners.some((node) => node.id === id)) return false;
+    // With another shard down, it goes on refusing keys.
+    if (owners.some(({ flags }) => flags.includes('fail') || flags.includes('fail?'))) return true;
+    return parseClusterInfo(await (await tools.server(name)).call('CLUSTER', 'INFO'))?.state !== 'fail';
+  };
+  const names = [primary, ...others.map(addressText)];
+  await Promise.allSettled(names.map((name) => until(() => hasHeard(name), attemptMs + rejoinMs, tools)));
 }
 
 /** Makes a replica the primary of its slots. */

@@ -1,7 +1,9 @@
 import { z } from 'zod';
+import { parseSentinelPrimaries } from '../../../redis/index.ts';
 import { redisCli } from '../../by-hand.ts';
 import { clientsLeftOn } from '../../guard/readonly.ts';
 import { defineOperation } from '../../operation.ts';
+import type { RunServer } from '../../server.ts';
 import { lockOutByUndo } from './app-login.ts';
 import { currentPrimary, onlyOn, refuseReturned } from './role.ts';
 import { failBack } from './sentinel-fail-back.ts';
@@ -14,16 +16,41 @@ const Input = z.object({
   from: z.string(),
   /** The primary is down, and can't be asked to stop writes. */
   isStopped: z.boolean(),
+  /** Raised during the failover, so that Sentinel accepts a replica that was cut off for long. */
+  downAfterMs: z.object({ usual: z.number(), raised: z.number() }).exactOptional(),
 });
+type Input = z.infer<typeof Input>;
+
+const setDownAfter = (name: string, ms: number): string[] => [
+  'SENTINEL',
+  'SET',
+  name,
+  'down-after-milliseconds',
+  String(ms),
+];
+
+const answerMs = 5000;
+
+/** Also after an interruption: a Sentinel with the raised value wouldn't notice the next failure. */
+async function resetDownAfter({ name, downAfterMs }: Input, { connection }: RunServer): Promise<void> {
+  if (downAfterMs === undefined) return;
+  const primaries = parseSentinelPrimaries(await connection.call(['SENTINEL', 'MASTERS'], { timeoutMs: answerMs }));
+  if (primaries?.find((each) => each.name === name)?.downAfterMs === downAfterMs.raised)
+    await connection.call(setDownAfter(name, downAfterMs.usual), { timeoutMs: answerMs });
+}
 
 /** Sentinel makes a replica the primary. Until the old one is a replica, it accepts no writes. */
 export const sentinelFailover = defineOperation('sentinel-failover', Input, {
-  describe: ({ sentinel, name, from }) => ({
+  describe: ({ sentinel, name, from, downAfterMs }) => ({
     title: `Let Sentinel make a replica the primary instead of ${from}`,
     changes: [{ what: `primary of ${name}`, from, to: 'the replica with the newest data' }],
     effect: 'disruptive',
     undo: `Let Sentinel fail over again, until ${from} is the primary`,
-    commands: [redisCli(sentinel, 'SENTINEL', 'FAILOVER', name)],
+    commands: [
+      ...(downAfterMs ? [redisCli(sentinel, ...setDownAfter(name, downAfterMs.raised))] : []),
+      redisCli(sentinel, 'SENTINEL', 'FAILOVER', name),
+      ...(downAfterMs ? ['sleep 5', redisCli(sentinel, ...setDownAfter(name, downAfterMs.usual))] : []),
+    ],
     seconds: 5,
   }),
   loses: ({ from, isStopped }, way) => ({ keys: 'stay', ...(way === 'do' && isStopped && { gone: onlyOn(from) }) }),
@@ -34,14 +61,23 @@ export const sentinelFailover = defineOperation('sentinel-failover', Input, {
   }),
   // Sentinel may have failed over, while the old primary is still one.
   isRepeatable: true,
-  do: async ({ sentinel, name, from, isStopped }, tools) => {
+  do: async (input, tools) => {
+    const { sentinel, name, from, isStopped, downAfterMs } = input;
     const watcher = await tools.server(sentinel);
+    await resetDownAfter(input, watcher);
     const now = await currentPrimary(watcher, name);
     if (now !== from) return isStopped ? `${now} is the primary now` : finish(from, now, tools);
     if (isStopped) {
       await untilActive(watcher, tools);
       await refuseReturned(from, tools);
-      return `${await failOver(watcher, name, from, tools)} is the primary now`;
+      if (downAfterMs) await watcher.call(...setDownAfter(name, downAfterMs.raised));
+      const to = await failOver(watcher, name, from, tools).catch(async (error: unknown) => {
+        // If the connection is lost, the undo or the next attempt does it.
+        await resetDownAfter(input, watcher).catch(() => undefined);
+        throw error;
+      });
+      await resetDownAfter(input, watcher);
+      return `${to} is the primary now`;
     }
     const { to, connected } = await relieve(watcher, name, from, tools);
     return `${to} is the primary now, and ${from} copies it${connected}`;
@@ -50,5 +86,8 @@ export const sentinelFailover = defineOperation('sentinel-failover', Input, {
     if ((await currentPrimary(await tools.server(sentinel), name)) === from) return 'it had no effect';
     return isStopped ? null : clientsLeftOn(from, tools);
   },
-  undo: failBack,
+  undo: async (input, tools) => {
+    await resetDownAfter(input, await tools.server(input.sentinel));
+    return failBack(input, tools);
+  },
 });

@@ -46,3 +46,6 @@ export const withoutOwner = (nodes: readonly { ranges: readonly Range[] }[]): Ra
     [[0, allSlots - 1]],
     nodes.flatMap(({ ranges }) => ranges),
   );
+
+export const slotsIn = (ranges: readonly Range[]): number[] =>
+  ranges.flatMap(([first, last]) => Array.from({ length: last - first + 1 }, (_, index) => first + index));
