@@ -3,7 +3,7 @@ import { isOwnMachine } from '../../../common/own-machine.ts';
 import { cite, defineCause } from '../define.ts';
 import { type Action, changeSettings, diagnoseTarget, fix } from '../fixes/index.ts';
 import { endpointAt } from '../live/index.ts';
-import { clusterNodeAt, nodeSeen } from '../topology-examples.ts';
+import { clusterNodeAt, nodeId, nodeSeen } from '../topology-examples.ts';
 import { type CutOffNode, cutOffNodes, isRefusingKeys, localHost, ofCutOffNodes } from './cut-off.ts';
 import { type ClusterNode, idOf, someOf } from './nodes.ts';
 
@@ -14,6 +14,10 @@ const pair = (seen: Partial<ClusterNode>, facts = {}) => ({
     [b]: clusterNodeAt(b, [nodeSeen(a, { slots: 8192 }), nodeSeen(b, { slots: 8192 })], { facts }),
   },
 });
+
+const lasting = {
+  clusterViews: { watchedMs: 2000, unanswered: [{ id: nodeId(b), by: [nodeId(a)] }], disputed: [], holders: [] },
+};
 
 /** The bus port is this much above the clients' port, unless `cluster-port` is set. */
 const busOffset = 10_000;
@@ -77,17 +81,18 @@ export default defineCause({
   },
   examples: {
     bad: [
-      { name: 'a firewall drops the packets', says: '192.0.2.12:16379', facts: pair({ flags: ['fail?'] }) },
+      { name: 'a firewall drops the packets', says: '192.0.2.12:16379', facts: pair({ flags: ['fail?'] }, lasting) },
       {
         name: 'a node announces an address that it no longer has',
         offers: 'cluster-announce-ip',
         facts: pair(
           { flags: ['fail'], isAwaited: true, host: '192.0.2.99' },
-          { config: { value: { values: { 'cluster-announce-ip': '192.0.2.99' } } } },
+          { ...lasting, config: { value: { values: { 'cluster-announce-ip': '192.0.2.99' } } } },
         ),
       },
     ],
     good: [
+      { name: 'a node was blocked, and there was no time to ask again', facts: pair({ flags: ['fail?'] }) },
       { name: 'a primary is back, and still counts as failed', facts: pair({ flags: ['fail'] }) },
       {
         name: 'the node answered a moment later',

@@ -6,6 +6,9 @@ import type { EndpointView, TargetView } from '../define.ts';
 import { endpointAt, hostOf } from '../live/index.ts';
 import { type ClusterNode, clusterViews, idOf, type Member, membersOf } from './nodes.ts';
 
+/** A shorter difference may be a message on its way. */
+export const lastingMs = 1000;
+
 /** What stayed when the nodes were asked again. Undefined: their views agreed, or there was no time. */
 export const secondLook = (target: TargetView): FactData<'clusterViews'> | undefined =>
   target.endpoints.map((at) => at.get('clusterViews')).find(Boolean);
@@ -21,12 +24,16 @@ export interface CutOffNode extends Member {
 
 export function cutOffNodes(target: TargetView): CutOffNode[] {
   const members = membersOf(target);
-  const { unanswered } = secondLook(target) ?? differencesIn(clusterViews(target).map(({ view }) => view.nodes));
+  const again = secondLook(target);
+  const hasLasted = again !== undefined && again.watchedMs >= lastingMs;
+  const { unanswered } = again ?? differencesIn(clusterViews(target).map(({ view }) => view.nodes));
   return unanswered.flatMap(({ id, by }) => {
     const member = members.get(id);
     const missedBy = by.flatMap((each) => members.get(each) ?? []);
     const listed = missedBy[0]?.view.nodes.find((node) => node.id === id);
     if (member === undefined || listed === undefined) return [];
+    // A node that was only blocked or restarted misses nobody itself.
+    if (!hasLasted && !member.view.nodes.some((node) => by.includes(node.id) && isSilent(node))) return [];
     return { ...member, missedBy, listed, movedTo: newAddress(member, listed) };
   });
 }

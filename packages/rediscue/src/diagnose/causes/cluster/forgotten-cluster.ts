@@ -65,7 +65,7 @@ export function forgotten(views: readonly NodeView[]): CauseFinding[] {
 
 const ownRanges = ({ view }: NodeView): ClusterNode['ranges'] => view.nodes.find(({ myself }) => myself)?.ranges ?? [];
 
-export function meeting(member: NodeView, { at, view }: NodeView): Step {
+function meeting(member: NodeView, { at, view }: NodeView): Step {
   const busPort = view.nodes.find(({ myself }) => myself)?.busPort;
   const host = at.get('connect')?.used ?? hostOf(at);
   return administer(member.at, ...words`CLUSTER MEET ${host} ${String(portOf(at))} ${busPort ?? []}`);

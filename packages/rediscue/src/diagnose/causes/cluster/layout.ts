@@ -1,7 +1,8 @@
 import { isOwnMachine } from '../../../common/own-machine.ts';
 import type { EndpointView, TargetView } from '../define.ts';
+import { serverContainer } from '../live/containers.ts';
 import { hostOf } from '../live/index.ts';
-import { type ClusterNode, clusterViews, isManaged, isNodeGone } from './nodes.ts';
+import { type ClusterNode, clusterViews, isManaged, isNodeGone, seenByOthers } from './nodes.ts';
 
 export interface PlacedNode extends ClusterNode {
   /** Its IP address. Containers with addresses of their own count as machines. */
@@ -25,13 +26,15 @@ export function layoutOf(target: TargetView): Layout | null {
   const listed = view.nodes.filter(({ flags }) => !flags.includes('handshake') && !flags.includes('noaddr'));
   if (listed.some((node) => isNodeGone(node, first))) return null;
   const nodes = listed.map((node) => {
-    const host = node.host || hostOf(at);
+    const host = (node.myself ? seenByOthers(node, target) : node).host || hostOf(at);
     return { ...node, machine: isOwnMachine(host) ? 'localhost' : host };
   });
-  // A node's own line may have an address that it no longer uses.
-  const others = nodes.filter(({ myself }) => !myself);
-  const isOnOneMachine =
-    new Set(nodes.map(({ machine }) => machine)).size === 1 || others.some(({ machine }) => machine === 'localhost');
+  const machines = new Set(nodes.map(({ machine }) => machine));
+  const areLocalContainers = clusterViews(target).every((each) => {
+    const container = serverContainer(each.at);
+    return container !== undefined && !container.pod;
+  });
+  const isOnOneMachine = machines.size === 1 || machines.has('localhost') || areLocalContainers;
   return { at, nodes, voters: nodes.filter(({ slots }) => slots > 0), isOnOneMachine };
 }
 

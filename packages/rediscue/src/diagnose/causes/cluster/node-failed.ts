@@ -80,8 +80,10 @@ export default defineCause({
           `${someOf(ghosts.map((node) => nodeName(node, first.at)))}. A server was replaced, or lost its nodes.conf.`,
         evidence: cite('cluster', first.at),
         remedies: fix(
-          `Remove ${ghosts.length === 1 ? 'it' : 'them'} on every node, within one minute`,
+          `If no server comes back with its old nodes.conf, remove ${ghosts.length === 1 ? 'it' : 'them'} on every ` +
+            'node, within one minute',
           forget(ghosts, target),
+          { isConditional: true },
         ),
       },
     ];

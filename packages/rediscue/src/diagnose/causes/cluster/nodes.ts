@@ -44,6 +44,12 @@ export function membersOf(target: TargetView): ReadonlyMap<string, Member> {
   return found;
 }
 
+/** A node's own line may have an address that it no longer uses, or none. */
+export const seenByOthers = (own: ClusterNode, target: TargetView): ClusterNode =>
+  [...membersOf(target).values()]
+    .map(({ view }) => view.nodes.find(({ id, myself, host }) => id === own.id && !myself && host !== ''))
+    .find(Boolean) ?? own;
+
 export const idOf = (at: EndpointView): string | undefined => ownId(at.value('cluster')?.nodes ?? []);
 
 /** Its provider places the nodes, and does the failovers. */

@@ -6,7 +6,7 @@ import { countOf, type Range, without } from '../../../facts/slots.ts';
 import { cite, defineCause } from '../define.ts';
 import { type Action, administer, fix } from '../fixes/index.ts';
 import { clusterNodeAt, nodeId, nodeSeen } from '../topology-examples.ts';
-import { secondLook } from './cut-off.ts';
+import { lastingMs, secondLook } from './cut-off.ts';
 import { type ClusterNode, type Member, membersOf, nodeName } from './nodes.ts';
 
 const [a, b] = ['192.0.2.11:6379', '192.0.2.12:6379'] as const;
@@ -29,9 +29,6 @@ const pair = (ofA: number, ofB: number, holders: string[] | null) => ({
     [b]: clusterNodeAt(b, splitAt(ofB)),
   },
 });
-
-/** A shorter difference may be a message on its way. */
-const lastingMs = 1000;
 
 const ownerOf = (slot: number, { view }: Member): ClusterNode | undefined =>
   view.nodes.find(({ ranges }) => ranges.some(([first, last]) => first <= slot && slot <= last));

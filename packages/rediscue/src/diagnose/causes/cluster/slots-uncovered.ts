@@ -13,11 +13,12 @@ import {
   fix,
   sparingReplicas,
   startAgain,
+  words,
 } from '../fixes/index.ts';
 import { atLeast, isWithoutCopy } from '../live/index.ts';
 import { clusterNodeAt, nodeId, nodeSeen } from '../topology-examples.ts';
 import { localHost } from './cut-off.ts';
-import { forgotten, introduced, meeting, strangersIn } from './forgotten-cluster.ts';
+import { forgotten, introduced, strangersIn } from './forgotten-cluster.ts';
 import {
   clusterViews,
   endpointOfNode,
@@ -26,6 +27,7 @@ import {
   membersOf,
   type NodeView,
   nodeName,
+  seenByOthers,
   someOf,
 } from './nodes.ts';
 
@@ -162,7 +164,7 @@ export default defineCause({
           fix(
             `If ${gone.length === 1 ? 'it is off and stays' : 'they are off and stay'} off, promote ` +
               `${someOf(successors.map(({ subject }) => subject))}. Writes that weren't copied are lost`,
-            successors.map((replica) => administer(replica, 'CLUSTER', 'FAILOVER', 'TAKEOVER')),
+            successors.map((replica) => administer(replica, 'CLUSTER', 'FAILOVER', cannotVote ? 'TAKEOVER' : 'FORCE')),
             { verify, runbook: 'promote-replica', isConditional: true },
           ),
         returned.length > 0 &&
@@ -244,7 +246,7 @@ export default defineCause({
       },
       {
         name: 'the replica of a failed primary announces a name',
-        offers: 'TAKEOVER',
+        offers: 'FORCE',
         facts: {
           endpoints: {
             [a]: clusterNodeAt(a, [...oneFailed, namedReplica], { entry: true }),
@@ -311,11 +313,11 @@ function mayHaveMoved(seen: NodeView): Action | null {
   const { at, view } = seen;
   const own = view.nodes.find(({ myself }) => myself);
   const host = localHost(at);
-  if (!own?.host || own.host === host || isOwnMachine(host)) return null;
+  if (!own?.host || own.host === host || isOwnMachine(host) || at.config('cluster-announce-ip')) return null;
   if (!view.nodes.every((node) => node.myself || isNodeGone(node, seen))) return null;
   return fix(
     `If the nodes have new addresses (${at.subject} knows itself as ${addressText(own)}), run \`rediscue diagnose\` ` +
-      'with all of them for the CLUSTER MEET commands. Otherwise start the nodes again',
+      'with all of them for the CLUSTER MEET commands. Otherwise see the other fixes, with -v',
     [],
     { isConditional: true },
   );
@@ -333,11 +335,16 @@ function assigned({ at, view }: NodeView): Action[] {
   const members = [...membersOf(at.target).values()].filter((each) => each.view.knownNodes > 1);
   // Slots that a running node serves aren't free: if another took them, it would delete their keys.
   const serving = members.filter(({ own }) => countOf(without(free, own.ranges)) < countOf(free));
+  if (serving.some((owner) => !owner.view.nodes.some(({ id }) => view.nodes.some((node) => node.id === id))))
+    return [fix('These addresses belong to different clusters. Diagnose each by itself')];
   if (serving.length > 0)
     return [
       fix(
         `Introduce ${someOf(serving.map((each) => each.at.subject))} to ${at.subject} again: these slots are there`,
-        serving.map((owner) => meeting({ at, view }, owner)),
+        serving.map(({ own }) => {
+          const { host, port, busPort } = seenByOthers(own, at.target);
+          return administer(at, ...words`CLUSTER MEET ${host} ${port} ${busPort ?? []}`);
+        }),
       ),
     ];
   if (free.length > maxRanges)

@@ -14,7 +14,15 @@ import {
   words,
 } from '../fixes/index.ts';
 import { isRootsData } from '../fixes/start.ts';
-import { answeredBy, endpointAt, isFlaggedDown, type MonitoredPrimary, roleOf, watchersOf } from '../live/index.ts';
+import {
+  answeredBy,
+  endpointAt,
+  isFlaggedDown,
+  isWithoutCopy,
+  type MonitoredPrimary,
+  roleOf,
+  watchersOf,
+} from '../live/index.ts';
 import {
   learnedFrom,
   monitored,
@@ -81,7 +89,7 @@ export default defineCause({
       remedies: [
         resumed(target),
         sparingReplicas(endpointAt(target, address), startAgain(target, `the primary ${addressText(address)}`)),
-        primary.replicaList.some((replica) => !isFlaggedDown(replica) && replica.priority > 0) &&
+        hasSuccessor(target, primary) &&
           fix(
             'If the primary is lost for good, promote a replica. Writes that it did not copy are lost',
             failover(at, primary),
@@ -217,6 +225,15 @@ function resumed(target: TargetView): Action[] {
       { needsRoot: stopped.some(({ isRoots }) => isRoots) },
     ),
   ];
+}
+
+/** Sentinel takes the lowest priority, even if that replica is empty. The old primary would then copy it. */
+function hasSuccessor(target: TargetView, { replicaList }: MonitoredPrimary): boolean {
+  const able = replicaList.filter((replica) => !isFlaggedDown(replica) && replica.priority > 0);
+  return able
+    .filter(({ priority }) => able.every((other) => priority <= other.priority))
+    .map((replica) => endpointAt(target, replica))
+    .some((at) => at === undefined || !isWithoutCopy(at));
 }
 
 function failover(at: EndpointView, primary: MonitoredPrimary): Step[] {

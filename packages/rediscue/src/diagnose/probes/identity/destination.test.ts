@@ -13,6 +13,8 @@ test.each([
   ['socat', 'TCP-LISTEN:7001 TCP:shop:7001', 'TCP-LISTEN:7002 TCP:mail:7002', false],
   ['kubectl', 'port-forward redis-0 7001', 'port-forward redis-0 7002:7002 7003', true],
   ['kubectl', 'port-forward redis-1000 7001', 'port-forward redis-1001 7002', false],
+  ['session-manager-plugin', '{"SessionId": "a"} {"Target": "i-1"}', '{"SessionId": "b"} {"Target": "i-1"}', true],
+  ['session-manager-plugin', '{"Target": "i-1", "host": ["shop"]}', '{"Target": "i-1", "host": ["mail"]}', false],
 ])('%s %s, and %s: %s', (program, one, other, isSame) => {
   expect(destinationOf(program, one.split(' '), 7001) === destinationOf(program, other.split(' '), 7002)).toBe(isSame);
 });

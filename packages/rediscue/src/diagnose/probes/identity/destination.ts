@@ -10,6 +10,9 @@ export function destinationOf(program: string, words: readonly string[], port: n
   if (program === 'ssh') return ofSsh(words, port);
   const [, host] = /^(?:tcp|openssl|ssl)[46]?(?:-connect)?:([^,]+):\d+(?:,|$)/i.exec(words.at(-1) ?? '') ?? [];
   if (program === 'socat' && host !== undefined) return host;
+  // AWS starts one for each port, with the ID and the token of its session.
+  const session = program.startsWith('session-manager') && words.join(' ').match(/"(?:Target|host)": ?\[?"[^"]+"/g);
+  if (session) return session.sort().join(' ');
   // Any other program has to have the same arguments, except for ports.
   return [program, ...words.filter((word) => !/^\d*:?\d{4,5}$/.test(word))]
     .map((word) => word.replace(/(?<=[:="])\d{4,5}\b/g, ''))

@@ -30,14 +30,14 @@ export function withSentinel({ view }: Situation, options: PromotionOptions): Pr
   const from = addressText(answeredBy(primary));
   const old = endpointAt(view, answeredBy(primary));
   const isAlive = old !== undefined && isUsable(old);
-  if (!isAlive && !isFenced && !isStopped(old)) throw notFenced(from, "doesn't answer, but it may still accept writes");
   const outdated = isAlive ? null : outdatedReplicas(primary);
   const cutOff = outdated && `no replica has copied ${from} for ${age(outdated.linkDownMs / 1000)}`;
   if (cutOff !== null && !isFenced && !options.acceptsDataLoss)
     throw runErrors.notPossible({
       why: `${cutOff}, so Sentinel promotes none. All writes since then would be lost`,
-      instead: `Start ${from} again. If it is gone for good: rediscue run promote-replica --set fenced=yes`,
+      instead: `Start ${from} again. If it is off and stays off: rediscue run promote-replica --set fenced=yes`,
     });
+  if (!isAlive && !isFenced && !isStopped(old)) throw notFenced(from, "doesn't answer, but it may still accept writes");
   const patience = outdated && { downAfterMs: { usual: primary.downAfterMs, raised: outdated.acceptingMs } };
   // Sentinel takes the lowest priority, whatever data that replica has.
   const lowest = Math.min(...able.map(({ priority }) => priority));

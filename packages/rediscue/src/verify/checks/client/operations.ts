@@ -19,6 +19,7 @@ export default defineCheck({
     ...(['persistence/directory-missing', 'persistence/fork-failed'] as const),
     ...(['replication/not-enough-replicas', 'replication/write-to-replica', 'replication/stale-refused'] as const),
     ...(['cluster/slots-uncovered', 'cluster/client-not-cluster-aware', 'cluster/cross-slot'] as const),
+    ...(['cluster/address-changed', 'cluster/bus-unreachable', 'cluster/slots-disputed'] as const),
     ...(['auth/command-denied', 'auth/key-denied', 'auth/channel-denied'] as const),
   ],
   writes: true,
