@@ -44,6 +44,9 @@ interface Internals extends BullWorker, Connections {
   childPool?: unknown;
   processJob(...args: unknown[]): Promise<unknown>;
   waitUntilReady(): Promise<unknown>;
+  rateLimit?(ms: number): Promise<void>;
+  cancelJob?(...args: unknown[]): unknown;
+  cancelAllJobs?(...args: unknown[]): unknown;
   toKey(type: string): string;
   emit(event: string, ...args: unknown[]): boolean;
   eventNames(): (string | symbol)[];
@@ -59,7 +62,8 @@ export const jobsPerPeriod = (worker: BullWorker): number | undefined => inside(
 export const keyOf = (worker: BullWorker, type: string): string => inside(worker).toKey(type);
 
 /** Early versions of BullMQ 5 have no getter for it. */
-export const concurrencyOf = (worker: BullWorker): number => worker.concurrency ?? inside(worker).opts.concurrency ?? 1;
+export const concurrencyOf = (worker: BullWorker): number =>
+  worker.concurrency ?? inside(worker).opts?.concurrency ?? 1;
 
 /** BullMQ 6 has moved them to a backend. Their public `client` is a promise, which waits while Redis is away. */
 const connectionsOf = (worker: BullWorker): Connections => inside(worker).getBackend?.() ?? inside(worker);
@@ -107,7 +111,6 @@ export function successorOf(worker: BullWorker): BullWorker {
   const old = inside(worker);
   const Worker = old.constructor as new (...args: unknown[]) => Internals;
   const next = new Worker(old.name, old.processFn, { ...old.opts, autorun: false }, old.backendFactory);
-  next.concurrency = concurrencyOf(old);
   // Processes that run jobs: the old worker would end them when it is closed.
   if (old.childPool) next.childPool = old.childPool;
   old.childPool = undefined;
@@ -121,7 +124,24 @@ export function successorOf(worker: BullWorker): BullWorker {
 const startsWithinMs = 1000;
 
 /** Makes the old worker's methods control the current worker. */
-export function forward(worker: BullWorker, current: () => BullWorker, earlier: () => Promise<unknown>): void {
+export function forward(
+  worker: BullWorker,
+  current: () => BullWorker,
+  earlier: () => Promise<unknown>,
+  concurrency: { limit: number },
+): void {
+  Object.defineProperty(worker, 'concurrency', {
+    get: () => concurrency.limit,
+    set: (limit: number) => {
+      concurrency.limit = limit;
+    },
+  });
+  // A job may run on either worker. Older versions of BullMQ can't cancel one.
+  for (const name of ['cancelJob', 'cancelAllJobs'] as const) {
+    const own = inside(worker)[name]?.bind(worker);
+    const next = inside(current());
+    if (own) inside(worker)[name] = (...args) => own(...args) || next[name]?.(...args);
+  }
   const listen = (how: 'on' | 'off') => (event: string, listener: () => void) => {
     current()[how](event, listener);
     return worker;
@@ -131,6 +151,7 @@ export function forward(worker: BullWorker, current: () => BullWorker, earlier: 
     off: listen('off'),
     run: () => current().run(),
     pause: (doNotWaitActive?: boolean) => current().pause(doNotWaitActive),
+    rateLimit: (ms: number) => inside(current()).rateLimit?.(ms),
     resume: () => current().resume(),
     close: async (force?: boolean) => {
       // BullMQ 5 has an unhandled rejection if a worker on node-redis is closed while it starts. The application can't

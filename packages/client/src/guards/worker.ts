@@ -14,6 +14,7 @@ import {
   startsItself,
   successorOf,
 } from './bullmq.ts';
+import { SharedConcurrency } from './concurrency.ts';
 
 export interface WorkerGuardOptions {
   /** Restart the worker after this time without a job, although jobs wait. Default: 10,000. */
@@ -81,7 +82,9 @@ export class WorkerGuard {
   readonly #stuckAfterMs: number;
   readonly #onRestart: (reason: string) => void;
   #worker: BullWorker;
-  #jobs = { inProgress: 0 };
+  /** BullMQ notices a higher concurrency only when a job ends. `limit` is the one that it has noticed. */
+  #jobs = { inProgress: 0, limit: 1 };
+  readonly #concurrency: SharedConcurrency;
   #restarts = 0;
   #timer: NodeJS.Timeout | undefined;
   #isEnded = false;
@@ -99,6 +102,7 @@ export class WorkerGuard {
     this.#stuckAfterMs = stuckAfterMs;
     this.#onRestart = onRestart;
     this.#worker = worker;
+    this.#concurrency = new SharedConcurrency(worker);
     const missing = missingParts(worker);
     if (missing) {
       reportUnsupported(wholeProcess, `a worker without ${missing}`, `the queue ${worker.name} is not guarded`);
@@ -125,18 +129,21 @@ export class WorkerGuard {
   }
 
   #watch(worker: BullWorker): void {
-    const jobs = { inProgress: 0 };
+    const jobs = { inProgress: 0, limit: concurrencyOf(worker) };
     this.#jobs = jobs;
+    const count = (change: number) => {
+      jobs.inProgress += change;
+      this.#concurrency.update();
+      jobs.limit = concurrencyOf(worker);
+    };
     aroundJobs(
       worker,
       () => {
-        jobs.inProgress += 1;
+        count(1);
         this.#idleSince = null;
         this.#wasAway = false;
       },
-      () => {
-        jobs.inProgress -= 1;
-      },
+      () => count(-1),
     );
   }
 
@@ -163,7 +170,7 @@ export class WorkerGuard {
       return;
     }
     const state = await this.#ask();
-    const isFull = this.#jobs.inProgress >= concurrencyOf(worker);
+    const isFull = this.#jobs.inProgress >= Math.min(this.#jobs.limit, concurrencyOf(worker));
     if (state !== 'jobs' || isFull) {
       this.#idleSince = null;
       return;
@@ -212,6 +219,7 @@ export class WorkerGuard {
     const jobs = this.#jobs;
     const next = successorOf(old);
     this.#worker = next;
+    this.#concurrency.handOver(next, jobs);
     this.#watch(next);
     this.#idleSince = null;
     const closed = close(old, jobs);
@@ -220,10 +228,11 @@ export class WorkerGuard {
       old,
       () => this.#worker,
       () => this.#closed,
+      this.#concurrency,
     );
     // Jobs in progress are finished by the old worker, which keeps their locks. They count for its concurrency.
     do await within(closesWithinMs * 1.5, closed).catch(ignoreTimeOver);
-    while (jobs.inProgress >= concurrencyOf(old));
+    while (jobs.inProgress > 0 && this.#concurrency.earlierJobs >= this.#concurrency.limit);
     next.run().catch((error) => reportError(next, error));
     this.#restarts += 1;
     const seconds = Math.round(idleMs / 1000);

@@ -151,6 +151,29 @@ test.concurrent('a restart finishes jobs in progress once, and the first worker 
   expect(reasons).toHaveLength(1);
 });
 
+test.concurrent('jobs from before a restart count for the concurrency, which the first worker still sets', async () => {
+  await using redis = await testRedis();
+  const running = new Map<string, () => void>();
+  const job = ({ name }: { name: string }) => new Promise<void>((resolve) => running.set(name, resolve));
+  const { worker, guarded, add, isDone } = shop(redis.port, { concurrency: 4, stuckAfterMs: 1000 }, job);
+  await add('long');
+  await eventually('it is in progress', () => running.has('long'));
+  Object.assign(worker, { _getNextJob: () => new Promise(() => undefined) });
+  for (const name of 'abcdefg') await add(name);
+  await eventually('the new worker takes jobs', () => guarded.restarts > 0 && running.size >= 4);
+  await sleep(2000);
+  expect([running.size, worker.concurrency]).toEqual([4, 4]);
+
+  await worker.pause(true);
+  for (const finish of running.values()) finish();
+  for (const name of running.keys()) await eventually('they are done', isDone(name));
+  worker.concurrency = 6;
+  await eventually('the new worker has all of it', () => guarded.worker.concurrency === 6);
+  await sleep(2500);
+  await expect(worker.rateLimit(100)).resolves.toBeUndefined();
+  await worker.close(true);
+});
+
 test.concurrent('jobs in processes of their own survive a restart', async () => {
   await using redis = await testRedis();
   const file = join(world.folder, 'orders.cjs');

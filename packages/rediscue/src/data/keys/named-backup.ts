@@ -14,7 +14,8 @@ interface NamedBackup {
 }
 
 /** `latest`, an ID, or a part of an ID that is too long to be a host name such as `db`. */
-const isSurelyId = (text: string): boolean => text === 'latest' || timeOf(text) !== null || /^redis_.*_/.test(text);
+const isSurelyId = (text: string): boolean =>
+  text === 'latest' || timeOf(text) !== null || /^redis_[^:/]*_[^:/]*$/.test(text);
 const mayBeId = (text: string): boolean => /^[0-9a-f]{4,6}$/i.test(text);
 
 /** The backup that a text names; null if it names a server. */
@@ -29,8 +30,10 @@ export async function namedBackup(
     for (const line of skippedLines(backup)) note?.(`${line}\n`);
     return { store, manifest: backup.manifest };
   };
+  if (!isSurelyId(text) && !mayBeId(text)) return null;
+  const { targets = {} } = (await loadConfig(context.folder))?.settings ?? {};
+  if (text !== 'latest' && Object.hasOwn(targets, text)) return null;
   if (isSurelyId(text)) return find();
-  if (!mayBeId(text) || Object.hasOwn((await loadConfig(context.folder))?.settings.targets ?? {}, text)) return null;
   return find().catch((error: unknown) => {
     // With a store, a backup is meant. Without one, it may be the name of a host.
     if (given === undefined && isRediscueError(error) && error.code !== 'backup/ambiguous') return null;

@@ -397,7 +397,7 @@ describe('the hook', () => {
     await using world = new World();
     const scripts = {
       start: 'npm run --silent inner',
-      inner: 'NODE_OPTIONS=--no-deprecation node app.js',
+      inner: 'NODE_OPTIONS=--no-deprecation node app.js --permission admin',
       strict: 'node --permission -p 42',
     };
     const app =

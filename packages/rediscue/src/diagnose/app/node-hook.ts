@@ -11,16 +11,40 @@ import { setsVariable, standInStart } from './stand-ins.ts';
 export const standIn = (folder: string, option: string): string => `${standInStart(folder)}
 hook=${quoted(option)}
 case $NODE_OPTIONS in *"$hook"*) NODE_OPTIONS=\${NODE_OPTIONS%%"$hook"*}\${NODE_OPTIONS#*"$hook"} ;; esac
-case " $* $NODE_OPTIONS " in
+own= last=
+for word; do
+  case $last in -*=* | [!-]* | '') case $word in -* | *node_modules*) ;; *) break ;; esac ;; esac
+  own="$own $word" last=$word
+done
+case "$own $NODE_OPTIONS " in
   *" --permission "* | *" --experimental-permission "*) ;;
   *) export NODE_OPTIONS="$hook $NODE_OPTIONS" ;;
 esac
 exec node "$@"
 `;
 
+/**
+ * What follows the script of `node` is for the app. A word after an option may be its value, and a program in
+ * node_modules may pass options on. The stand-in has the same rule.
+ */
+function withoutAppArguments(line: string): string[] {
+  const words = line.trim().split(/\s+/);
+  const node = words.findIndex((word) => /(?:^|[/\\])node(?:\.exe)?$/.test(word));
+  const isScript = (word: string, index: number) =>
+    index > node && !/^-|node_modules/.test(word) && !/^-[^=]*$/.test(words[index - 1] ?? '');
+  const script = node === -1 ? -1 : words.findIndex(isScript);
+  return script === -1 ? words : words.slice(0, script);
+}
+
 /** Node.js would refuse to read the hook, and the app wouldn't start. */
 export const refusesHook = (command: readonly string[], nodeOptions: string): boolean =>
-  /(?:^|\s)--(?:experimental-)?permission(?:\s|$)/.test([...command, nodeOptions].join(' '));
+  [
+    ...command
+      .join(' ')
+      .split(/[;&|\n]/)
+      .flatMap(withoutAppArguments),
+    ...nodeOptions.split(/\s+/),
+  ].some((word) => /^--(?:experimental-)?permission$/.test(word));
 
 /**
  * The path leads through the private folder, which the hook can so find without any other variable. Node.js removes

@@ -22,7 +22,8 @@ export const killClientsStep = defineOperation<typeof Input, number[]>('kill-cli
     undo: 'Nothing: clients connect again by themselves',
     commands: [
       redisCli(server, 'CLIENT', 'LIST'),
-      ...(address === null ? [] : [redisCli(server, 'CLIENT', 'KILL', 'ADDR', address)]),
+      // All clients of a Unix socket have one address, with the port 0.
+      ...(address === null || address.endsWith(':0') ? [] : [redisCli(server, 'CLIENT', 'KILL', 'ADDR', address)]),
       ...(user === null ? [] : [redisCli(server, 'CLIENT', 'KILL', 'USER', user)]),
     ],
     seconds: 1,

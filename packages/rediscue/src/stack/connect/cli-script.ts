@@ -9,9 +9,9 @@ export function cliScript({ topology, host, tls, entryPoints }: Access): string 
   const ports = entryPoints.map(({ port }) => port).join(' ');
   const options = `--user app${tls ? ' --tls --cacert "$REDIS_TLS_CA_FILE"' : ''} -h ${host}`;
   const only = `${options} -p ${ports}`;
-  // A member that hangs must not block the next one.
+  // A member that hangs must not block the next one. BUSY or MISCONF is an answer too.
   const find: Record<Topology, string[]> = {
-    standalone: [`set -- ${only} "$@"`, `[ "$(briefly "$cli" ${only} ping 2>/dev/null)" != PONG ] || exec "$cli" "$@"`],
+    standalone: [`set -- ${only} "$@"`, `[ -z "$(briefly "$cli" ${only} ping 2>/dev/null)" ] || exec "$cli" "$@"`],
     replicated: [
       `for door in ${ports}; do`,
       `  port=$(briefly "$cli" ${options} -p "$door" sentinel get-master-addr-by-name ${primaryName} 2>/dev/null ` +
@@ -20,9 +20,12 @@ export function cliScript({ topology, host, tls, entryPoints }: Access): string 
       'done',
     ],
     cluster: [
-      `for door in ${ports}; do`,
-      `  [ "$(briefly "$cli" ${options} -p "$door" ping 2>/dev/null)" != PONG ] || exec "$cli" ${options} -c -p ` +
-        '"$door" "$@"',
+      "for wanted in PONG '?*'; do",
+      `  for door in ${ports}; do`,
+      `    case $(briefly "$cli" ${options} -p "$door" ping 2>/dev/null) in`,
+      `      $wanted) exec "$cli" ${options} -c -p "$door" "$@" ;;`,
+      '    esac',
+      '  done',
       'done',
     ],
   };

@@ -20,12 +20,12 @@ export function differenceText(
   const paint = painter(screen);
   const shown = prefixes.slice(0, most);
   const width = Math.max(0, ...shown.map(({ prefix }) => prefix.length));
-  const isOne = new Set(prefixes.map(({ database }) => database)).size <= 1;
+  const isDefault = prefixes.every(({ database }) => database === 0);
   const lines = shown.map(({ database, prefix, growthBytes, growthKeys, before: old, after: now }) => {
     const growth = paint(growthBytes > 0 ? 'red' : 'green', signed(growthBytes, bytes).padStart(9));
     return (
       `  ${growth}  ${prefix.padEnd(width)}  ${signedKeys(growthKeys)}, ${bytes(old.bytes)} → ` +
-      `${bytes(now.bytes)}${isOne ? '' : `, database ${database}`}`
+      `${bytes(now.bytes)}${isDefault ? '' : `, database ${database}`}`
     );
   });
   const unseen = notCheckedLines(notChecked, screen, paint);

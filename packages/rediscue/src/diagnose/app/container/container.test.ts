@@ -68,6 +68,8 @@ describe('a copy', () => {
     expect(options({ NODE_OPTIONS: '--trace-warnings' })).toMatch(/node\.cjs --trace-warnings$/);
     expect(options({ NODE_VERSION: '12.22.1' })).toBeUndefined();
     expect(options({}, 'node', '--permission', 'main.js')).toBeUndefined();
+    expect(options({}, 'node', '-r', './first.js', '--permission', 'main.js')).toBeUndefined();
+    expect(options({}, 'node', 'main.js', '--permission', 'admin')).toBeDefined();
   });
 });
 

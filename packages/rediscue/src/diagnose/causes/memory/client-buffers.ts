@@ -11,9 +11,10 @@ const readSoon = 64 * 1024;
 /**
  * Clients that hold replies that they do not read. Replicas are another matter: their buffers are part of replication.
  */
-function held(
-  at: EndpointView,
-): { total: number; worst: { address: string; name: string; command: string; bytes: number } | null } | null {
+function held(at: EndpointView): {
+  total: number;
+  worst: { id: number; address: string; name: string; command: string; bytes: number } | null;
+} | null {
   const entries = at
     .value('clients')
     ?.entries.filter(({ flags, outputBufferBytes }) => !flags.includes('S') && outputBufferBytes > readSoon);
@@ -33,7 +34,13 @@ function held(
     worst:
       worst === undefined
         ? null
-        : { address: worst.address, name: worst.name, command: worst.command, bytes: worst.outputBufferBytes },
+        : {
+            id: worst.id,
+            address: worst.address,
+            name: worst.name,
+            command: worst.command,
+            bytes: worst.outputBufferBytes,
+          },
   };
 }
 
@@ -93,7 +100,8 @@ export default defineCause({
         worst !== null &&
           fix(
             'Disconnect the client that does not read its replies',
-            administer(at, 'CLIENT', 'KILL', 'ADDR', worst.address),
+            // All clients of a Unix socket have one address.
+            administer(at, 'CLIENT', 'KILL', 'ID', String(worst.id), 'ADDR', worst.address),
             { runbook: 'kill-client' },
           ),
         limits,

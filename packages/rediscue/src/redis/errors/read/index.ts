@@ -15,6 +15,7 @@ import { EntrySplitter } from './entries.ts';
 import { type Entry, fullMessage } from './entry.ts';
 import { InfoCounters, isCounter } from './info-counters.ts';
 import { overlap } from './lines.ts';
+import { LogOrder } from './order.ts';
 import { withoutRandomWords } from './random-words.ts';
 import { type Recovery, recoveryIn } from './recovery.ts';
 import { namesRedis, type Service, serviceOf } from './service.ts';
@@ -102,38 +103,11 @@ interface Group {
 
 const maxGroups = 40;
 const maxUnknown = 5;
-const maxRecoveries = 20;
+const maxRecoveries = 60;
 const shownLength = 240;
 /** Of an entry, only so much is searched for an address and for names. */
 const searchedLength = 6000;
 const looksLikeError = /error|exception|fatal|panic|fail|\bERR\b|cannot|can't|unable/i;
-
-/** Finds out whether a log has its newest entry first, as those of `gcloud logging read` and `vercel logs` do. */
-class LogOrder {
-  #last: Entry['time'] = null;
-  #forward = 0;
-  #backward = 0;
-
-  /** Only times of one form are compared, and these sort as they are written. */
-  take(time: Entry['time']): void {
-    if (time === null) return;
-    const last = this.#last;
-    this.#last = time;
-    if (last === null || last === time || String(last).length !== String(time).length) return;
-    if (typeof time === 'string' && !/^\d{4}/.test(time)) return;
-    if (time > last) this.#forward += 1;
-    else this.#backward += 1;
-  }
-
-  get mayBeNewestFirst(): boolean {
-    return this.#forward === 0;
-  }
-
-  /** Compose prints one container after the other, so time may also go back in other logs. */
-  get isNewestFirst(): boolean {
-    return this.#backward > 0 && this.mayBeNewestFirst;
-  }
-}
 
 /** Finds the errors in a log of any size, in bounded memory. */
 export class ErrorReader {
@@ -144,7 +118,7 @@ export class ErrorReader {
   readonly #unknown = { redis: [] as string[], errors: [] as string[], first: [] as string[] };
   readonly #order = new LogOrder();
   /** The first entries that say that something works. In a log with the newest entry first, they end later errors. */
-  readonly #firstRecoveries: Entry[] = [];
+  readonly #firstRecoveries = new Map<string, { entry: Entry; logKind: LogKind | null }>();
   readonly #counters = new InfoCounters();
   /** By writer. */
   readonly #elections = new Map<string | null, Election>();
@@ -251,18 +225,19 @@ export class ErrorReader {
   }
 
   #recover(entry: Entry, logKind: LogKind | null): void {
-    const mayKeep = this.#order.mayBeNewestFirst && entry.time !== null && this.#firstRecoveries.length < maxRecoveries;
+    const mayKeep = this.#order.mayBeNewestFirst && entry.time !== null && this.#firstRecoveries.size < maxRecoveries;
     if (this.#groups.size === 0 && !mayKeep) return;
-    const ofApp = entry.format === 'server' ? null : recoveryIn(entry);
-    if (ofApp !== null && mayKeep) this.#firstRecoveries.push(entry);
+    const ofApp = recoveryOfApp(entry);
     if (ofApp === null && logKind === null) return;
+    if (mayKeep) {
+      // A server repeats its lines, and the newest of each kind is enough.
+      const key = String(ofApp === null ? [entry.writer, logKind, monitoredIn(entry.message)] : entry.index);
+      if (!this.#firstRecoveries.has(key)) this.#firstRecoveries.set(key, { entry, logKind });
+    }
     for (const group of this.#groups.values()) {
       // That one container works says nothing about another.
       if (group.entry.writer !== entry.writer || group.recovery?.kind === 'recovered') continue;
-      const [{ row }] = group.rows;
-      let kind: Recovery['kind'] | null | undefined;
-      if (row.origin === 'server-log') kind = logKind !== null && isEndedBy(group, entry, logKind) ? 'recovered' : null;
-      else kind = recoveryOf(group, ofApp);
+      const kind = endOf(group, entry, logKind, ofApp);
       if (kind) group.recovery = { kind, index: entry.index, time: this.#time };
     }
   }
@@ -270,9 +245,9 @@ export class ErrorReader {
   /** In a log with the newest entry first, the first error is the latest, and only a line before it can end it. */
   #turnRound(group: Group): void {
     const { entry, firstTime, lastTime } = group;
-    const later = this.#firstRecoveries
-      .filter(({ index, writer }) => index < entry.index && writer === entry.writer)
-      .map((each) => ({ kind: recoveryOf(group, recoveryIn(each)), index: each.index, time: each.time }));
+    const later = [...this.#firstRecoveries.values()]
+      .filter(({ entry: { index, writer } }) => index < entry.index && writer === entry.writer)
+      .map(({ entry: each, logKind }) => ({ kind: endOf(group, each, logKind), index: each.index, time: each.time }));
     const recovery = later.find(({ kind }) => kind === 'recovered') ?? later.find(({ kind }) => kind !== null) ?? null;
     Object.assign(group, { last: entry, firstTime: lastTime, lastTime: firstTime, recovery });
   }
@@ -361,8 +336,20 @@ function isEndedBy({ rows: [{ row, line }], logKind }: Group, { message }: Entry
   return row.overAt?.includes(later) === true && monitoredIn(line) === monitoredIn(message);
 }
 
-const recoveryOf = ({ dependency, service }: Group, ofApp: ReturnType<typeof recoveryIn>): Recovery['kind'] | null =>
-  ofApp?.(dependency) ?? (service === 'redis' ? ofApp?.('redis') : null) ?? null;
+const recoveryOfApp = (entry: Entry): ReturnType<typeof recoveryIn> =>
+  entry.format === 'server' ? null : recoveryIn(entry);
+
+/** How a later entry ends an error, if it does. */
+function endOf(
+  group: Group,
+  later: Entry,
+  logKind: LogKind | null,
+  ofApp = recoveryOfApp(later),
+): Recovery['kind'] | null {
+  if (group.rows[0].row.origin === 'server-log')
+    return logKind !== null && isEndedBy(group, later, logKind) ? 'recovered' : null;
+  return ofApp?.(group.dependency) ?? (group.service === 'redis' ? ofApp?.('redis') : null) ?? null;
+}
 
 function addressOf(row: ErrorRow, line: string, said: string): ErrorAddress | null {
   // A piece of a broken URL may be a piece of its password. A server's lines name its clients and peers.

@@ -119,6 +119,14 @@ test('a log with the newest entry first', () => {
   expect(read(['Redis connected', error, error])).toMatchObject([{ recovery: null, at: iso(2, '.123Z') }]);
 });
 
+test("a server's log with the newest line first", () => {
+  const [failed, saved] = ['# Background saving error', '* Background saving terminated with success'];
+  const read = (newer: string, older: string) =>
+    readErrors(`1:M 01 Dec 2026 00:05:00.000 ${newer}\n1:M 30 Nov 2026 23:59:00.000 ${older}`).matches;
+  expect(read(saved, failed)).toMatchObject([{ recovery: { kind: 'recovered' } }]);
+  expect(read(failed, saved)).toMatchObject([{ recovery: null }]);
+});
+
 test('a new task of ECS ends the errors of the one before it', () => {
   const lines = [`${iso(1, '.123000+00:00')} ecs/web/aaa NOAUTH Authentication required.`];
   const after = (stream: string) => [...lines, `${iso(9, '.123000+00:00')} ${stream} Redis connected`].join('\n');

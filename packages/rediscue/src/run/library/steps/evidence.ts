@@ -48,7 +48,7 @@ export function evidenceOf(at: EndpointView, hasData = true): EvidenceItem[] {
     ...(isHere
       ? [
           ...path('redis.conf', at.info('config_file')),
-          ...path('users.acl', at.config('aclfile') ?? directive(at, 'aclfile')),
+          ...path('users.acl', fileOf(at, 'aclfile')),
           ...path('last-snapshot.rdb', hasSnapshot ? inData(at.config('dbfilename')) : undefined),
           ...path('earlier-snapshot.rdb', earlier === inData(at.config('dbfilename')) ? undefined : earlier),
           ...path(
@@ -64,6 +64,12 @@ export function evidenceOf(at: EndpointView, hasData = true): EvidenceItem[] {
   ];
 }
 
+/** A relative path starts at the data folder, which an intruder may have changed since. */
+function fileOf(at: EndpointView, setting: 'aclfile' | 'logfile'): string | undefined {
+  const [path, folder] = [at.config(setting) ?? directive(at, setting), ownPlace(at).folder ?? at.config('dir')];
+  return path && folder?.startsWith('/') ? resolve(folder, path) : path;
+}
+
 /** The log of a server, also of a stopped one: its file, or what its container or its unit has printed. */
 export function logsOf(at: EndpointView): EvidenceItem[] {
   const file = `${folderOf(at)}/redis.log`;
@@ -73,9 +79,7 @@ export function logsOf(at: EndpointView): EvidenceItem[] {
     return [{ from: 'program', program: [runtime, 'logs', '--timestamps', container.name], file }];
   }
   if (!isOnThisMachine(at)) return [];
-  const log = [at.config('logfile'), directive(at, 'logfile'), at.get('log')?.file].find((path) =>
-    path?.startsWith('/'),
-  );
+  const log = [fileOf(at, 'logfile'), at.get('log')?.file].find((path) => path?.startsWith('/'));
   if (log !== undefined) return [{ from: 'path', path: log, file }];
   const unit = /([^/]+\.service)$/.exec(at.get('cgroup')?.path ?? '')?.[1];
   return unit === undefined
