@@ -58,6 +58,7 @@ async function measure(keys: number, awayMs: number, rounds: number): Promise<Ma
         world.folder,
       );
       if ((await server.call('DBSIZE')) !== left) throw new Error(`${name} didn't leave ${left} keys`);
+      console.error(`${keys} keys, ${awayMs} ms away, ${name}: ${cost.wallMs.toFixed(0)} ms`);
       seen.get(name)?.push({ ...cost, mebibytes: Number(readFileSync(peak, 'utf8')) / 1024 });
     }
   return seen;

@@ -38,7 +38,7 @@ export const deleteKeysStep = defineOperation('delete-keys', Input, {
     ...(copy !== null && { saves: `the deleted keys, about ${bytes(size)}` }),
     undo: copy === null ? null : 'Restore the deleted keys with their expiry',
     commands: [`rediscue keys delete ${quoted(pattern)}${copy === null ? ' --no-keep' : ''}`],
-    // On a server that others use; alone, it is some four times as fast.
+    // On a server that others use.
     seconds: Math.ceil(keys / 3000),
   }),
   loses: ({ copy }, way) => {
