@@ -48,3 +48,11 @@ test('many different keys', () => {
   repeated.add(record);
   expect(repeated.found).toMatchObject({ key: 'user:299999', db: 0 });
 });
+
+test('similar names in other databases are no repetition', async () => {
+  const keys = [...'0123456789'].map((digit) => string(`${digit}001`));
+  const databases = Array.from({ length: 16 }, (_, db) => [254, db, ...keys.flat()]);
+  const checked = await check(...databases);
+  expect(checked).toMatchObject({ keys: 160 });
+  expect(checked.state).not.toBe('damaged');
+});

@@ -18,8 +18,9 @@ export class RepeatedKeys {
     if (this.found !== null || this.#count >= maxPlaces / 2) return;
     // A server passes over keys that have expired.
     if (expiresAt !== null && expiresAt < this.#now) return;
-    let one = 0x811c9dc5 ^ db;
-    let other = 0x9e3779b9 + db;
+    // Unmixed, the database could cancel out the first byte.
+    let one = Math.imul(0x811c9dc5 ^ db, 0x01000193);
+    let other = Math.imul(0x9e3779b9 ^ db, 0x85ebca6b);
     for (let at = keyStart; at < keyEnd; at++) {
       const byte = keyBuffer[at] as number;
       one = Math.imul(one ^ byte, 0x01000193);

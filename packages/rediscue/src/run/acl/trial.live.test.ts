@@ -43,6 +43,10 @@ test('a trial and the compared rules refuse what the server refuses', async ({ s
       ).toEqual([works, works]);
     }
   }
+  // Of an idle client, only the command is known.
+  const idle = [{ ...(uses[1] as Use), words: [], keys: [] }];
+  expect((await tryRights(at, null, ['(+set ~app:*)'], idle, table)).refusals).toEqual([null]);
+  expect((await tryRights(at, null, ['(+get ~app:*)'], idle, table)).refusals).toMatchObject([{ what: 'command' }]);
   // A write to a key that was read-only before is no new refusal.
   const readOnly = { isOn: true, rules: ['%R~a', '+@all'] };
   await admin.call('ACL', 'SETUSER', 'app', 'resetkeys', '%R~a');

@@ -111,9 +111,10 @@ async function transaction(
   const refusals = uses.map((use, index) => {
     const answer = others[index + 1] ?? null;
     // It doesn't take this command as a question.
-    return answer instanceof RedisError || hasDatabases || readsAnyKey(use)
-      ? refusalBy(rights, use, table)
-      : refusalIn(answer);
+    if (answer instanceof RedisError || hasDatabases || readsAnyKey(use)) return refusalBy(rights, use, table);
+    const refusal = refusalIn(answer);
+    // A selector has keys of its own, and refuses the made-up ones.
+    return isBare(use) && refusal?.what !== 'command' ? null : refusal;
   });
   return { rights, refusals };
 }

@@ -79,6 +79,10 @@ export const userOf = (at: EndpointView): string => at.target.declared?.username
 
 type Reason = 'command' | 'key' | 'channel';
 
+/** As in `~* +@read (+@write ~app:*)`: a key can only be refused for a command of a selector. */
+const limitsKeysBySelector = (self: FactData<'acl'>['self'] | undefined): boolean =>
+  self?.state === 'ok' && self.value.keys.trim() === '~*' && (self.value.selectors ?? []).length > 0;
+
 /** Whether the user's rules or one of its selectors allow this now; null if that can't be judged. */
 export function isAllowed({ self, categories }: FactData<'acl'>, reason: Reason, object: string): boolean | null {
   if (self.state !== 'ok') return null;
@@ -86,7 +90,8 @@ export function isAllowed({ self, categories }: FactData<'acl'>, reason: Reason,
     if (reason === 'command') return commandAllowed(commands, object, categories[object.toLowerCase()]);
     const fits = nameAllowed(reason === 'key' ? keys : channels, object);
     // The names of a selector count only for its own commands, and the refused command is unknown.
-    return fits && index > 0 && commands !== '+@all' ? null : fits;
+    const isPartial = index > 0 || (reason === 'key' && limitsKeysBySelector(self));
+    return fits && isPartial && commands !== '+@all' ? null : fits;
   });
   return answers.includes(true) || (answers.includes(null) ? null : false);
 }
@@ -127,6 +132,11 @@ export function allow(at: EndpointView, what: string, rules: readonly string[]):
 export function allowNames(at: EndpointView, what: string, sign: '~' | '&', names: readonly string[]): Action {
   if (names.some((name) => name.startsWith('*')))
     return fix(`Give these names a prefix in the application, and let ${userOf(at)} use that prefix${onEach(at)}`);
+  if (sign === '~' && limitsKeysBySelector(at.get('acl')?.self))
+    return fix(
+      `Add ${names.map((name) => `\`~${name}\``).join(' ')} to the selector of ${userOf(at)} that has the refused ` +
+        `command${onEach(at)}. Then run ACL LOG RESET`,
+    );
   return allow(
     at,
     what,

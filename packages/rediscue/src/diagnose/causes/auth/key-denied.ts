@@ -98,6 +98,34 @@ export default defineCause({
           },
         },
       },
+      {
+        name: 'the user may read all keys, and a selector lets it write some',
+        offers: 'selector',
+        facts: {
+          acl: {
+            self: {
+              state: 'ok',
+              value: {
+                ...{ enabled: true, noPassword: false, commands: '-@all +@read', keys: '~*', channels: '' },
+                selectors: [{ commands: '-@all +@write', keys: '~app:*', channels: '' }],
+              },
+            },
+            log: {
+              state: 'ok',
+              value: [
+                {
+                  count: 9,
+                  reason: 'key',
+                  object: 'cart:1',
+                  username: 'default',
+                  ageSeconds: 2,
+                  client: '192.0.2.20:51000',
+                },
+              ],
+            },
+          },
+        },
+      },
     ],
     good: [
       {

@@ -13,7 +13,9 @@ export function wrongInCluster(at: EndpointView): CauseFinding | null {
   const { name, place, ports, targetPort, headless } = cluster.service;
   const port = portOf(at);
   if (cluster.leads === 'no-port') {
-    const [right] = ports;
+    // Another one may be that of an exporter.
+    const usual = at.target.declared?.kind === 'sentinel' ? 26379 : 6379;
+    const right = ports.length === 1 ? ports[0] : ports.find((each) => each === usual);
     return {
       ...hurt(at, 'critical'),
       summary:
@@ -22,11 +24,15 @@ export function wrongInCluster(at: EndpointView): CauseFinding | null {
       why: `the Service ${name} has no port ${port}`,
       evidence: ['kubernetes', 'target'],
       where: [placeOf(at.target), place],
-      remedies: correct(at.target, `Use port ${right}`, {
-        part: 'port',
-        from: port,
-        ...(ports.length === 1 && { to: right ?? null }),
-      }),
+      remedies: correct(
+        at.target,
+        right === undefined ? 'Use the one of these ports that leads to Redis' : `Use port ${right}`,
+        {
+          part: 'port',
+          from: port,
+          ...(ports.length === 1 && { to: right ?? null }),
+        },
+      ),
     };
   }
   if (cluster.otherPort === null) return null;

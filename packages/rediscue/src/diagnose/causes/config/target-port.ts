@@ -1,6 +1,6 @@
 import { type DeclaredConnection, declaredServers } from '../declared/connections.ts';
 import { about, programs } from '../declared/faults.ts';
-import { listensOn } from '../declared/server.ts';
+import { isKnown, listensOn } from '../declared/server.ts';
 import type { CauseFinding, ProjectView } from '../define.ts';
 import { change } from '../fixes/index.ts';
 
@@ -21,6 +21,8 @@ export function wrongTargetPort(
   );
   if (!stray || !server?.server?.isComplete) return null;
   const { port, targetPort, place } = stray;
+  // Its image or its start script may set any port.
+  if (typeof targetPort === 'number' && !isKnown(server)) return null;
   const ports = listensOn(server, target.declared?.tls);
   // A container need not declare its ports.
   if (ports.length === 0 || (typeof targetPort === 'number' && ports.includes(targetPort))) return null;
@@ -57,6 +59,12 @@ export const targetPortExamples = {
     { name: 'a Service leads to a name that no port has', files: manifests('http'), at: 'k8s/shop.yaml:22' },
   ],
   good: [
+    {
+      name: 'an image of its own may set the port',
+      files: {
+        'k8s/shop.yaml': manifests(7000)['k8s/shop.yaml'].replace('redis:7.2', 'registry.example/shop/redis:1'),
+      },
+    },
     { name: 'a Service leads to a named port', files: manifests('redis') },
     { name: 'a Service leads to a port that is not declared', files: manifests(7000, 'args: [--port, "7000"]') },
   ],

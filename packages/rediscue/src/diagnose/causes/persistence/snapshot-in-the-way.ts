@@ -6,10 +6,10 @@ import { type Action, administer, dataDirectory, fix, saveSnapshot } from '../fi
 import { datedName, moveAside } from '../fixes/keep-file.ts';
 import { type LogEvent, lastEvent, serverContainer } from '../live/index.ts';
 
-/** Why the last snapshot failed, in the words of the log. */
+/** Why the last snapshot failed, by the log or by the container's mounts. */
 interface LoggedReason {
   words: string;
-  event: LogEvent;
+  event: LogEvent | undefined;
   /** The fix that another save needs first; null if the log doesn't show one. */
   remedy: Action | null;
 }
@@ -19,12 +19,11 @@ const mountFolder = (file: string): string => `Mount the folder that has ${file}
 /** Redis writes a new file and renames it. That fails if a folder has the name, or if the file is a mount point. */
 export function loggedReason(at: EndpointView): LoggedReason | null {
   const event = lastEvent(at, 'saved', 'save-open-failed', 'save-write-failed');
-  if (event === undefined) return null;
-  const { errno, reason, path = at.config('dbfilename') ?? 'dump.rdb' } = event.detail;
-  if (reason === undefined) return null;
+  const { errno, reason, path = at.config('dbfilename') ?? 'dump.rdb' } = event?.detail ?? {};
   const directory = dataDirectory(at);
   const file = directory === undefined || path.startsWith('/') ? path : `${directory}/${path}`;
-  if (errno === 'EBUSY')
+  const mount = serverContainer(at)?.mounts.find(({ destination }) => destination === file);
+  if (errno === 'EBUSY' || (reason === undefined && mount !== undefined))
     return {
       words: `${file} is mounted as a single file, which Redis can't replace`,
       event,
@@ -32,6 +31,7 @@ export function loggedReason(at: EndpointView): LoggedReason | null {
         save: saveSnapshot(at, 'redis-before-mount.rdb'),
       }),
     };
+  if (reason === undefined) return null;
   if (errno !== 'EISDIR') return { words: reason, event, remedy: null };
   const isHere = file.startsWith('/') && serverContainer(at) === undefined && at.get('process')?.containerId === null;
   return {

@@ -1,6 +1,6 @@
 import { compose } from '../compose-examples.ts';
 import { defineCause } from '../define.ts';
-import { logOf, serverProcess } from '../example-parts.ts';
+import { containers, exampleContainer, logOf, serverProcess } from '../example-parts.ts';
 import type { EndpointExample } from '../examples.ts';
 import { administer, call, fix, infoLines } from '../fixes/index.ts';
 import { logPlace } from '../live/index.ts';
@@ -52,7 +52,7 @@ export default defineCause({
         `Writes to ${at.subject} are refused (MISCONF): ` +
         `${isLog ? `its append-only file can't be written${because}` : `its last snapshot failed${because}`}.`,
       why: 'writes are refused with MISCONF',
-      evidence: ['write', 'info', 'config', logged && 'log'],
+      evidence: ['write', 'info', 'config', logged && (logged.event ? 'log' : 'containers')],
       where: logPlace(at, logged?.event),
       remedies: [
         isLog
@@ -95,6 +95,19 @@ export default defineCause({
         name: 'a folder has the name of the snapshot',
         says: 'dump.rdb is a folder',
         facts: notRenamed('EISDIR', 'Is a directory'),
+      },
+      {
+        name: "the snapshot is mounted into a container whose log wasn't read",
+        says: 'mounted as a single file',
+        facts: {
+          write: { state: 'refused', step: 'set', error: 'MISCONF', reply: 'MISCONF Redis is configured to save' },
+          config: { value: { values: { dir: '/data' } } },
+          containers: containers(
+            exampleContainer({
+              mounts: [{ type: 'bind', source: '/srv/dump.rdb', destination: '/data/dump.rdb', sourceIs: 'file' }],
+            }),
+          ),
+        },
       },
       {
         name: 'the snapshot is a mount point',

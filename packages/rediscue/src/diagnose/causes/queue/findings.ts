@@ -50,9 +50,11 @@ function gainTime(at: EndpointView, problem: QueueProblem): Action[] {
   return changeSettings(at, { maxmemory: more }, { title, runbook: 'raise-memory-limit' });
 }
 
-function inspect(at: EndpointView, { code, queue: { key, group } }: QueueProblem): Action | null {
+function inspect(at: EndpointView, { code, queue: { key, group, library } }: QueueProblem): Action | null {
   if (code === 'queue/jobs-pile-up' || isPattern(key)) return null;
+  // BullMQ keeps jobs with a priority apart.
+  const prioritized = library === 'bullmq' && callOnKeys(at, 'ZCARD', key.replace(/wait$/, 'prioritized'));
   return group === null
-    ? fix('See whether it gets shorter', callOnKeys(at, 'LLEN', key))
+    ? fix('See whether it gets shorter', [callOnKeys(at, 'LLEN', key), prioritized])
     : fix('See its consumers and their pending entries', callOnKeys(at, 'XINFO', 'CONSUMERS', key, group));
 }
