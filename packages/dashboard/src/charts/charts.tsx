@@ -184,7 +184,7 @@ function Stack({ charts, title, view, isChosen }: StackProps) {
         </Slider>
       </div>
       {unused.length > 0 && (
-        <p class="unused">None in this time: {unused.map(({ name }) => name.toLowerCase()).join(', ')}.</p>
+        <p class="unused">No {unused.map(({ name }) => name.toLowerCase()).join(' and no ')} in this period.</p>
       )}
     </div>
   );

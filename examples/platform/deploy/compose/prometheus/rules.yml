@@ -302,7 +302,7 @@ groups:
     rules:
       - alert: RedisMemoryNearLimit
         expr: |-
-          redis_memory_used_bytes / (redis_memory_max_bytes > 0) > 0.8
+          ((redis_memory_used_bytes - redis_mem_not_counted_for_eviction_bytes) or redis_memory_used_bytes) / (redis_memory_max_bytes > 0) > 0.8
           unless on (group, host, instance) redis_instance_info{maxmemory_policy=~"(allkeys|volatile)-.+"} > 0
         for: 5m
         keep_firing_for: 5m
@@ -316,7 +316,7 @@ groups:
           next: rediscue diagnose, or rediscue explain memory/near-limit
       - alert: RedisMemoryNearLimit
         expr: |-
-          redis_memory_used_bytes / (redis_memory_max_bytes > 0) > 0.85
+          ((redis_memory_used_bytes - redis_mem_not_counted_for_eviction_bytes) or redis_memory_used_bytes) / (redis_memory_max_bytes > 0) > 0.85
           unless on (group, host, instance) redis_instance_info{maxmemory_policy=~"(allkeys|volatile)-.+"} > 0
         for: 2m
         keep_firing_for: 5m
@@ -357,7 +357,7 @@ groups:
       - alert: RedisMemoryFullSoon
         expr: |-
           ((redis_memory_max_bytes > 0) - redis_memory_used_bytes) / (deriv(redis_memory_used_bytes[6h]) > 0) < 259200
-          and on (group, host, instance) (redis_memory_used_bytes / (redis_memory_max_bytes > 0) > 0.5)
+          and on (group, host, instance) (((redis_memory_used_bytes - redis_mem_not_counted_for_eviction_bytes) or redis_memory_used_bytes) / (redis_memory_max_bytes > 0) > 0.5)
           unless on (group, host, instance) redis_instance_info{maxmemory_policy=~"(allkeys|volatile)-.+"} > 0
         for: 1h
         labels:

@@ -66,7 +66,7 @@ function Content(document: Backups & { again: () => void }) {
         </section>
         <div class="cols half">
           <section>
-            <h2>Any second between</h2>
+            <h2>Restore to any second</h2>
             {archived.length === 0 && (
               <p class="dim">
                 Nothing is archived. <code>rediscue archive</code> records every write.
@@ -76,7 +76,7 @@ function Content(document: Backups & { again: () => void }) {
               {archived.map(({ target, from, until }) => (
                 <li key={target}>
                   <p>
-                    {time(from, now.value)} and {time(until, now.value)}
+                    From {time(from, now.value)} to {time(until, now.value)}
                     <br />
                     <small>{target}</small>
                   </p>

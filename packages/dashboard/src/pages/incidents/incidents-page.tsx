@@ -101,6 +101,7 @@ const List = ({ incidents }: Pick<IncidentHistory, 'incidents'>) => (
                     isOutage ? 'Outage' : 'Warning',
                     cause,
                     resolved === null && acknowledged !== null && 'acknowledged',
+                    resolved === null && state === 'healthy' && 'the problem has ended',
                   ]
                     .filter(Boolean)
                     .join(' · ')}

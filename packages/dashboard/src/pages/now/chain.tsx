@@ -14,8 +14,8 @@ export const Chain = ({ links }: { links: Overview['chain'] }) => (
           <span class="dot" />
           <div>
             <b>
-              {isRoot && 'Root cause: '}
-              <AgentText text={says || 'see the headline'} />
+              {isRoot && says && 'Root cause: '}
+              <AgentText text={says || 'The problem at the top is the root cause'} />
             </b>
             {evidence.map((text) => (
               <p key={text} class="ev">

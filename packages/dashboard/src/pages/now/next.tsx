@@ -6,7 +6,7 @@ import { Long } from '../../parts/long.tsx';
 type NextStep = NonNullable<Overview['others'][number]['next']>;
 
 /** The first step: with a plan if a runbook does it, and by hand. */
-export function Next({ next: { title, notes, runbook, target, values, commands } }: { next: NextStep }) {
+export function Next({ next: { title, notes, runbook, target, values, commands, commandNotes } }: { next: NextStep }) {
   const query = String(new URLSearchParams({ ...values, ...(target !== null && { target }) }));
   const about = query === '' ? '' : `?${query}`;
   const byHand = commands.length > 0 && <Commands lines={commands} />;
@@ -30,6 +30,11 @@ export function Next({ next: { title, notes, runbook, target, values, commands }
         ) : (
           <details>
             <summary>By hand</summary>
+            {commandNotes?.map((note) => (
+              <p key={note} class="dim">
+                {note}
+              </p>
+            ))}
             {byHand}
           </details>
         )}

@@ -52,6 +52,8 @@ function Acknowledge({ problem, id }: { problem: Overview['others'][number]; id:
   );
 }
 
+const inSentence = (client: string): string => client.replace(/^No name, (?:on )?/, 'an unnamed client on ');
+
 /** Something is wrong: the sentence, the next step, and the proof. */
 export function ProblemView({ seen, first }: { seen: Overview; first: Problem }) {
   const chosen = useSummary(first.group);
@@ -82,7 +84,9 @@ export function ProblemView({ seen, first }: { seen: Overview; first: Problem })
               {first.next !== null && <Next next={first.next} />}
               {first.incident !== null && <Acknowledge problem={first} id={first.incident} />}
             </div>
-            {seen.waiting.length > 0 && <p class="dim notified">Waiting for Redis: {seen.waiting.join(', ')}</p>}
+            {seen.waiting.length > 0 && (
+              <p class="dim notified">Clients that wait for Redis: {seen.waiting.map(inSentence).join(', ')}</p>
+            )}
             {first.notified !== null && (
               <p class="dim notified">
                 <AgentText text={first.notified} />

@@ -45,8 +45,10 @@ export function Values({ parameters, targets, given, mustChoose, onDone }: Value
       {isChoice && <Place server={server?.name ?? null} {...{ targets, given, mustChoose }} />}
       {fields.map(({ name, what, example, isRequired }) => (
         <label key={name}>
-          {name}
-          <small>{what}</small>
+          {what}
+          <small>
+            On the command line: <code>--set {name}=…</code>
+          </small>
           <input
             name={name}
             required={isRequired}

@@ -2,6 +2,7 @@ import { isRediscueError } from '../../common/errors.ts';
 import { completeAt, type KeptBackup } from '../backup/manifest.ts';
 import type { ReadableStore } from '../backup/shard-content.ts';
 import { archiveErrors } from './errors.ts';
+import { listFailedReplays } from './failed-replays.ts';
 import { listLimits } from './limits.ts';
 import { isBaseOf, lineageOf, type Route } from './lineage.ts';
 import { planReplay, restorablePeriods } from './replay-plan.ts';
@@ -63,9 +64,12 @@ export async function archivedSpan(
   });
   const limits = await listLimits(readable.store, signal);
   // Its history leads to the same end, without a gap.
-  const first = backups.findLast(({ manifest }) => !limits.has(manifest.id) && isBaseOf(manifest, lineages));
+  const bases = backups.filter(({ manifest }) => !limits.has(manifest.id) && isBaseOf(manifest, lineages));
+  const failed = await listFailedReplays(readable.store, signal);
+  const first = bases.findLast(({ manifest }) => !failed.has(manifest.id)) ?? bases[0];
   if (first === undefined) return null;
   const from = completeAt(first.manifest);
+  if (failed.has(first.manifest.id)) return { from, until: from };
   return { from, until: new Date(Math.max(Number(from), Number(latest.until))) };
 }
 

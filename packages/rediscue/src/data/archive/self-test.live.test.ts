@@ -21,6 +21,7 @@ it('restores the archive by itself, and continues from a new backup if that fail
   const files = readdirSync(folder, { recursive: true }).map(String);
   // The one that has the write: others are empty.
   const segment = files.find((name) => /(\d{16})-(?!\1)\d{16}-/.test(name)) ?? '';
+  const damagedAt = Date.now();
   overwrite(join(folder, segment), 40, Buffer.from([0, 0, 0]));
   await archive.seen('trouble');
   await archive.seen('backup', 2);
@@ -28,6 +29,8 @@ it('restores the archive by itself, and continues from a new backup if that fail
   await server.call('SET', 'd', '4');
   await tested(4, from);
   await archive.end();
+  const covered = archive.events.findLast((each) => each.event === 'covered');
+  expect(Date.parse(covered?.from ?? '')).toBeGreaterThan(damagedAt);
   expect(archive.events.find(({ event }) => event === 'trouble')).toMatchObject({
     with: 'test',
     error: { code: 'archive/unreadable' },

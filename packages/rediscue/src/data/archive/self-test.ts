@@ -10,6 +10,8 @@ import { askPrimaries } from '../backup/sources/ask-primaries.ts';
 import type { BackupStore } from '../backup/stores/index.ts';
 import type { Bases } from './bases.ts';
 import { coverageOf } from './coverage.ts';
+import { archiveErrors } from './errors.ts';
+import { addFailedReplays, listFailedReplays, removeFailedReplay } from './failed-replays.ts';
 import { type Rehearsal, rehearseIfRoom } from './rehearsal.ts';
 import { planReplay } from './replay-plan.ts';
 import { usualNames } from './usual-names.ts';
@@ -98,8 +100,17 @@ async function tryOnce(
   const usualName = usualNames(null, target, signal);
   const onStep = () => undefined;
   const request = { ...place, readable, manifest, routes, usedBytes, usualName, onStep, signal };
-  const done = await rehearseIfRoom(request);
-  return typeof done === 'string' ? not(done) : { tested: done, notTested: null };
+  const done = await rehearseIfRoom(request).catch(async (error: unknown) => {
+    // Older backups lead through the same damage.
+    const ids = own.map((each) => each.manifest.id);
+    if (isRediscueError(error) && error.code === archiveErrors.table.unreadable.code)
+      // A store that can't be written must not hide the damage.
+      await addFailedReplays(store, ids.slice(ids.indexOf(manifest.id)), signal).catch(() => undefined);
+    throw error;
+  });
+  if (typeof done === 'string') return not(done);
+  if ((await listFailedReplays(store, signal)).has(manifest.id)) await removeFailedReplay(store, manifest.id, signal);
+  return { tested: done, notTested: null };
 }
 
 /** Memory of the largest server; null if none may be asked. */

@@ -1,6 +1,7 @@
 import { dayMs } from '../../common/duration.ts';
 import { listBackups } from '../backup/catalogue.ts';
 import type { BackupStore } from '../backup/stores/index.ts';
+import { listFailedReplays, removeFailedReplay } from './failed-replays.ts';
 import { listLimits, removeLimit } from './limits.ts';
 import { lineageOf, spanOf } from './lineage.ts';
 import { latestTimeIn } from './repeated-times.ts';
@@ -15,11 +16,14 @@ export async function sweepArchive(store: BackupStore, before: Date, signal: Abo
   // In this order: a backup that is made meanwhile needs only younger segments.
   const { timelines, damaged: broken } = await listTimelines(store, signal);
   const limits = await listLimits(store, signal);
+  const failed = await listFailedReplays(store, signal);
   const { backups, damaged } = await listBackups(store, signal);
   // We can't know which segments a backup needs that is unreadable, or still being copied here.
   if (damaged.length > 0 || (await hasCopiedTimeline(store, before, signal))) return 0;
   for (const [id, until] of limits)
     if (!backups.some(({ manifest }) => manifest.id === id)) await removeLimit(store, id, until, signal);
+  for (const id of failed)
+    if (!backups.some(({ manifest }) => manifest.id === id)) await removeFailedReplay(store, id, signal);
   // Backups for incidents are kept for ever, but nobody replays the stream behind them.
   const regular = backups.flatMap(({ manifest }) => (manifest.incident ? [] : manifest));
   const shards = regular.flatMap((manifest) => manifest.shards);

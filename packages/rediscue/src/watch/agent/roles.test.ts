@@ -33,3 +33,9 @@ test('another shard, a restart, and a failover before the agent started are none
   expect(promoted(first, ['a', 'master', '2', '1'])).toEqual([]);
   expect(promoted(['a', 'slave', '2', '1'], second)).toEqual([]);
 });
+
+test('the restart of a server with two names is no failover', () => {
+  expect(promoted(first, ['alias', 'master', '1'], ['a', 'master', '2', '1'], ['alias', 'master', '2', '1'])).toEqual(
+    [],
+  );
+});

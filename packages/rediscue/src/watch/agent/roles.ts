@@ -16,9 +16,13 @@ export class Roles {
 
   /** A promoted replica keeps the ID of its old primary, so it shows a failover even in its first answer. */
   #tookOver(instance: string, { replicationId, formerReplicationId }: ProbeResult): boolean {
-    if (replicationId === null || this.#primaries.get(instance) === replicationId) return false;
+    const own = this.#primaries.get(instance);
+    if (replicationId === null || own === replicationId) return false;
     this.#primaries.set(instance, replicationId);
-    const [old] = [...this.#primaries].find(([, id]) => id === formerReplicationId) ?? [];
-    return old !== undefined && this.#primaries.delete(old);
+    // One server may be watched under several names.
+    const old = [...this.#primaries].filter(([, id]) => id === formerReplicationId);
+    for (const [name] of old) this.#primaries.delete(name);
+    // A restart keeps the server's own ID in the same way.
+    return old.length > 0 && own !== formerReplicationId;
   }
 }

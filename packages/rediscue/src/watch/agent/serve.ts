@@ -45,6 +45,7 @@ export function serve(
     agent,
     store,
     channels: () => notices.status(),
+    backups: () => backups.lastListed(),
     logs: () => logs.status,
     pauses: () => pauses.all,
     knowsDeployments: () => deployments.isKnown,

@@ -2,6 +2,7 @@ import { alertRules } from '../../diagnose/causes/alerts/index.ts';
 import type { Report, RootCause } from '../../diagnose/report/contract.ts';
 import { storyIn } from '../events/story.ts';
 import { isAbout } from '../incidents/case.ts';
+import { currentProblems } from '../incidents/current.ts';
 import { startFor } from '../incidents/describe.ts';
 import { detailsOf } from '../incidents/details.ts';
 import { nextStep } from '../incidents/next-step.ts';
@@ -25,7 +26,8 @@ export interface StatusInput {
 }
 
 /** How everything is now. `log` incidents are no reason to worry. */
-export function statusOf({ diagnosis, open: all, problem, members }: StatusInput): Report['status'] {
+export function statusOf({ diagnosis, open: incidents, problem, members }: StatusInput): Report['status'] {
+  const all = currentProblems(incidents);
   const open = all.filter((incident) => !isBlindSpot(incident));
   const found = diagnosis?.report.status ?? 'unknown';
   if (found === 'down' || open.some(({ wake, severity }) => wake === 'page' && severity === 'critical')) return 'down';
@@ -57,7 +59,7 @@ const urgency = { page: 0, ticket: 1, log: 2 };
  * Open incidents in the order in which people should read them. For a fault with several alerts, only the most urgent.
  */
 function incidentsToShow(open: readonly Incident[]): Incident[] {
-  const all = open
+  const all = currentProblems(open)
     .filter(({ wake }) => wake !== 'log')
     .toSorted((one, other) => urgency[one.wake] - urgency[other.wake] || one.opened - other.opened);
   const isSame = (one: Incident, other: Incident) =>

@@ -2,6 +2,7 @@ import { plural } from '../../common/plural.ts';
 import { instantOf } from '../../config/schema/instant.ts';
 import type { QuietHoursSettings, SilenceSettings } from '../../config/schema/watch-notify.ts';
 import { type AlertRule, alertRules, type Wake } from '../../diagnose/causes/alerts/index.ts';
+import { currentProblems } from '../incidents/current.ts';
 import type { ChannelStatus } from '../notices/queue.ts';
 import type { Pause } from '../pauses/files.ts';
 import { type Silence, silenceText } from '../silences/files.ts';
@@ -41,7 +42,7 @@ export function alertsOf(known: AlertsInput): Alerts {
       }))
       .toSorted((one, other) => other.count - one.count);
   const page = ofWake('page');
-  const alerts = open.filter(({ wake }) => wake !== 'log').length;
+  const alerts = currentProblems(open).filter(({ wake }) => wake !== 'log').length;
   const failing = channels.filter(({ problem }) => problem !== null);
   const works = channels.length > failing.length;
   return {

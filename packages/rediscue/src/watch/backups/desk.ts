@@ -48,6 +48,7 @@ export class BackupDesk {
   readonly #options: Required<Options>;
   readonly #stopping = new AbortController();
   #listed: { at: number; answer: Promise<Pick<Listing, 'listed' | 'why'>> } | null = null;
+  #lastListed: BackupList | null = null;
   #makingSince: number | null = null;
   #making: Promise<void> = Promise.resolve();
   #made: readonly BackupOutcome[] = [];
@@ -65,6 +66,17 @@ export class BackupDesk {
       makingSince: this.#makingSince,
       made: this.#made,
     };
+  }
+
+  /** For a page that can't wait: the last list that was read. It asks for a newer one. */
+  lastListed(): BackupList | null {
+    this.listing().then(
+      ({ listed }) => {
+        this.#lastListed = listed ?? this.#lastListed;
+      },
+      () => undefined,
+    );
+    return this.#lastListed;
   }
 
   /** Begins a backup of each server, unless one is being made. */

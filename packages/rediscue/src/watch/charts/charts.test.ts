@@ -62,11 +62,11 @@ test('what a server writes for "none" is no value', async () => {
     minutes: 30,
     of: (at) => ({
       ...{ redis_up: 1, redis_latest_fork_seconds: at < 10 ? 0 : 0.02 },
-      redis_master_last_io_seconds_ago: at < 20 ? 1 : -1,
+      redis_master_last_io_seconds_ago: [9, 30][Math.floor(at / 10)] ?? -1,
     }),
   });
   expect([5, 15].map((at) => valueAt(charts, 'fork', at))).toEqual([null, 0.02]);
-  expect([15, 25].map((at) => valueAt(charts, 'replication-lag', at))).toEqual([1, null]);
+  expect([5, 15, 25].map((at) => valueAt(charts, 'replication-lag', at))).toEqual([0, 30, null]);
 });
 
 test('the limit is the one that was set at that time', async () => {
@@ -281,9 +281,9 @@ test('the NOAUTH of each diagnosis is no error, and those of an app are', async 
   ]);
 });
 
-test('the hit rate is that of the reads of its time, and there is none without reads', async () => {
+test('the hit rate is that of the reads of its time, and there is none if only our checks read', async () => {
   await using world = new World();
-  const reads = (at: number) => Math.min(at, 20) * 600;
+  const reads = (at: number) => Math.min(at, 20) * 600 + Math.floor(at) * 2;
   const of = (at: number) => ({
     redis_keyspace_hits_total: 1e6 + 3 * reads(at),
     redis_keyspace_misses_total: reads(at),

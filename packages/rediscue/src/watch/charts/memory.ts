@@ -18,7 +18,8 @@ export function memory(measured: SeriesGrid): Pick<ChartRow, 'about' | 'values' 
     .toSorted((one, other) => Number(one.left) - Number(other.left))[0];
   if (first === undefined) return { about: null, values: used, limits: [], limitName: null };
   const limits = changesOf(first.limit, measured.at);
-  const about = `of ${valueText(limits.at(-1)?.value ?? null, 'bytes')}`;
+  // The process takes more than Redis counts, which the other numbers of a page show.
+  const about = `${first.used === used ? '' : 'whole process, '}of ${valueText(limits.at(-1)?.value ?? null, 'bytes')}`;
   return { about, values: first.used, limits, limitName: first.name };
 }
 

@@ -2,6 +2,7 @@ import { numberText } from '../../common/number-text.ts';
 import { thresholds } from '../../diagnose/causes/thresholds.ts';
 import type { ChartRow } from './contract.ts';
 import { errors } from './errors.ts';
+import { hitRates } from './hit-rate.ts';
 import { changesOf, memory } from './memory.ts';
 import type { SeriesGrid, Values } from './series-grid.ts';
 
@@ -65,7 +66,7 @@ export const rows: readonly RowPlan[] = [
   {
     ...{ id: 'hit-rate', name: 'Hit rate', unit: 'share', matters: 0.3, isBadBelow: true, isOptional: true },
     metrics: ['redis_keyspace_hits_total', 'redis_keyspace_misses_total'],
-    draw: (measured) => ({ values: hitRateOf(measured) }),
+    draw: (measured) => ({ values: hitRates(measured) }),
   },
   {
     ...{ id: 'network', name: 'Network', unit: 'bytes-per-second', matters: 1024 ** 2, isOptional: true },
@@ -102,18 +103,7 @@ export const rows: readonly RowPlan[] = [
   {
     ...{ id: 'replication-lag', name: 'Replication lag', unit: 'seconds', matters: thresholds.replicaLagSeconds },
     ...{ metrics: ['redis_connected_slave_lag_seconds', 'redis_master_link_up'], isOptional: true },
-    // A primary says it of each replica, and a replica of itself.
-    draw: (measured) => ({
-      values: measured
-        .combine(
-          ['redis_connected_slave_lag_seconds', 'redis_master_last_io_seconds_ago'].map((name) =>
-            measured.gauge(name, { column: 'max', together: Math.max }),
-          ),
-          Math.max,
-        )
-        // -1: it has lost its primary.
-        .map((seconds) => (seconds === -1 ? null : seconds)),
-    }),
+    draw: (measured) => ({ values: lagOf(measured) }),
   },
   {
     ...{ id: 'fork', name: 'Fork', unit: 'seconds', matters: thresholds.stallMs / 1000 },
@@ -166,13 +156,16 @@ function successOf(measured: SeriesGrid): Values {
   });
 }
 
-/** Each value is that of several points: the few reads of a quiet server would jump between none and all. */
-function hitRateOf(measured: SeriesGrid): Values {
-  const [hits, misses] = [measured.rate('redis_keyspace_hits_total'), measured.rate('redis_keyspace_misses_total')];
-  const recent = (values: Values, slot: number): number =>
-    values.slice(Math.max(0, slot - 5), slot + 1).reduce<number>((sum, value) => sum + (value ?? 0), 0);
-  return hits.map((value, slot) => {
-    const [found, missed] = [recent(hits, slot), recent(misses, slot)];
-    return value === null || misses[slot] === null || found + missed === 0 ? null : found / (found + missed);
+/** Without writes, a primary only pings its replicas, by default every 10 s. INFO may round that up. */
+const idleSeconds = 11;
+
+/** A primary knows the lag of each replica. A replica only knows for how long its primary has been silent. */
+function lagOf(measured: SeriesGrid): Values {
+  const highest = (name: string) => measured.gauge(name, { column: 'max', together: Math.max });
+  const silence = highest('redis_master_last_io_seconds_ago').map((seconds) => {
+    // -1: it has lost its primary.
+    if (seconds === null || seconds === -1) return null;
+    return seconds > idleSeconds ? seconds : 0;
   });
+  return measured.combine([highest('redis_connected_slave_lag_seconds'), silence], Math.max);
 }

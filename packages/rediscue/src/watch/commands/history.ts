@@ -2,6 +2,7 @@ import { dayMs } from '../../common/duration.ts';
 import type { HistoryFact } from '../../facts/harm.ts';
 import { homeOf } from '../agent/home.ts';
 import { serversOf, storyIn } from '../events/story.ts';
+import { currentProblems, goneSince } from '../incidents/current.ts';
 import { detailsOf } from '../incidents/details.ts';
 import { readStore } from '../store/index.ts';
 import type { Incident } from '../store/tables/incidents.ts';
@@ -29,10 +30,14 @@ export async function readHistory(project: string): Promise<HistoryFact> {
 const didHarm = (incident: Incident): boolean =>
   incident.wake === 'page' ||
   (incident.wake === 'ticket' &&
-    (incident.resolved === null || storyIn(incident) !== null || incident.cause === 'memory/eviction-burst'));
+    ((incident.resolved ?? goneSince(incident)) === null ||
+      storyIn(incident) !== null ||
+      incident.cause === 'memory/eviction-burst'));
 
 function asFact(incident: Incident): HistoryFact['incidents'][number] {
-  const { id, headline, cause, subject, group, opened, resolved } = incident;
+  const resolved = incident.resolved ?? goneSince(incident);
+  const [shown = incident] = resolved === null ? currentProblems([incident]) : [];
+  const { id, headline, cause, subject, group, opened } = shown;
   const story = storyIn(incident);
   const subjects = [story ? serversOf(story) : [], subject, group ?? [], detailsOf(incident).affected].flat();
   if (story?.kind === 'failover') subjects.push(story.successor);

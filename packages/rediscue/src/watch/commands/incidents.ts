@@ -1,10 +1,12 @@
 import type { Context } from '../../common/context.ts';
+import { clockTime } from '../../common/local-time.ts';
 import { ownName } from '../../common/own-name.ts';
 import { printable } from '../../common/printable.ts';
 import { clean } from '../../common/text/layout.ts';
 import { acknowledge, acknowledged } from '../agent/home.ts';
 import { readNow } from '../agent/now.ts';
 import { type Wrong, wrongOf } from '../agent/status.ts';
+import { goneNotes } from '../incidents/current.ts';
 import { stepText } from '../incidents/step.ts';
 import { isTaken } from '../on-call/acknowledged.ts';
 import { currentPauses } from '../pauses/files.ts';
@@ -33,7 +35,7 @@ export async function openAlerts(request: ProjectRequest, context: Context) {
     ...pausesDocument(pauses),
     unwatched: unseen.map((each) => ({ ...each, since: new Date(each.since).toISOString() })),
   };
-  return { document, isCalm, wrong, unclear, pauses };
+  return { document, isCalm, wrong, unclear, pauses, gone: isWatching ? goneNotes(incidents, clockTime) : [] };
 }
 
 /** What the agent has recorded. */

@@ -5,6 +5,7 @@ import { roleOf } from '../../diagnose/causes/live/topology.ts';
 import type { Report, RootCause } from '../../diagnose/report/contract.ts';
 import { type InspectedServer, type InspectRequest, inspect } from '../../run/diagnose/inspect.ts';
 import { statusOf } from '../agent/status.ts';
+import { currentProblems } from '../incidents/current.ts';
 import { incidentDocument } from '../server/api/incident-document.ts';
 import type { Incident } from '../store/tables/incidents.ts';
 import { readHistory, recentIncidents } from './history.ts';
@@ -87,7 +88,7 @@ function worseOf(status: Report['status'], incidents: readonly Incident[]): Repo
 async function openIncidents({ note }: Progress, { folder }: Context): Promise<Incident[]> {
   try {
     const { isWatching, incidents } = await recentIncidents(folder);
-    return incidents.filter(({ resolved }) => isWatching && resolved === null);
+    return currentProblems(incidents.filter(({ resolved }) => isWatching && resolved === null));
   } catch (error) {
     if (!isRediscueError(error)) throw error;
     if (error.code !== 'watch/no-data') note?.(`Not checked: open incidents: ${error.message}\n`);

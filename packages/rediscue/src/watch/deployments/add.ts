@@ -45,7 +45,7 @@ function isSame(one: TimelineEvent, other: TimelineEvent): boolean {
   const [a, b] = [detailsOf(one), detailsOf(other)];
   // Each line of the file is one of its own.
   if (isOfFile(one) && isOfFile(other)) return one.at === other.at && isDeepStrictEqual(a, b);
-  if (a.kind !== b.kind) return false;
+  if (a.kind !== b.kind || (one.group && other.group && one.group !== other.group)) return false;
   // Reports of two different ends are a rollback, or a second try.
   const haveEnded = [one, other].every((each) => !isOfFile(each) && detailsOf(each).result !== 'started');
   if (haveEnded && a.result !== b.result) return false;

@@ -187,7 +187,9 @@ export class StoryBook {
     const isNews = text !== null && (isWorse || (text.isSettled === true && stepText(text.step) !== details.next));
     const reminder = isNews || at >= (remindedNext(before) ?? Number.POSITIVE_INFINITY) ? 'reminder' : null;
     const event = isWorse ? 'worse' : reminder;
-    const facts = factsOf(story);
+    const since = this.#overSince.get(story);
+    const recovery = since === undefined ? null : { since, remaining: null };
+    const facts = { ...factsOf(story), ...((recovery !== null || 'recovery' in details) && { recovery }) };
     const isSame = Object.entries(facts).every(([name, value]) => isDeepStrictEqual(value, details[name]));
     if (isSame && event === null) return;
     const said = isNews && { wake: text.wake, rule: text.rule, headline: headlineOf(text) };

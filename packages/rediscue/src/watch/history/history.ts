@@ -1,4 +1,5 @@
 import { plural } from '../../common/plural.ts';
+import { currentProblems } from '../incidents/current.ts';
 import { isoTime } from '../notices/words.ts';
 import { spanText } from '../servers/times.ts';
 import type { TimelineEvent } from '../store/tables/events.ts';
@@ -26,12 +27,13 @@ export function historyOf(
     .toSorted(
       (one, other) => Number(other.resolved === null) - Number(one.resolved === null) || other.opened - one.opened,
     );
-  const [worst] = open.toSorted((one, other) => Number(isOutage(other)) - Number(isOutage(one)));
+  const [worst] = currentProblems(open).toSorted((one, other) => Number(isOutage(other)) - Number(isOutage(one)));
+  const state = worst === undefined ? ', but nothing is wrong now' : '';
   const orNull = (at: number | null) => (at === null ? null : isoTime(at));
   return {
     schema: 1,
     state: worst === undefined ? 'healthy' : stateOf(worst),
-    sentence: worst === undefined ? 'No incident is open' : `${plural(open.length, 'incident')} open`,
+    sentence: open.length === 0 ? 'No incident is open' : `${plural(open.length, 'incident')} open${state}`,
     lead: leadOf(all, now),
     incidents: shown.map((each) => ({
       ...{ id: each.id, state: stateOf(each), sentence: each.headline, cause: each.cause, group: each.group },

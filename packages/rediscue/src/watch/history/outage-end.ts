@@ -1,4 +1,5 @@
 import { outageMsOf } from '../events/story.ts';
+import { detailsOf } from '../incidents/details.ts';
 import type { Incident } from '../store/tables/incidents.ts';
 
 /**
@@ -7,6 +8,7 @@ import type { Incident } from '../store/tables/incidents.ts';
  */
 export function outageEnd(incident: Incident): number | null {
   const { opened, resolved, severity } = incident;
+  const end = detailsOf(incident).recovery?.since ?? resolved;
   const outageMs = outageMsOf(incident);
-  return outageMs === null || (resolved === null && severity === 'critical') ? resolved : opened + outageMs;
+  return outageMs === null || (resolved === null && severity === 'critical') ? end : opened + outageMs;
 }

@@ -1,5 +1,6 @@
 import { dayMs } from '../../common/duration.ts';
 import { storyIn } from '../events/story.ts';
+import { currentProblems } from '../incidents/current.ts';
 import type { Incident } from '../store/tables/incidents.ts';
 
 /** An outage is an incident that users noticed and that caused a page. */
@@ -10,9 +11,10 @@ export const isOutage = (incident: Incident): boolean =>
 export const isForPeople = ({ wake }: Incident): boolean => wake !== 'log';
 
 export function stateOf(incident: Incident): 'broken' | 'risk' | 'healthy' {
-  if (incident.resolved !== null) return 'healthy';
+  const [now] = currentProblems([incident]);
+  if (incident.resolved !== null || now === undefined) return 'healthy';
   // After a failover, Redis works again while the incident is open.
-  return isOutage(incident) && incident.severity === 'critical' ? 'broken' : 'risk';
+  return isOutage(now) && now.severity === 'critical' ? 'broken' : 'risk';
 }
 
 /**

@@ -1,5 +1,6 @@
 import { duration, hourMs } from '../../common/duration.ts';
 import { outageMsOf, storyIn } from '../events/story.ts';
+import { currentProblems, goneNotes } from '../incidents/current.ts';
 import { detailsOf, type HistoryEntry as KnownMoment } from '../incidents/details.ts';
 import { waitingFor } from '../incidents/waiting.ts';
 import { isoTime } from '../notices/words.ts';
@@ -30,7 +31,8 @@ interface StoryInput {
 /** One incident from its first symptom to its end. */
 export function storyOf({ incident, events, all, hasChannels, now }: StoryInput): IncidentStory {
   const { id, headline, opened, resolved, acknowledged, cause, group } = incident;
-  const { symptom, next, step, value, limit, affected } = detailsOf(incident);
+  const { symptom, value, limit, affected } = detailsOf(incident);
+  const [current] = resolved === null ? currentProblems([incident]).map(detailsOf) : [];
   const outageMs = storyIn(incident) === null ? outageMsOf(incident) : null;
   const open = resolved === null ? null : `It lasted ${duration(resolved - opened)}.`;
   const lasted = outageMs === null ? open : `Writes failed for ${duration(outageMs)}.`;
@@ -41,10 +43,12 @@ export function storyOf({ incident, events, all, hasChannels, now }: StoryInput)
   const orNull = (at: number | null) => (at === null ? null : isoTime(at));
   return {
     ...{ schema: 1, id, state: stateOf(incident), sentence: headline, cause, group, affected, notified },
-    lead: [symptom, detailsOf(incident).who ?? null, lasted, rare].filter((each) => each !== null).join(' ') || null,
+    lead:
+      goneNotes([incident], isoTime)[0] ??
+      ([symptom, detailsOf(incident).who ?? null, lasted, rare].filter((each) => each !== null).join(' ') || null),
     ...{ opened: isoTime(opened), resolved: orNull(resolved), acknowledged: orNull(acknowledged) },
-    next: resolved === null ? next : null,
-    nextCommand: resolved === null ? (step?.command ?? null) : null,
+    next: current?.next ?? null,
+    nextCommand: current?.step?.command ?? null,
     measured: value === null || limit === null ? value : `${value} (limit ${limit})`,
     timeline: timelineOf({ incident, events, all, now }),
     waiting: [...waitingFor(incident)],

@@ -25,6 +25,7 @@ import { FollowUps } from './follow-ups.ts';
 import { FoundCauses, unansweredMs } from './found-causes.ts';
 import { LaterCauses } from './later-causes.ts';
 import { stopClientStep } from './next-step.ts';
+import { isStillFound, Recoveries } from './recoveries.ts';
 import type { Diagnosis } from './root-cause.ts';
 import { oneForEachFault } from './same-fault.ts';
 import { stepFields } from './step.ts';
@@ -95,6 +96,7 @@ export class IncidentBook {
   readonly #causes = new FoundCauses();
   readonly #comebacks = new Comebacks();
   readonly #laterCauses = new LaterCauses();
+  readonly #recoveries = new Recoveries();
   readonly #followUps = new FollowUps();
   /** By group: when its last page was resolved. */
   readonly #pageEndedAt = new Map<string | null, number>();
@@ -132,6 +134,7 @@ export class IncidentBook {
   /** It is no longer open here, and no message says so. */
   release(key: string): void {
     this.#open.delete(key);
+    this.#recoveries.forget(key);
   }
 
   /** Remembers more of an open incident. */
@@ -169,15 +172,29 @@ export class IncidentBook {
       else if (state === 'found' || state === 'unanswered') unclear.push(incident.opened);
       if (isOutdated || state === 'found') continue;
       if (state === 'unanswered' && this.#comebacks.wasSeenBetween(incident.key, at - unansweredMs, at)) continue;
-      if (this.#comebacks.isOver(incident, at)) this.#resolve(incident, at, news);
+      if (!this.#comebacks.isOver(incident, at)) continue;
+      this.#resolve(incident, at, news);
+      // Until the next diagnosis, its cause would be shown as a new problem.
+      if (incident.wake !== 'log' && isStillFound(incident, situation)) news.isWaiting = true;
     }
+    for (const incident of this.open) this.#noteRecovery(incident, cases.get(incident.key), situation, news);
+    unclear.push(...this.#recoveries.unconfirmedSince);
     if (situation.isDiagnosing && this.#followUps.isDue(unclear, at, diagnosis?.at ?? 0)) news.isWaiting = true;
     return news;
+  }
+
+  #noteRecovery(incident: Incident, each: Case | undefined, situation: Situation, news: News): void {
+    const { id, key } = incident;
+    const goneAt = this.#comebacks.isResting(key) ? situation.at : this.#causes.missedAt(key);
+    const recovery = this.#recoveries.of(incident, each, goneAt, situation);
+    if (recovery === (detailsOf(incident).recovery ?? null)) return;
+    news.incidents = [...news.incidents.filter((other) => other.id !== id), this.keep(incident, { recovery })];
   }
 
   #resolve(incident: Incident, at: number, news: News): void {
     this.#open.delete(incident.key);
     this.#laterCauses.forget(incident.key);
+    this.#recoveries.forget(incident.key);
     if (incident.wake === 'page') this.#pageEndedAt.set(incident.group, at);
     const resolved = { ...incident, resolved: at };
     news.incidents.push(resolved);
@@ -218,7 +235,7 @@ export class IncidentBook {
     const known = this.#open.get(key);
     if (known !== undefined || rule === null) return known;
     const found = this.open.find((other) => other.rule === null && isAbout(each, other));
-    if (found !== undefined && group !== null) this.#open.delete(found.key);
+    if (found !== undefined && group !== null) this.release(found.key);
     return group === null ? undefined : found;
   }
 

@@ -43,6 +43,8 @@ export interface Case {
   root?: string | null;
   /** For an alert on a counter: when the counter last grew. */
   countedAt?: number;
+  /** Its alerts only fire in case the fault comes back. */
+  isGone?: boolean;
   /** The keys of further alerts of the same fault. */
   joined?: readonly string[];
 }
@@ -130,6 +132,7 @@ function caseOf(same: string, all: readonly Alert[], planned: readonly PlannedSe
     servers,
     isSymptom: rule.isSymptom === true,
     isExplained: open.length === 0,
+    isGone: all.every(({ isGone }) => isGone),
     ...(first.countedAt !== undefined && { countedAt: Math.max(...worst.map(({ countedAt = 0 }) => countedAt)) }),
   };
 }

@@ -7,6 +7,13 @@ import type { Step } from './step.ts';
 /** An entry in an incident's history. */
 export type HistoryEntry = { at: number; kind: 'symptom' | 'cause' | 'worse' | 'acknowledged'; says: string };
 
+/** An incident keeps the words and the urgency of its worst time. This says that it is better now. */
+export interface Recovery {
+  since: number;
+  /** The milder problem that is left; null: none. */
+  remaining: (Pick<Incident, 'headline' | 'cause' | 'severity' | 'wake'> & { step: Step | null }) | null;
+}
+
 /** The data of an incident beyond its columns. */
 export interface Details {
   symptom: string | null;
@@ -35,6 +42,7 @@ export interface Details {
   joined?: readonly string[];
   /** The calls to people of the rota. */
   calls?: Calls;
+  recovery?: Recovery | null;
 }
 
 /** Incidents that an earlier release stored may lack fields. */

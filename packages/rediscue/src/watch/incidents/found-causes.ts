@@ -62,6 +62,11 @@ export class FoundCauses {
     );
   }
 
+  /** When a diagnosis first missed an open one; undefined while it is found. */
+  missedAt(key: string): number | undefined {
+    return this.#missed.get(key);
+  }
+
   /** Returns the confirmed causes. */
   update({ at, diagnosis, planned, open, alerts, hasErrors, problems }: Situation): Case[] {
     this.#startedAt ??= at;

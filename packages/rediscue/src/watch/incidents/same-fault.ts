@@ -39,7 +39,7 @@ export function oneForEachFault(alerts: readonly Case[], open: readonly Incident
   return [...faults].flatMap(([key, all]) => {
     const [first] = all.toSorted((a, b) => Number(a.isExplained) - Number(b.isExplained) || weight(b) - weight(a));
     const joined = all.map((each) => each.key).filter((other) => other !== key);
-    return first === undefined ? [] : [{ ...first, key, joined }];
+    return first === undefined ? [] : [{ ...first, key, joined, isGone: all.every(({ isGone }) => isGone) }];
   });
 }
 

@@ -31,3 +31,24 @@ test('without a diagnosis, it is unknown whether backups are configured', () => 
   const checked = checkedFor({ now: 0, members: [], report: null, first: {}, past: [] } as never);
   expect(checked.find(({ topic }) => topic === 'backup')?.says).toBe('Waiting for the first diagnosis');
 });
+
+test.each([
+  ['10.0.0.3:65536', 'healthy'],
+  ['10.0.0.3:6379', 'risk'],
+])('after a backup, the lost replica %s is %s', (replica, state) => {
+  const subject = 'cache:6379';
+  const evidence = [
+    { probe: 'log', subject, data: { file: 'log', events: [{ kind: 'primary-replica-lost', detail: { replica } }] } },
+  ];
+  const at = new Date(0).toISOString();
+  const backups = { damaged: [], backups: [{ target: 'cache', createdAt: at, verifiedAt: at }] };
+  const checked = checkedFor({
+    now: 5000,
+    members: [member(subject)],
+    report: { evidence },
+    first: {},
+    past: [],
+    backups,
+  } as never);
+  expect(checked.slice(3, 5)).toMatchObject([{ says: 'The newest, of cache, is 5 s old and verified' }, { state }]);
+});

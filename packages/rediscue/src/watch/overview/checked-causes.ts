@@ -4,8 +4,10 @@ import { milliseconds, plural } from '../../common/text/layout.ts';
 import type { Evidence, Report } from '../../diagnose/report/contract.ts';
 import type { FactData } from '../../facts/index.ts';
 import type { LogKind } from '../../facts/log-kinds.ts';
+import { isReader } from '../../facts/replica-reader.ts';
 import type { Member } from '../agent/members.ts';
 import type { Wrong } from '../agent/status.ts';
+import type { BackupList } from '../backups/desk.ts';
 import { listed } from '../incidents/rule-sentence.ts';
 import { isAnswering } from '../probes/answering.ts';
 import { failureText } from '../probes/failure-text.ts';
@@ -25,6 +27,8 @@ interface CheckInput {
   first: Wrong;
   /** The incidents of the last 90 days. */
   past: readonly Incident[];
+  /** The default store, if rediscue.yaml names none. */
+  backups?: BackupList | null | undefined;
 }
 
 const unknown = (says: string): CheckResult => ({ state: 'unknown', says });
@@ -152,10 +156,10 @@ function slowCommands(input: CheckInput): CheckResult {
   return { state: 'risk', says: `${slowest.command} took ${milliseconds(slowest.micros / 1000)}.${many}` };
 }
 
-function backup({ report, now }: CheckInput): CheckResult {
+function backup({ report, now, backups }: CheckInput): CheckResult {
   if (report === null) return unknown('Waiting for the first diagnosis');
   const found = report.evidence.find(({ probe }) => probe === 'backups')?.data as FactData<'backups'> | undefined;
-  if (found === undefined) return unknown('No place for backups is set in rediscue.yaml');
+  if (found === undefined) return inDefaultStore(backups, now);
   const { unreadable, newest, stalest, proven, newestWithinMs, damaged } = found;
   if (unreadable !== null) return unknown(`The backups can't be read: ${unreadable}`);
   if (newest === null) return { state: 'risk', says: 'There is none' };
@@ -164,6 +168,17 @@ function backup({ report, now }: CheckInput): CheckResult {
   if (proven === null) return { state: 'risk', says: `${made}, and none was ever verified` };
   const state: State = age > newestWithinMs || damaged.length > 0 ? 'risk' : 'healthy';
   return { state, says: `${made}, the last verified one ${duration(now - Date.parse(proven.at))}` };
+}
+
+/** Without `backup` in rediscue.yaml, nothing says how old a backup may be. */
+function inDefaultStore(list: CheckInput['backups'], now: number): CheckResult {
+  const [newest] = (list?.backups ?? [])
+    .filter(({ incident }) => !incident)
+    .toSorted((one, other) => other.createdAt.localeCompare(one.createdAt));
+  if (!list || newest === undefined) return unknown('None was seen, and rediscue.yaml has no backup.store');
+  if (list.damaged.length > 0) return { state: 'risk', says: `A backup in ${list.store} is damaged` };
+  const age = duration(now - Date.parse(newest.createdAt));
+  return unknown(`The newest, of ${newest.target}, is ${age} old and ${newest.verifiedAt ? '' : 'not '}verified`);
 }
 
 /** Lines that a healthy server also logs. */
@@ -205,7 +220,13 @@ const usualLines: ReadonlySet<LogKind> = new Set<LogKind>([
 function logs(input: CheckInput): CheckResult {
   const read = factsOf(input, 'log');
   if (read.length === 0) return unknown('No log of these servers can be read');
-  const last = read.flatMap(({ events }) => events.filter(({ kind }) => !usualLines.has(kind))).at(-1);
+  const last = read
+    .flatMap(({ events }) =>
+      events.filter(
+        ({ kind, detail }) => !usualLines.has(kind) && !(kind === 'primary-replica-lost' && isReader(detail.replica)),
+      ),
+    )
+    .at(-1);
   if (last !== undefined) return { state: 'risk', says: last.text };
   const empty = read.filter(({ events }) => events.length === 0);
   if (empty.length > 0) return unknown(`${listed(empty.map(({ file }) => file))} says nothing about the server`);

@@ -26,6 +26,10 @@ const Next = z.object({
     .nullable()
     .meta({ description: 'For the runbook, as reports name it: `***` stands for a password.' }),
   commands: z.array(z.string()).meta({ description: 'The same by hand.' }),
+  commandNotes: z
+    .array(z.string())
+    .optional()
+    .meta({ description: "What the commands need, and the runbook doesn't." }),
 });
 
 const Wrong = z.object({

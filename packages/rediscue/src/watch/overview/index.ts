@@ -6,6 +6,8 @@ import { unclearOf } from '../agent/now.ts';
 import { statusOf, type Wrong, wrongNow } from '../agent/status.ts';
 import { isBlindSpot } from '../agent/unwatched.ts';
 import type { ApplicationState } from '../applications/errors.ts';
+import type { BackupList } from '../backups/desk.ts';
+import { currentProblems, goneNotes, goneSince } from '../incidents/current.ts';
 import { waitingFor } from '../incidents/waiting.ts';
 import type { ChannelStatus } from '../notices/queue.ts';
 import type { Pause } from '../pauses/files.ts';
@@ -47,6 +49,8 @@ export interface OverviewInput {
   due: readonly Due[];
   /** Dependents that wait until checks have passed. */
   waiting?: readonly string[];
+  /** The default store, if rediscue.yaml names none. */
+  backups?: BackupList | null;
   /** When the agent started. Outages while it was stopped are unknown. */
   startedAt: number;
 }
@@ -78,7 +82,7 @@ export function overviewOf(seen: OverviewInput): Overview {
     others: others.map(problem),
     harm,
     affected: affected.map(({ name, state, says, figure }) => ({ name, state, says, figure })),
-    waiting: [...new Set([...(seen.waiting ?? []), ...agent.open.flatMap(waitingFor)])],
+    waiting: [...new Set([...(seen.waiting ?? []), ...currentProblems(agent.open).flatMap(waitingFor)])],
     chain: first === undefined ? [] : chainOf(first, agent, events),
     changedSince: iso(from),
     changed: changedSince({
@@ -91,7 +95,14 @@ export function overviewOf(seen: OverviewInput): Overview {
     checked:
       first === undefined
         ? []
-        : checkedFor({ now, members: concerned(first, members), report, first, past: incidents }),
+        : checkedFor({
+            now,
+            members: concerned(first, members),
+            report,
+            first,
+            past: incidents,
+            backups: seen.backups,
+          }),
     servers: serversOf(members),
     pauses: [
       ...(first === undefined ? [] : outdated(agent)),
@@ -139,10 +150,11 @@ function wrongly({ headline, since, incident, rootCause }: Wrong, affected: read
 function calm(state: State, { agent, incidents, startedAt }: OverviewInput, isQuiet: boolean): Opening {
   if (state === 'healthy') {
     const outages = incidents.filter(({ wake, resolved }) => wake === 'page' && resolved !== null);
-    const last = Math.max(0, ...outages.map(({ resolved }) => resolved ?? 0));
+    const gone = agent.open.filter(({ wake }) => wake === 'page').flatMap((each) => goneSince(each) ?? []);
+    const last = Math.max(0, ...gone, ...outages.map(({ resolved }) => resolved ?? 0));
     return {
       sentence: 'Redis is working',
-      lead: isQuiet ? 'Nothing needs you today.' : null,
+      lead: goneNotes(agent.open, iso)[0] ?? (isQuiet ? 'Nothing needs you today.' : null),
       since: last < startedAt ? null : iso(last),
     };
   }

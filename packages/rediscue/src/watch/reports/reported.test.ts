@@ -86,3 +86,7 @@ test('a change that was rolled back says so', async () => {
     'DNS (rolled back). Change by ana',
   ]);
 });
+
+test.each(['change', 'deployment'] as const)('the same %s is kept once for each group', async (kind) => {
+  expect(await after(['cache', 'queue', 'cache'].map((group) => report(kind, 'web 2', { group })))).toHaveLength(2);
+});

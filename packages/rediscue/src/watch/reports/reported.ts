@@ -56,5 +56,7 @@ export async function addReported(
   const event = eventOf(reported);
   if (event.kind === 'deployment') return addDeployment(store, event);
   const known = await store.events({ from: event.at, to: event.at, kind: event.kind });
-  if (!known.some(({ details }) => isDeepStrictEqual(details, event.details))) await store.addEvent(event);
+  const isSame = ({ group, details }: TimelineEvent) =>
+    (group ?? null) === reported.group && isDeepStrictEqual(details, event.details);
+  if (!known.some(isSame)) await store.addEvent(event);
 }

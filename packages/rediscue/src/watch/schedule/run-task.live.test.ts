@@ -33,18 +33,24 @@ it('lists damaged backups without the options of prune', async () => {
   expect((await run({ prune: { at, days: 14, store: 'old' } }, code)).next).toBe('rediscue backup list --store old');
 });
 
-async function run(settings: object, code: string) {
+it('tries the other users of a server for its backup', async () => {
+  const done = "answer({ kind: 'done', document: { id: 'a', keys: 1, bytes: 1 } })";
+  const targets = { app: 'redis://app@cache', admin: 'redis://admin@cache' };
+  expect((await run({ backup: at }, `request.target === 'admin' ? ${done} : ${refusal}`, targets)).ok).toBe(true);
+});
+
+async function run(settings: object, code: string, targets: Record<string, string> = {}) {
   await using world = new World();
   const { folder } = world;
   const program = join(folder, 'program.cjs');
   writeFileSync(
     program,
     `const answer = (message) => process.send(message, () => process.exit());
-    process.once('message', ({ name }) => {
+    process.once('message', ({ name, request }) => {
       if (name === 'backup list') answer({ kind: 'done', document: ${JSON.stringify(listed)} }); else { ${code} }
     });`,
   );
-  const [task] = tasksOf(Schedule.parse(settings), {}, folder);
+  const [task] = tasksOf(Schedule.parse(settings), { targets }, folder);
   const { signal } = new AbortController();
   return await runTask(task as Task, { folder, environment: {}, program, isUrgent: true, signal });
 }

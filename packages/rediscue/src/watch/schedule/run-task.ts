@@ -27,7 +27,7 @@ export function runTask(task: Task, options: Omit<CallOptions, 'timeoutMs'>, ear
 
 /** In each of them, `typed` is the command that a person would type to do the same. */
 const works: Record<CommandKind, (task: Task, call: Call, earlier: Runs) => Promise<Result>> = {
-  async backup({ target, options, lane }, call, earlier) {
+  async backup({ target, otherTargets = [], options, lane }, call, earlier) {
     const typed = ['backup', 'create', ...(target === null ? [] : [target]), ...flagsOf(options)];
     const folder = isAbsolute(lane) ? lane : null;
     const last = folder && earlier.map(({ details }) => Object(details)).find((each) => each.folder === folder);
@@ -35,14 +35,18 @@ const works: Record<CommandKind, (task: Task, call: Call, earlier: Runs) => Prom
       const summary = `all earlier backups are gone from ${folder}. Is its disk mounted? If so, make one by hand.`;
       return { ok: false, summary, cause: 'backup/failed', next: commandOf(typed) };
     }
-    const reply = await call('backup create', {
-      target: target ?? undefined,
-      store: options.store,
-      recipients: [options.recipient ?? []].flat(),
-      passphraseFile: options.passphraseFile,
-      maxPerSecond: options.maxRate === undefined ? undefined : (parseBytes(options.maxRate) ?? undefined),
-    });
-    if (reply.kind !== 'done') return failure(reply, 'backup/failed', typed);
+    const create = (name: string | null) =>
+      call('backup create', {
+        target: name ?? undefined,
+        store: options.store,
+        recipients: [options.recipient ?? []].flat(),
+        passphraseFile: options.passphraseFile,
+        maxPerSecond: options.maxRate === undefined ? undefined : (parseBytes(options.maxRate) ?? undefined),
+      });
+    const first = await create(target);
+    let reply = first;
+    for (const name of otherTargets) if (reply.kind === 'failed') reply = await create(name);
+    if (reply.kind !== 'done') return failure(first.kind === 'done' ? reply : first, 'backup/failed', typed);
     const { id, keys, bytes: size } = reply.document;
     const summary = `${id} has ${plural(keys, 'key')} (${bytes(size)}).`;
     const folderId = folder && (await idOf(folder));

@@ -24,6 +24,8 @@ export interface Task {
   options: TaskOptions;
   /** The target in rediscue.yaml; null lets the command choose. */
   target: string | null;
+  /** Other targets on the same server. Their users may have rights that the first one lacks. */
+  otherTargets?: readonly string[];
   timeoutMs: number;
   /** It disturbs apps: it runs at its time or not at all, and never again after a failure. */
   isDisturbing?: boolean;
@@ -58,7 +60,7 @@ export function tasksOf(settings: ScheduleSettings, project: Project, folder: st
       if (times === null) return [];
       const store = options.store ?? project.backup?.store ?? defaultStore;
       const storeId = store.includes('://') ? store.replace(/\/+$/, '') : resolve(folder, store);
-      return targetsFor(kind, target, project).map((name) => ({
+      return targetsFor(kind, target, project).map(([name = null, ...otherTargets]) => ({
         name: [kind, options.what, name, options.store].filter((part) => part != null).join(' '),
         kind,
         what:
@@ -69,6 +71,7 @@ export function tasksOf(settings: ScheduleSettings, project: Project, folder: st
         lane: kind === 'audit' ? kind : storeId,
         options,
         target: name,
+        ...(otherTargets.length > 0 && { otherTargets }),
         timeoutMs: (timeout === undefined ? null : parseDuration(timeout)) ?? timeoutMs,
         ...(kind === 'drill' && (options.what ?? 'restore') !== 'restore' && { isDisturbing: true }),
       }));
@@ -88,17 +91,17 @@ function entriesOf(given: ScheduleSettings[CommandKind]): Entry[] {
   return [given].flat().map((entry) => (typeof entry === 'string' ? { at: entry } : (entry as Entry)));
 }
 
-function targetsFor(kind: CommandKind, target: Entry['target'], { targets = {} }: Project): (string | null)[] {
-  if (kind !== 'backup' && target === undefined) return [null];
-  if (target !== undefined) return [...new Set([target].flat())];
-  const servers = new Map<string, string>();
-  // Uses that differ in their database alone have one server, and who only reads has a copy.
-  for (const [name, settings] of Object.entries(targets)) {
-    if (typeof settings !== 'string' && settings.readOnly === true) continue;
-    const place = placeOf(settings);
-    if (!servers.has(place)) servers.set(place, name);
-  }
-  return servers.size === 0 ? [null] : [...servers.values()];
+/** For each server, the names of its targets. Without a name, the command chooses. */
+function targetsFor(kind: CommandKind, target: Entry['target'], { targets = {} }: Project): string[][] {
+  if (target !== undefined) return [...new Set([target].flat())].map((name) => [name]);
+  const all = Object.entries(targets);
+  if (kind !== 'backup' || all.length === 0) return [[]];
+  // Beside other targets, one that is only read is a copy.
+  const written = all.filter(([, settings]) => typeof settings === 'string' || settings.readOnly !== true);
+  if (written.length === 0 && all.length === 1) return [[]];
+  // Targets that differ only in their database or user have one server.
+  const servers = Map.groupBy(written.length > 0 ? written : all, ([, settings]) => placeOf(settings));
+  return [...servers.values()].map((same) => same.map(([name]) => name));
 }
 
 function placeOf(target: NonNullable<Project['targets']>[string]): string {

@@ -20,6 +20,8 @@ export interface Alert {
   since: number;
   /** For a rule on a counter: when the counter last grew. */
   countedAt?: number;
+  /** It still fires, so that it doesn't flap, but the last measurement didn't show its fault. */
+  isGone?: true;
   /** Since when nothing is known of it. It stays as it is until data says more. */
   noDataSince: number | null;
   /** For how long its subject has not been watched. Time in which the agent didn't run doesn't count. */
@@ -155,6 +157,7 @@ function nextAlert(each: Case, bigger: Alert | undefined, at: number, stepMs: nu
   const level = rule.levels[shown];
   if (level === undefined)
     return before?.state === 'firing' ? { ...before, state: 'resolved', noDataSince, unwatchedMs, levels } : undefined;
+  const isGone = passed.length > 0 ? passed[0]?.isGone : outcome === 'good' || before?.isGone;
   return {
     key,
     rule: rule.id,
@@ -165,6 +168,7 @@ function nextAlert(each: Case, bigger: Alert | undefined, at: number, stepMs: nu
     value: passed[0]?.value ?? before?.value ?? 0,
     since: Math.min(...levels.flatMap((other) => other?.since ?? [])),
     ...(countedAt !== undefined && { countedAt }),
+    ...(isGone && { isGone }),
     noDataSince,
     unwatchedMs,
     explainedBy: bigger?.state === 'firing' ? (bigger.explainedBy ?? bigger.key) : null,

@@ -91,9 +91,11 @@ export class Evaluation {
     const value = (selection: Selection) => this.#leaf(selection, about, isAdded, null, (_, series) => series.value);
     switch (measure.kind) {
       case 'sum':
-        return combine(evaluate(measure.of[0]), evaluate(measure.of[1]), (one, other) => one + other);
-      case 'difference':
-        return combine(evaluate(measure.of[0]), evaluate(measure.of[1]), (one, other) => one - other);
+      case 'difference': {
+        const [first, sign] = [evaluate(measure.of[0]), measure.kind === 'sum' ? 1 : -1];
+        const both = combine(first, evaluate(measure.of[1]), (one, other) => one + sign * other);
+        return measure.orFirst ? new Map([...first, ...both]) : both;
+      }
       case 'ratio':
         return combine(evaluate(measure.part), evaluate(measure.whole), (part, whole) =>
           whole > 0 ? part / whole : Number.NaN,

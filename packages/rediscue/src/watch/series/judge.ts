@@ -26,6 +26,8 @@ export interface ExceededLimit {
   lostHosts: readonly string[];
   /** The growth of the counter, for a rule with `quietSeconds`. */
   growth?: Growth;
+  /** For a rule with `goneSeconds`: only its window still has the fault. */
+  isGone?: true;
 }
 
 /** The outcome of an alert whose condition doesn't hold now. Missing data is not good news. */
@@ -59,6 +61,7 @@ function judge(rule: AlertRule, now: Evaluation, passed: ExceededLimit[]): void 
     const lostHosts = rule.followsLostServer ? now.series.lostHosts(value.watched.subject.group, now.at) : [];
     const [counter] = selectionsOf(measure);
     const growth = counter && rule.quietSeconds && now.growthOf(counter, value.watched, 1000 * rule.quietSeconds);
+    const isGone = counter && rule.goneSeconds && now.growthOf(counter, value.watched, 1000 * rule.goneSeconds)?.isOver;
     for (const level of levels.filter((each) => isBeyond(bad, each.limit, value))) {
       passed.push({
         rule,
@@ -68,6 +71,7 @@ function judge(rule: AlertRule, now: Evaluation, passed: ExceededLimit[]): void 
         measuredAt: value.at,
         lostHosts,
         ...(growth && { growth }),
+        ...(isGone && { isGone }),
       });
     }
   }

@@ -1,5 +1,6 @@
 import type { RootCause } from '../../diagnose/report/contract.ts';
 import type { Agent } from '../agent/agent.ts';
+import { currentProblems } from '../incidents/current.ts';
 import type { Diagnosis } from '../incidents/root-cause.ts';
 import type { State } from '../overview/contract.ts';
 import type { Incident } from '../store/tables/incidents.ts';
@@ -30,7 +31,7 @@ export function problemsOf({ open, diagnosis, members }: Pick<Agent, 'open' | 'd
     cause,
     group: groups.get(cause.target ?? '') ?? null,
   }));
-  const found = open.map((incident): Problem & { cause: string | null } => {
+  const found = currentProblems(open).map((incident): Problem & { cause: string | null } => {
     const { group, wake, severity, headline, cause } = incident;
     const known = causes.find((each) => each.cause.code === cause && each.group === group);
     const affected = affectedBy(incident);

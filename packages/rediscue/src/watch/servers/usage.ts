@@ -1,4 +1,5 @@
 import type { Member } from '../agent/members.ts';
+import { hitRate } from '../charts/hit-rate.ts';
 import { SeriesGrid } from '../charts/series-grid.ts';
 import type { Store } from '../store/index.ts';
 import { remembered } from '../store/remembered.ts';
@@ -67,7 +68,7 @@ export function usageOf(members: readonly Pick<Member, 'planned' | 'last'>[], ra
     blockedClients: gauge('redis_blocked_clients'),
     operationsPerSecond: rate('operations'),
     lookupsPerSecond: lookups,
-    hitRate: hits === null || !lookups ? null : hits / lookups,
+    hitRate: hits === null || misses === null ? null : hitRate(hits, misses),
     bytesInPerSecond: rate('bytesIn'),
     bytesOutPerSecond: rate('bytesOut'),
   };

@@ -24,7 +24,7 @@ test.runIf(can('chromium'))(
     const tile = (name: string) => page.locator('.tiles > div', { hasText: name }).locator('b').textContent();
     await eventually('the keys of shop are shown', async () => (await tile('Keys')) === '1,500');
     await eventually('reads are counted', async () => {
-      await shop.call('GET', 'order:1');
+      await shop.call('MGET', ...Array.from({ length: 20 }, () => 'order:1'));
       return /\d %/.test((await tile('Hit rate')) ?? '');
     });
     expect(await page.locator('.groups tbody tr').count()).toBe(2);

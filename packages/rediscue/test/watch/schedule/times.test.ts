@@ -117,6 +117,7 @@ describe('the tasks of the settings', () => {
     [{ all: { sentinels: ['s1', 's2'] }, reports: { host: 'b', readOnly: true } }, ['all']],
     [{ a: 'sentinel://s1?master=a', b: 'sentinel://s1?master=b', c: 'sentinel://s1?master=b&db=1' }, ['a', 'b']],
     [{ reports: { host: 'b', readOnly: true } }, [null]],
+    [{ a: { host: 'a', readOnly: true }, b: { host: 'b', readOnly: true } }, ['a', 'b']],
   ])('back up each server of %o once', (targets, expected) => {
     expect(tasks('backup: "02:00"', { targets }).map(({ target }) => target)).toEqual(expected);
   });

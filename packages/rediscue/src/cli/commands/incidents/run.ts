@@ -16,7 +16,7 @@ type IncidentCall = Call<typeof known>;
 const isForPeople = ({ wake }: Incident): boolean => wake !== 'log';
 
 export async function runAlerts({ options }: IncidentCall, world: World): Promise<Outcome> {
-  const { document, isCalm, wrong, unclear, pauses } = await openAlerts({ project: options.project }, world);
+  const { document, isCalm, wrong, unclear, pauses, gone } = await openAlerts({ project: options.project }, world);
   const status = isCalm ? 0 : 1;
   if (options.json) return { status, stdout: jsonText(document) };
   const { isWatching, unwatched } = document;
@@ -25,10 +25,11 @@ export async function runAlerts({ options }: IncidentCall, world: World): Promis
     wrong.length === 0 ? calmText(isWatching, unclear) : wrong.map((each) => openText(each, now, isWatching)).join('');
   // Without other alerts, `unclear` names them.
   const more = wrong.length === 0 ? '' : unwatchedText(unwatched, wrong);
+  const ended = gone.map((note) => `${clean(note)}\n`).join('');
   const paused = pauses.map((pause) => `${pauseText(pause)}\n`).join('');
   return {
     status,
-    stdout: sentences(shownOn(world.stdout, `${text}${more}${paused}`), world.stdout),
+    stdout: sentences(shownOn(world.stdout, `${text}${ended}${more}${paused}`), world.stdout),
     ...(!isWatching && wrong.length > 0 && { stderr: "`rediscue watch` isn't running, so this may have changed.\n" }),
   };
 }

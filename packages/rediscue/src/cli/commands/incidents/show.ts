@@ -8,6 +8,7 @@ import type { Unclear } from '../../../watch/agent/now.ts';
 import type { Wrong } from '../../../watch/agent/status.ts';
 import { unwatchedSentence } from '../../../watch/agent/unwatched.ts';
 import type { Happenings } from '../../../watch/commands/what-happened.ts';
+import { goneSince } from '../../../watch/incidents/current.ts';
 import { listed } from '../../../watch/incidents/rule-sentence.ts';
 import { type Step, stepText } from '../../../watch/incidents/step.ts';
 import { waitingFor } from '../../../watch/incidents/waiting.ts';
@@ -64,7 +65,9 @@ export function unwatchedText(servers: readonly { instance: string; why: string 
 }
 
 /** One line of the list. */
-export function incidentLine({ id, opened, resolved, acknowledged, headline }: Incident): string {
+export function incidentLine(incident: Incident): string {
+  const { id, opened, acknowledged, headline } = incident;
+  const resolved = incident.resolved ?? goneSince(incident);
   const ongoing = acknowledged === null ? 'open' : 'acknowledged';
   const state = resolved === null ? ongoing : duration(resolved - opened);
   return `${id}  ${dayAndTime(opened)}  ${state.padEnd(12)}  ${resolved === null ? '✖' : '✔'} ${clean(headline)}\n`;

@@ -60,6 +60,8 @@ export interface AlertRule {
    * times the last pause between two counts. Prometheus waits until the window is empty.
    */
   quietSeconds?: number;
+  /** The same for a rule that keeps firing until its window is empty: the agent only shows its fault as gone. */
+  goneSeconds?: number;
   /** While it fires, other alerts on the same machine or group are not sent: one message for one dead machine. */
   silences?: 'host' | 'group';
   /**

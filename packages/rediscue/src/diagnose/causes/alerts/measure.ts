@@ -25,7 +25,8 @@ export type Measure =
   | (Selection & { kind: 'share-of-time'; seconds: number })
   /** Seconds since or until the time that the metric holds. */
   | (Selection & { kind: 'age' | 'time-left' })
-  | { kind: 'sum' | 'difference'; of: readonly [Measure, Measure] }
+  /** `orFirst`: a subject without the second number has the first. */
+  | { kind: 'sum' | 'difference'; of: readonly [Measure, Measure]; orFirst?: true }
   /** No number where the whole is 0: a limit of 0 means none. */
   | { kind: 'ratio'; part: Measure; whole: Measure }
   /**

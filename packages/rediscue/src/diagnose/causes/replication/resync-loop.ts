@@ -1,5 +1,6 @@
 import { addressText } from '../../../common/address.ts';
 import { bytes, mebibyte } from '../../../common/bytes.ts';
+import { isReader } from '../../../facts/replica-reader.ts';
 import { type CauseFinding, defineCause, type EndpointView, staleReplicas } from '../define.ts';
 import { logOf } from '../example-parts.ts';
 import { type Action, administer, changeSettings, fix } from '../fixes/index.ts';
@@ -185,10 +186,6 @@ const recent = (at: EndpointView, keep: (event: LogEvent) => boolean): LogEvent[
   (at.get('log')?.events ?? []).filter(
     (event) => event.afterLastStart && keep(event) && (eventAge(at, event) ?? Number.POSITIVE_INFINITY) < recentSeconds,
   );
-
-/** In the server's log, who takes a copy without listening anywhere: a backup, an archive, `redis-cli --rdb`. */
-const isReader = (replica: string | undefined): boolean =>
-  replica !== undefined && /<unknown-(replica|slave)-port>|:65536$/.test(replica);
 
 function copiesFrom(replica: EndpointView, primary: EndpointView): boolean {
   const source = roleOf(replica) === 'replica' ? sourceOf(replica) : undefined;

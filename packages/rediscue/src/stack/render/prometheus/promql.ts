@@ -39,8 +39,10 @@ export function promqlOf(measure: Measure, about: Subject): string {
   const write = (each: Measure): string => {
     switch (each.kind) {
       case 'sum':
-      case 'difference':
-        return `(${write(each.of[0])} ${each.kind === 'sum' ? '+' : '-'} ${write(each.of[1])})`;
+      case 'difference': {
+        const both = `(${write(each.of[0])} ${each.kind === 'sum' ? '+' : '-'} ${write(each.of[1])})`;
+        return each.orFirst ? `(${both} or ${write(each.of[0])})` : both;
+      }
       case 'ratio':
         return `${write(each.part)} / (${write(each.whole)} > 0)`;
       case 'time-until-full': {

@@ -47,6 +47,7 @@ export const Incident = z
       description: 'For how long writes failed. Null: none was seen to fail, or they still fail.',
     }),
     opened: time,
+    goneSince: time.optional().meta({ description: 'Its problem ended then. It stays open in case that comes back.' }),
     worse: time.nullable().meta({ description: 'When it last became worse.' }),
     acknowledged: time.nullable(),
     acknowledgedBy: AcknowledgedBy,

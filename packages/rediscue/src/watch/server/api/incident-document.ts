@@ -1,4 +1,5 @@
 import { outageMsOf } from '../../events/story.ts';
+import { goneSince } from '../../incidents/current.ts';
 import { acknowledgerOf } from '../../on-call/acknowledged.ts';
 import { callsOf } from '../../on-call/words.ts';
 import type { Incident as Stored } from '../../store/tables/incidents.ts';
@@ -9,6 +10,7 @@ export function incidentDocument(incident: Stored): Incident {
   const { id, key, headline, severity, wake, cause, rule, subject, group, host, opened, worse } = incident;
   const { symptom = null, next = null, value = null, limit = null, affected = [], waiting = [] } = detailsOf(incident);
   const { who } = detailsOf(incident);
+  const gone = goneSince(incident);
   return {
     ...{ id, key, headline, symptom, next, severity, wake, cause, rule, value, limit, subject, group, host, affected },
     ...(who !== undefined && { who }),
@@ -19,6 +21,7 @@ export function incidentDocument(incident: Stored): Incident {
     acknowledged: orNull(incident.acknowledged),
     acknowledgedBy: acknowledgerOf(incident),
     onCall: onCallOf(incident),
+    ...(gone !== null && { goneSince: iso(gone) }),
     resolved: orNull(incident.resolved),
   };
 }

@@ -1,6 +1,8 @@
 import { hostname } from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { dayMs } from '../../../common/duration.ts';
+import { wrongNow } from '../../agent/status.ts';
+import type { BackupList } from '../../backups/desk.ts';
 import type { Overview } from '../../overview/contract.ts';
 import { type OverviewInput, overviewOf } from '../../overview/index.ts';
 import { startCommand } from '../../overview/start-command.ts';
@@ -55,11 +57,18 @@ export function latestOverview(watching: Watching): Promise<Overview> {
     const past = await own.past.get(now, () => pastOf(watching, now));
     const limits = agent.open.length > 0 ? [] : await soon(own.limits.get(now, () => limitsOf(watching, now)));
     return overviewOf({
-      ...{ now, host: hostname(), command, agent, ...past },
+      ...{ now, host: hostname(), command, agent, ...past, backups: defaultBackups(watching) },
       ...{ channels: channels(), pauses: pauses(), due: [...due(now + 7 * dayMs), ...limits] },
       ...{ startedAt: now - process.uptime() * 1_000, knowsDeployments: knowsDeployments(), waiting: waiting() },
     });
   });
+}
+
+/** Only the page of a problem shows them, and it doesn't wait for the store. A diagnosis reads a configured one. */
+function defaultBackups({ agent, backups }: Watching): BackupList | null {
+  const isConfigured = agent.diagnosis?.report.evidence.some(({ probe }) => probe === 'backups');
+  if (isConfigured || wrongNow(agent).length === 0) return null;
+  return backups();
 }
 
 /** The overview doesn't wait for a slow forecast, which then comes with a later answer. */

@@ -1,4 +1,5 @@
 import type { Agent } from '../../agent/agent.ts';
+import type { BackupList } from '../../backups/desk.ts';
 import type { LogStatus } from '../../logs/index.ts';
 import type { ChannelStatus } from '../../notices/queue.ts';
 import type { Due } from '../../overview/upcoming.ts';
@@ -9,6 +10,7 @@ import type { Store } from '../../store/index.ts';
 export interface Watching {
   agent: Agent;
   store: Pick<Store, 'incidents' | 'events' | 'reports' | 'series' | 'logLines' | 'logCauses' | 'traffic' | 'state'>;
+  backups(): BackupList | null;
   channels(): readonly ChannelStatus[];
   /** The logs that are followed. */
   logs(): readonly LogStatus[];

@@ -7,7 +7,7 @@ import { isComplete } from './complete.ts';
 import { readBlock } from './fold.ts';
 import type { KnownSubject, NamedSeries, Names } from './names.ts';
 import { unpackSamples } from './raw.ts';
-import { coarse, fine, rowOf, spanOf, type Tier } from './tiers.ts';
+import { coarse, fine, rowOf, spanOf, startOf, type Tier } from './tiers.ts';
 
 export interface SeriesQuery {
   /** A field that is left out matches everything. */
@@ -61,9 +61,10 @@ function readSubject(
   const slots = Math.max(1, Math.ceil(to / stepMs) - first);
   const charts = new Map(wanted.map(({ id }) => [id, new Block(slots)]));
 
+  const starts = tier === null ? [] : blockStarts(database, tier, from, to);
   if (tier !== null)
     for (const [id, chart] of charts)
-      for (let start = Math.floor(from / spanOf(tier)) * spanOf(tier); start < to; start += spanOf(tier)) {
+      for (const start of starts) {
         const block = readBlock(database, tier, rowOf(tier, start, id));
         for (let slot = 0; block !== null && slot < tier.slots; slot++) {
           const at = start + slot * tier.stepMs;
@@ -92,6 +93,18 @@ function readSubject(
   // Open pages ask every few seconds.
   for (const chart of charts.values()) chart.letGo();
   return read;
+}
+
+/** When the stored blocks between two times begin. Empty years cost nothing. */
+function blockStarts(database: Database, tier: Tier, from: number, to: number): number[] {
+  const starts: number[] = [];
+  for (let at = from; ; ) {
+    const row = Math.min(rowOf(tier, Math.max(0, at), 0), Number.MAX_SAFE_INTEGER);
+    const [next] = database.all<{ id: number }>(`SELECT id FROM ${tier.table} WHERE id >= ? ORDER BY id LIMIT 1`, row);
+    if (next === undefined || startOf(tier, next.id) >= to) return starts;
+    starts.push(startOf(tier, next.id));
+    at = startOf(tier, next.id) + spanOf(tier);
+  }
 }
 
 /** An hour of a server is several megabytes, of which few are needed at a time. */

@@ -38,6 +38,8 @@ test.for(['built-in', 'webassembly'] as const)('one sample in 90 days is still s
   expect(chart?.at.length).toBeLessThanOrEqual(300);
   expect(Math.max(...(chart?.max ?? []).map(Number))).toBe(9000);
   expect(new Set(chart?.min)).toEqual(new Set([100]));
+  // Years without data aren't read.
+  expect(read(store, { from: 0, to: 8e15 })[0]?.max).toContain(9000);
   store.close();
 });
 

@@ -31,6 +31,7 @@ export const application = defineRules([
     ),
     unit: 'share',
     levels: [warning(0.001, minutes(5))],
+    goneSeconds: 20,
     says: '{value} of the connections that {subject} opens to Redis fail.',
     cause: 'app/endpoint-failing',
     examples: {
@@ -156,6 +157,7 @@ export const application = defineRules([
     ),
     unit: 'share',
     levels: [warning(0.001, minutes(5))],
+    goneSeconds: 20,
     says: '{value} of the requests to {http_route} of {subject} fail.',
     cause: 'app/endpoint-failing',
     examples: {

@@ -30,6 +30,7 @@ function burning(
     ...(level === 'page' ? { worsens: 'budget-burns-slowly' } : {}),
     followsLostServer: true,
     isSymptom: true,
+    goneSeconds: 20,
     says: `Applications couldn't write to {subject} for {value} of the last ${span}. The goal is 0.1 % at most.`,
     cause: 'app/endpoint-failing',
     examples: {

@@ -59,6 +59,7 @@ export const clients = defineRules([
       holdsData,
       { measure: failedShare(minutes(1)), above: 0.001 },
     ],
+    goneSeconds: 20,
     says: 'At least {value} of the commands to {subject} fail.',
     cause: 'app/endpoint-failing',
     examples: {

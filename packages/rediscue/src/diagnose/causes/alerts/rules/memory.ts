@@ -15,6 +15,8 @@ const counted: Measure = {
   kind: 'difference',
   of: [value('redis_memory_used_bytes'), value('redis_mem_not_counted_for_eviction_bytes')],
 };
+/** Some managed services don't report their buffers. */
+const usedShare = ratio({ ...counted, orFirst: true }, value('redis_memory_max_bytes'));
 /** Replicas ignore their own limit. */
 const keepsEverything = value('redis_instance_info', { where: { role: 'master', maxmemory_policy: 'noeviction' } });
 
@@ -33,7 +35,7 @@ const memoryOf = ({ used = 0, uncounted = 0, limit = 1000, policy = 'noeviction'
 export const memory = defineRules([
   {
     id: 'memory-near-limit',
-    measure: ratio(value('redis_memory_used_bytes'), value('redis_memory_max_bytes')),
+    measure: usedShare,
     unit: 'share',
     levels: [warning(thresholds.memoryShare, minutes(5)), critical(0.85, minutes(2))],
     except: isCache,
@@ -50,6 +52,8 @@ export const memory = defineRules([
       ],
       good: [
         { redis_memory_used_bytes: 700, redis_memory_max_bytes: 1000 },
+        // The buffer of a stuck replica.
+        memoryOf({ used: 870, uncounted: 810 }),
         // No limit is set.
         { redis_memory_used_bytes: 900, redis_memory_max_bytes: 0 },
         {
@@ -128,7 +132,7 @@ export const memory = defineRules([
     bad: 'below',
     levels: [warning(days(3), hours(1))],
     // An almost empty server that is being filled says nothing about days.
-    only: [{ measure: ratio(value('redis_memory_used_bytes'), value('redis_memory_max_bytes')), above: 0.5 }],
+    only: [{ measure: usedShare, above: 0.5 }],
     except: isCache,
     says: 'The memory of {subject} will be full in {value}.',
     cause: 'memory/near-limit',
@@ -146,6 +150,7 @@ export const memory = defineRules([
     unit: 'count',
     only: [{ measure: ratio(misses, reads), above: 1 - thresholds.hitShare }],
     levels: [warning(100, minutes(5))],
+    goneSeconds: 20,
     says: "The data of {subject} doesn't fit: {value} keys a second are evicted, and many are read again.",
     cause: 'memory/eviction-churn',
     examples: {
