@@ -7,6 +7,7 @@ import type { HarmLine } from './causes/harm/line.ts';
 import type { EndpointView, ProjectView } from './causes/view.ts';
 import { keyText } from './finding-key.ts';
 import { type JudgedFinding, targetsWay } from './findings.ts';
+import { needed } from './report/by-hand.ts';
 import type { ReportedHarm } from './report/contract.ts';
 import { isSerious } from './report/verdict-line.ts';
 import { reportedFixes, withOwnTools } from './reported-fixes.ts';
@@ -73,6 +74,7 @@ export function reportedHarm({ at, line, cause, finding }: JudgedHarm, facts?: F
   const action = targetsWay(line.next, at.target);
   const fixes = reportedFixes([action], undefined, facts?.usesSudo);
   const [next] = facts ? withOwnTools(fixes, facts) : fixes;
+  const note = next && needed(next).join(' ');
   return {
     kind,
     reason,
@@ -86,7 +88,7 @@ export function reportedHarm({ at, line, cause, finding }: JudgedHarm, facts?: F
     commands,
     clients,
     summary,
-    next: { title: action.title, command: next?.commands[0] ?? null },
+    next: { title: action.title, command: next?.commands[0] ?? null, ...(note && { note }) },
     explainedBy: (cause ?? finding)?.cause.code ?? null,
   };
 }

@@ -29,11 +29,30 @@ export const ErrorCounts = z.object({
 });
 export type ErrorCounts = z.infer<typeof ErrorCounts>;
 
-/** The incidents of the project's agent that are open, or did harm within a day. */
+/** What a drill did to some servers. Their counters and logs show it like any trouble. */
+export const DrillTrace = z.object({
+  from: z.iso.datetime(),
+  /** While it runs: the latest time at which it ends. */
+  until: z.iso.datetime(),
+  isRunning: z.boolean(),
+  /** By the address of each server: how many of the drill's own writes it refused, by error code. */
+  refused: z.record(z.string(), z.record(z.string(), z.number())),
+  /** The server whose process it stopped, and the one that became the primary. */
+  stopped: z.string().optional(),
+  promoted: z.string().optional(),
+});
+export type DrillTrace = z.infer<typeof DrillTrace>;
+
+/** The drills that disturbed a server at this time. */
+export const drillsAt = (drills: readonly DrillTrace[], server: string, ms: number): DrillTrace[] =>
+  drills.filter(({ from, until, refused }) => server in refused && Date.parse(from) <= ms && ms <= Date.parse(until));
+
+/** The incidents of the project's agent that are open, or did harm within a day, and the last drills. */
 export const HistoryFact = z.object({
   isWatching: z.boolean(),
   /** Why its store couldn't be read. */
   unreadable: z.string().optional(),
+  drills: z.array(DrillTrace).optional(),
   incidents: z.array(
     z.object({
       id: z.string(),

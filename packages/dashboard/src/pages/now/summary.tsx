@@ -146,7 +146,7 @@ function tilesOf(usage: Usage): [title: string, value: string, more: string | fa
     memoryBytes !== null &&
     maxMemoryBytes !== null &&
     `${percent(memoryBytes / maxMemoryBytes)} of ${amount(maxMemoryBytes, 'bytes')}`;
-  const reads = usage.hitRate === null ? 'hardly any reads' : `of ${amount(lookups, 'count')} reads/s`;
+  const reads = usage.hitRate === null ? 'no steady reads' : `of ${amount(lookups, 'count')} reads/s`;
   return [
     ['Operations', amount(operations, 'per-second'), operations !== null && 'in the last minute'],
     ['Memory', amount(memoryBytes, 'bytes'), limit],

@@ -13,6 +13,7 @@ export function Traffic({ summary }: { summary: Summary | null }) {
       <section aria-labelledby="top">
         <div class="head">
           <h2 id="top">Top commands</h2>
+          <span class="faint opt">measured once a minute</span>
           <a class="all" href={`/traffic${asSearch({ instance: trafficOf })}`}>
             All traffic of {trafficOf}
           </a>
@@ -43,7 +44,7 @@ const Top = ({ top }: Pick<Summary, 'top'>) => (
                 from <bdi>{client}</bdi>
               </span>
             )}
-            {failedShare !== undefined && <p class="w">{percent(failedShare)} fail</p>}
+            {failedShare !== undefined && <p class="w">{percent(failedShare)} failed</p>}
           </td>
           <td class="n">{`${isEstimated ? '~' : ''}${amount(callsPerSecond, 'per-second')}`}</td>
           <td class="n">

@@ -1,4 +1,5 @@
 import type { RunbooksDocument } from '../../../../rediscue/src/run/contract.ts';
+import { AgentText } from '../../parts/agent-text.tsx';
 
 type Parameters = RunbooksDocument['runbooks'][number]['parameters'];
 type Targets = RunbooksDocument['targets'];
@@ -45,10 +46,7 @@ export function Values({ parameters, targets, given, mustChoose, onDone }: Value
       {isChoice && <Place server={server?.name ?? null} {...{ targets, given, mustChoose }} />}
       {fields.map(({ name, what, example, isRequired }) => (
         <label key={name}>
-          {what}
-          <small>
-            On the command line: <code>--set {name}=…</code>
-          </small>
+          <FieldName name={name} what={what} />
           <input
             name={name}
             required={isRequired}
@@ -68,6 +66,21 @@ export function Values({ parameters, targets, given, mustChoose, onDone }: Value
         </button>
       </div>
     </form>
+  );
+}
+
+/** A name such as `to` says little, so the first sentence of its description leads. */
+function FieldName({ name, what }: { name: string; what: string }) {
+  const [title = name, ...more] = what.split(/(?<=\.) /);
+  return (
+    <>
+      <span>
+        <AgentText text={title.replace(/\.$/, '')} />
+      </span>
+      <small>
+        <AgentText text={[...more, `(\`--set ${name}=…\`)`].join(' ')} />
+      </small>
+    </>
   );
 }
 

@@ -8,6 +8,7 @@ test.each([
   'ERR wrong number of arguments: HELLO 3 AUTH <username> <password>',
   'use redis-cli --user <user-name> -h <host>, or "<your password here>".',
   'File "<stdin>", line 1, in <module>',
+  '  File "<frozen runpy>", line 198, in _run_module_as_main',
   'echo done >> $GITHUB_ENV',
   'at new Promise (<anonymous>) at <anonymous>',
 ])('placeholders stay readable: %s', (text) => {

@@ -51,6 +51,10 @@ const aclRules = /\bacl\b|setuser|\buser\s+\S+\s+(?:on|off|[<>~&+-])|[\s'"](?:[+
  */
 export const maskText = (text: string): string => maskSecrets(text).slice(0, maxLength);
 
+/** Python's tracebacks name a built-in module like this: `File "<frozen runpy>"`. `at`: its first quote. */
+const isFrozenModule = (text: string, at: number): boolean =>
+  /^File "<frozen [\w.]+>", line /.test(text.slice(Math.max(0, at - 5), at + 100));
+
 /** The same at full length. */
 export function maskSecrets(text: string): string {
   const mayCompare = /[<>]=/.test(text) && !aclRules.test(text);
@@ -65,8 +69,10 @@ export function maskSecrets(text: string): string {
     .replace(cliVariable, '$1***')
     .replace(cliPassword, '$1***')
     .replace(option, '$1***')
-    .replace(aclPassword, (whole: string, before: string, prose: string | undefined, sign: string) =>
-      prose !== undefined || isOperator(whole) ? whole : `${before}${sign}***`,
+    .replace(
+      aclPassword,
+      (whole: string, before: string, prose: string | undefined, sign: string, at: number, all: string) =>
+        prose !== undefined || isFrozenModule(all, at) || isOperator(whole) ? whole : `${before}${sign}***`,
     )
     .replace(clientLine, hideRestIn)
     .replace(/>>> 'user .*/gi, hideRestIn)

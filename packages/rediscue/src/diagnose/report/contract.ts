@@ -198,7 +198,11 @@ export const ReportedHarm = z.object({
   commands: z.array(z.string()),
   clients: z.array(z.string()).meta({ description: 'Whom it hit. For a flush or a stall: who sent the command.' }),
   summary: z.string(),
-  next: z.object({ title: z.string(), command: z.string().nullable() }),
+  next: z.object({
+    title: z.string(),
+    command: z.string().nullable(),
+    note: z.string().optional().meta({ description: 'What the command needs, such as a password.' }),
+  }),
   explainedBy: code.nullable().meta({ description: 'The finding that explains or states it; null if there is none.' }),
 });
 export type ReportedHarm = z.infer<typeof ReportedHarm>;

@@ -31,6 +31,7 @@ export function harmText(harm: readonly ReportedHarm[], width: number, limit = h
     return [
       ...wrap(clean(text), width - 4, '    ', '  - '),
       ...(hasFix || next.command === null ? [] : [`      ${clean(next.command)}`]),
+      ...(hasFix || next.note === undefined ? [] : wrap(next.note, width - 4, '    ')),
     ];
   });
   return ['  What happened:', ...lines, ...(harm.length > limit ? [`  - and ${harm.length - limit} more`] : [])];

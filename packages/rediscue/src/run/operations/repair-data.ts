@@ -63,7 +63,8 @@ export const repairData = defineOperation<typeof RepairInput, { kept: string[] }
   do: async (input, { signal }, { kept }) => {
     await whenUnused(input.folder, signal);
     await repairFiles(input, kept, signal);
-    return `${input.to} can be loaded. The damaged files are in ${join(input.folder, input.keptIn)}`;
+    const before = input.copy === undefined && input.what === 'snapshot' ? ` The snapshot had ${input.from}.` : '';
+    return `${input.to} can be loaded.${before} The damaged files are in ${join(input.folder, input.keptIn)}`;
   },
   check: async (input, { signal }) => ((await isRepaired(input, signal)) ? null : 'it is still damaged'),
   undo: async ({ folder, names, keptIn }, tools, { kept }) => {

@@ -1,6 +1,9 @@
 import { appendFileSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { keepOwner } from '../../common/os/file-owner.ts';
+import { writeWhole } from '../../common/whole-file.ts';
+import type { DrillTrace } from '../../facts/harm.ts';
+import { readTraces, tracesFile } from '../../run/diagnose/drill-traces.ts';
 import type { DrillEntry, DrillHistory, Trend } from './contract.ts';
 
 /** The folder with a project's drill history, and the plan of a network that is cut. */
@@ -28,6 +31,16 @@ export function addToHistory(project: string, entry: DrillEntry): void {
   if (isNew) keepOwner(file);
 }
 
+const maxTraces = 100;
+
+/** Adds or updates what a drill did. Rejects with a system error where the project can't be written. */
+export async function saveTrace(project: string, trace: DrillTrace): Promise<void> {
+  makeDrillsFolder(project);
+  const others = readTraces(project).filter(({ from }) => from !== trace.from);
+  await writeWhole(tracesFile(project), JSON.stringify([...others, trace].slice(-maxTraces)));
+  keepOwner(tracesFile(project));
+}
+
 /** All drills of a project, the newest first. */
 export function readHistory(project: string): DrillEntry[] {
   if (!existsSync(fileOf(project))) return [];
@@ -48,6 +61,7 @@ export function forgetDrills(project: string, target: string): void {
   const kept = readHistory(project).filter((entry) => entry.target !== target);
   if (!existsSync(fileOf(project))) return;
   rmSync(fileOf(project));
+  if (kept.length === 0) rmSync(tracesFile(project), { force: true });
   for (const entry of kept) addToHistory(project, entry);
   const folder = drillsOf(project);
   if (readdirSync(folder).every((name) => name === '.gitignore')) rmSync(folder, { recursive: true });

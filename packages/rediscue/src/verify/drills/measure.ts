@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import type { Context } from '../../common/context.ts';
 import { until } from '../../common/wait.ts';
 import { CheckFailed } from '../../redis/checks/check.ts';
 import { keySeconds } from '../../redis/checks/writer.ts';
@@ -9,6 +10,7 @@ import { Apps } from './apps/index.ts';
 import { drillErrors } from './errors.ts';
 import { longestGap, longestOverlap } from './periods.ts';
 import { type DrillServer, ServerWriter } from './server-writer.ts';
+import { beginTrace, type Effects } from './trace.ts';
 
 /** Servers with the same data, and the apps that write to them. */
 export interface DrillGroup {
@@ -21,6 +23,8 @@ export interface DrillGroup {
 /** What is done to the group while apps write. */
 interface Disturbance<After> {
   start(): Promise<void>;
+  /** It stops the process of the primary. */
+  stopsPrimary?: boolean;
   /** A network that is cut, for as long as that lasts. */
   cut?: {
     servers: readonly string[];
@@ -71,9 +75,11 @@ const warmUpWrites = 200;
  */
 export async function measure<After>(
   { servers, apps: setups, tag }: DrillGroup,
-  { start, cut, settle, timeoutMs = recoveryMs }: Disturbance<After>,
-  signal: AbortSignal,
+  { start, stopsPrimary, cut, settle, timeoutMs = recoveryMs }: Disturbance<After>,
+  { folder, signal }: Pick<Context, 'folder' | 'signal'>,
 ): Promise<Measurement<After>> {
+  const endTrace = await beginTrace(folder, servers, timeoutMs);
+  const effects: Effects = {};
   const startWriter = (server: DrillServer) => new ServerWriter(server, tag, expiryOf(timeoutMs));
   const writers = servers.map(startWriter);
   const inside = cut?.inside.map(startWriter) ?? [];
@@ -90,6 +96,7 @@ export async function measure<After>(
     const isSame = cut !== undefined && !isCut(first);
     const began = performance.now();
     await start();
+    if (stopsPrimary) effects.stopped = first.address;
     const cutAt = performance.now();
     if (isSame) await sleep(Math.min(withoutReplicasMs, timeoutMs), undefined, { signal });
     const isUncut = isSame && writers.some((each) => isCut(each) && each.lastAnswered > cutAt);
@@ -113,6 +120,7 @@ export async function measure<After>(
     const after = await settle();
     await end();
     const last = newest(writers);
+    if (last !== first) effects.promoted = last.address;
     const server = servers.find(({ name }) => name === last.node) as DrillServer;
     const kept = await keptBy(server, [...writers, ...inside], signal);
     const lostOf = (all: readonly ServerWriter[]) =>
@@ -133,6 +141,7 @@ export async function measure<After>(
     };
   } finally {
     await end();
+    await endTrace([...writers, ...inside], effects);
   }
 }
 

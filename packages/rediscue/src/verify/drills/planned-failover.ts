@@ -47,7 +47,7 @@ export async function drillPlannedFailover(
     using _ = context.progress?.(() => `Failing over ${name}`);
     const began = performance.now();
     const settle = () => untilWhole(target, group, began, signal);
-    const measured = await measure(group, { start, settle }, signal).catch(explained);
+    const measured = await measure(group, { start, settle }, context).catch(explained);
     return await disturbanceReport({ ...measured, target: name, fault: 'planned', from, limits }, false);
   };
   return runDrill(

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { World } from '../../../../../testbed/index.ts';
 import { unattendedContext } from '../../common/context.ts';
+import { readTraces } from '../../run/diagnose/drill-traces.ts';
 import { bringUp } from '../../stack/bring-up.ts';
 import { FailoverDrillDocument } from '../../stack/contract.ts';
 import { RunningStack } from '../../stack/files/running.fixture.ts';
@@ -21,4 +22,5 @@ test('a drill freezes the primary as it is after the question, and sees a single
   const drill = FailoverDrillDocument.parse(document);
   expect(drill).toMatchObject({ from: 'node-1', to: 'node-1', lost: 0, twoPrimariesMs: 0, status: 'healthy' });
   expect(drill.outageMs).toBeGreaterThan(200);
+  expect(readTraces(world.folder)).toMatchObject([{ isRunning: false, stopped: `127.0.0.1:${status.nodes[0]?.port}` }]);
 });

@@ -116,7 +116,7 @@ async function takeAway(
   });
   try {
     const group = await groupOfStack({ stack, folder, status, secrets: await secretsOf(folder), signal }, primary);
-    const measured = await measure(group, { start, settle }, signal);
+    const measured = await measure(group, { start, settle, stopsPrimary: true }, context);
     const { after, began } = measured;
     return { ...measured, after: after.isUp ? after.at - began : null, status: after.status };
   } catch (error) {

@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import { addressText } from '../../common/address.ts';
 import { printable } from '../../common/printable.ts';
 import { enter } from '../../stack/acceptance/session.ts';
 import { shardsOf } from '../../stack/acceptance/shards.ts';
@@ -32,7 +33,11 @@ export function drillServerOf(
   from?: string,
 ): DrillServer {
   const authority = stack.tls ? readFileSync(layout(folder).certificates.authority) : null;
-  return { name, open: (signal) => enter({ host, port }, authority, 'app', secrets.app, signal, from) };
+  return {
+    name,
+    address: addressText({ host, port }),
+    open: (signal) => enter({ host, port }, authority, 'app', secrets.app, signal, from),
+  };
 }
 
 /** A drill on a broken stack would break more, and prove nothing. Throws `stack/no-drill`. */

@@ -1,6 +1,7 @@
 import { hostname } from 'node:os';
 import { rememberedTunnels, restoreTunnels } from '../../diagnose/probes/identity/tunnels.ts';
 import type { Traffic } from '../../facts/traffic.ts';
+import { readTraces } from '../../run/diagnose/drill-traces.ts';
 import type { ProjectTarget } from '../../run/diagnose/find-targets.ts';
 import { ApplicationErrors, type ApplicationState } from '../applications/errors.ts';
 import { watchApplications } from '../applications/index.ts';
@@ -80,6 +81,7 @@ export class Agent {
     this.#incidents = new IncidentDesk({
       ...this.#options,
       events: this.#events,
+      drills: () => readTraces(folder),
       waiting: this.#waiting,
       isUnwatched: (name) => this.#health.isUnwatched(name),
       problems: () => [...this.#options.problems(), ...this.#health.problems(this.open)],

@@ -1,4 +1,5 @@
 import { alertRules } from '../../diagnose/causes/alerts/index.ts';
+import type { DrillTrace } from '../../facts/harm.ts';
 import type { Events } from '../events/index.ts';
 import { storyIn } from '../events/story.ts';
 import { StoryBook } from '../events/story-book.ts';
@@ -19,6 +20,7 @@ interface Options
     'clock' | 'store' | 'notices' | 'onCall' | 'problems' | 'link' | 'takeAcknowledged' | 'backups'
   > {
   events: Events;
+  drills: () => readonly DrillTrace[];
   waiting: NonNullable<BookOptions['waiting']>;
   who: NonNullable<BookOptions['who']>;
   /** Takes the name of a server or a machine. */

@@ -283,7 +283,7 @@ test('the NOAUTH of each diagnosis is no error, and those of an app are', async 
 
 test('the hit rate is that of the reads of its time, and there is none if only our checks read', async () => {
   await using world = new World();
-  const reads = (at: number) => Math.min(at, 20) * 600 + Math.floor(at) * 2;
+  const reads = (at: number) => Math.min(at, 20) * 600 + Math.floor(at) * 60;
   const of = (at: number) => ({
     redis_keyspace_hits_total: 1e6 + 3 * reads(at),
     redis_keyspace_misses_total: reads(at),

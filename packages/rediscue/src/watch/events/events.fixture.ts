@@ -1,3 +1,4 @@
+import type { DrillTrace } from '../../facts/harm.ts';
 import { endpointAt, parseTarget } from '../../redis/target/index.ts';
 import { IncidentDesk } from '../agent/incident-desk.ts';
 import type { PlannedServer } from '../agent/plan.ts';
@@ -118,6 +119,7 @@ export class MadeUpGroup {
   culprit = { who: null as string | null, isWaiting: false };
   readonly servers: MadeUpServer[] = [];
   readonly notices: Notice[] = [];
+  drills: DrillTrace[] = [];
   readonly timeline: TimelineEvent[] = [];
   readonly stored = new Map<string, Incident>();
   backups: Backups = { listed: { store: '', backups: [], damaged: [], archived: [] } };
@@ -188,6 +190,7 @@ export class MadeUpGroup {
   #newDesk(): IncidentDesk {
     return new IncidentDesk({
       isUnwatched: () => false,
+      drills: () => this.drills,
       ...{ events: this.#events, onCall: null, problems: () => [], link: () => null, takeAcknowledged: async () => [] },
       clock: { now: () => this.now } as never,
       store: { saveIncident: async (incident: Incident) => this.stored.set(incident.id, incident) } as never,

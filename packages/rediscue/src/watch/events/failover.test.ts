@@ -252,3 +252,16 @@ test('the settings that the Sentinels have for another primary do not count', as
   }
   expect(await group.run(20)).toEqual([expect.stringContaining('2 of 3 left: if the primary dies now, nothing')]);
 });
+
+test.each([
+  [60_000, 'During a drill: '],
+  [-2_000, ''],
+])('a failover %i ms before the end of a drill is reported', async (leftMs, words) => {
+  const { group, primary, promote } = await sentinelGroup();
+  const iso = (ms: number) => new Date(group.now + ms).toISOString();
+  group.drills = [{ from: iso(-5_000), until: iso(leftMs), isRunning: leftMs > 0, refused: { '10.0.0.1:6379': {} } }];
+  primary.fault = 'refused';
+  await group.run(6);
+  promote();
+  expect(await group.run(20)).toEqual([`opened ${died.replace('page: ', `page: ${words}`)}`]);
+});

@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { hourMs } from '../../common/duration.ts';
+import { type DrillTrace, drillsAt } from '../../facts/harm.ts';
 import type { PlannedServer } from '../agent/plan.ts';
 import { type Diagnosis, IncidentBook, idOf, isTold, type News, remindedNext } from '../incidents/index.ts';
 import { stopClientStep } from '../incidents/next-step.ts';
@@ -36,6 +37,7 @@ interface Options {
   who: (cause: string, servers: readonly PlannedServer[], since: number) => { who: string | null; isWaiting: boolean };
   /** The project's backups. It is asked only when keys are lost. */
   backups: () => Promise<Backups>;
+  drills: () => readonly DrillTrace[];
 }
 
 interface Situation {
@@ -102,7 +104,14 @@ export class StoryBook {
     if (before === undefined && (text === null || !isDue(story, group, at))) return;
     if (story.kind === 'data-loss') story.isSettled ||= text?.isSettled === true;
     if (before !== undefined) this.#keepUp(before, story, end === null ? text : null, at, news);
-    else if (text !== null) this.#open(key, story, text, situation, news);
+    else if (text !== null) this.#open(key, story, this.#withDrill(story, text), situation, news);
+  }
+
+  /** Apps feel a drill like any fault, and it may go wrong. So it is reported, but named. */
+  #withDrill(story: Story, text: StoryText): StoryText {
+    const drills = story.kind === 'data-loss' ? [] : this.#options.drills();
+    const isDuring = serversOf(story).some((server) => drillsAt(drills, server, story.since).length > 0);
+    return isDuring ? { ...text, happened: `During a drill: ${text.happened}` } : text;
   }
 
   /** Null: there is nothing new to say, or not yet. */

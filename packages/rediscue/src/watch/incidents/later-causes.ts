@@ -31,6 +31,8 @@ export class LaterCauses {
     if (!hasRoot || cause === sent.cause) return false;
     if (sent.cause === unexplainedHarm) return true;
     if (each.rule === null) return false;
+    // What is left after a repair didn't cause the outage.
+    if (each.isGone || (sent.wake === 'page' && each.wake !== 'page' && cause === each.cause)) return false;
     // The message had no cause, or only that of its rule.
     if (sent.cause === null || (!each.isSymptom && sent.cause === each.cause)) return true;
     if (stagesOfRestart.includes(cause ?? '') && !wasAnswering(sent.cause)) return false;

@@ -28,15 +28,19 @@ test('a repair shows at once, and a fault that comes back is the same incident',
   const [first] = shownAt(20, [full, nearlyFull], oom);
   expect(shownAt(30, [held])).toEqual([]);
   expect(book.open).toHaveLength(1);
+  expect(shownAt(35, [{ ...held, explainedBy: down.key }])).toEqual([]);
   expect(shownAt(40, [full, nearlyFull], oom)).toMatchObject([{ isDown: true, incident: { id: first?.incident?.id } }]);
   expect(events).toEqual(['opened']);
 });
 
 test('an outage lasts while a diagnosis finds its cause, and then only the milder problem is shown', () => {
-  const { shownAt } = watching();
+  const { events, shownAt } = watching();
   shownAt(20, [full, nearlyFull], oom);
   expect(shownAt(30, [nearlyFull], oom)).toMatchObject([{ isDown: true }]);
   expect(shownAt(40, [nearlyFull])).toMatchObject([{ isDown: false, headline: expect.stringContaining('90 % full') }]);
+  for (const second of [50, 70])
+    expect(shownAt(second, [nearlyFull], 'memory/near-limit')[0]?.headline).toContain('90 %');
+  expect(events).toEqual(['opened']);
 });
 
 test('good numbers ask for a diagnosis, and prove nothing without it', () => {

@@ -41,9 +41,11 @@ export class Recoveries {
     // The clock may have been set back.
     const since = Math.min(before?.since ?? this.#unconfirmed.get(key) ?? goneAt ?? at, at);
     this.forget(key);
+    // While a bigger fault lasts, nothing new is known of this one.
+    if (each?.isExplained) return before;
     const isMilder = wake === 'page' && each?.wake === 'ticket' && each.cause !== cause;
     const isGone = each === undefined ? goneAt !== undefined : each.isGone;
-    if (wake === 'log' || each?.isExplained || !(isGone || isMilder)) return null;
+    if (wake === 'log' || !(isGone || isMilder)) return null;
     const servers = serversOf(incident, planned);
     const isChecked =
       diagnosis !== null &&

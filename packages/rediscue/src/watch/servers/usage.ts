@@ -1,5 +1,5 @@
 import type { Member } from '../agent/members.ts';
-import { hitRate } from '../charts/hit-rate.ts';
+import { hasSteadyReads } from '../charts/hit-rate.ts';
 import { SeriesGrid } from '../charts/series-grid.ts';
 import type { Store } from '../store/index.ts';
 import { remembered } from '../store/remembered.ts';
@@ -17,7 +17,7 @@ const counters = {
 type Counter = keyof typeof counters;
 
 /** How fast the counters of each server grew in a second, by its address. Null: too few samples. */
-export type Rates = ReadonlyMap<string, Readonly<Record<Counter, number | null>>>;
+export type Rates = ReadonlyMap<string, Readonly<Record<Counter, number | null> & { isRarelyRead?: boolean }>>;
 
 const windowMs = 60_000;
 const keptMs = 5_000;
@@ -36,7 +36,8 @@ function ratesOf(series: readonly SeriesPoints[], span: { from: number; to: numb
     servers.map(([instance, own]) => {
       const measured = new SeriesGrid(own, span);
       const rates = Object.entries(counters).map(([counter, metric]) => [counter, average(measured.rate(metric))]);
-      return [instance, Object.fromEntries(rates)];
+      const isRarelyRead = !hasSteadyReads(measured.rate(counters.hits), measured.rate(counters.misses));
+      return [instance, { ...Object.fromEntries(rates), isRarelyRead }];
     }),
   );
 }
@@ -57,6 +58,7 @@ export function usageOf(members: readonly Pick<Member, 'planned' | 'last'>[], ra
   const rate = (counter: Counter) =>
     total(({ planned, last }) => (last?.isUp ? (rates.get(planned.subject.instance)?.[counter] ?? null) : null));
   const [hits, misses] = [rate('hits'), rate('misses')];
+  const isRarelyRead = members.every(({ planned }) => rates.get(planned.subject.instance)?.isRarelyRead);
   const lookups = hits === null || misses === null ? null : hits + misses;
   return {
     keys: gauge('redis_db_keys'),
@@ -68,7 +70,7 @@ export function usageOf(members: readonly Pick<Member, 'planned' | 'last'>[], ra
     blockedClients: gauge('redis_blocked_clients'),
     operationsPerSecond: rate('operations'),
     lookupsPerSecond: lookups,
-    hitRate: hits === null || misses === null ? null : hitRate(hits, misses),
+    hitRate: hits === null || !lookups || isRarelyRead ? null : hits / lookups,
     bytesInPerSecond: rate('bytesIn'),
     bytesOutPerSecond: rate('bytesOut'),
   };

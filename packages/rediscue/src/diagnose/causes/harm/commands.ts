@@ -6,6 +6,7 @@ import { type Failure, failuresIn } from '../../../facts/failures.ts';
 import type { EndpointView } from '../define.ts';
 import { type Action, administer, call, fix, showKeys, showTraffic } from '../fixes/index.ts';
 import { appsBy, appText, callsOf } from '../live/index.ts';
+import { isDrillRunning, withoutDrills } from './drills.ts';
 import { type HarmLine, isFew, whenText } from './line.ts';
 import { type RefusedTest, refusedTest } from './refused-test.ts';
 
@@ -43,9 +44,9 @@ const maxChecks = 100;
 /** A mistake in fewer of a command's calls is the app's own business. */
 const notableShare = 0.01;
 
-/** The errors that apps got since the start, without those of our own diagnoses. */
+/** The errors that apps got since the start, without those of our own diagnoses and drills. */
 export function countedFailures(at: EndpointView): Failure[] {
-  const counts = errorCounts(new Map(Object.entries(at.value('info') ?? {})));
+  const counts = withoutDrills(at, errorCounts(new Map(Object.entries(at.value('info') ?? {}))));
   const tries = (name: string) =>
     (callsOf(at, name) ?? 0) + (counts.commands.find(({ command }) => command === commandName(name))?.refused ?? 0);
   // Each diagnosis asks these once, before it reads INFO. A service may have renamed ACL.
@@ -68,6 +69,9 @@ export function failedCommands(at: EndpointView): HarmLine[] {
   const codes = new Set([...current, ...total].map(({ code }) => code));
   // The ACL log knows more about these.
   if (at.get('acl')?.log.state === 'ok') codes.delete('NOPERM');
+  // Only at its end does a drill say how many of these were its own.
+  const toReplica = [...current, ...total].flatMap(({ code, commands }) => (code === 'READONLY' ? commands : []));
+  if (isDrillRunning(at) && toReplica.every(({ command }) => command === 'SET')) codes.delete('READONLY');
   if (refusal) codes.add(refusal.code);
   return [...codes].flatMap((code) => {
     const [all, now] = [total, current].map((failures) => failures.find((each) => each.code === code));

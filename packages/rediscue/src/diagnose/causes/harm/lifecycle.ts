@@ -4,6 +4,7 @@ import type { LogKind } from '../../../facts/log-kinds.ts';
 import type { EndpointView } from '../define.ts';
 import { type Action, call, fix, managerOf, run } from '../fixes/index.ts';
 import { callsOf, eventAge, lastEvent, persists, quoted, roleOf, sharesHistory } from '../live/index.ts';
+import { asDrill, drillsSinceStart, isByDrill, startAge } from './drills.ts';
 import { agoText, type HarmLine, isUpForDays, whenText } from './line.ts';
 
 function readLog(at: EndpointView, title: string): Action {
@@ -79,6 +80,9 @@ export function restart(at: EndpointView): HarmLine | null {
     next: isLoss
       ? fix('If it had data that you need, see which backups have it', run('rediscue', 'backup', 'list'))
       : readLog(at, 'See how it stopped'),
+    ...(!isLoss &&
+      isByDrill(at, 'stopped', startAge(at)) &&
+      asDrill(`A drill restarted ${at.subject} ${agoText(uptime)}.`)),
     evidence: ['info', 'log'],
   };
 }
@@ -87,6 +91,8 @@ export function failover(at: EndpointView): HarmLine | null {
   if (!wasPromoted(at)) return null;
   const logged = lastEvent(at, 'became-primary');
   const ageSeconds = logged && eventAge(at, logged);
+  // Without a log, there may have been another failover since.
+  const mayBeDrill = ageSeconds === undefined && drillsSinceStart(at).some(({ promoted }) => promoted === at.subject);
   return {
     kind: 'failover',
     count: 1,
@@ -94,8 +100,10 @@ export function failover(at: EndpointView): HarmLine | null {
     isMinor: ageSeconds === undefined && isUpForDays(at, 7),
     summary:
       `${at.subject} became the primary in a failover ${ageSeconds === undefined ? 'at some time ' : ''}` +
-      `${whenText(at, ageSeconds)}.`,
+      `${whenText(at, ageSeconds)}${mayBeDrill ? ', probably in a drill' : ''}.`,
     next: readLog(at, 'See what came before it'),
+    ...(isByDrill(at, 'promoted', ageSeconds) &&
+      asDrill(`A drill made ${at.subject} the primary ${whenText(at, ageSeconds)}.`)),
     evidence: ['info', 'log'],
   };
 }

@@ -72,7 +72,7 @@ async function cutOff(zone: Zone, cutMs: number, context: DrillContext): Promise
   const settle = () => zone.untilHealthy(began);
   try {
     const disturbance = { start, cut: { servers, inside, heal }, settle, timeoutMs: cutMs };
-    return await measure(zone.group, disturbance, signal).catch(explained);
+    return await measure(zone.group, disturbance, context).catch(explained);
   } catch (error) {
     await network?.heal();
     throw signal.aborted ? drillErrors.interrupted({ now: 'The network is restored.' }) : error;
