@@ -14,6 +14,7 @@ import type { Acknowledger } from '../on-call/acknowledged.ts';
 import { isAnswering } from '../probes/answering.ts';
 import type { ProbeResult } from '../probes/server-probe.ts';
 import type { Incident } from '../store/tables/incidents.ts';
+import { markedIfInDrill } from '../timeline/during-drill.ts';
 import { TrafficRecorder } from '../traffic/recorder.ts';
 import { repeat } from './clock.ts';
 import { Diagnoses } from './diagnoses.ts';
@@ -281,7 +282,8 @@ export class Agent {
     const events = this.#roles.update(planned.subject, before, last);
     this.#events.watch(this.#inventory.planned, last.at);
     const { lines, needsDiagnosis } = this.#events.hear(member, this.#options.clock.now());
-    for (const event of [...lines, ...events]) this.#options.store.addEvent(event).catch(() => undefined);
+    for (const event of [...lines, ...events])
+      this.#options.store.addEvent(markedIfInDrill(event, readTraces(this.#options.folder))).catch(() => undefined);
     if (needsDiagnosis) this.#diagnoses.soon();
     // A server that refused writes and then stops answering has a second fault.
     const isNewFailure = !last.isUp && (before?.isUp !== false || (isAnswering(before) && !isAnswering(last)));

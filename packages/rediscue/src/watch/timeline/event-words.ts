@@ -171,5 +171,6 @@ const words: Readonly<Record<TimelineEvent['kind'], (details: Details, about: Ev
 /** One line of the timeline. An event of a newer release is named by its kind. */
 export function eventWords({ kind, details, ...about }: TimelineEvent): EventWords {
   const said = words[kind]?.(asObject(details), about) ?? kind;
-  return typeof said === 'string' ? { says: said, more: null } : { says: said[0], more: said[1] };
+  const [says, more] = typeof said === 'string' ? [said, null] : said;
+  return { says: asObject(details).isInDrill ? `${says} during a drill` : says, more };
 }
