@@ -8,27 +8,16 @@ import { type CopiedKey, dumpOf } from './copies.ts';
 /** In place of UNLINK's reply: the key differs from its copy, and stays. */
 export const hasChanged = -1;
 
-/**
- * ARGV, for each key: the SHA-1 of the copy, and the lowest and highest PTTL. It also runs on a server whose memory is
- * full. An error is nil, so that it doesn't hide what was deleted before it.
- */
+/** ARGV: the SHA-1 of the copy, and the lowest and highest PTTL. It also runs on a server whose memory is full. */
 const script = `
-local function delete(key, at)
-  local value = redis.call('DUMP', key)
-  if not value then return 0 end
-  local left = redis.call('PTTL', key)
-  local isSame = redis.sha1hex(value) == ARGV[at - 2] and left >= tonumber(ARGV[at - 1]) and left <= tonumber(ARGV[at])
-  return isSame and redis.call('UNLINK', key) or ${hasChanged}
-end
-local replies = {}
-for index, key in ipairs(KEYS) do
-  local worked, reply = pcall(delete, key, 3 * index)
-  replies[index] = worked and reply
-end
-return replies`;
+local value = redis.call('DUMP', KEYS[1])
+if not value then return 0 end
+local left = redis.call('PTTL', KEYS[1])
+if redis.sha1hex(value) ~= ARGV[1] or left < tonumber(ARGV[2]) or left > tonumber(ARGV[3]) then return ${hasChanged} end
+return redis.call('UNLINK', KEYS[1])`;
 
 /** The server counts these as commands. If we didn't, we would take them for those of apps, and slow down. */
-const callsOfScript = (reply: number): number => (reply === 1 ? 3 : 1 + Number(reply === hasChanged));
+const callsOfScript = (reply: number): number => ({ 0: 1, [hasChanged]: 2 })[reply] ?? 3;
 
 /** Allows for the time that a command takes to reach the server. */
 const ttlSlackMs = 1000;
@@ -37,11 +26,9 @@ const ttlSlackMs = 1000;
 const ttlRange = ({ leftMs, askedAt }: CopiedKey): [number, number] =>
   leftMs < 0 ? [leftMs, leftMs] : [Math.max(0, leftMs - Math.ceil(performance.now() - askedAt) - ttlSlackMs), leftMs];
 
-function scriptFor(copies: readonly CopiedKey[]): Command {
-  const words = ['EVAL', script, String(copies.length), ...copies.map(({ key }) => key)];
-  for (const copy of copies)
-    words.push(createHash('sha1').update(copy.value).digest('hex'), ...ttlRange(copy).map(String));
-  return words;
+function scriptFor(copy: CopiedKey): Command {
+  const checksum = createHash('sha1').update(copy.value).digest('hex');
+  return ['EVAL', script, '1', copy.key, checksum, ...ttlRange(copy).map(String)];
 }
 
 /** The script's comparison, made here. Null: the key may be deleted. */
@@ -68,14 +55,11 @@ export class UnchangedDeleter {
   readonly #server: LiveServer;
   #hasScripts: boolean | undefined;
   readonly #isCluster: boolean;
-  /** Whether a script may have keys of several slots. A proxy only tells by refusing it. */
-  #takesMany: boolean;
   #hasWatch: boolean | undefined;
 
   constructor(server: LiveServer) {
     this.#server = server;
     this.#isCluster = server.info.get('cluster_enabled') === '1';
-    this.#takesMany = !this.#isCluster;
   }
 
   /** `onReply` gets UNLINK's reply for each key, or `hasChanged`. */
@@ -99,26 +83,14 @@ export class UnchangedDeleter {
   /** Returns the keys for which the script was refused. */
   #withScript(copies: readonly CopiedKey[], onReply: OnReply): Promise<CopiedKey[]> {
     return this.#server.pacer.map(copies, { kind: 'script', weigh }, async (slice, ask) => {
-      const unsettled = (some: CopiedKey[], replies: readonly Reply[]): CopiedKey[] =>
-        some.filter(({ key }, index) => {
-          const reply = replies[index];
-          if (typeof reply !== 'number') return true;
-          this.#server.commands += callsOfScript(reply);
-          onReply(key, reply);
-          return false;
-        });
-      let rest = slice;
-      if (this.#takesMany && slice.length > 1) {
-        const [replies] = await ask([scriptFor(slice)]);
-        // A proxy may send all to the shard of the first key, where the others only seem to be gone.
-        if (Array.isArray(replies))
-          rest = unsettled(
-            slice,
-            replies.map((reply) => reply || null),
-          );
-        else this.#takesMany = false;
-      }
-      return unsettled(rest, (await ask(rest.map((copy) => scriptFor([copy])))).flat());
+      const replies = await ask(slice.map(scriptFor));
+      return slice.filter(({ key }, index) => {
+        const reply = replies[index];
+        if (typeof reply !== 'number') return true;
+        this.#server.commands += callsOfScript(reply);
+        onReply(key, reply);
+        return false;
+      });
     });
   }
 

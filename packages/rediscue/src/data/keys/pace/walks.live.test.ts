@@ -3,7 +3,6 @@ import { Readable } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { listenSlowly, startServer, World } from '../../../../../../testbed/index.ts';
-import { RedisError } from '../../../redis/index.ts';
 import { parseTarget } from '../../../redis/target/index.ts';
 import { createBackup } from '../../backup/create/index.ts';
 import { openStore } from '../../backup/stores/index.ts';
@@ -49,16 +48,6 @@ it.each(['+eval', '-eval'])('%s: saves large batches before it deletes, and keep
   expect(file.length).toBeLessThan(6);
   expect(await restoreKeys(Readable.from(file), servers, ignore)).toMatchObject({ restored: 1500, left: 0 });
   expect(String(await near.call('GET', 'key:700'))).toBe('new');
-});
-
-it.each([
-  { what: 'refuses', reply: new RedisError("CROSSSLOT Keys in request don't hash to the same slot") },
-  { what: 'misdirects', reply: Array(100).fill(0) },
-])('deletes behind a proxy that $what scripts with several keys', async ({ reply }) => {
-  const { server, keep } = await farServer(100);
-  const ask = server.ask.bind(server);
-  server.ask = async (commands) => (commands[0]?.[0] === 'EVAL' && commands[0][2] !== '1' ? [reply] : ask(commands));
-  expect(await deleteKeys(server, '*', keep, signal, ignore)).toMatchObject({ deleted: 100, failed: 0 });
 });
 
 it('undoes TTLs that were set after a slow sync', async () => {
