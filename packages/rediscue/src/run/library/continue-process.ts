@@ -1,6 +1,7 @@
 import { againWithSudo } from '../../common/os/root.ts';
 import { runErrors } from '../errors.ts';
 import { continueProcess as operation } from '../operations/processes/continue-process.ts';
+import { knownProcess } from '../operations/processes/same-process.ts';
 import { defineRunbook } from '../runbook.ts';
 import { oneServer } from './one-server.ts';
 
@@ -28,7 +29,7 @@ export const continueProcess = defineRunbook({
     const { pid, startedAt } = process;
     return {
       title: `Let ${chosen.subject} continue`,
-      operations: [operation({ server: chosen.subject, pid, startedAt })],
+      operations: [operation({ server: chosen.subject, ...knownProcess(pid, startedAt) })],
       ...(isOfOtherUser(pid) && { notes: [`Process ${pid} belongs to another user. ${againWithSudo}`] }),
     };
   },

@@ -20,6 +20,7 @@ import { EngineClient } from '../engine-client.ts';
 import { runErrors } from '../errors.ts';
 import { mountOf } from '../operations/containers/carry-data.ts';
 import { restartServer } from '../operations/processes/restart-server.ts';
+import { knownProcess } from '../operations/processes/same-process.ts';
 import { readStart, restartByHand } from '../operations/processes/start-again.ts';
 import { foresee } from '../restart/foreseen.ts';
 import { linesAtStart } from '../restart/lines.ts';
@@ -163,15 +164,13 @@ async function runnerOf(at: EndpointView, project: string, tools: Situation['too
       why: `the process of ${at.subject} can't be seen from here`,
       instead: runsOnThisMac(at) ? restartOnMac(at) : 'Run this on its machine, as root.',
     });
-  const { pid, startedAt } = process;
+  const known = knownProcess(process.pid, process.startedAt);
   const folder = stackFolder(at, project);
   const node = folder === null ? undefined : stackIn(folder)?.nodes.find(({ port }) => port === portOf(at));
-  if (folder !== null && node) return { kind: 'stack', folder, node: node.name, pid, startedAt };
+  if (folder !== null && node) return { kind: 'stack', folder, node: node.name, ...known };
   // The diagnosis may not have had the time to ask.
-  const unit = ownUnit(at) ?? (await unitOfProcess(pid, tools.signal))?.unit;
-  return unit
-    ? { kind: 'systemd', unit: unit.name, isUser: unit.isUser, pid, startedAt }
-    : { kind: 'nobody', pid, startedAt };
+  const unit = ownUnit(at) ?? (await unitOfProcess(known.pid, tools.signal))?.unit;
+  return unit ? { kind: 'systemd', unit: unit.name, isUser: unit.isUser, ...known } : { kind: 'nobody', ...known };
 }
 
 /** On macOS, even root doesn't see how a process was started. */

@@ -4,8 +4,9 @@ import { againWithSudo } from '../../../common/os/root.ts';
 import { until } from '../../../common/wait.ts';
 import { runErrors } from '../../errors.ts';
 import { defineOperation, losesNothing } from '../../operation.ts';
+import { KnownProcess, statOfSame } from './same-process.ts';
 
-const Input = z.object({ server: z.string(), pid: z.number(), startedAt: z.string() });
+const Input = z.object({ server: z.string(), ...KnownProcess.shape });
 
 const answerMs = 30_000;
 const stopMs = 5000;
@@ -21,10 +22,9 @@ export const continueProcess = defineOperation('continue-process', Input, {
     seconds: 1,
   }),
   loses: losesNothing,
-  observe: async ({ pid, startedAt }) => {
-    const now = statOf(pid);
-    if (now === null || !isSameStart(now.startedAtMs, startedAt))
-      return { is: 'changed', what: `process ${pid} is gone` };
+  observe: async (input) => {
+    const now = statOfSame(input);
+    if (now === null) return { is: 'changed', what: `process ${input.pid} is gone` };
     return { is: now.state === 'T' ? 'before' : 'after' };
   },
   do: async ({ server, pid }, tools) => {
@@ -51,7 +51,3 @@ function send(pid: number, signal: NodeJS.Signals): void {
     });
   }
 }
-
-/** The time of a start is computed from the uptime, and differs a little each time. */
-export const isSameStart = (ms: number | null, startedAt: string): boolean =>
-  ms !== null && Math.abs(ms - Date.parse(startedAt)) < 1000;

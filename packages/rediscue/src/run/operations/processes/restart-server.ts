@@ -1,6 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { z } from 'zod';
-import { statOf } from '../../../common/os/proc.ts';
 import { quoted } from '../../../common/quoted.ts';
 import { until } from '../../../common/wait.ts';
 import { readWanted, writeWanted } from '../../../stack/wanted.ts';
@@ -15,13 +14,13 @@ import type { Tools } from '../../tools.ts';
 import { hostAndPort, primaryOf } from '../replication/role.ts';
 import { answers, isListening, runs } from './answers.ts';
 import { callManager, systemctlFor } from './call-manager.ts';
-import { isSameStart } from './continue-process.ts';
 import { heldBy, keepData, loaded, lostData } from './held.ts';
 import { isUnfinished, restoreLive, saveLive } from './live-settings.ts';
+import { KnownProcess, statOfSame } from './same-process.ts';
 import { readStart, type Start, startAgain } from './start-again.ts';
 import { StartData } from './start-data.ts';
 
-const running = { pid: z.number(), startedAt: z.string() };
+const running = KnownProcess.shape;
 const Input = z.object({
   server: z.string(),
   /** Somebody can log in to it before the restart. */
@@ -181,8 +180,8 @@ async function copyAgain(name: string, primary: string, tools: Tools): Promise<v
 }
 
 const isAlive = (by: Exclude<By, { kind: 'container' }>): boolean => {
-  const now = statOf(by.pid);
-  return now !== null && now.state !== 'Z' && isSameStart(now.startedAtMs, by.startedAt);
+  const now = statOfSame(by);
+  return now !== null && now.state !== 'Z';
 };
 
 /** It is down, or on its way there. While it waits for its replicas, it still answers. */
