@@ -21,12 +21,12 @@ export const isStillFound = (incident: Incident, { diagnosis, planned }: Situati
 
 /** Finds open incidents that got better. Good numbers aren't enough: a later diagnosis has to miss the cause, too. */
 export class Recoveries {
-  /** By incident: since when its numbers are better. */
-  readonly #unconfirmed = new Map<string, number>();
+  /** By incident: since when its numbers are better, and the last diagnosis that still found its cause. */
+  readonly #unconfirmed = new Map<string, { betterAt: number; foundAt: number }>();
 
   /** The beginnings of those that wait for a diagnosis. */
   get unconfirmedSince(): number[] {
-    return [...this.#unconfirmed.values()];
+    return [...this.#unconfirmed.values()].map(({ betterAt }) => betterAt);
   }
 
   forget(key: string): void {
@@ -38,8 +38,9 @@ export class Recoveries {
     const { at, diagnosis, planned } = situation;
     const { key, wake, cause } = incident;
     const { recovery: before = null } = detailsOf(incident);
+    const { betterAt = goneAt ?? at, foundAt = 0 } = this.#unconfirmed.get(key) ?? {};
     // The clock may have been set back.
-    const since = Math.min(before?.since ?? this.#unconfirmed.get(key) ?? goneAt ?? at, at);
+    const since = Math.min(before?.since ?? Math.max(betterAt, foundAt), at);
     this.forget(key);
     // While a bigger fault lasts, nothing new is known of this one.
     if (each?.isExplained) return before;
@@ -51,8 +52,12 @@ export class Recoveries {
       diagnosis !== null &&
       diagnosis.at >= since &&
       (servers.length === 0 || (covers(diagnosis, servers) && hasInfoOf(diagnosis, servers)));
-    if (isStillFound(incident, situation) || (before === null && !isChecked)) {
-      this.#unconfirmed.set(key, before === null ? since : at);
+    const isFound = diagnosis !== null && isStillFound(incident, situation);
+    if (isFound || (before === null && !isChecked)) {
+      this.#unconfirmed.set(key, {
+        betterAt: before === null ? Math.min(betterAt, at) : at,
+        foundAt: isFound ? diagnosis.at : foundAt,
+      });
       return null;
     }
     if (each === undefined || isGone) return before?.remaining === null ? before : { since, remaining: null };

@@ -37,6 +37,8 @@ const noValues: Values = new Map();
 
 /** A window counts as full from this share on. */
 const fullShare = 0.9;
+/** Outages that are further apart aren't one fault that comes and goes. */
+const flappingMs = 300_000;
 
 /** The measures at one time. Those that several rules use are computed once. */
 export class Evaluation {
@@ -84,6 +86,23 @@ export class Evaluation {
       at: Math.max(...all.map(({ changedAt }) => changedAt)),
       isOver: all.every(({ at, changedAt, pauseMs }) => at - changedAt >= Math.max(quietMs, 3 * pauseMs)),
     };
+  }
+
+  /** Whether what a measure counts has stopped, although its window still has it. */
+  isGone(measure: Measure, watched: WatchedSubject, quietMs: number): boolean {
+    const [counter] = selectionsOf(measure);
+    if (counter === undefined) return false;
+    if (measure.kind === 'share-of-time') {
+      const all = watched.families.get(counter.metric)?.series ?? [];
+      const mayReturn = ({ at, changedAt, pauseMs }: (typeof all)[number]) =>
+        at - changedAt < Math.max(quietMs, pauseMs > flappingMs ? 0 : 3 * pauseMs);
+      return all.length > 0 && all.every((series) => series.value === 0 && !mayReturn(series));
+    }
+    const growth = this.growthOf(counter, watched, quietMs);
+    if (!growth?.isOver) return false;
+    // A pause in the traffic is no repair: something has to have worked since.
+    const hasGrown = (whole: Selection) => (this.growthOf(whole, watched, 0)?.at ?? 0) > growth.at;
+    return measure.kind !== 'ratio' || selectionsOf(measure.whole).some(hasGrown);
   }
 
   #evaluate(measure: Measure, about: About, isAdded: boolean): Values {

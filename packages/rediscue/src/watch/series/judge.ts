@@ -61,7 +61,7 @@ function judge(rule: AlertRule, now: Evaluation, passed: ExceededLimit[]): void 
     const lostHosts = rule.followsLostServer ? now.series.lostHosts(value.watched.subject.group, now.at) : [];
     const [counter] = selectionsOf(measure);
     const growth = counter && rule.quietSeconds && now.growthOf(counter, value.watched, 1000 * rule.quietSeconds);
-    const isGone = counter && rule.goneSeconds && now.growthOf(counter, value.watched, 1000 * rule.goneSeconds)?.isOver;
+    const isGone = rule.goneSeconds && now.isGone(measure, value.watched, 1000 * rule.goneSeconds);
     for (const level of levels.filter((each) => isBeyond(bad, each.limit, value))) {
       passed.push({
         rule,
