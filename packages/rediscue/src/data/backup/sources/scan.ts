@@ -215,7 +215,12 @@ async function valuesOf(batch: readonly SizedKey[], db: number, scan: Scan): Pro
   const work = { kind: 'copy', weigh: ({ bytes }: SizedKey) => weightOf(2, hasSizes ? bytes : 0) };
   const dumps = await pacer.map(batch, work, (slice, ask) => dumpsOf(slice, ask, hasExactExpiry));
   const pieces: Buffer[] = [];
-  for (const { key, left, dump, nowMs } of dumps) {
+  const readAt = performance.now();
+  for (const { key, dump, nowMs: batchMs, left: early } of dumps) {
+    // Without DUMP, values are read one by one. The app may have renewed the TTL by then.
+    const isStale = dump instanceof RedisError && Number(early) >= 0;
+    const left = isStale ? await scan.call([hasExactExpiry ? 'PEXPIRETIME' : 'PTTL', key]) : early;
+    const nowMs = batchMs + (isStale ? Math.round(performance.now() - readAt) : 0);
     if (left instanceof RedisError) throw backupErrors.notScanned({ server, reply: left.text });
     // A key that was missing a moment ago may be back, and would be saved without its TTL.
     const value = left === -2 ? null : await encodedValue(key, dump, scan);

@@ -108,13 +108,15 @@ const lengthCommands = new Map(
 );
 /** A generous guess. */
 const elementBytes = 100;
+/** One element may be large, so a batch has only some dozens of such keys. */
+const leastBytes = 20_000;
 
 /** Sizes by lengths, for a server without MEMORY USAGE, such as ElastiCache Serverless. */
 async function estimatedSizes(ask: Ask, keys: readonly Buffer[]): Promise<Reply[]> {
   const types = (await ask(keys.map((key) => ['TYPE', key]))).map((type) => text(type) ?? '');
   const lengths = await ask(keys.map((key, index) => [lengthCommands.get(types[index] ?? '') ?? 'EXISTS', key]));
   return lengths.map((length, index) =>
-    typeof length === 'number' && types[index] !== 'string' ? length * elementBytes : length,
+    typeof length === 'number' && types[index] !== 'string' ? Math.max(leastBytes, length * elementBytes) : length,
   );
 }
 
@@ -150,8 +152,8 @@ async function dumpsOf(pacer: Pacer, keys: readonly SizedKey[], onTooBig: () => 
       onTooBig();
       return [];
     }
-    const dumps: Dump[] = [];
-    for (const key of keys) dumps.push(...(await dumpsOf(pacer, [key], onTooBig)));
-    return dumps;
+    const half = keys.length >> 1;
+    const first = await dumpsOf(pacer, keys.slice(0, half), onTooBig);
+    return [...first, ...(await dumpsOf(pacer, keys.slice(half), onTooBig))];
   }
 }

@@ -19,6 +19,9 @@ export interface Shortening {
   jitter: number;
 }
 
+/** If the app renews a TTL between our record and our change, an undo sets the older one. So that time is short. */
+const expiringBatch = 200;
+
 /** Before 7.0, PEXPIRE had no option to only shorten a TTL. ARGV: milliseconds. */
 const shortenScript = `
 local left = redis.call('PTTL', KEYS[1])
@@ -45,7 +48,8 @@ export async function expireKeys(
     done.firstFailure ??= reply.text;
   };
   const { pacer } = server;
-  for await (const keys of server.keys({ match })) {
+  /** `putOff` takes the keys that have a TTL instead. */
+  const change = async (keys: readonly Buffer[], putOff: Buffer[] | null): Promise<void> => {
     const records: Command[] = [];
     const changes: { key: Buffer; endsAt: number }[] = [];
     await pacer.each(keys, { kind: 'PTTL', weigh: () => 1 }, async (slice, ask) => {
@@ -58,6 +62,10 @@ export async function expireKeys(
         if (Number.isNaN(left) || left === -2) continue;
         if (left >= 0 && left <= withinMs) {
           done.left++;
+          continue;
+        }
+        if (left >= 0 && putOff !== null) {
+          putOff.push(key);
           continue;
         }
         const endsAt = now + Math.max(1, Math.round(withinMs * (1 - jitter * Math.random())));
@@ -81,6 +89,12 @@ export async function expireKeys(
         }
       })
       .finally(() => onProgress(done.shortened + done.left));
+  };
+  for await (const keys of server.keys({ match })) {
+    const expiring: Buffer[] = [];
+    await change(keys, keys.length > expiringBatch ? expiring : null);
+    for (let from = 0; from < expiring.length; from += expiringBatch)
+      await change(expiring.slice(from, from + expiringBatch), null);
   }
   return done;
 }

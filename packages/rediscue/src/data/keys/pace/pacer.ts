@@ -1,3 +1,4 @@
+import { setMaxListeners } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Command, Connection, Reply } from '../../../redis/index.ts';
 import { bytesOf } from './batches.ts';
@@ -50,7 +51,10 @@ export class Pacer {
   }
 
   static on(connection: Connection, options: { timeoutMs: number; signal: AbortSignal }): Pacer {
-    const ask: Ask = (commands) => connection.pipeline(commands, options);
+    // Each slice on its way listens, and Node.js 20 warns above ten listeners.
+    const signal = AbortSignal.any([options.signal]);
+    setMaxListeners(0, signal);
+    const ask: Ask = (commands) => connection.pipeline(commands, { ...options, signal });
     return new Pacer({ ask, sent: () => connection.commands }, options.signal);
   }
 
@@ -87,6 +91,8 @@ export class Pacer {
     const failures: unknown[] = [];
     try {
       for (let from = 0; from < items.length; ) {
+        // Only a slice that goes alone is measured. One slow answer must not set the pauses of a whole batch.
+        if (this.#sendAt - performance.now() > governor.roundTripMs + tickMs) await Promise.all(underWay.splice(0));
         const isFirst = underWay.length === 0;
         if (isFirst && performance.now() >= this.#measureAt) await this.#measure();
         // Slices that leave together would arrive as one.

@@ -190,6 +190,9 @@ function keysPlan(plan: KeysPlan): string {
       `${title}. ${overwrite ? 'It replaces keys that exist.' : 'Keys that exist stay as they are.'}`,
     ...(isWaived ? ['Their current values are not saved first: they will be lost.'] : []),
     ...(isKept ? [`A verified copy of the current data is saved first, in ${store.address}.`] : []),
+    ...(isKept && overwrite
+      ? ["What your app writes to these keys after that copy may be replaced, and isn't saved."]
+      : []),
     ...lossLines(name, losses),
     ...strayLines(strayKeys),
     ...shortageLines(name, shortage),
