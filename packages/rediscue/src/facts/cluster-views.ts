@@ -1,18 +1,7 @@
-import { z } from 'zod';
+import type { FactData } from './index.ts';
 import { allSlots, type Range, without } from './slots.ts';
 
-/** Nodes of a cluster whose views didn't fit together were asked again. This is what stayed. Nodes are named by ID. */
-export const ClusterViewsFact = z.object({
-  watchedMs: z.number(),
-  /** Nodes that answer Rediscue, and those that get no answer from them. */
-  unanswered: z.array(z.object({ id: z.string(), by: z.array(z.string()) })),
-  /** Slots for which two nodes name different owners. */
-  disputed: z.array(z.tuple([z.number(), z.number()]).readonly()),
-  /** The primaries with keys in each disputed slot. Null: they weren't counted. */
-  holders: z.array(z.object({ slot: z.number(), ids: z.array(z.string()) })).nullable(),
-});
-
-export type Differences = Pick<z.infer<typeof ClusterViewsFact>, 'unanswered' | 'disputed'>;
+export type Differences = Pick<FactData<'clusterViews'>, 'unanswered' | 'disputed'>;
 
 /** One node's CLUSTER NODES. */
 export type NodeList = readonly {

@@ -43,10 +43,6 @@ export const DrillTrace = z.object({
 });
 export type DrillTrace = z.infer<typeof DrillTrace>;
 
-/** The drills that disturbed a server at this time. */
-export const drillsAt = (drills: readonly DrillTrace[], server: string, ms: number): DrillTrace[] =>
-  drills.filter(({ from, until, refused }) => server in refused && Date.parse(from) <= ms && ms <= Date.parse(until));
-
 /** The incidents of the project's agent that are open, or did harm within a day, and the last drills. */
 export const HistoryFact = z.object({
   isWatching: z.boolean(),

@@ -4,7 +4,6 @@ import { AppContainersFact } from './app-containers.ts';
 import { AppTraceFact } from './app-trace.ts';
 import { BackupsFact, OtherStoresFact } from './backups.ts';
 import { CloudFact } from './cloud.ts';
-import { ClusterViewsFact } from './cluster-views.ts';
 import { ContainerFact } from './containers.ts';
 import { asSavedToday } from './earlier-facts.ts';
 import { HistoryFact } from './harm.ts';
@@ -55,7 +54,7 @@ export const factSchemas = {
   keys: server.KeysFact,
   queues: QueuesFact,
   cluster: server.ClusterFact,
-  clusterViews: ClusterViewsFact,
+  clusterViews: server.ClusterViewsFact,
   sentinel: server.SentinelFact,
   process: host.ProcessFact,
   listeners: host.ListenersFact,

@@ -310,6 +310,17 @@ export const ClusterFact = asked(
   }),
 );
 
+/** Nodes of a cluster whose views didn't fit together were asked again. This is what stayed. Nodes are named by ID. */
+export const ClusterViewsFact = z.object({
+  watchedMs: z.number(),
+  /** Nodes that answer Rediscue, and those that get no answer from them. */
+  unanswered: z.array(z.object({ id: z.string(), by: z.array(z.string()) })),
+  /** Slots for which two nodes name different owners. */
+  disputed: z.array(z.tuple([z.number(), z.number()]).readonly()),
+  /** The primaries with keys in each disputed slot. Null: they weren't counted. */
+  holders: z.array(z.object({ slot: z.number(), ids: z.array(z.string()) })).nullable(),
+});
+
 const SentinelReplica = z.object({
   host: z.string(),
   port: z.number(),

@@ -2,7 +2,6 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { isRediscueError } from '../../common/errors.ts';
 import type { HistoryFact } from '../../facts/harm.ts';
-import { readTraces } from './drill-traces.ts';
 
 export interface HistorySource {
   /** Reads the agent's incidents. The agent itself leaves it out: its incidents must not keep each other open. */
@@ -12,6 +11,9 @@ export interface HistorySource {
 /** Undefined in a project without an agent and without drills. */
 export async function historyOf(project: string, source: HistorySource): Promise<HistoryFact | undefined> {
   const history = await incidentsOf(project, source);
+  if (!existsSync(join(project, '.rediscue', 'drills'))) return history;
+  // It needs zod, which takes long to load.
+  const { readTraces } = await import('./drill-traces.ts');
   const drills = readTraces(project);
   return drills.length === 0 ? history : { isWatching: false, incidents: [], ...history, drills };
 }

@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { hourMs } from '../../common/duration.ts';
-import { type DrillTrace, drillsAt } from '../../facts/harm.ts';
+import { drillsAt } from '../../facts/drills.ts';
+import type { DrillTrace } from '../../facts/harm.ts';
 import type { PlannedServer } from '../agent/plan.ts';
 import { type Diagnosis, IncidentBook, idOf, isTold, type News, remindedNext } from '../incidents/index.ts';
 import { stopClientStep } from '../incidents/next-step.ts';

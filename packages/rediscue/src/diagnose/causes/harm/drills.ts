@@ -1,4 +1,5 @@
-import { type DrillTrace, drillsAt, type ErrorCounts } from '../../../facts/harm.ts';
+import { drillsAt } from '../../../facts/drills.ts';
+import type { DrillTrace, ErrorCounts } from '../../../facts/harm.ts';
 import type { EndpointView } from '../define.ts';
 import { fix, run } from '../fixes/index.ts';
 import { eventAge, lastEvent } from '../live/index.ts';
