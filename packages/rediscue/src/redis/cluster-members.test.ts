@@ -33,7 +33,7 @@ test.each([
   expect(await listWith({ NODES: reply, SLOTS: reply })).toEqual({ state });
 });
 
-test('CLUSTER SLOTS stands in, with each node once', async () => {
+test('without CLUSTER NODES, CLUSTER SLOTS lists each node once', async () => {
   const shard = [
     ['192.0.2.1', 7000, 'a'],
     ['192.0.2.2', 7000, 'b'],

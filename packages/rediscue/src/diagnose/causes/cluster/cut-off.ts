@@ -4,7 +4,7 @@ import { differencesIn, isSilent } from '../../../facts/cluster-views.ts';
 import type { FactData } from '../../../facts/index.ts';
 import type { EndpointView, TargetView } from '../define.ts';
 import { endpointAt, hostOf } from '../live/index.ts';
-import { type ClusterNode, clusterViews, idOf, type Member, membersOf } from './nodes.ts';
+import { type ClusterNode, clusterViews, idOf, type Member, membersById } from './nodes.ts';
 
 /** A shorter difference may be a message on its way. */
 export const lastingMs = 1000;
@@ -23,7 +23,7 @@ export interface CutOffNode extends Member {
 }
 
 export function cutOffNodes(target: TargetView): CutOffNode[] {
-  const members = membersOf(target);
+  const members = membersById(target);
   const again = secondLook(target);
   const hasLasted = again !== undefined && again.watchedMs >= lastingMs;
   const { unanswered } = again ?? differencesIn(clusterViews(target).map(({ view }) => view.nodes));

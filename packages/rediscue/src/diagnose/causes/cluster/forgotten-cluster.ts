@@ -4,7 +4,7 @@ import { countOf, type Range, rangeWords, without, withoutOwner } from '../../..
 import type { CauseFinding } from '../define.ts';
 import { type Action, administer, fix, type Step, words } from '../fixes/index.ts';
 import { atLeast, hostOf, portOf } from '../live/index.ts';
-import { type ClusterNode, isWithoutAddress, membersOf, type NodeView } from './nodes.ts';
+import { type ClusterNode, isWithoutAddress, membersById, type NodeView } from './nodes.ts';
 
 /** Nodes of the target that know no other node, beside a cluster that does not know them. */
 export function strangersIn(views: readonly NodeView[]): NodeView[] {
@@ -24,7 +24,7 @@ export function forgotten(views: readonly NodeView[]): CauseFinding[] {
     members.flatMap(({ view }) => view.nodes.filter(isWithoutAddress).map(({ id, ranges }) => [id, ranges] as const)),
   );
   // Nodes that have swapped addresses lose each other in the same way, but have kept their IDs.
-  for (const id of membersOf(first.at.target).keys()) lost.delete(id);
+  for (const id of membersById(first.at.target).keys()) lost.delete(id);
   // Somebody made the others forget the old identity, and stopped there.
   const free = withoutOwner(first.view.nodes);
   if (free.length > 0) lost.set(null, free);

@@ -3,13 +3,13 @@ import { plural } from '../../../common/plural.ts';
 import { cite, defineCause, type TargetView } from '../define.ts';
 import { administer, diagnoseServer, fix, type Step, startAgain } from '../fixes/index.ts';
 import { clusterNodeAt, nodeId, nodeSeen } from '../topology-examples.ts';
-import { type ClusterNode, clusterViews, endpointOfNode, isNodeGone, membersOf, nodeName, someOf } from './nodes.ts';
+import { type ClusterNode, clusterViews, endpointOfNode, isNodeGone, membersById, nodeName, someOf } from './nodes.ts';
 
 const [a, b, c] = ['192.0.2.11:6379', '192.0.2.12:6379', '192.0.2.13:6379'] as const;
 
 const forget = (nodes: readonly ClusterNode[], target: TargetView): Step[] =>
   nodes.flatMap((node) =>
-    [...membersOf(target).values()]
+    [...membersById(target).values()]
       .filter(({ view }) => view.nodes.some(({ id }) => id === node.id))
       .map(({ at }) => administer(at, 'CLUSTER', 'FORGET', node.id)),
   );

@@ -32,7 +32,7 @@ export const clusterViews = (target: TargetView): NodeView[] =>
 const members = new WeakMap<TargetView, Map<string, Member>>();
 
 /** The nodes that answered, by ID. A node keeps its ID when its address changes. */
-export function membersOf(target: TargetView): ReadonlyMap<string, Member> {
+export function membersById(target: TargetView): ReadonlyMap<string, Member> {
   const known = members.get(target);
   if (known !== undefined) return known;
   const found = new Map<string, Member>();
@@ -46,7 +46,7 @@ export function membersOf(target: TargetView): ReadonlyMap<string, Member> {
 
 /** A node's own line may have an address that it no longer uses, or none. */
 export const seenByOthers = (own: ClusterNode, target: TargetView): ClusterNode =>
-  [...membersOf(target).values()]
+  [...membersById(target).values()]
     .map(({ view }) => view.nodes.find(({ id, myself, host }) => id === own.id && !myself && host !== ''))
     .find(Boolean) ?? own;
 
@@ -92,7 +92,7 @@ export function endpointOfNode(node: ClusterNode, askedAt: EndpointView): Endpoi
   const there = endpointAt(target, announcedBy(node, askedAt)) ?? endpointAt(target, node);
   const id = there && idOf(there);
   if (id === node.id) return there;
-  return membersOf(target).get(node.id)?.at ?? (id === undefined ? there : undefined);
+  return membersById(target).get(node.id)?.at ?? (id === undefined ? there : undefined);
 }
 
 /** An owner of slots that can't be found, because the server that had this ID has another one now. */
@@ -103,7 +103,7 @@ export const isWithoutAddress = (node: ClusterNode): boolean => node.flags.inclu
  * the process ends, long before `cluster-node-timeout`), and it cannot be reached from here either.
  */
 export function isNodeGone(node: ClusterNode, { at }: { at: EndpointView }): boolean {
-  if (node.myself || membersOf(at.target).has(node.id)) return false;
+  if (node.myself || membersById(at.target).has(node.id)) return false;
   if (node.flags.includes('fail') || node.flags.includes('noaddr')) return true;
   if (node.flags.includes('handshake') || (!node.flags.includes('fail?') && node.linkState === 'connected'))
     return false;

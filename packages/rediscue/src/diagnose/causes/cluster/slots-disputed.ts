@@ -7,7 +7,7 @@ import { cite, defineCause } from '../define.ts';
 import { type Action, administer, fix } from '../fixes/index.ts';
 import { clusterNodeAt, nodeId, nodeSeen } from '../topology-examples.ts';
 import { lastingMs, secondLook } from './cut-off.ts';
-import { type ClusterNode, type Member, membersOf, nodeName } from './nodes.ts';
+import { type ClusterNode, type Member, membersById, nodeName } from './nodes.ts';
 
 const [a, b] = ['192.0.2.11:6379', '192.0.2.12:6379'] as const;
 const splitAt = (slot: number) => [
@@ -49,7 +49,7 @@ export default defineCause({
   source: 'redis.io, CLUSTER SETSLOT and CLUSTER BUMPEPOCH',
   needs: ['cluster'],
   detect: (target) => {
-    const members = [...membersOf(target).values()].filter(({ view }) => view.nodes.length > 1);
+    const members = [...membersById(target).values()].filter(({ view }) => view.nodes.length > 1);
     const again = secondLook(target);
     const { disputed } = again ?? differencesIn(members.map(({ view }) => view.nodes));
     const slot = disputed[0]?.[0];

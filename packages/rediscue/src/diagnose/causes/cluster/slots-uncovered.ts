@@ -24,7 +24,7 @@ import {
   endpointOfNode,
   hasLostMajority,
   isNodeGone,
-  membersOf,
+  membersById,
   type NodeView,
   nodeName,
   seenByOthers,
@@ -332,7 +332,7 @@ const maxRanges = 10;
  */
 function assigned({ at, view }: NodeView): Action[] {
   const free = withoutOwner(view.nodes);
-  const members = [...membersOf(at.target).values()].filter((each) => each.view.knownNodes > 1);
+  const members = [...membersById(at.target).values()].filter((each) => each.view.knownNodes > 1);
   // Slots that a running node serves aren't free: if another took them, it would delete their keys.
   const serving = members.filter(({ own }) => countOf(without(free, own.ranges)) < countOf(free));
   if (serving.some((owner) => !owner.view.nodes.some(({ id }) => view.nodes.some((node) => node.id === id))))
