@@ -37,6 +37,8 @@ export const DrillTrace = z.object({
   isRunning: z.boolean(),
   /** By the address of each server: how many of the drill's own writes it refused, by error code. */
   refused: z.record(z.string(), z.record(z.string(), z.number())),
+  /** By address: INFO's line about the last CONFIG RESETSTAT before the drill, if there was one. */
+  resets: z.record(z.string(), z.string()).optional(),
   /** The server whose process it stopped, and the one that became the primary. */
   stopped: z.string().optional(),
   promoted: z.string().optional(),

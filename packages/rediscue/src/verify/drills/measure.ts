@@ -78,7 +78,7 @@ export async function measure<After>(
   { start, stopsPrimary, cut, settle, timeoutMs = recoveryMs }: Disturbance<After>,
   { folder, signal }: Pick<Context, 'folder' | 'signal'>,
 ): Promise<Measurement<After>> {
-  const endTrace = await beginTrace(folder, servers, timeoutMs);
+  const endTrace = await beginTrace(folder, servers, timeoutMs, signal);
   const effects: Effects = {};
   const startWriter = (server: DrillServer) => new ServerWriter(server, tag, expiryOf(timeoutMs));
   const writers = servers.map(startWriter);

@@ -11,7 +11,7 @@ const viewOf = (facts: Parameters<typeof exampleFacts>[0]) =>
 const { subject, nowMs } = viewOf({});
 const ago = (seconds: number) => new Date(nowMs - seconds * 1000).toISOString();
 
-function afterDrill(uptime: number, refused: number, more: Partial<DrillTrace> = {}): EndpointView {
+function afterDrill(uptime: number, refused: number, more: Partial<DrillTrace> = {}, info: object = {}): EndpointView {
   const drill = {
     from: ago(110),
     until: ago(90),
@@ -25,6 +25,7 @@ function afterDrill(uptime: number, refused: number, more: Partial<DrillTrace> =
     rdb_last_load_keys_loaded: '5',
     errorstat_READONLY: `count=${refused}`,
     cmdstat_set: `calls=1,usec=1,rejected_calls=${refused},failed_calls=0`,
+    ...info,
   };
   return viewOf({ info: { value }, machine: { history: { isWatching: false, incidents: [], drills: [drill] } } });
 }
@@ -48,4 +49,18 @@ test('a drill explains neither a later restart, nor that of another server', () 
   expect(restart(afterDrill(100, 0, { stopped: subject }))?.summary).toContain('A drill restarted');
   expect(restart(afterDrill(80, 0, { stopped: subject }))?.summary).not.toContain('drill');
   expect(restart(afterDrill(100, 0, { stopped: 'other:6379' }))?.summary).not.toContain('drill');
+});
+
+test.each([
+  ['after the drill', {}, [700]],
+  ['before the drill', { [subject]: 'calls=1,usec=85' }, []],
+  ['before and after it', { [subject]: 'calls=1,usec=61' }, [700]],
+])('CONFIG RESETSTAT %s', (_, resets, counts) => {
+  const at = afterDrill(1000, 700, { resets }, { 'cmdstat_config|resetstat': 'calls=1,usec=85' });
+  expect(failedCommands(at).map(({ count }) => count)).toEqual(counts);
+});
+
+test('a drill explains no refusals of a command that it never sends', () => {
+  const info = { cmdstat_set: 'calls=1', cmdstat_hset: 'calls=0,rejected_calls=700' };
+  expect(failedCommands(afterDrill(1000, 700, {}, info))).toMatchObject([{ count: 700 }]);
 });

@@ -1,4 +1,4 @@
-import { drillsAt } from '../../../facts/drills.ts';
+import { drillsAt, lastResetField } from '../../../facts/drills.ts';
 import type { DrillTrace, ErrorCounts } from '../../../facts/harm.ts';
 import type { EndpointView } from '../define.ts';
 import { fix, run } from '../fixes/index.ts';
@@ -18,7 +18,10 @@ export const isByDrill = (at: EndpointView, effect: 'stopped' | 'promoted', ageS
   ageSeconds !== undefined &&
   drillsAt(drillsOf(at), at.subject, at.nowMs - ageSeconds * 1000).some((drill) => drill[effect] === at.subject);
 
-/** The drills that the server's counters include. */
+/** Whether a drill disturbed this server at that time. */
+export const isInDrill = (at: EndpointView, ms: number): boolean => drillsAt(drillsOf(at), at.subject, ms).length > 0;
+
+/** The drills that the server's process has seen. */
 export const drillsSinceStart = (at: EndpointView): DrillTrace[] =>
   drillsOf(at).filter(({ until }) => Date.parse(until) >= at.nowMs - (startAge(at) ?? 0) * 1000);
 
@@ -37,14 +40,22 @@ export const asDrill = (summary: string): Pick<HarmLine, 'summary' | 'isMinor' |
 export function withoutDrills(at: EndpointView, counts: ErrorCounts): ErrorCounts {
   const codes = { ...counts.codes };
   let own = 0;
-  for (const { refused } of drillsSinceStart(at).toReversed())
-    for (const [code, count] of Object.entries(refused[at.subject] ?? {})) {
-      const left = (codes[code] ?? 0) - count;
-      // The counters were reset since.
-      if (left < 0) continue;
-      codes[code] = left;
+  const reset = at.info(lastResetField);
+  const set = counts.commands.find(({ command }) => command === 'SET');
+  // A service may not count by command.
+  const setErrors = counts.commands.length === 0 ? Infinity : (set?.refused ?? 0) + (set?.failed ?? 0);
+  for (const { refused, resets } of drillsSinceStart(at).toReversed()) {
+    const errors = Object.entries(refused[at.subject] ?? {});
+    if (errors.length === 0) continue;
+    if (reset !== undefined && reset !== resets?.[at.subject]) break;
+    const counted = errors.filter(([code, count]) => count <= Math.min(codes[code] ?? 0, setErrors - own));
+    for (const [code, count] of counted) {
+      codes[code] = (codes[code] ?? 0) - count;
       own += count;
     }
+    // Before 7.0, only counters that are too low show a reset. It has removed the earlier drills, too.
+    if (counted.length === 0) break;
+  }
   const commands = counts.commands.map((each) =>
     each.command === 'SET' ? { ...each, refused: Math.max(0, each.refused - own) } : each,
   );
