@@ -1,4 +1,4 @@
-import { readdirSync } from 'node:fs';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { eventually, overwrite, startServer, World } from '../../../../../testbed/index.ts';
@@ -21,6 +21,7 @@ it('restores the archive by itself, and continues from a new backup if that fail
   const files = readdirSync(folder, { recursive: true }).map(String);
   // The one that has the write: others are empty.
   const segment = files.find((name) => /(\d{16})-(?!\1)\d{16}-/.test(name)) ?? '';
+  const whole = readFileSync(join(folder, segment));
   const damagedAt = Date.now();
   overwrite(join(folder, segment), 40, Buffer.from([0, 0, 0]));
   await archive.seen('trouble');
@@ -28,9 +29,11 @@ it('restores the archive by itself, and continues from a new backup if that fail
   const from = archive.events.length;
   await server.call('SET', 'd', '4');
   await tested(4, from);
+  const coveredFrom = () => Date.parse(archive.events.findLast((each) => each.event === 'covered')?.from ?? '');
+  expect(coveredFrom()).toBeGreaterThan(damagedAt);
+  writeFileSync(join(folder, segment), whole);
+  await eventually('the repaired part counts again', () => coveredFrom() < damagedAt);
   await archive.end();
-  const covered = archive.events.findLast((each) => each.event === 'covered');
-  expect(Date.parse(covered?.from ?? '')).toBeGreaterThan(damagedAt);
   expect(archive.events.find(({ event }) => event === 'trouble')).toMatchObject({
     with: 'test',
     error: { code: 'archive/unreadable' },

@@ -11,7 +11,8 @@ import type { BackupStore } from '../backup/stores/index.ts';
 import type { Bases } from './bases.ts';
 import { coverageOf } from './coverage.ts';
 import { archiveErrors } from './errors.ts';
-import { addFailedReplays, listFailedReplays, removeFailedReplay } from './failed-replays.ts';
+import { addFailedReplays } from './failed-replays.ts';
+import { recheckFailedReplays } from './recheck.ts';
 import { type Rehearsal, rehearseIfRoom } from './rehearsal.ts';
 import { planReplay } from './replay-plan.ts';
 import { usualNames } from './usual-names.ts';
@@ -109,7 +110,8 @@ async function tryOnce(
     throw error;
   });
   if (typeof done === 'string') return not(done);
-  if ((await listFailedReplays(store, signal)).has(manifest.id)) await removeFailedReplay(store, manifest.id, signal);
+  // Damage that is still there was reported when it was found.
+  await recheckFailedReplays(readable, own, { manifest, routes }, signal).catch(() => undefined);
   return { tested: done, notTested: null };
 }
 
