@@ -1,3 +1,4 @@
+import { failedStart } from '../../diagnose/causes/define.ts';
 import type { RootCause } from '../../diagnose/report/contract.ts';
 import type { PlannedServer } from '../agent/plan.ts';
 import type { Incident } from '../store/tables/incidents.ts';
@@ -5,7 +6,7 @@ import { type Case, dependsOnDiagnosis } from './case.ts';
 import { detailsOf } from './details.ts';
 import { rootOf, unexplainedHarm } from './explains.ts';
 import { nextStep, symptomStep, usualStep } from './next-step.ts';
-import { type Diagnosis, rootCausesOf } from './root-cause.ts';
+import { type Diagnosis, hasInfoOf, rootCausesOf } from './root-cause.ts';
 import { advice, commandStep, type Step, stepText } from './step.ts';
 
 /** The texts of a case. */
@@ -78,26 +79,49 @@ export function startFor(
   // A replica would replace its data with what the server loads.
   if (root.remedies.some(({ risk }) => risk === 'destructive')) return null;
   const starts = goneFor(root, servers, diagnosis).map((server) => startOf?.(server) ?? null);
-  return starts.length > 0 && !starts.includes(null) ? commandStep([...new Set(starts)].join(' && ')) : null;
+  const start = starts.length > 0 && !starts.includes(null) ? commandStep([...new Set(starts)].join(' && ')) : null;
+  const replica = uncheckedReplica(root, servers, diagnosis);
+  const step = replica && (start ?? nextStep(root, servers));
+  if (!replica || !step) return start;
+  const warning =
+    `Check ${replica.subject.instance} first: a replica may have newer data, and loses it when its primary starts. ` +
+    'To keep the data, promote the replica instead';
+  return { ...step, text: `${warning}. ${step.text ?? 'Start the server'}` };
+}
+
+/** A diagnosis only warns of replicas whose INFO it got in time. The agent knows them from before. */
+function uncheckedReplica(
+  root: RootCause,
+  servers: readonly PlannedServer[],
+  diagnosis: Diagnosis | null,
+): PlannedServer | undefined {
+  const entry = entryOf(root, servers);
+  const isDead = [root, ...root.chain].some(({ code }) => failedStart.some((each) => each === code));
+  // Sentinels and clusters promote a replica by themselves.
+  if (!isDead || diagnosis === null || entry?.target.fact.kind !== 'server') return undefined;
+  const unchecked = servers.filter(
+    ({ isSentinel, subject }) =>
+      !isSentinel && subject.group === entry.subject.group && !hasInfoOf(diagnosis, servers, subject.instance),
+  );
+  return unchecked.includes(entry) ? unchecked.find((each) => each !== entry) : undefined;
 }
 
 /** The Sentinels that refused the connection, or the server whose address the application is given. */
-function goneFor(
-  { code, target, evidence: cited }: RootCause,
-  servers: readonly PlannedServer[],
-  diagnosis: Diagnosis | null,
-): PlannedServer[] {
-  if (code !== 'network/nothing-listening') return [];
+function goneFor(root: RootCause, servers: readonly PlannedServer[], diagnosis: Diagnosis | null): PlannedServer[] {
+  if (root.code !== 'network/nothing-listening') return [];
   const refused = (diagnosis?.report.evidence ?? [])
-    .filter(({ id, probe }) => probe === 'connect' && cited.includes(id))
+    .filter(({ id, probe }) => probe === 'connect' && root.evidence.includes(id))
     .map(({ subject }) => subject);
   const sentinels = servers.filter(({ isSentinel, subject }) => isSentinel && refused.includes(subject.instance));
   if (sentinels.length > 0) return sentinels;
-  const entry = servers.find(
+  const entry = entryOf(root, servers);
+  return entry === undefined ? [] : [entry];
+}
+
+const entryOf = ({ target }: RootCause, servers: readonly PlannedServer[]): PlannedServer | undefined =>
+  servers.find(
     ({ targets, target: { fact }, endpoint }) =>
       target !== null &&
       targets.includes(target) &&
       fact.addresses.some(({ host, port }) => host === endpoint.host && port === endpoint.port),
   );
-  return entry === undefined ? [] : [entry];
-}
