@@ -19,6 +19,7 @@ import {
   urgency,
 } from './case.ts';
 import { Comebacks, faultName, faultOf } from './comebacks.ts';
+import { isStillUrgent } from './current.ts';
 import { describe } from './describe.ts';
 import { type Details, detailsOf, hasChanged } from './details.ts';
 import { FollowUps } from './follow-ups.ts';
@@ -354,7 +355,7 @@ function eventOf({ severity, wake }: Case, before: Incident | undefined, at: num
 
 /** The time at which an unacknowledged page is repeated; null for other incidents. */
 export const remindedNext = (incident: Incident): number | null =>
-  incident.wake === 'page' && incident.acknowledged === null ? detailsOf(incident).remindedAt + remindMs : null;
+  isStillUrgent(incident) && incident.acknowledged === null ? detailsOf(incident).remindedAt + remindMs : null;
 
 /** Whether people got a message about it, or its cause is still being diagnosed. */
 export const isTold = (incident: Incident): boolean => detailsOf(incident).isTold;

@@ -28,3 +28,6 @@ export const goneNotes = (open: readonly Incident[], timeText: (at: number) => s
       `Incident ${incident.id} stays open for a while, in case it comes back.`
     );
   });
+
+/** Whether what it paged for still lasts. Only then is a page repeated, or passed on to the next person. */
+export const isStillUrgent = (incident: Incident): boolean => incident.wake === 'page' && !detailsOf(incident).recovery;

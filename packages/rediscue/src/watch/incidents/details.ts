@@ -10,6 +10,8 @@ export type HistoryEntry = { at: number; kind: 'symptom' | 'cause' | 'worse' | '
 /** An incident keeps the words and the urgency of its worst time. This says that it is better now. */
 export interface Recovery {
   since: number;
+  /** When `remaining` was described. */
+  describedAt?: number;
   /** The milder problem that is left; null: none. */
   remaining: (Pick<Incident, 'headline' | 'cause' | 'severity' | 'wake'> & { step: Step | null }) | null;
 }

@@ -1,7 +1,9 @@
 import { expect, test } from 'vitest';
 import { wrongOf } from '../agent/status.ts';
 import type { Alert } from '../series/alerts.ts';
+import { Evaluation } from '../series/evaluate.ts';
 import { Fleet } from '../series/fleet.fixture.ts';
+import { incidentDocument } from '../server/api/incident-document.ts';
 import { IncidentBook } from './book.ts';
 import { alert, cause, diagnosis, down, situation } from './situations.fixture.ts';
 
@@ -92,4 +94,57 @@ test('so does one whose window still has short outages', () => {
   expect(fleet.firing().map((each) => each.isGone)).toEqual([undefined]);
   fleet.run(70, 5);
   expect(fleet.firing()).toMatchObject([{ rule: 'budget-burns-fast', isGone: true }]);
+});
+
+test('what is left of an outage has its current number, and no reminder until the outage is back', () => {
+  const { book, events, shownAt } = watching();
+  shownAt(20, [full, nearlyFull], oom);
+  shownAt(40, [nearlyFull]);
+  const lower = { ...nearlyFull, value: 0.84 };
+  expect(shownAt(45, [lower])[0]?.headline).toContain('90 %');
+  expect(shownAt(70, [lower])[0]?.headline).toContain('84 %');
+  expect(book.open.map(incidentDocument)).toMatchObject([
+    { wake: 'page', remaining: { wake: 'ticket', headline: expect.stringContaining('84 %') } },
+  ]);
+  shownAt(20_000, [lower]);
+  expect(events).toEqual(['opened']);
+  for (const second of [20_010, 20_011]) shownAt(second, [full, nearlyFull], oom);
+  expect(events).toEqual(['opened', 'reminder']);
+  expect(book.open.map(incidentDocument)[0]).not.toHaveProperty('remaining');
+});
+
+test('a problem lasts until the last diagnosis that found it, although its numbers were good before', () => {
+  const { book, shownAt } = watching();
+  shownAt(20, [full, nearlyFull], oom);
+  const root = { ...cause(oom), chain: [{ code: 'memory/near-limit' }] as never };
+  for (const at of [30_000, 60_000]) book.update(situation(at, [held], { diagnosis: diagnosis(at, root) }));
+  shownAt(90, [held]);
+  expect(book.open.map(incidentDocument)).toMatchObject([{ goneSince: new Date(60_000).toISOString() }]);
+});
+
+test('a pause in the traffic is no repair of failing commands', () => {
+  const fleet = new Fleet([{ group: 'shop', host: 'one', name: 'shop-1' }]);
+  const isGoneAfter = (seconds: number, errors: number, commands: number) => {
+    fleet.server('shop-1').values = { redis_total_error_replies: errors, redis_commands_processed_total: commands };
+    fleet.run(seconds, 5);
+    return fleet.firing().flatMap(({ rule, isGone }) => (rule === 'errors' ? [isGone] : []));
+  };
+  for (let step = 0; step < 150; step++) isGoneAfter(5, step * 100, step * 1000);
+  expect(isGoneAfter(30, 15_000, 150_000)).toEqual([undefined]);
+  expect(isGoneAfter(5, 15_000, 151_000)).toEqual([true]);
+});
+
+test("an outage of long ago doesn't delay the end of the next one", () => {
+  const fleet = new Fleet([{ group: 'shop', host: 'one', name: 'shop-1' }]);
+  for (const healthySeconds of [60, 1200]) {
+    fleet.run(healthySeconds, 5);
+    fleet.server('shop-1').isDown = true;
+    fleet.run(60, 5);
+    fleet.server('shop-1').isDown = false;
+  }
+  fleet.run(30, 5);
+  const measure = { kind: 'share-of-time', metric: 'rediscue:unavailable', seconds: 3600 } as const;
+  const now = new Evaluation(fleet.series, fleet.alerts.at);
+  const groups = [...fleet.series.families(measure.metric)];
+  expect(groups.map(({ watched }) => now.isGone(measure, watched, 20_000))).toEqual([true]);
 });

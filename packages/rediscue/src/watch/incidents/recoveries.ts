@@ -11,6 +11,9 @@ interface Situation {
   planned: readonly PlannedServer[];
 }
 
+/** A value that keeps moving is not worth a write at each check. */
+const refreshMs = 30_000;
+
 const serversOf = ({ group, host }: Incident, planned: readonly PlannedServer[]): PlannedServer[] =>
   planned.filter(({ subject }) => subject.group === group || subject.host === host);
 
@@ -62,8 +65,12 @@ export class Recoveries {
     }
     if (each === undefined || isGone) return before?.remaining === null ? before : { since, remaining: null };
     const { headline, step, cause: left } = describe(each, situation, undefined);
-    // A value that moves a little is not worth a write.
-    if (before?.remaining?.cause === left && before.remaining.severity === each.severity) return before;
-    return { since, remaining: { headline, step, cause: left, severity: each.severity, wake: each.wake } };
+    const isCurrent = before?.remaining?.headline === headline || Math.abs(at - (before?.describedAt ?? 0)) < refreshMs;
+    if (isCurrent && before?.remaining?.cause === left && before.remaining.severity === each.severity) return before;
+    return {
+      since,
+      describedAt: at,
+      remaining: { headline, step, cause: left, severity: each.severity, wake: each.wake },
+    };
   }
 }

@@ -1,5 +1,6 @@
 import { parseDuration } from '../../common/duration.ts';
 import type { OnCallSettings } from '../../config/schema/watch-on-call.ts';
+import { isStillUrgent } from '../incidents/current.ts';
 import { type IncidentBook, isTold } from '../incidents/index.ts';
 import type { Notice } from '../notices/notice.ts';
 import type { Notices } from '../notices/queue.ts';
@@ -64,7 +65,7 @@ export class OnCall {
     const calls = callsAfter(before, {
       ...{ at, wake, worse, contact, isAcknowledged: acknowledged !== null },
       ...{ order: this.#rota.at(goesOutAt).order, isHeld: goesOutAt > at },
-      ...{ afterMs: this.#afterMs, notBefore: (this.#startedAt ?? at) + settleMs },
+      ...{ afterMs: this.#afterMs, notBefore: isStillUrgent(incident) ? (this.#startedAt ?? at) + settleMs : Infinity },
     });
     const known = before?.wake === wake ? before.people : [];
     for (const { person } of known)

@@ -3,6 +3,7 @@ import type { QuietHoursSettings, SilenceSettings } from '../../../src/config/sc
 import type { OnCallSettings } from '../../../src/config/schema/watch-on-call.ts';
 import { storyOf } from '../../../src/watch/history/story.ts';
 import { IncidentBook } from '../../../src/watch/incidents/index.ts';
+import { diagnosis } from '../../../src/watch/incidents/situations.fixture.ts';
 import { type Journal, memoryJournal } from '../../../src/watch/notices/journal.ts';
 import type { Notice } from '../../../src/watch/notices/notice.ts';
 import { Notices } from '../../../src/watch/notices/queue.ts';
@@ -43,6 +44,7 @@ class Night {
   readonly #onCall: OnCall;
   alerts: Alert[] = [];
   closed: Incident[] = [];
+  isDiagnosing = false;
 
   constructor({
     at = night,
@@ -110,7 +112,7 @@ class Night {
     for (const end = this.clock.now() + ms; this.clock.now() < end; ) {
       const at = this.clock.now();
       const alerts = { at, alerts: this.alerts };
-      const news = this.book.update({ at, alerts, diagnosis: null, planned: [] });
+      const news = this.book.update({ at, alerts, diagnosis: this.isDiagnosing ? diagnosis(at) : null, planned: [] });
       this.closed.push(...news.incidents.filter(({ resolved }) => resolved !== null));
       // To judge takes time.
       this.clock.time += 3;
@@ -159,6 +161,18 @@ it('ends with the last one of the rota, and then reminds everybody', async () =>
     '03:14 cem: opened page',
     ...['ana', 'ben', 'cem'].map((name) => `07:04 ${name}: reminder page`),
   ]);
+});
+
+it('wakes nobody else while only a milder problem is left, and goes on when the outage is back', async () => {
+  const it = new Night();
+  it.isDiagnosing = true;
+  it.fire('page', 'memory-full');
+  await it.pass(minuteMs);
+  it.fire('ticket', 'memory-near-limit');
+  await it.pass(hourMs, 10 * secondMs);
+  it.fire('page', 'memory-full');
+  await it.pass(minuteMs);
+  expect(it.log).toEqual(['03:04 team: opened page', '03:04 ana: opened page', '04:05 ben: opened page']);
 });
 
 describe('somebody who cannot be reached', () => {

@@ -48,6 +48,17 @@ export const Incident = z
     }),
     opened: time,
     goneSince: time.optional().meta({ description: 'Its problem ended then. It stays open in case that comes back.' }),
+    remaining: z
+      .object({
+        since: time,
+        headline: z.string(),
+        next: z.string().nullable(),
+        cause: z.string().nullable(),
+        severity,
+        wake,
+      })
+      .optional()
+      .meta({ description: 'The outage of this open incident is over, and this milder problem is left.' }),
     worse: time.nullable().meta({ description: 'When it last became worse.' }),
     acknowledged: time.nullable(),
     acknowledgedBy: AcknowledgedBy,
