@@ -1,4 +1,5 @@
 import type { EndpointView } from '../define.ts';
+import { isInDrill } from '../harm/drills.ts';
 import { endpointAt, type LogEvent, watchersOf } from '../live/index.ts';
 
 /** Failovers that belong together, and how long they are reported. */
@@ -18,7 +19,7 @@ export interface Failover {
 
 export const timeOf = (event: LogEvent): number => Date.parse(event.at ?? '');
 
-/** Failovers of a primary that had seemed dead, by a Sentinel's log. Those that a person asked for don't count. */
+/** Failovers of a primary that had seemed dead, by a Sentinel's log. Planned ones and drills don't count. */
 export function bySentinel(at: EndpointView, name: string): Failover[] {
   const found: Failover[] = [];
   const downAfterMs =
@@ -32,10 +33,11 @@ export function bySentinel(at: EndpointView, name: string): Failover[] {
     if (event.kind === 'sentinel-sdown-cleared') dead.toMs = atMs + endingMs;
     if (event.kind !== 'sentinel-switched') continue;
     const { fromHost: host = '', fromPort } = event.detail;
-    const uptime = endpointAt(at.target, { host, port: Number(fromPort) })?.infoNumber('uptime_in_seconds');
+    const replaced = endpointAt(at.target, { host, port: Number(fromPort) });
+    const uptime = replaced?.infoNumber('uptime_in_seconds');
     // A supervisor may restart a server that crashed before Sentinel replaces it.
     const wasAlive = uptime !== undefined && at.nowMs - uptime * 1000 < dead.fromMs - downAfterMs - askedMs;
-    if (atMs <= dead.toMs) found.push({ atMs, wasAlive });
+    if (atMs <= dead.toMs && !(replaced && isInDrill(replaced, atMs))) found.push({ atMs, wasAlive });
     dead = { fromMs: 0, toMs: 0 };
   }
   return found;

@@ -1,8 +1,10 @@
 import { numberText } from '../../../common/number-text.ts';
+import type { HistoryFact } from '../../../facts/harm.ts';
 import { cite, defineCause, type EndpointView, type TargetView } from '../define.ts';
 import { logOf } from '../example-parts.ts';
 import { exampleNow } from '../examples.ts';
 import { type Action, administer, fix } from '../fixes/index.ts';
+import { isInDrill } from '../harm/drills.ts';
 import { type LogEvent, roleOf, watchersOf } from '../live/index.ts';
 import { thresholds } from '../thresholds.ts';
 import { sentinelGroup } from '../topology-examples.ts';
@@ -26,7 +28,9 @@ function byServer(at: EndpointView): Failover[] {
       (kind === 'became-primary' || kind === 'became-replica') &&
       /name=sentinel-/.test(detail.by ?? ''),
   );
-  const turns = changes.filter((event, index) => event.kind !== changes[index - 1]?.kind);
+  const turns = changes.filter(
+    (event, index) => event.kind !== changes[index - 1]?.kind && !isInDrill(at, timeOf(event)),
+  );
   // Its log doesn't say who asked for a failover: a planned one and the way back are no fault.
   return turns.slice(1).map((event) => ({ atMs: timeOf(event), wasAlive: true }));
 }
@@ -67,7 +71,7 @@ export default defineCause({
     'interrupts the application, and loses the writes that were not copied yet.',
   detection:
     'The log of a Sentinel shows three or more failovers within ten minutes, and at least two of the replaced ' +
-    'servers had never stopped. Failovers that somebody asked for do not count. Where no log of a Sentinel can be ' +
+    'servers had never stopped. Planned failovers and drills do not count. Where no log of a Sentinel can be ' +
     'read, the log of a server must say that Sentinels changed its role four times.',
   advice:
     'Set `down-after-milliseconds` to 5000 on every Sentinel. If that is the case already, find out what pauses the ' +
@@ -125,11 +129,20 @@ export default defineCause({
         name: 'only the log of a server can be read',
         facts: { endpoints: { '192.0.2.11:6379': { log: turnsOf('replica', 'primary', 'replica', 'primary') } } },
       },
+      { name: 'after a drill', facts: { endpoints: failedOver(3, {}), machine: { history: drilledUntil(4) } } },
     ],
     good: [
       {
         name: 'planned failovers, as the log of a server shows them',
         facts: { endpoints: { '192.0.2.11:6379': { log: turnsOf('primary', 'replica', 'primary') } } },
+      },
+      { name: 'three drills', facts: { endpoints: failedOver(3, {}), machine: { history: drilledUntil(0) } } },
+      {
+        name: 'drills, as the log of a server shows them',
+        facts: {
+          endpoints: { '192.0.2.11:6379': { log: turnsOf('replica', 'primary', 'replica', 'primary') } },
+          machine: { history: drilledUntil(0) },
+        },
       },
       { name: 'no failover', facts: { endpoints: sentinelGroup() } },
       { name: 'one failover and one back', facts: { endpoints: failedOver(2, { downAfterMs: 500 }) } },
@@ -164,4 +177,11 @@ function turnsOf(...roles: ('primary' | 'replica')[]) {
       detail: { by: 'id=5 addr=192.0.2.21:40000 name=sentinel-0a1b2c3d-cmd' },
     })),
   );
+}
+
+function drilledUntil(minutesAgo: number): HistoryFact {
+  const ago = (minutes: number) => new Date(Date.parse(exampleNow) - minutes * 60_000).toISOString();
+  const refused = { '192.0.2.11:6379': {}, '192.0.2.12:6379': {} };
+  const drill = { from: ago(5), until: ago(minutesAgo), isRunning: false, refused };
+  return { isWatching: false, incidents: [], drills: [drill] };
 }

@@ -8,6 +8,8 @@ import { LoadMeter } from '../../../stack/load-meter.ts';
 import { type OpenedStack, openStack, type StackRequest } from '../../../stack/open-stack.ts';
 import { readStatus } from '../../../stack/status.ts';
 import { readWanted } from '../../../stack/wanted.ts';
+import { historyOf } from '../../diagnose/history.ts';
+import { namingDrills } from './drill-events.ts';
 import { type StackProblem, withAllProblems } from './problems.ts';
 
 export interface StatusResult extends OpenedStack {
@@ -30,7 +32,8 @@ export async function stackStatus({ dir }: StackRequest, context: Context): Prom
   const { folder, stack } = opened;
   const { status, problems } = await withAllProblems(await readStatus(folder, stack, context.signal), opened, context);
   const wanted = readWanted(folder)?.state === 'down' ? 'down' : 'up';
-  const events = await lastEvents(folder, readEvents);
+  const drills = (await historyOf(context.folder, {}))?.drills ?? [];
+  const events = namingDrills(await lastEvents(folder, readEvents), status.nodes, drills);
   const { topology, profile, tls } = stack;
   return {
     ...opened,
