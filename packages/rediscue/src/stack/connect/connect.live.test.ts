@@ -1,9 +1,12 @@
 import { spawnSync } from 'node:child_process';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { parseEnv } from 'node:util';
 import { parser as go } from '@lezer/go';
 import { parser as java } from '@lezer/java';
 import { parser as javascript } from '@lezer/javascript';
 import { describe, expect, it } from 'vitest';
+import { World } from '../../../../../testbed/index.ts';
 import type { Stack, Topology } from '../stack.ts';
 import { accessTo } from './access.ts';
 import { cliScript } from './cli-script.ts';
@@ -92,4 +95,14 @@ describe.each(cases)('a $topology stack, TLS $tls (R-STACK-14)', ({ topology, tl
     for (const [name, value] of Object.entries(variables)) expect(bySh.stdout).toContain(`${name}=${value}\n`);
     expect([cliScript(access), ...recipes.map(({ code }) => code(access))].join()).not.toContain('S3cret');
   });
+});
+
+it.each(['standalone', 'cluster'] as const)('the script of a %s stack reaches a busy server', async (topology) => {
+  await using world = new World();
+  const write = (name: string, text: string) => writeFileSync(join(world.folder, name), text, { mode: 0o700 });
+  write('redis-cli', '#!/bin/sh\ncase "$*" in *"script kill") echo OK ;; *) echo BUSY ;; esac\n');
+  write('connect.env', '');
+  write('cli', cliScript(accessTo(stack(topology, false), world.folder)));
+  const env = { PATH: `${world.folder}:${process.env.PATH}` };
+  expect(spawnSync(join(world.folder, 'cli'), ['script', 'kill'], { env, encoding: 'utf8' }).stdout).toBe('OK\n');
 });

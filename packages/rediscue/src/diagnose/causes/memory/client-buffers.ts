@@ -118,6 +118,7 @@ export default defineCause({
       },
       {
         name: 'a MONITOR that is not read',
+        offers: '"KILL","ID","7"',
         facts: {
           info: { value: { used_memory: '209715200', mem_clients_normal: '125829120' } },
           clients: {

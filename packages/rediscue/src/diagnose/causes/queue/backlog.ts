@@ -24,6 +24,7 @@ export default defineCause({
         name: 'two workers fall behind',
         facts: withQueue(behind),
         says: "The 2 workers of the queue `mail` can't keep up",
+        offers: '"ZCARD","bull:mail:prioritized"',
       },
       {
         name: 'a Laravel queue whose oldest job is a day old',
