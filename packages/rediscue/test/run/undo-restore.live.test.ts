@@ -1,5 +1,6 @@
 import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { projectFolder, startProxy, startServer, World } from '../../../../testbed/index.ts';
 import { runCommand } from '../run.ts';
@@ -65,6 +66,51 @@ test('so do its writes to keys that an interrupted restore had not overwritten y
   expect(await count("redis.call('get', k) == 'old'")).toBe(many - made);
 });
 
+test.each(['+ping', '-eval'])(
+  'writes between the safety backup and the replacement are kept (ACL %s)',
+  async (rule) => {
+    const keys = 3000;
+    const { server, run, count, restore } = await emptied(keys);
+    // The app counts up every third cart, creates the next, and deletes the last. It leaves restored carts alone.
+    await count("i % 3 ~= 1 and redis.call('set', k, 0)");
+    const write = `for _, i in ipairs({3, ARGV[1] % ${keys} + 1}) do
+    local k = 'cart:' .. i
+    if redis.call('get', k) ~= 'saved' then
+      if i % 3 == 2 then redis.call('del', k) else redis.call('incr', k) end
+    end
+    if redis.call('get', k) ~= 'saved' then redis.call('hset', 'last', k, redis.call('get', k) or 'gone') end
+  end`;
+    await count("redis.call('hset', 'last', k, redis.call('get', k) or 'gone')");
+    await server.call('ACL', 'SETUSER', 'app', 'on', '>secret', '~*', '+@all');
+    const app = await server.client();
+    await app.call('AUTH', 'app', 'secret');
+    await server.call('ACL', 'SETUSER', 'default', rule);
+    let isRestored = false;
+    const restored = restore('--overwrite').finally(() => {
+      isRestored = true;
+    });
+    for (let turn = 0; !isRestored; turn++) await Promise.all([app.call('EVAL', write, '0', `${turn * 7}`), sleep(2)]);
+    app.close();
+    expect(await restored).toEqual(ends(0, 'Keys that changed after that backup are in .rediscue/runs/'));
+    await server.call('ACL', 'SETUSER', 'default', '+eval');
+    expect(await count("redis.call('get', k) == 'saved'")).toBe(keys);
+    expect(await run('undo', '--yes')).toEqual(asItWas);
+    // Without scripts, a write can come between two commands of a pipeline, which the hottest key may show.
+    const differs = "(redis.call('get', k) or 'gone') ~= redis.call('hget', 'last', k)";
+    expect(await count(rule === '-eval' ? `i ~= 3 and ${differs}` : differs)).toBe(0);
+  },
+);
+
+test('a continued restore takes its own writes for none of the app', async () => {
+  const { run, count, interrupted } = await emptied(300);
+  await count("redis.call('set', k, 'old')");
+  await interrupted('--overwrite');
+  const { status, text } = await run('run', 'resume', '--yes');
+  expect([status, text]).toEqual([0, expect.not.stringContaining('Keys that changed')]);
+  expect(await run('undo', '--yes')).toEqual(asItWas);
+  expect(await count("redis.call('get', k) == 'old'")).toBe(300);
+});
+
 const members = Array.from({ length: 1200 }, (_, index) => `item-${index}`);
 const allTypes = [
   ['HSET', 'cart:hash', ...members],
@@ -89,6 +135,25 @@ test.each([['+ping'], ['-eval'], ['-dump', '-restore']])(
     expect(String(await server.call('KEYS', '*'))).toBe('cart:hash');
   },
 );
+
+test.each([
+  ['+ping', "1 key couldn't"],
+  ['-restore', "1 key couldn't"],
+  ['-memory', "keys couldn't"],
+])('an overwriting restore counts the keys that it could not compare (ACL %s)', async (rule, counted) => {
+  const { server, run, restore } = await emptied(3, [...allTypes, ['COPY', 'cart:2', 'cart:2', 'DB', '3']]);
+  for (const words of allTypes) await server.call(...words);
+  await server.call('HSET', 'cart:hash', 'item-0', 'new');
+  await server.call('SETRANGE', 'cart:1', '2000000', 'x');
+  await server.call('ACL', 'SETUSER', 'default', rule);
+  const before = await server.call('DEBUG', 'DIGEST');
+  const restored = await restore('--overwrite');
+  expect(restored).toEqual(ends(0, counted));
+  expect(restored.text).not.toContain('Keys that changed');
+  expect(String(await server.call('INFO', 'keyspace'))).toMatch(/db0:keys=9,.*db3:keys=1,/s);
+  expect(await run('undo', '--yes')).toEqual(asItWas);
+  expect(await server.call('DEBUG', 'DIGEST')).toEqual(before);
+});
 
 test.each([true, false])('a run of 0.2.0 is undone without a loss (its backup is there: %s)', async (hasBackup) => {
   const { server, folder, run, restore } = await emptied(3);

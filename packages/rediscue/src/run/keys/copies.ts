@@ -8,6 +8,7 @@ import { isSystemError, reason } from '../../common/system-error.ts';
 import { guardSpace } from '../../data/backup/server-disk.ts';
 import { keysErrors } from '../../data/keys/index.ts';
 import type { Tools } from '../tools.ts';
+import { UsedLength } from './used-length.ts';
 
 /** Where a step saves what it changes: `file` is a path from the project, or a name in the run's own folder. */
 export const Copy = z.object({ file: z.string(), in: z.enum(['project', 'run']) });
@@ -17,6 +18,8 @@ type Folders = Pick<Tools, 'project' | 'folder'>;
 
 /** Lists the files that a step has written. */
 const listOf = ({ file }: Copy, { folder }: Folders): string => join(folder, `${basename(file)}.files`);
+
+const usedLengthOf = (path: string, { folder }: Folders): string => join(folder, `${basename(path)}.used`);
 
 /**
  * A new file in which a step saves what it is about to change. One that stays empty is removed. Whoever continues a
@@ -32,7 +35,7 @@ export async function newCopy(copy: Copy, folders: Folders & Partial<Pick<Tools,
         )
       : error;
   const { folder, project, target, signal } = folders;
-  const before = await copiesOf(copy, folders);
+  const before = await filesOf(copy, folders);
   const path =
     before.length === 0
       ? resolve(copy.in === 'project' ? project : folder, copy.file)
@@ -51,6 +54,8 @@ export async function newCopy(copy: Copy, folders: Folders & Partial<Pick<Tools,
     throw failed(error);
   }
   let isEmpty = true;
+  let size = 0;
+  const used = new UsedLength(usedLengthOf(path, folders));
   return {
     get isEmpty() {
       return isEmpty;
@@ -64,13 +69,24 @@ export async function newCopy(copy: Copy, folders: Folders & Partial<Pick<Tools,
         isEmpty = false;
         await file.appendFile(whole);
         await file.datasync();
+        size += whole.length;
+      } catch (error) {
+        throw failed(error);
+      }
+    },
+    /** The keys of this many bytes at its end are unchanged so far. After an interruption, they don't count. */
+    setUnused: (bytes: number) => {
+      try {
+        used.set(size - bytes);
       } catch (error) {
         throw failed(error);
       }
     },
     [Symbol.asyncDispose]: async () => {
+      if (used.bytes !== null) await file.truncate(used.bytes);
       if (!isEmpty) await file.sync();
       await file.close();
+      used.remove();
       if (isEmpty) await unlink(path);
     },
   };
@@ -84,22 +100,25 @@ const isEmptyFile = async (path: string): Promise<boolean> => {
 
 /** What a step has saved, the newest file first. Throws `keys/no-file` if one is gone. */
 export async function* savedIn(copy: Copy, folders: Folders): AsyncGenerator<AsyncIterable<Buffer>> {
-  const paths = await copiesOf(copy, folders);
+  const paths = await filesOf(copy, folders);
   for (const path of paths)
     await access(path).catch((error: unknown) => {
       throw keysErrors.noFile({ file: path, why: isSystemError(error) ? reason(error) : String(error) });
     });
-  for (const path of paths.toReversed()) yield createReadStream(path);
+  for (const path of paths.toReversed()) {
+    const used = await UsedLength.read(usedLengthOf(path, folders));
+    if (used !== 0) yield createReadStream(path, used === null ? {} : { end: used - 1 });
+  }
 }
 
 /** The size of what a step has saved. `savedIn` reports a file that is gone. */
 export async function savedBytes(copy: Copy, folders: Folders): Promise<number> {
   let sum = 0;
-  for (const path of await copiesOf(copy, folders)) sum += (await stat(path).catch(() => null))?.size ?? 0;
+  for (const path of await filesOf(copy, folders)) sum += (await stat(path).catch(() => null))?.size ?? 0;
   return sum;
 }
 
-async function copiesOf(copy: Copy, folders: Folders): Promise<string[]> {
+export async function filesOf(copy: Copy, folders: Folders): Promise<string[]> {
   const text = await readFile(listOf(copy, folders), 'utf8').catch(() => '');
   // A line that was cut off names a file that is still empty.
   return text

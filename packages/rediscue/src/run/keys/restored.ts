@@ -1,8 +1,8 @@
 import { appendFileSync, existsSync } from 'node:fs';
 import { appendFile, open, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import type { KeyName, WriteEvent } from '../../data/backup/restore/key-names.ts';
 import type { RestoredName } from '../../data/backup/restore/restored-names.ts';
-import type { KeyName, WriteEvent } from '../../data/backup/restore/writer.ts';
 
 /** A key that a restore has sent. `isSure`: the server answered that it wrote it. */
 export interface SentKey extends RestoredName {

@@ -2,14 +2,24 @@ import { isRediscueError } from '../../common/errors.ts';
 import { plural } from '../../common/plural.ts';
 import { isSystemError } from '../../common/system-error.ts';
 import { addKey, type NamedKeys, namesText } from '../../data/backup/restore/key-names.ts';
+import type { LateWrites } from '../../data/backup/restore/overwriter.ts';
 import { listNames, type RestoredName } from '../../data/backup/restore/restored-names.ts';
 import { restoreKeys, type Selection } from '../../data/backup/restore/some-keys.ts';
-import { deleteNames, deleteUnchanged, unchangedOf } from '../../data/backup/restore/take-back.ts';
+import {
+  deleteNames,
+  deleteUnchanged,
+  type KeyCommand,
+  overwriteKeys,
+  unchangedOf,
+} from '../../data/backup/restore/take-back.ts';
+import { nameOf } from '../../data/keys/load/commands.ts';
+import { RedisError } from '../../redis/index.ts';
 import { openBackup } from '../backup-source.ts';
 import { runErrors } from '../errors.ts';
 import type { Result } from '../operation.ts';
 import { saveData } from '../operations/restore-server.ts';
 import type { Tools } from '../tools.ts';
+import { lateWritesNotes, openLateWrites, readLateWrites, reportLateWrites } from './late-writes.ts';
 import { idOf, RestoredKeys, type SentKey } from './restored.ts';
 
 type Restore = Parameters<typeof saveData>[0] & {
@@ -24,9 +34,16 @@ type Restore = Parameters<typeof saveData>[0] & {
 /** Takes back what a restore of some keys has written. What the app wrote stays, or is in a backup. */
 export async function undoRestore(input: Restore, tools: Tools): Promise<Result> {
   const { overwrite, safety } = input;
+  const newer = await readLateWrites(tools);
   const sent = await sentKeys(input, tools);
+  // The app may have created or deleted a key between the plan and its replacement.
+  for (const key of newer.size > 0 ? sent : []) {
+    const command = newer.get(idOf(key))?.command;
+    if (command) key.isThere = nameOf(command) === 'RESTORE';
+  }
   // Applications may have written since the restore.
   const since = safety === null ? null : await saveData(input, tools);
+  await using late = since === null ? null : await openLateWrites('undo', since, input, tools);
   // Without --overwrite, a server takes only keys that it doesn't have at that moment.
   const added = sent.filter(({ isThere, isSure }) => !isThere || (isSure && !overwrite));
   const mayLose = ({ isSure }: SentKey) => isSure && (since !== null || tools.acceptsDataLoss);
@@ -34,10 +51,13 @@ export async function undoRestore(input: Restore, tools: Tools): Promise<Result>
     added.filter((key) => !mayLose(key)),
     tools,
   );
-  const count = deleted + (await deleteNames(added.filter(mayLose), tools));
+  const count = deleted + (await deleteNames(added.filter(mayLose), tools, late));
   const replaced = overwrite ? sent.filter(({ isThere }) => isThere) : [];
-  const back = replaced.length === 0 ? null : await putBack(replaced, input, tools);
-  const saved = since === null ? '' : `. The data from before this undo is in backup ${since}`;
+  const back = replaced.length === 0 ? null : await putBack(replaced, { ...input, newer, late }, tools);
+  const notes = lateWritesNotes(await reportLateWrites('undo', late, tools))
+    .map((note) => `. ${note}`)
+    .join('');
+  const saved = since === null ? '' : `. The data from before this undo is in backup ${since}${notes}`;
   const failures = [staying([...changed, ...(back?.changed ?? [])]), back?.failure];
   return {
     text: `${plural(count, 'key')} deleted again${back?.text ?? ''}${saved}`,
@@ -80,10 +100,10 @@ async function withValues(keys: readonly SentKey[], request: Parameters<typeof l
 /** Restores the old values of overwritten keys. `changed`: keys that it may never have written, with a third value. */
 async function putBack(
   replaced: readonly SentKey[],
-  { source, keptAs }: Restore,
+  { source, keptAs, newer, late }: Restore & { newer: Map<string, KeyCommand>; late: LateWrites | null },
   tools: Tools,
 ): Promise<Result & { changed: readonly RestoredName[] }> {
-  if (keptAs === null)
+  if (keptAs === null || late === null)
     return { text: '', failure: `the old values of ${plural(replaced.length, 'key')} were not saved`, changed: [] };
   const backup = await openBackup({ ...source, id: keptAs, isRebuilt: false }, tools);
   const arrived = new Set(
@@ -94,9 +114,17 @@ async function putBack(
   );
   const written = replaced.filter((key) => key.isSure || arrived.has(key));
   const others = replaced.filter((key) => !key.isSure && !arrived.has(key));
-  let restored = 0;
-  for (const [db, some] of Map.groupBy(written, (each) => each.db)) {
-    const request = { ...backup, ...exactly(db, some), overwrite: true, onProgress: () => undefined };
+  const newest = written.flatMap((key) => newer.get(idOf(key)) ?? []);
+  const back = new Set<string>();
+  let refusal: string | null = null;
+  await overwriteKeys(newest, tools, late, (name, reply) => {
+    if (reply instanceof RedisError) refusal ??= reply.text;
+    else back.add(idOf(name));
+  });
+  let restored = back.size;
+  const fromBackup = written.filter((key) => !back.has(idOf(key)));
+  for (const [db, some] of Map.groupBy(fromBackup, (each) => each.db)) {
+    const request = { ...backup, ...exactly(db, some), overwrite: true, late, onProgress: () => undefined };
     restored += (await restoreKeys({ ...tools, ...request })).keys;
   }
   const changed: RestoredName[] = [];
@@ -106,9 +134,13 @@ async function putBack(
     for (const key of old) if (!asBefore.has(key)) changed.push(key);
   }
   const left = written.length - restored;
+  const failures = [
+    left > 0 && `${plural(left, 'key')} not restored: the old value has expired, or was not saved`,
+    refusal && `The last writes to ${plural(newest.length - back.size, 'key')} were not restored: ${refusal}`,
+  ];
   return {
     text: `, and ${restored} restored as they were`,
-    failure: left === 0 ? null : `${plural(left, 'key')} not restored: the old value has expired, or was not saved`,
+    failure: failures.filter(Boolean).join('. ') || null,
     changed,
   };
 }

@@ -63,7 +63,7 @@ export const deleteKeysStep = defineOperation('delete-keys', Input, {
     try {
       await withPrimaries(tools.target, database, tools.signal, async (servers) => {
         for (const { server } of servers) {
-          const done = await deleteKeys(server, pattern, file?.add ?? null, tools.signal, onProgress);
+          const done = await deleteKeys(server, pattern, file?.add ?? null, tools.signal, onProgress, file?.setUnused);
           total.deleted += done.deleted;
           total.tooBig += done.tooBig;
           for (const count of ['withoutRules', 'changing', 'unguarded'] as const)

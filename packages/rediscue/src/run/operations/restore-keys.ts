@@ -8,6 +8,7 @@ import { restoreKeys, type Selection } from '../../data/backup/restore/some-keys
 import { keyPattern } from '../../redis/index.ts';
 import { BackupSource, openBackup } from '../backup-source.ts';
 import { typedTarget } from '../by-hand.ts';
+import { lateWritesNotes, openLateWrites, reportLateWrites } from '../keys/late-writes.ts';
 import { RestoredKeys } from '../keys/restored.ts';
 import { undoRestore } from '../keys/undo-restore.ts';
 import { defineOperation } from '../operation.ts';
@@ -50,10 +51,7 @@ export const restoreKeysStep = defineOperation<typeof Input, { keptAs: string | 
   loses: ({ safety, overwrite }, way) => {
     if (way === 'do' && !overwrite) return { keys: 'stay' };
     if (safety === null) return { keys: 'on-request', ...(way === 'do' && { gone: 'the overwritten values' }) };
-    return {
-      keys: 'own-copy',
-      gone: `any writes to these keys during the ${way === 'do' ? 'restore' : 'undo'}`,
-    };
+    return { keys: 'own-copy' };
   },
   save: async (input, tools) => {
     const { source, safety, name } = input;
@@ -73,7 +71,9 @@ export const restoreKeysStep = defineOperation<typeof Input, { keptAs: string | 
     const onProgress = (done: number) =>
       tools.progress(`Restoring to ${name}: ${done} of ${plural(input.keys, 'key')}`);
     const selected = { readable, manifest, selection: selectionOf(input), databases: new Set(input.found) };
-    const request = { ...selected, overwrite };
+    await using late =
+      overwrite && keptAs !== null ? await openLateWrites('do', keptAs, { ...input, ...selected }, tools) : null;
+    const request = { ...selected, overwrite, late };
     const list = new RestoredKeys(tools.folder);
     const { keys, left, losses } = await explainInterruption(
       tools.signal,
@@ -92,9 +92,12 @@ export const restoreKeysStep = defineOperation<typeof Input, { keptAs: string | 
         return restored;
       },
     );
+    const lateWrites = await reportLateWrites('do', late, tools);
+    const notes = lateWritesNotes(lateWrites);
+    const saved = notes.length === 0 ? [] : [`The old data is in backup ${keptAs}`, ...notes];
     return {
-      text: `${plural(keys, 'key')} restored`,
-      data: { keys, left, losses, keptAs },
+      text: [`${plural(keys, 'key')} restored`, ...saved].join('. '),
+      data: { keys, left, losses, keptAs, ...(notes.length > 0 && { lateWrites: { ...lateWrites } }) },
       failure: lossFailure(losses),
     };
   },

@@ -22,3 +22,14 @@ export function namesText({ count, names }: NamedKeys): string {
   const more = count - names.filter((name) => shown.includes(name)).length;
   return `${shown.join(', ')}${more > 0 ? ` and ${numberText(more)} more` : ''}`;
 }
+
+/** A key as the server names it. */
+export interface KeyName {
+  db: number;
+  key: Buffer;
+}
+
+/** Keys are `sent` before the server gets them. With its answer, each is `written` or `refused`. */
+export type WriteEvent = 'sent' | 'written' | 'refused';
+
+export type OnKeys = (event: WriteEvent, keys: readonly KeyName[]) => void;

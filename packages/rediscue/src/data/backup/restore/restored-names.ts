@@ -2,11 +2,11 @@ import { isFullBatch } from '../../keys/pace/batches.ts';
 import { Pacer } from '../../keys/pace/pacer.ts';
 import { findSources } from '../sources/find.ts';
 import { readDumps } from './dumps.ts';
+import type { KeyName } from './key-names.ts';
 import { nameFor, type RestoreKeysRequest } from './some-keys.ts';
 import { openDestination } from './to-server.ts';
 import { valueDigests } from './value-digest.ts';
 import { type Destination, destinationOf } from './write-backup.ts';
-import type { KeyName } from './writer.ts';
 
 const answerMs = 30_000;
 

@@ -5,9 +5,11 @@ import type { Target } from '../../../redis/target/index.ts';
 import type { Manifest } from '../manifest.ts';
 import type { ReadableStore } from '../shard-content.ts';
 import { settledSources } from '../sources/reshard.ts';
+import { wholeValues } from '../sources/scan.ts';
 import { readDumps } from './dumps.ts';
 import type { Loss } from './losses.ts';
 import { writeCountsOf } from './other-writers.ts';
+import type { LateWrites } from './overwriter.ts';
 import { evictedSince, openDestination } from './to-server.ts';
 import { planTransfer } from './transfer.ts';
 import { Samples } from './trial.ts';
@@ -71,6 +73,12 @@ export const isSelected =
   (key: KeyRecord): boolean =>
     nameFor(selection, key) !== null;
 
+/** Whether a restore could write a key of this name. */
+export const mayWrite = ({ patterns, prefix }: Selection, key: Buffer): boolean =>
+  prefix === null
+    ? patterns.length === 0 || patterns.some(({ matches }) => matches(key))
+    : key.subarray(0, prefix.length).equals(prefix);
+
 export interface RestoreKeysRequest {
   readable: ReadableStore;
   manifest: Manifest;
@@ -80,6 +88,8 @@ export interface RestoreKeysRequest {
   databases: ReadonlySet<number>;
   /** Replace keys that are there; otherwise they stay as they are. */
   overwrite: boolean;
+  /** With `overwrite`, if there is a backup of the current data. */
+  late?: LateWrites | null;
   onProgress: (keys: number) => void;
   onKeys?: KeyWriter['onKeys'];
   signal: AbortSignal;
@@ -96,6 +106,7 @@ export async function restoreKeys({
   selection,
   databases,
   overwrite,
+  late = null,
   onProgress,
   onKeys,
   signal,
@@ -104,9 +115,10 @@ export async function restoreKeys({
   try {
     for (const group of await settledSources(target, signal))
       destinations.push(await openDestination(group, target, databases, signal));
-    for (const { writer } of destinations) {
+    for (const { writer, connection } of destinations) {
+      connection.allow(wholeValues);
       writer.onKeys = onKeys;
-      writer.leaveTimeForOthers();
+      writer.shareServer(overwrite ? late : null);
     }
     const backup = { readable, manifest, signal };
     const { samples } = await countKeys(readable, manifest, selection, signal);

@@ -1,13 +1,15 @@
 import { createHash } from 'node:crypto';
 import { type Command, RedisError, type Reply } from '../../../redis/index.ts';
 import type { Target } from '../../../redis/target/index.ts';
-import { batchesOf } from '../../keys/pace/batches.ts';
+import { batchesOf, bytesOf } from '../../keys/pace/batches.ts';
 import { weightOf } from '../../keys/pace/governor.ts';
 import { type Ask, Pacer } from '../../keys/pace/pacer.ts';
 import { backupErrors } from '../errors.ts';
 import { readValue, type ValueSource } from '../sources/read-value.ts';
 import { settledSources } from '../sources/reshard.ts';
 import { oldestFormat, wholeValues } from '../sources/scan.ts';
+import type { KeyName } from './key-names.ts';
+import { type LateWrites, Overwriter } from './overwriter.ts';
 import type { RestoredName } from './restored-names.ts';
 import { openDestination } from './to-server.ts';
 import { valueDigests } from './value-digest.ts';
@@ -33,8 +35,16 @@ return redis.call('UNLINK', KEYS[1])`;
 const comparisonWeight = ({ bytes }: RestoredName): number => weightOf(4, bytes);
 
 /** Deletes keys, whatever their values. Returns how many there were. */
-export async function deleteNames(names: Names, servers: Servers): Promise<number> {
+export async function deleteNames(names: Names, servers: Servers, late: LateWrites | null): Promise<number> {
   let deleted = 0;
+  if (late !== null) {
+    const unlinks = names.map(({ db, key }) => ({ db, key, command: ['UNLINK', key] }));
+    await overwriteKeys(unlinks, servers, late, (_, reply, server) => {
+      if (reply instanceof RedisError) throw backupErrors.refused({ server, reply: reply.text });
+      deleted += Number(reply);
+    });
+    return deleted;
+  }
   await inSlices(
     names,
     servers,
@@ -46,6 +56,29 @@ export async function deleteNames(names: Names, servers: Servers): Promise<numbe
   );
   return deleted;
 }
+
+/** A RESTORE or an UNLINK. */
+export interface KeyCommand extends KeyName {
+  command: Command;
+}
+
+export const overwriteKeys = (
+  commands: readonly KeyCommand[],
+  servers: Servers,
+  late: LateWrites,
+  onReply: (name: KeyName, reply: Reply, server: string) => void,
+): Promise<void> =>
+  byServer(commands, servers, async (server, pacer, own) => {
+    const overwriter = new Overwriter(pacer, server, late);
+    const writes = own.map(({ command, ...name }) => ({
+      ...name,
+      commands: [command],
+      dump: Buffer.isBuffer(command[3]) ? command[3] : null,
+      bytes: bytesOf(command),
+      read: ([reply = null]: Reply[]) => onReply(name, reply, server),
+    }));
+    for (const batch of batchesOf(writes)) await overwriter.write(batch);
+  });
 
 /** Deletes the keys that still have the value of the backup. `changed`: those with another one. */
 export async function deleteUnchanged(names: Names, servers: Servers): Promise<{ deleted: number; changed: Names }> {
@@ -107,11 +140,24 @@ async function dumpByCommands(key: Buffer, at: Database): Promise<Buffer | null>
   return value && Buffer.concat([Buffer.of(value.type), value.body, Buffer.of(oldestFormat, 0), Buffer.alloc(8)]);
 }
 
-async function inSlices(
+const inSlices = (
   names: Names,
-  { target, signal }: Servers,
+  servers: Servers,
   weigh: (name: RestoredName) => number,
   work: (at: Database, some: Names) => Promise<void>,
+): Promise<void> =>
+  byServer(names, servers, async (server, pacer, own) => {
+    for (const [db, all] of Map.groupBy(own, (each) => each.db)) {
+      await databaseAt(server, pacer.ask).ask(['SELECT', String(db)]);
+      for (const batch of batchesOf(all))
+        await pacer.each(batch, { kind: 'undo', weigh }, (some, ask) => work(databaseAt(server, ask), some));
+    }
+  });
+
+async function byServer<Name extends KeyName>(
+  names: readonly Name[],
+  { target, signal }: Servers,
+  work: (server: string, pacer: Pacer, own: Name[]) => Promise<void>,
 ): Promise<void> {
   if (names.length === 0) return;
   const destinations: Destination[] = [];
@@ -121,12 +167,7 @@ async function inSlices(
       destinations.push(await openDestination(group, target, databases, signal));
     for (const [{ connection, server }, own] of Map.groupBy(names, ({ key }) => destinationOf(destinations, key))) {
       connection.allow(wholeValues);
-      const pacer = Pacer.on(connection, { timeoutMs: answerMs, signal });
-      for (const [db, all] of Map.groupBy(own, (each) => each.db)) {
-        await databaseAt(server, pacer.ask).ask(['SELECT', String(db)]);
-        for (const batch of batchesOf(all))
-          await pacer.each(batch, { kind: 'undo', weigh }, (some, ask) => work(databaseAt(server, ask), some));
-      }
+      await work(server, Pacer.on(connection, { timeoutMs: answerMs, signal }), own);
     }
   } finally {
     for (const { connection } of destinations) connection.close();

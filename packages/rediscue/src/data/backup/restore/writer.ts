@@ -7,7 +7,9 @@ import { type Ask, commandWeight, Pacer } from '../../keys/pace/pacer.ts';
 import { backupErrors } from '../errors.ts';
 import { exactTime } from '../sources/encode-rdb.ts';
 import { type Dialect, valueCommands } from './commands/value.ts';
+import type { KeyName, OnKeys, WriteEvent } from './key-names.ts';
 import { isCounted } from './other-writers.ts';
+import { type LateWrites, type Overwrite, Overwriter } from './overwriter.ts';
 
 /**
  * Bytes and commands that are sent in one piece. A server answers others between two commands, so that none waits
@@ -28,14 +30,8 @@ export interface Placement {
   mode: 'emptied' | 'overwrite' | 'keep';
 }
 
-/** A key as the server names it. */
-export interface KeyName {
-  db: number;
-  key: Buffer;
-}
-
-/** Keys are `sent` before the server gets them. With its answer, each is `written` or `refused`. */
-export type WriteEvent = 'sent' | 'written' | 'refused';
+/** A command, and the reader of its reply if that says more than whether it worked. */
+type Step = [command: Command, read?: (reply: Reply) => void];
 
 /** Writes keys to one server, in order and in batches. */
 export class KeyWriter {
@@ -47,6 +43,9 @@ export class KeyWriter {
   #readers = new Map<number, (reply: Reply) => void>();
   /** The commands of the batch that make a key appear beside other data, by their index. */
   #keys = new Map<number, KeyName>();
+  /** These follow the commands of the batch. */
+  readonly #overwrites: Overwrite[] = [];
+  #overwriter: Overwriter | null = null;
   #bytes = 0;
   #database = 0;
   #pacer: Pacer | null = null;
@@ -57,7 +56,7 @@ export class KeyWriter {
   left = 0;
   /** Commands that the server's statistics can't distinguish from the writes of other programs. */
   ordinaryWrites = 0;
-  onKeys: ((event: WriteEvent, keys: readonly KeyName[]) => void) | undefined;
+  onKeys: OnKeys | undefined;
 
   constructor(connection: Connection, server: string, signal: AbortSignal) {
     this.#connection = connection;
@@ -66,12 +65,13 @@ export class KeyWriter {
   }
 
   /** For a server that apps use meanwhile. One that was emptied is of no use to them until all is written. */
-  leaveTimeForOthers(): void {
+  shareServer(late: LateWrites | null): void {
     this.#pacer = Pacer.on(this.#connection, { timeoutMs: answerMs, signal: this.#signal });
+    this.#overwriter = late && new Overwriter(this.#pacer, this.#server, late, this.onKeys);
   }
 
   get isFull(): boolean {
-    if (this.#pacer) return isFullBatch(this.#commands.length, this.#bytes);
+    if (this.#pacer) return isFullBatch(this.#commands.length + this.#overwrites.length, this.#bytes);
     return this.#bytes >= batch.bytes || this.#commands.length >= batch.commands;
   }
 
@@ -81,9 +81,13 @@ export class KeyWriter {
     if (idleSeconds !== null) usage = ['IDLETIME', String(idleSeconds)];
     else if (frequency !== null) usage = ['FREQ', String(frequency)];
     const replace = mode === 'keep' ? [] : ['REPLACE'];
-    this.#noteKey(name);
-    this.#commands.push(['RESTORE', name, String(exactTime(expiresAt ?? 0)), dump, 'ABSTTL', ...replace, ...usage]);
+    const command = ['RESTORE', name, String(exactTime(expiresAt ?? 0)), dump, 'ABSTTL', ...replace, ...usage];
     this.#bytes += dump.length;
+    if (this.#overwriter) this.#complete(name, dump, [[command, this.#countWritten]]);
+    else {
+      this.#noteKey(name);
+      this.#commands.push(command);
+    }
   }
 
   /**
@@ -99,11 +103,7 @@ export class KeyWriter {
     this.#select(database);
     const isDraft = mode !== 'emptied';
     const key = isDraft ? draftName(name) : name;
-    if (!isDraft)
-      this.#push(['DEL', key], (reply) => {
-        this.#assertTaken(reply);
-        this.written += 1;
-      });
+    if (!isDraft) this.#push(['DEL', key], this.#countWritten);
     let count = 0;
     let hasFieldTtls = false;
     for (const command of valueCommands(type, key, dump, dialect)) {
@@ -115,21 +115,24 @@ export class KeyWriter {
     }
     // All of its fields have expired.
     if (count === 0) return;
-    if (isDraft)
-      this.#push(['PERSIST', key], (reply) => {
-        this.#assertTaken(reply);
-        // Without its TTL, the draft was evicted and has only its last pieces. A hash also goes with its last field.
-        if (reply === 0 && !hasFieldTtls) throw backupErrors.memoryFull({ server: this.#server, deleted: 1 });
-      });
-    if (expiresAt !== null) this.#push(['PEXPIREAT', key, String(exactTime(expiresAt))]);
-    if (!isDraft) return;
-    this.#noteKey(name);
-    this.#push([mode === 'keep' ? 'RENAMENX' : 'RENAME', key, name], (reply) => {
+    const expiry: Step[] = expiresAt === null ? [] : [[['PEXPIREAT', key, String(exactTime(expiresAt))]]];
+    if (!isDraft) {
+      for (const step of expiry) this.#push(...step);
+      return;
+    }
+    const onPersist = (reply: Reply): void => {
+      this.#assertTaken(reply);
+      // Without its TTL, the draft was evicted and has only its last pieces. A hash also goes with its last field.
+      if (reply === 0 && !hasFieldTtls) throw backupErrors.memoryFull({ server: this.#server, deleted: 1 });
+    };
+    const onRename = (reply: Reply): void => {
       // It has just expired, which RESTORE accepts too.
       if (!(reply instanceof RedisError && /no such key/i.test(reply.text))) this.#assertTaken(reply);
       if (reply === 0) this.left += 1;
       else this.written += 1;
-    });
+    };
+    const rename = [mode === 'keep' ? 'RENAMENX' : 'RENAME', key, name];
+    this.#complete(name, dump, [[['PERSIST', key], onPersist], ...expiry, [rename, onRename]]);
     if (mode === 'keep') this.#push(['DEL', key]);
   }
 
@@ -137,12 +140,16 @@ export class KeyWriter {
   async flush(): Promise<void> {
     // A pacer takes one batch at a time.
     if (this.#pacer) await this.#underWay.shift();
-    if (this.#commands.length > 0) {
-      const sent = this.#send(this.#commands, this.#readers, this.#keys);
+    if (this.#commands.length + this.#overwrites.length > 0) {
+      const overwrites = this.#overwrites.splice(0);
+      const sent = this.#send(this.#commands, this.#readers, this.#keys).then(() =>
+        this.#overwriter?.write(overwrites),
+      );
       // Its outcome is read later.
       sent.catch(() => undefined);
       this.#underWay.push(sent);
-      this.#commands = [];
+      // The overwriter may leave another database selected.
+      this.#commands = overwrites.length > 0 ? [['SELECT', String(this.#database)]] : [];
       this.#readers = new Map();
       this.#keys = new Map();
       this.#bytes = 0;
@@ -159,6 +166,26 @@ export class KeyWriter {
     if (database !== this.#database) this.#commands.push(['SELECT', String(database)]);
     this.#database = database;
   }
+
+  /** Adds the commands of which the last gives a key its new value. */
+  #complete(key: Buffer, dump: Buffer, steps: readonly Step[]): void {
+    if (this.#overwriter === null) {
+      for (const step of steps) {
+        if (step === steps.at(-1)) this.#noteKey(key);
+        this.#push(...step);
+      }
+      return;
+    }
+    const read = (replies: Reply[]): void => {
+      for (const [index, reply] of replies.entries()) (steps[index]?.[1] ?? this.#assertTaken).call(this, reply);
+    };
+    this.#overwrites.push({ db: this.#database, key, dump, commands: steps.map(([command]) => command), read });
+  }
+
+  readonly #countWritten = (reply: Reply): void => {
+    this.#assertTaken(reply);
+    this.written += 1;
+  };
 
   #noteKey(key: Buffer): void {
     if (this.onKeys) this.#keys.set(this.#commands.length, { db: this.#database, key });

@@ -12,7 +12,7 @@ import { restoring } from './restoring.ts';
 /**
  * A server serializes a key in one go, and others wait for it, up to 5 ms for this much: bigger ones are not copied.
  */
-const maxCopyBytes = 1024 * 1024;
+export const maxCopyBytes = 1024 * 1024;
 
 export interface CopiedKey {
   key: Buffer;
@@ -23,19 +23,20 @@ export interface CopiedKey {
   bytes: number;
   /** By `performance.now`. */
   askedAt: number;
+  /** The commands that bring it back. */
+  restores: Command[];
 }
 
-/** Keys that were copied at a time, and commands that bring them back. */
+/** Keys that were copied at a time. */
 export interface Copies {
   keys: CopiedKey[];
-  restores: Command[];
   /** How many are time series whose compaction rules the commands don't bring back. */
   withoutRules: number;
 }
 
 interface NotCopied {
-  onTooBig(): void;
-  onRefused(reply: RedisError): void;
+  onTooBig(key: Buffer): void;
+  onRefused(reply: RedisError, key: Buffer): void;
 }
 
 /** The command that measures a key. It samples only a few elements of a collection of any size. */
@@ -53,7 +54,7 @@ interface SizedKey {
 
 /** Copies keys without a stall. Those that are gone are passed over. Throws `keys/refused`. */
 export async function* copiesOf(
-  server: LiveServer,
+  server: Pick<LiveServer, 'pacer' | 'name' | 'version' | 'isValkey'>,
   keys: readonly Buffer[],
   { onTooBig, onRefused }: NotCopied,
 ): AsyncGenerator<Copies> {
@@ -64,7 +65,7 @@ export async function* copiesOf(
     if (typeof bytes !== 'number') return [];
     // An estimate lacks the name.
     if (bytes <= maxCopyBytes) return { key, bytes: Math.max(bytes, key.length) };
-    onTooBig();
+    onTooBig(key);
     return [];
   };
   const sizes = await pacer.ask(keys.map(sizeOf));
@@ -84,14 +85,20 @@ export async function* copiesOf(
         dumps.map(({ key }) => key),
         (index) => dumps[index]?.value,
       );
-      const copies: Copies = { keys: [], restores: [], withoutRules: series.length };
+      const copies: Copies = { keys: [], withoutRules: series.length };
       for (const { key, bytes, left, value, askedAt, now } of dumps) {
         const refusal = [value, left].find((reply) => reply instanceof RedisError);
-        if (refusal) onRefused(refusal);
+        if (refusal) onRefused(refusal, key);
         if (refusal || !Buffer.isBuffer(value)) continue;
         const leftMs = Number(left);
-        copies.keys.push({ key, bytes, value, leftMs, askedAt });
-        copies.restores.push(...restoring(key, value, leftMs, now, takesTime));
+        copies.keys.push({
+          key,
+          bytes,
+          value,
+          leftMs,
+          askedAt,
+          restores: restoring(key, value, leftMs, now, takesTime),
+        });
       }
       if (copies.keys.length > 0) yield copies;
     }
@@ -131,7 +138,7 @@ interface Dump extends Pick<CopiedKey, 'key' | 'bytes' | 'askedAt'> {
  * Time left and value of each key. Modules cannot always say how big theirs are: a key whose answer is larger than any
  * should be is left out.
  */
-async function dumpsOf(pacer: Pacer, keys: readonly SizedKey[], onTooBig: () => void): Promise<Dump[]> {
+async function dumpsOf(pacer: Pacer, keys: readonly SizedKey[], onTooBig: NotCopied['onTooBig']): Promise<Dump[]> {
   try {
     return await pacer.map(keys, { kind: 'copy', weigh: ({ bytes }) => weightOf(2, bytes) }, async (slice, ask) => {
       const askedAt = performance.now();
@@ -149,7 +156,7 @@ async function dumpsOf(pacer: Pacer, keys: readonly SizedKey[], onTooBig: () => 
   } catch (error) {
     if (!isRediscueError(error) || error.code !== 'keys/unreadable') throw error;
     if (keys.length === 1) {
-      onTooBig();
+      for (const { key } of keys) onTooBig(key);
       return [];
     }
     const half = keys.length >> 1;

@@ -67,3 +67,25 @@ it('deletes a key with the latest expiry, and reports a TTL that it may not read
   await server.call('ACL', 'SETUSER', 'default', '-pttl');
   expect(await deleteAll(addressOf(server))).toMatchObject({ deleted: 0, failed: 1 });
 });
+
+it.each(['+eval', '-eval'])('says which part of its copy is of deleted keys when it stops (ACL %s)', async (rule) => {
+  const server = await startServer(world);
+  await server.call('DEBUG', 'POPULATE', '3000');
+  await server.call('ACL', 'SETUSER', 'default', rule);
+  const live = await LiveServer.open(addressOf(server), signal);
+  let kept = '';
+  const keep = async (commands: Buffer) => {
+    kept += commands.toString('latin1');
+  };
+  const marks: number[] = [];
+  const onUnused = (bytes: number) => {
+    if (marks.length === 5) throw new Error('stopped');
+    marks.push(kept.length - bytes);
+  };
+  await expect(deleteKeys(live, '*', keep, signal, () => undefined, onUnused)).rejects.toThrow('stopped');
+  live.close();
+  const used = kept.slice(0, marks.at(-1));
+  const names = used.match(/key:\d+/g) ?? [];
+  expect([used.length < kept.length, used.endsWith('REPLACE\r\n')]).toEqual([true, true]);
+  expect([await server.call('EXISTS', ...names), await server.call('DBSIZE')]).toEqual([0, 3000 - names.length]);
+});

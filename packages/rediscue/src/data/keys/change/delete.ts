@@ -1,6 +1,6 @@
 import { encodeCommands, RedisError, type Reply } from '../../../redis/index.ts';
 import type { LiveServer } from '../live/server.ts';
-import { type Copies, copiesOf } from './copies.ts';
+import { type CopiedKey, type Copies, copiesOf } from './copies.ts';
 import { recopyBytes } from './newest-copies.ts';
 import { hasChanged, UnchangedDeleter } from './unchanged.ts';
 
@@ -22,10 +22,12 @@ export interface DeleteResult {
 /** A key that keeps changing is copied this often. */
 const maxCopies = 4;
 
+const recordsOf = (keys: readonly CopiedKey[]): Buffer => encodeCommands(keys.flatMap(({ restores }) => restores));
+
 /**
  * Deletes the keys of a pattern, so that their memory is freed beside the server's work. `keep` takes, before keys are
  * deleted, commands that bring them back; null: nothing is kept. A key that differs from its copy is copied again,
- * or stays.
+ * or stays. Before keys are deleted, `onUnused` learns how many of the last kept bytes belong to keys that still wait.
  */
 export async function deleteKeys(
   server: LiveServer,
@@ -33,6 +35,7 @@ export async function deleteKeys(
   keep: ((commands: Buffer) => Promise<void>) | null,
   signal: AbortSignal,
   onProgress: (deleted: number) => void,
+  onUnused?: (bytes: number) => void,
 ): Promise<DeleteResult> {
   const done: DeleteResult = { deleted: 0, tooBig: 0, failed: 0, firstFailure: null };
   const fail = (reply: RedisError) => {
@@ -60,15 +63,24 @@ export async function deleteKeys(
   const changing = new Set<string>();
   const leave = (key: Buffer): void => void changing.add(key.toString('latin1'));
   let pieceBytes = 0;
-  const saveAndDelete = async ({ keys, restores }: Copies, attempt: number): Promise<void> => {
-    const records = encodeCommands(restores);
+  const saveAndDelete = async ({ keys }: Copies, attempt: number): Promise<void> => {
+    const records = recordsOf(keys);
     pieceBytes = records.length + (attempt === 1 ? 0 : pieceBytes);
     if (attempt > 1 && pieceBytes > recopyBytes) return keys.map(({ key }) => key).forEach(leave);
     signal.throwIfAborted();
     await keep(records);
+    let [sent, unused] = [0, records.length];
+    const onSend = (slice: readonly CopiedKey[]): void => {
+      // A key is sent again if its script was refused.
+      const end = Math.max(sent, keys.indexOf(slice.at(-1) as CopiedKey, sent) + 1);
+      unused -= recordsOf(keys.slice(sent, end)).length;
+      sent = end;
+      onUnused?.(unused);
+    };
+    onUnused?.(unused);
     const changed: Buffer[] = [];
     await deleter
-      .delete(keys, (key, reply) => (reply === hasChanged ? changed.push(key) : count(reply)))
+      .delete(keys, onSend, (key, reply) => (reply === hasChanged ? changed.push(key) : count(reply)))
       .finally(report);
     if (attempt === maxCopies) return changed.forEach(leave);
     for await (const copies of copiesOf(server, changed, notCopied)) await saveAndDelete(copies, attempt + 1);

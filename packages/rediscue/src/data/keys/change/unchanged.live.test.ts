@@ -107,7 +107,7 @@ test("a user who may not delete gets the server's own refusal", async () => {
 
 test("what its script calls isn't taken for the load of an app", async () => {
   const { app, server, remove } = await start([]);
-  const ofOthers = async () => Number(await app.info('total_commands_processed')) - server.commands;
+  const ofOthers = async () => Number(await app.info('total_commands_processed')) - server.pacer.commands;
   const before = await ofOthers();
   await remove();
   // The first INFO.

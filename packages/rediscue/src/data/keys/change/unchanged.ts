@@ -16,7 +16,6 @@ local left = redis.call('PTTL', KEYS[1])
 if redis.sha1hex(value) ~= ARGV[1] or left < tonumber(ARGV[2]) or left > tonumber(ARGV[3]) then return ${hasChanged} end
 return redis.call('UNLINK', KEYS[1])`;
 
-/** The server counts these as commands. If we didn't, we would take them for those of apps, and slow down. */
 const callsOfScript = (reply: number): number => ({ 0: 1, [hasChanged]: 2 })[reply] ?? 3;
 
 /** Allows for the time that a command takes to reach the server. */
@@ -43,6 +42,7 @@ const isError = (reply: Reply | undefined): reply is RedisError => reply instanc
 /** A key is serialized and hashed, and a script's calls cost more than a client's. */
 const weigh = ({ bytes }: CopiedKey): number => weightOf(8, 2 * bytes);
 
+type OnSend = (slice: readonly CopiedKey[]) => void;
 type OnReply = (key: Buffer, reply: Reply) => void;
 
 /**
@@ -62,15 +62,16 @@ export class UnchangedDeleter {
     this.#isCluster = server.info.get('cluster_enabled') === '1';
   }
 
-  /** `onReply` gets UNLINK's reply for each key, or `hasChanged`. */
-  async delete(copies: readonly CopiedKey[], onReply: OnReply): Promise<void> {
+  /** Keys are sent in their order. `onReply` gets UNLINK's reply for each key, or `hasChanged`. */
+  async delete(copies: readonly CopiedKey[], onSend: OnSend, onReply: OnReply): Promise<void> {
     // One key goes first, so that a user without scripts is refused only once.
     const batches = this.#hasScripts === undefined ? [copies.slice(0, 1), copies.slice(1)] : [copies];
     for (const batch of batches) {
-      const rest = this.#hasScripts === false ? batch : await this.#withScript(batch, onReply);
+      const rest = this.#hasScripts === false ? batch : await this.#withScript(batch, onSend, onReply);
       if (rest.length < batch.length) this.#hasScripts = true;
       // A connection has only one set of watched keys.
       await this.#server.pacer.each(rest, { kind: 'watch', weigh, inTurn: true }, async (slice, ask) => {
+        onSend(slice);
         for (const some of Map.groupBy(slice, ({ key }) => (this.#isCluster ? slotOf(key) : 0)).values())
           await this.#withoutScript(some, ask, (key, reply) => {
             if (reply === 1) this.#hasScripts ??= false;
@@ -81,13 +82,14 @@ export class UnchangedDeleter {
   }
 
   /** Returns the keys for which the script was refused. */
-  #withScript(copies: readonly CopiedKey[], onReply: OnReply): Promise<CopiedKey[]> {
+  #withScript(copies: readonly CopiedKey[], onSend: OnSend, onReply: OnReply): Promise<CopiedKey[]> {
     return this.#server.pacer.map(copies, { kind: 'script', weigh }, async (slice, ask) => {
+      onSend(slice);
       const replies = await ask(slice.map(scriptFor));
       return slice.filter(({ key }, index) => {
         const reply = replies[index];
         if (typeof reply !== 'number') return true;
-        this.#server.commands += callsOfScript(reply);
+        this.#server.pacer.countCalls(callsOfScript(reply));
         onReply(key, reply);
         return false;
       });

@@ -36,7 +36,7 @@ export class LiveServer {
   readonly role: 'primary' | 'replica';
   /** INFO, as it was when the connection was opened first. */
   readonly info: ReadonlyMap<string, string>;
-  /** Our commands so far, with those that our scripts have called. */
+  /** Our commands so far. */
   commands = 0;
   /** For work on many keys. It uses `ask`. */
   readonly pacer: Pacer;

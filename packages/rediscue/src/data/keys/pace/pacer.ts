@@ -41,6 +41,7 @@ export class Pacer {
   readonly #governor: Governor;
   readonly #meter = new UseMeter();
   #weight = 0;
+  #calls = 0;
   #sendAt = 0;
   #measureAt = 0;
 
@@ -61,6 +62,16 @@ export class Pacer {
   /** For commands with small replies, between which any time may pass. */
   readonly ask: Ask = (commands) =>
     this.map(commands, { kind: String(commands[0]?.[0]), weigh: commandWeight }, (slice, ask) => ask(slice));
+
+  /** The server counts the calls of our scripts as commands. Taken for those of apps, they would slow us down. */
+  countCalls(calls: number): void {
+    this.#calls += calls;
+  }
+
+  /** How many commands the server has counted for us. */
+  get commands(): number {
+    return this.#link.sent() + this.#calls;
+  }
 
   sliceWeight(kind: string): number {
     return this.#governor.sliceWeight(kind);
@@ -133,7 +144,7 @@ export class Pacer {
     if (this.#weight < unmeasuredWeight || this.#meter.isBlind || this.#link.isInTransaction?.()) return;
     const replies = await this.#timed(useQuestions);
     const now = performance.now();
-    const use = this.#meter.read(replies, { commands: this.#link.sent(), weight: this.#weight }, now);
+    const use = this.#meter.read(replies, { commands: this.commands, weight: this.#weight }, now);
     if (use !== null) this.#governor.onUse(use);
     const everyMs = Math.max(measureEvery.ms, measureEvery.roundTrips * this.#governor.roundTripMs);
     this.#measureAt = now + (use === null ? firstMeasureMs : everyMs);

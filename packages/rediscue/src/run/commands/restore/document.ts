@@ -8,6 +8,7 @@ import type { RefusedWrites } from '../../../data/backup/restore/refused-writes.
 import type { Shortage } from '../../../data/backup/restore/shortage.ts';
 import type { StrayKeys } from '../../../data/backup/restore/stray-keys.ts';
 import type { RestoredFolder } from '../../../data/backup/restore/to-folder.ts';
+import type { LateWritesReport } from '../../keys/late-writes.ts';
 
 // What `rediscue backup restore --json` prints. `restored` is false after a dry run.
 
@@ -77,4 +78,7 @@ export type KeysDocument = Head & {
   losses: Loss[];
   strayKeys: StrayKeys | null;
   memoryShortage: Shortage | null;
-} & ({ restored: false } | { restored: true; keys: number; left: number; keptAs: string | null });
+} & (
+    | { restored: false }
+    | { restored: true; keys: number; left: number; keptAs: string | null; lateWrites?: LateWritesReport }
+  );

@@ -12,6 +12,7 @@ import { assertWritable } from '../../../data/backup/restore/to-server.ts';
 import { keyPattern } from '../../../redis/index.ts';
 import { mayChangeData } from '../../consent.ts';
 import { evictionFor, refuseShortage } from '../../guard/harms.ts';
+import type { LateWritesReport } from '../../keys/late-writes.ts';
 import { restoreKeysStep } from '../../operations/restore-keys.ts';
 import type { KeysDocument } from './document.ts';
 import type { KeysPlan, RestoreRequest, RestoreResult, SomeKeys } from './request.ts';
@@ -26,6 +27,8 @@ export interface RestoredKeys {
   left: number;
   losses: Loss[];
   keptAs: string | null;
+  /** Absent if that backup has all that was replaced. */
+  lateWrites?: LateWritesReport;
 }
 
 export async function restoreSomeKeys(
@@ -113,7 +116,6 @@ export async function restoreSomeKeys(
     safety: isKept ? await safetyScratchOf(request, context, to.target) : null,
   });
   const done = await performRestore<RestoredKeys>(operation, to, source, request, context);
-  const { keys, left, keptAs } = done.data;
-  const result = { restored: true as const, keys, left, losses: done.data.losses, keptAs };
+  const result = { restored: true as const, ...done.data };
   return { kind, plan, outcome: 'restored', ...done, document: { ...document, ...result } };
 }

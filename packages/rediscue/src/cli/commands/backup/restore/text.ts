@@ -20,6 +20,7 @@ import type {
 import type { RestoredKeys } from '../../../../run/commands/restore/some-keys.ts';
 import type { RestoredFolders } from '../../../../run/commands/restore/to-folder.ts';
 import type { RestoredServer } from '../../../../run/commands/restore/to-server.ts';
+import { lateWritesNotes } from '../../../../run/keys/late-writes.ts';
 import { shrunkWarning } from '../shrunk-warning.ts';
 
 export function planText(plan: RestorePlan): string {
@@ -191,7 +192,7 @@ function keysPlan(plan: KeysPlan): string {
     ...(isWaived ? ['Their current values are not saved first: they will be lost.'] : []),
     ...(isKept ? [`A verified copy of the current data is saved first, in ${store.address}.`] : []),
     ...(isKept && overwrite
-      ? ["What your app writes to these keys after that copy may be replaced, and isn't saved."]
+      ? ['Keys up to 1 MiB that your app changes after that copy are saved in .rediscue/runs, unencrypted.']
       : []),
     ...lossLines(name, losses),
     ...strayLines(strayKeys),
@@ -202,7 +203,7 @@ function keysPlan(plan: KeysPlan): string {
 
 function keysLines(
   { source, name, chosen, strayKeys }: KeysPlan,
-  { keys, left, losses, keptAs: kept }: RestoredKeys,
+  { keys, left, losses, keptAs: kept, lateWrites }: RestoredKeys,
   undoId: string | null,
 ): string[] {
   const { title } = source;
@@ -214,6 +215,7 @@ function keysLines(
       ? []
       : [`${plural(left, 'key')} already existed and didn't change. To replace them, add --overwrite.`]),
     ...(kept === null ? [] : [`The old data is in backup ${kept}.`]),
+    ...(lateWrites ? lateWritesNotes(lateWrites) : []).map((note) => `${note}.`),
     ...source.notes,
     ...undoLine(undoId),
   ];

@@ -1,0 +1,93 @@
+import { relative } from 'node:path';
+import { plural } from '../../common/plural.ts';
+import type { LateWrites } from '../../data/backup/restore/overwriter.ts';
+import { mayWrite, type Selection } from '../../data/backup/restore/some-keys.ts';
+import type { KeyCommand } from '../../data/backup/restore/take-back.ts';
+import { indexValues } from '../../data/backup/restore/value-index.ts';
+import { nameOf, readCommands } from '../../data/keys/load/commands.ts';
+import { type BackupSource, openBackup } from '../backup-source.ts';
+import type { Tools } from '../tools.ts';
+import { type Copy, filesOf, newCopy, savedIn } from './copies.ts';
+import { idOf } from './restored.ts';
+
+type Way = 'do' | 'undo';
+
+const copies: Record<Way, Copy> = {
+  do: { file: 'late-writes.resp', in: 'run' },
+  undo: { file: 'late-writes-of-undo.resp', in: 'run' },
+};
+
+interface Restore {
+  source: BackupSource;
+  selection: Selection;
+  /** The databases that it writes to. */
+  found: readonly number[];
+}
+
+/** A file in the run's folder for the values that a restore of keys replaces, and that backup `id` lacks. */
+export async function openLateWrites(
+  way: Way,
+  id: string,
+  { source, selection, found }: Restore,
+  tools: Tools,
+): Promise<LateWrites & AsyncDisposable> {
+  const saved = await openBackup({ ...source, id, isRebuilt: false }, tools);
+  const backup = await indexValues(
+    { ...saved, signal: tools.signal },
+    ({ db, key }) => found.includes(db) && mayWrite(selection, key),
+  );
+  const file = await newCopy(copies[way], tools, Buffer.alloc(0));
+  // The nodes of a cluster are written at the same time.
+  let writing = Promise.resolve();
+  return {
+    backup,
+    uncompared: 0,
+    keep: (commands) => {
+      writing = writing.then(() => file.add(commands));
+      return writing;
+    },
+    [Symbol.asyncDispose]: async () => {
+      await writing.catch(() => undefined);
+      await file[Symbol.asyncDispose]();
+    },
+  };
+}
+
+/** By `idOf`, the commands that bring keys back as they were right before the restore replaced them. */
+export async function readLateWrites(tools: Tools): Promise<Map<string, KeyCommand>> {
+  let newer = new Map<string, KeyCommand>();
+  for await (const content of savedIn(copies.do, tools)) {
+    const own = new Map<string, KeyCommand>();
+    let db = 0;
+    for await (const commands of readCommands(content))
+      for (const { words, fault } of commands) {
+        if (fault !== null) continue;
+        const key = Buffer.from(words[1] ?? '');
+        if (nameOf(words) === 'SELECT') db = Number(key);
+        else own.set(idOf({ db, key }), { db, key, command: words });
+      }
+    newer = new Map([...own, ...newer]);
+  }
+  return newer;
+}
+
+export interface LateWritesReport extends Pick<LateWrites, 'uncompared'> {
+  /** From the project's folder. */
+  files: string[];
+}
+
+export const reportLateWrites = async (way: Way, late: LateWrites | null, tools: Tools): Promise<LateWritesReport> => ({
+  files: (await filesOf(copies[way], tools)).map((path) => relative(tools.project, path)),
+  uncompared: late?.uncompared ?? 0,
+});
+
+/** Sentences to follow the one that names the backup, without full stops. */
+export function lateWritesNotes({ files, uncompared }: LateWritesReport): string[] {
+  const notes = files.length === 0 ? [] : [`Keys that changed after that backup are in ${files.join(' and ')}`];
+  if (uncompared > 0)
+    notes.push(
+      `${plural(uncompared, 'key')} couldn't be compared with that backup (over 1 MiB, or the server refuses ` +
+        'DUMP or MEMORY USAGE), so any later writes to them are lost',
+    );
+  return notes;
+}
