@@ -2,6 +2,8 @@ import { sharesOurFiles } from '../../../common/os/local-server.ts';
 import { hasProc, statOf } from '../../../common/os/proc.ts';
 import { type Endpoint, reachedPort, type Target } from '../../../redis/target/types.ts';
 import type { ProbeContext } from '../context.ts';
+import { forwarderAmong } from '../identity/forwarded.ts';
+import { forwardersAt } from '../identity/listening-program.ts';
 import type { HostProbe, ReachedServer } from '../interface.ts';
 import { connectionHolder } from './connection-holder.ts';
 import { byContainer, byInfo, byListener, byPort, covers, type MatchedProcess } from './find-server.ts';
@@ -34,7 +36,10 @@ async function probeWithoutProc(
   if (!reached.connection || endpoint.via !== undefined) return;
   await Promise.all((['config', 'info'] as const).map((probe) => context.known(probe, subject, name, answersMs)));
   const info = context.get('info', subject, name);
-  if (info?.state === 'ok' && sharesOurFiles(info.value)) await probeNamedFiles(endpoint, target, context, info.value);
+  if (info?.state !== 'ok' || !sharesOurFiles(info.value)) return;
+  const programs = await forwardersAt({ ...endpoint, host: reached.remoteAddress ?? endpoint.host });
+  if ((await forwarderAmong(programs, async () => info.value)) === null)
+    await probeNamedFiles(endpoint, target, context, info.value);
 }
 
 /**

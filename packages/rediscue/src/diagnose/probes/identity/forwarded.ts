@@ -2,8 +2,10 @@ import { isForwarder, isTunnel } from '../../../common/forwarders.ts';
 import { sharesOurFiles } from '../../../common/os/local-server.ts';
 import { hasProc } from '../../../common/os/proc.ts';
 import { byInfo } from '../host/find-server.ts';
+import { listenersByLsof } from '../host/lsof-listeners.ts';
 import { containerOf } from '../host/process-fact.ts';
 import { readMachine } from '../host/processes.ts';
+import { isServerProgram } from './listening-program.ts';
 
 type Info = Readonly<Record<string, string>>;
 
@@ -19,12 +21,20 @@ export async function forwarderAmong(
   const program = programs.find(isForwarder);
   if (program === undefined) return null;
   const info = await askInfo();
-  const isFar = info?.process_id === undefined ? isTunnel(program) : !runsHere(info);
-  return isFar ? program : null;
+  if (info?.process_id === undefined) return isTunnel(program) ? program : null;
+  // Without /proc, no start time tells two servers apart, so a tunnel always counts as leading elsewhere.
+  const isHere = hasProc() ? runsHere(info) : !isTunnel(program) && (await listensHere(info));
+  return isHere ? null : program;
+}
+
+/** The process that the server names is a server here too, on the port that it names. */
+async function listensHere(info: Info): Promise<boolean> {
+  const port = Number(info.tcp_port);
+  const listeners = sharesOurFiles(info) && port > 0 ? await listenersByLsof(port) : [];
+  return listeners.some(({ pid, name }) => pid === Number(info.process_id) && isServerProgram(name));
 }
 
 function runsHere(info: Info): boolean {
-  if (!hasProc()) return sharesOurFiles(info);
   // The reply may be seconds old.
   const now = Number(info.server_time_usec) / 1000 || Date.now();
   // One by one: containers that started together look the same, and any of them will do.

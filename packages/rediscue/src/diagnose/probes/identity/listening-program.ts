@@ -8,8 +8,10 @@ import { listenersOf, socketsOf, unixInodes } from '../host/sockets.ts';
 
 type LocalAddress = Pick<Endpoint, 'host' | 'port' | 'path'>;
 
+export const isServerProgram = (name: string): boolean => /^(redis|valkey|keydb)-/.test(name);
+
 /** Reading the sockets of all processes would take too long. */
-const matters = (name: string): boolean => isForwarder(name) || /^(redis|valkey|keydb)-/.test(name);
+const matters = (name: string): boolean => isForwarder(name) || isServerProgram(name);
 
 /** Those of `programsAt` that forward. It is quick enough for each node of a large cluster. */
 export const forwardersAt = (address: LocalAddress): Promise<string[]> => programsAt(address, isForwarder);
