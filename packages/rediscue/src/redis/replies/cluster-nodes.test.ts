@@ -1,5 +1,6 @@
+import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { parseClusterNodes } from './cluster-nodes.ts';
+import { parseClusterNodes, parseOwnEpoch } from './cluster-nodes.ts';
 
 const [a, b] = ['a'.repeat(40), 'b'.repeat(40)];
 
@@ -44,4 +45,15 @@ it('tells an overdue ping from one that is on its way', () => {
     true,
     undefined,
   ]);
+});
+
+it("the epoch is the one in a node's own line", () => {
+  const line = (flags: string, epoch: number) => `${'a'.repeat(40)} a:1@2 ${flags} - 0 0 ${epoch} connected\n`;
+  fc.assert(
+    fc.property(fc.nat(), fc.nat(), (other, epoch) => {
+      const reply = Buffer.from(line('master', other) + line('myself,slave', epoch));
+      expect(parseOwnEpoch(reply)).toEqual({ role: 'replica', epoch });
+      expect(parseOwnEpoch(Buffer.from(line('master', other)))).toBeUndefined();
+    }),
+  );
 });

@@ -41,6 +41,13 @@ export function parseClusterNodes(reply: Reply): ClusterNode[] | undefined {
   return nodes.length > 0 ? nodes : undefined;
 }
 
+/** From a node's own line of CLUSTER NODES. A replica shows the epoch of its primary. */
+export function parseOwnEpoch(reply: Reply): { role: ClusterNode['role']; epoch: number } | undefined {
+  const words = /^\S+ \S+ myself,.*/m.exec(text(reply) ?? '')?.[0].split(' ') ?? [];
+  const [role, epoch] = [parseLine(words, 0)?.role, numberOf(words[6])];
+  return role === undefined || epoch === undefined ? undefined : { role, epoch };
+}
+
 const overdueMs = 5000;
 
 function parseLine(words: readonly string[], lastPongAt: number): ClusterNode | undefined {

@@ -13,8 +13,8 @@ function replica(isElected: (at: number) => boolean): Tools {
       now += 5000;
       return new Map(Object.entries({ role, master_link_status: 'up' }));
     },
-    call: async () => {
-      if (isElected(now)) role = 'master';
+    call: async (_: string, command: string) => {
+      if (command === 'FAILOVER' && isElected(now)) role = 'master';
     },
   };
   return { server: async () => server, signal: new AbortController().signal } as unknown as Tools;
@@ -30,6 +30,30 @@ test('the second attempt waits until the replica may ask for votes again', async
   const tools = replica((at) => times.push(at) > 1 && at - (times[0] ?? 0) > 60_000);
   await takeOver('a:1', 'planned', tools);
   expect(times).toHaveLength(2);
+});
+
+test('a win with the votes of an earlier election is no failover', async () => {
+  let [now, asked] = [0, 0];
+  vi.spyOn(performance, 'now').mockImplementation(() => now);
+  let states = [{ role: 'slave', epoch: 8 }];
+  const state = () => {
+    now += 3000;
+    return states.length > 1 ? states.shift() : states[0];
+  };
+  const server = {
+    setting: async () => '2000',
+    info: async () => new Map(Object.entries({ role: state()?.role, master_link_status: 'up' })),
+    call: async (_: string, command: string) => {
+      const { role, epoch } = state() ?? {};
+      if (command === 'NODES') return Buffer.from(`${'a'.repeat(40)} a:1@2 myself,${role} - 0 0 ${epoch} connected\n`);
+      const stale = { role: 'master', epoch: 7 };
+      states = ++asked === 1 ? [stale, stale, ...states] : [{ role: 'master', epoch: 9 }];
+      return 'OK';
+    },
+  };
+  const tools = { server: async () => server, signal: new AbortController().signal };
+  await takeOver('a:1', 'planned', tools as unknown as Tools);
+  expect(states).toEqual([{ role: 'master', epoch: 9 }]);
 });
 
 test('a replica that has lost its primary for a moment is asked again', async () => {
@@ -48,7 +72,8 @@ test('the undo waits until the old primary has heard of the new one', async () =
       if (++asked === 3) roles['old:1'] = 'slave';
       return new Map(Object.entries({ role: roles[name], master_link_status: 'up' }));
     },
-    call: async () => Object.assign(roles, { 'old:1': 'master', 'new:1': 'slave' }),
+    call: async (_: string, command: string) =>
+      command === 'FAILOVER' && Object.assign(roles, { 'old:1': 'master', 'new:1': 'slave' }),
   });
   const tools = { server: async (name: string) => serverOf(name), signal: new AbortController().signal };
   const input = { from: 'old:1', to: 'new:1', how: 'planned' };

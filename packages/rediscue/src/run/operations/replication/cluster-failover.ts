@@ -4,6 +4,7 @@ import { z } from 'zod';
 import { addressText } from '../../../common/address.ts';
 import { until } from '../../../common/wait.ts';
 import { parseClusterInfo, parseClusterNodes } from '../../../redis/index.ts';
+import { parseOwnEpoch } from '../../../redis/replies/cluster-nodes.ts';
 import { redisCli } from '../../by-hand.ts';
 import { runErrors } from '../../errors.ts';
 import { defineOperation } from '../../operation.ts';
@@ -115,13 +116,18 @@ export async function takeOver(name: string, how: How, tools: Tools): Promise<vo
   if (how === 'planned' && !(await isPrimary())) await until(isLinked, linkMs, tools);
   // A replica asks for votes once in four node timeouts, and at most every 4 s. Source: clusterHandleSlaveFailover.
   const votesAgainMs = 4 * Math.max(1000, Number((await server.setting('cluster-node-timeout')) ?? 15_000)) + 1000;
+  // A replica that won an election a moment ago counts those votes again. It then says that it is a primary, with its
+  // old epoch, until the others correct it.
+  const epochToBeat = how === 'alone' ? undefined : await epochAs('replica', server);
+  const hasWon =
+    epochToBeat === undefined ? isPrimary : async () => ((await epochAs('primary', server)) ?? 0) > epochToBeat;
   let votesAgainAt = 0;
-  for (let isLast = false; !(await isPrimary()); isLast = true) {
+  for (let isLast = false; !(await hasWon()); isLast = true) {
     // After a failover, the other primaries refuse their votes for a while. Each attempt pauses writes: two are enough.
-    if (isLast) await until(isPrimary, votesAgainAt - performance.now(), tools);
+    if (isLast) await until(hasWon, votesAgainAt - performance.now(), tools);
     await ask(server, how, tools);
     votesAgainAt = performance.now() + votesAgainMs;
-    if ((await until(isPrimary, attemptMs, tools)) || !isLast) continue;
+    if ((await until(hasWon, attemptMs, tools)) || !isLast) continue;
     throw runErrors.notPossible({
       why:
         how === 'voted'
@@ -132,6 +138,13 @@ export async function takeOver(name: string, how: How, tools: Tools): Promise<vo
     });
   }
   if (tools.folder) rmSync(join(tools.folder, requestFile(server)), { force: true });
+}
+
+/** The epoch of a node's shard. Undefined if the node has another role, or doesn't say. */
+async function epochAs(role: 'primary' | 'replica', server: RunServer): Promise<number | undefined> {
+  // One reply has both, so the role can't change in between.
+  const own = parseOwnEpoch(await server.call('CLUSTER', 'NODES').catch(() => null));
+  return own?.role === role ? own.epoch : undefined;
 }
 
 /** A replica also says that its primary is down while it only connects to it again, as after a slow answer. */
