@@ -1,4 +1,5 @@
 import { parseAddress } from '../../common/address.ts';
+import { someOf } from '../../common/text/some-of.ts';
 import type { EndpointView } from '../../diagnose/causes/view.ts';
 import { listFromNodes } from '../../redis/cluster-members.ts';
 import { maxClusterNodes, text } from '../../redis/index.ts';
@@ -14,11 +15,6 @@ interface MissingNode {
   hasSlots: boolean;
 }
 
-const shownNodes = 5;
-
-const listOf = (names: readonly string[]): string =>
-  names.slice(0, shownNodes).join(', ') + (names.length > shownNodes ? ` and ${names.length - shownNodes} more` : '');
-
 /**
  * Throws `run/not-possible` if these servers are a part of a cluster only. `mayBeDown`: an emergency doesn't wait for
  * nodes that the cluster itself has given up. The result is a note that names them.
@@ -26,7 +22,7 @@ const listOf = (names: readonly string[]): string =>
 export async function requireEveryNode(servers: readonly RunServer[], { mayBeDown = false } = {}): Promise<string[]> {
   const missing = await missingNodes(servers);
   refuseMissing(missing.filter(({ isDown }) => !(mayBeDown && isDown)));
-  return missing.length === 0 ? [] : [`Down, and not changed: ${listOf(missing.map(({ name }) => name))}.`];
+  return missing.length === 0 ? [] : [`Down, and not changed: ${someOf(missing.map(({ name }) => name))}.`];
 }
 
 /** The same, except for failed nodes without slots, such as dead replicas. Returns their names. */
@@ -46,7 +42,7 @@ function refuseMissing(nodes: readonly MissingNode[], diagnosed: readonly Endpoi
   const names = nodes.map(({ name }) => name);
   if (names.length > 0)
     throw runErrors.notPossible({
-      why: `the change wouldn't reach every node of the cluster: there was no answer from ${listOf(names)}`,
+      why: `the change wouldn't reach every node of the cluster: there was no answer from ${someOf(names)}`,
       instead:
         tunnelAdvice(diagnosed.filter(({ subject }) => names.includes(subject))) ??
         'Start what is down. A node that has no slots and is gone for good needs CLUSTER FORGET. For a large ' +

@@ -1,11 +1,12 @@
 import { addressText } from '../../../common/address.ts';
 import { isOwnMachine } from '../../../common/own-machine.ts';
+import { someOf } from '../../../common/text/some-of.ts';
 import { cite, defineCause } from '../define.ts';
 import { type Action, changeSettings, diagnoseTarget, fix } from '../fixes/index.ts';
 import { endpointAt } from '../live/index.ts';
 import { clusterNodeAt, nodeId, nodeSeen } from '../topology-examples.ts';
 import { type CutOffNode, cutOffNodes, isRefusingKeys, localHost, ofCutOffNodes } from './cut-off.ts';
-import { type ClusterNode, idOf, someOf } from './nodes.ts';
+import { type ClusterNode, idOf } from './nodes.ts';
 
 const [a, b] = ['192.0.2.11:6379', '192.0.2.12:6379'] as const;
 const pair = (seen: Partial<ClusterNode>, facts = {}) => ({

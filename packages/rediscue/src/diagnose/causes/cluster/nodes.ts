@@ -80,11 +80,6 @@ export const isAnnounced = (address: string, { targets }: ProjectView): boolean 
 export const nodeName = (node: ClusterNode, askedAt: EndpointView): string =>
   node.flags.includes('noaddr') ? node.id.slice(0, 8) : addressText(announcedBy(node, askedAt));
 
-const shownNames = 6;
-
-export const someOf = (names: readonly string[]): string =>
-  names.slice(0, shownNames).join(', ') + (names.length > shownNames ? ` and ${names.length - shownNames} more` : '');
-
 /** Where a node answered with its ID. Otherwise where it was looked for, unless another node is there. */
 export function endpointOfNode(node: ClusterNode, askedAt: EndpointView): EndpointView | undefined {
   if (node.myself) return askedAt;

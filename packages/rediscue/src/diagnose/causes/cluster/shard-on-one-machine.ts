@@ -1,8 +1,9 @@
+import { someOf } from '../../../common/text/some-of.ts';
 import { cite, defineCause } from '../define.ts';
 import { type Action, administer, fix } from '../fixes/index.ts';
 import { clusterOf } from '../topology-examples.ts';
 import { type Layout, layoutOf, type PlacedNode, replicasIn } from './layout.ts';
-import { endpointOfNode, nodeName, someOf } from './nodes.ts';
+import { endpointOfNode, nodeName } from './nodes.ts';
 
 export default defineCause({
   code: 'cluster/shard-on-one-machine',

@@ -1,8 +1,9 @@
-import { addressText, withoutBrackets } from '../../../common/address.ts';
+import { addressText } from '../../../common/address.ts';
 import { numberText } from '../../../common/number-text.ts';
 import { isOwnMachine } from '../../../common/own-machine.ts';
 import { plural } from '../../../common/plural.ts';
-import { allSlots, countOf, rangeWords, without, withoutOwner } from '../../../facts/slots.ts';
+import { someOf } from '../../../common/text/some-of.ts';
+import { allSlots } from '../../../facts/slots.ts';
 import { defineCause, lostServer } from '../define.ts';
 import { unconnected } from '../example-parts.ts';
 import {
@@ -13,23 +14,14 @@ import {
   fix,
   sparingReplicas,
   startAgain,
-  words,
 } from '../fixes/index.ts';
-import { atLeast, isWithoutCopy } from '../live/index.ts';
+import { isWithoutCopy } from '../live/index.ts';
 import { clusterNodeAt, nodeId, nodeSeen } from '../topology-examples.ts';
+import { assignSlots } from './assign-slots.ts';
+import { createCluster } from './create-cluster.ts';
 import { localHost } from './cut-off.ts';
 import { forgotten, introduced, strangersIn } from './forgotten-cluster.ts';
-import {
-  clusterViews,
-  endpointOfNode,
-  hasLostMajority,
-  isNodeGone,
-  membersById,
-  type NodeView,
-  nodeName,
-  seenByOthers,
-  someOf,
-} from './nodes.ts';
+import { clusterViews, endpointOfNode, hasLostMajority, isNodeGone, type NodeView, nodeName } from './nodes.ts';
 
 const [a, b, c] = ['192.0.2.11:6379', '192.0.2.12:6379', '192.0.2.13:6379'] as const;
 const healthy = [nodeSeen(a, { slots: 5461 }), nodeSeen(b, { slots: 5462 }), nodeSeen(c, { slots: 5461 })];
@@ -169,8 +161,8 @@ export default defineCause({
           ),
         returned.length > 0 &&
           fix('Wait: the cluster accepts a primary again within twice `cluster-node-timeout`', [], { verify }),
-        isNew && created(views),
-        unassigned > 0 && !isNew && (areApart ? introduced(views) : assigned(first)),
+        isNew && createCluster(views),
+        unassigned > 0 && !isNew && (areApart ? introduced(views) : assignSlots(first)),
         owners.map((owner) => fix(`Check ${owner}`, diagnoseServer(target, owner), { verify })),
       ],
     };
@@ -281,33 +273,6 @@ export default defineCause({
   },
 });
 
-/** Servers in cluster mode that have never been joined. */
-function created(views: readonly NodeView[]): Action[] {
-  const [{ at }] = views as [NodeView];
-  const several = `Join three or more nodes with \`redis-cli --cluster create\``;
-  if (views.length > 2)
-    return [
-      fix(
-        'Join the nodes to a cluster',
-        administer(
-          at,
-          '--cluster',
-          'create',
-          ...views.map((each) => withoutBrackets(each.at.subject)),
-          '--cluster-yes',
-        ),
-      ),
-    ];
-  if (atLeast(at, 7, 0) === false) return [fix(several)];
-  return [
-    fix(
-      `Assign all slots to ${at.subject}. This makes a cluster with one node, for development`,
-      administer(at, 'CLUSTER', 'ADDSLOTSRANGE', '0', String(allSlots - 1)),
-    ),
-    fix(`For production: ${several}`),
-  ];
-}
-
 /** The only node that answers is no longer where it was, so the others may not be either. */
 function mayHaveMoved(seen: NodeView): Action | null {
   const { at, view } = seen;
@@ -321,54 +286,4 @@ function mayHaveMoved(seen: NodeView): Action | null {
     [],
     { isConditional: true },
   );
-}
-
-/** Each free range takes a command. */
-const maxRanges = 10;
-
-/**
- * The free slots go to the node that others still list as their owner, or else to the owner of their neighbours. Most
- * likely they were its own, and it still has their keys.
- */
-function assigned({ at, view }: NodeView): Action[] {
-  const free = withoutOwner(view.nodes);
-  const members = [...membersById(at.target).values()].filter((each) => each.view.knownNodes > 1);
-  // Slots that a running node serves aren't free: if another took them, it would delete their keys.
-  const serving = members.filter(({ own }) => countOf(without(free, own.ranges)) < countOf(free));
-  if (serving.some((owner) => !owner.view.nodes.some(({ id }) => view.nodes.some((node) => node.id === id))))
-    return [fix('These addresses belong to different clusters. Diagnose each by itself')];
-  if (serving.length > 0)
-    return [
-      fix(
-        `Introduce ${someOf(serving.map((each) => each.at.subject))} to ${at.subject} again: these slots are there`,
-        serving.map(({ own }) => {
-          const { host, port, busPort } = seenByOthers(own, at.target);
-          return administer(at, ...words`CLUSTER MEET ${host} ${port} ${busPort ?? []}`);
-        }),
-      ),
-    ];
-  if (free.length > maxRanges)
-    return [
-      fix(`If no node is missing, assign the free slots: \`redis-cli --cluster fix ${withoutBrackets(at.subject)}\``),
-    ];
-  const listed = members.flatMap((each) => each.view.nodes);
-  const steps = free.flatMap((range) => {
-    const former = listed.find(({ ranges }) => without([range], ranges).length === 0);
-    const beside =
-      view.nodes.find(({ id }) => id === former?.id) ??
-      view.nodes.find(({ ranges }) => ranges.some(([first]) => first === range[1] + 1)) ??
-      view.nodes.find(({ ranges }) => ranges.some(([, last]) => last === range[0] - 1));
-    const owner = beside && endpointOfNode(beside, at);
-    return owner ? [{ owner, step: administer(owner, 'CLUSTER', 'ADDSLOTSRANGE', ...rangeWords([range])) }] : [];
-  });
-  const names = [...new Set(steps.map(({ owner }) => owner.subject))].join(', ');
-  if (steps.length === 0 || atLeast(at, 7, 0) === false)
-    return [fix('Assign the free slots to the node that has their keys: `CLUSTER ADDSLOTS`')];
-  return [
-    fix(
-      `If no node is missing, assign the free slots to ${names}`,
-      steps.map(({ step }) => step),
-      { isConditional: true },
-    ),
-  ];
 }
