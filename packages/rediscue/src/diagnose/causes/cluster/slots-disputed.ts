@@ -82,6 +82,13 @@ export default defineCause({
   },
 });
 
+/**
+ * Some node lists this owner with slots beyond `own`. After a new epoch, it would pass that on to their real owner,
+ * which then deletes their keys.
+ */
+const isCreditedWithMore = (id: string, own: readonly Range[], by: readonly Member[]): boolean =>
+  by.some(({ view }) => view.nodes.some((node) => node.id === id && without(node.ranges, own).length > 0));
+
 /** Commands only where no node can lose a slot that has keys. */
 function settle(members: readonly Member[], { disputed, holders }: FactData<'clusterViews'>): Action[] {
   const primaries = members.filter(({ own }) => own.role === 'primary');
@@ -100,7 +107,14 @@ function settle(members: readonly Member[], { disputed, holders }: FactData<'clu
   // Replicas take no SETSLOT. They believe the owner with the highest epoch.
   const bump = (owners: readonly Member[]) =>
     [...new Set(owners)].map(({ at }) => administer(at, 'CLUSTER', 'BUMPEPOCH'));
-  if (isWhole && moves?.length === countOf(disputed))
+  const replicas = members.filter((each) => !primaries.includes(each));
+  const endangersKeys = ({ owner: { own } }: { owner: Member }) => {
+    const harmless = holders
+      ?.filter(({ ids }) => ids.every((id) => id === own.id))
+      .map(({ slot }): Range => [slot, slot]);
+    return isCreditedWithMore(own.id, [...without(own.ranges, disputed), ...(harmless ?? [])], replicas);
+  };
+  if (isWhole && moves?.length === countOf(disputed) && !moves.some(endangersKeys))
     return [
       fix(
         'Make sure that no reshard is running. Then name one owner on all primaries. No other has keys there',
@@ -118,9 +132,11 @@ function settle(members: readonly Member[], { disputed, holders }: FactData<'clu
   const claimed: Range[] = primaries.flatMap(({ own }) => own.ranges);
   const hasOneOwnerEach = countOf(claimed) === countOf(without(claimed, [])) && without(disputed, claimed).length === 0;
   const owners = primaries.filter(({ own }) => countOf(without(disputed, own.ranges)) < countOf(disputed));
-  if (isWhole && hasOneOwnerEach && holders === null)
+  const safe = owners.filter(({ own }) => !isCreditedWithMore(own.id, own.ranges, members));
+  const rest = safe.length < owners.length ? '. Diagnose again in a minute: the other owners have to wait' : '';
+  if (isWhole && hasOneOwnerEach && holders === null && safe.length > 0)
     return [
-      fix('Make sure that no reshard is running. Then let the owners announce their slots again', bump(owners), {
+      fix(`Make sure that no reshard is running. Then let the owners announce their slots again${rest}`, bump(safe), {
         keepsData: true,
       }),
     ];
