@@ -91,7 +91,10 @@ export default defineCause({
         sparingReplicas(endpointAt(target, address), startAgain(target, `the primary ${addressText(address)}`)),
         hasSuccessor(target, primary) &&
           fix(
-            'If the primary is lost for good, promote a replica. Writes that it did not copy are lost',
+            'If the primary is lost for good, promote a replica. Writes that it did not copy are lost' +
+              (outdatedReplicas(primary) === null
+                ? ''
+                : `. If you stop halfway by hand, set \`down-after-milliseconds\` back to ${primary.downAfterMs}`),
             failover(at, primary),
             { runbook: 'promote-replica', isConditional: true },
           ),
