@@ -2,14 +2,14 @@ import { addressText } from '../../../common/address.ts';
 import { isOwnMachine } from '../../../common/own-machine.ts';
 import { isFailure, isOfConnection, loggedErrors } from '../app/logged-errors.ts';
 import { attemptsOf } from '../app/watched/attempts.ts';
-import { deadEnds, defineCause, type ProjectView } from '../define.ts';
+import { deadEnds, defineCause, type EndpointView, type ProjectView } from '../define.ts';
 import { unconnected } from '../example-parts.ts';
 import { forwardToo } from '../fixes/forward.ts';
 import { fix } from '../fixes/index.ts';
-import { isForwarded } from '../live/containers.ts';
+import { isForwarded, runningContainer } from '../live/containers.ts';
 import { endpointAt, hostOf, isOnThisMachine, isOutOfReach } from '../live/index.ts';
 import { clusterNodeAt, nodeSeen } from '../topology-examples.ts';
-import { announcedBy, clusterViews, isManaged, namesNode } from './nodes.ts';
+import { announcedBy, clusterViews, isManaged, membersById, namesNode } from './nodes.ts';
 
 /** Addresses that the app couldn't connect to, and that can't be reached from here either. */
 function missedByApp(project: ProjectView): string[] {
@@ -25,6 +25,13 @@ function missedByApp(project: ProjectView): string[] {
 
 const failedPings: readonly string[] = ['refused', 'no-name', 'unreachable', 'silent'];
 
+/** A tunnel is seen. Or it may be another user's: nothing here is seen to be this node, and no other node answers. */
+function mayBeTunnelled(at: EndpointView): boolean {
+  if (isForwarded(at) || at.get('resolve')?.standIn) return true;
+  const runsHere = at.get('process')?.isServer === true || runningContainer(at) !== undefined;
+  return isOwnMachine(hostOf(at)) && !runsHere && membersById(at.target).size === 1;
+}
+
 const entry = '192.0.2.11:6379';
 const inner = '172.18.0.6:6379';
 
@@ -38,7 +45,8 @@ export default defineCause({
     'keys on these nodes.',
   detection:
     'The cluster reports a node as connected and healthy, but its announced address cannot be reached from here, ' +
-    'while another node answers. It is a `warning` for a replica, or if no cluster client is known to use the target.',
+    'while another node answers. It is a `warning` for a replica. If no cluster client is known to use the target, ' +
+    'it is an `error`, or a `warning` through a tunnel or for a node that has all slots itself.',
   advice:
     'Let each node announce an address that clients can reach: set `cluster-announce-ip`, ' +
     '`cluster-announce-port` and `cluster-announce-bus-port`. Since 7.0 you can also use ' +
@@ -78,8 +86,13 @@ export default defineCause({
     });
     if (lost.length === 0) return null;
     const primaries = lost.filter(({ node }) => node.role === 'primary');
+    const isOnlyInspected =
+      !isNeeded && mayBeTunnelled(at) && !target.consumers.some(({ client }) => client?.isForCluster);
+    // No client, of whatever kind, gets at the other keys through this node.
+    const lacksKeys = !isOnlyInspected && primaries.some(({ node }) => !node.myself || view.size > 1);
+    const isCritical = isNeeded && primaries.length > 0;
     return {
-      severity: (!isNeeded || primaries.length === 0) && 'warning',
+      severity: !isCritical && (lacksKeys ? 'error' : 'warning'),
       summary:
         `The cluster sends clients to ${lost.map(({ address }) => addressText(address)).join(', ')}, but ` +
         `${lost.length === 1 ? 'this address' : 'these addresses'} cannot be reached from here. ${at.subject} ` +
@@ -99,7 +112,10 @@ export default defineCause({
         isForwarded(at) && lost.every(({ address }) => isOwnMachine(address.host))
           ? forwardToo(lost.map(({ address }) => address))
           : fix(
-              `On ${lost.map(({ address }) => addressText(address)).join(', ')}, set \`cluster-announce-ip\` and ` +
+              (isOnlyInspected
+                ? 'Through a tunnel, this is normal: check the others from their network. Otherwise, on'
+                : 'On') +
+                ` ${lost.map(({ address }) => addressText(address)).join(', ')}, set \`cluster-announce-ip\` and ` +
                 '`cluster-announce-port` to an address that the application can reach, or open the firewall',
             ),
     };
