@@ -133,7 +133,7 @@ export default defineCause({
       {
         name: 'the replica lost its link long before the primary died',
         says: 'no-good-slave',
-        offers: 'down-after-milliseconds',
+        offers: '`down-after-milliseconds` back to',
         facts: {
           endpoints: {
             '192.0.2.21:26379': sentinelAt(
