@@ -38,7 +38,7 @@ async function emptied(keys: number, commands: string[][] = []) {
     proxy.loseAnswerTo(/RESTORE\r\n\$\d+\r\ncart:\d/, () => setTimeout(proxy.cut, 200));
     expect((await restore(...more)).status).not.toBe(0);
   };
-  return { server, folder, run, count, restore, interrupted };
+  return { server, proxy, folder, run, count, restore, interrupted };
 }
 
 const ends = (status: number, text: string) => ({ status, text: expect.stringContaining(text) });
@@ -108,6 +108,20 @@ test('a continued restore takes its own writes for none of the app', async () =>
   const { status, text } = await run('run', 'resume', '--yes');
   expect([status, text]).toEqual([0, expect.not.stringContaining('Keys that changed')]);
   expect(await run('undo', '--yes')).toEqual(asItWas);
+  expect(await count("redis.call('get', k) == 'old'")).toBe(300);
+});
+
+test("after a continued restore, the undo goes back before the app's writes to restored keys", async () => {
+  const { server, proxy, run, count, restore } = await emptied(300, [['COPY', 'cart:1', 'cart:other', 'DB', '3']]);
+  await count("redis.call('set', k, 'old')");
+  proxy.loseAnswerTo(/RESTORE\r\n\$\d+\r\ncart:other/, () => setTimeout(proxy.cut, 200));
+  expect((await restore('--overwrite')).status).not.toBe(0);
+  expect(await server.call('APPEND', 'cart:1', '!')).toBe('saved!'.length);
+  await server.call('DEL', 'cart:2');
+  expect(await run('run', 'resume', '--yes')).toEqual(ends(0, 'writes-to-restored-keys.resp'));
+  proxy.loseAnswerTo(/UNLINK\r\n\$\d+\r\ncart:other/, () => setTimeout(proxy.cut, 200));
+  expect((await run('undo', '--yes')).status).not.toBe(0);
+  expect(await run('undo', '--yes')).toEqual(ends(0, 'The data from before an earlier attempt is in backup'));
   expect(await count("redis.call('get', k) == 'old'")).toBe(300);
 });
 

@@ -1,6 +1,6 @@
 import { createReadStream } from 'node:fs';
 import { access, appendFile, type FileHandle, open, readFile, stat, unlink } from 'node:fs/promises';
-import { basename, join, relative, resolve } from 'node:path';
+import { basename, join, parse, relative, resolve } from 'node:path';
 import { z } from 'zod';
 import { errors } from '../../common/errors.ts';
 import { giveBack } from '../../common/os/file-owner.ts';
@@ -35,11 +35,12 @@ export async function newCopy(copy: Copy, folders: Folders & Partial<Pick<Tools,
         )
       : error;
   const { folder, project, target, signal } = folders;
-  const before = await filesOf(copy, folders);
+  const before = await pathsOf(copy, folders);
+  const { name, ext } = parse(copy.file);
   const path =
     before.length === 0
       ? resolve(copy.in === 'project' ? project : folder, copy.file)
-      : join(folder, `${basename(copy.file)}.${before.length + 1}`);
+      : join(folder, `${name}.${before.length + 1}${ext}`);
   // The project may be moved before an undo.
   const inProject = relative(project, path);
   const entry = `${JSON.stringify(inProject.startsWith('..') ? path : inProject)}\n`;
@@ -100,7 +101,7 @@ const isEmptyFile = async (path: string): Promise<boolean> => {
 
 /** What a step has saved, the newest file first. Throws `keys/no-file` if one is gone. */
 export async function* savedIn(copy: Copy, folders: Folders): AsyncGenerator<AsyncIterable<Buffer>> {
-  const paths = await filesOf(copy, folders);
+  const paths = await pathsOf(copy, folders);
   for (const path of paths)
     await access(path).catch((error: unknown) => {
       throw keysErrors.noFile({ file: path, why: isSystemError(error) ? reason(error) : String(error) });
@@ -114,15 +115,19 @@ export async function* savedIn(copy: Copy, folders: Folders): AsyncGenerator<Asy
 /** The size of what a step has saved. `savedIn` reports a file that is gone. */
 export async function savedBytes(copy: Copy, folders: Folders): Promise<number> {
   let sum = 0;
-  for (const path of await filesOf(copy, folders)) sum += (await stat(path).catch(() => null))?.size ?? 0;
+  for (const path of await pathsOf(copy, folders)) sum += (await stat(path).catch(() => null))?.size ?? 0;
   return sum;
 }
 
+const pathsOf = async (copy: Copy, folders: Folders): Promise<string[]> =>
+  (await filesOf(copy, folders)).map((file) => resolve(folders.project, file));
+
+/** The files that a step has written, from the project's folder, the oldest first. */
 export async function filesOf(copy: Copy, folders: Folders): Promise<string[]> {
   const text = await readFile(listOf(copy, folders), 'utf8').catch(() => '');
   // A line that was cut off names a file that is still empty.
   return text
     .split('\n')
     .slice(0, -1)
-    .map((line) => resolve(folders.project, JSON.parse(line) as string));
+    .map((line) => JSON.parse(line) as string);
 }

@@ -1,18 +1,21 @@
-import { relative } from 'node:path';
+import { isRediscueError } from '../../common/errors.ts';
 import { plural } from '../../common/plural.ts';
+import { withHint } from '../../data/backup/no-room.ts';
 import type { LateWrites } from '../../data/backup/restore/overwriter.ts';
 import { mayWrite, type Selection } from '../../data/backup/restore/some-keys.ts';
 import type { KeyCommand } from '../../data/backup/restore/take-back.ts';
 import { indexValues } from '../../data/backup/restore/value-index.ts';
+import { keysErrors } from '../../data/keys/index.ts';
 import { nameOf, readCommands } from '../../data/keys/load/commands.ts';
 import { type BackupSource, openBackup } from '../backup-source.ts';
 import type { Tools } from '../tools.ts';
 import { type Copy, filesOf, newCopy, savedIn } from './copies.ts';
-import { idOf } from './restored.ts';
+import { idOf, RestoredKeys } from './restored.ts';
 
 type Way = 'do' | 'undo';
 
-const copies: Record<Way, Copy> = {
+const copies: Record<Way | 'again', Copy> = {
+  again: { file: 'writes-to-restored-keys.resp', in: 'run' },
   do: { file: 'late-writes.resp', in: 'run' },
   undo: { file: 'late-writes-of-undo.resp', in: 'run' },
 };
@@ -36,25 +39,44 @@ export async function openLateWrites(
     { ...saved, signal: tools.signal },
     ({ db, key }) => found.includes(db) && mayWrite(selection, key),
   );
+  // Each attempt of an undo has a backup of its own.
+  const kept = new Set(way === 'do' ? (await readLateWrites(tools)).keys() : []);
+  const sentKeys = way === 'do' ? await new RestoredKeys(tools.folder).sent() : [];
+  const sent = new Map(sentKeys.splice(0).map((key) => [idOf(key), key.isSure]));
   const file = await newCopy(copies[way], tools, Buffer.alloc(0));
+  const again = sent.size === 0 ? null : await newCopy(copies.again, tools, Buffer.alloc(0));
   // The nodes of a cluster are written at the same time.
   let writing = Promise.resolve();
   return {
     backup,
     uncompared: 0,
-    keep: (commands) => {
-      writing = writing.then(() => file.add(commands));
+    earlier: (name) => {
+      const id = idOf(name);
+      return { isSaved: kept.has(id), isSent: sent.has(id), isWritten: sent.get(id) === true };
+    },
+    keep: (commands, isRewritten) => {
+      writing = writing.then(() => (isRewritten && again ? again : file).add(commands));
       return writing;
     },
     [Symbol.asyncDispose]: async () => {
       await writing.catch(() => undefined);
-      await file[Symbol.asyncDispose]();
+      for (const each of [file, again]) await each?.[Symbol.asyncDispose]();
     },
   };
 }
 
 /** By `idOf`, the commands that bring keys back as they were right before the restore replaced them. */
-export async function readLateWrites(tools: Tools): Promise<Map<string, KeyCommand>> {
+export const readLateWrites = (tools: Tools): Promise<Map<string, KeyCommand>> =>
+  newestCommands(tools).catch((error: unknown) => {
+    if (!isRediscueError(error) || error.code !== keysErrors.table.noFile.code) throw error;
+    if (tools.acceptsDataLoss) return new Map();
+    throw withHint(
+      error,
+      "It had your app's writes during the restore. To go on without them, add --accept-data-loss.",
+    );
+  });
+
+async function newestCommands(tools: Tools): Promise<Map<string, KeyCommand>> {
   let newer = new Map<string, KeyCommand>();
   for await (const content of savedIn(copies.do, tools)) {
     const own = new Map<string, KeyCommand>();
@@ -77,7 +99,7 @@ export interface LateWritesReport extends Pick<LateWrites, 'uncompared'> {
 }
 
 export const reportLateWrites = async (way: Way, late: LateWrites | null, tools: Tools): Promise<LateWritesReport> => ({
-  files: (await filesOf(copies[way], tools)).map((path) => relative(tools.project, path)),
+  files: [...(await filesOf(copies[way], tools)), ...(await filesOf(copies.again, tools))],
   uncompared: late?.uncompared ?? 0,
 });
 

@@ -17,12 +17,12 @@ import { RedisError } from '../../redis/index.ts';
 import { openBackup } from '../backup-source.ts';
 import { runErrors } from '../errors.ts';
 import type { Result } from '../operation.ts';
-import { saveData } from '../operations/restore-server.ts';
+import { saveBeforeUndo } from '../operations/restore-server.ts';
 import type { Tools } from '../tools.ts';
 import { lateWritesNotes, openLateWrites, readLateWrites, reportLateWrites } from './late-writes.ts';
 import { idOf, RestoredKeys, type SentKey } from './restored.ts';
 
-type Restore = Parameters<typeof saveData>[0] & {
+type Restore = Parameters<typeof saveBeforeUndo>[0] & {
   selection: Selection;
   /** The databases that its keys are in. */
   found: readonly number[];
@@ -41,8 +41,7 @@ export async function undoRestore(input: Restore, tools: Tools): Promise<Result>
     const command = newer.get(idOf(key))?.command;
     if (command) key.isThere = nameOf(command) === 'RESTORE';
   }
-  // Applications may have written since the restore.
-  const since = safety === null ? null : await saveData(input, tools);
+  const { since = null, earlier = '' } = safety === null ? {} : await saveBeforeUndo(input, tools);
   await using late = since === null ? null : await openLateWrites('undo', since, input, tools);
   // Without --overwrite, a server takes only keys that it doesn't have at that moment.
   const added = sent.filter(({ isThere, isSure }) => !isThere || (isSure && !overwrite));
@@ -54,13 +53,16 @@ export async function undoRestore(input: Restore, tools: Tools): Promise<Result>
   const count = deleted + (await deleteNames(added.filter(mayLose), tools, late));
   const replaced = overwrite ? sent.filter(({ isThere }) => isThere) : [];
   const back = replaced.length === 0 ? null : await putBack(replaced, { ...input, newer, late }, tools);
-  const notes = lateWritesNotes(await reportLateWrites('undo', late, tools))
-    .map((note) => `. ${note}`)
-    .join('');
-  const saved = since === null ? '' : `. The data from before this undo is in backup ${since}${notes}`;
+  const gone = added.filter((key) => key.isSure && newer.has(idOf(key))).length;
+  const sentences = [
+    `${plural(count, 'key')} deleted again${back?.text ?? ''}`,
+    gone > 0 && `Backup ${input.keptAs} has ${plural(gone, 'key')} that the restore found deleted, expired or evicted`,
+    since && `The data from before this undo is in backup ${since}${earlier}`,
+    ...lateWritesNotes(await reportLateWrites('undo', late, tools)),
+  ];
   const failures = [staying([...changed, ...(back?.changed ?? [])]), back?.failure];
   return {
-    text: `${plural(count, 'key')} deleted again${back?.text ?? ''}${saved}`,
+    text: sentences.filter(Boolean).join('. '),
     failure: failures.filter(Boolean).join('. ') || null,
   };
 }

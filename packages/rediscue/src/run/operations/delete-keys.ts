@@ -11,7 +11,7 @@ import { type DeleteResult, deleteKeys, grouped, keysErrors, restoreKeys } from 
 import { encodeCommands } from '../../redis/index.ts';
 import { runErrors } from '../errors.ts';
 import { evictionFor } from '../guard/harms.ts';
-import { Copy, newCopy, savedBytes } from '../keys/copies.ts';
+import { Copy, filesOf, newCopy, savedBytes } from '../keys/copies.ts';
 import { withPrimaries } from '../keys/primaries.ts';
 import { restoreSaved } from '../keys/restore-saved.ts';
 import { defineOperation } from '../operation.ts';
@@ -55,6 +55,8 @@ export const deleteKeysStep = defineOperation('delete-keys', Input, {
     const select = encodeCommands([['SELECT', String(database)]]);
     await using file = copy === null ? null : await newCopy(copy, tools, select);
     const isSaved = () => file?.isEmpty === false;
+    // A step that is continued saves to a file of its own.
+    const savedIn = async (): Promise<string[]> => (copy === null ? [] : filesOf(copy, tools));
     let sofar = 0;
     const onProgress = (count: number) => {
       sofar = count;
@@ -74,7 +76,7 @@ export const deleteKeysStep = defineOperation('delete-keys', Input, {
         }
       });
     } catch (error) {
-      const saved = isSaved() ? `, and saved in ${copy?.file}` : '';
+      const saved = isSaved() ? `, and saved in ${(await savedIn()).join(' and ')}` : '';
       const done = `${plural(total.deleted + sofar, 'key')} deleted${saved}`;
       if (tools.signal.aborted) throw keysErrors.interrupted({ done }, { cause: error });
       if (!isRediscueError(error) || total.deleted + sofar === 0) throw error;
@@ -82,8 +84,10 @@ export const deleteKeysStep = defineOperation('delete-keys', Input, {
       throw new RediscueError(error.code, error.exit, `${error.message}. Before that: ${done}`, hint, { cause: error });
     }
     const { deleted, tooBig, failed, firstFailure } = total;
+    const files = await savedIn();
     const text =
       `${plural(deleted, 'key')} deleted` +
+      (files.length > 1 ? `. The deleted keys are in ${files.join(' and ')}` : '') +
       writeNotes(total, '--set save=no')
         .map((note) => `. ${note}`)
         .join('') +

@@ -1,3 +1,5 @@
+import { appendFile, readFile } from 'node:fs/promises';
+import { join } from 'node:path';
 import { z } from 'zod';
 import { plural } from '../../common/plural.ts';
 import { explainInterruption } from '../../data/backup/explain-interruption.ts';
@@ -80,8 +82,7 @@ export const restoreServer = defineOperation<typeof Input, { keptAs: string | nu
   check: async () => null,
   undo: async (input, tools, { keptAs }) => {
     const { source, name } = input;
-    // Applications may have written since the restore.
-    const since = await saveData(input, tools);
+    const { since, earlier } = await saveBeforeUndo(input, tools);
     const { readable, manifest } = await openBackup({ ...source, id: keptAs ?? source.id, isRebuilt: false }, tools);
     const { keys, losses, deletedIndexes } = await restore(
       { readable, manifest: keptAs === null ? { ...manifest, shards: [] } : manifest, keptAs, acceptsLosses: true },
@@ -89,7 +90,7 @@ export const restoreServer = defineOperation<typeof Input, { keptAs: string | nu
       tools,
     );
     const now = keptAs === null ? 'is empty again' : `has its old ${plural(keys, 'key')} again`;
-    const text = `${typedTarget(name)} ${now}. The data that this replaced is in backup ${since}`;
+    const text = `${typedTarget(name)} ${now}. The data that this replaced is in backup ${since}${earlier}`;
     const lacks = [...deletedIndexLines(deletedIndexes), ...(keptAs === null ? [] : notDumpedLines(manifest))];
     return { text: withLines(text, lacks), failure: lossFailure(losses) };
   },
@@ -122,6 +123,21 @@ export async function saveData(
   const store = await openStore(source.store, tools.environment, tools.project);
   const keys = source.isEncrypted ? keysOf(source) : null;
   return saveCurrentData({ ...tools, safety, store, keys });
+}
+
+/**
+ * Applications may have written since the restore. `earlier` is text for the end of the result: what an interrupted
+ * undo has replaced is only in its own backup.
+ */
+export async function saveBeforeUndo(
+  input: Parameters<typeof saveData>[0],
+  tools: Tools,
+): Promise<{ since: string; earlier: string }> {
+  const list = join(tools.folder, 'backups-of-undo.txt');
+  const ids = (await readFile(list, 'utf8').catch(() => '')).split('\n').slice(0, -1);
+  const since = await saveData(input, tools);
+  await appendFile(list, `${since}\n`, { mode: 0o600, flush: true });
+  return { since, earlier: ids.map((id) => `. The data from before an earlier attempt is in backup ${id}`).join('') };
 }
 
 function undoText(isSaved: boolean, isEmpty: boolean, name: string): string | null {

@@ -14,13 +14,18 @@ import type { ValueIndex } from './value-index.ts';
 /** Takes what an app writes between the backup of a key and its replacement. */
 export interface LateWrites {
   backup: ValueIndex;
-  /** Takes commands that bring keys back, and resolves once they are on the disk. */
-  keep(commands: Buffer): Promise<void>;
+  /** What attempts before an interruption did with a key: saved it, sent its new value, and got an answer to that. */
+  earlier(name: KeyName): { isSaved: boolean; isSent: boolean; isWritten: boolean };
+  /**
+   * Takes commands that bring keys back, and resolves once they are on the disk. `isRewritten`: they were replaced once
+   * already, so these values are not what an undo goes back to.
+   */
+  keep(commands: Buffer, isRewritten: boolean): Promise<void>;
   /** Keys that were replaced without a comparison: they are too large to copy, or the server refuses it. */
   uncompared: number;
 }
 
-/** Commands that replace or delete one key. */
+/** Commands of which the last replaces or deletes one key. */
 export interface Overwrite extends KeyName {
   commands: readonly Command[];
   /** The new value. Null: the key is deleted. */
@@ -58,11 +63,12 @@ const maxAttempts = 4;
 
 const checksumOf = (value: Buffer | null): string => (value ? createHash('sha1').update(value).digest('hex') : '');
 
-const weigh = ({ write, bytes }: ReadyWrite): number => weightOf(8, 2 * bytes + (write.dump?.length ?? 0));
+const weigh = ({ write, bytes }: ReadyWrite): number =>
+  weightOf(7 + write.commands.length, 2 * bytes + (write.dump?.length ?? 0));
 
 function commandsFor({ write: { key, commands }, checksum }: ReadyWrite, method: Method): readonly Command[] {
   if (method === 'uncompared') return commands;
-  if (method === 'pipeline') return [...dumpOf(key), ...commands];
+  if (method === 'pipeline') return commands.toSpliced(-1, 0, ...dumpOf(key));
   return commands.map((words) => ['EVAL', scripts[method], '1', key, checksum ?? '', ...words]);
 }
 
@@ -132,25 +138,28 @@ export class Overwriter {
 
   /** Saves those of these values, which are of one database, that the backup lacks. */
   async #keepLate(values: readonly OldValue[]): Promise<void> {
-    const { backup } = this.#late;
     const present = values.flatMap(({ value }) => value ?? []);
     const digests = new Map(valueDigests(present).map((digest, index) => [present[index], digest]));
-    const late = values.filter(({ write, value, leftMs }) => {
-      // The newest copy of a key counts, even if it is back at the backup's value.
-      if (this.#kept.has(write)) return true;
-      if (value === null) return write.dump !== null && backup.hasKey(write);
-      const digest = digests.get(value);
-      if (digest && backup.hasValue(write, digest, leftMs >= 0)) return false;
-      // A key that has its new value was written before an interruption.
-      return !write.dump || !(value.equals(write.dump) || (digest && digest === valueDigests([write.dump])[0]));
-    });
-    if (late[0] === undefined) return;
-    const now = Date.now();
-    const commands = late.flatMap(({ write: { key }, value, leftMs }) =>
-      value === null ? [['UNLINK', key]] : restoring(key, value, leftMs, now, true),
-    );
+    const late = values.filter((old) => this.#isLate(old, (old.value && digests.get(old.value)) ?? null));
     for (const { write } of late) this.#kept.add(write);
-    await this.#late.keep(encodeCommands([['SELECT', String(late[0].write.db)], ...commands]));
+    const now = Date.now();
+    for (const [isRewritten, some] of Map.groupBy(late, ({ write }) => this.#late.earlier(write).isWritten)) {
+      const commands = some.flatMap(({ write: { key }, value, leftMs }) =>
+        value === null ? [['UNLINK', key]] : restoring(key, value, leftMs, now, true),
+      );
+      await this.#late.keep(encodeCommands([['SELECT', String(some[0]?.write.db)], ...commands]), isRewritten);
+    }
+  }
+
+  #isLate({ write, value, leftMs }: OldValue, digest: string | null): boolean {
+    const { backup } = this.#late;
+    const { isSaved, isSent } = this.#late.earlier(write);
+    const { dump } = write;
+    if (isSent && value && dump && (value.equals(dump) || (digest && digest === valueDigests([dump])[0]))) return false;
+    // The newest copy of a key counts, even if it is back at the backup's value.
+    if (isSaved || this.#kept.has(write)) return true;
+    if (value === null) return dump !== null && backup.hasKey(write);
+    return digest === null || !backup.hasValue(write, digest, leftMs >= 0);
   }
 
   #methodFor({ write: { commands, dump }, checksum }: ReadyWrite, isLast: boolean): Method {
@@ -172,14 +181,15 @@ export class Overwriter {
     const answered = new Map<Overwrite, Reply[]>();
     const swapped: OldValue[] = [];
     for (const { write, checksum, method, commands } of sent) {
-      const replies = all.splice(0, commands.length).flat();
+      const own = all.splice(0, commands.length);
+      const replies = method === 'swap' ? own.flat() : own;
       if (method === 'ifSame' || method === 'swap') {
         // Sent without a script, the command shows whether the error is its own.
         if (replies[0] instanceof RedisError) this.#hasScripts = false;
         if (replies[0] instanceof RedisError || (method === 'ifSame' && replies[0] === hasChanged)) continue;
         this.#pacer.countCalls(2);
       }
-      const [left, value] = method === 'swap' || method === 'pipeline' ? replies.splice(0, 2) : [];
+      const [left, value] = method === 'swap' || method === 'pipeline' ? replies.splice(-3, 2) : [];
       if (method === 'uncompared' || value instanceof RedisError) this.#late.uncompared += 1;
       else if ((value === null || Buffer.isBuffer(value)) && checksumOf(value) !== checksum)
         swapped.push({ write, value, leftMs: typeof left === 'number' ? left : -1 });

@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { dayMs } from '../../../common/duration.ts';
 import { type Command, type Connection, RedisError, type Reply, slotOf } from '../../../redis/index.ts';
 import type { KeyRecord } from '../../../redis/rdb/index.ts';
-import { isFullBatch } from '../../keys/pace/batches.ts';
+import { bytesOf, isFullBatch } from '../../keys/pace/batches.ts';
 import { type Ask, commandWeight, Pacer } from '../../keys/pace/pacer.ts';
 import { backupErrors } from '../errors.ts';
 import { exactTime } from '../sources/encode-rdb.ts';
@@ -18,6 +18,7 @@ import { type LateWrites, type Overwrite, Overwriter } from './overwriter.ts';
 const batch = { bytes: 1024 * 1024, commands: 500 };
 /** Batches that may be unanswered, so that the server never waits for us. */
 const maxInFlight = 4;
+const smallDumpBytes = 32 * 1024;
 const answerMs = 120_000;
 /** A draft that an interrupted restore leaves behind expires after a day. */
 const draftMs = String(dayMs);
@@ -106,9 +107,13 @@ export class KeyWriter {
     if (!isDraft) this.#push(['DEL', key], this.#countWritten);
     let count = 0;
     let hasFieldTtls = false;
+    // Overwrites come at the end of a batch. Small drafts wait with them, or the server would hold thousands.
+    const build: Step[] = [];
+    const waits = this.#overwriter !== null && dump.length <= smallDumpBytes;
+    const push = (command: Command): unknown => (waits ? build.push([command]) : this.#push(command));
     for (const command of valueCommands(type, key, dump, dialect)) {
-      this.#push(command);
-      if (count === 0 && isDraft) this.#push(['PEXPIRE', key, draftMs]);
+      push(command);
+      if (count === 0 && isDraft) push(['PEXPIRE', key, draftMs]);
       count += 1;
       hasFieldTtls ||= command[0] === 'HPEXPIREAT';
       if (this.isFull) await this.flush();
@@ -132,7 +137,8 @@ export class KeyWriter {
       else this.written += 1;
     };
     const rename = [mode === 'keep' ? 'RENAMENX' : 'RENAME', key, name];
-    this.#complete(name, dump, [[['PERSIST', key], onPersist], ...expiry, [rename, onRename]]);
+    for (const [command] of build) this.#bytes += bytesOf(command);
+    this.#complete(name, dump, [...build, [['PERSIST', key], onPersist], ...expiry, [rename, onRename]]);
     if (mode === 'keep') this.#push(['DEL', key]);
   }
 

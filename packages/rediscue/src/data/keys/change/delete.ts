@@ -68,6 +68,7 @@ export async function deleteKeys(
     pieceBytes = records.length + (attempt === 1 ? 0 : pieceBytes);
     if (attempt > 1 && pieceBytes > recopyBytes) return keys.map(({ key }) => key).forEach(leave);
     signal.throwIfAborted();
+    onUnused?.(0);
     await keep(records);
     let [sent, unused] = [0, records.length];
     const onSend = (slice: readonly CopiedKey[]): void => {
@@ -77,7 +78,6 @@ export async function deleteKeys(
       sent = end;
       onUnused?.(unused);
     };
-    onUnused?.(unused);
     const changed: Buffer[] = [];
     await deleter
       .delete(keys, onSend, (key, reply) => (reply === hasChanged ? changed.push(key) : count(reply)))
