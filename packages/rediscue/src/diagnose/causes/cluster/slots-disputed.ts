@@ -89,13 +89,16 @@ export default defineCause({
 const isCreditedWithMore = (id: string, own: readonly Range[], by: readonly Member[]): boolean =>
   by.some(({ view }) => view.nodes.some((node) => node.id === id && without(node.ranges, own).length > 0));
 
+const isGoneFlag = (flag: string): boolean => ['fail', 'noaddr', 'handshake'].includes(flag);
+
 /** Commands only where no node can lose a slot that has keys. */
 function settle(members: readonly Member[], { disputed, holders }: FactData<'clusterViews'>): Action[] {
   const primaries = members.filter(({ own }) => own.role === 'primary');
   const ids = new Set(members.map(({ own }) => own.id));
   const isWhole = members.every(
     ({ view }) =>
-      view.nodes.every(({ id, slots }) => slots === 0 || ids.has(id)) &&
+      // A running replica whose view is unknown may pass on a wrong claim.
+      view.nodes.every(({ id, slots, flags }) => ids.has(id) || (slots === 0 && flags.some(isGoneFlag))) &&
       view.nodes.filter(({ id }) => ids.has(id)).length === ids.size,
   );
   const moves = holders?.flatMap(({ slot, ids: [holder, ...others] }) => {
@@ -109,9 +112,7 @@ function settle(members: readonly Member[], { disputed, holders }: FactData<'clu
     [...new Set(owners)].map(({ at }) => administer(at, 'CLUSTER', 'BUMPEPOCH'));
   const replicas = members.filter((each) => !primaries.includes(each));
   const endangersKeys = ({ owner: { own } }: { owner: Member }) => {
-    const harmless = holders
-      ?.filter(({ ids }) => ids.every((id) => id === own.id))
-      .map(({ slot }): Range => [slot, slot]);
+    const harmless = moves?.filter(({ owner }) => owner.own.id === own.id).map(({ slot }): Range => [slot, slot]);
     return isCreditedWithMore(own.id, [...without(own.ranges, disputed), ...(harmless ?? [])], replicas);
   };
   if (isWhole && moves?.length === countOf(disputed) && !moves.some(endangersKeys))
