@@ -66,7 +66,9 @@ export async function saveOrEdit(
   const follower = await followerOf(at, users);
   const info = await at.info();
   const hasAclFile = Boolean(await at.setting('aclfile'));
-  const edits = unsaved.flatMap(({ name, by, file, why, todo }): Edit[] => {
+  const server = { at, endpoint: { host: hostOf(at) }, info };
+  const texts = await Promise.all(unsaved.map(({ file }) => fileText(server, file)));
+  const edits = unsaved.flatMap(({ name, by, file, why, todo }, index): Edit[] => {
     const isUser = name !== 'masterauth';
     const user = isUser ? name.slice('user '.length) : follower;
     if (user === null) return [];
@@ -78,7 +80,7 @@ export async function saveOrEdit(
     if (by === 'argument')
       return editOf(`the argument \`--${name}\``, { has: 'unknown', todo: `${todo}. The password is in ${where}.` });
     const kind = { isAclFile: isUser && hasAclFile };
-    const lines = linesOf(fileText({ endpoint: { host: hostOf(at) }, info }, file), kind);
+    const lines = linesOf(texts[index] ?? null, kind);
     if (isUser) return editOf(file, userEdit(lines, wanted, kind));
     // A primary whose file has no `masterauth` had none to lose.
     const needsAuth = info.get('role') === 'slave' || (lines?.some((words) => settingOf(words) === name) ?? true);
@@ -93,7 +95,8 @@ export async function fileRefusing(at: RunServer, user: string, password: string
   const aclFile = (await at.setting('aclfile')) ?? '';
   const isAclFile = aclFile !== '';
   const file = isAclFile ? resolve('/', (await at.setting('dir')) ?? '', aclFile) : (info.get('config_file') ?? '');
-  const lines = file === '' ? null : linesOf(fileText({ endpoint: { host: hostOf(at) }, info }, file), { isAclFile });
+  const lines =
+    file === '' ? null : linesOf(await fileText({ at, endpoint: { host: hostOf(at) }, info }, file), { isAclFile });
   const isOpen = lines?.some(
     (words) => words[0]?.toLowerCase() === 'user' && words[1] === user && words.includes('nopass'),
   );

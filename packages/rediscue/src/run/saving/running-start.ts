@@ -1,5 +1,4 @@
 import { statSync } from 'node:fs';
-import { parseAddress } from '../../common/address.ts';
 import { bytesOf } from '../../common/bytes-of.ts';
 import { canonicalName } from '../../common/known-directives.ts';
 import { sharesOurFiles } from '../../common/os/local-server.ts';
@@ -7,11 +6,9 @@ import { hasProc, linkOf, procPath, statOf } from '../../common/os/proc.ts';
 import { isOwnMachine } from '../../common/own-machine.ts';
 import { modulesIn, replicaofIn, type ServerStart } from '../../diagnose/causes/config/server-start.ts';
 import { isOnlyArgument, readRunningConf } from '../../diagnose/probes/host/running-conf.ts';
-import { forwarderAmong } from '../../diagnose/probes/identity/forwarded.ts';
-import { forwardersAt } from '../../diagnose/probes/identity/listening-program.ts';
 import { infoNumber, serverStartMs } from '../../facts/info.ts';
 import { parseConfig, parseInfo, parseModuleList } from '../../redis/index.ts';
-import { endpointAt, endpointOfSocket } from '../../redis/target/index.ts';
+import { isForwarded } from '../forwarded.ts';
 import { type RunServer, textsOf } from '../server.ts';
 import { hostOf, passwordsIn } from '../users/storage.ts';
 
@@ -69,12 +66,6 @@ function statOrNull(file: string) {
   } catch {
     return null;
   }
-}
-
-async function isForwarded(at: RunServer): Promise<boolean> {
-  const address = parseAddress(at.name);
-  const programs = await forwardersAt(address ? endpointAt(address.host, address.port) : endpointOfSocket(at.name));
-  return (await forwarderAmong(programs, async () => Object.fromEntries(await at.info()))) !== null;
 }
 
 /** In a container, or behind a forwarded port, the same path leads to another file. */

@@ -7,6 +7,7 @@ import { isOwnMachine } from '../../common/own-machine.ts';
 import { kindText, serverKind } from '../../facts/server-kind.ts';
 import { splitWords } from '../../redis/index.ts';
 import { rightsText, tryRights } from '../acl/index.ts';
+import { isForwarded } from '../forwarded.ts';
 import type { RunServer } from '../server.ts';
 import type { GroupServer } from './group.ts';
 
@@ -43,7 +44,7 @@ export const storingServer = async (at: RunServer): Promise<StoringServer> => ({
 /** The lines of the ACL file that ACL SAVE would not write again, by user. None if it can't be read from here. */
 export async function replacedLines(server: StoringServer): Promise<Map<string, string>> {
   const { by, text } = await storageOf(server, null);
-  const lines = by === 'ACL SAVE' ? fileText(server, text) : null;
+  const lines = by === 'ACL SAVE' ? await fileText(server, text) : null;
   if (lines === null) return new Map();
   const now = await server.at.list('ACL', 'LIST').catch((): string[] => []);
   const found = [...lines.matchAll(/^[ \t]*user +(\S+).*/gm)].filter(([line]) => !now.includes(line));
@@ -66,18 +67,18 @@ export async function storageOf(server: StoringServer, user: string | null): Pro
   if (aclFile === '' && configFile === '') return { by: null, text: 'it has no configuration file', saved: undefined };
   const by = aclFile === '' ? 'CONFIG REWRITE' : 'ACL SAVE';
   const file = aclFile === '' ? configFile : resolve('/', await setting('dir'), aclFile);
-  const text = fileText(server, file);
+  const text = await fileText(server, file);
   return { by, text: file, saved: text === null || user === null ? undefined : await savedIn(text, by, user, server) };
 }
 
 /** Files of other machines and containers can't be read. The same path may lead to another file here. */
-export function fileText(
-  { endpoint, info }: Pick<GroupServer, 'info'> & { endpoint: { host: string } },
+export async function fileText(
+  { at, endpoint, info }: Omit<StoringServer, 'table'>,
   file: string,
-): string | null {
+): Promise<string | null> {
   const process = procPath(info.get('process_id') ?? '');
   try {
-    if (!isOwnMachine(endpoint.host)) return null;
+    if (!isOwnMachine(endpoint.host) || (await isForwarded(at))) return null;
     const server = { os: info.get('os'), process_id: info.get('process_id') };
     if (!hasProc()) return sharesOurFiles(server) ? readFileSync(file, 'utf8') : null;
     if (!/redis|valkey/.test(readFileSync(`${process}/comm`, 'utf8'))) return null;
