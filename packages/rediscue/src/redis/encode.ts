@@ -11,15 +11,7 @@ export const encodeCommand = (parts: readonly Part[]): Buffer => encodeCommands(
 
 /** Commands in one piece, as they are sent. */
 export function encodeCommands(commands: readonly (readonly Part[])[]): Buffer {
-  let size = 0;
-  for (const parts of commands) {
-    size += digitsOf(parts.length) + 3;
-    for (const part of parts) {
-      const bytes = bytesOf(part);
-      size += digitsOf(bytes) + 3 + bytes + 2;
-    }
-  }
-  const out = Buffer.allocUnsafe(size);
+  const out = Buffer.allocUnsafe(encodedBytes(commands));
   let at = 0;
   for (const parts of commands) {
     at = writeLength(out, at, arrayMark, parts.length);
@@ -31,6 +23,18 @@ export function encodeCommands(commands: readonly (readonly Part[])[]): Buffer {
     }
   }
   return out;
+}
+
+export function encodedBytes(commands: readonly (readonly Part[])[]): number {
+  let size = 0;
+  for (const parts of commands) {
+    size += digitsOf(parts.length) + 3;
+    for (const part of parts) {
+      const bytes = bytesOf(part);
+      size += digitsOf(bytes) + 3 + bytes + 2;
+    }
+  }
+  return size;
 }
 
 function bytesOf(part: Part): number {

@@ -101,10 +101,12 @@ test.each(['+ping', '-eval'])(
   },
 );
 
-test('a continued restore takes its own writes for none of the app', async () => {
+test('a continued restore takes no write to a key that it had sent for its old value', async () => {
   const { run, count, interrupted } = await emptied(300);
   await count("redis.call('set', k, 'old')");
   await interrupted('--overwrite');
+  // The server's answer for this key was lost.
+  expect(await count("redis.call('get', k) == 'saved' and redis.call('append', k, '!')")).toBeGreaterThan(0);
   const { status, text } = await run('run', 'resume', '--yes');
   expect([status, text]).toEqual([0, expect.not.stringContaining('Keys that changed')]);
   expect(await run('undo', '--yes')).toEqual(asItWas);

@@ -1,4 +1,4 @@
-import { createReadStream } from 'node:fs';
+import { createReadStream, existsSync } from 'node:fs';
 import { access, appendFile, type FileHandle, open, readFile, stat, unlink } from 'node:fs/promises';
 import { basename, join, parse, relative, resolve } from 'node:path';
 import { z } from 'zod';
@@ -100,8 +100,12 @@ const isEmptyFile = async (path: string): Promise<boolean> => {
 };
 
 /** What a step has saved, the newest file first. Throws `keys/no-file` if one is gone. */
-export async function* savedIn(copy: Copy, folders: Folders): AsyncGenerator<AsyncIterable<Buffer>> {
-  const paths = await pathsOf(copy, folders);
+export async function* savedIn(
+  copy: Copy,
+  folders: Folders,
+  { mayBeGone = false } = {},
+): AsyncGenerator<AsyncIterable<Buffer>> {
+  const paths = (await pathsOf(copy, folders)).filter((path) => !mayBeGone || existsSync(path));
   for (const path of paths)
     await access(path).catch((error: unknown) => {
       throw keysErrors.noFile({ file: path, why: isSystemError(error) ? reason(error) : String(error) });

@@ -42,7 +42,7 @@ export async function openLateWrites(
   // Each attempt of an undo has a backup of its own.
   const kept = new Set(way === 'do' ? (await readLateWrites(tools)).keys() : []);
   const sentKeys = way === 'do' ? await new RestoredKeys(tools.folder).sent() : [];
-  const sent = new Map(sentKeys.splice(0).map((key) => [idOf(key), key.isSure]));
+  const sent = new Set(sentKeys.splice(0).map(idOf));
   const file = await newCopy(copies[way], tools, Buffer.alloc(0));
   const again = sent.size === 0 ? null : await newCopy(copies.again, tools, Buffer.alloc(0));
   // The nodes of a cluster are written at the same time.
@@ -52,7 +52,7 @@ export async function openLateWrites(
     uncompared: 0,
     earlier: (name) => {
       const id = idOf(name);
-      return { isSaved: kept.has(id), isSent: sent.has(id), isWritten: sent.get(id) === true };
+      return { isSaved: kept.has(id), isSent: sent.has(id) };
     },
     keep: (commands, isRewritten) => {
       writing = writing.then(() => (isRewritten && again ? again : file).add(commands));
@@ -69,7 +69,6 @@ export async function openLateWrites(
 export const readLateWrites = (tools: Tools): Promise<Map<string, KeyCommand>> =>
   newestCommands(tools).catch((error: unknown) => {
     if (!isRediscueError(error) || error.code !== keysErrors.table.noFile.code) throw error;
-    if (tools.acceptsDataLoss) return new Map();
     throw withHint(
       error,
       "It had your app's writes during the restore. To go on without them, add --accept-data-loss.",
@@ -78,7 +77,7 @@ export const readLateWrites = (tools: Tools): Promise<Map<string, KeyCommand>> =
 
 async function newestCommands(tools: Tools): Promise<Map<string, KeyCommand>> {
   let newer = new Map<string, KeyCommand>();
-  for await (const content of savedIn(copies.do, tools)) {
+  for await (const content of savedIn(copies.do, tools, { mayBeGone: tools.acceptsDataLoss })) {
     const own = new Map<string, KeyCommand>();
     let db = 0;
     for await (const commands of readCommands(content))
@@ -96,20 +95,25 @@ async function newestCommands(tools: Tools): Promise<Map<string, KeyCommand>> {
 export interface LateWritesReport extends Pick<LateWrites, 'uncompared'> {
   /** From the project's folder. */
   files: string[];
+  /** Files with what the app made of restored keys while the restore was interrupted. */
+  rewritten: string[];
 }
 
 export const reportLateWrites = async (way: Way, late: LateWrites | null, tools: Tools): Promise<LateWritesReport> => ({
-  files: [...(await filesOf(copies[way], tools)), ...(await filesOf(copies.again, tools))],
+  files: await filesOf(copies[way], tools),
+  rewritten: await filesOf(copies.again, tools),
   uncompared: late?.uncompared ?? 0,
 });
 
 /** Sentences to follow the one that names the backup, without full stops. */
-export function lateWritesNotes({ files, uncompared }: LateWritesReport): string[] {
+export function lateWritesNotes({ files, rewritten, uncompared }: LateWritesReport): string[] {
   const notes = files.length === 0 ? [] : [`Keys that changed after that backup are in ${files.join(' and ')}`];
   if (uncompared > 0)
     notes.push(
       `${plural(uncompared, 'key')} couldn't be compared with that backup (over 1 MiB, or the server refuses ` +
         'DUMP or MEMORY USAGE), so any later writes to them are lost',
     );
+  if (rewritten.length > 0)
+    notes.push(`Restored keys that changed while the restore was interrupted are in ${rewritten.join(' and ')}`);
   return notes;
 }

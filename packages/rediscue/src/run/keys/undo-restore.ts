@@ -57,12 +57,12 @@ export async function undoRestore(input: Restore, tools: Tools): Promise<Result>
   const sentences = [
     `${plural(count, 'key')} deleted again${back?.text ?? ''}`,
     gone > 0 && `Backup ${input.keptAs} has ${plural(gone, 'key')} that the restore found deleted, expired or evicted`,
-    since && `The data from before this undo is in backup ${since}${earlier}`,
+    since && `The data from before this undo is in backup ${since}`,
     ...lateWritesNotes(await reportLateWrites('undo', late, tools)),
   ];
   const failures = [staying([...changed, ...(back?.changed ?? [])]), back?.failure];
   return {
-    text: sentences.filter(Boolean).join('. '),
+    text: sentences.filter(Boolean).join('. ') + earlier,
     failure: failures.filter(Boolean).join('. ') || null,
   };
 }

@@ -14,11 +14,11 @@ import type { ValueIndex } from './value-index.ts';
 /** Takes what an app writes between the backup of a key and its replacement. */
 export interface LateWrites {
   backup: ValueIndex;
-  /** What attempts before an interruption did with a key: saved it, sent its new value, and got an answer to that. */
-  earlier(name: KeyName): { isSaved: boolean; isSent: boolean; isWritten: boolean };
+  /** What attempts before an interruption did with a key: saved it, or sent its new value. */
+  earlier(name: KeyName): { isSaved: boolean; isSent: boolean };
   /**
-   * Takes commands that bring keys back, and resolves once they are on the disk. `isRewritten`: they were replaced once
-   * already, so these values are not what an undo goes back to.
+   * Takes commands that bring keys back, and resolves once they are on the disk. `isRewritten`: they may have been
+   * replaced already, so these values are not what an undo goes back to.
    */
   keep(commands: Buffer, isRewritten: boolean): Promise<void>;
   /** Keys that were replaced without a comparison: they are too large to copy, or the server refuses it. */
@@ -143,7 +143,7 @@ export class Overwriter {
     const late = values.filter((old) => this.#isLate(old, (old.value && digests.get(old.value)) ?? null));
     for (const { write } of late) this.#kept.add(write);
     const now = Date.now();
-    for (const [isRewritten, some] of Map.groupBy(late, ({ write }) => this.#late.earlier(write).isWritten)) {
+    for (const [isRewritten, some] of Map.groupBy(late, ({ write }) => this.#late.earlier(write).isSent)) {
       const commands = some.flatMap(({ write: { key }, value, leftMs }) =>
         value === null ? [['UNLINK', key]] : restoring(key, value, leftMs, now, true),
       );

@@ -18,6 +18,8 @@ import { type LateWrites, type Overwrite, Overwriter } from './overwriter.ts';
 const batch = { bytes: 1024 * 1024, commands: 500 };
 /** Batches that may be unanswered, so that the server never waits for us. */
 const maxInFlight = 4;
+/** Drafts that wait on the server for the end of their batch. */
+const maxDrafts = 50;
 const smallDumpBytes = 32 * 1024;
 const answerMs = 120_000;
 /** A draft that an interrupted restore leaves behind expires after a day. */
@@ -47,6 +49,7 @@ export class KeyWriter {
   /** These follow the commands of the batch. */
   readonly #overwrites: Overwrite[] = [];
   #overwriter: Overwriter | null = null;
+  #drafts = 0;
   #bytes = 0;
   #database = 0;
   #pacer: Pacer | null = null;
@@ -107,11 +110,13 @@ export class KeyWriter {
     if (!isDraft) this.#push(['DEL', key], this.#countWritten);
     let count = 0;
     let hasFieldTtls = false;
-    // Overwrites come at the end of a batch. Small drafts wait with them, or the server would hold thousands.
+    const commands = valueCommands(type, key, dump, dialect);
+    const few = this.#overwriter !== null && dump.length <= smallDumpBytes ? [...commands] : null;
+    // Overwrites come at the end of a batch. A draft of one command is whole or absent, so it can wait with them.
+    const waits = few?.length === 1;
     const build: Step[] = [];
-    const waits = this.#overwriter !== null && dump.length <= smallDumpBytes;
     const push = (command: Command): unknown => (waits ? build.push([command]) : this.#push(command));
-    for (const command of valueCommands(type, key, dump, dialect)) {
+    for (const command of few ?? commands) {
       push(command);
       if (count === 0 && isDraft) push(['PEXPIRE', key, draftMs]);
       count += 1;
@@ -140,6 +145,7 @@ export class KeyWriter {
     for (const [command] of build) this.#bytes += bytesOf(command);
     this.#complete(name, dump, [...build, [['PERSIST', key], onPersist], ...expiry, [rename, onRename]]);
     if (mode === 'keep') this.#push(['DEL', key]);
+    if (this.#overwriter && !waits && ++this.#drafts % maxDrafts === 0) await this.flush();
   }
 
   /** Sends what was added, and waits while enough is unanswered. Throws `backup/refused` and `backup/memory-full`. */

@@ -1,3 +1,4 @@
+import { encodedBytes } from '../../../redis/encode.ts';
 import { encodeCommands, RedisError, type Reply } from '../../../redis/index.ts';
 import type { LiveServer } from '../live/server.ts';
 import { type CopiedKey, type Copies, copiesOf } from './copies.ts';
@@ -21,8 +22,6 @@ export interface DeleteResult {
 
 /** A key that keeps changing is copied this often. */
 const maxCopies = 4;
-
-const recordsOf = (keys: readonly CopiedKey[]): Buffer => encodeCommands(keys.flatMap(({ restores }) => restores));
 
 /**
  * Deletes the keys of a pattern, so that their memory is freed beside the server's work. `keep` takes, before keys are
@@ -64,7 +63,7 @@ export async function deleteKeys(
   const leave = (key: Buffer): void => void changing.add(key.toString('latin1'));
   let pieceBytes = 0;
   const saveAndDelete = async ({ keys }: Copies, attempt: number): Promise<void> => {
-    const records = recordsOf(keys);
+    const records = encodeCommands(keys.flatMap(({ restores }) => restores));
     pieceBytes = records.length + (attempt === 1 ? 0 : pieceBytes);
     if (attempt > 1 && pieceBytes > recopyBytes) return keys.map(({ key }) => key).forEach(leave);
     signal.throwIfAborted();
@@ -74,7 +73,7 @@ export async function deleteKeys(
     const onSend = (slice: readonly CopiedKey[]): void => {
       // A key is sent again if its script was refused.
       const end = Math.max(sent, keys.indexOf(slice.at(-1) as CopiedKey, sent) + 1);
-      unused -= recordsOf(keys.slice(sent, end)).length;
+      for (const { restores } of keys.slice(sent, end)) unused -= encodedBytes(restores);
       sent = end;
       onUnused?.(unused);
     };
