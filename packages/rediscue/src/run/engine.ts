@@ -80,6 +80,8 @@ async function doSteps(
   seen: Verdict[],
 ): Promise<Omit<Ending, 'verdict'>> {
   const { operations, steps } = journal.record;
+  // A run that was killed during its last checks may not have said yet where its copies are.
+  if (steps.every(({ state }) => state === 'done')) for (const index of steps.keys()) onStep(index);
   for (const [index, operation] of operations.entries()) {
     const record = steps[index] as StepRecord;
     if (record.state === 'unneeded') continue;

@@ -127,6 +127,14 @@ test("after a continued restore, the undo goes back before the app's writes to r
   expect(await count("redis.call('get', k) == 'old'")).toBe(300);
 });
 
+test('a restore that was killed after its last write shows its result when it is continued', async () => {
+  const { folder, run, restore } = await emptied(3);
+  await restore();
+  const journal = join(folder, '.rediscue/runs/restore-backup-1/journal.jsonl');
+  writeFileSync(journal, readFileSync(journal, 'utf8').replace(/("event":"done"[^\n]*\n).*/s, '$1'));
+  expect(await run('run', 'resume', '--yes')).toEqual(ends(0, '3 keys restored'));
+});
+
 const members = Array.from({ length: 1200 }, (_, index) => `item-${index}`);
 const allTypes = [
   ['HSET', 'cart:hash', ...members],
