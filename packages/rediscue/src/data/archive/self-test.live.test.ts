@@ -22,6 +22,9 @@ it('restores the archive by itself, and continues from a new backup if that fail
   // The one that has the write: others are empty.
   const segment = files.find((name) => /(\d{16})-(?!\1)\d{16}-/.test(name)) ?? '';
   const whole = readFileSync(join(folder, segment));
+  const coveredFrom = () => Date.parse(archive.events.findLast((each) => each.event === 'covered')?.from ?? '');
+  // Its start is rounded up to a whole second.
+  await eventually('the range has begun', () => coveredFrom() < Date.now());
   const damagedAt = Date.now();
   overwrite(join(folder, segment), 40, Buffer.from([0, 0, 0]));
   await archive.seen('trouble');
@@ -29,7 +32,6 @@ it('restores the archive by itself, and continues from a new backup if that fail
   const from = archive.events.length;
   await server.call('SET', 'd', '4');
   await tested(4, from);
-  const coveredFrom = () => Date.parse(archive.events.findLast((each) => each.event === 'covered')?.from ?? '');
   expect(coveredFrom()).toBeGreaterThan(damagedAt);
   writeFileSync(join(folder, segment), whole);
   await eventually('the repaired part counts again', () => coveredFrom() < damagedAt);
