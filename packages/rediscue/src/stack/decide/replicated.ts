@@ -180,6 +180,13 @@ function succeed(view: View, leader: Leader, lead: NodeView): Action[] {
 export const holdsMore = (node: NodeView, than: NodeView): boolean =>
   node.hasData && (!than.hasData || (node.isWhole && !than.isWhole));
 
+/**
+ * Also demotes a second primary. The Sentinels of Redis 7.0 can create one in two ways (sentinel.c):
+ * - After `sentinelResetMaster`, reports that the old primary is down count against the new one for up to 5 s. If the
+ *   new one first answers later than `down-after`, the other replica is promoted too.
+ * - SENTINEL FAILOVER takes the next epoch without a vote. An election at the same time takes the same epoch, and each
+ *   side promotes a replica.
+ */
 function asReplica(node: NodeView, lead: NodeView, isUp: boolean, { profile, sentinels }: View): Action[] {
   if (node.process === 'ended')
     return isUp && node.waitMs <= 0 ? [{ do: 'start', member: node.name, of: lead.name }] : [];

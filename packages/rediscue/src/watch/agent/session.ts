@@ -9,7 +9,10 @@ const program = fileURLToPath(
 );
 
 interface Options {
-  /** Stops the process after this idle time, because it needs as much memory as the agent itself. */
+  /**
+   * Stops the process after this idle time, because it needs as much memory as the agent itself. It stays between the
+   * usual diagnoses: starting it for each one would take five times the CPU time.
+   */
   idleMs?: number;
   program?: string;
   /** Prefix that runs the process elsewhere, such as in another network. */
