@@ -28,7 +28,7 @@ export { startProxy } from './proxy.ts';
 export { faultsAgainst } from './published-schema.ts';
 export { runFolders } from './run-folders.ts';
 export { Server, type ServerOptions, serverBinaries, serverBinary, serversOf, startServer } from './server.ts';
-export { canSlowDisk, slowDisk, worldOnDisk } from './slow-disk.ts';
+export { canSlowDisk, slowDisk, slowSyncs, worldOnDisk } from './slow-disk.ts';
 export {
   detectSoon,
   linkUp,

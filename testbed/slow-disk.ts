@@ -47,3 +47,9 @@ export function canSlowDisk(folder = onDisk): boolean {
   const hasGroups = existsSync(`${firstVersion}/blkio.throttle.write_bps_device`);
   return hasGroups && existsSync(`/sys/dev/block/${diskOf(folder)}/queue`);
 }
+
+/** A prefix for a command: each of its syncs takes this long, as on an overloaded disk. It needs `can('tracer')`. */
+export const slowSyncs = (ms: number): string[] => [
+  ...['strace', '-D', '-f', '-o', '/dev/null'],
+  ...['-e', 'trace=fdatasync', '-e', `inject=fdatasync:delay_enter=${ms * 1000}`],
+];

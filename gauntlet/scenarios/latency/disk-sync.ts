@@ -1,24 +1,12 @@
-import { startServer } from '../../../testbed/index.ts';
+import { slowSyncs, startServer } from '../../../testbed/index.ts';
 import { scenario } from '../../harness/scenario.ts';
 
 export default scenario({
   name: 'each write waits for a slow disk',
   needs: ['tracer'],
   arrange: async (world) => {
-    // Every sync takes as long as on an overloaded disk.
-    const slowDisk = [
-      'strace',
-      '-D',
-      '-f',
-      '-o',
-      '/dev/null',
-      '-e',
-      'trace=fdatasync',
-      '-e',
-      'inject=fdatasync:delay_enter=250000',
-    ];
     const server = await startServer(world, {
-      through: slowDisk,
+      through: slowSyncs(250),
       config: { appendonly: 'yes', appendfsync: 'always', 'latency-monitor-threshold': '100' },
     });
     const client = await server.client();

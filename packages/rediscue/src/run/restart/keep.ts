@@ -58,6 +58,10 @@ export async function placeOf({ files, container }: PlannedStart, { signal }: To
   return found && { ...found, container: engine.container(container.id), neededBytes: 0, signal };
 }
 
+/** While its disk syncs, a server acknowledges writes, and keeps them out of the file for about two seconds. */
+const untilLogIsWritten = (at: RunServer, tools: Tools): Promise<boolean> =>
+  until(async () => !infoNumber(await at.info(), 'aof_buffer_length'), pauseMs / 2, tools);
+
 /** Makes the copies for one start. A restart is often the emergency, so it goes on without them. */
 export class Keeper implements AsyncDisposable {
   readonly #start: PlannedStart;
@@ -163,7 +167,8 @@ export class Keeper implements AsyncDisposable {
       const isPaused = isQuick && this.#start.running?.stopsAtOnce === true && (await this.#pause(at));
       if (isPaused && !hasLog && (await at.info()).get('rdb_changes_since_last_save') !== '0')
         await keepData(at, tools);
-      return this.#note(await (hasLog ? copyLog(place, to) : copySnapshot(place, to)), isPaused);
+      const isLatest = isPaused && (!hasLog || (await untilLogIsWritten(at, tools)));
+      return this.#note(await (hasLog ? copyLog(place, to) : copySnapshot(place, to)), isLatest);
     });
     if (file !== null) return;
     // Its files belong to another user, or are in a tmpfs.

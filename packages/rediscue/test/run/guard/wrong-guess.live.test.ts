@@ -2,7 +2,16 @@ import { existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from 'no
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, test, vi } from 'vitest';
-import { projectFolder, type Server, serverBinary, startServer, World } from '../../../../../testbed/index.ts';
+import {
+  can,
+  eventually,
+  projectFolder,
+  type Server,
+  serverBinary,
+  slowSyncs,
+  startServer,
+  World,
+} from '../../../../../testbed/index.ts';
 import { statOf } from '../../../src/common/os/proc.ts';
 import { defaultNames } from '../../../src/data/backup/restore/data-folder.ts';
 import { targetAt } from '../../../src/run/crashes.fixture.ts';
@@ -21,9 +30,15 @@ const withLog = { appendonly: 'yes' };
 const withSnapshots = { save: '3600 1' };
 
 /** A script starts it a second time, with more arguments. It has 500 orders, and 50 sessions in database 2. */
-async function supervised(world: World, config: Record<string, string>, next: string): Promise<Server> {
+async function supervised(
+  world: World,
+  config: Record<string, string>,
+  next: string,
+  disk: string[] = [],
+): Promise<Server> {
   const login = config.requirepass === undefined ? {} : { password: config.requirepass };
-  const server = await startServer(world, { config, login, through: ['sh', '-c', `"$@"; exec "$@" ${next}`, 'sh'] });
+  const through = ['sh', '-c', `${disk.join(' ')} "$@"; exec "$@" ${next}`, 'sh'];
+  const server = await startServer(world, { config, login, through });
   mkdirSync(join(server.folder, 'data', 'other'));
   const orders = "for id = 1, 500 do redis.call('SET', 'order:' .. id, 'paid') end";
   const sessions = "redis.call('SELECT', 2) for id = 1, 50 do redis.call('SETEX', 'session:' .. id, 9000, 'x') end";
@@ -89,6 +104,16 @@ test.each([
   expect(await writing.lostAt(server)).toBe(0);
   expect(String(await server.call('MGET', 'order:1', 'order:500'))).toBe('shipped,paid');
   expect(String(await server.call('INFO', 'keyspace'))).toContain('db2:keys=50,expires=50');
+});
+
+test.runIf(can('tracer'))('the copy has the writes that were still waiting for a slow disk', async () => {
+  await using world = new World();
+  const server = await supervised(world, withLog, '--dir other', slowSyncs(2500));
+  const writing = await startWriting([server]);
+  await eventually('writes wait', async () => /aof_buffer_length:[1-9]\d{3}/.test(String(await server.call('INFO'))));
+  const { copies, project } = await restart(world, server);
+  await restoreAll(world, copies, project);
+  expect(await writing.lostAt(server)).toBe(0);
 });
 
 test.each([withLog, withSnapshots])(
