@@ -1,3 +1,5 @@
+import { subscribe, unsubscribe } from 'node:diagnostics_channel';
+import type { Socket } from 'node:net';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import {
   freePort,
@@ -147,16 +149,25 @@ describe('declarations that contradict each other', () => {
     judge(facts, causes)
       .roots.filter(({ severity }) => severity === 'critical' || severity === 'error')
       .map(({ finding, chain }) => [finding.cause.code, chain[0]?.cause.code]);
-  const connections = async (server: Server) =>
-    Number(await (await server.client()).info('total_connections_received'));
+
+  /** Where this process connects from now on. A server's own count includes the PINGs of other tests' diagnoses. */
+  function watchPorts(): number[] {
+    const ports: number[] = [];
+    const onSocket = (message: unknown) =>
+      (message as { socket: Socket }).socket.on('connectionAttempt', (_, port) => ports.push(port));
+    subscribe('net.client.socket', onSocket);
+    world.defer(() => unsubscribe('net.client.socket', onSocket));
+    return ports;
+  }
 
   test('the loser is left alone while the winner works', async () => {
     const [won, lost] = [await startServer(world, options), await startServer(world, options)];
-    const before = await connections(lost);
+    const ports = watchPorts();
     const facts = await look(
       declared({ REDIS_URL: `redis://127.0.0.1:${won.port}`, VALKEY_URL: `valkey://127.0.0.1:${lost.port}` }),
     );
-    expect(await connections(lost)).toBe(before + 1);
+    expect(ports).toContain(won.port);
+    expect(ports).not.toContain(lost.port);
     expect(facts.facts.find(({ probe }) => probe === 'rivals')).toMatchObject({
       subject: `127.0.0.1:${won.port}`,
       data: {
