@@ -107,9 +107,12 @@ it('a value that is too long for RESTORE arrives in pieces, also if the server w
   expect(await allValues(to)).toEqual(await allValues(from));
 });
 
-it('a snapshot of Redis 8.8 arrives without what only Redis 8 has, and that is named', async (test) => {
-  const to = await startServer(world);
-  if (await hasFieldTtls(to)) test.skip('the server is too new');
+it('a snapshot of Redis 8.8 arrives without what only Redis 8 has, and that is named', async () => {
+  const plain = await startServer(world);
+  // A newer server stands in for an older one, without the commands that could bring these values.
+  const to = (await hasFieldTtls(plain))
+    ? await startServer(world, { config: without('RESTORE', 'HPEXPIREAT') })
+    : plain;
   const file = join(import.meta.dirname, '../../src/redis/rdb/fixtures/newest/redis-8.8.rdb');
   const { status, stdout } = await run('restore', file, '--to', urlOf(to), '--yes', '--json');
   expect(status).toBe(1);
