@@ -1,5 +1,7 @@
 import { availableParallelism } from 'node:os';
 import { configDefaults, defineConfig } from 'vitest/config';
+import { Sequencer } from './scripts/check/sequencer.ts';
+import { spareWorkers, steadyWorkers } from './scripts/check/spare-workers.ts';
 import { chosenTests, kindOf } from './scripts/check/test-kinds.ts';
 
 const include = chosenTests();
@@ -7,6 +9,8 @@ const include = chosenTests();
 const kinds = new Set(include.map((file) => (file.includes('*') ? undefined : kindOf(file))));
 const onlyComputes = kinds.size === 1 && kinds.has('unit');
 const onlyWaits = !kinds.has('unit') && !kinds.has(undefined);
+/** In a short run, a spare worker's wait could take longer than it saves. */
+const spare = onlyWaits && include.length > 100 ? spareWorkers : 0;
 
 /** By default, V8 spends processor time to save memory. Parsers' tests make much garbage, and need a tenth less so. */
 const roomy = [
@@ -26,6 +30,7 @@ const setUps = [
   'no-programs',
   'shared-process',
   'standstill',
+  ...(spare > 0 ? ['wait-for-turn'] : []),
 ];
 
 export default defineConfig({
@@ -48,7 +53,8 @@ export default defineConfig({
     restoreMocks: true,
     setupFiles: setUps.map((name) => `./scripts/check/${name}.ts`),
     // Many tests wait for servers. By default, two cores get one worker.
-    maxWorkers: availableParallelism() + (onlyComputes ? 0 : 2),
+    maxWorkers: onlyComputes ? availableParallelism() : steadyWorkers + spare,
+    sequence: { sequencer: Sequencer },
     reporters: ['default', './scripts/check/vitest-reporter.ts'],
   },
 });

@@ -28,8 +28,11 @@ const choice = readArguments();
 const scratch = new Scratch();
 const npmBin = (name: string) => join('node_modules', '.bin', name);
 
-/** The tests run the built program. */
-const build: Check = { name: 'build', command: [process.execPath, 'scripts/build.mjs'] };
+/** tsc and esbuild are written in Go. They keep most of what they allocate, so collecting garbage gains little. */
+const roomyGo = { GOGC: 'off', GOMEMLIMIT: '3GiB' };
+
+/** The tests run the built program, and import the built library. */
+const build: Check = { name: 'build', command: [process.execPath, 'scripts/build.mjs'], environment: roomyGo };
 const gauntlet = (only: string, jobs: number): Check => ({
   name: 'gauntlet',
   command: [process.execPath, 'gauntlet/run.ts', '--only', only, '--jobs', String(jobs)],
@@ -39,6 +42,7 @@ const gauntlet = (only: string, jobs: number): Check => ({
 const types = (project: string): Check => ({
   name: 'types',
   command: [npmBin('tsc'), '-p', project, '--singleThreaded', ...(isShort ? ['--incremental'] : [])],
+  environment: roomyGo,
   isPatient: true,
 });
 /**
@@ -67,26 +71,33 @@ const lintChanged: Check = {
     ...changed.filter((file) => existsSync(file)),
   ],
 };
-/** Checks that run one after another. */
+const unusedExports: Check = {
+  name: 'exports',
+  command: [npmBin('knip'), ...(isShort ? ['--cache', '--cache-location', '.cache/knip'] : [])],
+  isPatient: true,
+};
+/** It also generates sources, so it runs before the build. */
+const writeDocs: Check = { name: 'docs', command: [process.execPath, 'scripts/docs.ts'] };
+const compareDocs: Check = { name: 'docs', command: [...writeDocs.command, '--check'], isPatient: true };
+
+/** Checks that run one after another. One that is in several lanes runs once, and all of them wait for it. */
 type Lane = Check[];
 /** The first two lanes mostly wait for servers. The others use the rest of the processor time. */
 const beside: Lane[] = [
-  tests('others'),
-  [gauntlet('together', 3), ...tests('unit')],
+  [build, ...tests('others')],
+  [build, gauntlet('together', 2), ...tests('unit')],
+  [build, types('.')],
   [
-    types('.'),
-    // With the types of a browser.
-    types('packages/dashboard'),
     // Functions that the oldest supported Node.js lacks.
     types('packages/rediscue/oldest-node'),
+    // With the types of a browser.
+    types('packages/dashboard'),
+    build,
+    unusedExports,
   ],
-  [
-    ...(isShort ? [] : [lintAll]),
-    { name: 'exports', command: [npmBin('knip')], isPatient: true },
-    { name: 'docs', command: [process.execPath, 'scripts/docs.ts', '--check'], isPatient: true },
-  ],
+  isShort ? [] : [lintAll, build, compareDocs],
 ];
-const stages: Lane[][] = [[[isShort ? lintChanged : build]], beside, [[gauntlet('alone', 1)]]];
+const stages: Lane[][] = [isShort ? [[lintChanged, writeDocs]] : [], beside, [[gauntlet('alone', 1)]]];
 
 const stop = new AbortController();
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => stop.abort());
@@ -111,15 +122,24 @@ async function run(check: Check, isShown = false): Promise<Outcome> {
   return outcome;
 }
 
-const outcomes: Outcome[] = [];
-async function runLane(lane: Lane, isFirst: boolean): Promise<void> {
-  for (const check of lane) if (!stop.signal.aborted) outcomes.push(await run(check, isFirst && check.hasTests));
+const runs = new Map<Check, Promise<Outcome>>();
+async function runLane(lane: Lane, shown: Lane | undefined): Promise<void> {
+  for (const check of lane) {
+    if (stop.signal.aborted) return;
+    const running = runs.get(check) ?? run(check, lane === shown && check.hasTests);
+    runs.set(check, running);
+    const { failures } = await running;
+    // The rest would test an old build.
+    if (check === build && failures.length > 0) return;
+  }
 }
 const isChosen = ({ name }: Check): boolean => choice.checks.some((chosen) => chosen === name);
 for (const stage of stages) {
-  const lanes = stage.map((lane) => lane.filter(isChosen)).filter((lane) => lane.length > 0);
-  await Promise.all(lanes.map((lane, index) => runLane(lane, index === 0)));
+  const lanes = stage.map((lane) => lane.filter(isChosen));
+  const shown = lanes.find((lane) => lane.some(({ hasTests }) => hasTests));
+  await Promise.all(lanes.map((lane) => runLane(lane, shown)));
 }
+const outcomes = await Promise.all(runs.values());
 
 const { failed, unstable } = await runAgain(
   stop.signal.aborted ? [] : outcomes.flatMap(({ failures }) => failures),

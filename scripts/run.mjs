@@ -22,7 +22,7 @@ const tasks = {
   },
   check: {
     needs: [installTestPackages, installServer],
-    run: [['scripts/build.mjs'], ['scripts/docs.ts'], ['scripts/check.ts', '--changed', ...args]],
+    run: [built, ['scripts/check.ts', '--changed', ...args]],
   },
   unit: { needs: [], run: [['scripts/check.ts', '--unit', ...args]] },
   gauntlet: { needs: [installTestPackages, installServer], run: [['scripts/build.mjs'], ['gauntlet/run.ts', ...args]] },

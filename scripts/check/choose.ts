@@ -62,7 +62,7 @@ export function choose(args: readonly string[], files: readonly string[], change
   if (options.includes('--changed')) {
     const near = [...new Set([...testsFor(changed, files), ...files.filter(isWanted)])];
     const leftOut = `${files.length - near.length} test files, and the fault scenarios`;
-    return { checks: ['lint', 'types', 'exports', 'tests'], files: near, leftOut };
+    return { checks: [...staticChecks, 'tests'], files: near, leftOut };
   }
   const chosen = files.filter((file) => kindOf(file) !== 'live' || isWanted(file));
   return {

@@ -1,0 +1,28 @@
+import { availableParallelism, cpus } from 'node:os';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { until } from '../../packages/rediscue/src/common/wait.ts';
+
+// Some live tests mostly wait, and others compute. A fixed number of workers would either leave the processors idle, or
+// overload them until tests fail. So there are spare workers, which begin a file only while a processor has time.
+
+export const steadyWorkers: number = availableParallelism() + 2;
+/** None in a container with a share of the processors: it sees the idle time of the whole machine. */
+export const spareWorkers: number = cpus().length === availableParallelism() ? 3 : 0;
+
+const sampleMs = 1000;
+/** The machine may be busy with something else for good. */
+const patienceMs = 120_000;
+
+const idleMs = (): number => cpus().reduce((sum, { times }) => sum + times.idle, 0);
+
+/** `worker` counts from 1. Each further spare worker wants more idle time, so that they don't all begin at once. */
+export async function waitForTurn(worker: number): Promise<void> {
+  const rank = worker - steadyWorkers;
+  if (rank <= 0) return;
+  const hasTime = async (): Promise<boolean> => {
+    const before = idleMs();
+    await sleep(sampleMs);
+    return idleMs() - before >= (rank * sampleMs) / 5;
+  };
+  await until(hasTime, patienceMs, {});
+}
