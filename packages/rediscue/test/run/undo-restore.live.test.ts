@@ -1,9 +1,9 @@
-import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { projectFolder, startProxy, startServer, World } from '../../../../testbed/index.ts';
-import { runCommand } from '../run.ts';
+import { rediscue, runCommand } from '../run.ts';
 
 let world: World;
 beforeEach(() => {
@@ -101,16 +101,42 @@ test.each(['+ping', '-eval'])(
   },
 );
 
-test('a continued restore takes no write to a key that it had sent for its old value', async () => {
-  const { run, count, interrupted } = await emptied(300);
+test("a key whose replacement was never confirmed gets the app's last value, and the undo says so", async () => {
+  const { run, count, interrupted } = await emptied(3);
   await count("redis.call('set', k, 'old')");
   await interrupted('--overwrite');
-  // The server's answer for this key was lost.
-  expect(await count("redis.call('get', k) == 'saved' and redis.call('append', k, '!')")).toBeGreaterThan(0);
-  const { status, text } = await run('run', 'resume', '--yes');
-  expect([status, text]).toEqual([0, expect.not.stringContaining('Keys that changed')]);
-  expect(await run('undo', '--yes')).toEqual(asItWas);
-  expect(await count("redis.call('get', k) == 'old'")).toBe(300);
+  // After this write, nothing shows whether the replacement had arrived.
+  expect(await count("redis.call('get', k) == 'saved' and redis.call('set', k, 'last')")).toBe(1);
+  const resumed = await run('run', 'resume', '--yes');
+  const undone = await run('undo', '--yes');
+  expect([await count("redis.call('get', k) == 'last'"), await count("redis.call('get', k) == 'old'")]).toEqual([1, 2]);
+  expect(resumed).toEqual(ends(0, 'writes-to-unconfirmed-keys.resp'));
+  expect(undone).toEqual(ends(1, 'The older data is in backup redis_incident_'));
+  expect(undone.text).not.toContain('restored as they were');
+});
+
+test('an overwriting restore names its gaps, and its copies when it is cut off', async () => {
+  const { server, proxy, folder, count, restore } = await emptied(3);
+  await count("redis.call('set', k, 'old')");
+  expect.soft(await restore('--overwrite', '--dry-run')).toEqual(ends(0, 'DUMP, MEMORY USAGE, EVAL or RESTORE'));
+  proxy.loseAnswerTo(/RESTORE\r\n\$\d+\r\ncart:\d/, () => setTimeout(proxy.cut, 200));
+  expect(await restore('--overwrite')).toEqual(ends(3, 'The old data is in backup redis_incident_'));
+  await count("redis.call('get', k) == 'old' and redis.call('set', k, 'late')");
+  const first =
+    String(await server.call('MGET', 'cart:1', 'cart:2', 'cart:3'))
+      .split(',')
+      .indexOf('saved') + 1;
+  const during = async (pid: number) =>
+    proxy.loseAnswerTo(new RegExp(`RESTORE\r\n.*\r\ncart:[^${first}]`), () => process.kill(pid, 'SIGINT'));
+  const { status, stdout, stderr } = await rediscue(world, ['run', 'resume', '--yes'], { folder, during });
+  expect({ status, text: stdout + stderr }).toEqual(ends(130, 'late-writes.resp'));
+});
+
+test('the runbook advises its own way to name a store', async () => {
+  const { folder, run } = await emptied(1);
+  mkdirSync(join(folder, 'empty'));
+  for (const store of ['missing', 'empty'])
+    expect((await run('run', 'restore-backup', '--set', `store=${store}`)).text).toContain('add --set store=');
 });
 
 test("after a continued restore, the undo goes back before the app's writes to restored keys", async () => {

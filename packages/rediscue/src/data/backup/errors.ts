@@ -21,6 +21,8 @@ interface Unknown {
   damaged?: readonly { id: string; why: string }[];
   /** There are good backups of other servers, or of incidents. */
   hasOthers?: boolean;
+  /** How this command is given a store. */
+  option?: string;
 }
 
 function unknownText({ id, store, damaged: [newest, ...older] = [], hasOthers }: Unknown): string {
@@ -31,11 +33,11 @@ function unknownText({ id, store, damaged: [newest, ...older] = [], hasOthers }:
   return `the newest backup, ${shortId(newest.id)}, is damaged: ${newest.why}${more}`;
 }
 
-function unknownHint({ id, store, damaged = [], hasOthers }: Unknown): string {
+function unknownHint({ id, store, damaged = [], hasOthers, option = '--store' }: Unknown): string {
   const list = `rediscue backup list --store ${quoted(store)}`;
   if (id !== 'latest') return `See all backups: ${list}`;
   if (damaged.length === 0 && !hasOthers)
-    return 'Run `rediscue backup create`. If your backups are elsewhere, add --store.';
+    return `Run \`rediscue backup create\`. If your backups are elsewhere, add ${option}.`;
   if (damaged.length === 0) return `\`latest\` skips them. Name one by its ID: ${list}`;
   return [
     'If you have a copy of this backup, replace its folder with the copy.',

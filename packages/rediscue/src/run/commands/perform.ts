@@ -49,7 +49,7 @@ export async function performRun(
   const remaining = [...causes, ...ending.verdict.harms];
   const isWhole = options.before !== undefined;
   const stopped = async () => ({
-    ...(isWhole ? await undoNow(journal, target, options, context) : interrupted(journal)),
+    ...(isWhole ? await undoNow(journal, target, options, context) : interrupted(journal, ending.error)),
     ending,
   });
   if (context.signal.aborted) return stopped();
@@ -114,8 +114,13 @@ const undoNow = async (
 });
 
 /** The journal stays open: `run resume` and `run undo` go on from there. */
-function interrupted({ record }: Journal): EndedRun {
-  const document = { ...runDocument(record, false), why: 'it was interrupted' };
+function interrupted({ record }: Journal, error?: unknown): EndedRun {
+  // A restore of keys names the copies of all its attempts. Other steps know only of this attempt.
+  const namesCopies = record.operations.every(({ kind }) => kind === 'restore-keys');
+  const isExplained = namesCopies && isRediscueError(error) && error.code === 'backup/interrupted';
+  const document = isExplained
+    ? runDocument({ ...record, why: `it was ${error.message}` }, false)
+    : { ...runDocument(record, false), why: 'it was interrupted' };
   return { kind: 'interrupted', status: 130, document, record };
 }
 

@@ -1,7 +1,7 @@
 import { isRediscueError } from '../../common/errors.ts';
 import { plural } from '../../common/plural.ts';
 import { withHint } from '../../data/backup/no-room.ts';
-import type { LateWrites } from '../../data/backup/restore/overwriter.ts';
+import type { Delivery, LateWrites } from '../../data/backup/restore/overwriter.ts';
 import { mayWrite, type Selection } from '../../data/backup/restore/some-keys.ts';
 import type { KeyCommand } from '../../data/backup/restore/take-back.ts';
 import { indexValues } from '../../data/backup/restore/value-index.ts';
@@ -14,9 +14,10 @@ import { idOf, RestoredKeys } from './restored.ts';
 
 type Way = 'do' | 'undo';
 
-const copies: Record<Way | 'again', Copy> = {
+const copies: Record<Way | 'again' | 'unconfirmed', Copy> = {
   again: { file: 'writes-to-restored-keys.resp', in: 'run' },
   do: { file: 'late-writes.resp', in: 'run' },
+  unconfirmed: { file: 'writes-to-unconfirmed-keys.resp', in: 'run' },
   undo: { file: 'late-writes-of-undo.resp', in: 'run' },
 };
 
@@ -40,11 +41,15 @@ export async function openLateWrites(
     ({ db, key }) => found.includes(db) && mayWrite(selection, key),
   );
   // Each attempt of an undo has a backup of its own.
-  const kept = new Set(way === 'do' ? (await readLateWrites(tools)).keys() : []);
+  const kept = new Set(way === 'do' ? (await readLateWrites(tools)).newer.keys() : []);
   const sentKeys = way === 'do' ? await new RestoredKeys(tools.folder).sent() : [];
-  const sent = new Set(sentKeys.splice(0).map(idOf));
+  const sent = new Map<string, Delivery>(
+    sentKeys.splice(0).map((key) => [idOf(key), key.isSure ? 'written' : 'unconfirmed']),
+  );
   const file = await newCopy(copies[way], tools, Buffer.alloc(0));
   const again = sent.size === 0 ? null : await newCopy(copies.again, tools, Buffer.alloc(0));
+  const unconfirmed = sent.size === 0 ? null : await newCopy(copies.unconfirmed, tools, Buffer.alloc(0));
+  const files = { unsent: file, unconfirmed, written: again };
   // The nodes of a cluster are written at the same time.
   let writing = Promise.resolve();
   return {
@@ -52,22 +57,41 @@ export async function openLateWrites(
     uncompared: 0,
     earlier: (name) => {
       const id = idOf(name);
-      return { isSaved: kept.has(id), isSent: sent.has(id) };
+      return { isSaved: kept.has(id), delivery: sent.get(id) ?? 'unsent' };
     },
-    keep: (commands, isRewritten) => {
-      writing = writing.then(() => (isRewritten && again ? again : file).add(commands));
+    keep: (commands, delivery) => {
+      writing = writing.then(() => (files[delivery] ?? file).add(commands));
       return writing;
     },
     [Symbol.asyncDispose]: async () => {
       await writing.catch(() => undefined);
-      for (const each of [file, again]) await each?.[Symbol.asyncDispose]();
+      for (const each of Object.values(files)) await each?.[Symbol.asyncDispose]();
     },
   };
 }
 
-/** By `idOf`, the commands that bring keys back as they were right before the restore replaced them. */
-export const readLateWrites = (tools: Tools): Promise<Map<string, KeyCommand>> =>
-  newestCommands(tools).catch((error: unknown) => {
+interface SavedWrites {
+  /** By `idOf`, the commands that bring keys back as they were right before the restore replaced them. */
+  newer: Map<string, KeyCommand>;
+  /** Those of them that the app may have made from a restored value. */
+  uncertain: KeyCommand[];
+}
+
+export async function readLateWrites(tools: Tools): Promise<SavedWrites> {
+  const newer = await readCopy(copies.do, tools);
+  const uncertain: KeyCommand[] = [];
+  for (const [id, last] of await readCopy(copies.unconfirmed, tools)) {
+    const before = newer.get(id);
+    if (before === undefined || !dumpIn(before).equals(dumpIn(last))) uncertain.push(last);
+    newer.set(id, last);
+  }
+  return { newer, uncertain };
+}
+
+const dumpIn = ({ command }: KeyCommand): Buffer => Buffer.from(command[3] ?? '');
+
+const readCopy = (copy: Copy, tools: Tools): Promise<Map<string, KeyCommand>> =>
+  newestCommands(copy, tools).catch((error: unknown) => {
     if (!isRediscueError(error) || error.code !== keysErrors.table.noFile.code) throw error;
     throw withHint(
       error,
@@ -75,9 +99,9 @@ export const readLateWrites = (tools: Tools): Promise<Map<string, KeyCommand>> =
     );
   });
 
-async function newestCommands(tools: Tools): Promise<Map<string, KeyCommand>> {
+async function newestCommands(copy: Copy, tools: Tools): Promise<Map<string, KeyCommand>> {
   let newer = new Map<string, KeyCommand>();
-  for await (const content of savedIn(copies.do, tools, { mayBeGone: tools.acceptsDataLoss })) {
+  for await (const content of savedIn(copy, tools, { mayBeGone: tools.acceptsDataLoss })) {
     const own = new Map<string, KeyCommand>();
     let db = 0;
     for await (const commands of readCommands(content))
@@ -101,7 +125,7 @@ export interface LateWritesReport extends Pick<LateWrites, 'uncompared'> {
 
 export const reportLateWrites = async (way: Way, late: LateWrites | null, tools: Tools): Promise<LateWritesReport> => ({
   files: await filesOf(copies[way], tools),
-  rewritten: await filesOf(copies.again, tools),
+  rewritten: [...(await filesOf(copies.again, tools)), ...(await filesOf(copies.unconfirmed, tools))],
   uncompared: late?.uncompared ?? 0,
 });
 

@@ -1,7 +1,7 @@
 import { isRediscueError } from '../../common/errors.ts';
 import { plural } from '../../common/plural.ts';
 import { isSystemError } from '../../common/system-error.ts';
-import { addKey, type NamedKeys, namesText } from '../../data/backup/restore/key-names.ts';
+import { addKey, type KeyName, type NamedKeys, namesText } from '../../data/backup/restore/key-names.ts';
 import type { LateWrites } from '../../data/backup/restore/overwriter.ts';
 import { listNames, type RestoredName } from '../../data/backup/restore/restored-names.ts';
 import { restoreKeys, type Selection } from '../../data/backup/restore/some-keys.ts';
@@ -34,7 +34,7 @@ type Restore = Parameters<typeof saveBeforeUndo>[0] & {
 /** Takes back what a restore of some keys has written. What the app wrote stays, or is in a backup. */
 export async function undoRestore(input: Restore, tools: Tools): Promise<Result> {
   const { overwrite, safety } = input;
-  const newer = await readLateWrites(tools);
+  const { newer, uncertain } = await readLateWrites(tools);
   const sent = await sentKeys(input, tools);
   // The app may have created or deleted a key between the plan and its replacement.
   for (const key of newer.size > 0 ? sent : []) {
@@ -54,13 +54,18 @@ export async function undoRestore(input: Restore, tools: Tools): Promise<Result>
   const replaced = overwrite ? sent.filter(({ isThere }) => isThere) : [];
   const back = replaced.length === 0 ? null : await putBack(replaced, { ...input, newer, late }, tools);
   const gone = added.filter((key) => key.isSure && newer.has(idOf(key))).length;
+  const asBefore = back?.text && uncertain.length === 0 ? ' as they were' : '';
   const sentences = [
-    `${plural(count, 'key')} deleted again${back?.text ?? ''}`,
+    `${plural(count, 'key')} deleted again${back?.text ?? ''}${asBefore}`,
     gone > 0 && `Backup ${input.keptAs} has ${plural(gone, 'key')} that the restore found deleted, expired or evicted`,
     since && `The data from before this undo is in backup ${since}`,
     ...lateWritesNotes(await reportLateWrites('undo', late, tools)),
   ];
-  const failures = [staying([...changed, ...(back?.changed ?? [])]), back?.failure];
+  const failures = [
+    staying([...changed, ...(back?.changed ?? [])]),
+    back?.failure,
+    await uncertainty(uncertain, input, tools),
+  ];
   return {
     text: sentences.filter(Boolean).join('. ') + earlier,
     failure: failures.filter(Boolean).join('. ') || null,
@@ -141,7 +146,7 @@ async function putBack(
     refusal && `The last writes to ${plural(newest.length - back.size, 'key')} were not restored: ${refusal}`,
   ];
   return {
-    text: `, and ${restored} restored as they were`,
+    text: `, and ${restored} restored`,
     failure: failures.filter(Boolean).join('. ') || null,
     changed,
   };
@@ -153,10 +158,24 @@ function exactly(db: number, keys: readonly RestoredName[]): { selection: Select
   return { selection: { patterns: [pattern], databases: [db], prefix: null, into: null }, databases: new Set([db]) };
 }
 
-function staying(keys: readonly RestoredName[]): string | null {
-  if (keys.length === 0) return null;
+function namesOf(keys: readonly KeyName[]): string {
   const named: NamedKeys = { count: 0, names: [] };
   for (const key of keys) addKey(named, key);
+  return namesText(named);
+}
+
+async function uncertainty(keys: readonly KeyName[], { keptAs }: Restore, tools: Tools): Promise<string | null> {
+  if (keys.length === 0) return null;
+  const { files } = await reportLateWrites('do', null, tools);
+  return (
+    `${plural(keys.length, 'key')} went back to your app's last write, which may build on restored data, because ` +
+    `the server's answer was lost in the interruption: ${namesOf(keys)}. ` +
+    `The older data is in ${[`backup ${keptAs}`, ...files].join(' and ')}`
+  );
+}
+
+function staying(keys: readonly RestoredName[]): string | null {
+  if (keys.length === 0) return null;
   const stay = keys.length === 1 ? 'stays as it is' : 'stay as they are';
-  return `${plural(keys.length, 'key')} changed since, and ${stay}: ${namesText(named)}`;
+  return `${plural(keys.length, 'key')} changed since, and ${stay}: ${namesOf(keys)}`;
 }

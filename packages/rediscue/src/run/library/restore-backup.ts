@@ -1,4 +1,5 @@
 import { resolve } from 'node:path';
+import { detailOf, isRediscueError } from '../../common/errors.ts';
 import { plural } from '../../common/plural.ts';
 import { printable } from '../../common/printable.ts';
 import { age } from '../../common/text/layout.ts';
@@ -6,9 +7,11 @@ import { readTime } from '../../common/written-time.ts';
 import { occurrenceNotes } from '../../data/archive/restore.ts';
 import { assertCertain, findBackup } from '../../data/backup/catalogue.ts';
 import { findFullerBackup } from '../../data/backup/emptied.ts';
+import { backupErrors } from '../../data/backup/errors.ts';
 import { originOf } from '../../data/backup/identity.ts';
 import { programOf } from '../../data/backup/image-program.ts';
 import type { KeptBackup, Manifest } from '../../data/backup/manifest.ts';
+import { withHint } from '../../data/backup/no-room.ts';
 import { notDumpedLines } from '../../data/backup/not-dumped.ts';
 import { storeAddress } from '../../data/backup/project-store.ts';
 import { readCurrentData } from '../../data/backup/restore/current-data.ts';
@@ -20,6 +23,7 @@ import { scratchOf } from '../../data/backup/scratch.ts';
 import { indexWarning, readIndexes } from '../../data/backup/search-indexes.ts';
 import { skippedLines } from '../../data/backup/skipped-lines.ts';
 import { findSources } from '../../data/backup/sources/find.ts';
+import { missingHint, storeErrors } from '../../data/backup/stores/errors.ts';
 import { openStore } from '../../data/backup/stores/index.ts';
 import { serverContainer } from '../../diagnose/causes/live/containers.ts';
 import { directive, isDown } from '../../diagnose/causes/live/server.ts';
@@ -62,7 +66,7 @@ export const restoreBackup = defineRunbook({
   },
   plan: async (situation, given) => {
     const { target, view } = situation;
-    const { source, manifest, notes } = await chosen(situation, given);
+    const { source, manifest, notes } = await chosen(situation, given).catch(adviseParameter);
     const keys = manifest.shards.reduce((sum, shard) => sum + shard.keys, 0);
     const made = age(Math.max(0, (view.nowMs - Date.parse(manifest.createdAt)) / 1000));
     const title = source.point
@@ -74,6 +78,15 @@ export const restoreBackup = defineRunbook({
     return { title, operations: plan.operations, notes: [...notes, ...notDumpedLines(manifest), ...plan.notes] };
   },
 });
+
+/** `run` has no --store. The `backup` commands in a hint keep theirs. */
+function adviseParameter(error: unknown): never {
+  const option = '--set store=FOLDER';
+  if (isRediscueError(error) && error.code === storeErrors.table.missing.code)
+    throw withHint(error, missingHint(option));
+  const detail = detailOf(error, backupErrors.table.unknown);
+  throw detail === null ? error : backupErrors.unknown({ ...detail, option });
+}
 
 type Steps = Required<Pick<Plan, 'operations' | 'notes'>>;
 

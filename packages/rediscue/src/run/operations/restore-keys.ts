@@ -1,17 +1,22 @@
 import { z } from 'zod';
+import { isRediscueError, RediscueError } from '../../common/errors.ts';
 import { plural } from '../../common/plural.ts';
 import { backupErrors } from '../../data/backup/errors.ts';
 import { explainInterruption } from '../../data/backup/explain-interruption.ts';
+import { withHint } from '../../data/backup/no-room.ts';
 import { lossFailure } from '../../data/backup/restore/losses.ts';
+import type { LateWrites } from '../../data/backup/restore/overwriter.ts';
 import { listNames } from '../../data/backup/restore/restored-names.ts';
 import { restoreKeys, type Selection } from '../../data/backup/restore/some-keys.ts';
-import { keyPattern } from '../../redis/index.ts';
+import { keysErrors } from '../../data/keys/index.ts';
+import { ConnectionLost, keyPattern } from '../../redis/index.ts';
 import { BackupSource, openBackup } from '../backup-source.ts';
 import { typedTarget } from '../by-hand.ts';
 import { lateWritesNotes, openLateWrites, reportLateWrites } from '../keys/late-writes.ts';
 import { RestoredKeys } from '../keys/restored.ts';
 import { undoRestore } from '../keys/undo-restore.ts';
 import { defineOperation } from '../operation.ts';
+import type { Tools } from '../tools.ts';
 import { SafetyCopy, saveData } from './restore-server.ts';
 
 const Input = z.object({
@@ -71,27 +76,29 @@ export const restoreKeysStep = defineOperation<typeof Input, { keptAs: string | 
     const onProgress = (done: number) =>
       tools.progress(`Restoring to ${name}: ${done} of ${plural(input.keys, 'key')}`);
     const selected = { readable, manifest, selection: selectionOf(input), databases: new Set(input.found) };
+    const explained = <T>(late: LateWrites | null, work: () => Promise<T>): Promise<T> =>
+      explainInterruption(tools.signal, `${name} has only some of these keys`, work).catch(async (error: unknown) => {
+        throw await withCopies(error instanceof ConnectionLost ? cutOff(name, error) : error, keptAs, late, tools);
+      });
     await using late =
-      overwrite && keptAs !== null ? await openLateWrites('do', keptAs, { ...input, ...selected }, tools) : null;
+      overwrite && keptAs !== null
+        ? await explained(null, () => openLateWrites('do', keptAs, { ...input, ...selected }, tools))
+        : null;
     const request = { ...selected, overwrite, late };
     const list = new RestoredKeys(tools.folder);
-    const { keys, left, losses } = await explainInterruption(
-      tools.signal,
-      `${name} has only some of these keys`,
-      async () => {
-        const restored = await restoreKeys({
-          ...tools,
-          ...request,
-          onProgress,
-          onKeys: (event, some) => list.note(event, some),
-        });
-        // A full cache deletes keys all the time: what counts is whether these are there.
-        const sent = restored.keys + restored.left;
-        const deleted = restored.evicted === 0 ? 0 : sent - (await countPresent({ ...tools, ...selected }));
-        if (deleted > 0) throw backupErrors.memoryFull({ server: name, deleted });
-        return restored;
-      },
-    );
+    const { keys, left, losses } = await explained(late, async () => {
+      const restored = await restoreKeys({
+        ...tools,
+        ...request,
+        onProgress,
+        onKeys: (event, some) => list.note(event, some),
+      });
+      // A full cache deletes keys all the time: what counts is whether these are there.
+      const sent = restored.keys + restored.left;
+      const deleted = restored.evicted === 0 ? 0 : sent - (await countPresent({ ...tools, ...selected }));
+      if (deleted > 0) throw backupErrors.memoryFull({ server: name, deleted });
+      return restored;
+    });
     const lateWrites = await reportLateWrites('do', late, tools);
     const notes = lateWritesNotes(lateWrites);
     const saved = notes.length === 0 ? [] : [`The old data is in backup ${keptAs}`, ...notes];
@@ -104,6 +111,25 @@ export const restoreKeysStep = defineOperation<typeof Input, { keptAs: string | 
   check: async () => null,
   undo: (input, tools, { keptAs }) => undoRestore({ ...input, selection: selectionOf(input), keptAs }, tools),
 });
+
+const cutOff = (server: string, cause: ConnectionLost): RediscueError =>
+  withHint(
+    keysErrors.cut({ server, why: cause.message }, { cause }),
+    'Some keys may be restored. Continue with `rediscue run resume`, or go back with `rediscue undo`.',
+  );
+
+/** A restore that stops halfway says where the replaced values are. */
+async function withCopies(
+  error: unknown,
+  keptAs: string | null,
+  late: LateWrites | null,
+  tools: Tools,
+): Promise<unknown> {
+  if (keptAs === null || !isRediscueError(error)) return error;
+  const notes = lateWritesNotes(await reportLateWrites('do', late, tools));
+  const message = [error.message.replace(/\.$/, ''), `The old data is in backup ${keptAs}`, ...notes].join('. ');
+  return new RediscueError(error.code, error.exit, message, error.hint, { cause: error.cause });
+}
 
 const selectionOf = ({ patterns, databases, prefix, into }: Input): Selection => ({
   patterns: patterns.map(keyPattern),

@@ -11,16 +11,16 @@ import type { KeyName, OnKeys, WriteEvent } from './key-names.ts';
 import { valueDigests } from './value-digest.ts';
 import type { ValueIndex } from './value-index.ts';
 
+/** What became of a key's new value before an interruption. `unconfirmed`: it was sent, and no answer came. */
+export type Delivery = 'unsent' | 'unconfirmed' | 'written';
+
 /** Takes what an app writes between the backup of a key and its replacement. */
 export interface LateWrites {
   backup: ValueIndex;
   /** What attempts before an interruption did with a key: saved it, or sent its new value. */
-  earlier(name: KeyName): { isSaved: boolean; isSent: boolean };
-  /**
-   * Takes commands that bring keys back, and resolves once they are on the disk. `isRewritten`: they may have been
-   * replaced already, so these values are not what an undo goes back to.
-   */
-  keep(commands: Buffer, isRewritten: boolean): Promise<void>;
+  earlier(name: KeyName): { isSaved: boolean; delivery: Delivery };
+  /** Takes commands that bring keys back, and resolves once they are on the disk. */
+  keep(commands: Buffer, delivery: Delivery): Promise<void>;
   /** Keys that were replaced without a comparison: they are too large to copy, or the server refuses it. */
   uncompared: number;
 }
@@ -143,17 +143,18 @@ export class Overwriter {
     const late = values.filter((old) => this.#isLate(old, (old.value && digests.get(old.value)) ?? null));
     for (const { write } of late) this.#kept.add(write);
     const now = Date.now();
-    for (const [isRewritten, some] of Map.groupBy(late, ({ write }) => this.#late.earlier(write).isSent)) {
+    for (const [delivery, some] of Map.groupBy(late, ({ write }) => this.#late.earlier(write).delivery)) {
       const commands = some.flatMap(({ write: { key }, value, leftMs }) =>
         value === null ? [['UNLINK', key]] : restoring(key, value, leftMs, now, true),
       );
-      await this.#late.keep(encodeCommands([['SELECT', String(some[0]?.write.db)], ...commands]), isRewritten);
+      await this.#late.keep(encodeCommands([['SELECT', String(some[0]?.write.db)], ...commands]), delivery);
     }
   }
 
   #isLate({ write, value, leftMs }: OldValue, digest: string | null): boolean {
     const { backup } = this.#late;
-    const { isSaved, isSent } = this.#late.earlier(write);
+    const { isSaved, delivery } = this.#late.earlier(write);
+    const isSent = delivery !== 'unsent';
     const { dump } = write;
     if (isSent && value && dump && (value.equals(dump) || (digest && digest === valueDigests([dump])[0]))) return false;
     // The newest copy of a key counts, even if it is back at the backup's value.

@@ -12,6 +12,11 @@ interface FailureDetails {
   isFull?: boolean;
 }
 
+/** `option`: how the command is given a store. */
+export const missingHint = (option: string): string =>
+  'To make the first backup, run `rediscue backup create`. ' +
+  `If your backups are elsewhere, add ${option}. A bucket has to exist already.`;
+
 export const storeErrors = defineErrors({
   badAddress: {
     code: 'store/bad-address',
@@ -38,9 +43,7 @@ export const storeErrors = defineErrors({
     exit: 2,
     when: "The folder or bucket for backups doesn't exist.",
     say: ({ address }: { address: string }) => `the backup folder or bucket ${address} doesn't exist`,
-    hint:
-      'To make the first backup, run `rediscue backup create`. If your backups are elsewhere, add --store. A bucket ' +
-      'has to exist already.',
+    hint: missingHint('--store'),
   },
   gone: {
     code: 'store/gone',

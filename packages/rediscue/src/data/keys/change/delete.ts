@@ -2,8 +2,8 @@ import { encodedBytes } from '../../../redis/encode.ts';
 import { encodeCommands, RedisError, type Reply } from '../../../redis/index.ts';
 import type { LiveServer } from '../live/server.ts';
 import { type CopiedKey, type Copies, copiesOf } from './copies.ts';
-import { recopyBytes } from './newest-copies.ts';
-import { hasChanged, UnchangedDeleter } from './unchanged.ts';
+import { goneRecord, recopyBytes } from './newest-copies.ts';
+import { hasChanged, UnchangedDeleter, wasGone } from './unchanged.ts';
 
 export interface DeleteResult {
   deleted: number;
@@ -22,6 +22,13 @@ export interface DeleteResult {
 
 /** A key that keeps changing is copied this often. */
 const maxCopies = 4;
+
+/** A key that SCAN has named twice gets no record: our own first script may have deleted it. */
+function goneRecords(gone: readonly Buffer[], batch: readonly CopiedKey[]): Buffer {
+  if (gone.length === 0) return Buffer.alloc(0);
+  const byName = Map.groupBy(batch, ({ key }) => key.toString('latin1'));
+  return encodeCommands(gone.filter((key) => byName.get(key.toString('latin1'))?.length === 1).map(goneRecord));
+}
 
 /**
  * Deletes the keys of a pattern, so that their memory is freed beside the server's work. `keep` takes, before keys are
@@ -78,9 +85,19 @@ export async function deleteKeys(
       onUnused?.(unused);
     };
     const changed: Buffer[] = [];
-    await deleter
-      .delete(keys, onSend, (key, reply) => (reply === hasChanged ? changed.push(key) : count(reply)))
-      .finally(report);
+    const gone: Buffer[] = [];
+    const onReply = (key: Buffer, reply: Reply): void => {
+      if (reply === hasChanged) changed.push(key);
+      else if (reply === wasGone) gone.push(key);
+      else count(reply);
+    };
+    await deleter.delete(keys, onSend, onReply).finally(report);
+    const marks = goneRecords(gone, keys);
+    if (marks.length > 0) {
+      pieceBytes += marks.length;
+      await keep(marks);
+      onUnused?.(0);
+    }
     if (attempt === maxCopies) return changed.forEach(leave);
     for await (const copies of copiesOf(server, changed, notCopied)) await saveAndDelete(copies, attempt + 1);
   };

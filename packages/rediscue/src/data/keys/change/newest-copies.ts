@@ -5,7 +5,13 @@ import { bytesOf } from '../pace/batches.ts';
 /** All copies of one key lie within this many bytes of a file. */
 export const recopyBytes = 4 * 1024 * 1024;
 
-/** A key that was written after its copy is copied again. Leaves out the records of its older copies. */
+/** Follows the copy of a key that somebody else has deleted. It changes nothing when the file is loaded. */
+export const goneRecord = (key: Buffer): Command => ['EXISTS', key];
+
+/**
+ * A key that was written after its copy is copied again. Leaves out the records of its older copies, and of keys
+ * with a `goneRecord`.
+ */
 export async function* newestCopies(records: AsyncIterable<Command>): AsyncGenerator<Command> {
   let older = new Map<string, Command[]>();
   let newer = new Map<string, Command[]>();
@@ -15,7 +21,8 @@ export async function* newestCopies(records: AsyncIterable<Command>): AsyncGener
     // Before Redis 5.0, a copy has a second record, for its expiry.
     const begun = nameOf(words) === 'RESTORE' ? [] : (newer.get(key) ?? older.get(key) ?? []);
     older.delete(key);
-    newer.set(key, [...begun, words]);
+    if (nameOf(words) === 'EXISTS') newer.delete(key);
+    else newer.set(key, [...begun, words]);
     bytes += bytesOf(words);
     if (bytes < recopyBytes) continue;
     yield* [...older.values()].flat();

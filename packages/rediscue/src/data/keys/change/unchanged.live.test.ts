@@ -1,6 +1,6 @@
 import { Readable } from 'node:stream';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { eventually, startServer, World } from '../../../../../../testbed/index.ts';
+import { eventually, startProxy, startServer, World } from '../../../../../../testbed/index.ts';
 import { addressOf } from '../live/address.fixture.ts';
 import { LiveServer } from '../live/server.ts';
 import { deleteKeys } from './delete.ts';
@@ -25,7 +25,8 @@ async function start(rules: string[], isCluster = false) {
   }
   for (let id = 0; id < 20; id++) await app.call('SET', `key:${id}`, '0', 'EX', '1000');
   await app.call('ACL', 'SETUSER', 'default', ...rules);
-  const server = await LiveServer.open(addressOf(started), signal);
+  const proxy = await startProxy(world, started.port);
+  const server = await LiveServer.open(addressOf(proxy), signal);
   world.defer(() => server.close());
   const file: Buffer[] = [];
   const remove = (afterCopy: (copies: Buffer) => unknown = ignore) => {
@@ -35,7 +36,13 @@ async function start(rules: string[], isCluster = false) {
     };
     return deleteKeys(server, '*', keep, signal, ignore);
   };
-  return { app, server, remove, undo: () => restoreKeys(Readable.from(file), [{ server, slots: null }], ignore) };
+  return {
+    app,
+    proxy,
+    server,
+    remove,
+    undo: () => restoreKeys(Readable.from(file), [{ server, slots: null }], ignore),
+  };
 }
 
 describe.each([
@@ -85,6 +92,29 @@ test.each(['-@transaction', '-@scripting'])('%s: no write of a busy writer is lo
   expect(deleted + changing).toBe(20);
   await undo();
   for (const [key, value] of acknowledged) expect(String(await app.call('GET', key))).toBe(value);
+});
+
+test("the undo doesn't bring back a key that the app deleted after its copy", async () => {
+  const { app, remove, undo } = await start([]);
+  expect(await remove((copies) => copies.includes('key:7') && app.call('DEL', 'key:7'))).toMatchObject({ deleted: 19 });
+  expect(await undo()).toMatchObject({ restored: 19, left: 0, failed: 0 });
+  expect(await app.call('EXISTS', 'key:7')).toBe(0);
+});
+
+test('the undo brings back a key whose script ran again after a cut connection', async () => {
+  const { proxy, remove, undo } = await start([]);
+  proxy.loseAnswerTo(/UNLINK/, () => setTimeout(proxy.cut, 200));
+  await remove();
+  expect(await undo()).toMatchObject({ restored: 20, left: 0 });
+});
+
+test('the undo brings back a key that SCAN named twice', async () => {
+  const { server, remove, undo } = await start([]);
+  server.keys = async function* () {
+    yield [Buffer.from('key:1'), Buffer.from('key:1')];
+  };
+  await remove();
+  expect(await undo()).toMatchObject({ restored: 1, left: 0 });
 });
 
 test('a write just before a transaction keeps only its own key', async () => {

@@ -7,6 +7,8 @@ import { type CopiedKey, dumpOf } from './copies.ts';
 
 /** In place of UNLINK's reply: the key differs from its copy, and stays. */
 export const hasChanged = -1;
+/** In place of UNLINK's reply: the key was gone before its script ran. */
+export const wasGone = -2;
 
 /** ARGV: the SHA-1 of the copy, and the lowest and highest PTTL. It also runs on a server whose memory is full. */
 const script = `
@@ -62,7 +64,7 @@ export class UnchangedDeleter {
     this.#isCluster = server.info.get('cluster_enabled') === '1';
   }
 
-  /** Keys are sent in their order. `onReply` gets UNLINK's reply for each key, or `hasChanged`. */
+  /** Keys are sent in their order. `onReply` gets UNLINK's reply for each key, `hasChanged` or `wasGone`. */
   async delete(copies: readonly CopiedKey[], onSend: OnSend, onReply: OnReply): Promise<void> {
     // One key goes first, so that a user without scripts is refused only once.
     const batches = this.#hasScripts === undefined ? [copies.slice(0, 1), copies.slice(1)] : [copies];
@@ -85,12 +87,15 @@ export class UnchangedDeleter {
   #withScript(copies: readonly CopiedKey[], onSend: OnSend, onReply: OnReply): Promise<CopiedKey[]> {
     return this.#server.pacer.map(copies, { kind: 'script', weigh }, async (slice, ask) => {
       onSend(slice);
+      const { repeats } = this.#server;
       const replies = await ask(slice.map(scriptFor));
+      // A script that is sent again misses the key that it has deleted itself.
+      const ranOnce = repeats === this.#server.repeats;
       return slice.filter(({ key }, index) => {
         const reply = replies[index];
         if (typeof reply !== 'number') return true;
         this.#server.pacer.countCalls(callsOfScript(reply));
-        onReply(key, reply);
+        onReply(key, reply === 0 && ranOnce ? wasGone : reply);
         return false;
       });
     });

@@ -38,6 +38,8 @@ export class LiveServer {
   readonly info: ReadonlyMap<string, string>;
   /** Our commands so far. */
   commands = 0;
+  /** How often `ask` has lost its answers, so that commands may have run twice. */
+  repeats = 0;
   /** For work on many keys. It uses `ask`. */
   readonly pacer: Pacer;
   readonly #address: ServerAddress;
@@ -121,6 +123,7 @@ export class LiveServer {
       } catch (error) {
         this.#signal.throwIfAborted();
         if (!(error instanceof ConnectionLost)) throw error;
+        this.repeats++;
         // It may be the answer that ends it: then it always will.
         if (cuts === attempts)
           throw keysErrors.lost(

@@ -192,7 +192,11 @@ function keysPlan(plan: KeysPlan): string {
     ...(isWaived ? ['Their current values are not saved first: they will be lost.'] : []),
     ...(isKept ? [`A verified copy of the current data is saved first, in ${store.address}.`] : []),
     ...(isKept && overwrite
-      ? ['Keys up to 1 MiB that your app changes after that copy are saved in .rediscue/runs, unencrypted.']
+      ? [
+          'Values that your app writes after that copy are saved in .rediscue/runs, unencrypted. They can be lost if ' +
+            'a key is over 1 MiB, if the server refuses DUMP, MEMORY USAGE, EVAL or RESTORE, or if the restore is ' +
+            'cut off. To be safe, stop your app first.',
+        ]
       : []),
     ...lossLines(name, losses),
     ...strayLines(strayKeys),
