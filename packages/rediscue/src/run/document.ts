@@ -180,6 +180,7 @@ function wordsOf(known: RunProgress): Pick<RunDocument, 'sentence' | 'lead'> {
 }
 
 function undoneWords({
+  steps,
   why,
   remaining,
   neglect,
@@ -196,6 +197,9 @@ function undoneWords({
     parts.map((each, index) => (index < parts.length - 1 ? each.replace(/\.?$/, '.') : each)).join(' ') || null;
   if (isRefused)
     return { sentence: neglect === null ? 'Nothing was undone' : `${neglects[neglect]}, but nothing was undone`, lead };
+  // Not "nothing": a step may have failed halfway back.
+  if (why !== null && !steps.some(({ state }) => state === 'undone'))
+    return { sentence: `${neglect === null ? 'It' : `${neglects[neglect]}, but it`} couldn't be undone`, lead };
   if (harms.length > 0) return { sentence: 'Undone, but something is wrong now', lead };
   const isWhole = why === null && evicted === null;
   if (neglect !== null || cause !== null) {

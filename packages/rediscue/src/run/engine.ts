@@ -4,7 +4,7 @@ import { type BoundOperation, bind, describe, lossOf } from './bind.ts';
 import { runErrors } from './errors.ts';
 import { allOf, noVerdict, type Verdict } from './guard/after.ts';
 import { checkAhead, checkUndo, stepsToUndo } from './guard/before.ts';
-import { watchSteps } from './guard/index.ts';
+import { watchSteps, writesLeftStopped } from './guard/index.ts';
 import { NotCopied, saveFirst } from './guard/save-first.ts';
 import { afterRestart } from './guard/saving.ts';
 import type { Journal } from './journal.ts';
@@ -42,7 +42,11 @@ export async function perform(journal: Journal, tools: Tools, onStep: OnStep): P
   const seen: Verdict[] = [];
   const ending = await doSteps(journal, tools, onStep, seen);
   if (ending.outcome !== 'done') {
-    const notes = [...journal.record.steps.flatMap(({ warning }) => warning ?? []), ...(await lastingCopies(tools))];
+    const notes = [
+      ...journal.record.steps.flatMap(({ warning }) => warning ?? []),
+      ...(await lastingCopies(tools)),
+      ...(await writesLeftStopped(tools)),
+    ];
     return { ...ending, verdict: allOf(...seen, { harms: [], notes }, verdictAfter(ending.error)) };
   }
   const { checked, harms } = allOf(...seen);

@@ -160,7 +160,7 @@ export function unannouncedByUndo(
 export function leftUnannounced(differences: readonly Difference[], printed: string, evidence: Evidence): Difference[] {
   const text = unwrapped(printed);
   const left = unannouncedByUndo(differences, printed, evidence);
-  const exceptions = /except for this(.*)/i.exec(text)?.[1];
+  const exceptions = /(?:except for this|it couldn't be undone)(.*)/i.exec(text)?.[1];
   if (exceptions === undefined) return left;
   const counted = [...exceptions.matchAll(/([\d,]+) keys?\b/g)].reduce(
     (sum, [, count = '']) => sum + numberIn(count),

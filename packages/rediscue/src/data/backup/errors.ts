@@ -37,7 +37,7 @@ function unknownHint({ id, store, damaged = [], hasOthers, option = '--store' }:
   const list = `rediscue backup list --store ${quoted(store)}`;
   if (id !== 'latest') return `See all backups: ${list}`;
   if (damaged.length === 0 && !hasOthers)
-    return `Run \`rediscue backup create\`. If your backups are elsewhere, add ${option}.`;
+    return `If your backups are elsewhere, add ${option}. To make the first one, run \`rediscue backup create\`.`;
   if (damaged.length === 0) return `\`latest\` skips them. Name one by its ID: ${list}`;
   return [
     'If you have a copy of this backup, replace its folder with the copy.',

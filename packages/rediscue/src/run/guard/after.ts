@@ -6,6 +6,7 @@ import { isKnownError, newErrorsOn } from './new-errors.ts';
 import { type Access, Readers, type Reading } from './reading.ts';
 import { refusalsOf } from './refusing.ts';
 import { dataAfterRestart } from './saved-data.ts';
+import { hasStoppedWrites, stoppedWritesNotes } from './stopped-writes.ts';
 
 /** What the guard saw after a change, in whole sentences. */
 export interface Verdict {
@@ -41,18 +42,19 @@ const patienceMs = { usual: 1000, afterFailover: 10_000 };
 export async function watchChange(access: Access, expected: Expected): Promise<Judge> {
   await using readers = new Readers(access);
   const { readings: before, silent } = await readers.readAll();
+  const away = { names: silent, refused: readers.refused };
   return async (more) =>
     before.length === 0
-      ? { harms: [], notes: notAnswered(silent, 'before') }
-      : judge(before, silent, access, { ...expected, ...more });
+      ? { harms: [], notes: notAnswered(away, 'before') }
+      : judge(before, away, access, { ...expected, ...more });
 }
 
-async function judge(
-  before: readonly Reading[],
-  away: readonly string[],
-  access: Access,
-  expected: Expected,
-): Promise<Verdict> {
+/** Servers without a reading. */
+interface Unread extends Pick<Readers, 'refused'> {
+  names: readonly string[];
+}
+
+async function judge(before: readonly Reading[], away: Unread, access: Access, expected: Expected): Promise<Verdict> {
   const { errors = [], evictions = false, otherData = false, addsData = false } = expected;
   await using readers = new Readers(access);
   const names = before.map(({ name }) => name);
@@ -75,6 +77,7 @@ async function judge(
   const warnings = watched.flatMap(({ codes, last }) =>
     [...refusalsOf(last)]
       .filter(([code]) => !codes.includes(code) && !isExpected(code) && !isKnownError(code, last.name, before))
+      .filter(([code]) => code !== 'NOREPLICAS' || !hasStoppedWrites(last))
       .map(([code, why]) => `${last.name} refuses writes now (${code}): ${why}.`),
   );
   const saved = addsData
@@ -98,20 +101,17 @@ async function judge(
     ],
     notes: [
       ...warnings,
+      // The plan of `stop-writes` says it itself.
+      ...(errors !== 'all' && isExpected('NOREPLICAS') ? [] : stoppedWritesNotes(after)),
       ...(counts?.is === 'unsure'
         ? [`Not checked: whether your app has deleted the missing keys. ${counts.text}`]
         : []),
       ...saved.notes,
-      ...notAnswered(
-        silent.filter((name) => names.includes(name)),
-        'after',
-      ),
+      ...notAnswered({ names: silent.filter((name) => names.includes(name)), refused: readers.refused }, 'after'),
       // One of those that were away may have been the primary. The errors of the others were counted.
-      ...notAnswered(
-        hasOtherPrimary(before, after) && !expected.areKeysCompared ? away : [],
-        'before',
-        'keys vanished',
-      ),
+      ...(hasOtherPrimary(before, after) && !expected.areKeysCompared
+        ? notAnswered(away, 'before', 'keys vanished')
+        : []),
       ...notCounted(
         'clients get new errors',
         after.filter((each) => !countsErrors(each)),
@@ -130,11 +130,14 @@ function errorText(code: string, reading: Reading): string {
 }
 
 const notAnswered = (
-  names: readonly string[],
+  { names, refused }: Unread,
   when: 'before' | 'after',
   what = 'keys vanished or clients get new errors',
 ): string[] =>
-  names.length === 0 ? [] : [`Not checked: whether ${what}. ${listed(names)} didn't answer INFO ${when} the change.`];
+  [...Map.groupBy(names, (name) => refused.get(name))].map(([code, some]) => {
+    const why = code === undefined ? "didn't answer INFO" : `refused INFO (${code})`;
+    return `Not checked: whether ${what}. ${listed(some)} ${why} ${when} the change.`;
+  });
 
 const notCounted = (what: string, readings: readonly Reading[]): string[] =>
   readings.length === 0

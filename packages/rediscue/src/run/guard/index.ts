@@ -8,16 +8,20 @@ import { isRediscueError } from '../../common/errors.ts';
 import type { Target } from '../../redis/target/index.ts';
 import { describe, lossOf } from '../bind.ts';
 import type { Operation, Way } from '../operation.ts';
+import { readRuns, runsOf } from '../records.ts';
 import type { Tools } from '../tools.ts';
 import { type Judge, noVerdict, watchChange } from './after.ts';
 import { expectedOf, firstAid, onlyFiles } from './expected.ts';
+import { Readers } from './reading.ts';
+import { stoppedWritesNotes } from './stopped-writes.ts';
 
 /** `watchChange` for the steps of a run. */
 export async function watchSteps(operations: readonly Operation[], way: Way, tools: Tools): Promise<Judge> {
   const target = targetIn(tools);
   const isNoticed = (operation: Operation) =>
     describe(operation).effect !== 'none' && ![...firstAid, ...onlyFiles].includes(operation.kind);
-  if (target === null || !operations.some(isNoticed)) return async () => noVerdict;
+  if (target === null || !operations.some(isNoticed))
+    return async () => ({ ...noVerdict, notes: await writesLeftStopped(tools) });
   return watchChange(
     { target, folder: tools.folder, signal: tools.signal },
     {
@@ -27,6 +31,18 @@ export async function watchSteps(operations: readonly Operation[], way: Way, too
       ...(tools.acceptsErrors && { errors: 'all' }),
     },
   );
+}
+
+/** For a run that the guard doesn't judge. Its servers may hang, so they are asked only after a `stop-writes`. */
+export async function writesLeftStopped(tools: Tools): Promise<string[]> {
+  const target = targetIn(tools);
+  if (target === null) return [];
+  const last = readRuns(runsOf(tools.project)).find(
+    ({ runbook, outcome }) => runbook === 'stop-writes' || (runbook === 'allow-writes' && outcome === 'done'),
+  );
+  if (last?.runbook !== 'stop-writes') return [];
+  await using readers = new Readers({ target, folder: tools.folder, signal: tools.signal });
+  return stoppedWritesNotes((await readers.readAll()).readings);
 }
 
 const startsEmpty = (operation: Operation): boolean =>

@@ -2,7 +2,15 @@ import { signalWithin } from '../../common/deadline.ts';
 import { isRediscueError } from '../../common/errors.ts';
 import { endpointsOf } from '../../diagnose/probes/open-server.ts';
 import { isOwnName, ourAddressesIn } from '../../diagnose/probes/server/own-traces.ts';
-import { type AclLogLine, namedFields, parseAclLog, parseInfo, type Reply, text } from '../../redis/index.ts';
+import {
+  type AclLogLine,
+  namedFields,
+  parseAclLog,
+  parseInfo,
+  RedisError,
+  type Reply,
+  text,
+} from '../../redis/index.ts';
 import type { Endpoint } from '../../redis/target/index.ts';
 import { announcedOn, maxMembers } from '../members.ts';
 import { type RunServer, RunServers } from '../server.ts';
@@ -47,6 +55,8 @@ export const errorsIn = ({ info, ownErrors }: Reading): Map<string, number> =>
  * few left needs them back at once.
  */
 export class Readers implements AsyncDisposable {
+  /** The servers that answered INFO with an error, and its first word. */
+  readonly refused = new Map<string, string>();
   readonly #access: Access;
   readonly #open = new Map<string, { server: RunServer; group: RunServers }>();
 
@@ -66,7 +76,7 @@ export class Readers implements AsyncDisposable {
       if (found.has(name) || found.size === maxMembers) return;
       found.set(name, null);
       const others = await this.ask(endpoint, async (server) => {
-        const reading = await readingOf(server, endpoint);
+        const reading = await readingOf(server, endpoint, this.refused);
         const isSentinel = (reading?.info.get('redis_mode') ?? reading?.info.get('server_mode')) === 'sentinel';
         found.set(name, isSentinel ? 'sentinel' : reading);
         // Each node of a cluster lists all of them.
@@ -90,7 +100,7 @@ export class Readers implements AsyncDisposable {
   }
 
   read(endpoint: Endpoint): Promise<Reading | null> {
-    return this.ask(endpoint, (server) => readingOf(server, endpoint));
+    return this.ask(endpoint, (server) => readingOf(server, endpoint, this.refused));
   }
 
   /** Null if the server doesn't answer in time. */
@@ -130,11 +140,14 @@ export class Readers implements AsyncDisposable {
 export const isOfServer = (error: unknown): boolean =>
   isRediscueError(error) || (error instanceof Error && ('code' in error || error.name === 'ConnectionLost'));
 
-async function readingOf(server: RunServer, endpoint: Endpoint): Promise<Reading | null> {
+async function readingOf(server: RunServer, endpoint: Endpoint, refused: Map<string, string>): Promise<Reading | null> {
   const [all = null] = await server.all([['INFO', 'ALL']]);
   // Some proxies know no sections.
   const info = parseInfo(all) ?? parseInfo((await server.all([['INFO']]))[0] ?? null);
-  if (info === undefined) return null;
+  if (info === undefined) {
+    if (all instanceof RedisError) refused.set(endpoint.subject, /^[A-Z]+\b/.exec(all.text)?.[0] ?? 'ERR');
+    return null;
+  }
   const ownErrors = new Map(server.errorCounts);
   // Each refused command leaves a line in the server's log, so these are only sent where INFO shows a reason.
   const ask = async (isNeeded: boolean, ...words: string[]): Promise<Reply> =>

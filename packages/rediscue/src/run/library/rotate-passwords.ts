@@ -10,13 +10,15 @@ import { knownPasswords, type PasswordSource } from '../passwords.ts';
 import { usersText } from '../rotation/words.ts';
 import { defineRunbook, type Situation } from '../runbook.ts';
 import { refuseLockedOutCopies } from './set-replica-password.ts';
-import { restartCommand, secretIn, writtenToFiles } from './steps/passwords.ts';
+import { restartAfterwards, restartCommand, secretIn, writtenToFiles } from './steps/passwords.ts';
 import { notSaved, refuseUnchangeable, refuseWithoutLog, wholeGroup } from './steps/rotation.ts';
 import { sentinelSteps } from './steps/sentinels.ts';
 import { dataServers, refuseOwnStack } from './steps/servers.ts';
 
 /** For clients elsewhere that still have the old password, if nobody says how long. */
 const shortWait = '1m';
+
+const restartMeanwhile = 'Restart your application once the new password is written. The run waits for that restart.';
 
 export const rotatePasswords = defineRunbook({
   name: 'rotate-passwords',
@@ -63,6 +65,7 @@ export const rotatePasswords = defineRunbook({
       isForced: false,
       savedInProject,
     };
+    const waits = withdrawn !== false && !closesOlder && withdrawn.waitMs > 0;
     return {
       title: `Change the password of ${usersText(users)} on ${target.fact.name}`,
       operations: [
@@ -79,11 +82,11 @@ export const rotatePasswords = defineRunbook({
         (name) => `Not reached, and not changed: ${name}. Give it the new password before it starts again.`,
       ),
       notes: [
-        ...written.notes,
+        ...written.notes.map((note) => (waits && note === restartAfterwards ? restartMeanwhile : note)),
         ...(others.length === 0 ? [] : [`Give ${usersText(others)} the new password yourself: no file here has it.`]),
-        ...(withdrawn === false || withdrawn.closesOlder || withdrawn.waitMs === 0
-          ? []
-          : [`Clients have ${duration(withdrawn.waitMs)} to connect again. After that, both passwords stay valid.`]),
+        ...(waits
+          ? [`Clients have ${duration(withdrawn.waitMs)} to connect again. After that, both passwords stay valid.`]
+          : []),
         ...notSaved(servers),
         ...(withdrawn === false
           ? ['The old password stays valid until you run: rediscue run remove-old-passwords']

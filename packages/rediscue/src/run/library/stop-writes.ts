@@ -1,5 +1,9 @@
+import { canRewrite } from '../../diagnose/causes/fixes/server.ts';
+import type { EndpointView } from '../../diagnose/causes/view.ts';
+import { unsavedAhead } from '../guard/saving.ts';
 import { setConfig } from '../operations/set-config.ts';
-import { defineRunbook } from '../runbook.ts';
+import { defineRunbook, type Situation } from '../runbook.ts';
+import { isArgument, lastingOf } from '../settings/lasting.ts';
 import { dataServers } from './steps/servers.ts';
 import { refusingWrites, settingsOf } from './steps/writes.ts';
 
@@ -28,7 +32,23 @@ export const stopWrites = defineRunbook({
     ),
     notes: [
       'Clients get the error NOREPLICAS for every write. Keys still expire.',
+      ...new Set(await Promise.all(dataServers(situation).map((at) => restartNote(at, situation)))),
       'Allow writes again: rediscue run allow-writes',
     ],
   }),
 });
+
+async function restartNote(at: EndpointView, { project, tools }: Situation): Promise<string> {
+  const name = 'min-replicas-to-write';
+  if (at.info('config_file') === '') return `A restart lifts the block: ${at.subject} has no configuration file.`;
+  const lasting = lastingOf(at, name, project);
+  const file = lasting.by === 'server' || lasting.by === 'line' ? lasting.file : null;
+  const isSaved =
+    file !== null &&
+    canRewrite(at) &&
+    !isArgument(at, name) &&
+    (await unsavedAhead(await tools.server(at.subject))).length === 0;
+  return isSaved
+    ? `The block is saved in ${file}, so it lasts through a restart.`
+    : 'The block may last through a restart: Redis saves it in its configuration file if it can.';
+}

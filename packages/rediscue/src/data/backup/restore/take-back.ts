@@ -1,10 +1,10 @@
 import { createHash } from 'node:crypto';
 import { type Command, RedisError, type Reply } from '../../../redis/index.ts';
 import type { Target } from '../../../redis/target/index.ts';
+import { keysErrors } from '../../keys/errors.ts';
 import { batchesOf, bytesOf } from '../../keys/pace/batches.ts';
 import { weightOf } from '../../keys/pace/governor.ts';
 import { type Ask, Pacer } from '../../keys/pace/pacer.ts';
-import { backupErrors } from '../errors.ts';
 import { readValue, type ValueSource } from '../sources/read-value.ts';
 import { settledSources } from '../sources/reshard.ts';
 import { oldestFormat, wholeValues } from '../sources/scan.ts';
@@ -40,7 +40,7 @@ export async function deleteNames(names: Names, servers: Servers, late: LateWrit
   if (late !== null) {
     const unlinks = names.map(({ db, key }) => ({ db, key, command: ['UNLINK', key] }));
     await overwriteKeys(unlinks, servers, late, (_, reply, server) => {
-      if (reply instanceof RedisError) throw backupErrors.refused({ server, reply: reply.text });
+      if (reply instanceof RedisError) throw keysErrors.refused({ server, reply: reply.text });
       deleted += Number(reply);
     });
     return deleted;
@@ -178,7 +178,7 @@ function databaseAt(server: string, all: Ask): Database {
   const ask: Database['ask'] = async (...commands) => {
     const replies = await all(commands);
     const refusal = replies.find((reply) => reply instanceof RedisError);
-    if (refusal !== undefined) throw backupErrors.refused({ server, reply: refusal.text });
+    if (refusal !== undefined) throw keysErrors.refused({ server, reply: refusal.text });
     return replies;
   };
   return { all, ask, call: async (command) => (await all([command]))[0] ?? null };

@@ -14,8 +14,8 @@ interface FailureDetails {
 
 /** `option`: how the command is given a store. */
 export const missingHint = (option: string): string =>
-  'To make the first backup, run `rediscue backup create`. ' +
-  `If your backups are elsewhere, add ${option}. A bucket has to exist already.`;
+  `If your backups are elsewhere, add ${option}. ` +
+  'To make the first backup, run `rediscue backup create`. A bucket has to exist already.';
 
 export const storeErrors = defineErrors({
   badAddress: {

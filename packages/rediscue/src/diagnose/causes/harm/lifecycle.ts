@@ -47,6 +47,8 @@ const overwrittenReplicas = (at: EndpointView, uptime: number): string[] =>
     )
     .map(({ subject }) => subject);
 
+const savesNothing = ' It saves nothing (save "", appendonly no): `rediscue run enable-persistence` changes that.';
+
 /** A first start is no harm, so something must show that the server ran before. */
 export function restart(at: EndpointView): HarmLine | null {
   const uptime = at.infoNumber('uptime_in_seconds');
@@ -76,7 +78,8 @@ export function restart(at: EndpointView): HarmLine | null {
     summary:
       `${at.subject} ${isGuess ? 'probably ' : ''}restarted ${agoText(uptime)}${ending ?? ''}.` +
       (loaded ? ` It loaded ${plural(loaded, 'key')}${ending ? lacking : ''}.` : '') +
-      (isLoss ? ` It came back empty${replicas.length > 0 ? `, and ${replicas.join(', ')} copied that` : ''}.` : ''),
+      (isLoss ? ` It came back empty${replicas.length > 0 ? `, and ${replicas.join(', ')} copied that` : ''}.` : '') +
+      (isLoss && persists(at) === false ? savesNothing : ''),
     next: isLoss
       ? fix('If it had data that you need, see which backups have it', run('rediscue', 'backup', 'list'))
       : readLog(at, 'See how it stopped'),

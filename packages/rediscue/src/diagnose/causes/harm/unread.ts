@@ -6,6 +6,7 @@ import { isSentinel } from '../live/index.ts';
 export function unreadHarm(at: EndpointView): NotChecked[] {
   if (isSentinel(at)) return [];
   const info = at.value('info');
+  if (at.get('info')?.state === 'refused') return [{ what: at.subject, why: 'it refused INFO' }];
   if (info === undefined) return [{ what: at.subject, why: "it didn't answer INFO" }];
   const sources = [
     ['refused commands', 'INFO has no errorstats', at.info('total_error_replies') !== undefined],

@@ -23,6 +23,8 @@ export interface Written {
   savedInProject: string[];
 }
 
+export const restartAfterwards = 'Restart your application afterwards, so that it reads the new password.';
+
 /** A password of a person is known before: what a file can't take is refused before anything is changed. */
 export const previewOf = (source: PasswordSource, project: string): string =>
   typeof source === 'object' ? secretIn(source.file, project) : 'newPassword1';
@@ -62,7 +64,7 @@ export async function writtenToFiles(
       ...ofOtherServers(places, situation).map(
         (file) => `If another server runs with ${file}, it keeps the old password until it restarts.`,
       ),
-      ...(restart === null ? ['Restart your application afterwards, so that it reads the new password.'] : []),
+      ...(restart === null ? [restartAfterwards] : []),
     ],
     savedInProject: startedFrom(places, situation),
   };

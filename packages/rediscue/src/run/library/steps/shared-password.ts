@@ -15,7 +15,7 @@ import type { PasswordSource } from '../../passwords.ts';
 import type { Situation } from '../../runbook.ts';
 import { lastingOf, startOf } from '../../settings/lasting.ts';
 import { refuseCachedSettings, renewsCache } from './cached-settings.ts';
-import { addressesOf, restartCommand, type Written } from './passwords.ts';
+import { addressesOf, restartAfterwards, restartCommand, type Written } from './passwords.ts';
 
 /** The compose service that answers here; null for any other server. */
 export function sharedServer(at: EndpointView, project: string): SharedServer | null {
@@ -148,9 +148,7 @@ async function written(
       ...stopped.map(({ name }) => `\`${name}\` stays stopped, and gets the password with its next \`compose up\`.`),
       ...defaults,
       ...(others.length === 0 ? [] : [`${othersText(others)}.`]),
-      ...(isOnHost && source !== 'own'
-        ? ['Restart your application afterwards, so that it reads the new password.']
-        : []),
+      ...(isOnHost && source !== 'own' ? [restartAfterwards] : []),
     ],
     savedInProject: shared.command === null ? [] : view.entries.map(({ subject }) => subject),
   };
