@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { eventually, projectFolder, type Server, startCluster, World } from '../../../../testbed/index.ts';
-import { rediscue } from '../run.ts';
+import { rediscue, runCommand } from '../run.ts';
 
 const config = { user: 'report on nopass ~* +@all', 'cluster-node-timeout': '20000' };
 const changes = [
@@ -13,21 +13,21 @@ async function changesOn(node: Server): Promise<number> {
   return Number(String(users).includes('user report off')) + Number(String(samples).endsWith('7'));
 }
 
-async function apply(world: World, [first]: readonly Server[]) {
+async function apply(world: World, [first]: readonly Server[], run: typeof rediscue | typeof runCommand = runCommand) {
   const folder = projectFolder(world, {
     '.env': `REDIS_URL=cluster://127.0.0.1:${first?.port}\n`,
     'rediscue.yaml': 'diagnose:\n  budget: 90s\n',
   });
   const results = [];
-  // Not `runCommand`, which gives up before a command's two diagnoses have used their budgets.
-  for (const words of changes) results.push(await rediscue(world, [...words, '--yes'], { folder }));
+  for (const words of changes) results.push(await run(world, [...words, '--yes'], { folder }));
   return results;
 }
 
 test('a change reaches all 50 nodes of a cluster', { timeout: 400_000 }, async () => {
   await using world = new World();
   const { nodes } = await startCluster(world, { primaries: 50, config });
-  for (const { status, stdout, stderr } of await apply(world, nodes)) expect(status, stdout + stderr).toBe(0);
+  // `runCommand` would give up before a command's two diagnoses have used their budgets.
+  for (const { status, stdout, stderr } of await apply(world, nodes, rediscue)) expect(status, stdout + stderr).toBe(0);
   expect(await Promise.all(nodes.map(changesOn))).toEqual(nodes.map(() => 2));
 });
 
@@ -61,7 +61,7 @@ test("a node that refuses to list the others isn't taken for the whole cluster",
   await using world = new World();
   const { nodes } = await startCluster(world, { config });
   const folder = projectFolder(world, { '.env': `REDIS_URL=cluster://localhost:${nodes[0]?.port}\n` });
-  const run = (...words: string[]) => rediscue(world, words, { folder });
+  const run = (...words: string[]) => runCommand(world, words, { folder });
   const top = async () => JSON.parse((await run('top', '--once', '--json')).stdout);
   const naming = (what: string) =>
     expect.arrayContaining([{ what: expect.stringContaining(what), why: expect.stringContaining('+cluster|nodes') }]);
