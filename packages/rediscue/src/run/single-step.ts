@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Context, Progress } from '../common/context.ts';
@@ -10,6 +10,7 @@ import { perform } from './engine.ts';
 import { runErrors } from './errors.ts';
 import type { Verdict } from './guard/after.ts';
 import { Journal } from './journal.ts';
+import { lateWritesCopy } from './keys/copies.ts';
 import { lockProject } from './lock.ts';
 import { nameInJournal } from './name-in-journal.ts';
 import type { Json, Operation } from './operation.ts';
@@ -80,7 +81,7 @@ export async function performStep(given: SingleStep, context: Context): Promise<
     notes,
     checked,
   });
-  if (outcome === 'done') await given.tidy?.(journal.folder);
+  if (outcome === 'done' || !kept.isLasting) await given.tidy?.(journal.folder);
   const data = journal.record.steps[0]?.data ?? null;
   // Without numbers, it did not come to its end, or had nothing to do.
   if (data === null) throw error ?? runErrors.notPossible({ why: why ?? 'this is already done', instead: null });
@@ -113,7 +114,11 @@ export function openJournal(project: string, start: Parameters<typeof Journal.be
     if (start.plan !== undefined) throw error;
     if (!isSystemError(error) && !(isRediscueError(error) && error.code === 'run/busy')) throw error;
     const folder = mkdtempSync(join(tmpdir(), 'rediscue-run-'));
-    return closing(Journal.begin(folder, start), false, () => rmSync(folder, { recursive: true, force: true }));
+    const journal = Journal.begin(folder, start);
+    return closing(journal, false, () => {
+      // These values exist nowhere else, and the result names their file.
+      if (!existsSync(join(journal.folder, lateWritesCopy.file))) rmSync(folder, { recursive: true, force: true });
+    });
   }
 }
 

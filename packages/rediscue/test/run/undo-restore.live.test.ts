@@ -115,6 +115,16 @@ test("a key whose replacement was never confirmed gets the app's last value, and
   expect(undone.text).not.toContain('restored as they were');
 });
 
+test('such a key gets its old value if the restored one has expired', async () => {
+  const { run, count, interrupted } = await emptied(3);
+  await count("redis.call('set', k, 'old')");
+  await interrupted('--overwrite');
+  expect(await count("redis.call('get', k) == 'saved' and redis.call('pexpireat', k, 1)")).toBe(1);
+  await run('run', 'resume', '--yes');
+  expect(await run('undo', '--yes')).toEqual(ends(1, 'Check 1 key that changed during the interruption'));
+  expect(await count("redis.call('get', k) == 'old'")).toBe(3);
+});
+
 test('an overwriting restore names its gaps, and its copies when it is cut off', async () => {
   const { server, proxy, folder, count, restore } = await emptied(3);
   await count("redis.call('set', k, 'old')");

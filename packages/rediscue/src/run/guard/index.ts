@@ -4,7 +4,9 @@
  * errors (`after.ts`), does it survive a restart (`saving.ts`, `saved-data.ts`)? The engine calls it for every run
  * and every undo, and first saves the keys that a step would take away (`save-first.ts`).
  */
+
 import { isRediscueError } from '../../common/errors.ts';
+import { isSystemError } from '../../common/system-error.ts';
 import type { Target } from '../../redis/target/index.ts';
 import { describe, lossOf } from '../bind.ts';
 import type { Operation, Way } from '../operation.ts';
@@ -36,13 +38,22 @@ export async function watchSteps(operations: readonly Operation[], way: Way, too
 /** For a run that the guard doesn't judge. Its servers may hang, so they are asked only after a `stop-writes`. */
 export async function writesLeftStopped(tools: Tools): Promise<string[]> {
   const target = targetIn(tools);
-  if (target === null) return [];
-  const last = readRuns(runsOf(tools.project)).find(
-    ({ runbook, outcome }) => runbook === 'stop-writes' || (runbook === 'allow-writes' && outcome === 'done'),
-  );
-  if (last?.runbook !== 'stop-writes') return [];
+  if (target === null || !hasStoppedWrites(tools.project)) return [];
   await using readers = new Readers({ target, folder: tools.folder, signal: tools.signal });
   return stoppedWritesNotes((await readers.readAll()).readings);
+}
+
+function hasStoppedWrites(project: string): boolean {
+  try {
+    const last = readRuns(runsOf(project)).find(
+      ({ runbook, outcome }) => runbook === 'stop-writes' || (runbook === 'allow-writes' && outcome === 'done'),
+    );
+    return last?.runbook === 'stop-writes';
+  } catch (error) {
+    // Another user's journals must not hide the result of this run.
+    if (isSystemError(error)) return false;
+    throw error;
+  }
 }
 
 const startsEmpty = (operation: Operation): boolean =>

@@ -9,14 +9,14 @@ import { keysErrors } from '../../data/keys/index.ts';
 import { nameOf, readCommands } from '../../data/keys/load/commands.ts';
 import { type BackupSource, openBackup } from '../backup-source.ts';
 import type { Tools } from '../tools.ts';
-import { type Copy, filesOf, newCopy, savedIn } from './copies.ts';
+import { type Copy, filesOf, lateWritesCopy, newCopy, savedIn } from './copies.ts';
 import { idOf, RestoredKeys } from './restored.ts';
 
 type Way = 'do' | 'undo';
 
 const copies: Record<Way | 'again' | 'unconfirmed', Copy> = {
   again: { file: 'writes-to-restored-keys.resp', in: 'run' },
-  do: { file: 'late-writes.resp', in: 'run' },
+  do: lateWritesCopy,
   unconfirmed: { file: 'writes-to-unconfirmed-keys.resp', in: 'run' },
   undo: { file: 'late-writes-of-undo.resp', in: 'run' },
 };
@@ -73,7 +73,7 @@ export async function openLateWrites(
 interface SavedWrites {
   /** By `idOf`, the commands that bring keys back as they were right before the restore replaced them. */
   newer: Map<string, KeyCommand>;
-  /** Those of them that the app may have made from a restored value. */
+  /** Keys that changed while it was unknown whether they had a restored value. */
   uncertain: KeyCommand[];
 }
 
@@ -83,7 +83,8 @@ export async function readLateWrites(tools: Tools): Promise<SavedWrites> {
   for (const [id, last] of await readCopy(copies.unconfirmed, tools)) {
     const before = newer.get(id);
     if (before === undefined || !dumpIn(before).equals(dumpIn(last))) uncertain.push(last);
-    newer.set(id, last);
+    // A missing key may be a restored value that has expired, which says nothing against the old one.
+    if (nameOf(last.command) === 'RESTORE') newer.set(id, last);
   }
   return { newer, uncertain };
 }

@@ -168,8 +168,8 @@ async function uncertainty(keys: readonly KeyName[], { keptAs }: Restore, tools:
   if (keys.length === 0) return null;
   const { files } = await reportLateWrites('do', null, tools);
   return (
-    `${plural(keys.length, 'key')} went back to your app's last write, which may build on restored data, because ` +
-    `the server's answer was lost in the interruption: ${namesOf(keys)}. ` +
+    `Check ${plural(keys.length, 'key')} that changed during the interruption: ${namesOf(keys)}. ` +
+    "The undo prefers your app's last write, which may build on restored data, and the old value for a missing key. " +
     `The older data is in ${[`backup ${keptAs}`, ...files].join(' and ')}`
   );
 }

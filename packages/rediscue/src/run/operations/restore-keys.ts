@@ -1,3 +1,4 @@
+import { dirname } from 'node:path';
 import { z } from 'zod';
 import { isRediscueError, RediscueError } from '../../common/errors.ts';
 import { plural } from '../../common/plural.ts';
@@ -16,6 +17,7 @@ import { lateWritesNotes, openLateWrites, reportLateWrites } from '../keys/late-
 import { RestoredKeys } from '../keys/restored.ts';
 import { undoRestore } from '../keys/undo-restore.ts';
 import { defineOperation } from '../operation.ts';
+import { runsOf } from '../records.ts';
 import type { Tools } from '../tools.ts';
 import { SafetyCopy, saveData } from './restore-server.ts';
 
@@ -78,7 +80,12 @@ export const restoreKeysStep = defineOperation<typeof Input, { keptAs: string | 
     const selected = { readable, manifest, selection: selectionOf(input), databases: new Set(input.found) };
     const explained = <T>(late: LateWrites | null, work: () => Promise<T>): Promise<T> =>
       explainInterruption(tools.signal, `${name} has only some of these keys`, work).catch(async (error: unknown) => {
-        throw await withCopies(error instanceof ConnectionLost ? cutOff(name, error) : error, keptAs, late, tools);
+        throw await withCopies(
+          error instanceof ConnectionLost ? cutOff(name, error, tools) : error,
+          keptAs,
+          late,
+          tools,
+        );
       });
     await using late =
       overwrite && keptAs !== null
@@ -112,10 +119,13 @@ export const restoreKeysStep = defineOperation<typeof Input, { keptAs: string | 
   undo: (input, tools, { keptAs }) => undoRestore({ ...input, selection: selectionOf(input), keptAs }, tools),
 });
 
-const cutOff = (server: string, cause: ConnectionLost): RediscueError =>
+/** With a temporary journal, `resume` and `undo` would mean another run. */
+const cutOff = (server: string, cause: ConnectionLost, { folder, project }: Tools): RediscueError =>
   withHint(
     keysErrors.cut({ server, why: cause.message }, { cause }),
-    'Some keys may be restored. Continue with `rediscue run resume`, or go back with `rediscue undo`.',
+    dirname(folder) === runsOf(project)
+      ? 'Some keys may be restored. Continue with `rediscue run resume`, or go back with `rediscue undo`.'
+      : 'Some keys may be restored. Run this command again.',
   );
 
 /** A restore that stops halfway says where the replaced values are. */
