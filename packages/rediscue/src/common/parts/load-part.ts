@@ -113,7 +113,9 @@ export class PartLoader {
    */
   #cacheFor(name: string, ids: readonly number[]): CodeCache | null {
     if (this.#cacheFolder === undefined) return null;
-    const key = checksum([this.#meta.dirname, process.version, ...[...this.#parts.keys()].sort()].join());
+    // V8 rejects code that was compiled with other options, so such processes would overwrite each other's files.
+    const node = [process.version, ...process.execArgv];
+    const key = checksum([this.#meta.dirname, ...node, ...[...this.#parts.keys()].sort()].join());
     return {
       file: join(this.#cacheFolder, `${name.replace(/\W+/g, '-')}-${key.toString(16)}`),
       version: checksum(ids.join(), this.#table.version),
