@@ -97,7 +97,7 @@ const beside: Lane[] = [
   ],
   isShort ? [] : [lintAll, build, compareDocs],
 ];
-const stages: Lane[][] = [isShort ? [[lintChanged, writeDocs]] : [], beside, [[gauntlet('alone', 1)]]];
+const stages: Lane[][] = [isShort ? [[lintChanged, writeDocs]] : [], beside, [[build, gauntlet('alone', 1)]]];
 
 const stop = new AbortController();
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => stop.abort());

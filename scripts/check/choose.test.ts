@@ -48,6 +48,10 @@ test('npm run check runs the conventions, the tests of changed files, and named 
   expect(chosen([causes.replace('causes.test', 'tls/expired')])).toEqual([convention, causes]);
 });
 
+test('npm run check builds before a named check', () => {
+  expect(choose(['--changed', 'gauntlet'], files).checks).toEqual(['gauntlet', 'docs', 'build']);
+});
+
 test('named checks run alone', () => {
   expect(choose(['lint', 'types'], files).checks).toEqual(['lint', 'types']);
   expect(choose(['tests', 'data'], files).files).toEqual([unit, live, built]);

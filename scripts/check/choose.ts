@@ -57,6 +57,7 @@ export function choose(args: readonly string[], files: readonly string[], change
     if (units.length === 0) throw new UsageError(`These tests need a server or a program: npm test ${words.join(' ')}`);
     return { checks: ['tests'], files: units, leftOut: null };
   }
+  if (named.length > 0 && options.includes('--changed')) named.push('docs', 'build');
   if (named.length > 0)
     return { checks: folders.length === 0 ? named : [...named, 'tests'], files: inFolders, leftOut: null };
   if (options.includes('--changed')) {
