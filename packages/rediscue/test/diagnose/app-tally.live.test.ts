@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { nodeProject, startServer, World } from '../../../../testbed/index.ts';
 import type { Report } from '../../src/diagnose/report/contract.ts';
-import { rediscue } from '../run.ts';
+import { rediscue, runCommand } from '../run.ts';
 
 /** These apps go on after an error, as servers do. */
 const head = `const Redis = require('ioredis'), fs = require('node:fs'), url = process.env.REDIS_URL;
@@ -150,11 +150,11 @@ test.each(situations)('$name', async (situation) => {
     'app.cjs': `${head}(async () => { ${code} })().catch(console.error);`,
   });
   const environment = { REDIS_URL: `redis://${login}127.0.0.1:${port}`, ...(isLazy && { LAZY: '1' }) };
-  const diagnose = (...words: string[]) => rediscue(world, ['diagnose', ...words], { folder, environment });
   const facts = join(world.folder, 'facts.json');
   const command = [process.execPath, ...options, 'app.cjs'];
-  const watched = await diagnose('--json', '--budget', '60s', '--save-facts', facts, '--', ...command);
-  const { stdout: text } = await diagnose('--facts', facts);
+  const words = ['diagnose', '--json', '--budget', '60s', '--save-facts', facts, '--', ...command];
+  const watched = await rediscue(world, words, { folder, environment });
+  const { stdout: text } = await runCommand(world, ['diagnose', '--facts', facts], { folder, environment });
   const document = JSON.parse(watched.stdout);
   expect((document.report ?? document).app, text).toBe(app);
   expect(text.replace(/\s+/g, ' ')).toMatch(says);

@@ -8,7 +8,8 @@ import {
 } from '../../../../testbed/cluster-faults.ts';
 import { can, eventually, World } from '../../../../testbed/index.ts';
 import type { Report } from '../../src/diagnose/report/contract.ts';
-import { rediscue } from '../run.ts';
+import { slotOf } from '../../src/redis/replies/slot.ts';
+import { rediscue, runCommand } from '../run.ts';
 
 interface Case {
   name: string;
@@ -21,6 +22,8 @@ interface Case {
 /** The slot of the tag {b}, on the first primary. */
 const slotOfB = '3300';
 const keys = Array.from({ length: 600 }, (_, index) => `${['{b}', '{c}', 'key'][index % 3]}:${index}`);
+// redis-cli connects again for each redirection, and hundreds of them take too long on a busy machine.
+keys.sort((one, other) => slotOf(one) - slotOf(other));
 
 const cases: Case[] = [
   {
@@ -91,7 +94,7 @@ test.skipIf(!can('namespaces')).concurrent.for(cases)(
       paste([`printf '${command}\\n' ${keys.join(' ')} | timeout 10 redis-cli -c -p ${nodes[2].port}`]);
     const countKeys = async () => (await onKeys('GET %s')).stdout.match(/^kept$/gm)?.length;
     const finding = async () => {
-      const { stdout } = await rediscue(world, ['diagnose', cluster.target, '--json', '--budget', '20s'], options);
+      const { stdout } = await runCommand(world, ['diagnose', cluster.target, '--json', '--budget', '20s'], options);
       return (JSON.parse(stdout) as Report).rootCauses.find(({ code }) => code === `cluster/${cause}`);
     };
     await onKeys('SET %s kept');

@@ -98,11 +98,13 @@ export async function startArchive(
   kept.catch((error: unknown) => {
     failure = error;
   });
-  const seen = (event: ArchiveEvent['event'], count = 1) =>
-    eventually(`the archive tells ${event} ${count} times`, () => {
-      if (failure !== null) throw failure;
-      return events.filter((each) => each.event === event).length >= count;
-    });
+  const seen = async (event: ArchiveEvent['event'], count = 1): Promise<void> => {
+    await eventually(
+      `the archive tells ${event} ${count} times`,
+      () => failure !== null || events.filter((each) => each.event === event).length >= count,
+    );
+    if (failure !== null) throw failure;
+  };
   await seen('following');
   // An archive that continues another one makes no backup of its own.
   await eventually('there is a backup', async () => (await listBackups(store, never)).backups.length > 0);

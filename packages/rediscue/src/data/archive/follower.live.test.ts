@@ -122,6 +122,6 @@ it("doesn't make a server write an intruder's file", async () => {
   mkdirSync(folder);
   const args = ['--dir', folder, '--dbfilename', 'authorized_keys', '--repl-diskless-sync', 'no', '--appendonly', 'no'];
   const server = await startServer(world, { args });
-  await expect(startArchive(world, server.port)).rejects.toThrow();
+  await expect(startArchive(world, server.port)).rejects.toThrow('an intruder may have chosen');
   expect(readdirSync(folder)).not.toContain('authorized_keys');
 });
