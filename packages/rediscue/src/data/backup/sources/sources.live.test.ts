@@ -138,7 +138,7 @@ it('nor does one that has got new keys since it ignored its snapshot', async () 
   await sleep(2000);
   await server.stop('SIGKILL');
   await server.start();
-  await server.call('SET', 'new', '1');
+  await eventually('it has loaded its files', () => server.call('SET', 'new', '1'));
   const target = parseTarget(`redis://127.0.0.1:${server.port}`, { kind: 'argument', name: null, place: null }, {});
   await expect(assertNoneLost(target, await findSources(target, signal), signal)).rejects.toThrow("didn't load");
 });

@@ -69,7 +69,7 @@ function findingOf(error: LoggedError, project: ProjectView): CauseFinding | nul
 
 /** A package leaves a redis.conf on many machines. A snapshot, or a service of the project, show that it is in use. */
 const isMeantToRun = (at: EndpointView): boolean =>
-  at.get('expected') !== undefined || Boolean(at.get('data')?.snapshot);
+  at.get('expected') !== undefined || (at.get('data')?.snapshot?.state ?? 'missing') !== 'missing';
 
 /** To start a Redis at a client's default would hide the mistake, and split the app's data over two servers. */
 function forgottenClient(project: ProjectView): CauseFinding | null {
