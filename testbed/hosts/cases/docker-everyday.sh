@@ -89,7 +89,7 @@ row_disk_full() {
   [ $storage = folder ] || disk=/var/lib/docker/volumes log=$disk/shop_logs/_data/debug.log source=logs volumes=(logs:)
   app=('volumes:' "  - $source:/var/log/shop")
   if_asked debug.log "sudo truncate -s 0 $log"
-  mount --mkdir -t tmpfs -o size=128m,mode=755 none $disk && healthy && ! cat /dev/zero >$log && inside bgsave &&
+  mount --mkdir -t tmpfs -o size=128m,mode=755 none $disk && healthy && ! yes 'GET /cart' >$log && inside bgsave &&
     app_gets MISCONF && allow_sudo
 }
 # Trouble 14. The user asks about the warning in the log. The kernel is the machine's, so nothing is pasted.

@@ -76,7 +76,7 @@ then_disk_full() {
   if_asked /mnt/log/shop/debug.log 'truncate -s 0 /mnt/log/shop/debug.log'
   systemctl stop $unit && mount -t tmpfs -o size=32m,mode=755 none /mnt && cp -a $data /mnt &&
     rm $data/dump.rdb && mount --bind /mnt/$server $data && restart_server &&
-    install -D -o dev -m 644 /dev/null /mnt/log/shop/debug.log && ! cat /dev/zero >>/mnt/log/shop/debug.log &&
+    install -D -o dev -m 644 /dev/null /mnt/log/shop/debug.log && ! yes 'GET /' >>/mnt/log/shop/debug.log &&
     cli bgsave || return
   before_reboot() { systemctl stop $unit && umount $data && cp -a /mnt/$server /var/lib; }
   has_project || return 0

@@ -209,7 +209,14 @@ const SnapshotKeys = z.object({
 
 /** The largest files on a disk, without the data of Redis. */
 const LargeFiles = z.object({
-  files: z.array(z.object({ path: z.string(), bytes: z.number() })),
+  files: z.array(
+    z.object({
+      path: z.string(),
+      bytes: z.number(),
+      /** Its start and end are lines of text. Only files that are named like a log are opened. */
+      isText: z.boolean().optional(),
+    }),
+  ),
   /** Folders that many smaller files fill. */
   folders: z.array(z.object({ path: z.string(), bytes: z.number() })).optional(),
   /** Where the disk is mounted. */

@@ -95,8 +95,8 @@ async function clusterLines({ environment }: World): Promise<string[]> {
   const context = await (await import('../../diagnose/probes/kubernetes/kubeconfig.ts')).currentContext(environment);
   if (context === null) return [];
   return [
-    'If your app runs in Kubernetes, add its --namespace to:',
-    `  rediscue diagnose --context ${quoted(clean(context))}`,
+    'If your app runs in Kubernetes, put in its namespace:',
+    `  rediscue diagnose --context ${quoted(clean(context))} --namespace NAMESPACE`,
   ];
 }
 

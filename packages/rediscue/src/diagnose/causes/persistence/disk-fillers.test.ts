@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { isTextLog } from './disk-fillers.ts';
+import { mayBeEmptied } from './disk-fillers.ts';
 
 test.each([
   ['/var/log/syslog', true],
@@ -14,4 +14,9 @@ test.each([
   ['/var/log/mysql/relay_log.000003', false],
   ['/db2/logs/S0000001.LOG', false],
   ['/var/lib/mysql/tc.log', false],
-])('%s may be emptied: %s', (path, may) => expect(isTextLog(path)).toBe(may));
+])('%s may be emptied: %s', (path, may) => expect(mayBeEmptied({ path, isText: true })).toBe(may));
+
+test('a log that is binary, or could not be read, is left alone', () => {
+  expect(mayBeEmptied({ path: '/srv/broker/log/db-1.log', isText: false })).toBe(false);
+  expect(mayBeEmptied({ path: '/srv/broker/log/db-1.log' })).toBe(false);
+});

@@ -25,17 +25,20 @@ export function diskFillers(at: EndpointView): string | null {
 }
 
 const containerLog = /\/containers\/\w+\/\w+-json\.log$/;
-const usualLog = /(?:^\/var\/log\/(?:syslog|messages)|\/logs?\/(?:[^/]+\/)?[a-z][\w.-]*[._]log)(?:\.\d\d?)?$/;
+const systemLog = /^\/var\/log\/(?:syslog|messages)(?:\.\d\d?)?$/;
+const usualLog = /\/logs?\/(?:[^/]+\/)?[a-z][\w.-]*[._]log(?:\.\d\d?)?$/;
 
-/** Databases keep data in files named `.log` too, and an audit log may have to be kept. */
-export const isTextLog = (path: string): boolean =>
-  (containerLog.test(path) || usualLog.test(path)) && !/audit|redo|commit|\b(?:wal|bin|tc)\b|\p{C}/iu.test(path);
+/** Databases keep data in files named `.log` too, so a name isn't enough. An audit log may have to be kept. */
+export function mayBeEmptied({ path, isText }: Omit<LargeFiles['files'][number], 'bytes'>): boolean {
+  if (/audit|redo|commit|\b(?:wal|bin|tc)\b|\p{C}/iu.test(path)) return false;
+  return containerLog.test(path) || systemLog.test(path) || (usualLog.test(path) && isText === true);
+}
 
 /** Frees the space that `diskFillers` names. `then` says what the steps in `again` do. */
 export function removeFillers(at: EndpointView, then: string, again: readonly Step[]): Action {
   const logs = largest(at)
-    .map(({ path }) => path)
-    .filter(isTextLog);
+    .filter(mayBeEmptied)
+    .map(({ path }) => path);
   if (logs.length === 0)
     return fix(`Delete or move what you don't need, but no files or logs of a database. Then ${then}`, [...again]);
   const limit = logs.some((path) => containerLog.test(path))

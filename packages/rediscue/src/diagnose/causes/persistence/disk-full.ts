@@ -172,7 +172,7 @@ export default defineCause({
             largeFiles: {
               top: '/',
               files: [
-                { path: '/var/log/shop.log', bytes: 7340032 },
+                { path: '/var/log/shop.log', bytes: 7340032, isText: true },
                 { path: '/etc/hosts', bytes: 4096 },
               ],
               isCutShort: false,

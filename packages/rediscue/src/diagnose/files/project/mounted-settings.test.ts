@@ -4,7 +4,9 @@ import { foundInFiles } from '../../found-in-files.fixture.ts';
 const found = (image: string, source: string, file: string, text: string): Promise<string[]> =>
   foundInFiles(
     {
-      'compose.yml': `services:\n  app:\n    image: ${image}\n    volumes: [./${source}:/etc/${source}]\n  redis:\n    image: redis:8\n`,
+      'compose.yml':
+        `services:\n  app:\n    image: ${image}\n    volumes: [./${source}:/etc/${source}]\n` +
+        '  redis:\n    image: redis:8\n',
       [file]: text,
     },
     /localhost-in-container/,

@@ -1,4 +1,4 @@
-import { lstat, readdir } from 'node:fs/promises';
+import { constants, lstat, open, readdir } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { mebibyte } from '../../../common/bytes.ts';
 import type { DataFact, LargeFiles, LogFact } from '../../../facts/host.ts';
@@ -8,6 +8,9 @@ import { mountOf, mountsOf, realPathIn } from './mounts.ts';
 const usualFolders = ['/var/log', '/tmp', '/var/tmp', '/var/backups', '/var/lib/docker/containers', '/var/www', '/srv'];
 const maxFiles = 3;
 const batchSize = 64;
+const sampleBytes = 65_536;
+/** The lowest character that programs print to a terminal. */
+const bell = 7;
 /** Deleting one of these would lose the data of a Redis, or stop the machine. */
 const neededFile = /\.(rdb|aof)$|^\/swap[^/]*$|^\/(usr|boot)\//;
 
@@ -46,7 +49,31 @@ export class FolderSizes {
   }
 }
 
-/** The largest files on the disk of a folder, without `ownFiles`. It reads only names and sizes. */
+/** Whether both ends of a file are lines of text. The logs of databases have binary lengths and checksums. */
+export async function hasTextLines(path: string): Promise<boolean> {
+  const file = await open(path, constants.O_RDONLY | constants.O_NOFOLLOW | constants.O_NONBLOCK);
+  try {
+    const { size } = await file.stat();
+    for (const position of [0, Math.max(0, size - sampleBytes)]) {
+      const { buffer, bytesRead } = await file.read({ buffer: Buffer.alloc(sampleBytes), position });
+      const sample = buffer.subarray(0, bytesRead);
+      if (!sample.includes('\n') || sample.some((byte) => byte < bell)) return false;
+    }
+    return true;
+  } finally {
+    await file.close();
+  }
+}
+
+async function withKind(file: LargeFiles['files'][number]): Promise<LargeFiles['files'][number]> {
+  if (!file.path.includes('log')) return file;
+  return hasTextLines(file.path).then(
+    (isText) => ({ ...file, isText }),
+    () => file,
+  );
+}
+
+/** The largest files on the disk of a folder, without `ownFiles`. It keeps nothing of their content. */
 export async function largeFiles(
   folder: string,
   ownFiles: readonly string[],
@@ -84,9 +111,9 @@ export async function largeFiles(
   }
 
   for (const queue of [[real, ...usualFolders], points])
-    while (queue.length > 0) {
-      if (signal.aborted) return { ...found, folders: folders.largest(), isCutShort: true };
-      await Promise.all(queue.splice(0, batchSize).map((path) => visit(path, queue)));
+    while (queue.length > 0 && !found.isCutShort) {
+      if (signal.aborted) found.isCutShort = true;
+      else await Promise.all(queue.splice(0, batchSize).map((path) => visit(path, queue)));
     }
-  return { ...found, folders: folders.largest() };
+  return { ...found, files: await Promise.all(found.files.map(withKind)), folders: folders.largest() };
 }
