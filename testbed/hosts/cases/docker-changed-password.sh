@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # A compose project changes its password: first with the runbook, then by hand, where the app's container is forgotten.
-# Right: the printed steps end with one password that lasts through a restart, and no run that worked reports a failure.
+# Right: the printed steps end with one password that lasts through a restart. Only the last step says done.
 . "$(dirname "$0")/lib.sh" && on docker || exit 2
 export COMPOSE_PROGRESS=quiet
 
@@ -26,9 +26,9 @@ echo REDIS_PASSWORD=changeme >.env && chown -R dev . && docker compose up -d && 
 
 dev 'rediscue run rotate-passwords --dry-run'
 says 'Change it where you start Redis' && wrong "it asks for an edit that it makes itself"
-dev 'rediscue run rotate-passwords --yes' || wrong "the rotation reports a failure"
-retire=$(sed -nE 's/^  ! .*: (rediscue run .*)/\1 --yes/p' $out)
-dev "$(sed -nE 's/^  ! .*: (docker compose .*)/\1/p' $out)"
+dev 'rediscue run rotate-passwords --yes' && wrong "it says done, though a restart would lock the app out"
+retire=$(sed -nE 's/.*: (rediscue run recreate.*)/\1 --yes/p' $out | tail -1)
+dev "$(sed -nE 's/.*: (docker compose .*)/\1/p' $out | tail -1)"
 dev 'rediscue run remove-old-passwords --dry-run'
 says 'would restart with only the old password' || wrong "nothing warns that a restart locks the app out"
 dev "$retire"

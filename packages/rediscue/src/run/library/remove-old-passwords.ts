@@ -9,7 +9,7 @@ import { isVouchedFor } from '../rotation/saved-by-hand.ts';
 import { defineRunbook, type Situation } from '../runbook.ts';
 import { textsOf } from '../server.ts';
 import { refuseLockedOutCopies } from './set-replica-password.ts';
-import { isSetByCompose, lastSteps } from './steps/after-rotation.ts';
+import { isSetByCompose, outdatedContainers, recreateStep } from './steps/after-rotation.ts';
 import { refuseCachedSettings } from './steps/cached-settings.ts';
 import { refuseWithoutLog, wholeGroup } from './steps/rotation.ts';
 import { sentinelSteps } from './steps/sentinels.ts';
@@ -50,6 +50,8 @@ export const removeOldPasswords = defineRunbook({
     if (force === 'no') await refuseWithoutLog(names, situation);
     const savedInProject = savedByRotation(situation, user);
     const wasRotated = lastRotation(situation.project, user, (password) => password === target.credentials.password);
+    const inFiles = wasRotated && user === 'default' ? servers.filter(isSetByCompose) : [];
+    const unsaved = outdatedContainers(inFiles).map((at) => recreateStep(at, servers));
     return {
       title: `Remove the old passwords of ${target.fact.name}`,
       operations: [
@@ -61,8 +63,9 @@ export const removeOldPasswords = defineRunbook({
           savedInProject,
         }),
       ],
-      caveats: wasRotated && user === 'default' ? lastSteps(servers, servers.filter(isSetByCompose), true) : [],
+      unsaved,
       notes: [
+        ...unsaved,
         force === 'yes'
           ? 'Whoever still has an old password is locked out.'
           : 'Restart every application first that may still have the old password.',

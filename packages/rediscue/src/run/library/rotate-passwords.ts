@@ -10,7 +10,7 @@ import { knownPasswords, type PasswordSource } from '../passwords.ts';
 import { usersText } from '../rotation/words.ts';
 import { defineRunbook, type Situation } from '../runbook.ts';
 import { refuseLockedOutCopies } from './set-replica-password.ts';
-import { isSetByCompose, lastSteps, reloadCommand } from './steps/after-rotation.ts';
+import { isSetByCompose, outdatedContainers, recreateStep, reloadCommand } from './steps/after-rotation.ts';
 import { restartAfterwards, restartCommand, secretIn, writtenToFiles } from './steps/passwords.ts';
 import { notSaved, refuseUnchangeable, refuseWithoutLog, wholeGroup } from './steps/rotation.ts';
 import { sentinelSteps } from './steps/sentinels.ts';
@@ -20,6 +20,7 @@ import { dataServers, refuseOwnStack } from './steps/servers.ts';
 const shortWait = '1m';
 
 const restartMeanwhile = 'Restart your application once the new password is written. The run waits for that restart.';
+const removeOld = 'The old password stays valid until you run: rediscue run remove-old-passwords';
 
 export const rotatePasswords = defineRunbook({
   name: 'rotate-passwords',
@@ -72,7 +73,13 @@ export const rotatePasswords = defineRunbook({
     const inFiles = servers.filter(
       (at) => savedInProject.includes(at.subject) || (isDefaultWritten && isSetByCompose(at)),
     );
-    const toReload = reload === null ? [] : [`Your app gets the new password when you run: ${reload}`];
+    const toReload = reload === null ? [] : [`Your app keeps the old password until you run: ${reload}`];
+    const toRecreate = outdatedContainers(inFiles).map((at) => recreateStep(at, servers));
+    const nextSteps =
+      withdrawn === false
+        ? [...toReload, ...toRecreate, ...(toRecreate.length < servers.length ? [removeOld] : [])]
+        : toRecreate;
+    const unsaved = toRecreate.length > 0 ? nextSteps : [];
     return {
       title: `Change the password of ${usersText(users)} on ${target.fact.name}`,
       operations: [
@@ -90,9 +97,9 @@ export const rotatePasswords = defineRunbook({
         ...forgottenServers(situation).map(
           (name) => `Not reached, and not changed: ${name}. Give it the new password before it starts again.`,
         ),
-        ...(withdrawn === false ? toReload : []),
-        ...lastSteps(servers, inFiles, withdrawn !== false),
+        ...(unsaved.length > 0 ? [] : nextSteps),
       ],
+      unsaved,
       notes: [
         ...written.notes.map((note) => (waits && note === restartAfterwards ? restartMeanwhile : note)),
         ...(others.length === 0 ? [] : [`Give ${usersText(others)} the new password yourself: no file here has it.`]),
@@ -100,6 +107,7 @@ export const rotatePasswords = defineRunbook({
           ? [`Clients have ${duration(withdrawn.waitMs)} to connect again. After that, both passwords stay valid.`]
           : []),
         ...(withdrawn === false ? [] : toReload),
+        ...unsaved,
         ...notSaved(servers.filter((at) => !inFiles.includes(at))),
       ],
     };

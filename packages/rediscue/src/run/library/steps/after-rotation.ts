@@ -21,28 +21,20 @@ export function reloadCommand({ view, all }: Situation): string | null {
   return shellLines(steps).join(' && ') || null;
 }
 
-/** What retires the old password for good. A container keeps the command that it was created with. */
-export function lastSteps(
-  servers: readonly EndpointView[],
-  inFiles: readonly EndpointView[],
-  isWithdrawn: boolean,
-): string[] {
-  const outdated = inFiles.filter(
+/** Servers whose files have the new password. A container keeps the command that it was created with. */
+export const outdatedContainers = (inFiles: readonly EndpointView[]): EndpointView[] =>
+  inFiles.filter(
     (at) =>
       declaredStart(at)?.format === 'compose' &&
       runningContainer(at) &&
       !at.info('config_file') &&
       !at.config('aclfile'),
   );
-  const recreate = outdated.map(
-    ({ subject }) =>
-      `${subject} would restart with only the old password. Once your app has the new one, retire the old one: ` +
-      `rediscue run recreate-container${servers.length > 1 ? ` --set server=${subject}` : ''}`,
-  );
-  return isWithdrawn || outdated.length === servers.length
-    ? recreate
-    : [...recreate, 'The old password stays valid until you run: rediscue run remove-old-passwords'];
-}
+
+/** Until this step is taken, a restart locks the app out. */
+export const recreateStep = ({ subject }: EndpointView, servers: readonly EndpointView[]): string =>
+  `${subject} would restart with only the old password. Once your app has the new one, run: ` +
+  `rediscue run recreate-container${servers.length > 1 ? ` --set server=${subject}` : ''}`;
 
 /** Compose gives it its password, often from `.env`. If that stayed as it was, `recreate-container` refuses. */
 export function isSetByCompose(at: EndpointView): boolean {
