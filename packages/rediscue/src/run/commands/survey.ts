@@ -70,7 +70,12 @@ export async function surveyOf(facts: Facts, request: DiagnoseRequest, signal: A
   // A part of its own: most commands that can change something never judge, and all causes take long to load.
   const { judgementOn } = await import('../../diagnose/verdict.ts');
   const { project, roots } = judgementOn(facts);
-  const { targets, model } = await targetsOf(request, null, signal);
+  const { targets: found, model } = await targetsOf(request, null, signal);
+  // The diagnosis drops a guessed server that refuses our login.
+  const dropped = (model?.targets ?? []).filter(
+    ({ isBesideApp, target }) => isBesideApp && !project.targets.some(({ name }) => name === target.fact.name),
+  );
+  const targets = found.filter((each) => !dropped.some(({ target }) => target === each));
   return {
     request,
     all: project,
