@@ -9,18 +9,10 @@ import { type CloudService, concerning, isOnThisMachine, targetsFor } from '../c
 import { placeText } from '../declared/places.ts';
 import type { CauseFinding, ProjectView } from '../define.ts';
 import { change, fix, run } from '../fixes/index.ts';
+import { explainingCodes, isOfConnection, type LoggedError, mayPass, severityOf } from './error-kinds.ts';
 import { explainError } from './explanation.ts';
 import { eventText } from './health-checks.ts';
-import {
-  explainingCodes,
-  isFailure,
-  isOfConnection,
-  type LoggedError,
-  mayPass,
-  mostRelevant,
-  namesOf,
-  severityOf,
-} from './logged-errors.ts';
+import { isFailure, mostRelevant, namesOf } from './logged-errors.ts';
 import { difference, isClientDefault, lostSettings, sentences } from './logged-words.ts';
 
 /** An error in the log of an app at a platform. It is compared with the service's variables, not with local files. */

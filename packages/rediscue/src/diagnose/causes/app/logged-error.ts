@@ -10,19 +10,12 @@ import { type Action, change, composeUp, fix, run } from '../fixes/index.ts';
 import { startFailedService } from '../fixes/manager.ts';
 import { hasNoReadyPod } from '../live/index.ts';
 import { loadFault } from '../persistence/load-fault.ts';
+import { explainingCodes, isOfConnection, type LoggedError } from './error-kinds.ts';
 import { event, withLog } from './example-looks.ts';
 import { explainError } from './explanation.ts';
 import { eventPlaces, eventText, follow, lineText, stateOf, usedEndpoints } from './health-checks.ts';
 import { hostedErrors, hostedFinding } from './hosted-errors.ts';
-import {
-  explainingCodes,
-  isFailure,
-  isOfConnection,
-  type LoggedError,
-  loggedErrors,
-  namesOf,
-  wentToDefaultBroker,
-} from './logged-errors.ts';
+import { isFailure, loggedErrors, namesOf, wentToDefaultBroker } from './logged-errors.ts';
 import { difference, isClientDefault, pingText, sentences } from './logged-words.ts';
 import { startedAt, startedTooEarly } from './started-too-early.ts';
 import { unaskedPassword } from './unasked-password.ts';

@@ -6,8 +6,9 @@ import { hostAndPort } from '../../../redis/errors/used-address.ts';
 import { placeText } from '../declared/places.ts';
 import type { TargetView } from '../define.ts';
 import { isUsable } from '../live/index.ts';
+import { isOfConnection, type LoggedError } from './error-kinds.ts';
 import { stateOf } from './health-checks.ts';
-import { hasAddress, isOfConnection, type LoggedError } from './logged-errors.ts';
+import { hasAddress } from './logged-errors.ts';
 
 export const sentences = (...all: readonly (string | null | undefined | false)[]): string =>
   all.filter(Boolean).join(' ');

@@ -11,10 +11,11 @@ import {
 } from '../define.ts';
 import { change } from '../fixes/index.ts';
 import { connectFailure } from '../live/index.ts';
+import type { LoggedError } from './error-kinds.ts';
 import { event, withLog } from './example-looks.ts';
 import { explainError } from './explanation.ts';
 import { stateOf, usedEndpoints } from './health-checks.ts';
-import { isDefault, isFailure, type LoggedError, loggedErrors, wentToDefaultBroker } from './logged-errors.ts';
+import { isDefault, isFailure, loggedErrors, wentToDefaultBroker } from './logged-errors.ts';
 import { addressOf, isClientDefault, lostSettings, pingText, sentences, settingOf } from './logged-words.ts';
 import { missesItsServer } from './unknown-service.ts';
 import { observedOf } from './watched/attempts.ts';

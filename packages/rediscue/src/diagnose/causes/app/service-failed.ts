@@ -54,8 +54,6 @@ export default defineCause({
   advice: 'Start the service. With `Restart=always` and `RestartSec=5`, systemd keeps trying during an outage.',
   source: 'systemd.unit(5), StartLimitBurst',
   detect: (project) => {
-    // A Mac has no systemd.
-    if (project.machine.platform === 'darwin') return null;
     const services = project.machine.get('foundLogs')?.failedServices ?? [];
     const states = project.targets.map(stateOf);
     if (services.length === 0 || states.includes('failing') || !states.includes('healthy')) return null;
@@ -70,10 +68,10 @@ export default defineCause({
   examples: {
     bad: [
       {
-        name: 'it exited while Redis was down',
-        facts: failed('connection/refused'),
+        name: 'it exited while Redis was full',
+        facts: failed('reply/oom'),
         says: 'Its last Redis error',
-        recordedFrom: 'written after the host case systemd-app-gave-up; scenarios have no systemd',
+        recordedFrom: 'Debian 12 with systemd 252; the cases of `npm run hosts` make it',
       },
       {
         name: "its journal can't be read, and Redis has refused writes",

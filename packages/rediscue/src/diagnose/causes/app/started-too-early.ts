@@ -6,9 +6,9 @@ import { containers, exampleContainer } from '../example-parts.ts';
 import { addRestart } from '../fixes/containers.ts';
 import { change, composeUp, fix, run } from '../fixes/index.ts';
 import { serverContainer } from '../live/index.ts';
+import { isOfConnection, type LoggedError } from './error-kinds.ts';
 import { event as eventOf, withLog } from './example-looks.ts';
 import { stateOf } from './health-checks.ts';
-import { isOfConnection, type LoggedError } from './logged-errors.ts';
 
 /** Containers that are started together are this close, also if an image has to be pulled. */
 const togetherMs = 120_000;

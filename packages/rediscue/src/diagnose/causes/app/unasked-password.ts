@@ -3,7 +3,7 @@ import type { CauseFinding } from '../define.ts';
 import { passwordForServer, passwordInEnvFile } from '../fixes/compose-password.ts';
 import { composeUp, declaredStart, fix, keepingData, run } from '../fixes/index.ts';
 import { serverOf } from './error-evidence.ts';
-import type { LoggedError } from './logged-errors.ts';
+import type { LoggedError } from './error-kinds.ts';
 
 /** A container sends AUTH to a compose service that has no password, although no file gives it one. */
 export function unaskedPassword(error: LoggedError): Partial<CauseFinding> | null {

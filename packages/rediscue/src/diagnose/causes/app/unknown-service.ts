@@ -7,7 +7,7 @@ import { hasOwnLines, listensOn } from '../declared/server.ts';
 import type { CauseFinding, ProgramView, ProjectView } from '../define.ts';
 import { type Action, change, fix } from '../fixes/index.ts';
 import { reloadApp } from '../fixes/reload-app.ts';
-import { isOfConnection, type LoggedError } from './logged-errors.ts';
+import { isOfConnection, type LoggedError } from './error-kinds.ts';
 
 interface Services {
   app: ProgramView;

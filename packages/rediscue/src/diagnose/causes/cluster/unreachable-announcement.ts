@@ -1,6 +1,7 @@
 import { addressText } from '../../../common/address.ts';
 import { isOwnMachine } from '../../../common/own-machine.ts';
-import { isFailure, isOfConnection, loggedErrors } from '../app/logged-errors.ts';
+import { isOfConnection } from '../app/error-kinds.ts';
+import { isFailure, loggedErrors } from '../app/logged-errors.ts';
 import { attemptsOf } from '../app/watched/attempts.ts';
 import { deadEnds, defineCause, type EndpointView, type ProjectView } from '../define.ts';
 import { unconnected } from '../example-parts.ts';

@@ -22,6 +22,8 @@ const [darwin, linux] = ['Darwin 24.1.0 arm64', 'Linux 6.1.0 x86_64'];
 function onMac(example: ExampleFacts, os = darwin): Facts {
   const facts = JSON.parse(JSON.stringify(exampleFacts(example)).replaceAll('redis.example', '127.0.0.1'));
   for (const { probe, data } of facts.facts) if (probe === 'info' && data.value) data.value.os = os;
+  // These come from systemd.
+  for (const { data } of facts.facts) delete data.failedServices;
   return parseFacts({ ...facts, platform: 'darwin' });
 }
 const serverOf = (facts: Facts) => projectView(facts).targets[0]?.endpoints[0] as EndpointView;

@@ -11,7 +11,8 @@ import type { ObservedConnection, ObservedFact, ObservedRefusal } from '../../..
 import type { CauseCode } from '../../catalogue.ts';
 import { placeOf, placeText } from '../../declared/places.ts';
 import type { CauseFinding, FilePlace, ProjectView, TargetView } from '../../define.ts';
-import { hasAddress, type LoggedError } from '../logged-errors.ts';
+import type { LoggedError } from '../error-kinds.ts';
+import { hasAddress } from '../logged-errors.ts';
 
 /** A finding about a watched app, with the code of the cause that reports it. */
 export interface AppFinding extends CauseFinding {

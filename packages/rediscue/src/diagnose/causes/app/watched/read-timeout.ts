@@ -3,7 +3,7 @@ import { gotGoodReply } from '../../../../facts/connection-state.ts';
 import type { ObservedFact } from '../../../../facts/observed.ts';
 import type { CauseFinding, ProjectView } from '../../define.ts';
 import { fix } from '../../fixes/index.ts';
-import type { LoggedError } from '../logged-errors.ts';
+import type { LoggedError } from '../error-kinds.ts';
 import { sentences } from '../logged-words.ts';
 import { type Attempt, attemptsFor, clientPlaces, clientText } from './attempts.ts';
 
