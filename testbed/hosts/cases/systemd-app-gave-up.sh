@@ -12,6 +12,7 @@ replies OK config set maxmemory 1 && systemctl start shop && within 20 systemctl
 replies OK config set maxmemory 0 && systemctl restart redis-server || broken "Redis stays full"
 dev 'sudo rediscue diagnose'
 says 'shop.service has failed' || wrong "the service isn't named"
+says 'Its last Redis error' || wrong "it gives another reason than the journal"
 paste_fix
 within 10 replies paid get order || wrong "the app stays down"
 right "the app is started again"

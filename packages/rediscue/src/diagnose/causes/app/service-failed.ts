@@ -4,10 +4,11 @@ import { serverStartMs } from '../../../facts/info.ts';
 import { errorRow } from '../../../redis/errors/table/index.ts';
 import { type CauseFinding, defineCause, type EndpointView } from '../define.ts';
 import { deadServer } from '../example-servers.ts';
-import { fix, ownUnit } from '../fixes/index.ts';
+import { fix } from '../fixes/index.ts';
 import { startFailedService } from '../fixes/manager.ts';
 import { stateOf } from './health-checks.ts';
 import { hasAddress, isFailure, loggedErrors } from './logged-errors.ts';
+import { startedEarly } from './started-before-redis.ts';
 
 /** An error with which this server has refused all writes. Its counters have no times, so this is only a hint. */
 function refusalOf(at: EndpointView, { atMs }: FailedService): string | undefined {
@@ -61,7 +62,7 @@ export default defineCause({
     // A start alone doesn't help these, and their own findings say what does.
     const explained = [
       ...loggedErrors(project).map((error) => isFailure(error) && error.found?.unit?.name),
-      ...servers.flatMap((at) => ownUnit(at)?.earlyApps ?? []),
+      ...servers.flatMap(startedEarly),
     ];
     return services.filter(({ name }) => !explained.includes(name)).flatMap((each) => findingOf(each, servers));
   },

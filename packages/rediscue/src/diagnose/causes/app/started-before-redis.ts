@@ -1,7 +1,17 @@
-import { defineCause } from '../define.ts';
+import { errorRow } from '../../../redis/errors/table/index.ts';
+import { defineCause, type EndpointView } from '../define.ts';
 import { serverProcess } from '../example-parts.ts';
 import { debianUnit, fromDebian } from '../example-units.ts';
 import { fix, ownUnit, run, systemctl } from '../fixes/index.ts';
+
+/** Without those that got a reply: they failed for another reason, and Redis was restarted afterwards. */
+export function startedEarly(at: EndpointView): string[] {
+  const failed = at.machine.get('foundLogs')?.failedServices ?? [];
+  return (ownUnit(at)?.earlyApps ?? []).filter((app) => {
+    const row = errorRow(failed.find(({ name }) => name === app)?.error ?? '');
+    return row?.origin !== 'reply' || row.kind === 'loading';
+  });
+}
 
 export default defineCause({
   code: 'app/started-before-redis',
@@ -16,8 +26,8 @@ export default defineCause({
   source: 'systemd.unit(5)',
   detect: (at) => {
     const unit = ownUnit(at);
-    if (unit?.earlyApps === undefined) return null;
-    return unit.earlyApps.map((app) => {
+    if (!unit) return null;
+    return startedEarly(at).map((app) => {
       const folder = `/etc/systemd/system/${app}.d`;
       const file = `${folder}/after-${unit.name.replace(/\.service$/, '')}.conf`;
       return {
@@ -43,6 +53,23 @@ export default defineCause({
         recordedFrom: fromDebian,
       },
     ],
-    good: [{ name: 'no app has failed', facts: { process: serverProcess(), unit: debianUnit({ earlyApps: [] }) } }],
+    good: [
+      { name: 'no app has failed', facts: { process: serverProcess(), unit: debianUnit({ earlyApps: [] }) } },
+      {
+        name: 'the app exited because Redis was full, and then Redis was restarted',
+        facts: {
+          endpoints: {
+            '127.0.0.1:6379': { process: serverProcess(), unit: debianUnit({ earlyApps: ['shop.service'] }) },
+          },
+          machine: {
+            foundLogs: {
+              logs: [],
+              editedMs: 0,
+              failedServices: [{ name: 'shop.service', atMs: 0, error: 'reply/oom', address: null }],
+            },
+          },
+        },
+      },
+    ],
   },
 });
