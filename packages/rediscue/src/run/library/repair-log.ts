@@ -71,6 +71,7 @@ export const repairLog = defineRunbook({
       container: data.container,
       ...(keys + commands > 0 && { loads: 'log' }),
     });
+    const zeros = at.get('data')?.appendOnly?.parts.at(-1)?.zeroBytes ?? 0;
     // A file that was cut doesn't show how long it was.
     const loss = file.includes('.base.')
       ? `Only ${readable} can be read. Other keys and later writes can't be used, and are lost.`
@@ -88,7 +89,7 @@ export const repairLog = defineRunbook({
         ...start,
       ],
       notes: [
-        lostBytes === 0 && !file.includes('.base.') ? 'Every write in these files is kept.' : loss,
+        lostBytes <= zeros && !file.includes('.base.') ? 'Every write in these files is kept.' : loss,
         ...(await backupNotes(situation)),
         ...startNote(start, at),
       ],

@@ -114,11 +114,11 @@ export default defineCause({
               {
                 title:
                   room(at) === null
-                    ? `Raise the limit to ${bytes(raised * mebibyte)}, if the machine has room${ifCache}`
-                    : `Raise the limit to ${bytes(raised * mebibyte)}. The machine has room for that${ifCache}`,
+                    ? `Raise the limit to ${bytes(raised * mebibyte)}, if the machine has room`
+                    : `Raise the limit to ${bytes(raised * mebibyte)}. The machine has room for that`,
                 runbook: 'raise-memory-limit',
               },
-            ),
+            ).map((action) => ({ ...action, title: action.title.replace(/\.$/, '') + ifCache })),
           ),
         !isCache && evict,
         fix('See what takes the memory, and let the application set a TTL', showKeys(at)),
