@@ -43,6 +43,7 @@ export async function readProjectFiles(
     filesIn,
     projectModel,
     readersFor,
+    startedFiles,
     unreadable,
     withDevelopment,
     withLeftOut,
@@ -54,13 +55,14 @@ export async function readProjectFiles(
   const { opened, running } =
     (named && { opened: { engines: Promise.resolve(named.engines) }, running: named.running }) ??
     (hasCompose ? await openedEngines(environment, budgetMs, signal) : { opened: {}, running: [] });
+  const engines = 'engines' in opened ? ((await opened.engines?.catch(() => null))?.engines ?? []) : [];
+  files.started = startedFiles(engines, project);
   const readers = await readersFor(files.paths);
   until = Math.max(until, performance.now() + budgetMs * minShare);
   const model =
     cluster === null
       ? withStackOf(ownStack, projectModel(files, readers, running))
       : projectModel(...(await besideCluster(cluster, files, readers)), running);
-  const engines = 'engines' in opened ? ((await opened.engines?.catch(() => null))?.engines ?? []) : [];
   for (const each of model.programs) each.fact = asStarted(each.fact, engines, project);
   cluster?.takeFiles(model.targets);
   return {

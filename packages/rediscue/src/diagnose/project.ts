@@ -96,4 +96,4 @@ export function envFileLayers(files: Files): SettingsLayer[] {
     .map(({ folder, variables: own }) => ({ from: 'file', folder, variables: own }));
 }
 
-export { asStarted } from './started-projects.ts';
+export { asStarted, startedFiles } from './started-projects.ts';

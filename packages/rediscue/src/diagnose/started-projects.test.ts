@@ -5,12 +5,30 @@ import { World } from '../../../../testbed/index.ts';
 import { realFolder } from '../redis/target/compose-origin.ts';
 import { composeUp } from './causes/fixes/steps.ts';
 import { filesIn, projectModel, readersFor } from './files/project/index.ts';
-import { asStarted } from './started-projects.ts';
+import { asStarted, startedFiles } from './started-projects.ts';
 
 const redis = 'name: shop\nservices:\n  redis:\n    image: redis:8\n';
 const more = 'services:\n  redis:\n    restart: always\n';
 const both = { 'compose.yaml': redis, 'compose.override.yaml': more };
 type Started = [project: string, state: string, ...files: string[]];
+
+async function programsOf(texts: Record<string, string>, started: Started[], ageMs = 0) {
+  await using world = new World();
+  const folder = realFolder(world.folder);
+  for (const [path, text] of Object.entries(texts)) {
+    mkdirSync(dirname(join(folder, path)), { recursive: true });
+    writeFileSync(join(folder, path), text);
+  }
+  const listed = started.map(([project, state, ...files]) => ({
+    ...{ id: '', names: [], image: '', command: '', state, service: 'redis', hostPorts: [], addresses: [] },
+    createdMs: Date.now() - ageMs,
+    call: { origin: { project, folder, fileFolders: [] }, files, envFiles: [] },
+  }));
+  const found = Object.assign(filesIn(folder), { started: startedFiles([{ listed }], folder) });
+  return projectModel(found, await readersFor(found.paths)).programs.map(({ fact }) =>
+    asStarted(fact, [{ runtime: 'docker', listed }], folder),
+  );
+}
 
 test.each<[string, Record<string, string>, Started[], string, number?]>([
   ['an included file', { 'compose.yaml': 'include: [infra/redis.yml]', 'infra/redis.yml': redis }, [], ''],
@@ -35,22 +53,26 @@ test.each<[string, Record<string, string>, Started[], string, number?]>([
     '',
   ],
 ])('the command starts the same project: %s', async (_, texts, started, options, ageMs = -60_000) => {
-  await using world = new World();
-  const folder = realFolder(world.folder);
-  for (const [path, text] of Object.entries(texts)) {
-    mkdirSync(dirname(join(folder, path)), { recursive: true });
-    writeFileSync(join(folder, path), text);
-  }
-  const listed = started.map(([project, state, ...files]) => ({
-    ...{ id: '', names: [], image: '', command: '', state, service: 'redis', hostPorts: [], addresses: [] },
-    createdMs: Date.now() - ageMs,
-    call: { origin: { project, folder, fileFolders: [] }, files, envFiles: [] },
-  }));
-  const found = filesIn(folder);
-  const commands = projectModel(found, await readersFor(found.paths)).programs.map(({ fact }) =>
-    composeUp(asStarted(fact, [{ runtime: 'docker', listed }], folder))
-      .argv.slice(2, -3)
-      .join(' '),
-  );
+  const commands = (await programsOf(texts, started, ageMs)).map((each) => composeUp(each).argv.slice(2, -3).join(' '));
   expect(commands).toEqual([options]);
+});
+
+test.each<[Started[], string]>([
+  [[['shop', 'running', 'compose.prod.yaml']], 'compose.prod.yaml'],
+  [[['shop', 'restarting', 'compose.yaml', 'compose.prod.yaml']], 'compose.prod.yaml'],
+  [[['shop', 'exited', 'compose.prod.yaml']], 'compose.yaml'],
+  [[['shop', 'running', 'compose.test.yaml']], 'compose.yaml'],
+  [
+    [
+      ['live', 'running', 'compose.prod.yaml'],
+      ['shop', 'exited', 'compose.yaml'],
+    ],
+    'compose.yaml',
+  ],
+])('with the containers %j, the image is set in %s', async (started, file) => {
+  const programs = await programsOf(
+    { 'compose.yaml': redis, 'compose.prod.yaml': redis, 'compose.test.yaml': redis },
+    started,
+  );
+  expect(programs.filter(({ variant }) => variant === null).map(({ image }) => image?.place.file)).toEqual([file]);
 });

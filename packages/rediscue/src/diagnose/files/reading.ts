@@ -74,6 +74,8 @@ export interface Files {
    * shell's.
    */
   readonly environment: Readonly<Record<string, string | undefined>>;
+  /** The compose files and env files that a folder's running Redis was started from, by that folder. */
+  started?: ReadonlyMap<string, { paths: string[]; envFiles: string[] }>;
   /** The value under these keys in the application's settings files; null if they have none, or disagree. */
   setting?(keys: readonly string[]): Entry | null;
 }

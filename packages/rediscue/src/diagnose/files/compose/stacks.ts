@@ -28,9 +28,15 @@ export function stacksOf(session: Session, paths: readonly string[]): { own: Sta
     const byEnvFile = named.find(({ paths: [first = ''], envFiles }) =>
       [dirname(first), dirname(envFiles[0] ?? '')].includes(folder),
     );
+    const started = byEnvFile === undefined && base !== null ? startedInstead(session, folder, names) : null;
     const main =
-      byEnvFile?.paths ?? devcontainerFiles(session.files, folder) ?? [base, override].filter((path) => path !== null);
-    if (main.length > 0 && byEnvFile === undefined) {
+      byEnvFile?.paths ??
+      started?.paths ??
+      devcontainerFiles(session.files, folder) ??
+      [base, override].filter((path) => path !== null);
+    if (started !== null) {
+      own.push({ ...asCalled(started, calls), envFiles: started.envFiles });
+    } else if (main.length > 0 && byEnvFile === undefined) {
       const envFiles = [resolvePath(folder, '.env')];
       const isFound = folder === '.' && main.every((path) => path === base || path === override);
       own.push(asCalled({ paths: main, folder, envFiles, variant: null, isApart: false, isFound }, calls));
@@ -53,6 +59,16 @@ export function stacksOf(session: Session, paths: readonly string[]): { own: Sta
       );
   }
   return { own, byVariant };
+}
+
+/** The project that runs, if it was started with `-f`. The default files would lead to edits without any effect. */
+function startedInstead({ files }: Session, folder: string, names: readonly ComposeName[]): Stack | null {
+  const { paths = [], envFiles = [] } = files.started?.get(folder) ?? {};
+  const variants = names.filter(({ path }) => paths.includes(path)).flatMap(({ variant }) => variant ?? []);
+  const isForTests = variants.some((variant) => /test|e2e|\bci\b/i.test(variant));
+  if (variants.length === 0 || isForTests || !paths.every((path) => files.paths.includes(path))) return null;
+  const read = envFiles.length > 0 ? envFiles : [resolvePath(folder, '.env')];
+  return { paths, folder, envFiles: read, variant: null, isApart: false };
 }
 
 /**
