@@ -44,7 +44,9 @@ function runningApp({ evidence, notChecked }: Report): string | null {
 export function appNotSeen(report: Report, options: RenderOptions): string[] {
   const { width, startCommand } = options;
   const { status, look, app, evidence } = report;
-  if (status !== 'healthy' || look !== 'live' || app === undefined || observedIn(report) !== undefined) return [];
+  // Problems that stop no app don't explain why its container is missing.
+  const works = status === 'healthy' || (status === 'degraded' && missingContainers(report, options).length > 0);
+  if (!works || look !== 'live' || app === undefined || observedIn(report) !== undefined) return [];
   const text = (line: string) => wrap(clean(line), width - 2, '  ');
   if (app === 'works') return text("Your app's health URL says that it can use Redis.");
   const log = evidence.find(({ probe }) => probe === 'appLog')?.data as AppLogFact | undefined;

@@ -2,6 +2,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { z } from 'zod';
 import { changeFile } from '../../common/change-file.ts';
+import { listed } from '../../diagnose/causes/declared/server.ts';
 import { runErrors } from '../errors.ts';
 import { defineOperation, losesNothing, type State } from '../operation.ts';
 import { SharedServer, serverPassword } from '../password-clients.ts';
@@ -38,7 +39,7 @@ type Input = z.infer<typeof Input>;
 export const writePasswords = defineOperation('write-passwords', Input, {
   describe: ({ places, isFirst, source, restart }) => ({
     title:
-      `${source === null ? 'Remove the password from' : 'Write the new password to'} ${listed(places)}` +
+      `${source === null ? 'Remove the password from' : 'Write the new password to'} ${placesText(places)}` +
       `${restart === null ? '' : ', and restart the application'}`,
     changes: places.map(({ file, lines }) => ({
       what: `${file}, line ${lines.join(', ')}`,
@@ -85,14 +86,13 @@ export const writePasswords = defineOperation('write-passwords', Input, {
     const { source, restart, others = [], remarks = [] } = input;
     for (const { file, before, after } of savedFiles(tools)) write(tools, file, before, after);
     await restarted(restart, tools);
-    const files = savedFiles(tools)
-      .map(({ file }) => file)
-      .join(' and ');
+    const files = savedFiles(tools).map(({ file }) => file);
+    const have = files.length > 1 ? 'have' : 'has';
     const todo = restart === null ? '. Restart your application, so that it reads the file again' : '';
     const left = others.length === 0 ? '' : `. ${othersText(others)}`;
     const more = remarks.length === 0 ? '' : `. ${remarks.join(' ')}`;
     return {
-      text: `${files} ${source === null ? 'has no password' : 'has the new password'}${todo}${left}${more}`,
+      text: `${listed(files)} ${have} ${source === null ? 'no' : 'the new'} password${todo}${left}${more}`,
       warning: await commitWarningText(filesWithPassword(input), tools),
     };
   },
@@ -119,7 +119,7 @@ export const writePasswords = defineOperation('write-passwords', Input, {
 const list = 'files.json';
 const restartMs = 300_000;
 
-const listed = (places: Input['places']): string =>
+const placesText = (places: Input['places']): string =>
   places.length > 2 ? `${places.length} files` : places.map(({ file }) => file).join(' and ');
 
 const filesWithPassword = ({ source, places, referring = [] }: Input): string[] =>

@@ -11,6 +11,7 @@ import { containers, exampleContainer, notConnected } from '../example-parts.ts'
 import { change, correct, fix, useAddress } from '../fixes/index.ts';
 import { containersOf, hostOf, portOf } from '../live/index.ts';
 import { nameWithoutService, serviceNameOnRunner } from '../network/on-runner.ts';
+import { nameWithoutPort } from './name-without-port.ts';
 
 /** The compose file is in the application's folder, or in one above it: another project's network is irrelevant. */
 const isBeside = (file: string, folder: string): boolean => {
@@ -155,7 +156,7 @@ export default defineCause({
     );
     const published =
       server?.published.find(({ containerPort }) => containerPort === portOf(at)) ?? server?.published[0];
-    if (!server || !published) return null;
+    if (!server || !published) return nameWithoutPort(at);
     const address = addressText({
       host: isEveryAddress(published.hostAddress) ? '127.0.0.1' : published.hostAddress,
       port: published.hostPort,

@@ -28,7 +28,7 @@ export function stacksOf(session: Session, paths: readonly string[]): { own: Sta
     const byEnvFile = named.find(({ paths: [first = ''], envFiles }) =>
       [dirname(first), dirname(envFiles[0] ?? '')].includes(folder),
     );
-    const started = byEnvFile === undefined && base !== null ? startedInstead(session, folder, names) : null;
+    const started = byEnvFile === undefined ? startedInstead(session, folder, names) : null;
     const main =
       byEnvFile?.paths ??
       started?.paths ??

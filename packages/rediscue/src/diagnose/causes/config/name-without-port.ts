@@ -1,0 +1,31 @@
+import { placeOf, sourceText } from '../declared/places.ts';
+import type { CauseFinding, EndpointView } from '../define.ts';
+import { declaredStart, edit, fix, run } from '../fixes/index.ts';
+import { containersOf, hostOf, portOf } from '../live/index.ts';
+
+/** An app that was watched on the host uses the name of a compose service that publishes no port. */
+export function nameWithoutPort(at: EndpointView): CauseFinding | null {
+  const [host, port, service] = [hostOf(at), portOf(at), declaredStart(at)];
+  const server = containersOf(at).find((each) => each.state === 'running' && [each.service, each.name].includes(host));
+  if (!server || service?.format !== 'compose' || service.hostNetwork || !at.machine.get('observed')) return null;
+  const place = placeOf(at.target, 'host');
+  return {
+    which: at.target.name,
+    summary:
+      `The name ${host} in ${sourceText(at.target)} works only between containers, but your app runs on the host. ` +
+      `The container ${server.name} publishes no port there.`,
+    why: `${host} is a name between containers, but the application runs on the host`,
+    evidence: ['containers', 'resolve'],
+    where: place,
+    remedies: fix(
+      `Publish the port, and use 127.0.0.1 on the host. Containers still need the name ${host}`,
+      [
+        service.ports.length === 0 &&
+          edit(service.place, `add \`ports: ["127.0.0.1:${port}:${port}"]\` to \`${service.name}\``),
+        place !== undefined && edit(place, `replace the host ${host} with 127.0.0.1`),
+        run('rediscue', 'run', 'recreate-container'),
+      ],
+      { keepsData: true },
+    ),
+  };
+}
