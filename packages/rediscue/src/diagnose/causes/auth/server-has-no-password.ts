@@ -16,7 +16,21 @@ import {
 } from '../define.ts';
 import { consumer, loginRefused } from '../example-parts.ts';
 import type { ExampleFacts } from '../examples.ts';
-import { type Action, change, changeUser, correct, declaredStart, edit, fix, setPassword } from '../fixes/index.ts';
+import { appsPasswordForServer } from '../fixes/compose-password.ts';
+import {
+  type Action,
+  change,
+  changeUser,
+  composeUp,
+  correct,
+  declaredStart,
+  edit,
+  fix,
+  lossBy,
+  run,
+  type Step,
+  setPassword,
+} from '../fixes/index.ts';
 import { hostOf, hurt, isSentinel, portOf, quoted } from '../live/index.ts';
 import { applicationRules } from './acl-rules.ts';
 import { filesThatAgree } from './auth-examples.ts';
@@ -43,15 +57,26 @@ function giveCredentials(at: EndpointView, user: string | null): Action[] {
   const ignored = ignoredPassword(start, at.target.project.programs);
   // The runbook writes a compose service's command, and creates its container again.
   const runbook = start.format === 'compose' && start.createdIn !== undefined ? now.runbook : null;
+  const load = start.format === 'compose' && loadCommand(at, start);
+  if (load && ignored === null && user === null) {
+    const edits = appsPasswordForServer(at.target, start);
+    return [fix(`Start \`${start.name}\` with the application's password`, [edits, load], { runbook }), now];
+  }
   return [
     fix(
       startWith(start, ignored),
-      edit(ignored?.edit ?? place),
+      [edit(ignored?.edit ?? place), load],
       ignored?.edit ? { edits: [ignored.edit] } : { runbook },
     ),
     now,
   ];
 }
+
+/** Only a new container gets a new command. The runbook carries over the data that compose would lose. */
+const loadCommand = (at: EndpointView, service: ProgramView): Step =>
+  lossBy(at, 'new container') === null
+    ? composeUp(service, service.createdIn, '--no-deps')
+    : run('rediscue', 'run', 'recreate-container', '--target', at.target.name);
 
 const startWith = ({ name }: ProgramView, ignored: IgnoredPassword | null): string =>
   ignored === null

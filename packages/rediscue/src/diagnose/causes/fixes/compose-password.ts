@@ -1,23 +1,31 @@
-import { declarationsOf, isPartAlone, placeOf, sourceOfPart } from '../declared/places.ts';
+import { declarationsOf, isPartAlone, placeOf, sourceOfPart, sourceText } from '../declared/places.ts';
 import { imageFamily } from '../declared/server.ts';
 import type { ProgramView, TargetView } from '../define.ts';
 import { edit, type Step } from './steps.ts';
 
 /** Compose refuses to start without it. An empty one would leave the server open. */
-const password = '${REDIS_PASSWORD:?}';
+const required = (variable: string): string => `\${${variable}:?}`;
+const usualVariable = 'REDIS_PASSWORD';
+
+/** The file whose variables compose puts into the service's definition. */
+const envFileOf = ({ place, compose }: ProgramView): string =>
+  compose?.options.findLast((_, at, all) => all[at - 1] === '--env-file') ?? place.file.replace(/[^/]*$/, '.env');
 
 /** `which`: words for the password. */
-export const passwordInEnvFile = ({ place }: ProgramView, which: string): Step =>
-  edit({ file: place.file.replace(/[^/]*$/, '.env') }, `add a line \`REDIS_PASSWORD=\` with ${which}`);
+export const passwordInEnvFile = (server: ProgramView, which: string, variable = usualVariable): Step =>
+  edit({ file: envFileOf(server) }, `add a line \`${variable}=\` with ${which}`);
 
 /** Makes a compose service ask for that password. */
-export function passwordForServer(server: ProgramView): Step {
+export function passwordForServer(server: ProgramView, variable = usualVariable): Step {
+  const password = required(variable);
   const { name, command, place } = server;
   const option = `--requirepass ${password}`;
   const family = imageFamily(server);
   if (command !== null) {
     const last = command.value.at(-1) ?? '';
-    const form = /\s/.test(last) ? 'inside its quotes' : 'in a list, as two more items';
+    const form = /\s/.test(last)
+      ? 'inside its quotes'
+      : `in a list, as two more items: \`"--requirepass", "${password}"\``;
     return edit(command.place, `end the server's command with \`${option}\` (${form})`);
   }
   if (family === 'official') return edit(place, `add \`command: ${option}\` to \`${name}\``);
@@ -26,12 +34,29 @@ export function passwordForServer(server: ProgramView): Step {
   return edit(place, `give \`${name}\` the \`command\` of its image, followed by \`${option}\``);
 }
 
+/** The edits that make a compose service ask for the password that this target sends. */
+export function appsPasswordForServer(target: TargetView, server: ProgramView): Step[] {
+  const source = sourceOfPart(target, 'password');
+  if (
+    source?.name &&
+    isPartAlone(source, 'password') &&
+    !source.name.endsWith('_FILE') &&
+    source.place?.file === envFileOf(server)
+  )
+    return [passwordForServer(server, source.name)];
+  // Another server of the project may have another password.
+  const variable = `${server.name.toUpperCase().replace(/^\d|\W/g, '_')}_SERVER_PASSWORD`;
+  const which = `the password from ${sourceText(target, 'password')}`;
+  return [passwordInEnvFile(server, which, variable), passwordForServer(server, variable)];
+}
+
 /** Gives it to each setting that has the server's address. Only a compose file can refer to the variable. */
 export const passwordForApps = (target: TargetView, server: ProgramView): Step[] =>
   declarationsOf(target).flatMap((each) => {
     const [place, source] = [placeOf(each, 'host'), sourceOfPart(each, 'host')];
     if (place === undefined || source === undefined) return [];
-    const [value, note] = place.file === server.place.file ? [password, ''] : ['PASSWORD', ', with that password'];
+    const [value, note] =
+      place.file === server.place.file ? [required(usualVariable), ''] : ['PASSWORD', ', with that password'];
     const [from, to] = target.declared?.username ? ['@', `:${value}@`] : ['://', `://:${value}@`];
     if (!isPartAlone(source, 'host')) return edit(place, `change \`${from}\` to \`${to}\`${note}`);
     const variable = target.consumers[0]?.passwordVariable ?? "your app's variable for the password";
