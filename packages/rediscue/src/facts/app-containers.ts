@@ -20,6 +20,8 @@ const AppContainer = z.object({
   startedAt: z.string().nullable(),
   finishedAt: z.string().nullable(),
   networks: z.array(z.string()).optional(),
+  /** Its IP addresses in these networks. */
+  addresses: z.array(z.string()).optional(),
 });
 export type AppContainer = z.infer<typeof AppContainer>;
 

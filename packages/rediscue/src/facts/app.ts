@@ -146,6 +146,8 @@ export const AppLogFact = z.object({
   platform: z
     .object({ name: z.string(), variable: z.object({ name: z.string(), place: FilePlace.nullable() }).nullable() })
     .optional(),
+  /** The app's running containers whose logs were read, and have no unresolved error. */
+  cleanContainers: z.array(z.string()).optional(),
   /** Targets were named, so the application may use servers that were not checked. */
   isBesideNamed: z.literal(true).optional(),
   /** When the file was created and last changed, in ms since 1970. */

@@ -184,7 +184,9 @@ export const ConsumerFact = z.object({
     .nullable()
     .optional(),
   /** Only code, or its own settings, give it this address, and something at `place` could undo that. */
-  doubt: z.object({ kind: z.enum(['condition', 'built-in', 'later-file', 'library']), place: FilePlace }).optional(),
+  doubt: z
+    .object({ kind: z.enum(['condition', 'built-in', 'later-file', 'library', 'variable']), place: FilePlace })
+    .optional(),
   /** The place where its code names a certificate authority that the target doesn't have. */
   authorityAt: FilePlace.optional(),
   /** Variables of its published image that name the server. Nothing sets them, so the image's default counts. */

@@ -8,7 +8,15 @@ import { isInLog } from '../declared/doubt.ts';
 import { inSharedConnections, programs } from '../declared/faults.ts';
 import { localhostOnPlatforms } from '../declared/hosted.ts';
 import { meets, sharesLoopback } from '../declared/neighbours.ts';
-import { declarationsOf, inSettingsFiles, isSetting, placeOf, sourceText } from '../declared/places.ts';
+import {
+  declarationsOf,
+  inSettingsFiles,
+  isHostUnwritten,
+  isSetting,
+  placeOf,
+  sourceText,
+} from '../declared/places.ts';
+import { isSpared } from '../declared/seen-working.ts';
 import { listed, listensOn } from '../declared/server.ts';
 import { runsOnlyTools } from '../declared/tool-command.ts';
 import { defineCause, type ProgramView, type ProjectView } from '../define.ts';
@@ -67,6 +75,12 @@ export default defineCause({
     const used = server.published.find(({ hostPort }) => hostPort === portOf(at))?.containerPort ?? portOf(at);
     const inside = ports.find((port) => port === used) ?? ports[0] ?? 6379;
     const name = server.service ?? server.name;
+    const byName = isHostUnwritten(at.target)
+      ? giveAddress(at.target, { host: hostOf(at), port: portOf(at) ?? inside }, { host: name, port: inside }, null)
+      : correct(at.target, `Use the service name: host ${name}, port ${inside} (${sourceText(at.target)})`, {
+          from: at.subject,
+          to: `${name}:${inside}`,
+        });
     return {
       which: at.target.name,
       summary:
@@ -75,12 +89,7 @@ export default defineCause({
       why: `inside ${who}, ${hostOf(at)} is the container itself`,
       evidence: ['containers', 'target', 'place'],
       where: placeOf(at.target),
-      remedies: single
-        ? createWithHost(at, single.name, server, inside)
-        : correct(at.target, `Use the service name: host ${name}, port ${inside} (${sourceText(at.target)})`, {
-            from: at.subject,
-            to: `${name}:${inside}`,
-          }),
+      remedies: single ? createWithHost(at, single.name, server, inside) : byName,
     };
   },
   inFiles: [
@@ -96,6 +105,7 @@ export default defineCause({
         isTargetReachedInPlace(target)
       )
         return null;
+      if (consumer.unset.length === 0 && isInLog(target) && isSpared(target, consumer)) return null;
       // A variant has its own server, or the one in the file that it extends.
       const servers = declaredServers(project)
         .filter(

@@ -2,9 +2,10 @@ import type { ConsumerFact } from '../../../facts/index.ts';
 import { olderPods, podAppsOf } from '../live/pods.ts';
 import { isUntrusted } from '../tls/certificate.ts';
 import type { EndpointView, TargetView } from '../view.ts';
+import { bypassedInCode } from './seen-working.ts';
 
 export interface Doubt {
-  kind: NonNullable<ConsumerFact['doubt']>['kind'] | 'authority' | 'older-pods';
+  kind: NonNullable<ConsumerFact['doubt']>['kind'] | 'authority' | 'older-pods' | 'bypassed';
   place: NonNullable<ConsumerFact['doubt']>['place'];
 }
 
@@ -17,6 +18,8 @@ export function doubtOf(target: TargetView): Doubt | null {
   const [first] = consumers;
   const older = onlyOlderPods(target);
   if (older) return older;
+  const bypassed = bypassedInCode(target);
+  if (bypassed && !wasSeenInUse(target)) return { kind: 'bypassed', place: bypassed };
   if (first === undefined || !consumers.every(({ doubt, authorityAt }) => doubt ?? authorityAt)) return null;
   if (isInLog(target) || wasSeenInUse(target)) return null;
   if (first.authorityAt && consumers.every(({ authorityAt }) => authorityAt) && entries.some(isOnlyUntrusted))
@@ -74,6 +77,8 @@ export function doubtText({ kind, place: { file, line } }: Doubt): string {
     'built-in': `your app may never use this address: ${at} holds built-in defaults, which other settings can replace`,
     'later-file': `your app may never use this address: its container also gets ${at}`,
     library: `your app may never use this address: ${at} has no entry point, and may be a library`,
+    variable: `your app may never use this address: a variable in ${at} probably replaces it`,
+    bypassed: `your app may never use the address in ${at}: it is connected to Redis at another one, and logs no error`,
     'older-pods': "your app's pods started before its password was last written, so they may work until they restart",
     authority: `your app may trust the certificate: ${at} names a CA. To check with it, set REDIS_TLS_CA_FILE`,
   }[kind];

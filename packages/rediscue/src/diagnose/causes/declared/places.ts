@@ -39,6 +39,12 @@ type Source = TargetFact['sources'][number];
 export const isPartAlone = ({ part, name }: Source, which = ''): boolean =>
   part === which || (partNames[which]?.test(name ?? '') ?? false);
 
+/** Only other parts are set, such as a port and a password. None of their variables can take an address. */
+export function isHostUnwritten(target: TargetView): boolean {
+  const part = sourceOfPart(target, 'host')?.part;
+  return part !== undefined && part !== 'host';
+}
+
 /** The source of one part of the target, if it has its own; otherwise the target's source. */
 export function sourceOfPart(target: TargetView, part?: string): Source | undefined {
   const sources = target.declared?.sources ?? [];

@@ -1,6 +1,6 @@
 import { type Address, addressText } from '../../../common/address.ts';
 import { withoutPassword } from '../../../common/secrets/without-password.ts';
-import { declarationsOf, isPartAlone, placeOf, sourceOfPart } from '../declared/places.ts';
+import { declarationsOf, isHostUnwritten, isPartAlone, placeOf, sourceOfPart } from '../declared/places.ts';
 import type { EndpointView, FilePlace, TargetView } from '../define.ts';
 import { changeInPods } from './pods.ts';
 import { type Action, type Edit, edit, fix, objectAt, run, type Step } from './steps.ts';
@@ -100,8 +100,20 @@ export function useScheme(target: TargetView, title: string, tls: boolean): Acti
   return correct(target, title, sourceOfPart(target)?.part === undefined ? { from, to } : {});
 }
 
+/** The host has no variable, so the client has to get it. */
+function addHost(target: TargetView, { host, port }: Address): Action {
+  const place = target.consumers.find(({ client }) => client)?.client?.place;
+  const isSamePort = target.declared?.addresses[0]?.port === port;
+  const ofPort = isSamePort ? undefined : placeOf(target, 'port');
+  return fix(`Your app sets a port, but no host. Give its client host ${host}, port ${port}`, [
+    place && edit(place, `add the host \`${host}\` beside the port`),
+    ofPort && edit(ofPort, `change the port to ${port}`),
+  ]);
+}
+
 /** Points the application from one server to another, wherever the address is written. */
 export function useAddress(target: TargetView, title: string, from: Address, to: Address): Action {
+  if (isHostUnwritten(target) && from.host !== to.host) return addHost(target, to);
   const [first, ...more] = declarationsOf(target).map((each) => useAddressOnce(each, title, from, to));
   if (first === undefined || more.length === 0) return useAddressOnce(target, title, from, to);
   const all = [first, ...more];

@@ -1,7 +1,7 @@
 import { type Address, addressText } from '../../../common/address.ts';
 import { writtenName } from '../../../facts/source-name.ts';
 import { adviceFor, urlFrom } from '../../clients/advice.ts';
-import { declarationsOf, isPartAlone, isSetting, sourceOfPart } from '../declared/places.ts';
+import { declarationsOf, isHostUnwritten, isPartAlone, isSetting, sourceOfPart } from '../declared/places.ts';
 import { listed } from '../declared/server.ts';
 import type { TargetView } from '../define.ts';
 import { useAddress } from './correct.ts';
@@ -14,7 +14,7 @@ type Variable = NonNullable<TargetView['consumers'][number]['given']>[number];
  * another one could read.
  */
 export function giveAddress(target: TargetView, from: Address, to: Address, given: Variable | null): Action {
-  const { place, implicit } = sourceOfPart(target, 'host') ?? {};
+  const { place, implicit } = (isHostUnwritten(target) ? undefined : sourceOfPart(target, 'host')) ?? {};
   const client = target.consumers.find((consumer) => consumer.client)?.client;
   const advice = place ? adviceFor(client?.library ?? '', place.file) : null;
   if (place && implicit === 'address') {

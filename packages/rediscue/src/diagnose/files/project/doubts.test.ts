@@ -175,3 +175,16 @@ describe('the setup for development', () => {
     expect(await liveIn(clone, { APP_ENV: 'staging' })).toEqual([]);
   });
 });
+
+test.each([
+  ['APP_REDIS_URL=redis://redis:6379', 'warning'],
+  ['FLASK_REDIS_URL=redis://redis:6379', 'warning'],
+  ['OTHER_REDIS_URL=redis://redis:6379', 'critical'],
+  ['APP_REDIS_URL=redis://localhost:6379', 'critical'],
+])('%s leaves a setting in code %s', async (environment, severity) => {
+  const faults = await faultsIn({
+    'compose.yaml': `services:\n  web:\n    build: .\n    environment: [${environment}]\n${redis}`,
+    'app.py': "import redis\nREDIS_URL = 'redis://localhost:6379'\nload('APP_')\nredis.from_url(REDIS_URL)\n",
+  });
+  expect(faults).toEqual([`${severity} inferred config/localhost-in-container`]);
+});

@@ -1,3 +1,4 @@
+import { isOwnMachine } from '../../../common/own-machine.ts';
 import { isSourceCode } from '../../../common/source-code.ts';
 import type { ConsumerFact, FilePlace } from '../../../facts/index.ts';
 import type { Target } from '../../../redis/target/index.ts';
@@ -8,6 +9,7 @@ import { readersOf } from './clients-of-target.ts';
 import { settingsFile } from './code-of-program.ts';
 import { type Condition, conditionsAround, isUsuallyMet } from './conditions.ts';
 import type { Consumer } from './consumers.ts';
+import { hostIn } from './given-servers.ts';
 import { isLibraryModule } from './library-modules.ts';
 
 type Doubt = NonNullable<ConsumerFact['doubt']>;
@@ -28,8 +30,26 @@ export function doubtAbout(target: Target, consumer: Consumer, files: Files): Do
   const mounted = mountedSettings(consumer, files);
   if (mounted !== undefined) return { kind: 'later-file', place: { file: mounted } };
   if (!places.every(({ file }) => isSourceCode(file))) return undefined;
+  const overrides = places.map((place) => overrideOf(place, consumer, files));
+  if (overrides[0] && !overrides.includes(undefined)) return { kind: 'variable', place: overrides[0] };
   const switches = readersOf(target, uses).map((use) => switchOf(use, consumer, files));
   return switches[0] && !switches.includes(undefined) ? { kind: 'condition', place: switches[0] } : undefined;
+}
+
+/** These frameworks replace each setting with the variable that has its name behind their prefix. */
+const settingPrefixes = ['FLASK', 'QUART', 'DYNACONF', 'INVENIO'];
+
+/** The place of `APP_CACHE_URL`, for the line `CACHE_URL = …` of a file that names the prefix `APP_`. */
+function overrideOf({ file, line = 0 }: FilePlace, { given }: Consumer, files: Files): FilePlace | undefined {
+  const text = files.text(file) ?? '';
+  const setting = /^\s*([A-Z][A-Z0-9_]+)\s*[:=]/.exec(text.split('\n')[line - 1] ?? '')?.[1];
+  if (setting === undefined) return undefined;
+  const prefixes = [...settingPrefixes, ...(text.match(/(?<=["'])[A-Z]+(?=_["'])/g) ?? [])];
+  const names = prefixes.map((prefix) => `${prefix}_${setting}`);
+  // Another `localhost` changes nothing.
+  const replaces = (value: string | null) => value !== '' && !isOwnMachine(hostIn(value ?? '') ?? 'unknown');
+  const variable = given.flatMap(({ variables }) => variables).find(({ name }) => names.includes(name));
+  return variable?.place && replaces(variable.value) ? variable.place : undefined;
 }
 
 /** Settings about Redis that the container gets, and that no reader took for this application's. */

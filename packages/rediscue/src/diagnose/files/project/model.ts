@@ -52,6 +52,7 @@ import { leftOutIn, markLeftOut } from './unset-references.ts';
 import { unsetOf } from './unset-variables.ts';
 import { usesChannels } from './uses-channels.ts';
 import { withoutAddon } from './without-addon.ts';
+import { isHostInvented } from './without-host.ts';
 import { writtenAddresses } from './written-addresses.ts';
 
 export type { DeclaredTarget, ProjectModel };
@@ -97,13 +98,15 @@ function modelOf(files: Files, readers: readonly Reader[], running: readonly Run
       one.stacks.flatMap((stack) => targetsFromLayers(stack)).map((target) => declared(target, one, servers, files)),
     )
     .filter(({ target, server }) => server !== null && target.credentials.password);
-  for (const consumer of consumers)
-    for (const stack of consumer.stacks) {
+  for (const consumer of consumers) {
+    const byStack = new Map(consumer.stacks.map((stack) => [stack, targetsFromLayers(stack)]));
+    const all = [...byStack.values()].flat();
+    const invented = new Set(all.filter((target) => isHostInvented(target, all, consumer)));
+    for (const [stack, own] of byStack) {
       const leftOut = leftOutIn(stack);
       const altered = alteredIn(stack);
-      for (const target of targetsFromLayers(stack)) {
-        if (isPortAlone(target, consumer)) continue;
-        if (isHostUnknown(target, consumer)) continue;
+      for (const target of own) {
+        if (invented.has(target)) continue;
         markLeftOut(target, leftOut);
         markAltered(target, altered);
         markClientBehaviour(target, consumer.uses, stack);
@@ -116,6 +119,7 @@ function modelOf(files: Files, readers: readonly Reader[], running: readonly Run
       const off = offSwitchIn(stack);
       if (off?.place) switches.push({ kind: 'off-switch', name: off.name ?? 'a switch', place: off.place, data: {} });
     }
+  }
   nameApart(targets);
   const hosted = hostedClients(reading, files);
   const { refused, problems } = refusedFiles(withoutExplained(reading, consumers, files));
@@ -178,10 +182,6 @@ function modelOf(files: Files, readers: readonly Reader[], running: readonly Run
 /** Files, or lines of them, that could not be read, as the report lists them. */
 export const unreadable = ({ problems }: Pick<ProjectModel, 'problems'>): NotChecked[] =>
   problems.map(({ place, why }) => ({ what: `${place.file}${place.line === undefined ? '' : `:${place.line}`}`, why }));
-
-/** A port alone means this machine, unless an image whose code isn't here may take the host from elsewhere. */
-const isHostUnknown = ({ fact }: Target, { runs, uses }: Consumer): boolean =>
-  runs !== 'host' && uses.length === 0 && fact.sources[0]?.part === 'port';
 
 function unneededPassword(
   { target: { fact }, consumers, server }: DeclaredTarget,
@@ -264,10 +264,6 @@ function passwordVariableOf({ credentials, fact }: Target, { uses }: Consumer): 
 
 const isPasswordAssumed = ({ fact }: Target, { uses }: Consumer): boolean =>
   fact.sources.some(({ part }) => part === 'password') && !uses.some(({ means }) => means.endsWith('_PASSWORD'));
-
-/** The host may have a name that only the program in the container knows. */
-const isPortAlone = ({ fact }: Target, { isUnknown, runs }: Consumer): boolean =>
-  isUnknown && runs !== 'host' && fact.sources.every(({ part }) => part !== undefined && part !== 'host');
 
 const loginName = /(REDIS|VALKEY).*(PASS|AUTH|USER|SECRET|TOKEN)/;
 

@@ -17,10 +17,14 @@ export async function checkContainerLogs(
   if (services.length === 0) return;
   const tick = context.clock.tick();
   const logs = await serviceLogs(services, context);
-  const [most] = logs
-    .map((log) => readContainerLog(log, secrets, redisAddresses))
-    .toSorted((a, b) => relevanceOf(b) - relevanceOf(a));
-  if (most !== undefined) context.record('appLog', 'this machine', null, most, tick);
+  const all = logs.map((log) => readContainerLog(log, secrets, redisAddresses));
+  const cleanContainers = all.flatMap(({ container, events, unknown = [] }) =>
+    container?.state === 'running' && unknown.length === 0 && events.every(({ isOver }) => isOver)
+      ? container.name
+      : [],
+  );
+  const [most] = all.toSorted((a, b) => relevanceOf(b) - relevanceOf(a));
+  if (most !== undefined) context.record('appLog', 'this machine', null, { ...most, cleanContainers }, tick);
 }
 
 export function readContainerLog(

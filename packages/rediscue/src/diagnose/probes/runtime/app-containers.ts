@@ -56,6 +56,7 @@ export function describeContainer({ entry }: InspectedContainer, declared: AppSe
     startedAt,
     finishedAt,
     networks: entry.networks.map((network) => network.name),
+    addresses: entry.networks.flatMap(({ address }) => address ?? []),
   };
 }
 
