@@ -1,3 +1,4 @@
+import { addressText } from '../../../common/address.ts';
 import type { ConsumerFact } from '../../../facts/index.ts';
 import { olderPods, podAppsOf } from '../live/pods.ts';
 import { isUntrusted } from '../tls/certificate.ts';
@@ -57,12 +58,14 @@ function isOnlyUntrusted(at: EndpointView): boolean {
 const wasSeenInUse = ({ machine, name }: TargetView): boolean =>
   machine.get('appTrace')?.connections.some(({ target }) => target === name) ?? false;
 
-export const isInLog = ({ machine, entries }: TargetView): boolean =>
-  (machine.get('appLog')?.events ?? []).some(
+export function isInLog({ machine, entries, declared }: TargetView): boolean {
+  // The `localhost` of a container isn't contacted, so it has no entry.
+  const own = [...entries.map(({ subject }) => subject), ...(declared?.addresses.map(addressText) ?? [])];
+  return (machine.get('appLog')?.events ?? []).some(
     ({ isOver, isRedis, kind, address }) =>
-      !isOver &&
-      (address === null ? isRedis || kind === 'tls' : entries.some(({ subject }) => isSameAddress(subject, address))),
+      !isOver && (address === null ? isRedis || kind === 'tls' : own.some((each) => isSameAddress(each, address))),
   );
+}
 
 const isSameAddress = (subject: string, logged: string): boolean =>
   [subject, subject.replace(/:\d+$/, '')].map(withOneLoopback).includes(withOneLoopback(logged));

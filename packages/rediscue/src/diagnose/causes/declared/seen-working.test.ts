@@ -7,7 +7,7 @@ const addresses = { web: '172.18.0.3', worker: '172.18.0.4' };
 const service = (name: string) => `  ${name}:\n    build: .\n    environment: { REDIS_URL: "${url}" }\n`;
 
 async function found(connected: string[], isWorkerFailing: boolean): Promise<string[]> {
-  const log = withLog(isWorkerFailing ? [event({ address: null })] : [], {
+  const log = withLog(isWorkerFailing ? [event({ address: 'localhost:6379' })] : [], {
     container: { name: 'worker', runtime: 'docker', state: 'running' },
     cleanContainers: isWorkerFailing ? ['web'] : ['web', 'worker'],
   });
