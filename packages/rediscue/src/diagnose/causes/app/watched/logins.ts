@@ -5,6 +5,7 @@ import { change } from '../../fixes/index.ts';
 import { stateOf } from '../health-checks.ts';
 import { sentences, settingOf } from '../logged-words.ts';
 import { type AppFinding, type Attempt, about, clientPlaces, clientText, guessedClientText } from './attempts.ts';
+import { passTls } from './variables.ts';
 
 /** `REDIS_URL (.env:1)`, `app.ini:4`. */
 function sourceOf({ name, place }: DeclaredPassword): string {
@@ -117,10 +118,9 @@ export function otherScheme(attempt: Attempt): AppFinding | null {
       ? `${clientText(attempt)} connects to ${address} with TLS, but Redis works there without it, as ${setting} says.`
       : `${clientText(attempt)} connects to ${address} without TLS, but Redis needs TLS there, as ${setting} says.`,
     where: [client, declared ? placeOf(declared) : line],
-    remedies: change(
-      connection.tls ? "Remove the client's TLS option" : 'Give the client the whole URL, or switch on its TLS option',
-      client[0],
-    ),
+    remedies: connection.tls
+      ? change("Remove the client's TLS option", client[0])
+      : passTls(attempt, declared, client[0]),
   };
 }
 

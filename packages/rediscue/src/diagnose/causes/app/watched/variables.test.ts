@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { TargetView } from '../../define.ts';
 import { type Attempt, isInCode } from './attempts.ts';
 import { calledAt, client, connection, observed } from './examples.ts';
-import { passAddress, readUnset } from './variables.ts';
+import { passAddress, passTls, readUnset } from './variables.ts';
 
 test('of a host and a port that are not set, the host is named', () => {
   const variables = ['REDIS_HOST', 'REDIS_PORT'].map((name, at) => ({
@@ -36,4 +36,14 @@ test.each([
 ])('an address from %s is a prediction: %s', (file, isPrediction) => {
   const sources = [{ kind: 'file', name: 'REDIS_URL', place: { file, line: 1 } }];
   expect(isInCode({ declared: { sources } } as unknown as TargetView)).toBe(isPrediction);
+});
+
+test.each([
+  ['bull', /whole URL, with its password.*no URL.*password: decodeURIComponent\(url.password\), tls: \{\}/],
+  ['ioredis', /Add `tls: \{\}`/],
+])('the fix for a client of %s without TLS has its own options', (through, text) => {
+  const clients = [client({ madeAt: { ...calledAt('a.js', 1), through } })];
+  const attempt = { observed: observed({ clients }), connection: connection() } as Attempt;
+  const declared = { declared: { sources: [], password: { set: true } }, consumers: [] } as unknown as TargetView;
+  expect(passTls(attempt, declared, { file: 'a.js', line: 1 }).title).toMatch(text);
 });

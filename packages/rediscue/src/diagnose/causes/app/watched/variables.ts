@@ -185,30 +185,62 @@ function libraryAt({ observed, connection }: Attempt, declared: TargetView | und
   return inSource ?? (/\.[cm]?[jt]sx?$/.test(file) ? adviceNames[called] : undefined) ?? called;
 }
 
+function urlVariable(declared: TargetView | undefined): string | null {
+  const source = settingFor(declared);
+  const name = source ? writtenName(source) : null;
+  return /ur[il]/i.test(name ?? '') ? name : null;
+}
+
+/**
+ * Bull 3 ignores a URL in `redis`, drops the TLS of its URL argument, and may drop that whole argument beside `redis`.
+ * All versions read the parts.
+ */
+function partsForBull(
+  declared: TargetView | undefined,
+  variable: string | null,
+  address: string,
+  place: FilePlace | undefined,
+  tls = declared?.declared?.tls,
+): Action {
+  const { password, username, database } = declared?.declared ?? {};
+  const parts = [
+    'host: url.hostname, port: Number(url.port || 6379)',
+    username && 'username: url.username',
+    (!declared || password?.set) && 'password: decodeURIComponent(url.password)',
+    database && `db: ${database}`,
+    tls && 'tls: {}',
+  ].filter(Boolean);
+  // A password is never printed, and a URL without it wouldn't work.
+  const whole = declared && !password?.set && !username ? `'redis://${address}'` : null;
+  const url = variable ? `process.env.${variable}` : whole;
+  const first = url
+    ? `Add \`const url = new URL(${url})\``
+    : 'Put your whole URL, with its password, into `const url = new URL(…)`';
+  return change(`${first}. Then give Bull these options, and no URL: \`{ redis: { ${parts.join(', ')} } }\``, place);
+}
+
+/** What to write so that a client uses TLS. */
+export function passTls(attempt: Attempt, declared: TargetView | undefined, place: FilePlace | undefined): Action {
+  const library = place && libraryAt(attempt, declared, place);
+  if (library === 'bull') return partsForBull(declared, urlVariable(declared), attempt.address, place, true);
+  return change(tlsOptions[library ?? ''] ?? 'Give the client the whole URL, or switch on its TLS option', place);
+}
+
+const tlsOptions: Readonly<Record<string, string>> = {
+  ioredis: "Add `tls: {}` to the client's options",
+  bullmq: 'Add `tls: {}` to the options in `connection`',
+};
+
 /** What to write so that a client at its default gets the address. */
 export function passAddress(
   attempt: Attempt,
   { address, declared }: { address: string; declared?: TargetView },
   place: FilePlace | undefined,
 ): Action {
-  const source = settingFor(declared);
-  const name = source ? writtenName(source) : null;
-  const variable = /ur[il]/i.test(name ?? '') ? name : null;
+  const variable = urlVariable(declared);
   const library = place && libraryAt(attempt, declared, place);
   const what = variable ?? `the URL of ${address}`;
-  // Bull 3 ignores a URL in `redis`, and Nest has no other place for one. All versions read its parts.
-  if (library === 'bull') {
-    const { password, username, database, tls } = declared?.declared ?? {};
-    const parts = [
-      'host: url.hostname, port: Number(url.port || 6379)',
-      username && 'username: url.username',
-      password?.set && 'password: decodeURIComponent(url.password)',
-      database && `db: ${database}`,
-      tls && 'tls: {}',
-    ].filter(Boolean);
-    const url = variable ? `process.env.${variable}` : `'redis://${address}'`;
-    return change(`Give Bull the parts of \`url = new URL(${url})\`: \`redis: { ${parts.join(', ')} }\``, place);
-  }
+  if (library === 'bull') return partsForBull(declared, variable, address, place);
   const form = place && urlFrom(variable, library ?? '', place.file);
   return change(form ? `Pass ${what} to the client, as in \`${form}\`` : `Pass ${address} to the client`, place);
 }
