@@ -1,5 +1,6 @@
 import { addressText } from '../common/address.ts';
 import { usesSudo } from '../common/os/root.ts';
+import { isOwnMachine } from '../common/own-machine.ts';
 import { stopwatch, wasLate } from '../common/own-time.ts';
 import { version } from '../common/version.ts';
 import type { Facts } from '../facts/index.ts';
@@ -30,16 +31,27 @@ export async function gather(
 ): Promise<Facts> {
   const takenAt = new Date().toISOString();
   const stop = new AbortController();
-  const context = new ProbeContext(options, AbortSignal.any([signal, stop.signal]));
+  let beginWindow: () => void;
+  const window = new Promise<void>((resolve) => {
+    beginWindow = resolve;
+  });
+  const onWindow = () => {
+    options.onWindow?.();
+    beginWindow();
+  };
+  const context = new ProbeContext({ ...options, onWindow }, AbortSignal.any([signal, stop.signal]));
   const run: Run = { model, context, cluster, unfinished: new Set(), unanswered: new Set() };
   using waited = stopwatch();
   if (model !== null) recordDeclared(model, context);
   if (options.said) context.record('appLog', thisMachine, null, options.said, context.clock.tick());
   const declared = new Map(model?.targets.map((one) => [one.target, one]));
-  const all = Promise.all([
+  const checked = Promise.all([
     ...targets.map((target) => checkWithRivals(target, declared.get(target) ?? null, run)),
     checkApplication(targets, run),
-  ]).then(() => Promise.all([followLog(run), findLogs(targets, run)]));
+  ]);
+  const all = Promise.all([checked, findServices(targets, checked, window, run)]).then(() =>
+    Promise.all([followLog(run), findLogs(targets, run)]),
+  );
   const isInTime = await endsWithin(all, context.remaining() - cutAheadMs, signal);
   // Facts that come in after the cut would make the verdict depend on luck: the list is closed here.
   const facts: Facts = {
@@ -129,6 +141,22 @@ async function checkApplication(targets: readonly Target[], { context, unfinishe
   const addresses = targets.flatMap(({ fact }) => fact.addresses.map(addressText));
   await probeApp(app, addresses, context);
   unfinished.delete(theApp);
+}
+
+/** Runs while the rates are being measured, so it adds no time. */
+async function findServices(
+  targets: readonly Target[],
+  checked: Promise<unknown>,
+  window: Promise<void>,
+  { context }: Run,
+): Promise<void> {
+  const { findsServices, app } = context.options;
+  const local = targets.filter(
+    ({ fact }) => fact.path !== null || fact.addresses.some(({ host }) => isOwnMachine(host)),
+  );
+  if (!findsServices || app?.log || local.length === 0) return;
+  await Promise.race([checked, window]);
+  await (await import('./probes/machine.ts')).probeServiceJournals(local, checked, context);
 }
 
 /** Comes after the servers: an error that was logged during their check isn't over. */

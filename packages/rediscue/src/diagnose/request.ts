@@ -50,6 +50,8 @@ export interface DiagnoseRequest {
   isAppKnown?: boolean;
   /** Whether the user's own processes in the project are compared with its files. */
   findsRunningApps?: boolean;
+  /** Whether the journals of all services are read, for a named Redis of this machine. */
+  findsServices?: boolean;
   /** One process to compare in their place. Its window is added to the budget. */
   process?: { pid: number; windowMs: number };
   /** Whether an address that only a log names may get a PING: only if a person has started this run. */

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { FilePlace } from './shared.ts';
 import { Suspicions } from './suspects.ts';
+import { SocketFact } from './unit.ts';
 
 /** The answers of the application's own URLs. Subject: this machine; one fact holds all of them. */
 export const AppFact = z.object({
@@ -220,11 +221,17 @@ export const FoundLogsFact = z.object({
       untilMs: z.number(),
       /** The systemd unit whose journal it is. */
       unit: z.object({ name: z.string(), hasFailed: z.boolean() }).optional(),
+      /** A socket that the unit has failed to open, and still may not. */
+      socket: SocketFact.pick({ user: true, obstacle: true, members: true }).extend({ path: z.string() }).optional(),
     }),
   ),
   /** The last change that was seen in the project's code and settings, in ms since 1970. */
   editedMs: z.number(),
   failedServices: z.array(FailedService).optional(),
+  /** The logs are of any service of this machine, so they may be about another Redis. */
+  isOfMachine: z.literal(true).optional(),
+  /** This user may not read a journal that could have the app's errors. */
+  hasClosedJournal: z.literal(true).optional(),
 });
 export type FoundLogsFact = z.infer<typeof FoundLogsFact>;
 export type RecentLog = FoundLogsFact['logs'][number];

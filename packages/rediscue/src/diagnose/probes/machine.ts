@@ -3,6 +3,7 @@
 export { probeFoundLogs } from './app/found-logs.ts';
 export { probeApp } from './app/index.ts';
 export { probeLoggedAddresses } from './app/logged-addresses.ts';
+export { probeServiceJournals } from './app/service-journals.ts';
 export { probeElsewhere } from './elsewhere/index.ts';
 export { probeLocalReplicas } from './elsewhere/replicas.ts';
 export { type Consumers, probeFromContainers, type SeenFrom } from './from-container/index.ts';

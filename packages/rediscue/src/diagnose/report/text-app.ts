@@ -1,5 +1,6 @@
 import { numberText } from '../../common/number-text.ts';
 import { clean, wrap } from '../../common/text/layout.ts';
+import type { FoundLogsFact } from '../../facts/app.ts';
 import type { AppLogFact, HostedLogsFact } from '../../facts/index.ts';
 import { isAboutLog, runningAppPart } from '../../facts/not-checked.ts';
 import type { RunningAppsFact } from '../../facts/running-apps.ts';
@@ -38,6 +39,16 @@ function runningApp({ evidence, notChecked }: Report): string | null {
   const servers = [...new Set(app.connections.map(({ to }) => to))].slice(0, 3).join(', ');
   const seen = servers ? `and connects to ${servers}. ${noProof}` : 'but no TCP connection to Redis was seen.';
   return `${app.program} (PID ${app.pid}) is running, ${seen}`;
+}
+
+/** The app may be a service that fails right now, and says so where this user can't see it. */
+export function closedJournal({ status, app, evidence }: Report, { again, width }: RenderOptions): string[] {
+  const found = evidence.find(({ probe }) => probe === 'foundLogs')?.data as FoundLogsFact | undefined;
+  if (status !== 'healthy' || app === 'works' || !found?.hasClosedJournal) return [];
+  const text = 'If your app is a service, root can read its errors in the journal';
+  return again
+    ? [...wrap(`${text}:`, width - 2, '  '), `    sudo ${again}`]
+    : wrap(`${text}: add sudo.`, width - 2, '  ');
 }
 
 /** A green tick is about Redis. This says what it covers of the app. */

@@ -10,7 +10,7 @@ import { firstQueueTable } from './queue-table.ts';
 import { type CauseItem, firstFix, itemsOf } from './same-cause.ts';
 import { byFix, type FixItem } from './same-fix.ts';
 import { isUnexplained } from './status.ts';
-import { appNotSeen, loggedError } from './text-app.ts';
+import { appNotSeen, closedJournal, loggedError } from './text-app.ts';
 import { cause, onlyRun, otherwise } from './text-cause.ts';
 import { copyHint, stoppedContainers } from './text-container.ts';
 import { details } from './text-details.ts';
@@ -83,6 +83,7 @@ function brief(report: Report, options: RenderOptions, paint: Paint): string[][]
   const harm = notableHarm(report, shown);
   // A fault fits on one screen.
   const maxHarm = serious.some(isHappening) ? 1 : 3;
+  const journal = closedJournal(report, options);
   const hidden = {
     warnings: lesser.length - warnings.length - current.length,
     folded: foldedLine(folded),
@@ -108,7 +109,7 @@ function brief(report: Report, options: RenderOptions, paint: Paint): string[][]
     firstQueueTable(report, warnings, options),
     appNotSeen(report, options),
     observedIn(report) === undefined ? copyHint(report, options) : [],
-    rootHint(report, options, paint),
+    journal.length > 0 ? journal : rootHint(report, options, paint),
     footer(hidden, warnings.length + current.length > 0, options, paint),
   ];
 }

@@ -66,8 +66,8 @@ async function withRunningApps(options: CheckOptions, context: Context): Promise
   const { running } = options;
   if (running?.pid === undefined) {
     const request = await requestOf(options, context);
-    const isOfProject = request.targets.length === 0 && !request.kubernetes;
-    return running && isOfProject && process.platform !== 'win32' ? { ...request, findsRunningApps: true } : request;
+    if (!running || request.kubernetes || process.platform === 'win32') return request;
+    return request.targets.length === 0 ? { ...request, findsRunningApps: true } : { ...request, findsServices: true };
   }
   const windowMs = durationOf('--window', options.window ?? '10s', 10, 600_000);
   const { namedProcess } = await import('../../diagnose/probes/running/find.ts');

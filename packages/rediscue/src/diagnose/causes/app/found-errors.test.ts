@@ -41,3 +41,30 @@ test.each([
   });
   expect(loggedErrors(projectView(facts))).toMatchObject([{ severity }]);
 });
+
+const path = '/var/run/redis/redis.sock';
+const denied = { error: 'connection/socket-denied', address: path };
+
+test.each([
+  ['this server has counted its refusals', {}, 12, ['critical']],
+  ['this server has refused only the check', {}, 1, []],
+  ['it was logged once', { count: 1 }, 12, []],
+  ['it names another server', { error: 'connection/refused', address: '127.0.0.1:7000' }, 12, []],
+  ["this server's socket is closed to it", denied, 0, ['critical']],
+  ['another socket is closed to it', { ...denied, address: '/run/redis/other.sock' }, 0, []],
+])('an error of any service of the machine: %s', (_, over, refusals, severities) => {
+  const at = new Date(ago(5)).toISOString();
+  const events = [event({ kind: 'no-auth', error: 'reply/noauth', address: null, count: 10, at, ...over })];
+  const log = withLog(events, { from: undefined }).machine.appLog;
+  const obstacle = { kind: 'denied', at: path, owner: 'redis', group: 'redis', mode: '700' };
+  const socket = { path, user: 'shop', members: [] as string[], obstacle };
+  const logs = [{ log, untilMs: ago(5), unit: { name: 'shop.service', hasFailed: false }, socket }];
+  const server = {
+    auth: { openWithoutLogin: false },
+    config: { value: { values: { unixsocket: '/run/redis/redis.sock' } } },
+    info: { value: { uptime_in_seconds: '900', errorstat_NOAUTH: `count=${refusals}` } },
+  };
+  const machine = { foundLogs: { logs, editedMs: 0, isOfMachine: true } };
+  const facts = exampleFacts({ endpoints: { 'redis.example:6379': server }, machine } as ExampleFacts);
+  expect(loggedErrors(projectView(facts)).map(({ severity }) => severity)).toEqual(severities);
+});

@@ -9,6 +9,7 @@ import { type CauseFinding, defineCause, type ProjectView } from '../define.ts';
 import { type Action, change, composeUp, fix, run } from '../fixes/index.ts';
 import { startFailedService } from '../fixes/manager.ts';
 import { hasNoReadyPod } from '../live/index.ts';
+import { closedToService } from '../network/closed-socket.ts';
 import { loadFault } from '../persistence/load-fault.ts';
 import { explainingCodes, isOfConnection, type LoggedError } from './error-kinds.ts';
 import { event, withLog } from './example-looks.ts';
@@ -17,6 +18,7 @@ import { eventPlaces, eventText, follow, lineText, stateOf, usedEndpoints } from
 import { hostedErrors, hostedFinding } from './hosted-errors.ts';
 import { isFailure, loggedErrors, namesOf, wentToDefaultBroker } from './logged-errors.ts';
 import { difference, isClientDefault, pingText, sentences } from './logged-words.ts';
+import { isStillDenied } from './service-errors.ts';
 import { startedAt, startedTooEarly } from './started-too-early.ts';
 import { unaskedPassword } from './unasked-password.ts';
 import { attemptsFor } from './watched/attempts.ts';
@@ -57,6 +59,11 @@ function nextStep({ row, log, event, address, targets, found }: LoggedError): Ac
     return fix("Check the server's files and settings on its machine", run('rediscue', 'diagnose'));
   if (targets.length === 0 && row.origin !== 'client')
     return fix("No Redis URL was found here. To check the server too, add its URL, or run this in your app's folder");
+  if (found?.unit && !found.unit.hasFailed && row.kind === 'no-auth')
+    return fix(
+      `Give the password to each client of ${found.unit.name}, and restart it. To find the client's line, run ` +
+        "`rediscue diagnose --` with the app's start command, in its folder",
+    );
   if (found?.unit)
     return fix(
       `Fix what applies, and restart ${found.unit.name}`,
@@ -121,6 +128,11 @@ function localhostInService(
   };
 }
 
+function deniedSocket(error: LoggedError): Partial<CauseFinding> | null {
+  const at = error.targets[0]?.entries[0];
+  return at && error.found && isStillDenied(error, error.found) ? closedToService(at, error.found) : null;
+}
+
 function findingOf(error: LoggedError, project: ProjectView): CauseFinding {
   const { log, event, row, severity, address, looked, targets, isOtherAddress, doubt } = error;
   const [working] = targets.filter((target) => stateOf(target) === 'healthy');
@@ -165,6 +177,7 @@ function findingOf(error: LoggedError, project: ProjectView): CauseFinding {
     ...(isFailure(error) &&
       (localhostAtPlatform(error) ??
         localhostInService(error, project) ??
+        deniedSocket(error) ??
         (evidence ? null : ownReadTimeout(error, project)) ??
         unaskedPassword(error) ??
         startedTooEarly(error))),

@@ -18,6 +18,7 @@ import {
   seemsFixed,
   stillHolds,
 } from './past-errors.ts';
+import { isOfCheckedServer, isStillDenied, withOwnSocket } from './service-errors.ts';
 
 const maxErrors = 3;
 const ranks: readonly Severity[] = ['critical', 'error', 'warning', 'info'];
@@ -34,12 +35,15 @@ export function loggedErrors(project: ProjectView): LoggedError[] {
 
 /** The errors in logs that nobody has named. They count only where the check from here finds no fault. */
 function foundErrors(project: ProjectView): LoggedError[] {
-  const errors = (project.machine.get('foundLogs')?.logs ?? []).flatMap((found) =>
+  const { logs = [], isOfMachine } = project.machine.get('foundLogs') ?? {};
+  const errors = logs.flatMap((found) =>
     found.log.events.flatMap((event): LoggedError | [] => {
-      const error = judged(event, found.log, project);
+      const read = judged(event, found.log, project);
+      const error = read && withOwnSocket(read, project);
       if (error === null || hasRestartedSince(error, project)) return [];
+      if (isOfMachine && !isOfCheckedServer(error, found)) return [];
       if (!error.isOtherAddress && error.targets.some((target) => stateOf(target) === 'failing')) return [];
-      const holds = !reportsRedisWorks(project) && stillHolds(error, found, project);
+      const holds = !reportsRedisWorks(project) && (isStillDenied(error, found) || stillHolds(error, found, project));
       const severity = holds ? severityOf(error.row, event, found.log) : 'warning';
       return { ...error, found, severity, doubt: holds ? null : 'not-recent' };
     }),

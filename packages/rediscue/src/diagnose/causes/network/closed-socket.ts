@@ -1,8 +1,24 @@
+import { againWithSudo } from '../../../common/os/root.ts';
+import type { RecentLog } from '../../../facts/app.ts';
+import type { Obstacle } from '../../../facts/unit.ts';
 import { composeService } from '../declared/connections.ts';
 import { hasOwnLines } from '../declared/server.ts';
 import type { CauseFinding, EndpointView } from '../define.ts';
 import { type Action, change, composeUp, fix, run, writeDirective } from '../fixes/index.ts';
 import { connectFailure, hurt } from '../live/index.ts';
+
+type Denial = Extract<Obstacle, { kind: 'denied' }>;
+
+/** /var/run is a link to /run. */
+const plainPath = (path: string): string => path.replace(/^\/var\/run\//, '/run/');
+
+export const isSocketOf = (at: EndpointView, path: string | null | undefined): boolean =>
+  !!path?.startsWith('/') && [at.subject, at.config('unixsocket') ?? ''].map(plainPath).includes(plainPath(path));
+
+const isOpenToGroup = (path: string, { at, mode }: Denial): boolean => (Number(mode[1]) & (at === path ? 2 : 1)) !== 0;
+
+const denialText = (path: string, { at, owner, group, mode }: Denial): string =>
+  `may not open the socket ${path}: ${at === path ? 'it' : at} belongs to ${owner}:${group}, with mode ${mode}.`;
 
 /** The mode of the socket or its folder keeps the user out. */
 export function closedSocket(at: EndpointView): CauseFinding | null {
@@ -10,19 +26,22 @@ export function closedSocket(at: EndpointView): CauseFinding | null {
   const obstacle = socket?.obstacle;
   if (!socket || obstacle?.kind !== 'denied') return null;
   const { user, members, ownsSettings, services = [] } = socket;
-  const { owner, group, mode } = obstacle;
+  const { group } = obstacle;
   const isFile = obstacle.at === at.subject;
-  const letsGroupIn = (Number(mode[1]) & (isFile ? 2 : 1)) !== 0;
+  const letsGroupIn = isOpenToGroup(at.subject, obstacle);
   const isRefused = connectFailure(at) === 'not-permitted';
   const isMember = members.includes(user);
   const isStale = letsGroupIn && isMember;
   const isSeen = services.length > 0;
+  const { logs = [], hasClosedJournal, isOfMachine } = at.machine.get('foundLogs') ?? {};
+  // A service that logs the refusal is the app, whoever asks.
+  const logged = logs.find((each) => isSocketOf(at, each.socket?.path));
+  const ofService = logged && !isSeen && closedToService(at, logged);
+  if (ofService) return { ...hurt(at, 'critical'), ...ofService, evidence: ['connect', 'foundLogs'] };
   // Root got in. The app may well have another user than the person who asks.
   const mayBeOther = !ownsSettings && !isSeen && letsGroupIn && members.length > 0;
   if (!isRefused && !(isSeen && isStale) && (at.infoNumber('connected_clients') !== 1 || mayBeOther)) return null;
-  const why =
-    `may not open the socket ${at.subject}: ${isFile ? 'it' : obstacle.at} belongs to ${owner}:${group}, ` +
-    `with mode ${mode}.`;
+  const why = denialText(at.subject, obstacle);
   const { shared } = socket;
   if (shared) {
     const first = isFile
@@ -35,34 +54,64 @@ export function closedSocket(at: EndpointView): CauseFinding | null {
       remedies: joinGroup(at, shared.app, group, letsGroupIn ? null : first),
     };
   }
-  const open = isFile
-    ? [writeDirective(at, 'unixsocketperm', '770'), run('chmod', '770', at.subject)]
-    : run('chmod', 'g+x', obstacle.at);
   const again = `${ownsSettings ? '' : 'log in again, or '}restart the service of your app`;
   const names = services.join(', ');
   const ofUser = isStale
     ? `This session began before ${user} joined the group ${group}: ${again}`
     : `If your app runs as ${user}, let it in through the group ${group}. Then ${again}`;
-  const ofServices = isStale
-    ? `${names} started before ${user} joined the group ${group}. Restart your app`
-    : `Let ${user} in through the group ${group}, and restart your app`;
+  const doubt =
+    isOfMachine && hasClosedJournal && !isSeen && !isStale
+      ? ` Your app may run as another user than ${user}, and root can see which. ${againWithSudo}`
+      : '';
   // The owner of the settings may run other services too, and one of the clients may be the app.
   const mayWork = !isRefused && ownsSettings && at.infoNumber('connected_clients') !== 1;
   return {
     ...hurt(at, isRefused || isSeen ? 'critical' : 'error'),
     ...(mayWork && { severity: 'warning' }),
-    summary: `The user ${user}${isSeen ? `, who runs ${names},` : ''} ${why}`,
+    summary: `The user ${user}${isSeen ? `, who runs ${names},` : ''} ${why}${doubt}`,
     evidence: ['connect', 'socket'],
-    remedies:
-      // That group opens much more than this socket.
-      !/redis|valkey|keydb/.test(group)
-        ? fix("Run the server with a group that your app's user is in, and with `unixsocketperm 770`")
-        : fix(isSeen ? ofServices : ofUser, [
-            !letsGroupIn && open,
-            !isMember && run('usermod', '-aG', group, user),
-            isSeen && run('systemctl', 'restart', ...services),
-          ]),
+    remedies: letIn(at, { path: at.subject, user, members, obstacle }, services, isSeen ? undefined : ofUser),
   };
+}
+
+/** For a service whose journal says that it may not open the socket. */
+export function closedToService(
+  at: EndpointView,
+  { socket, unit }: RecentLog,
+): Pick<CauseFinding, 'summary' | 'likely' | 'remedies'> | null {
+  const obstacle = socket?.obstacle;
+  if (!socket || !unit || obstacle?.kind !== 'denied') return null;
+  return {
+    summary: `The user ${socket.user}, who runs ${unit.name}, ${denialText(socket.path, obstacle)}`,
+    likely: false,
+    remedies: letIn(at, { ...socket, obstacle }, [unit.name]),
+  };
+}
+
+function letIn(
+  at: EndpointView,
+  { path, user, members, obstacle }: { path: string; user: string; members: readonly string[]; obstacle: Denial },
+  services: readonly string[],
+  title?: string,
+): Action {
+  const { group } = obstacle;
+  // That group opens much more than this socket.
+  if (!/redis|valkey|keydb/.test(group))
+    return fix("Run the server with a group that your app's user is in, and with `unixsocketperm 770`");
+  const [isOpen, isMember] = [isOpenToGroup(path, obstacle), members.includes(user)];
+  const open =
+    obstacle.at === path
+      ? [writeDirective(at, 'unixsocketperm', '770'), run('chmod', '770', path)]
+      : run('chmod', 'g+x', obstacle.at);
+  const ofServices =
+    isOpen && isMember
+      ? `${services.join(', ')} started before ${user} joined the group ${group}. Restart your app`
+      : `Let ${user} in through the group ${group}, and restart your app`;
+  return fix(title ?? ofServices, [
+    !isOpen && open,
+    !isMember && run('usermod', '-aG', group, user),
+    services.length > 0 && run('systemctl', 'restart', ...services),
+  ]);
 }
 
 /** `first`: what has to be done before the group helps. */

@@ -1,6 +1,7 @@
 import { basename, resolve } from 'node:path';
 import { addressText } from '../../../common/address.ts';
 import { dayMs, minuteMs } from '../../../common/duration.ts';
+import { isRoot } from '../../../common/os/root.ts';
 import { isSystemError } from '../../../common/system-error.ts';
 import type { AppLogEvent, RecentLog } from '../../../facts/app.ts';
 import type { Unit } from '../../../facts/unit.ts';
@@ -8,6 +9,7 @@ import { errorRow } from '../../../redis/errors/table/index.ts';
 import { passwordsOf } from '../../../redis/target/passwords-of.ts';
 import type { Target } from '../../../redis/target/types.ts';
 import type { ProbeContext } from '../context.ts';
+import { socketOfService } from '../host/socket-fact.ts';
 import { type JournalEntry, readJournal, sinceStart } from '../systemd/journal.ts';
 import { hasSystemd, showUnits } from '../systemd/units.ts';
 import { failedService } from './failed-service.ts';
@@ -17,13 +19,13 @@ import { tailOf } from './log/tail.ts';
 import { logsIn } from './usual-logs.ts';
 
 const recentMs = 10 * minuteMs;
-const maxUnits = 6;
+export const maxUnits = 6;
 /** The newest file is often a log of requests. */
 const maxFiles = 3;
 const maxLines = 300;
 const notOfApp = /(?:^|[-_.])(?:test(?:s|ing)?|r?spec|pytest|phpunit|cucumber|e2e|redis|valkey|sentinel)\d*[-_.]/i;
 
-interface Search {
+export interface Search {
   project: string;
   /** Earlier errors are left out. */
   sinceMs: number;
@@ -49,15 +51,21 @@ export async function probeFoundLogs(targets: readonly Target[], context: ProbeC
   const read = await Promise.all(
     units.map(async (unit) => ({ unit, entries: await readJournal(unit, context.signal) })),
   );
-  const journals = read.flatMap(({ unit, entries }) => errorsOfUnit(unit, entries, search, context));
+  const journals = read.flatMap(({ unit, entries }) =>
+    errorsOfUnit(unit, sinceStart(entries ?? [], startMs(unit)), search),
+  );
+  const closed = read.filter(({ entries }) => entries === null);
+  for (const { unit } of closed) context.skip(`the journal of ${unit.name}`, 'this user sees no entries in it');
+  const hasClosedJournal = closed.length > 0 && !isRoot();
   const failedServices = read.flatMap(({ unit, entries }) => failedService(unit, entries, search) ?? []);
   const sinceMs = Math.max(search.sinceMs, ...units.map((unit) => startMs(unit) + (hasFailed(unit) ? 0 : 1000)));
   const logs = journals.length > 0 ? journals : await errorsInFiles({ ...search, sinceMs });
-  if (logs.length + failedServices.length === 0) return;
-  context.record('foundLogs', 'this machine', null, { logs, failedServices, editedMs: lastEditMs(project) }, tick);
+  if (logs.length + failedServices.length === 0 && !hasClosedJournal) return;
+  const fact = { logs, failedServices, editedMs: lastEditMs(project), ...(hasClosedJournal && { hasClosedJournal }) };
+  context.record('foundLogs', 'this machine', null, fact, tick);
 }
 
-const startMs = ({ startedAt }: Unit): number => Date.parse(startedAt ?? '');
+export const startMs = ({ startedAt }: Unit): number => Date.parse(startedAt ?? '');
 const hasFailed = ({ state }: Unit): boolean => state === 'failed' || state === 'waiting';
 
 async function startedUnits(project: string, signal: AbortSignal): Promise<Unit[]> {
@@ -72,17 +80,24 @@ async function startedUnits(project: string, signal: AbortSignal): Promise<Unit[
     .slice(0, maxUnits);
 }
 
-function errorsOfUnit(unit: Unit, entries: JournalEntry[] | null, search: Search, context: ProbeContext): RecentLog[] {
-  const file = `the journal of ${unit.name}`;
-  if (entries === null) context.skip(file, 'this user sees no entries in it');
-  const lines = sinceStart(entries ?? [], startMs(unit)).flatMap(({ text, atMs }) =>
-    text.split(/\r\n?|\n/).map((line) => ({ line, atMs })),
-  );
+export function errorsOfUnit(unit: Unit, entries: readonly JournalEntry[], search: Search): RecentLog[] {
+  return errorsInJournal(unit.name, entries, search).map((found) => {
+    const path = found.log.events.findLast(({ error }) => error === 'connection/socket-denied')?.address;
+    const socket = path?.startsWith('/') ? socketOfService(path, unit) : undefined;
+    return { ...found, unit: { name: unit.name, hasFailed: hasFailed(unit) }, ...(socket && { socket }) };
+  });
+}
+
+export function errorsInJournal(name: string, entries: readonly JournalEntry[], search: Search): RecentLog[] {
+  const file = `the journal of ${name}`;
+  const lines = entries
+    .slice(-maxLines)
+    .flatMap(({ text, atMs }) => text.split(/\r\n?|\n/).map((line) => ({ line, atMs })));
   const text = lines.map(({ line }) => line).join('\n');
   const times = lines.map(({ atMs }) => new Date(atMs).toISOString());
   const log = readAppLog(file, { text, times, skippedBytes: 0, skippedLines: null }, search);
   const untilMs = lines.at(-1)?.atMs ?? 0;
-  return withRecentErrors({ log, untilMs, unit: { name: unit.name, hasFailed: hasFailed(unit) } }, search);
+  return withRecentErrors({ log, untilMs }, search);
 }
 
 export async function errorsInFiles(search: Search): Promise<RecentLog[]> {

@@ -19,6 +19,20 @@ const serviceAround = (pid: number): string | undefined =>
     readProc(procPath(pid, 'cgroup')) ?? '',
   )?.[1];
 
+/** These log errors of Redis that are somebody else's, or only watch it. */
+const bystanders =
+  /^(?:rediscue|user@|systemd-|kubelet|k3s|podman|netdata|telegraf|datadog|zabbix)|exporter|^(?:redis|valkey)[.@]/;
+
+export const mayBeApp = (service: string): boolean =>
+  !others.test(service) && !bystanders.test(service) && service !== serviceAround(process.pid);
+
+/** The users and groups of a service's processes, without root's: a master often leaves the work to another user. */
+export const identitiesIn = (service: string): Identity[] =>
+  processIds().flatMap((pid) => {
+    const status = serviceAround(pid) === service ? statusOf(pid) : null;
+    return status?.uid ? { ...status, uid: status.uid } : [];
+  });
+
 /** A user's processes in systemd services that may be the app. With `folder`, only those that run in it. */
 export function serviceProcesses(uid: number, folder: string | null): ServiceProcess[] {
   const own = serviceAround(process.pid);

@@ -1,11 +1,12 @@
 import { statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { userName } from '../../../common/os/proc.ts';
-import type { Obstacle } from '../../../facts/unit.ts';
+import type { RecentLog } from '../../../facts/app.ts';
+import type { Obstacle, Unit } from '../../../facts/unit.ts';
 import type { Target } from '../../../redis/target/types.ts';
 import type { ProbeContext } from '../context.ts';
 import { identityNamed, membersOf, obstacleTo } from './obstacle.ts';
-import { serviceProcesses } from './service-processes.ts';
+import { identitiesIn, serviceProcesses } from './service-processes.ts';
 import { unixInodes } from './sockets.ts';
 
 const firstPersonUid = 1000;
@@ -71,4 +72,15 @@ export function recordSocket(path: string, subject: string, target: Target, cont
       `whether the user of your app may open ${path}`,
       `root may open everything, and ${closed.at} has mode ${closed.mode}; run this as that user`,
     );
+}
+
+/** What keeps a service from a socket. Undefined if nothing was seen. */
+export function socketOfService(path: string, unit: Unit): RecentLog['socket'] {
+  const running = identitiesIn(unit.name);
+  for (const identity of running.length > 0 ? running : [identityNamed(unit.user ?? 'root', unit.groups)]) {
+    const obstacle = obstacleTo(path, identity, 'write');
+    const user = identity && userName(identity.uid);
+    if (user && obstacle?.kind === 'denied') return { path, user, obstacle, members: membersOf(obstacle.group) };
+  }
+  return undefined;
 }

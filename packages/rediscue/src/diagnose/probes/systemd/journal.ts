@@ -39,8 +39,7 @@ export function parseJournal(output: string, { name, pid, startedAt, lastStop }:
   return output.split('\n').flatMap((line) => {
     const data = fieldsIn(line);
     const atMs = Number(data.__REALTIME_TIMESTAMP) / 1000;
-    // A text with control characters comes as its bytes.
-    const text = Array.isArray(data.MESSAGE) ? Buffer.from(data.MESSAGE).toString() : data.MESSAGE;
+    const text = messageOf(data);
     if (typeof text !== 'string' || Number.isNaN(new Date(atMs).getTime())) return [];
     // At another time, the ID was that of another process.
     if (!Object.values(data).includes(name) && !(atMs >= fromMs && atMs <= toMs)) return [];
@@ -48,6 +47,39 @@ export function parseJournal(output: string, { name, pid, startedAt, lastStop }:
     return [{ ...main, atMs, text: text.replace(`${name}: `, ''), isManagers: data._COMM === 'systemd' }];
   });
 }
+
+/** What each service has written, oldest first. */
+export type ServiceOutput = Map<string, (JournalEntry & { pid: number })[]>;
+
+const maxOfMachine = 2000;
+
+/** This user sees only what their own processes wrote. */
+export async function isJournalClosed(signal: AbortSignal): Promise<boolean> {
+  if (isRoot()) return false;
+  const { stderr } = await askSystemd(['journalctl', '--system', '--lines=0'], signal);
+  return /insufficient permissions|not seeing messages/.test(stderr);
+}
+
+/** The newest output of all system services, as far as this user may read it. Null: there was no answer. */
+export async function readServiceOutput(sinceMs: number, signal: AbortSignal): Promise<ServiceOutput | null> {
+  // With `--since` alone, some versions count the lines from the oldest.
+  const range = ['--reverse', `--since=@${Math.floor(sinceMs / 1000)}`, `--lines=${maxOfMachine}`];
+  const words = ['journalctl', '--output=json', '--output-fields=MESSAGE,_PID,_SYSTEMD_UNIT', ...range];
+  const { status, stdout } = await askSystemd(words, signal);
+  if (status !== 0) return null;
+  const output: ServiceOutput = new Map();
+  for (const data of stdout.split('\n').map(fieldsIn).reverse()) {
+    const [name, text, atMs] = [String(data._SYSTEMD_UNIT), messageOf(data), Number(data.__REALTIME_TIMESTAMP) / 1000];
+    if (!name.endsWith('.service') || typeof text !== 'string' || Number.isNaN(new Date(atMs).getTime())) continue;
+    if (!output.has(name)) output.set(name, []);
+    output.get(name)?.push({ atMs, text, isManagers: false, pid: Number(data._PID) });
+  }
+  return output;
+}
+
+/** A text with control characters comes as its bytes. */
+const messageOf = ({ MESSAGE }: Record<string, unknown>): unknown =>
+  Array.isArray(MESSAGE) ? Buffer.from(MESSAGE).toString() : MESSAGE;
 
 function fieldsIn(line: string): Record<string, unknown> {
   try {

@@ -1,0 +1,31 @@
+import type { RecentLog } from '../../../facts/app.ts';
+import type { EndpointView, ProjectView } from '../define.ts';
+import { isSocketOf } from '../network/closed-socket.ts';
+import type { LoggedError } from './error-kinds.ts';
+
+/** A server that was checked at its port also has a socket. */
+export function withOwnSocket(error: LoggedError, project: ProjectView): LoggedError {
+  const targets = project.targets.filter(({ entries }) => entries.some((at) => isSocketOf(at, error.address)));
+  return targets.length === 0 ? error : { ...error, targets, isOtherAddress: false };
+}
+
+/** The socket that the error names is still closed to the service. */
+export const isStillDenied = ({ row, address }: LoggedError, { socket }: RecentLog): boolean =>
+  row.id === 'connection/socket-denied' && socket?.path === address;
+
+/**
+ * Any service of the machine may use another Redis. Its error has to name this one, or be a refusal that this one has
+ * counted. A single error of a service that goes on is no fault of Redis.
+ */
+export function isOfCheckedServer(error: LoggedError, found: RecentLog): boolean {
+  const { row, event, address, targets } = error;
+  if (row.level === 'warning') return false;
+  if (event.count < 2 && !found.unit?.hasFailed && !isStillDenied(error, found)) return false;
+  if (address !== null) return targets.length > 0;
+  if (row.origin !== 'reply' || row.class === 'bad-request') return false;
+  const prefixes = [row.id.replace('reply/', '').toUpperCase(), ...(event.text.match(/\b(?!ERR\b)[A-Z]{3,}\b/g) ?? [])];
+  const counted = (at: EndpointView, prefix: string) => Number(/\d+/.exec(at.info(`errorstat_${prefix}`) ?? '')?.[0]);
+  // Apps often log one error twice, and the check itself is refused once.
+  const hasCounted = (at: EndpointView) => prefixes.some((each) => counted(at, each) > Math.max(1, event.count / 3));
+  return targets.some(({ entries }) => entries.some(hasCounted));
+}
