@@ -9,10 +9,11 @@ import { clean } from '../../common/text/layout.ts';
 import { composeApps, singleApps } from '../../diagnose/compose-apps.ts';
 import { type LocalServer, localServers } from '../../diagnose/local-servers.ts';
 import { openEngines } from '../../diagnose/probes/runtime/engines.ts';
-import { appUnits } from '../../diagnose/probes/systemd/app-units.ts';
+import { appUnits, unitsWithClient } from '../../diagnose/probes/systemd/app-units.ts';
 import { runningStacks } from '../../stack/render/running.ts';
 import type { World } from '../command.ts';
 import { lineWithTarget } from '../with-target.ts';
+import { requireLogin } from './guessed-login.ts';
 import { type TypedCall, targetNames, withoutStackOptions } from './without-stack.ts';
 
 /** The commands that may take this machine's Redis, with the options that keep them from writing. */
@@ -42,7 +43,9 @@ export async function withoutTarget(
   const [first] = servers;
   // An app has the address and the password that matter, so it comes before the bare server.
   const isPlainDiagnosis = command.name === 'diagnose' && options.project === undefined;
-  const apps = isPlainDiagnosis ? [...appUnits(), ...projects].filter((app) => resolve(app.folder) !== folder) : [];
+  const apps = (isPlainDiagnosis ? [...appUnits(), ...projects, ...unitsWithClient()] : []).filter(
+    (app, at, all) => resolve(app.folder) !== folder && all.findIndex(({ name }) => name === app.name) === at,
+  );
   const [app] = apps;
   const containers = isPlainDiagnosis ? singles : [];
   const [container] = containers;
@@ -65,6 +68,7 @@ export async function withoutTarget(
     const password = first.passwordFile && textOf(first.passwordFile)?.trim();
     const environment = { ...world.environment, ...(password && { REDIS_PASSWORD: password }) };
     rememberSecretsOf(environment);
+    if (command.name === 'diagnose') await requireLogin(first.url, { ...world, environment });
     if (password) world.note(`For the next commands: export ${passwordFrom(first, world).trim()}\n`);
     return { words: [first.url, ...added, ...words], world: { ...world, environment } };
   }

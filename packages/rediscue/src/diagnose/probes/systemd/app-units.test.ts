@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { appUnitsIn, targetsOfUnits } from './app-units.ts';
+import { appUnitsIn, targetsOfUnits, unitsWithClient } from './app-units.ts';
 import { earlyAppsIn } from './early-apps.ts';
 
 test('a folder has the Redis of the service that runs in it', () => {
@@ -22,6 +22,11 @@ test('a folder has the Redis of the service that runs in it', () => {
   write('main.js');
   write('mail.service', `ExecStart=/usr/bin/node ${folder}/main.js`, 'Environment=REDIS_URL=redis://localhost:4');
   expect(appUnitsIn(folder).find(({ name }) => name === 'mail.service')?.folder).toBe(folder);
+
+  write('requirements.txt', 'flask');
+  expect(unitsWithClient(folder)).toEqual([]);
+  write('requirements.txt', 'celery[redis]');
+  expect(unitsWithClient(folder)).toContainEqual({ name: 'mail.service', folder });
 });
 
 test("an app is early if it failed before Redis was ready, and doesn't wait for it", () => {

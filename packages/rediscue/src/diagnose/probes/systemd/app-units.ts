@@ -105,6 +105,16 @@ export function appUnitsIn(unitFolder: string): AppUnit[] {
   });
 }
 
+const manifests = ['package.json', 'requirements.txt', 'pyproject.toml', 'Gemfile', 'composer.json', 'go.mod'];
+const clientName = /\b(?:(?:io|p|aio)?redis|(?:io)?valkey|bull(?:mq)?|sidekiq|resque)\b/i;
+
+/** The services whose code depends on a client of Redis. Their address may be in any file of their folder. */
+export const unitsWithClient = (unitFolder = hasSystemd() ? installed : null): { name: string; folder: string }[] =>
+  (unitFolder === null ? [] : servicesIn(unitFolder))
+    .filter(({ unit }) => !unit.name.startsWith('rediscue'))
+    .filter(({ folder }) => manifests.some((name) => clientName.test(machine.text(join(folder, name)) ?? '')))
+    .map(({ unit, folder }) => ({ name: `${unit.name}.service`, folder }));
+
 /** The targets of the services that run in this folder, each once. */
 export const targetsOfUnits = (project: string, units = appUnits()): Target[] =>
   units
