@@ -109,6 +109,9 @@ function inOwnFile(at: EndpointView, name: string, project: string): Lasting {
       why: `${at.subject} would write its password into ${file}. Change ${name} there`,
       hasFile: true,
     };
+  const isRewriteUnsafe = file !== '' && runningContainer(at) && whyNotRewritten(at) !== null;
+  if (isRewriteUnsafe)
+    return { by: 'hand', why: `${at.subject} can't safely rewrite ${file}. Change ${name} there`, hasFile: true };
   if (canRewrite(at) !== false) return { by: 'server', file: file || null };
   return {
     by: 'hand',
