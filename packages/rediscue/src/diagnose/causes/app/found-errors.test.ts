@@ -47,7 +47,7 @@ const denied = { error: 'connection/socket-denied', address: path };
 
 test.each([
   ['this server has counted its refusals', {}, 12, ['critical']],
-  ['this server has refused only the check', {}, 1, []],
+  ['this server has refused only five checks', {}, 5, []],
   ['it was logged once', { count: 1 }, 12, []],
   ['it names another server', { error: 'connection/refused', address: '127.0.0.1:7000' }, 12, []],
   ["this server's socket is closed to it", denied, 0, ['critical']],
@@ -62,7 +62,13 @@ test.each([
   const server = {
     auth: { openWithoutLogin: false },
     config: { value: { values: { unixsocket: '/run/redis/redis.sock' } } },
-    info: { value: { uptime_in_seconds: '900', errorstat_NOAUTH: `count=${refusals}` } },
+    info: {
+      value: {
+        uptime_in_seconds: '900',
+        errorstat_NOAUTH: `count=${refusals}`,
+        cmdstat_ping: 'calls=5,rejected_calls=5',
+      },
+    },
   };
   const machine = { foundLogs: { logs, editedMs: 0, isOfMachine: true } };
   const facts = exampleFacts({ endpoints: { 'redis.example:6379': server }, machine } as ExampleFacts);

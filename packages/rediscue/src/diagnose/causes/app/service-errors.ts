@@ -13,6 +13,12 @@ export function withOwnSocket(error: LoggedError, project: ProjectView): LoggedE
 export const isStillDenied = ({ row, address }: LoggedError, { socket }: RecentLog): boolean =>
   row.id === 'connection/socket-denied' && socket?.path === address;
 
+/** Without the PINGs that lacked a login: each diagnosis sends one, and so do many health checks. */
+function counted(at: EndpointView, code: string): number {
+  const pings = code === 'NOAUTH' ? (/rejected_calls=(\d+)/.exec(at.info('cmdstat_ping') ?? '')?.[1] ?? 0) : 0;
+  return Number(/\d+/.exec(at.info(`errorstat_${code}`) ?? '')?.[0]) - Number(pings);
+}
+
 /**
  * Any service of the machine may use another Redis. Its error has to name this one, or be a refusal that this one has
  * counted. A single error of a service that goes on is no fault of Redis.
@@ -24,8 +30,7 @@ export function isOfCheckedServer(error: LoggedError, found: RecentLog): boolean
   if (address !== null) return targets.length > 0;
   if (row.origin !== 'reply' || row.class === 'bad-request') return false;
   const prefixes = [row.id.replace('reply/', '').toUpperCase(), ...(event.text.match(/\b(?!ERR\b)[A-Z]{3,}\b/g) ?? [])];
-  const counted = (at: EndpointView, prefix: string) => Number(/\d+/.exec(at.info(`errorstat_${prefix}`) ?? '')?.[0]);
-  // Apps often log one error twice, and the check itself is refused once.
+  // Apps often log one error twice.
   const hasCounted = (at: EndpointView) => prefixes.some((each) => counted(at, each) > Math.max(1, event.count / 3));
   return targets.some(({ entries }) => entries.some(hasCounted));
 }
