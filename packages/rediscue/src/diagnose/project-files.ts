@@ -41,9 +41,9 @@ export async function readProjectFiles(
     asStarted,
     envFileLayers,
     filesIn,
+    followContainers,
     projectModel,
     readersFor,
-    startedFiles,
     unreadable,
     withDevelopment,
     withLeftOut,
@@ -56,9 +56,9 @@ export async function readProjectFiles(
     (named && { opened: { engines: Promise.resolve(named.engines) }, running: named.running }) ??
     (hasCompose ? await openedEngines(environment, budgetMs, signal) : { opened: {}, running: [] });
   const engines = 'engines' in opened ? ((await opened.engines?.catch(() => null))?.engines ?? []) : [];
-  files.started = startedFiles(engines, project);
   const readers = await readersFor(files.paths);
   until = Math.max(until, performance.now() + budgetMs * minShare);
+  followContainers(files, readers, engines);
   const model =
     cluster === null
       ? withStackOf(ownStack, projectModel(files, readers, running))

@@ -96,4 +96,5 @@ export function envFileLayers(files: Files): SettingsLayer[] {
     .map(({ folder, variables: own }) => ({ from: 'file', folder, variables: own }));
 }
 
-export { asStarted, startedFiles } from './started-projects.ts';
+export { filesAsStarted, followContainers } from './started-files.ts';
+export { asStarted } from './started-projects.ts';

@@ -5,7 +5,8 @@ import { World } from '../../../../testbed/index.ts';
 import { realFolder } from '../redis/target/compose-origin.ts';
 import { composeUp } from './causes/fixes/steps.ts';
 import { filesIn, projectModel, readersFor } from './files/project/index.ts';
-import { asStarted, startedFiles } from './started-projects.ts';
+import { followContainers } from './started-files.ts';
+import { asStarted } from './started-projects.ts';
 
 const redis = 'name: shop\nservices:\n  redis:\n    image: redis:8\n';
 const more = 'services:\n  redis:\n    restart: always\n';
@@ -24,7 +25,8 @@ async function programsOf(texts: Record<string, string>, started: Started[], age
     createdMs: Date.now() - ageMs,
     call: { origin: { project, folder, fileFolders: [] }, files, envFiles: [] },
   }));
-  const found = Object.assign(filesIn(folder), { started: startedFiles([{ listed }], folder) });
+  const found = filesIn(folder);
+  followContainers(found, await readersFor(found.paths), [{ listed }]);
   return projectModel(found, await readersFor(found.paths)).programs.map(({ fact }) =>
     asStarted(fact, [{ runtime: 'docker', listed }], folder),
   );
@@ -75,4 +77,21 @@ test.each<[Started[], string]>([
     started,
   );
   expect(programs.filter(({ variant }) => variant === null).map(({ image }) => image?.place.file)).toEqual([file]);
+});
+
+const web = (host: string): string => `  web:\n    image: shop:1\n    environment: { REDIS_URL: "redis://${host}" }\n`;
+
+test.each<[string, Record<string, string>, string]>([
+  ['both have their own Redis', {}, 'compose.dev.yaml'],
+  ['the usual app has a Redis elsewhere', { 'compose.yaml': redis + web('prod.example.com') }, 'compose.yaml'],
+  [
+    '.env names a Redis elsewhere',
+    { 'compose.yaml': redis, '.env': 'REDIS_URL=redis://prod.example.com\n' },
+    'compose.yaml',
+  ],
+  ['it has no app', { 'compose.dev.yaml': redis }, 'compose.yaml'],
+])('compose.dev.yaml runs, and %s', async (_, texts, file) => {
+  const all = { 'compose.yaml': redis + web('redis'), 'compose.dev.yaml': redis + web('redis'), ...texts };
+  const programs = await programsOf(all, [['shop', 'running', 'compose.dev.yaml']]);
+  expect(programs.find(({ variant }) => variant === null)?.place.file).toBe(file);
 });

@@ -4,38 +4,10 @@ import type { ProgramFact } from '../facts/index.ts';
 import { isFrom, originOf, realFolder } from '../redis/target/compose-origin.ts';
 import { composeName } from './files/compose/names.ts';
 import { composeOptions } from './files/compose/options.ts';
-import type { Files } from './files/reading.ts';
 import type { Engine } from './probes/runtime/engine.ts';
 
-const pathIn = (top: string, folder: string, file: string): string =>
+export const pathIn = (top: string, folder: string, file: string): string =>
   relative(top, join(realFolder(dirname(resolve(folder, file))), basename(file)));
-
-/** The files that run in each folder with a Redis. A folder whose containers come from several calls has no answer. */
-export function startedFiles(engines: readonly Pick<Engine, 'listed'>[], root: string): NonNullable<Files['started']> {
-  const top = realFolder(root);
-  const containers = engines
-    .flatMap(({ listed }) => listed)
-    .flatMap(({ call, image, service, state }) => {
-      const folder = call?.origin.folder;
-      if (!call || !folder) return [];
-      const shown = (files: readonly string[]) => files.map((file) => pathIn(top, folder, file));
-      return {
-        folder: relative(top, folder) || '.',
-        files: { paths: shown(call.files), envFiles: shown(call.envFiles).toReversed() },
-        isUp: state === 'running' || state === 'restarting',
-        isRedis: /redis|valkey/i.test(`${service} ${image}`),
-      };
-    });
-  const agreed = containers.filter(({ folder, files, isRedis }) => {
-    const beside = containers.filter((other) => other.folder === folder && (other.isUp || other.isRedis));
-    return (
-      isRedis &&
-      beside.some(({ isUp }) => isUp) &&
-      beside.every((other) => other.files.paths.join() === files.paths.join())
-    );
-  });
-  return new Map(agreed.map(({ folder, files }) => [folder, files]));
-}
 
 /** A compose service with the project name and the files that its containers were really created from. */
 export function asStarted(

@@ -32,8 +32,8 @@ export function declaredAt({ targets }: ProjectModel, { fact }: Target): Declare
 
 /** The project as its files are now. */
 export async function savedModel(project: string): Promise<ProjectModel> {
-  const { filesIn, projectModel, readersFor } = await import('../diagnose/project.ts');
-  const files = filesIn(project);
+  const { filesAsStarted, projectModel, readersFor } = await import('../diagnose/project.ts');
+  const files = await filesAsStarted(project);
   return projectModel(files, await readersFor(files.paths));
 }
 

@@ -47,8 +47,8 @@ export async function draftsOf(project: string, target: Target): Promise<Draft[]
 
 /** The project as it would be read with these files. */
 export async function readDrafts(drafts: readonly Draft[], folder: string): Promise<MarkedProject> {
-  const { envFileLayers, filesIn, projectModel, readersFor } = await projectPart();
-  const saved = filesIn(folder);
+  const { envFileLayers, filesAsStarted, projectModel, readersFor } = await projectPart();
+  const saved = await filesAsStarted(folder);
   const contents = new Map(drafts.map(({ file, lines }) => [file, Buffer.from(lines.join('\n'), 'latin1')]));
   const texts = new Map([...contents].map(([file, content]) => [file, decodeText(content).text]));
   const files = {

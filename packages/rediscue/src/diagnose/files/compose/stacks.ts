@@ -28,14 +28,14 @@ export function stacksOf(session: Session, paths: readonly string[]): { own: Sta
     const byEnvFile = named.find(({ paths: [first = ''], envFiles }) =>
       [dirname(first), dirname(envFiles[0] ?? '')].includes(folder),
     );
-    const started = byEnvFile === undefined ? startedInstead(session, folder, names) : null;
+    const started = byEnvFile === undefined ? startedInstead(session, folder, names, calls) : null;
     const main =
       byEnvFile?.paths ??
       started?.paths ??
       devcontainerFiles(session.files, folder) ??
       [base, override].filter((path) => path !== null);
     if (started !== null) {
-      own.push({ ...asCalled(started, calls), envFiles: started.envFiles });
+      own.push(started);
     } else if (main.length > 0 && byEnvFile === undefined) {
       const envFiles = [resolvePath(folder, '.env')];
       const isFound = folder === '.' && main.every((path) => path === base || path === override);
@@ -62,13 +62,22 @@ export function stacksOf(session: Session, paths: readonly string[]): { own: Sta
 }
 
 /** The project that runs, if it was started with `-f`. The default files would lead to edits without any effect. */
-function startedInstead({ files }: Session, folder: string, names: readonly ComposeName[]): Stack | null {
+function startedInstead(
+  { files }: Session,
+  folder: string,
+  names: readonly ComposeName[],
+  calls: readonly ComposeCall[],
+): Stack | null {
   const { paths = [], envFiles = [] } = files.started?.get(folder) ?? {};
   const variants = names.filter(({ path }) => paths.includes(path)).flatMap(({ variant }) => variant ?? []);
   const isForTests = variants.some((variant) => /test|e2e|\bci\b/i.test(variant));
   if (variants.length === 0 || isForTests || !paths.every((path) => files.paths.includes(path))) return null;
-  const read = envFiles.length > 0 ? envFiles : [resolvePath(folder, '.env')];
-  return { paths, folder, envFiles: read, variant: null, isApart: false };
+  if (envFiles.some((path) => files.text(path) === null)) return null;
+  const stack = asCalled(
+    { paths, folder, envFiles: [resolvePath(folder, '.env')], variant: null, isApart: false },
+    calls,
+  );
+  return envFiles.length > 0 ? { ...stack, envFiles } : stack;
 }
 
 /**
