@@ -154,3 +154,15 @@ test('after a long outage, the services that failed in it are started', async ()
     { commands: ['docker start app worker'] },
   ]);
 });
+
+test.each([
+  [1500, 0],
+  [4000, 1],
+])('a connection was refused %i ms after the start of Redis: %i errors', (afterMs, count) => {
+  const startMs = Date.parse(exampleNow) - 5000;
+  const server = { info: { value: { uptime_in_seconds: '5', server_time_usec: `${Date.parse(exampleNow)}000` } } };
+  const at = new Date(startMs + afterMs).toISOString();
+  const machine = appLogs({ error: 'connection/refused', address: 'redis:6379', at });
+  const facts = exampleFacts({ targets: { [url]: { endpoints: { 'redis:6379': server } } }, machine } as ExampleFacts);
+  expect(loggedErrors(projectView(facts))).toHaveLength(count);
+});

@@ -76,11 +76,18 @@ function serverStarts({ targets, isOtherAddress }: Unjudged): number[] {
   return targets.flatMap(({ entries }) => entries).flatMap((at) => serverStartMs({ get: at.info }, at.nowMs) ?? []);
 }
 
+/** Errors that an app can still get this long after its server has started. */
+const lateMs: Readonly<Record<string, number>> = {
+  // The server doesn't listen yet.
+  'connection/refused': 1000,
+  // Linux looks for a machine for three seconds before it fails the connection.
+  'connection/unreachable': 3000,
+};
+
 export function hasRestartedSince(error: Unjudged, { nowMs }: ProjectView): boolean {
   const lastMs = error.event.at === null ? nowMs : Date.parse(error.event.at);
-  // Linux looks for a machine for three seconds before it fails the connection.
-  const lateMs = error.row.id === 'connection/unreachable' ? 4000 : 1000;
-  return serverStarts(error).some((startMs) => lastMs < startMs + lateMs);
+  // Redis counts whole seconds.
+  return serverStarts(error).some((startMs) => lastMs < startMs + 1000 + (lateMs[error.row.id] ?? 0));
 }
 
 /** MISCONF ends with the next good save. An app that has stopped still needs its reason. */
