@@ -90,7 +90,7 @@ export async function planSettings(situation: Situation, text: string, mayDelete
   if (operations.length === 0 && unsaved.length > 0)
     throw runErrors.notPossible({
       why: `${names} ${asked.length === 1 ? 'has this value' : 'have these values'} already, but can't be saved`,
-      instead: unsaved.join('\n'),
+      instead: [...unsaved, ...(asked.some(isLogOn) ? [losesLog] : [])].join('\n'),
     });
   if (operations.length === 0)
     throw runErrors.alreadySo({
@@ -212,3 +212,6 @@ const alsoSaved = (servers: readonly PlannedServer[]): string[] =>
       ? []
       : [`${at.subject} saves other changes with it, which its file doesn't have yet: ${differencesText(others)}.`];
   });
+
+const isLogOn = ({ name, text }: AskedSetting): boolean => name === 'appendonly' && text.toLowerCase() === 'yes';
+const losesLog = 'Until then, a restart ignores the append-only file, and loses all keys that no snapshot has.';
