@@ -3,7 +3,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
-import { can, capabilities, type Server, startServer, World } from '../../../../testbed/index.ts';
+import { can, capabilities, eventually, type Server, startServer, World } from '../../../../testbed/index.ts';
 import type { VerifySettings } from '../../src/config/schema/index.ts';
 import { withBrowser } from '../../src/verify/browser/launch.ts';
 import type { AppUser } from '../../src/verify/browser/users.ts';
@@ -109,8 +109,15 @@ describe.skipIf(!can('chromium') && !process.env.CI)(`a real browser (${capabili
     await withBrowser(subject({}), async (chromium) => {
       const arrive = (user: AppUser, settings: VerifySettings) => Visitor.arrive(chromium, user, subject(settings));
       const byHeader = await arrive(token, {});
-      await byHeader.follow([{ open: '/' }, ...flow, { open: '/embeds' }, { open: '/leaves' }, { see: 'Password' }]);
-      expect(received.map((each) => JSON.parse(each)[0])).toEqual(expect.arrayContaining(['/picture', '/arrived']));
+      const paths = (): string[] => received.map((each) => JSON.parse(each)[0]);
+      await byHeader.follow([{ open: '/' }, ...flow]);
+      // Chromium drops a picture when another test changes the machine's networks, and the page loads without it.
+      await eventually('the other server is asked for the picture', async () => {
+        await byHeader.follow([{ open: '/embeds' }]);
+        return paths().includes('/picture');
+      });
+      await byHeader.follow([{ open: '/leaves' }, { see: 'Password' }]);
+      expect(paths()).toContain('/arrived');
       expect(received.join('\n')).not.toContain(token.secret.value);
       await (await arrive(token, { login: { cookie: 'jwt' } })).follow(flow);
       await (await arrive(token, { login: { localStorage: 'token' } })).follow([{ open: '/app' }, ...flow]);
