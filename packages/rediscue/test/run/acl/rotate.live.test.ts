@@ -36,10 +36,12 @@ async function startGroup(old: string) {
     `user default on >${admin} ~* &* +@all\nuser app on >${old} ${rights}\n` +
       `user copy on >${old} +psync +replconf +ping\n`,
   );
+  // Writes need a connected replica. With the default lag, they also fail for a second after the machine stood still.
+  const guard = { 'min-replicas-to-write': '1', 'min-replicas-max-lag': '300' };
   const server = () => {
     const own = join(world.folder, `users-${Math.random()}.acl`);
     writeFileSync(own, readFileSync(aclfile));
-    const config = { aclfile: own, masteruser: 'copy', masterauth: old, 'min-replicas-to-write': '1' };
+    const config = { aclfile: own, masteruser: 'copy', masterauth: old, ...guard };
     return { config, login: { password: admin } };
   };
   const { primary, replicas } = await startReplicated(world, { replicas: 2, primary: server(), replica: server });
@@ -66,7 +68,7 @@ test('a password changes under load, on all servers, without a failed write', as
   expect(first).toMatchObject({ status: 3, stderr: '' });
   for (const server of servers) expect(await accepts(server, 'app', old)).toBe(true);
   // The command that was under way, at most.
-  expect(forgotten.failures.length).toBeLessThan(2);
+  expect(forgotten.failures.length, [...new Set(forgotten.failures)].join('; ')).toBeLessThan(2);
   await forgotten[Symbol.asyncDispose]();
 
   const second = await run('--reconnect', '--yes');
