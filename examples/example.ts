@@ -63,7 +63,9 @@ export class Example implements AsyncDisposable {
   ): Promise<{ report: Report }> {
     const { world, folder } = this;
     const where = { folder, environment: env, through };
-    const { stdout, stderr } = await runCommand(world, [command, '--json', ...options], where);
+    // Beside other tests, an engine with many containers may need more than the default.
+    const budget = command === 'diagnose' ? ['--budget', '60s'] : [];
+    const { stdout, stderr } = await runCommand(world, [command, '--json', ...budget, ...options], where);
     for (const secret of world.secrets)
       if (`${stdout}${stderr}`.includes(secret)) throw new Error('a secret was shown');
     const report = JSON.parse(stdout || '{}') as Report;

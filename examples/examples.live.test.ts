@@ -72,7 +72,7 @@ test('mestocker with two clients: the fix for the one on the host keeps the othe
   change('compose.yml', '127.0.0.1:6379', `127.0.0.1:${port}`);
   change('app/config.py', 'localhost:6379', `localhost:${port}`);
   const watched = async (): Promise<Report> => {
-    const words = ['diagnose', '--json', '--', 'python3', '-m', 'app.main'];
+    const words = ['diagnose', '--json', '--budget', '60s', '--', 'python3', '-m', 'app.main'];
     return JSON.parse((await rediscue(example.world, words, { folder: example.folder })).stdout);
   };
   const [cause] = (await watched()).rootCauses;

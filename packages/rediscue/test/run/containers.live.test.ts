@@ -128,7 +128,7 @@ test.skipIf(!isPossible || (!can('compose') && !process.env.CI))(
       runCommand(world, words, { environment: engine.seen.env, through: onMachineOf(engine) });
     for (const runbook of ['publish-port', 'recreate-container'])
       expect((await typed('run', runbook, '--target', url, '--yes')).stderr).toMatch(/would\s+undo\s+this/);
-    const { stdout } = await typed('diagnose', url);
+    const { stdout } = await typed('diagnose', url, '--budget', '60s');
     expect(stdout).toContain(`-f ${join(folder, 'docker-compose.yml')} up -d`);
     expect(stdout).not.toContain('publish-port');
   },
