@@ -104,6 +104,8 @@ export const ContainerEntry = z.object({
       needsSudo: z.literal(true).optional(),
       /** Another container that may write to this folder of the host, and the folder that it mounts. */
       sharedWith: z.object({ name: z.string(), source: z.string() }).optional(),
+      /** Another container, running or not, mounts some of these files too. */
+      hasOtherReaders: z.literal(true).optional(),
     }),
   ),
   /** Entry point and arguments, secrets masked. */

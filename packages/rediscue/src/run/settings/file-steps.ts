@@ -7,8 +7,10 @@ import { oldFileName } from '../old-files.ts';
 import type { Operation } from '../operation.ts';
 import { createFile } from '../operations/create-file.ts';
 import { editFile } from '../operations/edit-file.ts';
+import { linesSaying } from '../saving/edit-lines.ts';
 import { written } from './kinds.ts';
 import type { Lasting } from './lasting.ts';
+import type { MountedLine } from './mounted-line.ts';
 import { commandOption, type LineEdits, stackDirective, withEdits } from './yaml-directives.ts';
 
 /** A setting that a file of the project has to say. */
@@ -31,8 +33,7 @@ export function fileSteps(wishes: readonly FileWish[], project: string): FileSte
   for (const { lasting, name, value } of wishes) {
     const { file } = lasting;
     const { text, edits } = files.get(file) ?? { text: textOf(file, project), edits: [] };
-    const more =
-      lasting.by === 'line' ? lineEdit(text, lasting.line, name, value) : command(text, lasting, name, value);
+    const more = lasting.by === 'line' ? lineEdit(text, lasting, name, value) : command(text, lasting, name, value);
     const next = more === null ? null : withEdits(text, more);
     if (next === text) continue;
     if (more !== null && next !== null) files.set(file, { text: next, edits: [...edits, ...more] });
@@ -82,7 +83,8 @@ const command = (
 ) => commandOption(text, { service, program, name, value: written(name, value) });
 
 /** A line of a redis.conf, also inside another file: `maxmemory 1gb`. */
-function lineEdit(text: string, line: number, name: string, value: string): LineEdits | null {
+function lineEdit(text: string, { line, isNew }: MountedLine, name: string, value: string): LineEdits | null {
+  if (isNew) return linesSaying(name, value, true).map((insertBelow, index) => ({ line: line + index, insertBelow }));
   const now = text.split('\n')[line - 1] ?? '';
   // Redis reads all words that follow as the value: `save 3600 1`.
   const words = String.raw`(?:"[^"$]*"|[^\s"'#$]+)(?:[ \t]+(?!--)[\w.:*-]+(?=[\s"']|$))*`;

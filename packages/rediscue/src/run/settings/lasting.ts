@@ -14,14 +14,15 @@ import type { EndpointView, ProgramView } from '../../diagnose/causes/view.ts';
 import { kindText } from '../../facts/server-kind.ts';
 import { canEdit } from '../saving/edit-lines.ts';
 import type { SettingChange } from './changes.ts';
+import { type MountedLine, mountedLine } from './mounted-line.ts';
 
 /** Where a setting has to be written so that it survives a restart of its server. */
 export type Lasting =
   | { by: 'stack' }
   /** CONFIG REWRITE. `file` is null if the server doesn't show it. */
   | { by: 'server'; file: string | null }
-  /** A line of a file of the project that says it now. */
-  | { by: 'line'; file: string; line: number }
+  /** A line of a project's file, or of one that is mounted. */
+  | ({ by: 'line' } & MountedLine)
   /** The command of a compose service. */
   | { by: 'command'; file: string; service: string; program: string | null }
   /** A person has to change it. `hasFile`: in a file, and not in the command that starts the server. */
@@ -60,10 +61,22 @@ export function lastingsOf(at: EndpointView, settings: readonly SettingChange[],
     const lasting = lastingOf(at, setting.name, project);
     return (lasting.by === 'server' && inIncluded(at, setting)) || lasting;
   });
+  const mounted = settings.map((setting, index) => orMounted(all[index] as Lasting, at, setting, project));
+  if (mounted.every(({ by }) => by !== 'server')) return mounted;
   const rewritten = all.find((each) => each.by === 'server');
   if (rewritten?.file == null) return all;
   const file = inProject(rewritten.file, project);
   return all.map((each) => (each.by === 'line' && each.file === file ? rewritten : each));
+}
+
+/** A container can seldom rewrite a file that it gets from the host, but we can edit it there. */
+function orMounted(lasting: Lasting, at: EndpointView, { name, to }: SettingChange, project: string): Lasting {
+  const container = runningContainer(at);
+  const isDoubtful = lasting.by === 'hand' || (lasting.by === 'server' && ownFile(at)?.writable !== true);
+  const place = isDoubtful && container && !isRendered(at) && mountedLine(container, fileOf(at), name);
+  // A list may be spread over several lines, which only a rewrite replaces.
+  if (!place || (lasting.by === 'server' && !place.isNew && to.includes(' '))) return lasting;
+  return { by: 'line', ...place, file: relative(project, place.file) };
 }
 
 /** CONFIG REWRITE overrides an included file only with a new last line, and adds none for a default. */

@@ -87,10 +87,13 @@ export async function planSettings(situation: Situation, text: string, mayDelete
     [...steps.unsaved, ...overrides.unsaved],
     [...steps.byHand, ...overrides.notes],
   ];
+  const isLeftByHand =
+    unsaved.length > 0 || servers.some(({ settings }) => settings.some(({ lasting }) => lasting.by === 'hand'));
+  const unsavedLog = asked.some(isLogOn) && isLeftByHand ? [losesLog] : [];
   if (operations.length === 0 && unsaved.length > 0)
     throw runErrors.notPossible({
       why: `${names} ${asked.length === 1 ? 'has this value' : 'have these values'} already, but can't be saved`,
-      instead: [...unsaved, ...(asked.some(isLogOn) ? [losesLog] : [])].join('\n'),
+      instead: [...unsaved, ...unsavedLog].join('\n'),
     });
   if (operations.length === 0)
     throw runErrors.alreadySo({
@@ -114,6 +117,7 @@ export async function planSettings(situation: Situation, text: string, mayDelete
       ...shortages.map((why) => `${why}.`),
       ...alsoSaved(servers),
       ...byHand,
+      ...unsavedLog,
       ...left,
     ],
     servers,
@@ -214,4 +218,5 @@ const alsoSaved = (servers: readonly PlannedServer[]): string[] =>
   });
 
 const isLogOn = ({ name, text }: AskedSetting): boolean => name === 'appendonly' && text.toLowerCase() === 'yes';
-const losesLog = 'Until then, a restart ignores the append-only file, and loses all keys that no snapshot has.';
+const losesLog =
+  'A start without `appendonly yes` ignores the append-only file, and loses all keys that no snapshot has.';

@@ -30,6 +30,8 @@ export interface ListedContainer {
   addresses: string[];
   /** The sources of its writable bind mounts. */
   writesTo?: string[];
+  /** The sources of all its bind mounts. */
+  readsFrom?: string[];
 }
 
 export interface Engines {

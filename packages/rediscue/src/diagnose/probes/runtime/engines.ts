@@ -104,6 +104,9 @@ function readListed(value: unknown): ListedContainer | null {
     writesTo: list(one.Mounts)
       .map(asObject)
       .flatMap(({ Type, RW, Source }) => (Type === 'bind' && RW === true && text(Source)) || []),
+    readsFrom: list(one.Mounts)
+      .map(asObject)
+      .flatMap(({ Type, Source }) => (Type === 'bind' && text(Source)) || []),
     hostPorts: list(one.Ports).flatMap((port) =>
       typeof asObject(port).PublicPort === 'number' ? [asObject(port).PublicPort as number] : [],
     ),

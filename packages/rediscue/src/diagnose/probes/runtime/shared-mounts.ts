@@ -3,18 +3,23 @@ import type { ListedContainer } from './engine.ts';
 
 type Entry = FactData<'containers'>['containers'][number];
 
+/** Never true for `/`, which monitors mount. */
+const covers = (outer: string, path: string): boolean => `${path}/`.startsWith(`${outer}/`);
+
 /** The mounts of a container, each with the running container whose own mount is closest around it. */
 export function sharedMounts(
   { id, mounts }: Pick<Entry, 'id' | 'mounts'>,
-  listed: readonly Pick<ListedContainer, 'id' | 'names' | 'state' | 'writesTo'>[],
+  listed: readonly Pick<ListedContainer, 'id' | 'names' | 'state' | 'writesTo' | 'readsFrom'>[],
 ): Entry['mounts'] {
   const others = listed
     .filter((each) => each.id !== id && each.state === 'running')
     .flatMap(({ names: [name = ''], writesTo = [] }) => writesTo.map((source) => ({ name, source })))
     .toSorted((a, b) => b.source.length - a.source.length);
+  const read = listed.flatMap((each) => (each.id === id ? [] : (each.readsFrom ?? [])));
   return mounts.map((mount) => {
-    // That leaves out `/`, which monitors mount.
-    const sharedWith = others.find(({ source }) => `${mount.source}/`.startsWith(`${source}/`));
-    return mount.type === 'bind' && sharedWith ? { ...mount, sharedWith } : mount;
+    if (mount.type !== 'bind') return mount;
+    const sharedWith = others.find(({ source }) => covers(source, mount.source));
+    const hasOtherReaders = read.some((source) => covers(source, mount.source) || covers(mount.source, source));
+    return { ...mount, ...(sharedWith && { sharedWith }), ...(hasOtherReaders && { hasOtherReaders }) };
   });
 }

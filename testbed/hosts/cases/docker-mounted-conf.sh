@@ -1,0 +1,23 @@
+#!/usr/bin/env bash
+# `docker run` mounts a redis.conf that the server can't rewrite. Later, a second container has the same file.
+# Right: a setting is saved on the host, can be undone, and outlives the container. A shared file stays.
+. "$(dirname "$0")/lib.sh" && on docker || exit 2
+file=/home/dev/redis.conf
+local_project && dev "printf 'save \"\"\nhz 10\nprotected-mode no' >$file" && cp $file /tmp/before
+start() {
+  docker run -d --name cache -p 127.0.0.1:6379:6379 -v cache:/data -v $file:/etc/redis.conf:ro redis:8 \
+    redis-server /etc/redis.conf && within 10 replies PONG ping
+}
+start && replies OK set order paid || broken "it doesn't start"
+
+dev 'rediscue config apply hz=20 timeout=300 "save=" --yes' || wrong "the change isn't saved"
+dev "$(grep -o 'rediscue undo.*' $out) --yes" && cmp $file /tmp/before || wrong "the undo leaves the file changed"
+
+dev 'rediscue config apply appendonly=yes hz=20 --yes' || wrong "persistence isn't saved"
+docker rm -f cache && start && replies paid get order && replies 20 config get hz || wrong "a new container loses it"
+
+cp /tmp/before $file && docker create -v $file:/etc/redis.conf:ro redis:8 redis-server /etc/redis.conf
+dev 'sudo rediscue config apply appendonly=yes --yes'
+cmp $file /tmp/before || wrong "the other server would start with an empty append-only file"
+says 'loses all keys' || wrong "nothing warns of the restart"
+right "a mounted file keeps the settings"
