@@ -1,7 +1,7 @@
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { bytes } from '../../common/bytes.ts';
 import { plural } from '../../common/plural.ts';
-import { examineLog } from '../../data/backup/repair/log.ts';
+import { type DamagedLog, examineLog } from '../../data/backup/repair/log.ts';
 import { runErrors } from '../errors.ts';
 import { backupNotes } from '../newest-backup.ts';
 import { saveData } from '../operations/save-data.ts';
@@ -61,7 +61,7 @@ export const repairLog = defineRunbook({
             : `nothing in the append-only file of ${at.subject} can be read`,
         instead: 'Restore a backup: rediscue run restore-backup',
       });
-    const { file, kind, keys, commands, lostBytes } = log;
+    const { file, kind, keys, commands } = log;
     const readable = [
       ...(keys > 0 ? [plural(keys, 'key')] : []),
       ...(commands > 0 || keys === 0 ? [plural(commands, 'command')] : []),
@@ -71,11 +71,6 @@ export const repairLog = defineRunbook({
       container: data.container,
       ...(keys + commands > 0 && { loads: 'log' }),
     });
-    const zeros = at.get('data')?.appendOnly?.parts.at(-1)?.zeroBytes ?? 0;
-    // A file that was cut doesn't show how long it was.
-    const loss = file.includes('.base.')
-      ? `Only ${readable} can be read. Other keys and later writes can't be used, and are lost.`
-      : `The last ${bytes(lostBytes)} can't be used, and are lost: later commands assume data that is missing.`;
     return {
       title: `Repair the append-only file of ${at.subject}`,
       operations: [
@@ -89,10 +84,26 @@ export const repairLog = defineRunbook({
         ...start,
       ],
       notes: [
-        lostBytes <= zeros && !file.includes('.base.') ? 'Every write in these files is kept.' : loss,
+        lossText(log, readable, at.get('data')?.appendOnly?.parts ?? []),
         ...(await backupNotes(situation)),
         ...startNote(start, at),
       ],
     };
   },
 });
+
+/** What the repair of this log loses. Zeros at the end of the damaged part, as after a power cut, are no loss. */
+export function lossText(
+  { file, kind, lostBytes }: Pick<DamagedLog, 'file' | 'kind' | 'lostBytes'>,
+  readable: string,
+  parts: readonly { file: string; zeroBytes?: number | undefined }[],
+): string {
+  // A file that was cut doesn't show how long it was.
+  if (file.includes('.base.'))
+    return `Only ${readable} can be read. Other keys and later writes can't be used, and are lost.`;
+  if (kind === 'missing') return `${basename(file)} is missing. Its writes and all later ones are lost.`;
+  const zeros = parts.find((part) => basename(part.file) === basename(file))?.zeroBytes ?? 0;
+  return lostBytes <= zeros
+    ? 'Every write in these files is kept.'
+    : `The last ${bytes(lostBytes)} can't be used, and are lost: later commands assume data that is missing.`;
+}
