@@ -115,6 +115,22 @@ export default defineCause({
         offers: '"+@write","-flushall"',
       },
       {
+        name: 'only single commands were taken away',
+        facts: {
+          write: {
+            ...{ state: 'refused', step: 'set', error: 'NOPERM' },
+            reply: "NOPERM User default has no permissions to run the 'set' command",
+          },
+          acl: {
+            self: {
+              state: 'ok',
+              value: { enabled: true, noPassword: false, commands: '+@all -set -del', keys: '~*', channels: '&*' },
+            },
+          },
+        },
+        offers: '"+set"]',
+      },
+      {
         name: 'an administrator command that was refused again and again',
         facts: {
           target: { username: 'app' },

@@ -63,10 +63,15 @@ const deniesSelect = (at: EndpointView): boolean =>
   /^-?NOPERM/.test(at.get('select')?.reply ?? '') &&
   deniedDatabase(at) === null;
 
+function takesAway(at: EndpointView, right: string): boolean {
+  const self = at.get('acl')?.self;
+  return self?.state === 'ok' && self.value.commands.split(' ').includes(`-${right}`);
+}
+
 /** The user's rules take away all writes. Allowing only those that were denied would let the next one fail. */
 function lacksWrites(at: EndpointView, commands: readonly string[]): boolean {
-  const { self, categories } = at.get('acl') ?? {};
-  const isTakenAway = self?.state === 'ok' && self.value.commands.split(' ').includes('-@write');
+  const categories = at.get('acl')?.categories;
+  const isTakenAway = takesAway(at, '@write');
   return isTakenAway && commands.length > 0 && commands.every((each) => categories?.[each]?.includes('@write'));
 }
 
@@ -96,7 +101,7 @@ export function deniedByRights(at: EndpointView): CauseFinding | null {
       ...(select ? ['select'] : []),
       ...refused.map((entry) => entry.object),
       ...logged.map(({ command }) => command),
-      ...(write && refused.length === 0 ? ['@write'] : []),
+      ...(write && refused.length === 0 ? [takesAway(at, write) && !takesAway(at, '@write') ? write : '@write'] : []),
     ]),
   ];
   const powerful = commands.filter((command) => administration.has(command));
