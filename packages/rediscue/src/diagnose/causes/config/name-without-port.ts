@@ -9,6 +9,9 @@ export function nameWithoutPort(at: EndpointView): CauseFinding | null {
   const server = containersOf(at).find((each) => each.state === 'running' && [each.service, each.name].includes(host));
   if (!server || service?.format !== 'compose' || service.hostNetwork || !at.machine.get('observed')) return null;
   const place = placeOf(at.target, 'host');
+  const isInContainers = at.target.project.targets.some(
+    (each) => placeOf(each, 'host')?.file === place?.file && each.consumers.some(({ runs }) => runs !== 'host'),
+  );
   return {
     which: at.target.name,
     summary:
@@ -18,11 +21,13 @@ export function nameWithoutPort(at: EndpointView): CauseFinding | null {
     evidence: ['containers', 'resolve'],
     where: place,
     remedies: fix(
-      `Publish the port, and use 127.0.0.1 on the host. Containers still need the name ${host}`,
+      isInContainers
+        ? `Publish the port, and use 127.0.0.1 in the shell that starts your app. The containers keep ${host}`
+        : 'Publish the port, and use 127.0.0.1',
       [
         service.ports.length === 0 &&
           edit(service.place, `add \`ports: ["127.0.0.1:${port}:${port}"]\` to \`${service.name}\``),
-        place !== undefined && edit(place, `replace the host ${host} with 127.0.0.1`),
+        place !== undefined && !isInContainers && edit(place, `replace the host ${host} with 127.0.0.1`),
         run('rediscue', 'run', 'recreate-container'),
       ],
       { keepsData: true },
