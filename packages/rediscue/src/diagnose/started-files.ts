@@ -1,5 +1,6 @@
 import { relative } from 'node:path';
 import { isRedisTool } from '../common/image-name.ts';
+import { isOwnMachine } from '../common/own-machine.ts';
 import { realFolder } from '../redis/target/compose-origin.ts';
 import { composeName } from './files/compose/names.ts';
 import type { FoundFiles } from './files/project/files.ts';
@@ -40,12 +41,17 @@ function startedFiles(engines: readonly Pick<Engine, 'listed'>[], root: string):
   return new Map(agreed.map(({ folder, files }) => [folder, files]));
 }
 
+/** Its server is in the project, or its container has `localhost` or a mistyped name of a service. */
+const isMeantForProject = ({ server, runs, target }: DeclaredTarget): boolean =>
+  Boolean(server) ||
+  (runs === 'container' && target.fact.addresses.every(({ host }) => isOwnMachine(host) || /^[\w-]+$/.test(host)));
+
 /** What runs here may be a second system. It must not replace a Redis elsewhere, or stand beside one. */
 function isSameSystem(usual: readonly DeclaredTarget[], started: readonly DeclaredTarget[]): boolean {
   const sameAs = ({ target }: DeclaredTarget) => started.find((each) => each.target.fact.name === target.fact.name);
   if (usual.length === started.length && usual.every(sameAs)) return true;
   const isOwn = (each: DeclaredTarget) =>
-    sameAs(each)?.server || (each.server && each.runs === 'container' && started.some(({ server }) => server));
+    sameAs(each)?.server || (each.server && each.runs === 'container' && started.some(isMeantForProject));
   return usual.every(isOwn);
 }
 
@@ -64,11 +70,11 @@ export function followContainers(
 }
 
 /** A project's files as a diagnosis reads them. */
-export async function filesAsStarted(folder: string): Promise<FoundFiles> {
-  const files = filesIn(folder);
+export async function filesAsStarted(folder: string, environment?: Files['environment']): Promise<FoundFiles> {
+  const files = filesIn(folder, environment && { environment });
   if (!hasVariant(files.paths)) return files;
   const { openEngines } = await import('./probes/machine.ts');
-  const { engines } = await openEngines(process.env, engineMs, new AbortController().signal);
+  const { engines } = await openEngines(environment ?? process.env, engineMs, new AbortController().signal);
   followContainers(files, await readersFor(files.paths), engines);
   return files;
 }

@@ -89,6 +89,9 @@ test.each<[string, Record<string, string>, string]>([
     { 'compose.yaml': redis, '.env': 'REDIS_URL=redis://prod.example.com\n' },
     'compose.yaml',
   ],
+  ['its app uses localhost', { 'compose.dev.yaml': redis + web('localhost') }, 'compose.dev.yaml'],
+  ['its app has a wrong name', { 'compose.dev.yaml': redis + web('cache') }, 'compose.dev.yaml'],
+  ['its app has a wrong port', { 'compose.dev.yaml': redis + web('redis:6380') }, 'compose.dev.yaml'],
   ['it has no app', { 'compose.dev.yaml': redis }, 'compose.yaml'],
 ])('compose.dev.yaml runs, and %s', async (_, texts, file) => {
   const all = { 'compose.yaml': redis + web('redis'), 'compose.dev.yaml': redis + web('redis'), ...texts };

@@ -4,6 +4,7 @@ import type { ProjectModel } from '../../diagnose/files/project/index.ts';
 import type { Files, Program } from '../../diagnose/files/reading.ts';
 import type { Edit } from '../../diagnose/fixes/action.ts';
 import { edited } from '../../diagnose/fixes/edit.ts';
+import type { Report } from '../../diagnose/report/contract.ts';
 import type { FilePlace } from '../../facts/index.ts';
 
 /** A compose service that an edit changes. */
@@ -25,10 +26,14 @@ export interface ComposeModel {
 
 export const noServices: ComposeModel = { hasHostNetwork: () => false, changedBy: () => [], filesUsing: () => [] };
 
-/** Reads the project in this folder. */
-export async function composeModelIn(folder: string, environment: Files['environment'] = {}): Promise<ComposeModel> {
-  const { filesIn } = await import('../../diagnose/project.ts');
-  return composeModelOf(filesIn(folder, { environment }));
+/** Reads the project in this folder as it was read for the report. An audit asks no engine. */
+export async function composeModelIn(
+  folder: string,
+  environment: NonNullable<Files['environment']>,
+  { look }: Pick<Report, 'look'>,
+): Promise<ComposeModel> {
+  const { filesAsStarted, filesIn } = await import('../../diagnose/project.ts');
+  return composeModelOf(look === 'live' ? await filesAsStarted(folder, environment) : filesIn(folder, { environment }));
 }
 
 export async function composeModelOf(files: Files): Promise<ComposeModel> {

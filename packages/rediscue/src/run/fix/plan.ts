@@ -44,7 +44,7 @@ function whyInexact({ remedies, question }: RootCause): string {
 /** The plan for the project in this folder. */
 export async function planIn(report: Report, folder: string, environment: Context['environment']): Promise<FixPlan> {
   const hasEdits = report.rootCauses.some(exactFix);
-  const compose = hasEdits ? await composeModelIn(folder, environment) : noServices;
+  const compose = hasEdits ? await composeModelIn(folder, environment, report) : noServices;
   return planOf(
     report,
     (file) => bytesOf(join(folder, file)),
@@ -122,7 +122,7 @@ export async function withoutRefused(
   folder: string,
   environment: Context['environment'],
 ): Promise<Report> {
-  const compose = await composeModelIn(folder, environment);
+  const compose = await composeModelIn(folder, environment, report);
   const refusal = (edits: readonly Edit[] = []): string | null => {
     const drafts = drafted(edits, new Map(), (file) => bytesOf(join(folder, file)), compose);
     if (typeof drafts === 'string') return drafts;

@@ -10,7 +10,8 @@ import { exampleFacts } from '../examples.ts';
 
 async function fixFor(variables: string) {
   const compose =
-    'services:\n  jobs:\n    image: redis:8\n    command: ["redis-server"]\n  app:\n    image: shop:1\n    env_file: .env\n';
+    'services:\n  jobs:\n    image: redis:8\n    command: ["redis-server"]\n' +
+    '  app:\n    image: shop:1\n    env_file: .env\n';
   const read = await factsOfFiles(filesOf({ 'compose.yaml': compose, '.env': variables }));
   const live = exampleFacts({
     targets: {

@@ -13,7 +13,8 @@ const found = (code: string) =>
 const port = 'os.getenv("REDIS_BROKER_PORT")';
 
 test.each([
-  `BROKER_URL = "redis://:{}@jobs:{}/0".format(os.getenv("REDIS_BROKER_PASSWORD"), ${port})\nredis.from_url(BROKER_URL)`,
+  `BROKER_URL = "redis://:{}@jobs:{}/0".format(os.getenv("REDIS_BROKER_PASSWORD"), ${port})\n` +
+    'redis.from_url(BROKER_URL)',
   `redis.Redis(host="jobs", port=${port})`,
   `redis.Redis(host=discover(), port=${port})`,
   `PORT = ${port}`,
