@@ -13,11 +13,18 @@ start && replies OK set order paid || broken "it doesn't start"
 dev 'rediscue config apply hz=20 timeout=300 "save=" --yes' || wrong "the change isn't saved"
 dev "$(grep -o 'rediscue undo.*' $out) --yes" && cmp $file /tmp/before || wrong "the undo leaves the file changed"
 
-dev 'rediscue config apply appendonly=yes hz=20 --yes' || wrong "persistence isn't saved"
+dev 'rediscue config apply appendonly=yes "save=900 1 60 50" --yes' || wrong "persistence isn't saved"
+echo >>$file && dev "$(grep -o 'rediscue undo.*' $out) --yes"
+replies yes config get appendonly || wrong "the undo leaves a file that would load old data"
+
+cp /tmp/before $file
+dev 'rediscue config apply save= hz=20 --yes' || wrong "the change isn't saved"
 docker rm -f cache && start && replies paid get order && replies 20 config get hz || wrong "a new container loses it"
 
 cp /tmp/before $file && docker create -v $file:/etc/redis.conf:ro redis:8 redis-server /etc/redis.conf
-dev 'sudo rediscue config apply appendonly=yes --yes'
-cmp $file /tmp/before || wrong "the other server would start with an empty append-only file"
-says 'loses all keys' || wrong "nothing warns of the restart"
+for sudo in '' sudo; do
+  replies OK config set appendonly no && dev "$sudo rediscue config apply appendonly=yes --yes"
+  cmp $file /tmp/before || wrong "the other server would start with an empty append-only file"
+  says 'loses all keys' || wrong "nothing warns of the restart"
+done
 right "a mounted file keeps the settings"

@@ -102,7 +102,8 @@ export function lossText(
   if (file.includes('.base.'))
     return `Only ${readable} can be read. Other keys and later writes can't be used, and are lost.`;
   if (kind === 'missing') return `${basename(file)} is missing. Its writes and all later ones are lost.`;
-  const zeros = parts.find((part) => basename(part.file) === basename(file))?.zeroBytes ?? 0;
+  const damaged = kind === 'manifest' ? parts.at(-1) : parts.find((part) => basename(part.file) === basename(file));
+  const zeros = damaged?.zeroBytes ?? 0;
   return lostBytes <= zeros
     ? 'Every write in these files is kept.'
     : `The last ${bytes(lostBytes)} can't be used, and are lost: later commands assume data that is missing.`;

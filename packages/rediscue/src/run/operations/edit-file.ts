@@ -45,6 +45,12 @@ export const editFile = defineOperation('edit-file', Input, {
   // The old file may have been copied, and not be changed yet.
   isRepeatable: true,
   isAlone: true,
+  // The server would get its old setting back, and its next start would load the wrong data file.
+  objection: async (input, { project }) =>
+    keepsNewPersistence(input, project)
+      ? `${input.file} was changed since and would keep the new \`appendonly\`, so a restart would lose keys. ` +
+        'Set the old value with `rediscue config apply` instead'
+      : null,
   do: async (input, { project }) => {
     keepOld(input, project);
     const { file, keptAs } = input;
@@ -90,6 +96,16 @@ function changeTo(state: 'before' | 'after', input: FileEdits, project: string):
 }
 
 /** Without a copy, nothing was changed yet. */
+function keepsNewPersistence(input: FileEdits, project: string): boolean {
+  const valuesIn = (bytes: Buffer | string | null) =>
+    String(bytes)
+      .match(/appendonly\W+(yes|no)/gi)
+      ?.join();
+  const [before, now] = [bytesOf(join(project, input.keptAs)), bytesOf(join(project, input.file))];
+  if (before === null || now === null || stateOf(input, project).is !== 'changed') return false;
+  return valuesIn(now) !== valuesIn(before) && valuesIn(now) === valuesIn(withEdits(before, input));
+}
+
 function stateOf(input: FileEdits, project: string): State {
   const before = bytesOf(join(project, input.keptAs));
   const now = bytesOf(join(project, input.file));

@@ -123,6 +123,12 @@ const pairs = [
   ['min-replicas-to-write', 'min-replicas-max-lag'],
 ];
 
+export const pairsWith = (names: readonly string[]): string[] =>
+  pairs.filter((pair) => pair.some((name) => names.includes(name))).flat();
+
+export const losesLog =
+  'A start without `appendonly yes` ignores the append-only file, and loses all keys that no snapshot has.';
+
 async function edit(at: RunServer, names: string[], noted: NotedStart): Promise<void> {
   const { start } = noted;
   if (names.some(isDeclaredOnce)) {
@@ -136,9 +142,7 @@ async function edit(at: RunServer, names: string[], noted: NotedStart): Promise<
   }
   if (names.some((name) => name === 'dir' || name === 'dbfilename')) await at.refusePlanted();
   const isBefore7 = Number.parseInt(start.info('redis_version') ?? '', 10) < 7;
-  const partners = pairs
-    .flatMap((pair) => (pair.some((name) => names.includes(name)) ? pair : []))
-    .filter((name) => !noted.given[name]?.isSure);
+  const partners = pairsWith(names).filter((name) => !noted.given[name]?.isSure);
   // Several `save` lines have two readings.
   const isAlwaysWritten = (name: string) => isDeclaredOnce(name) || (name === 'save' && names.includes(name));
   const open = [...names, ...partners].filter(
@@ -195,5 +199,9 @@ export function resultOf(server: string, { hasFile, unsaved, isManaged }: Saving
   };
 }
 
-export const saveForStep = async (at: RunServer, names: readonly string[], folder: string): Promise<SavingResult> =>
-  resultOf(at.name, await save(at, names, folder));
+export async function saveForStep(at: RunServer, names: readonly string[], folder: string): Promise<SavingResult> {
+  const result = resultOf(at.name, await save(at, names, folder));
+  if (result.unsaved === null || !names.includes('appendonly') || (await at.setting('appendonly')) !== 'yes')
+    return result;
+  return { ...result, warning: [result.warning, losesLog].filter(Boolean).join(' ') };
+}

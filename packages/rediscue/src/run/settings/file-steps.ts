@@ -7,15 +7,14 @@ import { oldFileName } from '../old-files.ts';
 import type { Operation } from '../operation.ts';
 import { createFile } from '../operations/create-file.ts';
 import { editFile } from '../operations/edit-file.ts';
-import { linesSaying } from '../saving/edit-lines.ts';
 import { written } from './kinds.ts';
 import type { Lasting } from './lasting.ts';
-import type { MountedLine } from './mounted-line.ts';
+import { confEdits } from './mounted-conf.ts';
 import { commandOption, type LineEdits, stackDirective, withEdits } from './yaml-directives.ts';
 
 /** A setting that a file of the project has to say. */
 export interface FileWish {
-  lasting: Extract<Lasting, { by: 'line' | 'command' }>;
+  lasting: Extract<Lasting, { by: 'line' | 'mount' | 'command' }>;
   name: string;
   value: string;
 }
@@ -33,7 +32,7 @@ export function fileSteps(wishes: readonly FileWish[], project: string): FileSte
   for (const { lasting, name, value } of wishes) {
     const { file } = lasting;
     const { text, edits } = files.get(file) ?? { text: textOf(file, project), edits: [] };
-    const more = lasting.by === 'line' ? lineEdit(text, lasting, name, value) : command(text, lasting, name, value);
+    const more = editsFor(text, { lasting, name, value });
     const next = more === null ? null : withEdits(text, more);
     if (next === text) continue;
     if (more !== null && next !== null) files.set(file, { text: next, edits: [...edits, ...more] });
@@ -43,6 +42,11 @@ export function fileSteps(wishes: readonly FileWish[], project: string): FileSte
     operations: [...files].map(([file, { edits }]) => edit(file, edits, project)),
     byHand: [...new Set(byHand)],
   };
+}
+
+function editsFor(text: string, { lasting, name, value }: FileWish): LineEdits | null {
+  if (lasting.by === 'mount') return confEdits(text, name, value);
+  return lasting.by === 'line' ? lineEdit(text, lasting.line, name, value) : command(text, lasting, name, value);
 }
 
 /** Writes directives of a stack into rediscue.yaml, which `rediscue up` reads. */
@@ -83,8 +87,7 @@ const command = (
 ) => commandOption(text, { service, program, name, value: written(name, value) });
 
 /** A line of a redis.conf, also inside another file: `maxmemory 1gb`. */
-function lineEdit(text: string, { line, isNew }: MountedLine, name: string, value: string): LineEdits | null {
-  if (isNew) return linesSaying(name, value, true).map((insertBelow, index) => ({ line: line + index, insertBelow }));
+function lineEdit(text: string, line: number, name: string, value: string): LineEdits | null {
   const now = text.split('\n')[line - 1] ?? '';
   // Redis reads all words that follow as the value: `save 3600 1`.
   const words = String.raw`(?:"[^"$]*"|[^\s"'#$]+)(?:[ \t]+(?!--)[\w.:*-]+(?=[\s"']|$))*`;
@@ -95,12 +98,14 @@ function lineEdit(text: string, { line, isNew }: MountedLine, name: string, valu
   return [{ line, find: found, replace: `${before}${written(name, value)}` }];
 }
 
-const handText = (lasting: FileWish['lasting'], name: string, value: string): string =>
-  lasting.by === 'line'
-    ? `Change ${lasting.file}, line ${lasting.line}, to \`${name} ${written(name, value)}\`` +
-      // They add up.
-      (name === 'save' ? ' and remove any other `save` lines' : '')
-    : `Add \`--${name} ${written(name, value)}\` to the command of ${lasting.service} in ${lasting.file}`;
+function handText(lasting: FileWish['lasting'], name: string, value: string): string {
+  const setting = `${name} ${written(name, value)}`;
+  if (lasting.by === 'command') return `Add \`--${setting}\` to the command of ${lasting.service} in ${lasting.file}`;
+  if (lasting.by === 'mount') return `Set \`${setting}\` in ${lasting.file}`;
+  // They add up.
+  const others = name === 'save' ? ' and remove any other `save` lines' : '';
+  return `Change ${lasting.file}, line ${lasting.line}, to \`${setting}\`${others}`;
+}
 
 const edit = (file: string, edits: LineEdits, project: string): Operation =>
   editFile({ file, edits: [...edits], keptAs: oldFileName(file, new Date().toISOString(), project) });

@@ -14,15 +14,16 @@ import type { EndpointView, ProgramView } from '../../diagnose/causes/view.ts';
 import { kindText } from '../../facts/server-kind.ts';
 import { canEdit } from '../saving/edit-lines.ts';
 import type { SettingChange } from './changes.ts';
-import { type MountedLine, mountedLine } from './mounted-line.ts';
+import { type MountedConf, mountedConf } from './mounted-conf.ts';
 
 /** Where a setting has to be written so that it survives a restart of its server. */
 export type Lasting =
   | { by: 'stack' }
   /** CONFIG REWRITE. `file` is null if the server doesn't show it. */
   | { by: 'server'; file: string | null }
-  /** A line of a project's file, or of one that is mounted. */
-  | ({ by: 'line' } & MountedLine)
+  /** A line of a file of the project that says it now. */
+  | { by: 'line'; file: string; line: number }
+  | ({ by: 'mount' } & MountedConf)
   /** The command of a compose service. */
   | { by: 'command'; file: string; service: string; program: string | null }
   /** A person has to change it. `hasFile`: in a file, and not in the command that starts the server. */
@@ -47,8 +48,7 @@ export function lastingOf(at: EndpointView, name: string, project: string): Last
   const start = startOf(at);
   if (start !== null && isContainer(start)) return inDeclared(at, start, name, project);
   // With a file, the plan names the argument that overrides it.
-  if (isArgument(at, name) && !at.info('config_file'))
-    return { by: 'hand', why: `the command that starts ${at.subject} sets ${name}. Change it there`, hasFile: false };
+  if (isArgument(at, name) && !at.info('config_file')) return inCommand(at, name, false);
   return inOwnFile(at, name, project);
 }
 
@@ -61,8 +61,10 @@ export function lastingsOf(at: EndpointView, settings: readonly SettingChange[],
     const lasting = lastingOf(at, setting.name, project);
     return (lasting.by === 'server' && inIncluded(at, setting)) || lasting;
   });
-  const mounted = settings.map((setting, index) => orMounted(all[index] as Lasting, at, setting, project));
-  if (mounted.every(({ by }) => by !== 'server')) return mounted;
+  const needsHost = (lasting: Lasting) =>
+    lasting.by === 'hand' || (lasting.by === 'server' && ownFile(at)?.writable !== true && !isWatched(at));
+  const mounted = all.every(needsHost) ? settings.map(({ name }) => inMount(at, name, project)) : [];
+  if (mounted.some(Boolean)) return settings.map(({ name }, index) => mounted[index] ?? inCommand(at, name, true));
   const rewritten = all.find((each) => each.by === 'server');
   if (rewritten?.file == null) return all;
   const file = inProject(rewritten.file, project);
@@ -70,14 +72,17 @@ export function lastingsOf(at: EndpointView, settings: readonly SettingChange[],
 }
 
 /** A container can seldom rewrite a file that it gets from the host, but we can edit it there. */
-function orMounted(lasting: Lasting, at: EndpointView, { name, to }: SettingChange, project: string): Lasting {
+export function inMount(at: EndpointView, name: string, project: string): Extract<Lasting, { by: 'mount' }> | null {
   const container = runningContainer(at);
-  const isDoubtful = lasting.by === 'hand' || (lasting.by === 'server' && ownFile(at)?.writable !== true);
-  const place = isDoubtful && container && !isRendered(at) && mountedLine(container, fileOf(at), name);
-  // A list may be spread over several lines, which only a rewrite replaces.
-  if (!place || (lasting.by === 'server' && !place.isNew && to.includes(' '))) return lasting;
-  return { by: 'line', ...place, file: relative(project, place.file) };
+  const conf = container && !isRendered(at) ? mountedConf(container, fileOf(at), name) : null;
+  return conf && { by: 'mount', ...conf, file: relative(project, conf.file) };
 }
+
+const inCommand = (at: EndpointView, name: string, hasFile: boolean): Lasting => ({
+  by: 'hand',
+  why: `the command that starts ${at.subject} sets ${name}. Change it there`,
+  hasFile,
+});
 
 /** CONFIG REWRITE overrides an included file only with a new last line, and adds none for a default. */
 function inIncluded(at: EndpointView, { name, to }: SettingChange): Lasting | null {

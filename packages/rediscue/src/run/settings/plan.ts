@@ -2,6 +2,7 @@ import { bytes } from '../../common/bytes.ts';
 import { diskOf } from '../../data/backup/server-disk.ts';
 import { clientOf } from '../../diagnose/causes/cloud/clients/index.ts';
 import { changeSetting, managedBy, wayOf } from '../../diagnose/causes/cloud/managed.ts';
+import { defaultsOf } from '../../diagnose/causes/config/defaults.ts';
 import { differences, differencesText, ownFile } from '../../diagnose/causes/config/own-file.ts';
 import { listed } from '../../diagnose/causes/declared/server.ts';
 import { isForwarded } from '../../diagnose/causes/live/containers.ts';
@@ -14,15 +15,16 @@ import { forgottenServers } from '../guard/unreached.ts';
 import { refuseWithoutConfig } from '../guard/without-config.ts';
 import { readRuns, runsOf } from '../records.ts';
 import type { Plan, PresentCause, Situation } from '../runbook.ts';
+import { pairsWith } from '../saving/save.ts';
 import { type AskedSetting, askedSettings } from './asked.ts';
 import { changesOf, refuseLockout, refuseUnfit } from './changes.ts';
 import { type Consequence, effectsOf } from './effects.ts';
 import { groupOf } from './group.ts';
 import { meantValue } from './kinds.ts';
-import { isEditedByLine, type Lasting, lastingsOf } from './lasting.ts';
+import { inMount, isEditedByLine, type Lasting, lastingsOf } from './lasting.ts';
 import { overridesOf } from './overridden.ts';
 import { survivalOf, valueInFile } from './saved.ts';
-import { type PlannedServer, stepsFor } from './steps.ts';
+import { isWritten, type PlannedServer, type PlannedSetting, stepsFor } from './steps.ts';
 
 export interface SettingsPlan extends Plan {
   servers: readonly PlannedServer[];
@@ -87,13 +89,10 @@ export async function planSettings(situation: Situation, text: string, mayDelete
     [...steps.unsaved, ...overrides.unsaved],
     [...steps.byHand, ...overrides.notes],
   ];
-  const isLeftByHand =
-    unsaved.length > 0 || servers.some(({ settings }) => settings.some(({ lasting }) => lasting.by === 'hand'));
-  const unsavedLog = asked.some(isLogOn) && isLeftByHand ? [losesLog] : [];
   if (operations.length === 0 && unsaved.length > 0)
     throw runErrors.notPossible({
       why: `${names} ${asked.length === 1 ? 'has this value' : 'have these values'} already, but can't be saved`,
-      instead: [...unsaved, ...unsavedLog].join('\n'),
+      instead: [...new Set([...unsaved, ...byHand])].join('\n'),
     });
   if (operations.length === 0)
     throw runErrors.alreadySo({
@@ -117,7 +116,6 @@ export async function planSettings(situation: Situation, text: string, mayDelete
       ...shortages.map((why) => `${why}.`),
       ...alsoSaved(servers),
       ...byHand,
-      ...unsavedLog,
       ...left,
     ],
     servers,
@@ -149,17 +147,26 @@ async function plannedServers(
     const { at } = one;
     const { settings, ...server } = await changesOf(one, asked, situation);
     const lastings = lastingsOf(at, settings, situation.project);
-    planned.push({
-      ...server,
-      settings: settings.map((setting, index) => ({
-        ...setting,
-        inFile: valueInFile(at, setting.name),
-        withoutLine: survivalOf(at, setting, runs),
-        lasting: lastings[index] as Lasting,
-      })),
+    const own = settings.map((setting, index) => {
+      const lasting = lastings[index] as Lasting;
+      const inFile = lasting.by === 'mount' ? lasting.inFile : valueInFile(at, setting.name);
+      return { ...setting, inFile, withoutLine: survivalOf(at, setting, runs), lasting };
     });
+    planned.push({ ...server, settings: [...own, ...unsavedPartners(at, own, situation.project)] });
   }
   return { servers: planned, silent };
+}
+
+/** With only `save ""` in its file, a server whose append-only file was switched on by hand would keep nothing. */
+function unsavedPartners(at: PlannedServer['at'], settings: PlannedSetting[], project: string): PlannedSetting[] {
+  const mounted = settings.flatMap(({ name, lasting }) => (lasting.by === 'mount' ? name : []));
+  return pairsWith(mounted).flatMap((name) => {
+    const [to, lasting] = [at.config(name), inMount(at, name, project)];
+    if (mounted.includes(name) || to === undefined || lasting === null) return [];
+    const partner: PlannedSetting = { name, from: to, to, inFile: lasting.inFile, lasting, withoutLine: 'lost' };
+    const atStart = lasting.inFile ?? defaultsOf((field) => at.info(field)).get(name) ?? null;
+    return isWritten({ ...partner, inFile: atStart }) ? [] : partner;
+  });
 }
 
 /** A managed service is changed with the tools of its provider, except for the few settings that CONFIG shows. */
@@ -216,7 +223,3 @@ const alsoSaved = (servers: readonly PlannedServer[]): string[] =>
       ? []
       : [`${at.subject} saves other changes with it, which its file doesn't have yet: ${differencesText(others)}.`];
   });
-
-const isLogOn = ({ name, text }: AskedSetting): boolean => name === 'appendonly' && text.toLowerCase() === 'yes';
-const losesLog =
-  'A start without `appendonly yes` ignores the append-only file, and loses all keys that no snapshot has.';

@@ -7,6 +7,7 @@ import { rewriteConfig } from '../operations/rewrite-config.ts';
 import { setConfig } from '../operations/set-config.ts';
 import { declaredText, planStack, setStackDirectives } from '../operations/set-stack-directives.ts';
 import type { Situation } from '../runbook.ts';
+import { losesLog } from '../saving/save.ts';
 import type { ServerChanges, SettingChange } from './changes.ts';
 import { type FileWish, fileSteps, stackFileSteps } from './file-steps.ts';
 import { isSameValue } from './kinds.ts';
@@ -36,7 +37,7 @@ interface Steps {
   unsaved: string[];
 }
 
-const isWritten = ({ name, to, inFile }: PlannedSetting): boolean =>
+export const isWritten = ({ name, to, inFile }: PlannedSetting): boolean =>
   inFile !== null && (isSameValue(name, inFile, to) || String(bytesIn(inFile)) === to);
 const isLive = ({ name, from, to }: PlannedSetting): boolean => isSameValue(name, from, to);
 
@@ -58,8 +59,8 @@ export async function stepsFor(
   const wishes = others.flatMap(({ settings }) =>
     settings.flatMap((setting): FileWish[] => {
       const { lasting, name, to } = setting;
-      const isOfProject = lasting.by === 'line' || lasting.by === 'command';
-      return isOfProject && !isWritten(setting) ? [{ lasting, name, value: to }] : [];
+      const isOurEdit = lasting.by === 'line' || lasting.by === 'mount' || lasting.by === 'command';
+      return isOurEdit && !isWritten(setting) ? [{ lasting, name, value: to }] : [];
     }),
   );
   const files = fileSteps(wishes, project);
@@ -79,6 +80,10 @@ export async function stepsFor(
         : [];
     }),
   );
+  const isLogUnsaved = others
+    .flatMap(({ settings }) => settings)
+    .filter((setting) => setting.name === 'appendonly' && setting.to === 'yes' && afterRestart(setting) !== 'kept')
+    .some(({ lasting }) => lasting.by === 'hand');
   const inFiles = files.byHand.map((text) => `${text}, or a restart undoes this.`);
   return {
     operations: [
@@ -86,7 +91,9 @@ export async function stepsFor(
       ...inOrder(others).flatMap((server) => serverSteps(server, { mayDelete, isGroup: others.length > 1 })),
       ...files.operations,
     ],
-    byHand: [...new Set([...stack.byHand, ...inFiles, ...byHand.map(({ text }) => text)])],
+    byHand: [
+      ...new Set([...stack.byHand, ...inFiles, ...byHand.map(({ text }) => text), ...(isLogUnsaved ? [losesLog] : [])]),
+    ],
     unsaved: [
       ...new Set([...stack.unsaved, ...inFiles, ...byHand.flatMap(({ text, hasFile }) => (hasFile ? [text] : []))]),
     ],
