@@ -27,6 +27,7 @@ export default defineCause({
     'network/name-not-found',
     'process/not-running',
     'process/loading',
+    'latency/stall',
   ],
   detect: (at) => {
     const container = restartingContainer(at);
