@@ -1,7 +1,8 @@
 import { constants, existsSync } from 'node:fs';
-import { chmod, copyFile, link, mkdir, readdir, readFile, rm, stat, statfs } from 'node:fs/promises';
+import { chmod, copyFile, lchown, link, mkdir, readdir, readFile, rm, stat, statfs } from 'node:fs/promises';
 import { basename, join, posix } from 'node:path';
 import { bytes } from '../../common/bytes.ts';
+import { sudoUser } from '../../common/os/file-owner.ts';
 import { syncPath } from '../../data/backup/restore/aside.ts';
 import type { DataNames } from '../../data/backup/restore/data-folder.ts';
 import { manifestOf } from '../../data/backup/restore/log-manifest.ts';
@@ -60,6 +61,14 @@ export async function roomIn(folder: string, neededBytes: number): Promise<numbe
   return Math.max(0, (bavail * bsize - neededBytes - spareBytes) / 2);
 }
 
+/** As root, Node gives a copy the owner of its original. Whoever called sudo couldn't read it then. */
+async function privateCopy(from: string, to: string): Promise<void> {
+  await copyFile(from, to, constants.COPYFILE_FICLONE);
+  await chmod(to, 0o600);
+  // Some disks have no owners.
+  if (sudoUser() !== null) await lchown(to, 0, 0).catch(() => undefined);
+}
+
 async function copyOne(place: DataPlace, name: string, to: string, kind: 'final' | 'grows'): Promise<string | null> {
   const [from, copy] = [posix.join(place.folder, name), join(to, basename(name))];
   await mkdir(to, { recursive: true, mode: 0o700 });
@@ -72,7 +81,7 @@ async function copyOne(place: DataPlace, name: string, to: string, kind: 'final'
     const { size } = await stat(from);
     if (size > room)
       throw runErrors.notPossible({ why: `this folder's disk can't spare ${bytes(size)}`, instead: null });
-    const clone = () => copyFile(from, copy, constants.COPYFILE_FICLONE).then(() => chmod(copy, 0o600));
+    const clone = () => privateCopy(from, copy);
     // A server replaces such a file, and never changes it.
     await (kind === 'final' && size > linkedBytes ? link(from, copy).catch(clone) : clone());
     // Otherwise the server's last save may have to wait for this file, too.
