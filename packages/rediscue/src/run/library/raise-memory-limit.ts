@@ -3,6 +3,7 @@ import { withoutInnerNames } from '../../diagnose/causes/live/topology.ts';
 import { raisedMebibytes, room } from '../../diagnose/causes/memory/room.ts';
 import type { EndpointView } from '../../diagnose/causes/view.ts';
 import { runErrors } from '../errors.ts';
+import { isAnnouncedData } from '../guard/unreached.ts';
 import { setConfig } from '../operations/set-config.ts';
 import { defineRunbook, type Situation } from '../runbook.ts';
 import { lastingOf } from '../settings/lasting.ts';
@@ -40,10 +41,16 @@ export const raiseMemoryLimit = defineRunbook({
         }),
       ),
       notes: ['This lasts until the server restarts. Find out what fills the memory: rediscue keys'],
-      caveats: howToKeep(limits, situation),
+      caveats: [...leftOut(situation), ...howToKeep(limits, situation)],
     };
   },
 });
+
+/** A replica may be down, or lack the user: Redis doesn't replicate users. */
+const leftOut = ({ view }: Situation): string[] =>
+  withoutInnerNames(view)
+    .filter((at) => isAnnouncedData(at) && at.info('role') === undefined)
+    .map(({ subject }) => `${subject} can't be asked, and keeps its limit. Raise it there before a failover.`);
 
 /** `config apply` gives all servers one value, so it only fits if they have the same. */
 function howToKeep(limits: readonly { at: EndpointView; raised: number }[], { project, view }: Situation): string[] {

@@ -20,7 +20,9 @@ export const sentenceOf = ({ why, todo, isSure }: Unsaved): string =>
   isSure ? `A restart undoes this: ${why}. ${todo}.` : `${why}. ${todo}.`;
 
 const todoFor = (name: string, value: string): string =>
-  name === 'replicaof' && value === '' ? 'Remove it there' : 'Change it there';
+  name === 'replicaof' && value === ''
+    ? 'Remove it there, or the server refuses all writes as a replica'
+    : 'Change it there';
 
 /** The argument that overrides `value` at the next start. */
 export function byArgument(

@@ -70,6 +70,16 @@ test.each(places)('a failover names the role in %s, and stays', async (_, place,
   expect(String(await replica.call('ROLE'))).toMatch(/^master/);
 });
 
+test('a replica that lacks the user is named when it keeps its memory limit', async () => {
+  const config = { maxmemory: '50mb', 'repl-diskless-sync-delay': '0' };
+  const primary = await startServer(world, { config: { ...config, user: 'app on >k3Jd82hQm5Zx ~* &* +@all' } });
+  const replica = await startServer(world, { config: { ...config, replicaof: `127.0.0.1 ${primary.port}` } });
+  await expect.poll(async () => String(await primary.call('INFO')), { timeout: 30_000 }).toContain('state=online');
+  await replica.call('ACL', 'SETUSER', 'default', 'off');
+  const rediscue = commandsFor(primary, 'app:k3Jd82hQm5Zx@');
+  expect(await rediscue('run raise-memory-limit --yes')).toEqual(says(0, `${replica.port} can't be asked`));
+});
+
 test('an argument that overrides a setting is named each time, and not for the way back', async () => {
   const rediscue = commandsFor(await startServer(world, asArgument('maxmemory 80mb')));
   for (const size of ['200mb', '300mb'])
