@@ -89,6 +89,8 @@ export const ContainerEntry = z.object({
   portHolder: PortHolder.optional(),
   /** Only for a server that lets nobody in: the container that has most of its connections. */
   mainClient: z.object({ name: z.string(), count: z.number(), total: z.number() }).optional(),
+  /** Its image may add options from a variable to the server's command. */
+  hasExtraFlags: z.literal(true).optional(),
   exposed: z.array(z.number()),
   networks: z.array(z.object({ name: z.string(), address: z.string().nullable() })),
   /** Containers of other services that run, and have the endpoint's name too in one of its networks. */

@@ -21,6 +21,8 @@ const Input = z.object({
   ),
   /** The copy of the old file, from the project's folder. In runs of 0.2.0 and earlier, it is beside the file. */
   keptAs: z.string(),
+  /** It saves an `appendonly` that the same run changes on the server. */
+  switchesLog: z.literal(true).exactOptional(),
 });
 export type FileEdits = z.infer<typeof Input>;
 
@@ -47,7 +49,7 @@ export const editFile = defineOperation('edit-file', Input, {
   isAlone: true,
   // The server would get its old setting back, and its next start would load the wrong data file.
   objection: async (input, { project }) =>
-    keepsNewPersistence(input, project)
+    input.switchesLog && keepsNewPersistence(input, project)
       ? `${input.file} was changed since and would keep the new \`appendonly\`, so a restart would lose keys. ` +
         'Set the old value with `rediscue config apply` instead'
       : null,
@@ -97,13 +99,14 @@ function changeTo(state: 'before' | 'after', input: FileEdits, project: string):
 
 /** Without a copy, nothing was changed yet. */
 function keepsNewPersistence(input: FileEdits, project: string): boolean {
-  const valuesIn = (bytes: Buffer | string | null) =>
+  const valuesIn = (bytes: Buffer) =>
     String(bytes)
+      .replaceAll(/^[ \t]*#.*/gm, '')
       .match(/appendonly\W+(yes|no)/gi)
       ?.join();
   const [before, now] = [bytesOf(join(project, input.keptAs)), bytesOf(join(project, input.file))];
   if (before === null || now === null || stateOf(input, project).is !== 'changed') return false;
-  return valuesIn(now) !== valuesIn(before) && valuesIn(now) === valuesIn(withEdits(before, input));
+  return valuesIn(now) !== valuesIn(before);
 }
 
 function stateOf(input: FileEdits, project: string): State {

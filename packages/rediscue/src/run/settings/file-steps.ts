@@ -17,6 +17,8 @@ export interface FileWish {
   lasting: Extract<Lasting, { by: 'line' | 'mount' | 'command' }>;
   name: string;
   value: string;
+  /** The same run changes it on the server. */
+  isChanged?: boolean;
 }
 
 interface FileSteps {
@@ -38,8 +40,10 @@ export function fileSteps(wishes: readonly FileWish[], project: string): FileSte
     if (more !== null && next !== null) files.set(file, { text: next, edits: [...edits, ...more] });
     else byHand.push(handText(lasting, name, value));
   }
+  const switchesLog = (file: string) =>
+    wishes.some(({ lasting, name, isChanged }) => isChanged && name === 'appendonly' && lasting.file === file);
   return {
-    operations: [...files].map(([file, { edits }]) => edit(file, edits, project)),
+    operations: [...files].map(([file, { edits }]) => edit(file, edits, project, switchesLog(file))),
     byHand: [...new Set(byHand)],
   };
 }
@@ -107,5 +111,10 @@ function handText(lasting: FileWish['lasting'], name: string, value: string): st
   return `Change ${lasting.file}, line ${lasting.line}, to \`${setting}\`${others}`;
 }
 
-const edit = (file: string, edits: LineEdits, project: string): Operation =>
-  editFile({ file, edits: [...edits], keptAs: oldFileName(file, new Date().toISOString(), project) });
+const edit = (file: string, edits: LineEdits, project: string, switchesLog = false): Operation =>
+  editFile({
+    file,
+    edits: [...edits],
+    keptAs: oldFileName(file, new Date().toISOString(), project),
+    ...(switchesLog && { switchesLog }),
+  });

@@ -78,7 +78,7 @@ export function inMount(at: EndpointView, name: string, project: string): Extrac
   return conf && { by: 'mount', ...conf, file: relative(project, conf.file) };
 }
 
-const inCommand = (at: EndpointView, name: string, hasFile: boolean): Lasting => ({
+export const inCommand = (at: EndpointView, name: string, hasFile: boolean): Lasting => ({
   by: 'hand',
   why: `the command that starts ${at.subject} sets ${name}. Change it there`,
   hasFile,

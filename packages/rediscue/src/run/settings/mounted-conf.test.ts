@@ -7,9 +7,9 @@ import { withEdits } from './yaml-directives.ts';
 
 const inside = '/conf/redis.conf';
 
-function confIn(source: string, { command = ['redis-server', inside], mount = {} } = {}) {
+function confIn(source: string, { command = ['redis-server', inside], mount = {}, more = {} } = {}) {
   const mounts = [{ type: 'bind', source, destination: '/conf', sourceIs: 'folder' as const, ...mount }];
-  return mountedConf({ command, mounts }, inside, 'hz');
+  return mountedConf({ command, mounts, ...more }, inside, 'hz');
 }
 
 test.each([
@@ -28,7 +28,8 @@ test.each([
   ['an argument overrides it', { command: ['sh', '-c', `redis-server ${inside} --hz 5`] }],
   ['a variable may have options', { command: ['sh', '-c', `redis-server ${inside} $ARGS`] }],
   ['the command writes it', { command: ['sh', '-c', `envsubst <tpl >${inside}; redis-server ${inside}`] }],
-  ['a script may write it at each start', { command: ['/start.sh'] }],
+  ['a script may write it at each start', { command: ['/start.sh', 'redis-server', inside] }],
+  ['the image adds options', { more: { hasExtraFlags: true } }],
   ['another container has it too', { mount: { hasOtherReaders: true } }],
   ['the engine is on another machine', { mount: { sourceIs: null } }],
 ])('the file stays if %s', async (_, container) => {

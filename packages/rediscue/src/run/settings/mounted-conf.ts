@@ -6,7 +6,7 @@ import { splitWords } from '../../redis/index.ts';
 import { linesSaying } from '../saving/edit-lines.ts';
 import type { LineEdits } from './yaml-directives.ts';
 
-type Container = Pick<FactData<'containers'>['containers'][number], 'command' | 'mounts'>;
+type Container = Pick<FactData<'containers'>['containers'][number], 'command' | 'mounts' | 'hasExtraFlags'>;
 
 /** The host's copy of a container's redis.conf, and its value for one setting. */
 export interface MountedConf {
@@ -49,14 +49,18 @@ export function confEdits(text: string, name: string, value: string): LineEdits 
   ];
 }
 
-/** A shell may write the file at each start, or take more options from a variable. */
-function isLeftToFile({ command }: Container, file: string, name: string): boolean {
+const plainStart = /(^|\/)(tini|--|docker-entrypoint\.sh|(ba)?sh|-c|exec|(redis|valkey)-server)$/;
+
+/** A script may write the file at each start, or take more options from a variable. */
+function isLeftToFile({ command, hasExtraFlags }: Container, file: string, name: string): boolean {
   const words = command.flatMap((word) => word.match(/[^\s="'<>;&]+/g) ?? []);
   const mayOverride = (word: string, index: number) =>
     word.startsWith('--')
       ? [name, 'include'].includes(canonicalName(word.slice(2).toLowerCase()))
       : word.startsWith('$') && !words[index - 1]?.startsWith('--');
-  return words.filter((word) => word === file).length === 1 && !words.some(mayOverride);
+  const isPlain =
+    words.includes(file) && words.slice(0, words.lastIndexOf(file)).every((word) => plainStart.test(word));
+  return isPlain && !hasExtraFlags && !words.some(mayOverride);
 }
 
 function hostFile({ mounts }: Container, file: string): { path: string; text: string } | null {

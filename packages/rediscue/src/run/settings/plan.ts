@@ -2,7 +2,6 @@ import { bytes } from '../../common/bytes.ts';
 import { diskOf } from '../../data/backup/server-disk.ts';
 import { clientOf } from '../../diagnose/causes/cloud/clients/index.ts';
 import { changeSetting, managedBy, wayOf } from '../../diagnose/causes/cloud/managed.ts';
-import { defaultsOf } from '../../diagnose/causes/config/defaults.ts';
 import { differences, differencesText, ownFile } from '../../diagnose/causes/config/own-file.ts';
 import { listed } from '../../diagnose/causes/declared/server.ts';
 import { isForwarded } from '../../diagnose/causes/live/containers.ts';
@@ -15,16 +14,16 @@ import { forgottenServers } from '../guard/unreached.ts';
 import { refuseWithoutConfig } from '../guard/without-config.ts';
 import { readRuns, runsOf } from '../records.ts';
 import type { Plan, PresentCause, Situation } from '../runbook.ts';
-import { pairsWith } from '../saving/save.ts';
 import { type AskedSetting, askedSettings } from './asked.ts';
 import { changesOf, refuseLockout, refuseUnfit } from './changes.ts';
 import { type Consequence, effectsOf } from './effects.ts';
 import { groupOf } from './group.ts';
 import { meantValue } from './kinds.ts';
-import { inMount, isEditedByLine, type Lasting, lastingsOf } from './lasting.ts';
+import { isEditedByLine, type Lasting, lastingsOf } from './lasting.ts';
 import { overridesOf } from './overridden.ts';
+import { unsavedPartners } from './partners.ts';
 import { survivalOf, valueInFile } from './saved.ts';
-import { isWritten, type PlannedServer, type PlannedSetting, stepsFor } from './steps.ts';
+import { type PlannedServer, stepsFor } from './steps.ts';
 
 export interface SettingsPlan extends Plan {
   servers: readonly PlannedServer[];
@@ -155,18 +154,6 @@ async function plannedServers(
     planned.push({ ...server, settings: [...own, ...unsavedPartners(at, own, situation.project)] });
   }
   return { servers: planned, silent };
-}
-
-/** With only `save ""` in its file, a server whose append-only file was switched on by hand would keep nothing. */
-function unsavedPartners(at: PlannedServer['at'], settings: PlannedSetting[], project: string): PlannedSetting[] {
-  const mounted = settings.flatMap(({ name, lasting }) => (lasting.by === 'mount' ? name : []));
-  return pairsWith(mounted).flatMap((name) => {
-    const [to, lasting] = [at.config(name), inMount(at, name, project)];
-    if (mounted.includes(name) || to === undefined || lasting === null) return [];
-    const partner: PlannedSetting = { name, from: to, to, inFile: lasting.inFile, lasting, withoutLine: 'lost' };
-    const atStart = lasting.inFile ?? defaultsOf((field) => at.info(field)).get(name) ?? null;
-    return isWritten({ ...partner, inFile: atStart }) ? [] : partner;
-  });
 }
 
 /** A managed service is changed with the tools of its provider, except for the few settings that CONFIG shows. */

@@ -60,7 +60,7 @@ export async function stepsFor(
     settings.flatMap((setting): FileWish[] => {
       const { lasting, name, to } = setting;
       const isOurEdit = lasting.by === 'line' || lasting.by === 'mount' || lasting.by === 'command';
-      return isOurEdit && !isWritten(setting) ? [{ lasting, name, value: to }] : [];
+      return isOurEdit && !isWritten(setting) ? [{ lasting, name, value: to, isChanged: !isLive(setting) }] : [];
     }),
   );
   const files = fileSteps(wishes, project);

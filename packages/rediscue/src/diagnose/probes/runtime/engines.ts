@@ -4,7 +4,7 @@ import { containerOrigin } from '../../../redis/target/compose-origin.ts';
 import type { ProbeContext } from '../context.ts';
 import type { Engine, Engines, ListedContainer } from './engine.ts';
 import { EngineUnavailable, getJson } from './engine-api.ts';
-import { composeLabel, type InspectedContainer, readInspect } from './inspect.ts';
+import { composeLabel, type InspectedContainer, readInspect, sourceOnHost } from './inspect.ts';
 import { list, text, texts } from './json.ts';
 import { type EngineAddress, engineAddresses } from './sockets.ts';
 
@@ -106,7 +106,7 @@ function readListed(value: unknown): ListedContainer | null {
       .flatMap(({ Type, RW, Source }) => (Type === 'bind' && RW === true && text(Source)) || []),
     readsFrom: list(one.Mounts)
       .map(asObject)
-      .flatMap(({ Type, Source }) => (Type === 'bind' && text(Source)) || []),
+      .flatMap(({ Type, Source }) => (Type === 'bind' && sourceOnHost(Source)) || []),
     hostPorts: list(one.Ports).flatMap((port) =>
       typeof asObject(port).PublicPort === 'number' ? [asObject(port).PublicPort as number] : [],
     ),

@@ -88,13 +88,13 @@ export function readInspect(value: unknown): InspectedContainer | null {
         const one = asObject(mount);
         return {
           type: text(one.Type) ?? 'unknown',
-          // Docker Desktop's virtual machine has the folders of this one below /host_mnt.
-          source: text(one.Source)?.replace(/^\/host_mnt(?=\/)/, '') ?? text(one.Name) ?? '',
+          source: sourceOnHost(one.Source) ?? text(one.Name) ?? '',
           destination: text(one.Destination) ?? '',
           sourceIs: null,
         };
       }),
       command: maskArguments(started).shown,
+      ...(texts(config.Env).some((each) => /^(REDIS|VALKEY)_EXTRA_FLAGS=./.test(each)) && { hasExtraFlags: true }),
       user: text(config.User),
       pid: isUp ? number(state.Pid) || null : null,
       service: label('service'),
@@ -183,3 +183,6 @@ function networks(network: Fields): Entry['networks'] {
   const alone = text(network.IPAddress);
   return named.length > 0 || !alone ? named : [{ name: 'bridge', address: alone }];
 }
+
+/** Docker Desktop's virtual machine has the folders of this one below /host_mnt. */
+export const sourceOnHost = (source: unknown): string | undefined => text(source)?.replace(/^\/host_mnt(?=\/)/, '');
