@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest';
 import { projectView } from '../../view.ts';
+import { serverProcess } from '../example-parts.ts';
+import { debianUnit } from '../example-units.ts';
 import { type ExampleFacts, exampleFacts, exampleNow } from '../examples.ts';
 import { event, withLog } from './example-looks.ts';
 import { loggedErrors } from './logged-errors.ts';
@@ -73,4 +75,19 @@ test.each([
   const machine = { foundLogs: { logs, editedMs: 0, isOfMachine: true } };
   const facts = exampleFacts({ endpoints: { 'redis.example:6379': server }, machine } as ExampleFacts);
   expect(loggedErrors(projectView(facts)).map(({ severity }) => severity)).toEqual(severities);
+});
+
+test.each([
+  ['shop.service', 0],
+  ['other.service', 1],
+])('shop.service failed during a long load, and %s started too early: %i errors are left', (early, count) => {
+  const events = [
+    event({ kind: 'loading', error: 'reply/loading', address: null, at: new Date(ago(20)).toISOString() }),
+  ];
+  const log = withLog(events, { from: undefined }).machine.appLog;
+  const logs = [{ log, untilMs: ago(20), unit: { name: 'shop.service', hasFailed: true } }];
+  const server = { process: serverProcess(), unit: debianUnit({ earlyApps: [early] }) };
+  const machine = { foundLogs: { logs, editedMs: 0 } };
+  const facts = exampleFacts({ endpoints: { '127.0.0.1:6379': server }, machine } as ExampleFacts);
+  expect(loggedErrors(projectView(facts))).toHaveLength(count);
 });

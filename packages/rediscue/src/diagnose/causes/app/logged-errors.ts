@@ -19,6 +19,7 @@ import {
   stillHolds,
 } from './past-errors.ts';
 import { isOfCheckedServer, isStillDenied, withOwnSocket } from './service-errors.ts';
+import { startedEarly } from './started-before-redis.ts';
 
 const maxErrors = 3;
 const ranks: readonly Severity[] = ['critical', 'error', 'warning', 'info'];
@@ -41,6 +42,9 @@ function foundErrors(project: ProjectView): LoggedError[] {
       const read = judged(event, found.log, project);
       const error = read && withOwnSocket(read, project);
       if (error === null || hasRestartedSince(error, project)) return [];
+      // app/started-before-redis has the fix that lasts.
+      const early = error.targets.flatMap(({ entries }) => entries.flatMap(startedEarly));
+      if (error.row.kind === 'loading' && early.includes(found.unit?.name ?? '')) return [];
       if (isOfMachine && !isOfCheckedServer(error, found)) return [];
       if (!error.isOtherAddress && error.targets.some((target) => stateOf(target) === 'failing')) return [];
       const holds = !reportsRedisWorks(project) && (isStillDenied(error, found) || stillHolds(error, found, project));
