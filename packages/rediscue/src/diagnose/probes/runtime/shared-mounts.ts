@@ -1,4 +1,5 @@
 import type { FactData } from '../../../facts/index.ts';
+import { realFolder } from '../../../redis/target/compose-origin.ts';
 import type { ListedContainer } from './engine.ts';
 
 type Entry = FactData<'containers'>['containers'][number];
@@ -15,11 +16,13 @@ export function sharedMounts(
     .filter((each) => each.id !== id && each.state === 'running')
     .flatMap(({ names: [name = ''], writesTo = [] }) => writesTo.map((source) => ({ name, source })))
     .toSorted((a, b) => b.source.length - a.source.length);
-  const read = listed.flatMap((each) => (each.id === id ? [] : (each.readsFrom ?? [])));
+  // The engine keeps a path as it was typed, so one file may have several.
+  const read = listed.flatMap((each) => (each.id === id ? [] : (each.readsFrom ?? []))).map(realFolder);
   return mounts.map((mount) => {
     if (mount.type !== 'bind') return mount;
     const sharedWith = others.find(({ source }) => covers(source, mount.source));
-    const hasOtherReaders = read.some((source) => covers(source, mount.source) || covers(mount.source, source));
+    const own = realFolder(mount.source);
+    const hasOtherReaders = read.some((source) => covers(source, own) || covers(own, source));
     return { ...mount, ...(sharedWith && { sharedWith }), ...(hasOtherReaders && { hasOtherReaders }) };
   });
 }
