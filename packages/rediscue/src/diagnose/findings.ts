@@ -12,6 +12,7 @@ import { clustersWay } from './causes/fixes/pods.ts';
 import { withProjectsLogin } from './causes/fixes/projects-login.ts';
 import { reloadingApps } from './causes/fixes/reload-app.ts';
 import { savingWay } from './causes/fixes/saving-way.ts';
+import { sparingRedis } from './causes/fixes/spare-redis.ts';
 import { withWholeStart } from './causes/fixes/whole-start.ts';
 import { keepingSkippedLog } from './causes/persistence/skipped-log.ts';
 import { withoutIntrudersFile } from './causes/security/save-place.ts';
@@ -79,7 +80,10 @@ export function detectAll(facts: Facts, project: ProjectView, causes: readonly C
         const safe =
           fixes &&
           keepingSkippedLog(fixes, servers).map((action) =>
-            savingWay(managersWay(reloadingApps(action, project), servers), target?.endpoints ?? []),
+            savingWay(
+              managersWay(sparingRedis(reloadingApps(action, project), project), servers),
+              target?.endpoints ?? [],
+            ),
           );
         return {
           key,

@@ -190,7 +190,16 @@ export const ConsumerFact = z.object({
   /** The place where its code names a certificate authority that the target doesn't have. */
   authorityAt: FilePlace.optional(),
   /** Variables of its published image that name the server. Nothing sets them, so the image's default counts. */
-  unset: z.array(z.object({ name: z.string(), form: z.enum(['url', 'address', 'host']) })).default([]),
+  unset: z
+    .array(
+      z.object({
+        name: z.string(),
+        form: z.enum(['url', 'address', 'host']),
+        /** The default URL, without its address and password. `rest` has the database and the options. */
+        url: z.object({ scheme: z.string(), user: z.string(), rest: z.string() }).optional(),
+      }),
+    )
+    .default([]),
   /** The variable from which it would take a password. Nothing sets it. */
   passwordVariable: z.string().optional(),
   /** No code was found that reads the target's separate password: only its name says that it belongs to it. */

@@ -45,9 +45,8 @@ function judge(before: Report, plan: FixPlan, after: Report): Verdict {
       (isUnchangedApp || same.some((root) => root.code === code) || roots.some((root) => root.key === key)),
   );
   const ofApps = loadingCommands(plan, after);
-  const isRepeated = (command: string) => ofApps.some((each) => each.replace(' --no-deps', '') === command);
   const ofFixes = unfinished.flatMap((cause) => exactFix(cause)?.commands ?? []);
-  const toLoad = [...ofFixes.filter((command) => !isRepeated(command)), ...ofApps];
+  const toLoad = [...ofFixes, ...ofApps];
   if (toLoad.length > 0) return { against: [], toLoad: [...new Set(toLoad)] };
 
   if (getsFurther(before, after)) return { against: [] };

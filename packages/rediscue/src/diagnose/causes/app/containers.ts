@@ -79,7 +79,8 @@ function fixFor(
   { programs }: ProjectView,
 ): Action {
   const declared = programs.find((each) => each.name === service && each.place.file === place?.file);
-  const up = service !== null && place !== null && composeUp(declared ?? { name: service, place }, runtime);
+  const up =
+    service !== null && place !== null && composeUp(declared ?? { name: service, place }, runtime, '--no-recreate');
   if (state === 'no-image') return fix(`Start it. If ${image} can't be downloaded, correct its name or log in`, up);
   if (name === null) return fix('Create and start it', up);
   if (state === 'paused') return fix('Let it continue', run(runtime, 'unpause', name));

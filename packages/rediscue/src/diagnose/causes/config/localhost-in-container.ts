@@ -31,11 +31,7 @@ import { withoutServer, withServer } from './two-stacks-examples.ts';
 /** A running container keeps the variables that it started with until compose creates it again. */
 function recreated(project: ProjectView, program: ProgramView, action: Action): Action {
   if (project.look !== 'live' || program.format !== 'compose') return action;
-  // A Redis that has the changed variable too would be replaced along with the app.
-  const isShared = declaredServers(project)
-    .flatMap(({ variables }) => variables)
-    .some(({ place }) => action.edits?.some(({ file, line }) => place.file === file && place.line === line));
-  return { ...action, steps: [...action.steps, composeUp(program, 'docker', ...(isShared ? ['--no-deps'] : []))] };
+  return { ...action, steps: [...action.steps, composeUp(program)] };
 }
 
 export default defineCause({

@@ -5,10 +5,10 @@ import { edit, type Step } from './steps.ts';
 
 /** Compose refuses to start without it. An empty one would leave the server open. */
 const required = (variable: string): string => `\${${variable}:?}`;
-const usualVariable = 'REDIS_PASSWORD';
+export const usualVariable = 'REDIS_PASSWORD';
 
 /** The file whose variables compose puts into the service's definition. */
-const envFileOf = ({ place, compose }: ProgramView): string =>
+export const envFileOf = ({ place, compose }: Pick<ProgramView, 'place' | 'compose'>): string =>
   compose?.options.findLast((_, at, all) => all[at - 1] === '--env-file') ?? place.file.replace(/[^/]*$/, '.env');
 
 /** `which`: words for the password. */

@@ -18,7 +18,7 @@ function optionsFor(app: ProgramView, file: string): string[] {
 export const reloadApp = (app: ProgramView, files: readonly string[]): Step =>
   composeUp(app, app.createdIn, '--no-deps', ...new Set(files.flatMap((file) => optionsFor(app, file))));
 
-const isUpOf = (step: Step, { name }: ProgramView): boolean =>
+export const isUpOf = (step: Step, { name }: ProgramView): boolean =>
   step.do === 'run' && step.argv[1] === 'compose' && step.argv.includes('up') && step.argv.at(-1) === name;
 
 /** A fix that edits the settings or the code inside an app's container ends with the command that loads them. */

@@ -1,17 +1,28 @@
-import { type Address, writtenAs } from '../../../common/address.ts';
+import { type Address, addressText, writtenAs } from '../../../common/address.ts';
 import { hasOwnLines, passwordOf } from '../declared/server.ts';
 import type { ProgramView, TargetView } from '../define.ts';
+import { envFileOf, usualVariable } from './compose-password.ts';
 import { type Action, edit, fix } from './steps.ts';
+
+type UnsetVariable = TargetView['consumers'][number]['unset'][number];
+
+function valueFor({ form, url }: UnsetVariable, address: Address, password: string): string {
+  if (form !== 'url') return writtenAs(form, address);
+  const { scheme, user, rest } = url ?? { scheme: 'redis', user: '', rest: '' };
+  return `${scheme}://${user || password ? `${user}:${password}@` : ''}${addressText(address)}${rest}`;
+}
 
 /** Gives a program the variables that name its server, which nothing sets yet. */
 export function setVariables(
   program: ProgramView,
-  unset: TargetView['consumers'][number]['unset'],
+  unset: readonly UnsetVariable[],
   address: Address,
   server: ProgramView,
   applications = `\`${program.name}\``,
 ): Action {
-  const all = unset.map(({ name, form }) => ({ name, value: writtenAs(form, address) }));
+  const needsPassword = passwordOf(server) !== null && unset.some(({ form }) => form === 'url');
+  const password = needsPassword && program.format === 'compose' ? `\${${usualVariable}}` : '';
+  const all = unset.map((each) => ({ name: each.name, value: valueFor(each, address, password) }));
   const title = `Set ${all.map(({ name, value }) => `\`${name}=${value}\``).join(' and ')} for ${applications}`;
   const { place, form } = program.variableLine ?? { place: program.place, form: null };
   const written = {
@@ -23,8 +34,8 @@ export function setVariables(
     ],
   };
   // A URL needs the server's password, which is shown nowhere.
-  if (passwordOf(server) !== null && unset.some((one) => one.form === 'url'))
-    return fix(`${title}, with the password of \`${server.name}\``, edit(place));
+  const where = password === '' ? '' : ` as ${usualVariable} in ${envFileOf(program)}`;
+  if (needsPassword) return fix(`${title}, with the password of \`${server.name}\`${where}`, edit(place));
   const { file, line } = place;
   const isKnown = form !== null || (program.variables.length === 0 && hasOwnLines(program));
   // A variable of Kubernetes has two lines.

@@ -195,6 +195,7 @@ export default defineCause({
             composeUp(
               composeService(at.target.project, consumer.service) ?? { name: consumer.service ?? consumer.name },
               engine(at),
+              '--no-deps',
             ),
           ])
         : fix(
