@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import type { Edit } from '../../diagnose/fixes/action.ts';
 import type { Report, RootCause } from '../../diagnose/report/contract.ts';
-import { compose, hostEdit, report, root, twoServices, url } from '../../run/fix/reports.fixture.ts';
+import { compose, hostEdit, report, root, service } from '../../run/fix/reports.fixture.ts';
 import type { World } from '../command.ts';
 import { showReport } from '../show-report.ts';
 import { fix as fixWithPerson } from './index.ts';
@@ -37,9 +37,9 @@ const text = () => readFileSync(join(folder, 'compose.yml'), 'utf8');
 
 describe('a report', () => {
   const edits = [{ ...hostEdit, file: '.env', line: 1 }];
-  async function shown(cause: RootCause, mode: string): Promise<string> {
-    writeFileSync(join(folder, '.env'), url);
-    writeFileSync(join(folder, 'compose.yml'), twoServices('env_file: .env', mode));
+  async function shown(cause: RootCause, variables: string): Promise<string> {
+    writeFileSync(join(folder, '.env'), 'H=localhost');
+    writeFileSync(join(folder, 'compose.yml'), `services:\n${service('app', 'REDIS_HOST: $H', variables)}`);
     const options = { json: false, format: undefined, output: undefined, 'fail-on': 'error', folder };
     const screen = { folder, stdout: { width: 200, colour: false, unicode: true } } as unknown as World;
     return (await showReport(report(cause), { ...options, verbose: false, quiet: false }, screen, undefined, []))
@@ -47,11 +47,11 @@ describe('a report', () => {
   }
 
   test("doesn't offer a change that `--fix` refuses, and says why", async () => {
-    expect(await shown(root(edits), 'bridge')).toContain('--fix');
-    const text = await shown(root(edits), 'host');
+    expect(await shown(root(edits), 'A: b')).toContain('--fix');
+    const text = await shown(root(edits), 'DB_HOST: $H');
     expect(text).not.toContain('--fix');
-    expect(text).toContain('x. Do this by hand: `');
-    expect(text).toContain('Give each service its own address');
+    expect(text).toContain('x. Do this by hand: compose.yml:6');
+    expect(text).toContain('would change too');
     const before = report(root(edits));
     const fixed = await fix(before, folder, { yes: true, 'dry-run': false }, world(null), async () => before);
     expect(fixed.text).toContain('No automatic fix');
@@ -68,7 +68,7 @@ describe('a report', () => {
       access.mockRestore();
       syncBuiltinESMExports();
     });
-    const text = await shown(root(edits), 'bridge');
+    const text = await shown(root(edits), 'A: b');
     expect(text).not.toContain('--fix');
     expect(text).toContain("can't change .env (permission denied");
     const before = report(root(edits));
@@ -83,8 +83,8 @@ describe('a report', () => {
       ...root([]),
       question: { text: 'Did you mean 6380?', port: 6380, edits: port, sendsPassword: false },
     };
-    expect(await shown(asking, 'bridge')).toContain('--fix');
-    expect(await shown(asking, 'host')).not.toContain('--fix');
+    expect(await shown(asking, 'A: b')).toContain('--fix');
+    expect(await shown(asking, 'DB_HOST: $H')).not.toContain('--fix');
   });
 });
 

@@ -92,10 +92,19 @@ export type Step =
  * A change of one line of a file of the project. The rest of the line, its comment and the file's form stay as they
  * are.
  */
-export type Edit = { file: string; line: number } & ({ find: string; replace: string } | { insertBelow: string });
+export type Edit = { file: string; line: number } & (
+  | { find: string; replace: string }
+  | {
+      insertBelow: string;
+      /** `***` stands for the password of the address in that line. */
+      copiesPassword?: true;
+    }
+);
 
 export const editText = (edit: Edit): string =>
-  'find' in edit ? `change \`${edit.find}\` to \`${edit.replace}\`` : `add \`${edit.insertBelow.trim()}\` below`;
+  'find' in edit
+    ? `change \`${edit.find}\` to \`${edit.replace}\``
+    : `add \`${edit.insertBelow.trim()}\` below${edit.copiesPassword ? ", with that line's password" : ''}`;
 
 /** Says which of its two states something is in; `neither` after somebody else changed it. */
 interface Observation {

@@ -1,3 +1,4 @@
+import { passwordInAddress } from '../../common/secrets/password-in-address.ts';
 import { decodeText, unitsOf } from '../../common/text-file.ts';
 import type { Edit } from './action.ts';
 
@@ -25,8 +26,11 @@ export function edited(bytes: Buffer, edit: Edit): Buffer | string {
       ? notThere
       : splice(start + at, find.length, text);
   }
+  const password = edit.copiesPassword ? passwordInAddress.exec(line)?.[0] : '***';
+  if (password === undefined) return notThere;
+  const whole = text.replace('***', () => password);
   const isWindows = line.endsWith('\r') || (end === -1 && units[start - 2] === '\r');
-  const inserted = `${isWindows ? '\r\n' : '\n'}${indented(text, line, end === -1 ? '' : units.slice(end + 1))}`;
+  const inserted = `${isWindows ? '\r\n' : '\n'}${indented(whole, line, end === -1 ? '' : units.slice(end + 1))}`;
   return splice(start + line.replace(/\r$/, '').length, 0, inserted);
 }
 

@@ -58,7 +58,15 @@ const ChainLink = z.object({ code, why: z.string(), evidence: evidenceIds });
 const edits = z.array(
   z.union([
     z.object({ file: z.string(), line: z.number().int().positive(), find: z.string(), replace: z.string() }),
-    z.object({ file: z.string(), line: z.number().int().positive(), insertBelow: z.string() }),
+    z.object({
+      file: z.string(),
+      line: z.number().int().positive(),
+      insertBelow: z.string(),
+      copiesPassword: z
+        .literal(true)
+        .exactOptional()
+        .meta({ description: '`***` stands for the password in that line.' }),
+    }),
   ]),
 );
 

@@ -1,30 +1,31 @@
 import { posix } from 'node:path';
-import { decodeText } from '../../common/text-file.ts';
-import type { ProjectModel } from '../../diagnose/files/project/index.ts';
 import type { Files, Program } from '../../diagnose/files/reading.ts';
 import type { Edit } from '../../diagnose/fixes/action.ts';
-import { edited } from '../../diagnose/fixes/edit.ts';
 import type { Report } from '../../diagnose/report/contract.ts';
 import type { FilePlace } from '../../facts/index.ts';
+import { idOf, withEdits } from './with-edits.ts';
 
 /** A compose service that an edit changes. */
 export interface ChangedService {
   program: Program;
   /** The lines of its variables, ports and commands that get another value. None if it only gets a new one. */
   places: FilePlace[];
-  usesRedis(): boolean;
 }
 
 /** What the project's compose files make of an edit, with all that they include and extend. */
 export interface ComposeModel {
-  /** Whether any service has `network_mode: host`. */
-  hasHostNetwork(): boolean;
-  changedBy(edit: Edit): ChangedService[];
+  /** The report with edits that suit both the host and the containers. */
+  forAllReaders(report: Report): Report;
+  changedBy(edits: readonly Edit[]): ChangedService[];
   /** The files of the compose projects that take variables from the edited env file. */
   filesUsing(edit: Edit): string[];
 }
 
-export const noServices: ComposeModel = { hasHostNetwork: () => false, changedBy: () => [], filesUsing: () => [] };
+export const noServices: ComposeModel = {
+  forAllReaders: (report) => report,
+  changedBy: () => [],
+  filesUsing: () => [],
+};
 
 /** Reads the project in this folder as it was read for the report. An audit asks no engine. */
 export async function composeModelIn(
@@ -37,7 +38,7 @@ export async function composeModelIn(
 }
 
 export async function composeModelOf(files: Files): Promise<ComposeModel> {
-  const { projectModel, readersFor, readProject, subjectOf } = await import('../../diagnose/project.ts');
+  const { readersFor, readProject } = await import('../../diagnose/project.ts');
   const readers = await readersFor(files.paths);
   const compose = readers.find(({ id }) => id === 'compose');
   if (compose === undefined) return noServices;
@@ -49,30 +50,20 @@ export async function composeModelOf(files: Files): Promise<ComposeModel> {
     unedited ??= read(files);
     return unedited;
   };
-  // Code is read only if it matters which services use Redis.
-  let whole: ProjectModel | undefined;
-  const usesRedis = (subject: string) => {
-    whole ??= projectModel(files, readers);
-    return whole.targets.some(({ consumers }) => consumers.some(({ program }) => program === subject));
-  };
-  const changes = new Map<Edit, ChangedService[]>();
-  const changedBy = (edit: Edit): ChangedService[] => {
-    const known = changes.get(edit);
-    if (known !== undefined || before().programs.length === 0) return known ?? [];
-    const after = new Map(read(withEdit(files, edit)).programs.map((each) => [idOf(each), each]));
-    const changed = before().programs.flatMap((each) => {
+  const changedBy = (edits: readonly Edit[]): ChangedService[] => {
+    if (edits.length === 0 || before().programs.length === 0) return [];
+    const after = new Map(read(withEdits(files, edits)).programs.map((each) => [idOf(each), each]));
+    return before().programs.flatMap((each) => {
       const now = settingsOf(after.get(idOf(each)) ?? each);
       const places = [...settingsOf(each)].flatMap(([name, { value, place }]) =>
         JSON.stringify(value) === JSON.stringify(now.get(name)?.value) ? [] : [place],
       );
       const isSame = places.length === 0 && now.size === settingsOf(each).size;
-      return isSame ? [] : [{ program: each, places, usesRedis: () => usesRedis(subjectOf(each)) }];
+      return isSame ? [] : [{ program: each, places }];
     });
-    changes.set(edit, changed);
-    return changed;
   };
   const filesUsing = (edit: Edit): string[] => {
-    const groups = new Set(changedBy(edit).map(({ program }) => program.group));
+    const groups = new Set(changedBy([edit]).map(({ program }) => program.group));
     const isBeside = (file: string) => posix.join(posix.dirname(file), '.env') === edit.file;
     // Of a file that is only extended, the project uses only some services.
     const isWhole = (file: string) =>
@@ -83,11 +74,9 @@ export async function composeModelOf(files: Files): Promise<ComposeModel> {
         : [],
     );
   };
-  const hasHostNetwork = () => before().programs.some((program) => program.hostNetwork);
-  return { hasHostNetwork, changedBy, filesUsing };
+  const { forAllReaders } = await import('./readers/index.ts');
+  return { forAllReaders: (report) => forAllReaders(report, files, readers, changedBy), changedBy, filesUsing };
 }
-
-const idOf = (program: Program): string => `${program.group} ${program.name} ${program.variant}`;
 
 /** What a service really gets: of each variable, the value that wins. */
 function settingsOf(program: Program): Map<string, { value: unknown; place: FilePlace }> {
@@ -98,15 +87,4 @@ function settingsOf(program: Program): Map<string, { value: unknown; place: File
   if (program.command) settings.set('command', program.command);
   if (program.healthCheck) settings.set('health check', program.healthCheck);
   return settings;
-}
-
-function withEdit(files: Files, edit: Edit): Files {
-  const after = edited(files.bytes(edit.file) ?? Buffer.alloc(0), edit);
-  if (typeof after === 'string') return files;
-  const isEdited = (path: string) => posix.normalize(path) === posix.normalize(edit.file);
-  return {
-    ...files,
-    text: (path) => (isEdited(path) ? decodeText(after).text : files.text(path)),
-    bytes: (path) => (isEdited(path) ? after : files.bytes(path)),
-  };
 }

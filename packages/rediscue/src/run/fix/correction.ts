@@ -25,7 +25,9 @@ export function correction(report: Report, plan: FixPlan): FileQuestion {
 
 function judge(before: Report, plan: FixPlan, after: Report): Verdict {
   const { changes, causes } = plan;
-  const untouched = new Set(before.rootCauses.filter((root) => !causes.includes(root)).map(({ key }) => key));
+  const untouched = new Set(
+    before.rootCauses.filter((root) => !causes.some(({ key }) => key === root.key)).map(({ key }) => key),
+  );
   const roots = after.rootCauses.filter(({ key }) => !untouched.has(key));
   // Nothing is found in a file that can't be read any more.
   const unreadable = roots.filter(({ code }) => code === 'config/unparsable-file');

@@ -112,9 +112,10 @@ test.each<[string, (mode: string) => Record<string, string>]>([
     '`include`',
     (mode) => ({ '.env': url, 'compose.yml': 'include: [apps.yml]', 'apps.yml': twoServices('env_file: .env', mode) }),
   ],
-])("a fix leaves an address alone that a service on the host's network shares through %s", async (_, files) => {
-  const left = [{ why: expect.stringContaining('only `worker` has') }];
-  expect(await planFor(files('host'))).toMatchObject({ changes: [], left });
+])("a fix leaves an address alone that a service on the host's network shares through %s", async (how, files) => {
+  const { services } = await planFor(files('host'));
+  // An own `environment` would hide all variables of the merged one.
+  expect(services.map(({ program }) => program.name)).toEqual(how === 'a merge key' ? [] : ['app']);
   expect((await planFor(files('bridge'))).changes).toHaveLength(1);
 });
 
@@ -151,6 +152,6 @@ test('finding out what an edit changes reads no code', async () => {
     return files.text(path);
   };
   const model = await composeModelOf({ ...files, text });
-  expect(model.changedBy({ ...hostEdit, file: '.env', line: 1 })).toHaveLength(2);
+  expect(model.changedBy([{ ...hostEdit, file: '.env', line: 1 }])).toHaveLength(2);
   expect(read).not.toContain('app.js');
 });

@@ -7,7 +7,6 @@ import { edited } from '../../diagnose/fixes/edit.ts';
 import type { Report, RootCause } from '../../diagnose/report/contract.ts';
 import { isSerious } from '../../diagnose/report/verdict-line.ts';
 import { type ChangedService, type ComposeModel, composeModelIn, noServices } from './compose-model.ts';
-import { sharedAddress } from './shared-address.ts';
 import { sharedValue } from './shared-value.ts';
 import { type Unwritable, unwritableOf, unwritableText } from './unwritable.ts';
 
@@ -69,13 +68,15 @@ export function planOf(
   const made: Edit[] = [];
   // During an outage, the report only counts its warnings. Their fixes may replace Redis, or close a port in use.
   const isOutage = report.look === 'live' && report.rootCauses.some(isSerious);
-  for (const root of report.rootCauses.filter((each) => !isOutage || isSerious(each))) {
+  for (const root of compose.forAllReaders(report).rootCauses.filter((each) => !isOutage || isSerious(each))) {
     const edits = exactFix(root)?.edits?.filter((edit) => !made.some((each) => isDeepStrictEqual(each, edit)));
     if (edits === undefined) {
       const why = whyInexact(root);
       if (isSerious(root)) plan.left.push({ code: root.code, why });
       continue;
     }
+    // Two fixes of one line may be alternatives. The next diagnosis shows whether the second is still needed.
+    if (edits.some((edit) => made.some((each) => collide(each, edit)))) continue;
     const drafts = drafted(edits, files, read, compose);
     if (typeof drafts === 'string') {
       plan.left.push({ code: root.code, why: drafts });
@@ -91,9 +92,15 @@ export function planOf(
     made.push(...edits);
     plan.causes.push(root);
   }
-  plan.services = made.flatMap((edit) => compose.changedBy(edit));
+  plan.services = compose.changedBy(made);
   plan.changes = [...files.values()].filter(({ before, after }) => !before.equals(after));
   return plan;
+}
+
+/** Both change the same line, or add the same key below it. */
+function collide(one: Edit, other: Edit): boolean {
+  const keyOf = (edit: Edit) => ('find' in edit ? null : edit.insertBelow.split(/: |=/, 1)[0]);
+  return one.file === other.file && one.line === other.line && keyOf(one) === keyOf(other);
 }
 
 /** The files that these edits change, after the earlier changes; otherwise a clause that says why they can't. */
@@ -109,14 +116,14 @@ function drafted(
     const draft = drafts.get(file) ?? earlier.get(file) ?? unchanged(file, read(file));
     if (draft === null) return `${file} cannot be read`;
     const own = { ...edit, line: movedLine(edit.line, draft.edits) };
-    const after = sharedValue(edit, read, compose) ?? sharedAddress(edit, compose) ?? edited(draft.after, own);
+    const after = sharedValue(edit, read, compose) ?? edited(draft.after, own);
     if (typeof after === 'string') return after;
     drafts.set(file, { ...draft, after, edits: [...draft.edits, own] });
   }
   return drafts;
 }
 
-/** The report without the changes that `--fix` would refuse, so that it doesn't offer them. The fix says why. */
+/** The report with the edits that `--fix` would make. Where it would refuse, the fix says why. */
 export async function withoutRefused(
   report: Report,
   folder: string,
@@ -145,7 +152,7 @@ export async function withoutRefused(
       ...(question !== undefined && refusal(question.edits) !== null && { question: { ...question, edits: [] } }),
     };
   };
-  return { ...report, rootCauses: report.rootCauses.map(offered) };
+  return { ...report, rootCauses: compose.forAllReaders(report).rootCauses.map(offered) };
 }
 
 /** The report, in which `--fix` has nothing to do for these problems. */

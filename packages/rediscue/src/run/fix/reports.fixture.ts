@@ -29,4 +29,5 @@ export const service = (name: string, ...variables: string[]) =>
   `  ${name}:\n    image: shop:1\n    environment:\n${variables.map((each) => `      ${each}\n`).join('')}`;
 export const url = 'REDIS_URL=redis://localhost\n';
 export const twoServices = (both: string, mode: string) =>
-  `services:\n  app: { image: shop, ${both} }\n  worker: { image: shop, ${both}, network_mode: ${mode} }\n`;
+  `services:\n  app: { image: shop, ${both} }\n  worker: { image: shop, ${both}, network_mode: ${mode} }\n` +
+  '  redis: { image: redis }\n';

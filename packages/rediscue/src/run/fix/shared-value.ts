@@ -17,7 +17,7 @@ export function sharedValue(edit: Edit, read: (file: string) => Buffer | null, c
   // An anchor counts only in its own file.
   const whole = new Set([edit.file, ...(shared.isVariable ? compose.filesUsing(edit) : [])]);
   // Of a file that a service extends, or takes variables from, only some lines count.
-  const places = shared.isVariable ? compose.changedBy(edit).flatMap((service) => service.places) : [];
+  const places = shared.isVariable ? compose.changedBy([edit]).flatMap((service) => service.places) : [];
   const uses = [...new Set([...whole, ...places.map(({ file }) => file)])].flatMap((file) =>
     linesOf(file).flatMap((text, index, lines) => {
       if (!whole.has(file) && !places.some((place) => place.file === file && place.line === index + 1)) return [];

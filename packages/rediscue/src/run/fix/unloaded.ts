@@ -1,13 +1,13 @@
 import { composeUp } from '../../diagnose/causes/fixes/steps.ts';
+import type { Program } from '../../diagnose/files/reading.ts';
 import { shellLines } from '../../diagnose/fixes/shell.ts';
 import type { Report } from '../../diagnose/report/contract.ts';
 import { containersIn } from '../../diagnose/report/text-container.ts';
 import { observedIn } from '../../diagnose/report/text-watched.ts';
 import type { ProgramFact } from '../../facts/index.ts';
-import type { FixPlan } from './plan.ts';
 
 /** The commands that give the app's containers a change: a container keeps the variables that it was created with. */
-export function loadingCommands({ services }: Pick<FixPlan, 'services'>, after: Report): string[] {
+export function loadingCommands({ services }: { services: readonly { program: Program }[] }, after: Report): string[] {
   // An app that was watched runs outside them.
   if (observedIn(after) !== undefined) return [];
   const { containers = [], runtime } = containersIn(after) ?? {};

@@ -10,7 +10,7 @@ import { createOldFiles, oldFiles } from '../old-files.ts';
 import { defineOperation, losesNothing, type State } from '../operation.ts';
 
 const replaced = { line: z.number(), find: z.string(), replace: z.string() };
-const added = { line: z.number(), insertBelow: z.string() };
+const added = { line: z.number(), insertBelow: z.string(), copiesPassword: z.literal(true).exactOptional() };
 /** The whole line before and after, without secrets: for people. Null: there was none. */
 const shown = z.object({ from: z.string().nullable(), to: z.string() });
 const Input = z.object({
@@ -127,7 +127,7 @@ function withEdits(bytes: Buffer, { file, edits }: FileEdits): Buffer | string {
 /** Whether the lines of a file are no longer the old ones. */
 const hasEdits = (bytes: Buffer, input: FileEdits): boolean =>
   typeof withEdits(bytes, input) === 'string' ||
-  input.edits.every((edit) => 'insertBelow' in edit && bytes.includes(edit.insertBelow));
+  input.edits.every((edit) => 'insertBelow' in edit && bytes.includes(edit.insertBelow.replace(/\*{3}.*/, '')));
 
 /** Saves the old content, with the same owner and permissions. Throws `fix/not-changed`. */
 function keepOld({ file, keptAs }: FileEdits, project: string): void {

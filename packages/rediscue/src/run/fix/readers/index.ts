@@ -1,0 +1,71 @@
+import { readProject } from '../../../diagnose/files/project/index.ts';
+import type { Files, Program, Reader } from '../../../diagnose/files/reading.ts';
+import type { Edit } from '../../../diagnose/fixes/action.ts';
+import type { Report, RootCause } from '../../../diagnose/report/contract.ts';
+import { isSerious } from '../../../diagnose/report/verdict-line.ts';
+import { loadingCommands } from '../unloaded.ts';
+import { instructions, titleOf } from './instructions.ts';
+import { overrideEdits } from './override-edits.ts';
+import { type Project, type Split, split } from './split.ts';
+
+type Fix = RootCause['remedies'][number];
+
+/** A host or a port changes, or a line is commented out. Finding the readers of a file means reading all the code. */
+const mayChangeAddress = (edit: Edit): boolean =>
+  'find' in edit && [edit.find, edit.replace].some((text) => /localhost|\d\.\d+\.\d+\.\d|::1|^\d{4,5}$|^#/i.test(text));
+
+/** The report with edits that suit every reader of their files. A cause only knows the app that fails. */
+export function forAllReaders(
+  report: Report,
+  files: Files,
+  readers: readonly Reader[],
+  changedBy: (edits: readonly Edit[]) => { program: Program }[],
+): Report {
+  let known: Project | undefined;
+  const project = (): Project => {
+    known ??= { files, readers, reading: readProject(files, readers) };
+    return known;
+  };
+  const splitOf = ({ target }: RootCause, edits: readonly Edit[] = []): Split | null =>
+    edits.some(mayChangeAddress) ? split(edits, target, project()) : null;
+  const editsOf = (all: readonly Split[]): Edit[] | null =>
+    overrideEdits(
+      all.flatMap(({ overrides }) => overrides),
+      all.flatMap(({ kept }) => kept),
+      project(),
+    );
+  const fixes = report.rootCauses.flatMap((root) =>
+    root.remedies.flatMap((fix) => {
+      const own = splitOf(root, fix.edits);
+      return own === null ? [] : { fix, own, isUrgent: isSerious(root) && fix === root.remedies[0] };
+    }),
+  );
+  // A service has one `environment`, so the fixes that are made together share their edits of it.
+  const urgent = fixes.filter(({ isUrgent }) => isUrgent).map(({ own }) => own);
+  const shared = urgent.length > 1 ? editsOf(urgent) : null;
+
+  const suited = (fix: Fix): Fix => {
+    const { own, isUrgent } = fixes.find((each) => each.fix === fix) ?? {};
+    if (own === undefined) return fix;
+    const { edits: proposed = [], ...rest } = fix;
+    const title = titleOf(own, fix.title, proposed);
+    const added = (isUrgent && shared) || editsOf([own]);
+    // Its runbook would edit the shared line.
+    if (added === null) return { ...rest, title, runbook: null, places: instructions(own, files) };
+    const edits = [...own.kept, ...added];
+    const isLoaded = own.isFor === 'containers' && fix.commands.length > 0;
+    const loading = isLoaded ? [] : loadingCommands({ services: changedBy(edits) }, report);
+    const commands = [...new Set([...fix.commands, ...loading])];
+    return { ...rest, title, runbook: null, commands, places: edits.map(({ file, line }) => ({ file, line })), edits };
+  };
+  const withQuestion = (root: RootCause): RootCause => {
+    const own = splitOf(root, root.question?.edits);
+    if (own === null || root.question === undefined) return root;
+    const added = editsOf([own]);
+    return { ...root, question: { ...root.question, edits: added === null ? [] : [...own.kept, ...added] } };
+  };
+  return {
+    ...report,
+    rootCauses: report.rootCauses.map((root) => ({ ...withQuestion(root), remedies: root.remedies.map(suited) })),
+  };
+}

@@ -1,0 +1,105 @@
+import { isIpAddress } from '../../../common/address.ts';
+import { isHostOfContainers, isOwnMachine } from '../../../common/own-machine.ts';
+import { readProject } from '../../../diagnose/files/project/index.ts';
+import { source } from '../../../diagnose/files/project/optional-variable.ts';
+import type { ProjectReading } from '../../../diagnose/files/project/read-project.ts';
+import type { Files, Program, Reader } from '../../../diagnose/files/reading.ts';
+import type { Edit } from '../../../diagnose/fixes/action.ts';
+import { withEdits } from '../with-edits.ts';
+import { type Difference, differences, servicesIn } from './services.ts';
+
+export interface Project {
+  files: Files;
+  readers: readonly Reader[];
+  reading: ProjectReading;
+}
+
+/** A value that a service needs in its own `environment`. It may hold a password. */
+export interface Override extends Pick<Difference, 'program' | 'name' | 'fixedAt'> {
+  value: string;
+}
+
+export interface Split {
+  /** The edits that suit all remaining readers of their files. */
+  kept: Edit[];
+  overrides: Override[];
+  /** Whose address is wrong. A service with `network_mode: host` counts as the host. */
+  isFor: 'host' | 'containers';
+}
+
+/**
+ * The host and the containers reach Redis at different addresses. A line that both read gets the host's, and each
+ * container gets its own in `environment`, which beats every file. Null if the edits suit all readers as they are.
+ */
+export function split(edits: readonly Edit[], target: string | null, project: Project): Split | null {
+  const { files, readers, reading } = project;
+  const now = servicesIn(reading, files);
+  const after = (some: readonly Edit[]) => {
+    const changed = withEdits(files, some);
+    return some.length === 0 ? now : servicesIn(readProject(changed, readers), changed);
+  };
+  const fixed = after(edits);
+  const all = differences(now, fixed);
+  const inNetworks = all.filter(({ program }) => !program.hostNetwork);
+  const isForContainers = (value: string): boolean =>
+    isHostOfContainers(hostIn(value)) ||
+    reading.programs.some(({ reachedAs }) => reachedAs.some((name) => name.toLowerCase() === hostIn(value)));
+  // A port alone doesn't show whom it is for, but the host that is used with it does.
+  const isPort = edits.every((edit) => 'find' in edit && /^\d{4,5}$/.test(edit.replace));
+
+  const losesAddress = isPort
+    ? isForHost(target ?? '') && inNetworks.some(({ program }) => !usesHostsAddress(program))
+    : inNetworks.some(({ before, after }) =>
+        isForContainers(before)
+          ? isForHost(after) || after === ''
+          : isOwnMachine(hostIn(after)) && !isOwnMachine(hostIn(before)) && isForHost(before),
+      );
+  if (losesAddress)
+    return { isFor: 'host', kept: [...edits], overrides: inNetworks.map((each) => ({ ...each, value: each.before })) };
+
+  const gainsAddress = isPort
+    ? isForContainers(target ?? '') && !hostsIn(edits, reading).some(isForContainers)
+    : inNetworks.some(({ before, after }) => isForHost(before) && isForContainers(after));
+  if (!gainsAddress) return null;
+  const kept = all.length > inNetworks.length ? [] : edits.filter(({ file }) => !hostMayRead(file, project));
+  if (kept.length === edits.length) return null;
+  const moved = differences(after(kept), fixed).filter(({ program }) => !program.hostNetwork);
+  return moved.length === 0
+    ? null
+    : { isFor: 'containers', kept, overrides: moved.map((each) => ({ ...each, value: each.after })) };
+}
+
+const hostIn = (value: string): string =>
+  /^(?:[\w+]+:\/\/)?(?:.*@)?(\[[^\]]+\]|::1$|[\w.-]+)/.exec(value)?.[1]?.toLowerCase() ?? '';
+
+const isForHost = (value: string): boolean => isOwnMachine(hostIn(value)) || isIpAddress(hostIn(value));
+
+const hostVariable = /(?:REDIS|VALKEY).*HOST/i;
+
+/** Such a container needs the same port as the host. */
+function usesHostsAddress({ layers }: Program): boolean {
+  const host = layers.flatMap(({ variables }) => variables).find(({ name }) => hostVariable.test(name))?.value ?? '';
+  return isForHost(host) || isHostOfContainers(host);
+}
+
+/** The Redis hosts that the edited env files name. */
+const hostsIn = (edits: readonly Edit[], { variables }: ProjectReading): string[] =>
+  variables
+    .filter(({ file }) => edits.some((edit) => edit.file === file))
+    .flatMap((each) => each.variables.flatMap(({ name, value }) => (hostVariable.test(name) ? (value ?? []) : [])));
+
+/** Nothing shows how a person starts an app, so it is enough that the project has one to start. */
+function hostMayRead(file: string, { files, reading }: Project): boolean {
+  const onHost = reading.programs.filter(({ runs }) => runs === 'host');
+  const isNamed = onHost.some(({ layers }) =>
+    layers.some(({ variables }) => variables.some(({ place }) => place.file === file)),
+  );
+  if (isNamed) return true;
+  const isOfCompose = reading.objects.some((each) => each.kind === 'compose-project' && each.data.files.includes(file));
+  if (isOfCompose || /docker|compose|container/i.test(file)) return false;
+  return (
+    onHost.length > 0 ||
+    reading.uses.some(({ variable }) => variable !== null) ||
+    files.paths.some((path) => source.test(path))
+  );
+}
