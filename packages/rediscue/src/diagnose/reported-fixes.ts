@@ -1,5 +1,6 @@
 import type { Fact, Facts } from '../facts/index.ts';
 import type { Action } from './fixes/action.ts';
+import { asWritten } from './fixes/as-written.ts';
 import { edited } from './fixes/edit.ts';
 import { needsOf } from './fixes/needs.ts';
 import { powerShellLines } from './fixes/powershell.ts';
@@ -31,7 +32,9 @@ export const withOwnTools = (fixes: ReportedFix[], { facts }: Facts): ReportedFi
 
 /** A value may be written otherwise than a cause expects: as a list, or as a host without a scheme. */
 function withPossibleEdits(action: Action, read: ReadFile): Action {
-  const { edits = [], ...byHand } = action;
+  const { edits: proposed, ...byHand } = action;
+  if (proposed === undefined) return action;
+  const edits = proposed.map((edit) => asWritten(edit, read(edit.file)));
   const drafts = new Map<string, Buffer>();
   const isPossible = edits.every((edit) => {
     if (!('find' in edit)) return true;
@@ -41,7 +44,7 @@ function withPossibleEdits(action: Action, read: ReadFile): Action {
     drafts.set(edit.file, after);
     return true;
   });
-  return isPossible ? action : byHand;
+  return isPossible ? { ...action, edits } : byHand;
 }
 
 function shown(action: Action, usesSudo: boolean): ReportedFix {

@@ -12,6 +12,16 @@ function valueFor({ form, url }: UnsetVariable, address: Address, password: stri
   return `${scheme}://${user || password ? `${user}:${password}@` : ''}${addressText(address)}${rest}`;
 }
 
+/** With the program's other unset variables whose defaults have the same address, such as one for each database. */
+function withSiblings({ targets, subject }: ProgramView, unset: readonly UnsetVariable[]): readonly UnsetVariable[] {
+  const byAddress = Map.groupBy(targets, ({ declared }) => JSON.stringify(declared?.addresses));
+  const groups = [...byAddress.values()].map((same) =>
+    same.flatMap(({ consumers }) => consumers).flatMap((each) => (each.program === subject ? each.unset : [])),
+  );
+  const own = groups.find((group) => unset.every((each) => group.includes(each))) ?? unset;
+  return [...new Map(own.map((each) => [each.name, each])).values()];
+}
+
 /** Gives a program the variables that name its server, which nothing sets yet. */
 export function setVariables(
   program: ProgramView,
@@ -25,13 +35,14 @@ export function setVariables(
   const all = unset.map((each) => ({ name: each.name, value: valueFor(each, address, password) }));
   const title = `Set ${all.map(({ name, value }) => `\`${name}=${value}\``).join(' and ')} for ${applications}`;
   const { place, form } = program.variableLine ?? { place: program.place, form: null };
+  // A service has one `environment`, so a new one has all variables that it lacks for this server.
+  const together = (passwordOf(server) === null ? withSiblings(program, unset) : unset).map(
+    (each) => `${each.name}: "${valueFor(each, address, password)}"`,
+  );
   const written = {
     item: all.map(({ name, value }) => `- ${name}=${value}`),
     pair: all.map(({ name, value }) => `${name}: ${value}`),
-    none: [
-      `  ${program.format === 'gitlab-ci' ? 'variables' : 'environment'}: ` +
-        `{ ${all.map(({ name, value }) => `${name}: "${value}"`).join(', ')} }`,
-    ],
+    none: [`  ${program.format === 'gitlab-ci' ? 'variables' : 'environment'}: ` + `{ ${together.join(', ')} }`],
   };
   // A URL needs the server's password, which is shown nowhere.
   const where = password === '' ? '' : ` as ${usualVariable} in ${envFileOf(program)}`;

@@ -12,7 +12,8 @@ type Fix = RootCause['remedies'][number];
 
 /** A host or a port changes, or a line is commented out. Finding the readers of a file means reading all the code. */
 const mayChangeAddress = (edit: Edit): boolean =>
-  'find' in edit && [edit.find, edit.replace].some((text) => /localhost|\d\.\d+\.\d+\.\d|::1|^\d{4,5}$|^#/i.test(text));
+  'find' in edit &&
+  [edit.find, edit.replace].some((text) => /localhost|\d\.\d+\.\d+\.\d|::1|^\d{4,5}$|^#|\$/i.test(text));
 
 /** The report with edits that suit every reader of their files. A cause only knows the app that fails. */
 export function forAllReaders(

@@ -18,7 +18,7 @@ const compose = (app: string, redis = ''): string =>
   `services:\n  redis: { image: "redis:8", ports: ["127.0.0.1:6380:6379"]${redis} }\n` +
   `  app:\n    image: shop:1\n${app.replace(/^/gm, '    ')}\n`;
 const audit = async (texts: Texts): Promise<Report> => {
-  const all = verdictOn(await factsOfFiles(filesOf(texts)), 0);
+  const all = verdictOn(await factsOfFiles(filesOf(texts)), 0, filesOf(texts).bytes);
   return { ...all, rootCauses: all.rootCauses.filter(isSerious) };
 };
 
@@ -73,6 +73,8 @@ describe("a container's address", () => {
   });
 
   test.each([
+    ['REDIS_URL=redis://localhost/1', 'REDIS_URL: "redis://redis/1"'],
+    ['H=localhost\nREDIS_URL=redis://${H}:6380/1', 'REDIS_URL: "redis://redis:6379/1"'],
     ['REDIS_HOST=localhost\nREDIS_PORT=6380', 'REDIS_HOST: "redis", REDIS_PORT: "6379"'],
     [
       'REDIS_URL=redis://localhost:6380/1\nREDIS_QUEUE_URL=redis://localhost:6380/2',
@@ -105,6 +107,16 @@ describe("a container's address", () => {
       'compose.yml': compose('build: .'),
     });
     expect(changed).toEqual({ 'compose.yml': expect.stringContaining(`{ ${name}: "redis" }`) });
+  });
+
+  test("replaces each of the code's defaults in one `environment`", async () => {
+    const client = (use: string, db: number) => `new Redis(process.env.REDIS_${use}_URL || 'redis://localhost/${db}');`;
+    const { changed } = await fixed({
+      'package.json': '{"dependencies":{"ioredis":"5.9.0"}}',
+      'app.js': `const Redis = require('ioredis');\n${client('SESSION', 1)}\n${client('QUEUE', 2)}\n`,
+      'compose.yml': compose('build: .'),
+    });
+    expect(changed['compose.yml']?.match(/environment|redis:6379\/\d/g)).toHaveLength(3);
   });
 
   test('needs a variable if the code has the address of the host', async () => {
