@@ -183,9 +183,15 @@ export function starting(
       ...files,
       ...(container && !files.data && { engine: container.engine, id: container.id }),
       ...beyondFile(at),
+      log: logFileOf(at),
       ...(loads && { loads }),
     }),
   ];
+}
+
+export function logFileOf(at: EndpointView): string | null {
+  const log = at.get('log');
+  return log?.file.startsWith('/') && log.foundBy !== 'stdout' ? log.file : null;
 }
 
 /** What the start has to add to the server's file. Throws `run/not-possible` if it can't. */

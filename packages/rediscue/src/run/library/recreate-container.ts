@@ -168,7 +168,10 @@ async function forServer(
     if (!isPromoted || lastLine(lines, 'replicaof', 'slaveof')) refuseOldRole(at, lines);
     refuseDeniedReplay(at, lines);
     const foreseen = await foresee(at, canLogIn(at) ? await tools.server(at.subject) : null, by, lines, signal);
-    const changes = foreseen.areUsersEdited ? ['users'] : [];
+    const changes = [
+      ...(foreseen.areUsersEdited ? ['users'] : []),
+      ...(foreseen.areSettingsEdited ? ['settings'] : []),
+    ];
     const guarded = {
       next: { ...next, settings: foreseen.settings, changes },
       loadsLog: loadsLogBy(foreseen),

@@ -6,7 +6,7 @@ import type { Operation } from '../operation.ts';
 import { runContainer } from '../operations/containers/run-container.ts';
 import { startServer } from '../operations/processes/start-server.ts';
 import type { Situation } from '../runbook.ts';
-import { beyondFile, dataToLoad, replicasAhead } from '../stopped-server.ts';
+import { beyondFile, dataToLoad, logFileOf, replicasAhead } from '../stopped-server.ts';
 import { engineOf } from './engine-of.ts';
 import { stackFolder } from './one-server.ts';
 
@@ -25,13 +25,12 @@ export async function startOf(at: EndpointView, { project, tools }: Situation): 
       ...dataToLoad(at),
     });
   }
-  const log = at.get('log');
   const about = {
     server: at.subject,
     ...replicasAhead(at),
     ...dataToLoad(at),
     ...beyondFile(at),
-    log: log?.file.startsWith('/') && log.foundBy !== 'stdout' ? log.file : null,
+    log: logFileOf(at),
   };
   const folder = stackFolder(at, project);
   if (folder !== null) return startServer({ ...about, by: { kind: 'stack', folder } });

@@ -27,6 +27,8 @@ const Input = z.object({
   engine: z.string().exactOptional(),
   id: z.string().exactOptional(),
   hidden: HiddenSettings.exactOptional(),
+  /** Its log, which says why a start has failed. */
+  log: z.string().nullable().exactOptional(),
   /** The file that was repaired, unless it has no data. */
   loads: z.enum(['snapshot', 'log']).exactOptional(),
 });

@@ -5,6 +5,7 @@ import type { Way } from '../operation.ts';
 import type { Live } from '../operations/processes/live-settings.ts';
 import { writePrivately } from '../passwords.ts';
 import type { Sample } from './keys.ts';
+import type { SetByHand } from './set-by-hand.ts';
 
 /** A primary right before its stop. */
 export interface LastSeen {
@@ -26,6 +27,11 @@ export interface Before {
   usersInUse: string[];
   /** Somebody has changed users in its memory. */
   hasSetUsers: boolean;
+  /** These are absent if the server couldn't be asked, or an earlier release has begun the run. */
+  byHand?: SetByHand;
+  version?: string | undefined;
+  /** Its log file, and how long that was. */
+  log?: { file: string; bytes: number } | undefined;
   /** Sentinels give it its role. */
   isWatched: boolean;
   last: LastSeen | null;

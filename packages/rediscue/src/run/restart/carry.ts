@@ -9,6 +9,7 @@ import { passwordsIn } from '../users/storage.ts';
 import type { Before } from './before.ts';
 import { allInfo } from './keys.ts';
 import { logIn, whenBack } from './login.ts';
+import { mayHaveSetPassword } from './set-by-hand.ts';
 import { isPlanned, type PlannedStart } from './start.ts';
 
 // What a server had only in memory is set again after its start, unless the plan changes it. Each function returns the
@@ -30,6 +31,7 @@ export async function carryUsers(start: PlannedStart, before: Before, tools: Too
   const isLost = ([name, line]: [string, string]): boolean => {
     const [started, isApps] = [present.get(name), name === (username ?? 'default')];
     if (started === undefined) return !isEdited || ((isApps || before.usersInUse.includes(name)) && !start.mayLockOut);
+    if (isOpenedByMistake(line, started, start, before)) return true;
     // A restart may be meant to end a change that has locked the app out.
     if (isEdited || !before.tookApp || start.mayLockOut || rulesIn(line) === rulesIn(started)) return false;
     if (passwordsIn(line.split(' ')) === passwordsIn(started.split(' '))) return before.hasSetUsers;
@@ -47,6 +49,15 @@ export async function carryUsers(start: PlannedStart, before: Before, tools: Too
     await setUser(at, line, present.has(name));
   }
   return lost.map(([name]) => `user ${name}`);
+}
+
+/** Anybody can log in as the user with these rules. */
+export const isOpen = (line: string): boolean => ['on', 'nopass'].every((rule) => line.split(' ').includes(rule, 2));
+
+/** CONFIG REWRITE and ACL SAVE write `nopass`, so a changed file doesn't show that somebody wants an open server. */
+export function isOpenedByMistake(line: string, started: string, start: PlannedStart, before: Before): boolean {
+  if (isOpen(line) || !isOpen(started) || !before.tookApp || start.mayLockOut) return false;
+  return !isPlanned(start, 'users') || (before.byHand !== undefined && mayHaveSetPassword(before.byHand));
 }
 
 /** Servers add these words by themselves, depending on their version and on where the user comes from. */

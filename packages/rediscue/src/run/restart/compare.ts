@@ -5,19 +5,18 @@ import { answerOf } from '../guard/answer.ts';
 import { restoreCommand } from '../guard/save-first.ts';
 import type { Journal } from '../journal.ts';
 import { loaded } from '../operations/processes/held.ts';
-import { type Live, readLive, saveLive, usersOf } from '../operations/processes/live-settings.ts';
+import { readLive, saveLive } from '../operations/processes/live-settings.ts';
 import { primaryOf } from '../operations/replication/role.ts';
 import type { RunServer } from '../server.ts';
 import { steadily } from '../steadily.ts';
 import type { Tools } from '../tools.ts';
 import type { Before } from './before.ts';
-import { carryPersistence, carryRole, carryUsers, rulesIn } from './carry.ts';
+import { carryPersistence, carryRole, carryUsers } from './carry.ts';
 import { lastingCopies, letExpire } from './copies.ts';
+import { differencesAfter, versionIn } from './differences.ts';
 import { takesApp, whenBack } from './login.ts';
 import { compareKeys, compareWithFiles, type DataAnswer, newestCopy } from './lost-data.ts';
 import { isPlanned, type PlannedStart } from './start.ts';
-
-const shownNames = 8;
 
 /** Gives a started server what it had only in memory, and says what still differs. Throws if it doesn't answer. */
 export async function compare(start: PlannedStart, before: Before, journal: Journal, tools: Tools): Promise<Verdict> {
@@ -67,7 +66,10 @@ export async function compare(start: PlannedStart, before: Before, journal: Jour
       // Saving replaces the files, which may be the only copy.
       if (isWhole || isReplica || before.copy) carried.push(...(await carryPersistence(start, live, at, tools)));
       await saveLive(at, 'after', tools);
-      reportSettings(start, live, await readLive(at), verdict);
+      const now = { live: await readLive(at), version: versionIn(await at.info()) };
+      const { harms, notes } = differencesAfter(start, { ...before, live }, now, journal.record.id);
+      verdict.harms.push(...harms);
+      verdict.notes.push(...notes);
     });
   if (carried.length > 0)
     verdict.notes.push(
@@ -116,34 +118,4 @@ async function reportKeys(
   const restore = await restoreCommand(file, { server, by: 'stopping' }, null, journal.record.named, tools);
   journal.write({ event: 'copied', server, keys, file, ...restore });
   if (is === 'lost' && !copy.isLatest) verdict.notes.push('That copy lacks the writes of the last seconds.');
-}
-
-function reportSettings(start: PlannedStart, then: Live, now: Live, verdict: Verdict): void {
-  const { server } = start;
-  const settings = Object.keys(then.settings).filter(
-    (name) => then.settings[name] !== now.settings[name] && !isPlanned(start, name),
-  );
-  const present = usersOf(now);
-  const users = [...usersOf(then)].flatMap(([name, line]) =>
-    rulesIn(line) === rulesIn(present.get(name) ?? '') ? [] : name,
-  );
-  const gone = isPlanned(start, 'users') ? [] : users.filter((name) => !present.has(name));
-  if (gone.length > 0)
-    verdict.harms.push({
-      key: 'run/new-errors',
-      summary: `${server} has lost these users: ${listed(gone)}. To add them again: rediscue undo`,
-    });
-  if (settings.includes('appendonly') && then.settings.appendonly === 'yes')
-    verdict.harms.push({
-      key: 'run/not-saved',
-      summary: `${server} has started without its append-only file. To turn it on: rediscue run enable-persistence`,
-    });
-  const names = [...users.map((name) => `user ${name}`), ...settings.toSorted()];
-  const more = names.length > shownNames ? ` and ${names.length - shownNames} more` : '';
-  if (names.length > 0) verdict.notes.push(`Not as before: ${names.slice(0, shownNames).join(', ')}${more}.`);
-  const options = (start.running?.mayBeArguments ?? [])
-    .filter((name) => then.settings[name] !== now.settings[name])
-    .map((name) => `\`--${name}\``);
-  if (options.length > 0)
-    verdict.notes.push(`If it is started with ${options.join(' or ')}, a restart undoes this. Change it there.`);
 }

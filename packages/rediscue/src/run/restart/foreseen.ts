@@ -16,6 +16,7 @@ import { EngineClient } from '../engine-client.ts';
 import { runningStartOf } from '../saving/running-start.ts';
 import type { RunServer } from '../server.ts';
 import { type Lines, lastLine, type Runner } from './lines.ts';
+import { mayHaveSetPassword, setByHand } from './set-by-hand.ts';
 
 type Change = { name: string; from: string; to: string };
 
@@ -24,6 +25,8 @@ export interface Foreseen {
   settings: Change[];
   /** Files that may have users were changed since the start, so they count, and not the memory. */
   areUsersEdited?: true;
+  /** Its configuration or its command was changed since the start, so any setting may be meant to differ. */
+  areSettingsEdited?: true;
   /** Nothing shows that the start turns the append-only file on again. */
   maySkipLog?: true;
   /** Settings that its hidden arguments may override when a person starts it again. */
@@ -43,8 +46,8 @@ const mayCopyByArgument = ({ info, running, seemsBare, command }: ServerStart): 
   !seemsBare &&
   (optionsIn(command).size === 0 || optionsIn(command).has('replicaof'));
 
-/** With another value of these, a start loads other files or evicts keys. */
-const decisive = ['appendonly', 'maxmemory', 'maxmemory-policy'];
+/** With another value of these, a start loads other files, evicts keys, or fails. */
+const decisive = ['appendonly', 'maxmemory', 'maxmemory-policy', 'databases'];
 
 export async function foresee(
   at: EndpointView,
@@ -67,8 +70,18 @@ export async function foresee(
   });
   const next = options.get('appendonly') ?? lastLine(lines, 'appendonly')?.values[0];
   const maySkipLog = isRepeated && at.info('aof_enabled') === '1' && next?.toLowerCase() !== 'yes';
-  const isEdited = by.kind !== 'stack' && server !== null && (await areFilesEdited(at, by, lines, signal));
-  const keepsPassword = server !== null && (!isEdited || by.kind === 'nobody');
+  const areEdited = async (files: readonly string[]): Promise<boolean> =>
+    by.kind !== 'stack' && server !== null && (await areFilesEdited(files, by, signal));
+  const isConfEdited = await areEdited(
+    [at.info('config_file') || [], lines?.map(({ place }) => place.file) ?? []].flat(),
+  );
+  const acl = at.config('aclfile');
+  const isEdited = acl ? await areEdited([posix.resolve(at.config('dir') ?? '/', acl)]) : isConfEdited;
+  const mayUnitBeEdited =
+    by.kind === 'systemd' &&
+    [...options].some(([name, to]) => comparable(name, start.running.get(name) ?? to) !== comparable(name, to));
+  const keepsPassword =
+    server !== null && (!isEdited || by.kind === 'nobody' || mayHaveSetPassword(setByHand(start.info)));
   const isOurStart = by.kind === 'nobody' && server !== null;
   const keepsLog = isOurStart && mayLogByArgument(start) && ofFile.some(({ name }) => name === 'appendonly');
   const isCarried = ({ name, to }: Change) =>
@@ -86,6 +99,7 @@ export async function foresee(
     ...(by.kind === 'nobody' && mayBeArguments.length > 0 && { mayBeArguments }),
     ...(warnings.length > 0 && { warnings }),
     ...(isEdited && { areUsersEdited: true }),
+    ...((isConfEdited || mayUnitBeEdited) && { areSettingsEdited: true }),
     ...(maySkipLog && { maySkipLog }),
   };
 }
@@ -93,15 +107,7 @@ export async function foresee(
 /** The clock for the start of a process has hundredths of a second. */
 const marginMs = 50;
 
-async function areFilesEdited(
-  at: EndpointView,
-  by: Runner,
-  lines: Lines | null,
-  signal: AbortSignal,
-): Promise<boolean> {
-  const acl = at.config('aclfile');
-  const included = lines?.map(({ place }) => place.file) ?? [];
-  const files = acl ? [posix.resolve(at.config('dir') ?? '/', acl)] : [at.info('config_file') || [], included].flat();
+async function areFilesEdited(files: readonly string[], by: Runner, signal: AbortSignal): Promise<boolean> {
   const inside = by.kind === 'container' ? (await EngineClient.open(by.engine, signal)).container(by.id) : null;
   for (const file of new Set(files)) {
     const found = await (inside ? statIn(inside, file, signal) : stat(file)).catch(() => null);

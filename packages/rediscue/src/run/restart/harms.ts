@@ -40,6 +40,14 @@ export async function harmsOfFile(next: NextStart, tools: Tools): Promise<Harm[]
       return eviction && `A restart loads the memory settings of its file. ${eviction}`;
     },
   );
+  const databases = Number(settings.find(({ name }) => name === 'databases')?.to);
+  if (databases > 0)
+    await ask(`whether ${server} has enough databases afterwards`, 'Raise `databases` again first.', async () => {
+      const last = (await at.usedDatabases())?.findLast(({ keys }) => keys !== 0)?.database ?? 0;
+      return last < databases
+        ? null
+        : `${server} would not start again: it gets \`databases ${databases}\`, and has keys in database ${last}`;
+    });
   // The supervisor of a stack writes its files.
   if (by.kind === 'stack') return harms;
   if (!mayLockOut)

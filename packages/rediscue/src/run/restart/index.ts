@@ -18,9 +18,12 @@ import type { RunServer } from '../server.ts';
 import type { Tools } from '../tools.ts';
 import { type Before, beforeFile, nothingKnown } from './before.ts';
 import { compare } from './compare.ts';
+import { versionIn } from './differences.ts';
+import { logBefore, withServersReason } from './failed-start.ts';
 import { Keeper, saveForStart } from './keep.ts';
 import { allInfo } from './keys.ts';
 import { isRefusedLogin, takesApp } from './login.ts';
+import { setByHand } from './set-by-hand.ts';
 import type { PlannedStart } from './start.ts';
 
 /** One step of a run, one way. */
@@ -45,11 +48,14 @@ export async function keepingData<Result>(step: StepOfRun, work: () => Promise<R
   // An interrupted step may have stopped or started it already. Then what it has kept counts.
   const isAhead = way === 'undo' || (await bind(operationOf(step), tools).observe?.())?.is !== 'after';
   const at = running && isAhead && (await canAsk(server, step)) ? await tools.server(server) : null;
-  if (!isAhead || (running && at === null)) return work();
+  if (!isAhead || (running && at === null))
+    return withServersReason(start, await logBefore(start, earlier?.live ?? null), tools, work);
 
   const before = at === null ? nothingKnown() : await readServer(at, tools);
   // The first attempt may have changed settings, to make the server save.
-  if (earlier?.live && earlier.runId === before.runId) before.live = earlier.live;
+  if (earlier?.live && earlier.runId === before.runId)
+    Object.assign(before, { live: earlier.live, byHand: earlier.byHand });
+  before.log = await logBefore(start, before.live);
   file.write(before);
   try {
     await using keeper = new Keeper(start, before, tools);
@@ -60,7 +66,7 @@ export async function keepingData<Result>(step: StepOfRun, work: () => Promise<R
         ? keeper.keepPrimary(at, before.live)
         : saveForStart(start, at, tools));
     file.write(before);
-    return await work();
+    return await withServersReason(start, before.log, tools, work);
   } catch (error) {
     if (running || !isRefusedLogin(error)) throw error;
     throw runErrors.notPossible({
@@ -89,6 +95,8 @@ async function readServer(at: RunServer, tools: Tools): Promise<Before> {
     ],
     // Before 7.0, a server doesn't count subcommands.
     hasSetUsers: info.has('cmdstat_acl|setuser') || info.has('cmdstat_acl'),
+    byHand: setByHand((field) => info.get(field)),
+    version: versionIn(info),
     isWatched: tools.target.fact.primaryName != null || (await isWatched(at.connection, tools.signal)),
   };
   const unread = await answerOf(`whether ${at.name} has its keys, users and settings`, async () => {
@@ -109,7 +117,7 @@ export async function compareStart(step: StepOfRun): Promise<Verdict> {
   if (kept === null && (way === 'undo' || journal.record.steps[index]?.state === 'done')) return noVerdict;
   // An earlier release has begun this step.
   const before = kept ?? { ...nothingKnown(), live: savedLive(start.server, 'before', tools) };
-  const verdict = await compare(start, before, journal, tools);
+  const verdict = await withServersReason(start, before.log, tools, () => compare(start, before, journal, tools));
   // With other credentials, an undo can still compare.
   file.write({ ...before, verdict: (await answers(start.server, tools)) ? verdict : null });
   return verdict;

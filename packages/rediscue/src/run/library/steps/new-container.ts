@@ -48,9 +48,9 @@ export function loadsLog(service: ProgramView): boolean | null {
   return appends === null ? null : appends.toLowerCase() === 'yes';
 }
 
-/** The memory settings that the service has in its files, and the running server doesn't. */
+/** The limits that the service has in its files, and the running server doesn't. */
 export const newLimits = (at: EndpointView, service: ProgramView): { name: string; from: string; to: string }[] =>
-  ['maxmemory', 'maxmemory-policy'].flatMap((name) => {
+  ['maxmemory', 'maxmemory-policy', 'databases'].flatMap((name) => {
     const [from = '', to] = [at.config(name), service.setting(name)];
     return to === undefined || String(bytesIn(to) ?? to) === from ? [] : { name, from, to };
   });

@@ -131,14 +131,16 @@ export const replaceContainer = defineOperation('replace-container', Input, {
   },
 });
 
-function startOf(server: string, { engine, id, compose, carried, loadsLog, next }: Input, way: Way): PlannedStart {
+function startOf(server: string, input: Input, way: Way): PlannedStart {
+  const { engine, id, name, compose, carried, loadsLog, next, isOpened } = input;
   const { settings = [], changes: more = [], mayDelete = false, mayLockOut = false } = next ?? {};
   const ofFile = compose === null ? [] : ['users', 'appendonly', 'save'];
   const changes = [...settings.map(({ name }) => name), ...more, ...ofFile, ...(way === 'undo' ? ['keys'] : [])];
+  if (compose !== null || isOpened || way === 'undo') changes.push('settings');
   const data: 'saved' | 'moved' | undefined = way === 'undo' || carried?.isInMemory ? 'saved' : carried && 'moved';
   // Compose may pull an image first.
   const running = { changes, loadsLog, stopsAtOnce: compose === null, ...(data && { data }) } as const;
-  return { server, running, container: { engine, id }, mayDelete, mayLockOut };
+  return { server, running, container: { engine, id, name }, mayDelete, mayLockOut };
 }
 
 async function goBack({ engine: named, id, name, isPromoted }: Input, tools: Tools): Promise<void> {

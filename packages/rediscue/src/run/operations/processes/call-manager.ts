@@ -1,9 +1,7 @@
 import { againWithSudo, isRoot } from '../../../common/os/root.ts';
-import { recognise } from '../../../diagnose/probes/host/log/recognise.ts';
-import { lastRunIn, quotable, readJournal } from '../../../diagnose/probes/systemd/journal.ts';
-import { showUnits } from '../../../diagnose/probes/systemd/units.ts';
 import { runErrors } from '../../errors.ts';
 import type { Tools } from '../../tools.ts';
+import { outputOfUnit, reasonIn } from './start-reason.ts';
 
 /** A unit may wait until its server has saved or loaded its data. */
 const unitMs = 300_000;
@@ -27,17 +25,7 @@ export async function callManager(argv: readonly string[], tools: Tools, input =
   if (by === null) throw runErrors.failed({ program, why: reasonIn((stderr.trim() || stdout.trim()).split('\n')) });
   if (!isRoot() && /Access denied|authentication required/.test(stderr))
     throw runErrors.failed({ program, why: `only root may ${argv.at(-2)} ${by.unit}. ${againWithSudo}` });
-  const [unit] = (stderr.startsWith('Job for') && (await showUnits([by.unit], by.isUser, tools.signal))) || [];
-  const lines = lastRunIn((unit && (await readJournal(unit, tools.signal))) ?? []).map(({ text }) => text);
+  const lines = stderr.startsWith('Job for') ? await outputOfUnit(by, tools.signal) : [];
   const why = reasonIn(lines.length > 0 ? lines : stderr.split('\n', 1)).replace(/\.$/, '');
   throw runErrors.failed({ program, why: `${why}. See what helps: rediscue diagnose` });
-}
-
-/** The last line; of a refused configuration also the line and the directive. */
-function reasonIn(lines: readonly string[]): string {
-  const refused = recognise(lines.join('\n')).findLast(({ kind }) => kind === 'config-fatal');
-  const { line, directive, reason } = refused?.detail ?? {};
-  return line && directive && reason
-    ? `${reason} (${directive}, line ${line} of its configuration)`
-    : (quotable(lines).at(-1) ?? '');
 }

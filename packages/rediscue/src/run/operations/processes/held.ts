@@ -9,6 +9,7 @@ import { text, totalKeys } from '../../../redis/index.ts';
 import { redisCli } from '../../by-hand.ts';
 import { runErrors } from '../../errors.ts';
 import type { Loss, Way } from '../../operation.ts';
+import type { PlannedStart } from '../../restart/start.ts';
 import type { RunServer } from '../../server.ts';
 import { steadily } from '../../steadily.ts';
 import type { Tools } from '../../tools.ts';
@@ -136,13 +137,21 @@ type StartInput = {
   replicas?: readonly string[];
   data?: StartData;
   hidden?: { log?: true };
+  log?: string | null;
+  unit?: PlannedStart['unit'];
   engine?: string;
   id?: string;
 };
 
 /** Replicas copy what a primary has loaded. The undo stops a server that the app has written to since. */
-export function lossByStart({ server, replicas = [], data, hidden, engine, id }: StartInput, way: Way): Loss {
-  const place = { ...(data && { files: data }), ...(engine && id && { container: { engine, id } }) };
+export function lossByStart(input: StartInput, way: Way): Loss {
+  const { server, replicas = [], data, hidden, engine, id, log, unit } = input;
+  const place = {
+    ...(data && { files: data }),
+    ...(log && { log }),
+    ...(unit && { unit }),
+    ...(engine && id && { container: { engine, id } }),
+  };
   if (way === 'do')
     return {
       keys: replicas.map((each) => ({ server: each, by: 'copying', source: null, isUp: true })),

@@ -113,7 +113,7 @@ const restartOf = async (other: Server) => {
   journal.write({ event: 'intent', step: 0, saved: { ...saved, start: { ...saved.start, hasParent: false } } });
   const { error, verdict } = await perform(journal, tools, () => undefined);
   if (error !== undefined) throw error;
-  return [journal.record.steps[0]?.text, ...verdict.notes].join(' ');
+  return [journal.record.steps[0]?.text, ...verdict.harms.map(({ summary }) => summary), ...verdict.notes].join(' ');
 };
 
 test('a server starts again even if it exits before we see its connection close', async () => {
@@ -149,7 +149,8 @@ test('a restart brings back no deleted keys, and loses no argument silently', as
   };
   await emptyBy('DEL', 'job');
   await other.call('CONFIG', 'SET', 'hz', '34');
-  expect(await restartOf(other)).toContain('Not as before: hz');
+  const countsSets = String(await other.call('INFO')).includes('rdb_saves');
+  expect(await restartOf(other)).toContain(countsSets ? 'only in memory: hz' : 'Not as before: hz');
   expect(await other.call('DBSIZE')).toBe(0);
   await emptyBy('FLUSHALL');
   if (String(await other.call('INFO')).includes('rdb_saves'))

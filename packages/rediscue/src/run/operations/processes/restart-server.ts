@@ -34,6 +34,7 @@ const Input = z.object({
   /** The user accepts that its file has another password than the app. */
   mayLockOut: z.literal(true).exactOptional(),
   areUsersEdited: z.literal(true).exactOptional(),
+  areSettingsEdited: z.literal(true).exactOptional(),
   mayBeArguments: z.array(z.string()).exactOptional(),
   warnings: z.array(z.string()).exactOptional(),
   maySkipLog: z.literal(true).exactOptional(),
@@ -131,11 +132,15 @@ function startOf(input: Input): PlannedStart {
   const { server, canLogIn, settings, by, data, mayBeArguments = [], mayDelete = false, mayLockOut = false } = input;
   const changes = settings.map(({ name }) => name);
   if (input.areUsersEdited) changes.push('users');
+  if (input.areSettingsEdited) changes.push('settings');
   if (input.startsEmpty) changes.push('keys');
   return {
     ...{ server, mayDelete, mayLockOut },
-    ...(canLogIn && { running: { changes, loadsLog: loadsLogBy(input), stopsAtOnce: true, mayBeArguments } }),
+    ...(canLogIn && {
+      running: { changes, loadsLog: loadsLogBy(input), stopsAtOnce: true, isUndoneInMemory: true, mayBeArguments },
+    }),
     ...(by.kind === 'container' && { container: by }),
+    ...(by.kind === 'systemd' && { unit: by }),
     ...(data && { files: data }),
   };
 }

@@ -12,6 +12,7 @@ import { fromArgument, isExplained } from '../../../diagnose/causes/config/serve
 import { placeText } from '../../../diagnose/causes/declared/places.ts';
 import type { RedisConf } from '../../../diagnose/files/redis-conf/conf.ts';
 import { readRedisConf } from '../../../diagnose/files/redis-conf/read.ts';
+import { readTail } from '../../../diagnose/probes/host/log/tail.ts';
 import { startFolders } from '../../../diagnose/probes/host/running-conf.ts';
 import { namedFields, text } from '../../../redis/index.ts';
 import { runErrors } from '../../errors.ts';
@@ -20,6 +21,7 @@ import { type RunningStart, runningStartOf } from '../../saving/running-start.ts
 import { type RunServer, textsOf } from '../../server.ts';
 import type { Tools } from '../../tools.ts';
 import { renamedCommands } from './live-settings.ts';
+import { reasonIn } from './start-reason.ts';
 
 const dataPlaces = ['dir', 'dbfilename', 'appendfilename', 'appenddirname', 'cluster-config-file'];
 /** If these differ from a file that is unchanged since the start, arguments have overridden it. */
@@ -44,6 +46,7 @@ const tuning = [
 ];
 /** A script may write the file and start the server at once. */
 const marginMs = 2000;
+const quotedBytes = 8192;
 
 /** How a process was started. */
 export type Start = {
@@ -239,7 +242,8 @@ function linesFor(name: string, value: string, isOld: boolean): string[] {
 /** Starts it as it was, without a terminal. Throws if it exits at once. */
 export async function startAgain(pid: number, start: Start, tools: Tools): Promise<void> {
   const { executable, name, folder, file, uid, gid, output } = start;
-  const log = output === null ? 'ignore' : openSync(output, 'a');
+  // A server ignores SIGPIPE, so it runs on when nobody reads the pipe any more.
+  const log = output === null ? 'pipe' : openSync(output, 'a');
   const isOther = process.getuid?.() !== uid;
   const { PATH = '', TZ } = process.env;
   const options: SpawnOptions = {
@@ -251,14 +255,24 @@ export async function startAgain(pid: number, start: Start, tools: Tools): Promi
     ...(isOther && { uid, gid }),
   };
   const child = spawn(executable, [...(file === null ? [] : [file]), '-'], options);
+  let printed = '';
+  const pipes = [child.stdout, child.stderr];
+  for (const pipe of pipes)
+    pipe?.on('data', (chunk: Buffer) => {
+      printed += chunk.toString();
+    });
   const failed = new Promise<string | null>((resolve) => {
     child.once('error', (error) => resolve(error.message));
     // With `daemonize yes` the first process exits with 0.
-    child.once('exit', (status) => resolve(status === 0 ? null : `it exited with status ${status}`));
+    child.once('close', (status) => resolve(status === 0 ? null : `it exited with status ${status}`));
   });
   child.stdin?.on('error', () => undefined);
   child.stdin?.end(readFileSync(linesOf(tools, pid)));
-  const why = await Promise.race([failed, sleep(500, null, { signal: tools.signal })]);
-  child.unref();
-  if (why !== null) throw runErrors.failed({ program: name, why: `${why}. Its log says why` });
+  const why = await Promise.race([failed, sleep(500, null, { signal: tools.signal })]).finally(() => {
+    for (const pipe of pipes) pipe?.destroy();
+    child.unref();
+  });
+  if (why === null) return;
+  const said = output === null ? printed : ((await readTail(output, quotedBytes))?.text ?? '');
+  throw runErrors.failed({ program: name, why: reasonIn(said.split('\n')) || why });
 }

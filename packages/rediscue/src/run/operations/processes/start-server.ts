@@ -50,7 +50,10 @@ export const startServer = defineOperation('start-server', Input, {
     seconds: 3,
   }),
   // A stack saves its data when it stops.
-  loses: (input, way) => (input.by.kind === 'stack' ? { keys: 'own-copy' } : lossByStart(input, way)),
+  loses: (input, way) =>
+    input.by.kind === 'stack'
+      ? { keys: 'own-copy' }
+      : lossByStart({ ...input, ...(input.by.kind === 'systemd' && { unit: input.by }) }, way),
   observe: async ({ server, by, hidden }, tools) =>
     hidden ? stateOfStart(server, hidden, tools) : { is: (await isRunning(server, by, tools)) ? 'after' : 'before' },
   save: async ({ log }, { folder }) => {
