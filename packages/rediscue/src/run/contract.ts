@@ -75,6 +75,7 @@ export const RunDocument = z
       )
       .exactOptional()
       .describe('Keys that were saved before a step removed them. `restore`: the command that adds the missing ones.'),
+    warnings: z.array(z.string()).optional().describe('With `--yes`: the warnings of the plan, which was not shown.'),
     remaining: z
       .array(z.strictObject({ key: z.string(), summary: z.string() }))
       .describe(

@@ -146,3 +146,6 @@ function table(losses: AclPlanDocument['losses'], width: number): string[] {
 }
 
 const cell = (text: string, width: number): string => cutEnd(text, width).padEnd(width);
+
+export const rightsWarnings = (plan: AclPlanDocument): string[] =>
+  notesOf(plan).flatMap(([sign, text]) => (sign === '' || sign === '✔' ? [] : text));

@@ -19,6 +19,10 @@ interface Flags {
 /** How a run asks and reports on the command line. */
 export function runCallbacks({ json, yes }: Flags, world: World, words?: RunWords): RunCallbacks {
   const callbacks: RunCallbacks = { ask: (question) => askAbout(question, world), askSecret: world.askSecret };
+  if (yes)
+    callbacks.onWarnings = (notes) => {
+      if (!json) world.print(notesText({ notes }));
+    };
   if (json) return callbacks;
   callbacks.onStep = (record, index) => {
     world.aboutTarget?.(record.named);

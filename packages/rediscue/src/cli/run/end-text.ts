@@ -27,7 +27,8 @@ export const endText = (
 ): string => outcomeText(document, terminal, others, starts) + notesText(document);
 
 /** The guard's warnings, and what it couldn't check. */
-export const notesText = ({ notes }: RunDocument): string => notes.map((note) => `  ! ${clean(note)}\n`).join('');
+export const notesText = ({ notes }: { notes: readonly string[] }): string =>
+  notes.map((note) => `  ! ${clean(note)}\n`).join('');
 
 function outcomeText(
   { id, runbook, outcome, why, confirmBy, steps, remaining, sentence, lead }: RunDocument,

@@ -27,6 +27,7 @@ import { startGuard } from './confirm/start-guard.ts';
 import type { EndedRun, RunContext, StartRequest } from './contract.ts';
 import { type PerformOptions, performRun } from './perform.ts';
 import { causesFor, type ProjectSurvey, survey, targetFor } from './survey.ts';
+import { withWarnings } from './warnings.ts';
 
 /** A runbook with its plan for one target. */
 export interface PlannedRun<Made extends Plan = Plan, About extends Target | null = Target> {
@@ -210,9 +211,14 @@ export async function beginRun(
   saved: string | null = null,
 ): Promise<EndedRun & { ending: Ending }> {
   const whole = run.runbook.isWhole ? { before: run.before } : {};
-  const ended = await doRun(run, start, { ...whole, ...options }, context, saved);
-  if (options.confirmWithinMs === undefined) return ended;
-  return { ...(await askToKeep(ended, options, context)), ending: ended.ending };
+  const { notes = [], caveats = [], unsaved = [] } = run.plan;
+  // The result has these anyway.
+  const warnings = notes.filter((note) => !caveats.includes(note) && !unsaved.includes(note));
+  return withWarnings(warnings, options, async () => {
+    const ended = await doRun(run, start, { ...whole, ...options, known: run.before }, context, saved);
+    if (options.confirmWithinMs === undefined) return ended;
+    return { ...(await askToKeep(ended, options, context)), ending: ended.ending };
+  });
 }
 
 async function doRun(

@@ -20,6 +20,7 @@ import type { ChangeRequest, RunContext, RunResult } from './contract.ts';
 import { performRun, undoJournal } from './perform.ts';
 import { declined } from './plan-document.ts';
 import { namedAgain, targetOf } from './target-of-run.ts';
+import { withWarnings } from './warnings.ts';
 
 export interface ContinueRequest extends ChangeRequest {
   /** Its ID. Default: the last run. */
@@ -42,14 +43,14 @@ export async function undoRun(request: UndoRequest, context: RunContext): Promis
       why: record.outcome === 'undone' ? 'was undone already' : 'has changed nothing',
     });
   const again = await namedAgain(record, request.target, context);
-  const warnings = request.yes ? [] : await undoWarnings(record, again, context);
+  const warnings = request.yes && !request.onWarnings ? [] : await undoWarnings(record, again, context);
   const refusal = runErrors.noConsent({ runbook: 'undo' });
   if (!(await hasConsent({ kind: 'undo', record, warnings }, request, refusal, request)))
     return declined(runDocument(record, false));
   const target = await targetOf(record, again, context);
   using _ = lockProject(runs, record.id);
   using journal = reopen(record, runs, 'undo');
-  const ended = await undoJournal(journal, target, request, context);
+  const ended = await withWarnings(warnings, request, () => undoJournal(journal, target, request, context));
   if (!isInEffect(ended.record)) await tidy(journal);
   else if (record.outcome === 'undone') ended.document.notes.push(...wayPast(record, runs));
   return ended;

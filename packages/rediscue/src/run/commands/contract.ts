@@ -34,6 +34,8 @@ export interface RunCallbacks extends Questions<RunQuestion> {
   askSecret?(question: string): Promise<string | null>;
   /** Shows a run that is undone at the time `until`, and asks whether to keep it. Without it, the command returns. */
   askToKeep?(run: EndedRun, until: number, withdrawn: AbortSignal): Promise<boolean | null>;
+  /** For a caller who hasn't shown the plan: its warnings, before the first step. The document then has them, too. */
+  onWarnings?(warnings: readonly string[]): void;
   /** A step has begun or ended. */
   onStep?(record: RunRecord, index: number): void;
   /** The run has failed or done harm, and is undone now. */

@@ -48,12 +48,23 @@ export async function changeSettings(request: SettingsRequest, context: RunConte
     const by = { named: meantBy(request.target).named, by: 'person' } as const;
     // Confirming a plan which says that writes will stop accepts the errors of clients.
     const acceptsErrors = breaksClients || (!request.yes && plan.effects.some(({ harm }) => harm === 'stops'));
-    const ended = await beginRun(run, by, { ...options, before, acceptsErrors }, context);
+    const ended = await beginRun(
+      { ...run, plan: { ...plan, notes: warningsOf(plan) } },
+      by,
+      { ...options, before, acceptsErrors },
+      context,
+    );
     const { outcome } = readRun(runsOf(context.folder), ended.record.id);
     if (outcome === 'done' || outcome === 'not-verified') return kept(ended, plan);
     if (!ended.ending.isOutdated || request.onOutdated === undefined) return ended;
     request.onOutdated(ended.ending.why ?? '');
   }
+}
+
+/** Without harmless effects, and without what the result leaves to a person. */
+function warningsOf({ notes = [], effects, byHand, left }: SettingsPlan): string[] {
+  const harmless = effects.filter(({ harm }) => harm === null).map(({ text }) => text);
+  return notes.filter((note) => ![...harmless, ...byHand, ...left].includes(note));
 }
 
 /** A server that was away has other settings now, so not all is done. */

@@ -5,7 +5,7 @@ import { changeRights, planRights, type RightsRequest, rollBackRights } from '..
 import type { Call, Outcome, World } from '../../command.ts';
 import type { applyOptions, planOptions } from '../../commands/acl/options.ts';
 import type { continueOptions } from '../../commands/run/options.ts';
-import { rightsText, words } from '../../plan/rights.ts';
+import { rightsText, rightsWarnings, words } from '../../plan/rights.ts';
 import { runCallbacks, showRun } from '../callbacks.ts';
 import { confirmationTime } from '../confirmation-time.ts';
 import { continueRequest } from '../continue.ts';
@@ -20,12 +20,17 @@ export async function runAclPlan(call: Call<typeof planOptions>, world: World): 
 export async function runAclApply(call: Call<typeof applyOptions>, world: World): Promise<Outcome> {
   const { options } = call;
   const { yes, disconnect, 'dry-run': dryRun, 'break-clients': breaksClients } = options;
+  const warnings: string[] = [];
   const onPlan = (plan: RightsPlan) => {
+    warnings.push(...rightsWarnings(plan.document));
     if (!options.json) world.print(`${rightsText(plan, world.stderr)}\n`);
   };
   const request = { yes, disconnect, dryRun, breaksClients, confirmWithinMs: confirmationTime(options), onPlan };
   const result = await changeRights({ ...requestOf(call), ...request, ...runCallbacks(options, world) }, world);
-  if ('kind' in result) return showRun(result, options, world);
+  if ('kind' in result) {
+    const document = { ...result.document, ...(warnings.length > 0 && { warnings }) };
+    return showRun({ ...result, document }, options, world);
+  }
   const { outcome } = result.document;
   const plan = outcome === 'declined' ? '' : `${rightsText(result, world.stderr)}\n`;
   const next = outcome === 'refused' ? '  Do it all the same: --break-clients\n\n' : '';

@@ -65,9 +65,9 @@ function show(
 }
 
 /** What is left to a person. With `--yes`, the user hasn't read the plan. */
-function reminder({ byHand, left, unsaved = [], warnings = [] }: SettingsPlan, isRead: boolean, width: number): string {
+function reminder({ byHand, left, unsaved = [] }: SettingsPlan, isRead: boolean, width: number): string {
   // The run has named what is unsaved.
-  const remarks = isRead ? [] : [...byHand, ...warnings].filter((text) => !unsaved.includes(text));
+  const remarks = isRead ? [] : byHand.filter((text) => !unsaved.includes(text));
   const lines = [...left, ...remarks].flatMap((text) => wrap(clean(text), width - 4, '    ', '  ! '));
   return lines.map((line) => `${line}\n`).join('');
 }
