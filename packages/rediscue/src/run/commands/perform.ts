@@ -3,13 +3,13 @@ import { errors, isRediscueError } from '../../common/errors.ts';
 import { clean } from '../../common/text/layout.ts';
 import type { Target } from '../../redis/target/index.ts';
 import { describe } from '../bind.ts';
-import type { RunDocument } from '../contract.ts';
 import { isHarm, runDocument } from '../document.ts';
 import { type Ending, type OnStep, perform, type Undone, undo } from '../engine.ts';
 import type { Journal } from '../journal.ts';
 import type { RunRecord } from '../records.ts';
 import { openTools, type Tools } from '../tools.ts';
 import type { EndedRun, RunCallbacks, RunContext } from './contract.ts';
+import { guessesOf, type LeftOver, leftOver } from './left-over.ts';
 import { meantAgain, type ProjectSurvey, survey } from './survey.ts';
 
 const recheckDelayMs = 1500;
@@ -30,6 +30,8 @@ export interface PerformOptions extends RunCallbacks {
   target?: string | undefined;
   /** Serious problems from before. If a step fails or Redis has a new one afterwards, the run is undone by itself. */
   before?: readonly string[] | undefined;
+  /** The same for any run: it isn't blamed for these. */
+  known?: readonly string[];
   /** An undo may make Redis evict keys. */
   acceptsDataLoss?: boolean;
   /** Clients may get errors afterwards. */
@@ -49,7 +51,7 @@ export async function performRun(
     others,
     starts,
   } = ending.outcome === 'done'
-    ? await remainingCauses(journal, options.target, context)
+    ? await remainingCauses(journal, options.target, context, options.known)
     : { remaining: [], others: [], starts: [] };
   const remaining = [...causes, ...ending.verdict.harms];
   const isWhole = options.before !== undefined;
@@ -215,14 +217,8 @@ export async function remainingCauses(
   { record }: Journal,
   target: string | undefined,
   context: RunContext,
-): Promise<{ remaining: RunDocument['remaining']; others: string[]; starts: string[] }> {
-  if (record.causes.length === 0) return { remaining: [], others: [], starts: [] };
-  const causes = await presentCauses(record, target, context);
-  const isOwn = (key: string) => record.causes.some((cause) => cause.key === key);
-  const others = causes.filter(({ key, isCritical }) => isCritical && !isOwn(key));
-  return {
-    remaining: record.causes.filter(({ key }) => causes.some((cause) => cause.key === key)),
-    others: others.map(({ summary }) => summary),
-    starts: others.flatMap(({ start }) => start ?? []),
-  };
+  known: readonly string[] = [],
+): Promise<LeftOver> {
+  const isChecked = record.causes.length > 0 || guessesOf(record).length > 0;
+  return leftOver(record, isChecked ? await presentCauses(record, target, context) : [], known);
 }

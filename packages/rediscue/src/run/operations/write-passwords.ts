@@ -22,8 +22,10 @@ const Input = z.object({
   /** Addresses of the servers of the group, beside those that the target names. */
   servers: z.array(z.string()).exactOptional(),
   shared: SharedServer.exactOptional(),
-  /** Sentences that say what is left to a person. With `--yes`, nobody sees the notes of the plan. */
+  /** Sentences that say what is left to a person. */
   remarks: z.array(z.string()).exactOptional(),
+  /** New variables that the application may not read. */
+  guessed: z.array(z.string()).exactOptional(),
   /** The application had no password. */
   isFirst: z.boolean(),
   /** Null: the password is taken out. */

@@ -89,7 +89,7 @@ const assignment =
   /^(?:\xef\xbb\xbf)?(\s*(?:(?:-|export|ENV)\s+|Environment=)?)(["']?)([\w.-]+)(["']?)(\s*[=:]\s*|\s+)(["']?)/;
 
 /** `REDIS_HOST` → `REDIS_PASSWORD` */
-const passwordName = (host: string): string =>
+export const passwordName = (host: string): string =>
   host.replace(/(?:host(?:name)?|server)$/i, (word) => (word === word.toUpperCase() ? 'PASSWORD' : 'password'));
 
 /** The two parts of a line that sets this variable to nothing, which Laravel writes as `null`. */

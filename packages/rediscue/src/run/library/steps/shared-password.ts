@@ -10,6 +10,7 @@ import { shellLines } from '../../../diagnose/fixes/shell.ts';
 import { runErrors } from '../../errors.ts';
 import { writePasswords } from '../../operations/write-passwords.ts';
 import { cliAuth, type SharedServer, savedModel } from '../../password-clients.ts';
+import { guessedVariables, guessText } from '../../password-edits/guessed.ts';
 import { filesWith, othersText, referringFiles } from '../../password-in-files.ts';
 import type { PasswordSource } from '../../passwords.ts';
 import type { Situation } from '../../runbook.ts';
@@ -127,6 +128,7 @@ async function written(
   if (source !== 'own') refuseCachedSettings(situation, renewsCache(configured));
   const restart = [configured, recreate].filter(Boolean).join(' && ') || null;
   const places = files.map(({ file, lines }) => ({ file, lines }));
+  const guessed = guessedVariables(files, all);
   const isOnHost = configured === null && clients.some(({ consumer }) => consumer.runs === 'host');
   return {
     operations: [
@@ -141,11 +143,13 @@ async function written(
         shared,
         referring: referringFiles(files, next),
         remarks: defaults,
+        guessed,
       }),
     ],
     notes: [
       `The password is for ${listed([...new Set(clients.map(({ consumer }) => consumer.name))])}.`,
       ...stopped.map(({ name }) => `\`${name}\` stays stopped, and gets the password with its next \`compose up\`.`),
+      ...guessed.map(guessText),
       ...defaults,
       ...(others.length === 0 ? [] : [`${othersText(others)}.`]),
       ...(isOnHost && source !== 'own' ? [restartAfterwards] : []),
