@@ -61,11 +61,9 @@ export async function changeSettings(request: SettingsRequest, context: RunConte
   }
 }
 
-/** Without harmless effects, and without what the result leaves to a person. */
-function warningsOf({ notes = [], effects, byHand, left }: SettingsPlan): string[] {
-  const harmless = effects.filter(({ harm }) => harm === null).map(({ text }) => text);
-  return notes.filter((note) => ![...harmless, ...byHand, ...left].includes(note));
-}
+/** Without what the result leaves to a person. */
+const warningsOf = ({ notes = [], byHand, left }: SettingsPlan): string[] =>
+  notes.filter((note) => !byHand.includes(note) && !left.includes(note));
 
 /** A server that was away has other settings now, so not all is done. */
 function kept(ended: EndedRun, plan: SettingsPlan): SettingsResult {

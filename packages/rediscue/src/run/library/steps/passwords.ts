@@ -8,6 +8,7 @@ import { isRedisConf } from '../../../diagnose/files/redis-conf/index.ts';
 import { runErrors } from '../../errors.ts';
 import type { Operation } from '../../operation.ts';
 import { writePasswords } from '../../operations/write-passwords.ts';
+import { guessedVariables, guessText } from '../../password-edits/guessed.ts';
 import { filesWith, othersText } from '../../password-in-files.ts';
 import { knownPasswords, type PasswordSource } from '../../passwords.ts';
 import type { Situation } from '../../runbook.ts';
@@ -61,6 +62,7 @@ export async function writtenToFiles(
     operations: [writePasswords({ places, isFirst, source, restart, users: users && [...users], servers, others })],
     notes: [
       ...left,
+      ...guessedVariables(files, situation.all).map(guessText),
       ...ofOtherServers(places, situation).map(
         (file) => `If another server runs with ${file}, it keeps the old password until it restarts.`,
       ),
