@@ -19,7 +19,7 @@ whole() { within 20 replies PONG ping && [ "$(redis-cli --scan --pattern 'order:
 recreate() {
   rm -f /tmp/stop
   until [ -e /tmp/stop ]; do redis-cli incr visits; sleep 0.02; done >/tmp/visits 2>&1 &
-  dev 'rediscue run recreate-container --yes' || wrong "the run fails"
+  dev "${1:-rediscue run recreate-container} --yes" || wrong "the run fails"
   touch /tmp/stop && wait $!
   whole "by the run"
   [ -z "$(grep -x '[0-9]\+' /tmp/visits | sort | uniq -d)" ] || wrong "acknowledged writes are lost"
@@ -28,6 +28,13 @@ recreate() {
 lasts() { docker compose down && docker compose up -d && whole "after down and up"; }
 undo() { dev 'rediscue undo --yes' || wrong "the undo fails"; whole "by the undo"; }
 refused() { ! dev "rediscue run $1 --yes" && says "$2" || wrong "$1 doesn't refuse: $2"; whole "by a refusal"; }
+# asks KEYS KEYS: of the server, and of the volume.
+asks() {
+  local before=$(docker ps -aq; docker volume ls -q; cat compose.yaml)
+  ! dev 'rediscue run recreate-container --yes' && says "$1, in use" && says "$2, written" || wrong "it doesn't show both"
+  [ "$(docker ps -aq; docker volume ls -q; cat compose.yaml)" = "$before" ] || wrong "it changes something before the choice"
+}
+choice() { grep -o "rediscue run .*use=$1.*" $out; }
 
 row_stray_volume() { up 'volumes: ["one:/var/lib/redis"]'; recreate; lasts; }
 row_anonymous_volume() { up 'command: --appendonly yes'; recreate; lasts; }
@@ -40,17 +47,34 @@ row_other_names() {
 row_volume_with_data() {
   up 'volumes: ["two:/data"]' && redis-cli set earlier yes && up 'volumes: ["one:/data"]'
   service 'volumes: ["two:/data"]'
-  recreate; lasts; undo; lasts
+  asks '1,000 keys' '1,001 keys'
+  recreate "$(choice server)"; lasts; undo; lasts
   replies yes get earlier || wrong "the undo doesn't give the volume its own data back"
 }
 row_stray_key() {
   up 'volumes: ["two:/data"]' && up 'volumes: ["one:/data"]' && redis-cli flushall && redis-cli set stray 1
+  service 'volumes: ["two:/data"]' 'command: --appendonly yes'
+  asks '1 key' '1,000 keys'
+  dev "$(choice volume) --yes" || wrong "the volume can't be chosen"
+  whole "by the choice"; lasts
+  dev 'rediscue undo --yes' && replies 1 get stray || wrong "the undo doesn't give the server its key back"
+}
+row_forgotten_volume() {
+  up 'command: --appendonly yes'; recreate
+  docker compose down && up 'command: --appendonly yes' && redis-cli del order:1
+  asks '999 keys' 'logged commands'
+  dev "$(choice volume) --yes" || wrong "the volume can't be chosen"
+  lasts
+}
+row_volume_of_empty_server() {
+  up 'volumes: ["two:/data"]' && redis-cli flushall && up 'volumes: ["one:/data"]'
   service 'volumes: ["two:/data"]'
-  ! dev 'rediscue run recreate-container --yes' && says 'times as much data' || wrong "one key displaces all, as a success"
-  local create=$(tr -s ' \n' ' ' <$out | grep -o '`docker compose [^`]*' | tail -n 1 | tr -d '`')
-  dev 'rediscue run resume --yes' || wrong "it can't be accepted"
-  dev "rediscue undo --yes && $create"
-  whole "by the printed steps"
+  recreate
+}
+row_failed_start() {
+  up 'volumes: ["one:/data"]' && service 'volumes: ["one:/data"]' 'command: --loadmodule missing.so'
+  ! dev 'rediscue run recreate-container --yes' && says 'missing.so failed to load' || wrong "the reason isn't quoted"
+  undo
 }
 # interrupt SIGNAL: during the copy.
 interrupt() {

@@ -31,7 +31,7 @@ export interface Situation {
   /** Problems that Redis would have if its servers had other settings, and hasn't now. */
   foresee(settings: SettingsOfServers): readonly PresentCause[];
   /** For questions only: a plan changes nothing. */
-  tools: Pick<Tools, 'project' | 'server' | 'hold' | 'program' | 'environment' | 'signal' | 'progress'>;
+  tools: Pick<Tools, 'project' | 'server' | 'hold' | 'program' | 'environment' | 'signal' | 'progress' | 'onlyReads'>;
 }
 
 export interface PresentCause {

@@ -16,6 +16,8 @@ export interface Tools {
   /** Credentials of stores, and `REDIS_ADMIN_URL`. */
   environment: Readonly<Record<string, string | undefined>>;
   signal: AbortSignal;
+  /** Nobody has asked for this plan, so it creates nothing, not even for a moment. */
+  onlyReads?: boolean | undefined;
   /** The user accepts that an undo makes a server evict keys, and that keys go if they can't be saved. */
   acceptsDataLoss: boolean;
   /** The user accepts that clients get errors after the change. */

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { appendFileSync, readdirSync, readFileSync, rmSync, truncateSync } from 'node:fs';
+import { appendFileSync, copyFileSync, readdirSync, readFileSync, rmSync, truncateSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from 'vitest';
 import { eventually, failsToStart, overwrite, Server, type ServerOptions, World } from '../../../../testbed/index.ts';
@@ -42,10 +42,10 @@ async function run(server: Server, ...args: string[]) {
 const document = ({ stdout }: { stdout: string }) => RunDocument.parse(JSON.parse(stdout));
 
 /** Repairs the data of a server, and undoes that. Returns the keys that it had then. */
-async function repairAndUndo(server: Server, runbook: string): Promise<number> {
+async function repairAndUndo(server: Server, runbook: string, ...values: string[]): Promise<number> {
   const data = join(server.folder, 'data');
   const before = filesOf(data);
-  const done = await run(server, 'run', runbook, '--yes', '--json');
+  const done = await run(server, 'run', runbook, ...values, '--yes', '--json');
   expect(done).toMatchObject({ status: 0, stderr: '' });
   expect(document(done)).toMatchObject({
     outcome: 'done',
@@ -154,4 +154,28 @@ test('keys of a snapshot that the server has ignored come back, beside newer one
   expect([await server.call('DBSIZE'), String(await server.call('GET', 'order:1'))]).toEqual([1000, 'new']);
   expect(await run(server, 'run', 'undo', '--yes')).toMatchObject({ status: 0 });
   expect(await server.call('DBSIZE')).toBe(1);
+});
+
+test('the user chooses between a damaged snapshot and a whole copy', { timeout: 180_000 }, async () => {
+  const server = await start(6421);
+  const data = join(server.folder, 'data');
+  const file = join(data, 'dump.rdb');
+  await server.call('DEBUG', 'POPULATE', '5000', 'page', '100');
+  await server.call('SAVE');
+  copyFileSync(file, `${file}.bak`);
+  await server.call('FLUSHALL');
+  await server.call('DEBUG', 'POPULATE', '1000', 'order', '100');
+  await server.call('SAVE');
+  await failsToStart(server, () => truncateSync(file, readFileSync(file).length - 20));
+  const before = filesOf(data);
+  const both = /999\s+keys,\s+written.*--set use=readable\n.*5,000\s+keys,\s+written.*--set use=copy\n/s;
+  expect((await run(server, 'diagnose')).stdout).toMatch(both);
+  const asked = await run(server, 'run', 'repair-snapshot', '--yes');
+  expect(asked).toMatchObject({ status: 3, stderr: expect.stringMatching(both) });
+  expect(await run(server, 'run', 'repair-snapshot', '--set', 'use=both', '--yes')).toMatchObject({ status: 2 });
+  expect(filesOf(data)).toEqual(before);
+  expect(await repairAndUndo(server, 'repair-snapshot', '--set', 'use=readable')).toBe(999);
+  expect(await repairAndUndo(server, 'repair-snapshot', '--set', 'use=copy')).toBe(5000);
+  truncateSync(file, 20);
+  expect(await repairAndUndo(server, 'repair-snapshot')).toBe(5000);
 });

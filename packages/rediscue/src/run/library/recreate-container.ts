@@ -1,34 +1,39 @@
 import { join } from 'node:path';
 import { bytesOf } from '../../common/bytes-of.ts';
+import { defaultNames } from '../../data/backup/restore/data-folder.ts';
 import { workingRivals } from '../../diagnose/causes/config/rivals.ts';
 import { covers, dataFolder } from '../../diagnose/causes/declared/server.ts';
 import { isCovered, isForData, namedMounts } from '../../diagnose/causes/fixes/keep-data.ts';
-import { composeUp, declaredStart } from '../../diagnose/causes/fixes/steps.ts';
+import { composeCall, composeUp, declaredStart } from '../../diagnose/causes/fixes/steps.ts';
 import { unreadService } from '../../diagnose/causes/fixes/unread-service.ts';
 import { type Container, engine as engineName, runningContainer } from '../../diagnose/causes/live/containers.ts';
+import { keyCounts } from '../../diagnose/causes/live/index.ts';
 import { shutContainer } from '../../diagnose/causes/network/shut-container.ts';
 import { isFileOf, stoppedUnpublished, unappliedPort } from '../../diagnose/causes/network/unapplied-port.ts';
 import type { EndpointView, ProgramView } from '../../diagnose/causes/view.ts';
+import { chosenData } from '../data-choice.ts';
 import { EngineClient } from '../engine-client.ts';
 import { runErrors } from '../errors.ts';
 import { refuseSkippedLog } from '../guard/skipped-log.ts';
 import { oldFileName } from '../old-files.ts';
 import type { Operation } from '../operation.ts';
-import { mountOf } from '../operations/containers/carry-data.ts';
+import { type Carried, mountOf } from '../operations/containers/carry-data.ts';
 import { roleOptions } from '../operations/containers/create.ts';
 import { replaceContainer } from '../operations/containers/replace-container.ts';
+import { refuseUnloaded, serverOrVolume } from '../operations/containers/stored-data.ts';
 import { namesIn } from '../operations/containers/volume.ts';
 import { editFile } from '../operations/edit-file.ts';
 import { foresee, loadsLogBy } from '../restart/foreseen.ts';
 import { lastLine, linesAtStart } from '../restart/lines.ts';
 import { primaryAtStart, refuseDeniedReplay, refuseOldRole } from '../restart/refusals.ts';
 import { defineRunbook, type Situation } from '../runbook.ts';
-import { volumeEdits } from '../settings/volume-edits.ts';
+import { newVolumeName, volumeEdits } from '../settings/volume-edits.ts';
 import { engineOf } from './engine-of.ts';
 import { canLogIn, oneServer } from './one-server.ts';
 import { containerOf } from './restart-container.ts';
 import { restartWaivers } from './restart-redis.ts';
 import { dataOf, loadsLog, newLimits, refuseLockout } from './steps/new-container.ts';
+import { storedInNext } from './steps/next-volume.ts';
 
 const notPersisted = 'container/data-not-persisted';
 
@@ -41,19 +46,19 @@ export const recreateContainer = defineRunbook({
   reviewed: '2026-12-21',
   parameters: {
     server: { what: 'The server in it. Default: the one with the problem.', example: '127.0.0.1:6379', isServer: true },
+    use: { what: 'Whose data to use if its new volume has some too: server or volume.', example: 'server' },
     ...restartWaivers,
   },
-  plan: async (situation, { server, ...waived }) => {
-    const at = oneServer(situation, server, 'recreate-container');
+  plan: async (situation, given) => {
+    const at = oneServer(situation, given.server, 'recreate-container');
     const stopped = runningContainer(at) ? undefined : stoppedUnpublished(at, declaredStart(at));
     const container = outdated(at) ?? shutContainer(at) ?? unappliedPort(at)?.container ?? stopped ?? containerOf(at);
-    const edits = mounting(at, container, situation);
-    const replacing = await replacement(at, container, situation, {}, waived);
+    const { edits = [], notes, planned } = mounting(at, container, situation);
+    const replacing = await replacement(at, container, situation, { planned }, given);
     return {
       title: `Create the container ${container.name} again`,
-      ...(typeof edits === 'string'
-        ? { operations: [replacing], notes: [edits] }
-        : { operations: [...edits, replacing] }),
+      operations: [...edits, replacing],
+      ...(notes && { notes }),
     };
   },
 });
@@ -64,14 +69,18 @@ function outdated(at: EndpointView): Container | undefined {
   return at.get('containers')?.containers.find((each) => each.name === name);
 }
 
-/** Gives a service's data a named volume in its compose file, unless it has one. A text says why it can't. */
-function mounting(at: EndpointView, container: Container, { project, causes }: Situation): Operation[] | string {
+/** Gives a service's data a named volume in its compose file, unless it has one. A note says why it can't. */
+function mounting(
+  at: EndpointView,
+  container: Container,
+  { project, causes }: Situation,
+): { edits?: Operation[]; notes?: string[]; planned?: string } {
   const service = composeProgram(at, container);
   const folder = service && (dataFolder(service) ?? at.config('dir'));
   if (!service || !folder || container.part !== 'server' || !causes.some(({ code }) => code === notPersisted))
-    return [];
+    return {};
   const mounts = service.mounts.filter((mount) => covers(mount, folder));
-  if (mounts.some(({ source }) => source !== null)) return [];
+  if (mounts.some(({ source }) => source !== null)) return {};
   const others = at.target.project.programs.filter((each) => each.name !== service.name).flatMap((each) => each.mounts);
   // Only a volume that has no other use may move.
   const stray = service.mounts.find(
@@ -86,8 +95,12 @@ function mounting(at: EndpointView, container: Container, { project, causes }: S
   const { file } = (stray ?? service).place;
   const bytes = mounts.length === 0 ? bytesOf(join(project, file)) : null;
   const edits = bytes && volumeEdits(bytes, service.name, folder, stray?.target ?? null);
-  if (edits === null) return `The volumes in ${file} can't be changed automatically. ${mountFirst(service, folder)}`;
-  return [editFile({ file, edits, keptAs: oldFileName(file, new Date().toISOString(), project) })];
+  if (bytes === null || edits === null)
+    return { notes: [`The volumes in ${file} can't be changed automatically. ${mountFirst(service, folder)}`] };
+  return {
+    edits: [editFile({ file, edits, keptAs: oldFileName(file, new Date().toISOString(), project) })],
+    planned: stray?.source ?? newVolumeName(bytes, service.name),
+  };
 }
 
 const mountFirst = ({ name, place }: ProgramView, folder: string): string =>
@@ -100,15 +113,16 @@ export async function replacement(
   at: EndpointView,
   container: Container,
   situation: Situation,
-  { how, publish = [] }: { how?: string; publish?: Replacement['publish'] },
-  waived: Readonly<Record<string, string>>,
+  { how, publish = [], planned }: { how?: string; planned?: string | undefined; publish?: Replacement['publish'] },
+  given: Readonly<Record<string, string>>,
 ): Promise<Operation> {
   const { id, name } = container;
   const { signal } = situation.tools;
   const engine = await EngineClient.open(await engineOf(id, name, signal), signal);
   const compose = composeOf(at, container);
   const isOpened = compose === null && shutContainer(at)?.id === id;
-  const ofServer = container.part === 'consumer' ? {} : await forServer(at, container, engine, waived, situation);
+  const ofServer =
+    container.part === 'consumer' ? {} : await forServer(at, container, engine, given, situation, planned);
   if (compose !== null) await requireCompose(engineName(at), situation);
   const changes = [
     ...(how === undefined ? [] : [how]),
@@ -151,11 +165,12 @@ async function forServer(
   at: EndpointView,
   container: Container,
   engine: EngineClient,
-  waived: Readonly<Record<string, string>>,
+  given: Readonly<Record<string, string>>,
   { causes, tools }: Situation,
+  planned: string | undefined,
 ): Promise<Partial<Pick<Replacement, 'volume' | 'loadsLog' | 'carried' | 'next' | 'isPromoted'>>> {
   const { signal } = tools;
-  const [mayDelete, mayLockOut] = [waived['accept-data-loss'] === 'yes', waived['break-clients'] === 'yes'];
+  const [mayDelete, mayLockOut] = [given['accept-data-loss'] === 'yes', given['break-clients'] === 'yes'];
   const file = at.info('config_file') || null;
   const next = { file, startedAt: container.startedAt ?? '', mayDelete, mayLockOut };
   const data = await dataOf(at, container, engine, signal);
@@ -212,6 +227,8 @@ async function forServer(
       : [];
   const writesLog = appends && skipped.length === 0;
   const carried = data && writesLog && canLogIn(at) ? { ...data, names: { ...data.names, usesLog: true } } : data;
+  const use =
+    data && !isInMemory ? await dataToUse(at, container, { service, data, planned }, engine, given, tools) : undefined;
   const hasSameFile = service.command?.value.some((word) => file !== null && word.includes(file));
   return {
     loadsLog: writesLog,
@@ -219,10 +236,37 @@ async function forServer(
       ...next,
       file: hasSameFile ? file : null,
       settings: newLimits(at, service),
-      changes: [...(keepsRole ? [] : ['replicaof']), ...(isInMemory ? ['keys'] : [])],
+      changes: [...(keepsRole ? [] : ['replicaof']), ...(isInMemory || use === 'volume' ? ['keys'] : [])],
     },
-    ...(carried && !isInMemory && { carried }),
+    ...(carried && !isInMemory && { carried: { ...carried, ...(use && { use }) } }),
   };
+}
+
+/** Throws `run/not-possible` if both the server and its new volume have data, and the user hasn't chosen. */
+async function dataToUse(
+  at: EndpointView,
+  { id, name }: Container,
+  { service, data, planned }: { service: ProgramView; data: Carried; planned: string | undefined },
+  engine: EngineClient,
+  given: Readonly<Record<string, string>>,
+  tools: Situation['tools'],
+): Promise<Carried['use']> {
+  // A replica gets the data of its primary anyway.
+  const use = chosenData(given.use, ['server', 'volume']) ?? (at.info('role') === 'slave' ? 'server' : undefined);
+  if (data.isEmpty || use === 'server' || tools.onlyReads) return use;
+  const names = {
+    snapshot: service.setting('dbfilename') ?? defaultNames.snapshot,
+    log: service.setting('appendfilename') ?? defaultNames.log,
+    logFolder: service.setting('appenddirname') ?? defaultNames.logFolder,
+    usesLog: loadsLog(service),
+  };
+  const folder = dataFolder(service) ?? data.folder;
+  const next = { compose: composeCall(service, engineName(at)), service: service.name, folder, names, planned };
+  const stored = await storedInNext(engine, { id, folder: data.folder }, next, tools);
+  if (stored === null) return use;
+  if (use === undefined) throw serverOrVolume(name, keyCounts(at)?.keys, stored, given);
+  refuseUnloaded(stored, names.usesLog);
+  return use;
 }
 
 /** A volume that exists has other data, and the server would load that. */

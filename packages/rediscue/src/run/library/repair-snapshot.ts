@@ -1,9 +1,10 @@
 import { basename, join } from 'node:path';
 import { bytes } from '../../common/bytes.ts';
 import { plural } from '../../common/plural.ts';
-import { copyBeside } from '../../diagnose/causes/persistence/copy-beside.ts';
-import { copiesIn } from '../../diagnose/probes/host/whole-copy.ts';
+import { ago } from '../../diagnose/causes/live/index.ts';
+import { wholeCopyIn } from '../../diagnose/probes/host/whole-copy.ts';
 import { type ReadablePart, readablePart } from '../../redis/rdb/index.ts';
+import { choiceNeeded, chosenData } from '../data-choice.ts';
 import { runErrors } from '../errors.ts';
 import { loadIgnored } from '../ignored-snapshot.ts';
 import { backupNotes } from '../newest-backup.ts';
@@ -29,8 +30,14 @@ export const repairSnapshot = defineRunbook({
   minutes: 2,
   owner: 'the maintainers of Rediscue',
   reviewed: '2026-12-21',
-  parameters: {},
-  plan: async (situation) => {
+  parameters: {
+    use: {
+      what: 'If a whole copy is beside the snapshot: copy, or readable for the rest of the damaged file.',
+      example: 'copy',
+    },
+  },
+  plan: async (situation, given) => {
+    const use = chosenData(given.use, ['copy', 'readable']);
     const ignored = await loadIgnored(situation);
     if (ignored !== null) return ignored;
     const { at, fault } = damagedServer(situation, ['persistence/snapshot-corrupt'], 'snapshot');
@@ -43,7 +50,7 @@ export const repairSnapshot = defineRunbook({
       };
     const { signal } = situation.tools;
     const data = await dataOfStopped(at, signal);
-    const whole = fromReplica(at, data);
+    const whole = use === undefined ? fromReplica(at, data) : null;
     if (whole !== null) return whole;
     const { folder, names } = data;
     const file = join(folder, names.snapshot);
@@ -57,17 +64,31 @@ export const repairSnapshot = defineRunbook({
         notes: [...losses, ...(await backupNotes(situation)), ...startNote(start, at)],
       };
     };
-    const copy = copyBeside(at, part?.keys ?? 0);
-    if (copy?.isBetter && !part?.isWhole && data.container === undefined)
+    // A diagnosis has no time to check a large copy.
+    const copy = data.container || part?.isWhole ? null : await wholeCopyIn(folder, names.snapshot, () => ({ signal }));
+    const copyWords = copy && `${copy.file} (${plural(copy.keys ?? 0, 'key')}, written ${ago(at, copy.modifiedAt)})`;
+    if (copy === null && use === 'copy' && !part?.isWhole)
+      throw runErrors.notPossible({
+        why: `no whole copy was found beside ${file}`,
+        instead: 'Keep what can be read: rediscue run repair-snapshot',
+      });
+    if (copy && part?.keys && use === undefined) {
+      const written = ago(at, fault.file?.modifiedAt ?? null);
+      throw choiceNeeded('repair-snapshot', at.subject, [
+        { use: 'readable', words: `what can be read of ${file} (${plural(part.keys, 'key')}, written ${written})` },
+        { use: 'copy', words: `the whole copy ${copyWords}` },
+      ]);
+    }
+    if (copy && use !== 'readable')
       return planOf(
         {
           title: `Replace ${file} with its copy`,
           from: 'damaged',
-          to: plural(copy.keys, 'key'),
+          to: plural(copy.keys ?? 0, 'key'),
           copy: basename(copy.file),
         },
         [
-          `The copy is ${copy.words}. Later writes are lost.`,
+          `The copy is ${copyWords}. Later writes are lost.`,
           `The damaged file is kept. It has ${plural(part?.keys ?? 0, 'readable key')}.`,
         ],
       );
@@ -83,11 +104,9 @@ export const repairSnapshot = defineRunbook({
       });
     const { keys, announced } = part;
     const from = announced === null ? bytes(fault.file?.bytes ?? 0) : plural(announced, 'key');
-    // A diagnosis has no time to check a large one.
-    const [unused] = data.container === undefined ? await copiesIn(folder, names.snapshot) : [];
     return planOf({ title: `Keep what can be read of ${file}`, from, to: plural(keys, 'key') }, [
       ...lossNotes(part),
-      ...(unused ? [`${unused} isn't used, and may have the lost keys.`] : []),
+      ...(copy ? [`${copy.file} isn't used, and may have the lost keys.`] : []),
     ]);
   },
 });

@@ -62,13 +62,20 @@ export function volumeEdits(bytes: Buffer, service: string, folder: string, stra
     ];
   };
 
-  let name = `${service}-data`;
-  for (let number = 2; name in (wanted.volumes ?? {}); number += 1) name = `${service}-data-${number}`;
+  const name = newVolumeName(bytes, service);
   // The last line first, so that no edit moves the line of another.
   const edits = (stray === null ? [...mount(`${name}:${folder}`), ...declare(name)] : move(stray)).toSorted(
     (one, other) => other.line - one.line,
   );
   return edits.length > 0 && isDeepStrictEqual(meaningAfter(bytes, edits), wanted) ? edits : null;
+}
+
+/** The volume that `volumeEdits` adds. */
+export function newVolumeName(bytes: Buffer, service: string): string {
+  const { volumes } = plain(parseDocument(decodeText(bytes).text, { merge: true }));
+  let name = `${service}-data`;
+  for (let number = 2; name in (volumes ?? {}); number += 1) name = `${service}-data-${number}`;
+  return name;
 }
 
 /** Through an anchor, an edit may change other services too. */

@@ -7,7 +7,7 @@ const copySuffix =
   /^(?:~|\.\d{1,2}|(?:[._-](?:bak|backup|old|orig|copy))?(?:[._-]20\d\d-?\d\d-?\d\d[\dTZ:_-]*(?:\.bak)?)?)$/i;
 
 /** The files that are named like copies of a snapshot, such as `dump.rdb.bak`. The newest comes first. */
-export async function copiesIn(folder: string, snapshot: string): Promise<string[]> {
+async function copiesIn(folder: string, snapshot: string): Promise<string[]> {
   const names = (await readdir(folder).catch(() => [])).filter(
     (name) => name !== snapshot && name.startsWith(snapshot) && copySuffix.test(name.slice(snapshot.length)),
   );

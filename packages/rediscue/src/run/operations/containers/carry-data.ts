@@ -1,12 +1,11 @@
 import { existsSync, readFileSync } from 'node:fs';
-import { copyFile, readdir, rename, rm, stat } from 'node:fs/promises';
+import { copyFile, rename, rm } from 'node:fs/promises';
 import { join, posix } from 'node:path';
 import { z } from 'zod';
 import { repositoryOf } from '../../../common/image-name.ts';
-import { quoted } from '../../../common/quoted.ts';
 import { writeWhole } from '../../../common/whole-file.ts';
 import { namesOf } from '../../../data/backup/restore/data-folder.ts';
-import { copyOut, isLargerIn } from '../../../diagnose/probes/runtime/container-files.ts';
+import { copyOut } from '../../../diagnose/probes/runtime/container-files.ts';
 import { dataPlaceOf } from '../../../diagnose/probes/runtime/data-place.ts';
 import { EngineUnavailable } from '../../../diagnose/probes/runtime/engine-api.ts';
 import { readInspect } from '../../../diagnose/probes/runtime/inspect.ts';
@@ -17,7 +16,8 @@ import type { Tools } from '../../tools.ts';
 import { hasShell, helperOf, removeOwn } from './helper.ts';
 import { kept, keptImage, stop } from './kept.ts';
 import { addFiles, giveTo, ownerFor } from './owner.ts';
-import { copyData, engineFailed, namesIn, putBackIn, replaceIn, type Volume, whyNotBack } from './volume.ts';
+import { prepareStored, serverOrVolume, storedIn } from './stored-data.ts';
+import { copyData, namesIn, putBackIn, replaceIn, type Volume, whyNotBack } from './volume.ts';
 
 /** Where the old container has the data that the new one has to start with. */
 export const Carried = z.object({
@@ -29,6 +29,8 @@ export const Carried = z.object({
   isEmpty: z.boolean(),
   /** The folder is a tmpfs. */
   isInMemory: z.boolean(),
+  /** Whose data the user wants, if the new place has some too. */
+  use: z.enum(['server', 'volume']).exactOptional(),
 });
 export type Carried = z.infer<typeof Carried>;
 type DataPlace = Pick<Carried, 'folder' | 'names'>;
@@ -39,12 +41,7 @@ interface Progress {
   keptIn: string;
   kept: string[];
   isDone: boolean;
-  /** The files that it had are far larger than the carried ones, and that isn't reported yet. */
-  hadMore?: boolean;
 }
-
-/** The same data may be several times as large in an append-only file as in a snapshot. */
-const farLarger = 10;
 
 const progressFile = (id: string, { folder }: Tools): string => join(folder, `carried-${id.slice(0, 12)}.json`);
 const memoryFile = (id: string, { folder }: Tools): string => join(folder, `memory-${id.slice(0, 12)}.rdb`);
@@ -67,7 +64,7 @@ export function mountOf({ Mounts, HostConfig }: Inspected, folder: string) {
 }
 
 /** The same for all containers that share the folder; null if it ends with this one. */
-function lastingPath(container: Inspected, folder: string): string | null {
+export function lastingPath(container: Inspected, folder: string): string | null {
   const mount = mountOf(container, folder);
   if (mount === undefined || mount.Type === 'tmpfs') return null;
   return posix.join(mount.Name || mount.Source, posix.relative(mount.Destination, folder));
@@ -129,6 +126,14 @@ export async function carryData(
   const loaded = isSamePlace && names.usesLog ? [names.log, names.logFolder] : namesOf(names);
   if (from.isEmpty && (await namesIn(to, loaded, signal)).length > 0 && begun === null)
     return `It has the data that was in its new ${folder} already`;
+  const mayHaveOwn = path !== null && !isSamePlace && begun === null && from.use !== 'server';
+  const stored = mayHaveOwn ? await storedIn(to, signal) : null;
+  if (stored !== null && from.use === 'volume') {
+    await prepareStored(to, stored, signal);
+    return `It has the data that was in its new ${folder} already`;
+  }
+  // The plan can't always tell which files the new container reads. Keys from a tmpfs have no container to go back to.
+  if (stored !== null && !from.isInMemory) throw serverOrVolume(name, undefined, stored);
   await using source = await oldFiles(engine, old, name, from);
   const isFromMemory = existsSync(memoryFile(id, tools));
   if (!isFromMemory && (await namesIn(source, namesOf(from.names), signal)).length === 0) return null;
@@ -147,12 +152,10 @@ export async function carryData(
           kept: path === null ? [] : await namesIn(to, namesOf(names), signal),
         };
   await writeWhole(progressFile(id, tools), JSON.stringify(progress));
-  let bytes = 0;
   const write = async (here: string) => {
     if (isFromMemory) await copyFile(memoryFile(id, tools), join(here, from.names.snapshot));
     else await copyData(source, here, signal);
     await adapt(here, isFromMemory ? { ...from, names: { ...from.names, usesLog: false } } : from, to);
-    bytes = await bytesBelow(here);
   };
   const owner = await ownerFor(engine, now, source, signal);
   const add = (fill: typeof write) => addFiles(to, owner, fill, tools);
@@ -168,34 +171,9 @@ export async function carryData(
       await copyOut(engine.container(source.container.id), posix.join(from.folder, other), here, signal);
   });
   const keptAt = posix.join(folder, progress.keptIn);
-  const hadMore =
-    !isSamePlace &&
-    progress.kept.length > 0 &&
-    (await isLargerIn(engine.container(now.Id), keptAt, bytes * farLarger, signal).catch(engineFailed));
-  await writeWhole(progressFile(id, tools), JSON.stringify({ ...progress, hadMore, isDone: true }));
-  const aside =
-    `. The files that were there are in ${keptAt}. ` +
-    'To use those instead, undo this run, and create the container with compose';
+  await writeWhole(progressFile(id, tools), JSON.stringify({ ...progress, isDone: true }));
+  const aside = `. The files that were there are in ${keptAt}`;
   return `Its data was copied to the new ${folder}${progress.kept.length === 0 ? '' : aside}`;
-}
-
-async function bytesBelow(folder: string): Promise<number> {
-  const all = await Promise.all((await readdir(folder, { recursive: true })).map((name) => stat(join(folder, name))));
-  return all.reduce((sum, each) => sum + (each.isFile() ? each.size : 0), 0);
-}
-
-/** A few stray keys may have taken the place of the real data. Only the user knows which is right. */
-export async function displacedData(id: string, compose: readonly string[], tools: Tools): Promise<string | null> {
-  const progress = progressOf(id, tools);
-  if (!progress?.hadMore) return null;
-  // Whoever continues the run accepts it.
-  await writeWhole(progressFile(id, tools), JSON.stringify({ ...progress, hadMore: false }));
-  const { to, keptIn } = progress;
-  return (
-    `${to.container.name} runs with the keys of its old container, but its new volume had over ${farLarger} times as ` +
-    `much data. That is in ${posix.join(to.folder, keptIn)} now. If you don't need it, continue this run. ` +
-    `To use it instead, undo this run, and then run \`${compose.map(quoted).join(' ')}\``
-  );
 }
 
 /** Before the new container is removed: its volume gets back the files that it had. */

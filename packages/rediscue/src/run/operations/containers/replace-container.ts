@@ -8,7 +8,7 @@ import { whenBack } from '../../restart/login.ts';
 import type { PlannedStart } from '../../restart/start.ts';
 import type { Tools } from '../../tools.ts';
 import { unsavedInContainer } from '../processes/held.ts';
-import { Carried, carryData, displacedData, mountOf, putBackOthersData, saveMemory } from './carry-data.ts';
+import { Carried, carryData, mountOf, putBackOthersData, saveMemory } from './carry-data.ts';
 import { createLike } from './create.ts';
 import {
   bringBack,
@@ -69,6 +69,7 @@ export const replaceContainer = defineOperation('replace-container', Input, {
     title: `Create the container ${name} again, ${how}`,
     changes: [
       ...(next?.settings ?? []).map(({ name: what, from, to }) => ({ what, from, to })),
+      ...(carried?.use === 'volume' ? [{ what: 'keys', from: 'those in use', to: 'those in its new volume' }] : []),
       ...publish.map(({ hostAddress, hostPort, containerPort }) => ({
         what: `port ${containerPort} of ${name}`,
         from: null,
@@ -78,7 +79,9 @@ export const replaceContainer = defineOperation('replace-container', Input, {
     effect: 'disruptive',
     saves:
       `how ${name} was created, and its files as the image ${keptImage(name, id)}. Its volumes stay` +
-      (carried ? ', and a new data folder gets a copy of the data. Data files that it has move to a subfolder' : ''),
+      (carried && carried.use !== 'volume'
+        ? ', and a new data folder gets a copy of the data. Data files that it has move to a subfolder'
+        : ''),
     undo: `Create ${name} again as it was${volume === null ? '' : `. Newer data stays in the volume ${volume.name}`}`,
     // By itself, compose carries no data over.
     commands: compose === null || carried ? [] : [compose.map(quoted).join(' ')],
@@ -87,7 +90,7 @@ export const replaceContainer = defineOperation('replace-container', Input, {
   loses: (input, way) => {
     const { server, canLogIn, carried } = input;
     const start = server !== null && canLogIn ? { start: startOf(server, input, way) } : null;
-    if (way === 'do' && server !== null && canLogIn && carried?.isInMemory)
+    if (way === 'do' && server !== null && canLogIn && (carried?.isInMemory || carried?.use === 'volume'))
       return { keys: [{ server, by: 'removing' }], gone: 'closed connections', ...start };
     if (way === 'do') return { keys: 'own-copy', gone: start ? 'closed connections' : unsavedInContainer, ...start };
     // The old container comes back with its old files.
@@ -119,7 +122,7 @@ export const replaceContainer = defineOperation('replace-container', Input, {
     // The engine lets us in if our user was only in memory.
     if (server !== null) await (input.canLogIn ? whenBack(server, tools) : tools.server(server, answerMs));
     const text = `${name} is created again${server === null ? '' : `, and ${server} answers`}`;
-    return { text: note ? `${text}. ${note}` : text, failure: compose && (await displacedData(id, compose, tools)) };
+    return note ? `${text}. ${note}` : text;
   },
   undo: async (input, tools) => {
     await goBack(input, tools);
