@@ -34,7 +34,7 @@ asks() {
   ! dev 'rediscue run recreate-container --yes' && says "$1, in use" && says "$2, written" || wrong "it doesn't show both"
   [ "$(docker ps -aq; docker volume ls -q; cat compose.yaml)" = "$before" ] || wrong "it changes something before the choice"
 }
-choice() { grep -o "rediscue run .*use=$1.*" $out; }
+choice() { grep -oE "(sudo )?rediscue run .*use=$1.*" $out; }
 
 row_stray_volume() { up 'volumes: ["one:/var/lib/redis"]'; recreate; lasts; }
 row_anonymous_volume() { up 'command: --appendonly yes'; recreate; lasts; }

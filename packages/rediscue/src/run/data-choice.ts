@@ -1,5 +1,5 @@
 import type { RediscueError } from '../common/errors.ts';
-import { usesSudo } from '../common/os/root.ts';
+import { isRoot, usesSudo } from '../common/os/root.ts';
 import { printable } from '../common/printable.ts';
 import { quoted } from '../common/quoted.ts';
 import { runErrors } from './errors.ts';
@@ -28,9 +28,10 @@ export function choiceNeeded(
   sets: readonly DataSet[],
   given: Readonly<Record<string, string>> = {},
 ): RediscueError {
+  const sudo = isRoot() && usesSudo() ? 'sudo ' : '';
   const lines = sets.map(({ use, words }) => {
     const values = Object.entries({ ...given, use }).map(([name, value]) => `--set ${quoted(`${name}=${value}`)}`);
-    return `Use ${words}: ${usesSudo() ? 'sudo ' : ''}rediscue run ${runbook} ${values.join(' ')}`;
+    return `Use ${words}: ${sudo}rediscue run ${runbook} ${values.join(' ')}`;
   });
   return runErrors.notPossible({
     why: `${server} has two sets of data, and you have to choose one. The other one is kept`,

@@ -24,6 +24,7 @@ interface Settings {
   settings?: readonly { name: string; to: string }[];
   deletes?: true;
   mayDelete?: true;
+  carried?: { use?: string };
 }
 
 function ofSettings({ settings = [], deletes, mayDelete }: Settings, way: Way): Expected {
@@ -52,6 +53,7 @@ export const expectations: Readonly<Record<string, (input: Settings, way: Way) =
   'trim-stream': (_, way) => ({ addsData: way === 'undo' }),
   'restore-keys': () => ({ addsData: true }),
   'restore-server': () => ({ addsData: true, otherData: true }),
+  'replace-container': ({ carried }) => ({ otherData: carried?.use === 'volume' }),
   'restore-folder': () => ({ otherData: true }),
   'copy-to-volume': () => ({ otherData: true }),
   'restore-volume': () => ({ otherData: true }),
