@@ -7,7 +7,7 @@ environment: {}
 right:
   codes: [config/localhost-in-container]
   where: [.env:5, .env:6, docker-compose.yaml:6, docker-compose.yaml:7]
-  fix: '"file":".env","line":5'
+  fix: '"file":"docker-compose.yaml","line":7'
 files:
   docker-compose.yaml: |
     name: firecrawl
