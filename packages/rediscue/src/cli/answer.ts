@@ -8,6 +8,7 @@ import { printable } from '../common/printable.ts';
 import { hideSecrets, rememberSecretsIn, rememberSecretsOf } from '../common/secrets/known-secrets.ts';
 import { version } from '../common/version.ts';
 import type { Answer } from '../watch/agent/session-messages.ts';
+import { outlivingTerminal } from './after-consent.ts';
 import { askingToAllow, withoutAllowOption } from './allow-commands.ts';
 import { readCall } from './arguments.ts';
 import { budget, withBudget } from './budget-option.ts';
@@ -138,7 +139,8 @@ async function call(command: Command, given: readonly string[], outerWorld: Worl
   const { project } = read.options;
   using _ = givingBackState(resolve(allowing.folder, typeof project === 'string' ? project : '.'));
   try {
-    return await perform(command, read, rest, await printer.begin(command, read, allowing));
+    const world = await printer.begin(command, read, outlivingTerminal(command, read, allowing));
+    return await perform(command, read, rest, world);
   } catch (error) {
     const lacksRedis = isRediscueError(error) && ['diagnose/no-target', 'stack/none'].includes(error.code);
     if (!lacksRedis || allowing.isUnattended) throw error;

@@ -1,4 +1,4 @@
-import { createInterface } from 'node:readline/promises';
+import { createInterface, type Interface } from 'node:readline/promises';
 import { Writable } from 'node:stream';
 import type { QuestionOptions } from '../common/consent.ts';
 import { errors } from '../common/errors.ts';
@@ -15,7 +15,7 @@ export async function ask(
 ): Promise<boolean | null> {
   if (!process.stdin.isTTY || !process.stderr.isTTY) return null;
   const prompt = createInterface({ input: process.stdin, output: process.stderr });
-  const closed = new Promise<null>((resolve) => prompt.once('close', () => resolve(null)));
+  const closed = whenClosed(prompt);
   // It rejects when the terminal is closed or the signal aborts: both mean that the person wants to stop.
   const ending = withdrawn === undefined ? signal : AbortSignal.any([signal, withdrawn]);
   const choices = enterAgrees ? ' [Y/n]' : ' [y/N]';
@@ -39,10 +39,16 @@ export async function askSecret(question: string, signal: AbortSignal): Promise<
   const prompt = createInterface({ input: process.stdin, output: nowhere, terminal: true });
   // From here on, the terminal itself shows nothing either.
   process.stderr.write(`${question} `);
-  const closed = new Promise<null>((resolve) => prompt.once('close', () => resolve(null)));
+  const closed = whenClosed(prompt);
   const answer = await Promise.race([prompt.question('', { signal }).catch(() => null), closed]);
   prompt.close();
   process.stderr.write('\n');
   if (answer === null) throw errors.cancelled({ changed: 'Nothing was changed.' });
   return answer;
 }
+
+/** A terminal that is gone also fails when the prompt resets it. */
+const whenClosed = (prompt: Interface): Promise<null> =>
+  new Promise((resolve) => {
+    for (const event of ['close', 'error']) prompt.on(event, () => resolve(null));
+  });

@@ -90,6 +90,8 @@ export interface World extends Context {
   askSecret(question: string): Promise<string | null>;
   /** Until it is disposed of, Ctrl-C and other requests to end go to `handler` alone, and `signal` doesn't abort. */
   catchInterrupts?(handler: (signal: string) => void): Disposable;
+  /** From now on, the command goes on if its terminal closes. */
+  outliveTerminal?(): void;
   /** Writes the output of another program now, as it is. */
   passOn?(stream: 'stdout' | 'stderr', text: string): void;
   /** The Redis of this call, for commands in files. What is printed or returned gets it anyway. */
@@ -142,6 +144,8 @@ export interface Command<O extends Options = Options> {
    * status 130.
    */
   tidiesUp?: true;
+  /** It may run until it is stopped, so a closed terminal stops it even after consent. */
+  endsWithTerminal?: true;
   /**
    * It runs another program, which gets the signals, and everything from its name on, or after `--`.
    * `with-its-options`: everything from the first word on that is none of our options.

@@ -15,6 +15,9 @@ export interface Interrupts {
   catchInterrupts(handler: (signal: string) => void): Disposable;
   /** From now on the command itself answers: it ends by its own work and says how it left things. */
   leaveToCommand(): void;
+  /** From now on a closed terminal is no request to end. */
+  outliveTerminal(): void;
+  isTerminalClosed(): boolean;
   /** Another program runs in this terminal, and gets the signals. */
   stopListening(): void;
 }
@@ -25,10 +28,15 @@ export function listenForInterrupts(atOnce: () => void): Interrupts {
   const undoing = new Set<() => void>();
   let waitMs = graceMs;
   let catcher: ((signal: string) => void) | null = null;
+  let outlivesTerminal = false;
+  let isClosed = false;
   let stopListening = () => {};
   const asked = new Promise<void>((resolve) => {
     const onSignal = (name: string) => {
+      isClosed ||= name === 'SIGHUP';
       if (catcher !== null) return catcher(name);
+      // Both the shell and the system report a closed terminal, so it never counts as the second request.
+      if (name === 'SIGHUP' && (outlivesTerminal || controller.signal.aborted)) return;
       if (controller.signal.aborted) return atOnce();
       for (const undo of undoing) undo();
       controller.abort();
@@ -45,6 +53,8 @@ export function listenForInterrupts(atOnce: () => void): Interrupts {
   };
   const catchInterrupts = (handler: (signal: string) => void): Disposable => {
     catcher = handler;
+    // It may wait for a Ctrl-C that can't come any more.
+    if (isClosed) handler('SIGHUP');
     return {
       [Symbol.dispose]: () => {
         catcher = null;
@@ -54,5 +64,17 @@ export function listenForInterrupts(atOnce: () => void): Interrupts {
   const leaveToCommand = () => {
     waitMs = tidyingMs;
   };
-  return { signal: controller.signal, asked, onInterrupt, catchInterrupts, leaveToCommand, stopListening };
+  const outliveTerminal = () => {
+    outlivesTerminal = true;
+  };
+  return {
+    signal: controller.signal,
+    asked,
+    onInterrupt,
+    catchInterrupts,
+    leaveToCommand,
+    outliveTerminal,
+    isTerminalClosed: () => isClosed,
+    stopListening,
+  };
 }

@@ -24,7 +24,8 @@ export async function main(argv: readonly string[]): Promise<never> {
     writeNow(2, '\n');
     endNow(130);
   };
-  const { signal, asked, onInterrupt, catchInterrupts, leaveToCommand, stopListening } = listenForInterrupts(atOnce);
+  const interrupts = listenForInterrupts(atOnce);
+  const { signal, asked, onInterrupt, catchInterrupts, leaveToCommand, outliveTerminal, stopListening } = interrupts;
   const world: World = {
     environment: process.env,
     folder: process.cwd(),
@@ -42,14 +43,17 @@ export async function main(argv: readonly string[]): Promise<never> {
     },
     progress: (text, options) => startProgress(process.stderr, stderr, () => hideSecrets(text()), options),
     ask: async (question, options) => {
+      if (interrupts.isTerminalClosed()) return null;
       const { ask } = await import('./ask.ts');
       // The answers behind it need room, too.
       const room = { ...stderr, width: stderr.width - ' [y/N] '.length };
       return ask(sentences(hideSecrets(question), room), signal, options);
     },
-    askSecret: async (question) => (await import('./ask.ts')).askSecret(question, signal),
+    askSecret: async (question) =>
+      interrupts.isTerminalClosed() ? null : (await import('./ask.ts')).askSecret(question, signal),
     onInterrupt,
     catchInterrupts,
+    outliveTerminal,
     passOn: (stream, text) => void process[stream].write(hideSecrets(text)),
     commands: loadAll,
   };

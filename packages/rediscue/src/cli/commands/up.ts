@@ -20,5 +20,6 @@ export default defineCommand({
     { command: 'rediscue up --dry-run --topology standalone --port 7000', what: 'Only show what it would start.' },
   ],
   tidiesUp: true,
+  endsWithTerminal: true,
   run: async (call, world) => (await import('../stack/index.ts')).runUp(call, world),
 });

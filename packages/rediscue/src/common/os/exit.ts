@@ -1,10 +1,11 @@
-import { writeSync } from 'node:fs';
+import { closeSync, writeSync } from 'node:fs';
+import { isatty } from 'node:tty';
 
 /** Writes everything. Resolves when the system has it all, or when the reader is gone. */
 export async function writeAll(stream: NodeJS.WriteStream, text: string): Promise<void> {
   if (text === '') return;
   await new Promise<void>((resolve, reject) => {
-    const gone = (error: NodeJS.ErrnoException) => (isGone(error) ? resolve() : reject(error));
+    const gone = (error: NodeJS.ErrnoException) => (isGone(error, stream) ? resolve() : reject(error));
     stream.once('error', gone);
     stream.write(text, (error) => {
       stream.off('error', gone);
@@ -14,16 +15,21 @@ export async function writeAll(stream: NodeJS.WriteStream, text: string): Promis
   });
 }
 
-/** The reader went away, as `| head` does: its wish, not a failure. */
-const isGone = (error: NodeJS.ErrnoException): boolean =>
-  error.code === 'EPIPE' || error.code === 'ERR_STREAM_DESTROYED';
+/** The reader went away, as `| head` or a closed terminal does. For a file, EIO is a fault of the disk. */
+const isGone = ({ code = '' }: NodeJS.ErrnoException, { isTTY }: NodeJS.WriteStream): boolean =>
+  ['EPIPE', 'ECONNRESET', 'ERR_STREAM_DESTROYED', ...(isTTY ? ['EIO', 'ENXIO'] : [])].includes(code);
 
-/** Keeps a closed pipe from ending the process with a stack trace, whenever it is noticed. */
+/** Keeps a closed pipe or terminal from ending the process with a stack trace, whenever it is noticed. */
 export function outliveReaders(): void {
   for (const stream of [process.stdout, process.stderr])
     stream.on('error', (error: NodeJS.ErrnoException) => {
-      if (!isGone(error)) throw error;
+      if (!isGone(error, stream)) throw error;
     });
+  const terminals = [0, 1, 2].filter(isatty);
+  // At its exit, Node.js resets each terminal that it still has open, and aborts if that one is gone.
+  process.once('exit', () => {
+    for (const descriptor of terminals) if (!isatty(descriptor)) closeSync(descriptor);
+  });
 }
 
 /** For the moment when no callback may be waited for. */

@@ -1,4 +1,4 @@
-import { execFile } from 'node:child_process';
+import { askProgram } from './ask-program.ts';
 import { argumentsOf, hasProc, processIds, procPath, readProc, ticksPerSecond } from './proc.ts';
 import { withSystemTools } from './shell.ts';
 
@@ -30,13 +30,11 @@ function rowFromProc(pid: number): ProcessRow[] {
 }
 
 /** Empty if `ps` fails. The options used here are the same on macOS, the BSDs and Linux. */
-const ps = (options: string): Promise<string> =>
-  new Promise((resolve) => {
-    const command = withSystemTools(`ps -A ${options}`);
-    execFile('/bin/sh', ['-c', command], { timeout: 5000, maxBuffer: 2 ** 24 }, (error, text) =>
-      resolve(error === null ? text : ''),
-    );
-  });
+async function ps(options: string): Promise<string> {
+  const command = withSystemTools(`ps -A ${options}`);
+  const { error, stdout } = await askProgram('/bin/sh', ['-c', command], { timeout: 5000, maxBuffer: 2 ** 24 });
+  return error === null ? stdout : '';
+}
 
 export async function tableFromPs(): Promise<ProcessRow[] | null> {
   const text = await ps('-o pid= -o ppid= -o pgid= -o stat=');

@@ -1,5 +1,5 @@
-import { execFile } from 'node:child_process';
 import { stat } from 'node:fs/promises';
+import { askProgram } from './ask-program.ts';
 import { hasProc, processIds, procPath, statOf } from './proc.ts';
 
 export interface FolderUsers {
@@ -36,15 +36,12 @@ const fromProc = (): Program[] =>
 const lsofMs = 10_000;
 
 /** macOS comes with lsof. Null if it is missing, is too slow, or doesn't even see this process. */
-function fromLsof(): Promise<Program[] | null> {
+async function fromLsof(): Promise<Program[] | null> {
   const env = { PATH: `${process.env.PATH ?? '/usr/bin'}:/usr/sbin`, LC_ALL: 'C' };
-  return new Promise((resolve) => {
-    const options = { env, timeout: lsofMs, maxBuffer: 2 ** 26 };
-    execFile('lsof', ['-w', '-n', '-P', '-d', 'cwd', '-F', 'pcn'], options, (error, stdout) => {
-      const all = parseLsof(stdout);
-      resolve(error?.killed || !all.some(({ pid }) => pid === process.pid) ? null : all);
-    });
-  });
+  const options = { env, timeout: lsofMs, maxBuffer: 2 ** 26 };
+  const { error, stdout } = await askProgram('lsof', ['-w', '-n', '-P', '-d', 'cwd', '-F', 'pcn'], options);
+  const all = parseLsof(stdout);
+  return error?.killed || !all.some(({ pid }) => pid === process.pid) ? null : all;
 }
 
 /** One field a line, named by its first letter. Source: lsof(8), "Output for other programs". */

@@ -1,5 +1,5 @@
-import { execFile } from 'node:child_process';
 import { findProgram } from '../../common/find-program.ts';
+import { askProgram } from '../../common/os/ask-program.ts';
 import { programCall } from '../../common/os/windows.ts';
 import type { CloudContext } from './provider.ts';
 
@@ -17,20 +17,15 @@ export async function readClientJson(
   const path = await findProgram(program, environment.PATH ?? '');
   if (path === null) return null;
   const call = programCall(path, args);
-  return new Promise((resolve) => {
-    const options = { env: environment, signal, timeout: limitMs, maxBuffer: 4 * 1024 * 1024 };
-    const child = execFile(call.file, call.args, { ...options, shell: call.shell }, (error, stdout, stderr) => {
-      if (error?.killed) return resolve({ error: `${program} takes too long` });
-      if (error) return resolve({ error: faultIn(stderr) || `${program} failed` });
-      try {
-        resolve({ says: JSON.parse(stdout) });
-      } catch {
-        resolve({ error: `${program} did not print JSON` });
-      }
-    });
-    // A client that asks something would wait for ever.
-    child.stdin?.end();
-  });
+  const options = { env: environment, signal, timeout: limitMs, maxBuffer: 4 * 1024 * 1024, shell: call.shell };
+  const { error, stdout, stderr } = await askProgram(call.file, call.args, options);
+  if (error?.killed) return { error: `${program} takes too long` };
+  if (error) return { error: faultIn(stderr) || `${program} failed` };
+  try {
+    return { says: JSON.parse(stdout) };
+  } catch {
+    return { error: `${program} did not print JSON` };
+  }
 }
 
 /** The sentence that says what is wrong: gcloud adds advice in many lines. */

@@ -1,6 +1,5 @@
-import { execFile } from 'node:child_process';
-import { promisify } from 'node:util';
 import { findProgram } from '../../common/find-program.ts';
+import { askProgram } from '../../common/os/ask-program.ts';
 import { refuseOnWindows } from '../../common/os/windows.ts';
 import { stackErrors } from '../errors.ts';
 
@@ -32,14 +31,10 @@ export async function findServerProgram(named: string | undefined, signal?: Abor
 
 /** The version that the program prints. Throws `stack/no-server`. */
 export async function versionOf(path: string, signal?: AbortSignal): Promise<readonly number[]> {
-  const said = await promisify(execFile)(path, ['--version'], {
-    timeout: answerWithinMs,
-    ...(signal === undefined ? {} : { signal }),
-  }).catch((error: Error) => {
-    if (signal?.aborted) throw signal.reason;
-    throw stackErrors.noServer({ program: path, why: "it doesn't print its version" }, { cause: error });
-  });
-  const version = /\bv=(\d+)\.(\d+)\.(\d+)/.exec(said.stdout)?.slice(1).map(Number);
+  const { error, stdout } = await askProgram(path, ['--version'], { timeout: answerWithinMs, signal });
+  signal?.throwIfAborted();
+  if (error) throw stackErrors.noServer({ program: path, why: "it doesn't print its version" }, { cause: error });
+  const version = /\bv=(\d+)\.(\d+)\.(\d+)/.exec(stdout)?.slice(1).map(Number);
   if (version === undefined) throw stackErrors.noServer({ program: path, why: "it isn't a Redis or Valkey server" });
   return version;
 }

@@ -10,11 +10,9 @@ const answerMs = 5000;
 
 /** What listens on a port, for systems without /proc. Empty without `lsof`. */
 export async function listenersByLsof(port: number, signal?: AbortSignal): Promise<NamedListener[]> {
-  const { execFile } = await import('node:child_process');
+  const { askProgram } = await import('../../../common/os/ask-program.ts');
   const words = ['-nP', `-iTCP:${port}`, '-sTCP:LISTEN', '-Fpcn'];
-  return new Promise((resolve) => {
-    execFile('lsof', words, { signal, timeout: answerMs }, (_, output) => resolve(parseLsofListeners(output)));
-  });
+  return parseLsofListeners((await askProgram('lsof', words, { signal, timeout: answerMs })).stdout);
 }
 
 /** Each line of `lsof -Fpcn` is one field: the process, its command, and then an address for each socket. */

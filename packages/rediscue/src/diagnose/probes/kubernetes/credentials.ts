@@ -1,7 +1,8 @@
-import { type ExecFileException, execFile } from 'node:child_process';
+import type { ExecFileException } from 'node:child_process';
 import { readFile } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import { asObject, parseJson } from '../../../common/json.ts';
+import { askProgram } from '../../../common/os/ask-program.ts';
 import { text } from '../runtime/json.ts';
 import { ClusterFault } from './fault.ts';
 import type { Access, ExecPlugin } from './kubeconfig.ts';
@@ -76,25 +77,15 @@ async function fromPlugin(
     ...Object.fromEntries(plugin.env.map(({ name, value }) => [name, value])),
     KUBERNETES_EXEC_INFO: info,
   };
-  const output = await new Promise<string>((done, fail) => {
-    const child = execFile(
-      command,
-      plugin.args,
-      { env, maxBuffer: maxOutput, signal, killSignal: 'SIGKILL', windowsHide: true },
-      (error, stdout) => {
-        if (error === null) return done(stdout);
-        const why = signal.aborted ? 'did not answer in time' : failureOf(error, plugin);
-        fail(
-          new ClusterFault(
-            'credentials',
-            `the exec plugin ${plugin.command} of ${context} ${why}; kubectl --context ${context} version shows ` +
-              'what it says',
-          ),
-        );
-      },
+  const options = { env, maxBuffer: maxOutput, signal, killSignal: 'SIGKILL', windowsHide: true } as const;
+  const { error, stdout: output } = await askProgram(command, plugin.args, options);
+  if (error !== null) {
+    const why = signal.aborted ? 'did not answer in time' : failureOf(error, plugin);
+    throw new ClusterFault(
+      'credentials',
+      `the exec plugin ${plugin.command} of ${context} ${why}; kubectl --context ${context} version shows what it says`,
     );
-    child.stdin?.on('error', () => undefined).end();
-  });
+  }
   const status = asObject(asObject(parseJson(output)).status);
   const [token, certificate, key] = [
     text(status.token),

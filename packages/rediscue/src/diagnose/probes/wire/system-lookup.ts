@@ -1,8 +1,8 @@
-import { execFile } from 'node:child_process';
 import { lookup } from 'node:dns';
 import { readFile } from 'node:fs/promises';
 import { isIP } from 'node:net';
 import { findProgram } from '../../../common/find-program.ts';
+import { askProgram } from '../../../common/os/ask-program.ts';
 import type { ResolveFact } from '../../../facts/index.ts';
 
 export type Addresses = ResolveFact['addresses'];
@@ -34,16 +34,9 @@ export async function lookupApart(host: string, timeoutMs: number, signal: Abort
     process.platform === 'linux' && (await findProgram('getent')) !== null
       ? ['getent', ['ahosts', '--', host]]
       : [process.execPath, ['--input-type=commonjs', '-e', lookupScript, '--', host]];
-  return new Promise((resolve) => {
-    execFile(
-      program,
-      words,
-      { timeout: timeoutMs, killSignal: 'SIGKILL', signal, maxBuffer: 65_536 },
-      (error, stdout) => {
-        resolve(error ? [] : distinct(stdout.split('\n').flatMap((line) => line.split(/\s+/)[0] ?? [])));
-      },
-    );
-  });
+  const options = { timeout: timeoutMs, killSignal: 'SIGKILL', signal, maxBuffer: 65_536 } as const;
+  const { error, stdout } = await askProgram(program, words, options);
+  return error ? [] : distinct(stdout.split('\n').flatMap((line) => line.split(/\s+/)[0] ?? []));
 }
 
 /** The name is in the hosts file, which comes before any name server. */
