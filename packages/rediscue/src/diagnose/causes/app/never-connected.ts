@@ -27,7 +27,7 @@ export default defineFileCause({
     'Until then, every command fails with `ClientClosedError: The client is closed`.',
   detection:
     'The code makes a client with `createClient` of node-redis 4 or later, ' +
-    'and no code of the project calls `connect()`.',
+    'and no code of the project calls `connect()`, or `ready` of `@rediscue/client`.',
   advice: 'Call `connect()` once, where the client is made.',
   source: 'redis/node-redis: docs/v3-to-v4.md',
   inFiles: (project) =>
@@ -80,8 +80,17 @@ export default defineFileCause({
         files: project('^4.6.7', `const { Client } = require('redis-om');\n${made}new Client().use(cache);\n`),
         at: 'app.js:3',
       },
+      {
+        name: "`protect` of Rediscue's library doesn't connect",
+        files: project('^6.0.0', `const { protect } = require('@rediscue/client');\n${made}protect(cache);\n`),
+        at: 'app.js:3',
+      },
     ],
     good: [
+      {
+        name: "`ready` of Rediscue's library connects it",
+        files: project('^6.0.0', `const { ready } = require('@rediscue/client');\n${made}ready(cache);\n`),
+      },
       { name: 'it is connected', files: project('^4.6.7', `${made}cache.connect().catch(console.error);\n${used}`) },
       {
         name: 'it is called like a client of another service',

@@ -6,6 +6,9 @@ import { isSourcePath } from './paths.ts';
 const packages = new Set(['redis', '@redis/client', '@node-redis/client']);
 /** It connects the client that it is given. TypeORM makes its own, and Redis OM expects an open one. */
 const connecting = /['"]@keyv\/redis['"]/;
+/** Of Rediscue's own library, only `ready` connects a client: called, or imported under another name. */
+const usesReady = (text: string): boolean =>
+  /['"]@rediscue\/client['"]/.test(text) && /\bready\s{0,80}(?:\(|as\b|:)/.test(text);
 /** Other services, whose clients have a method `connect` as well. */
 const foreign = /mongo|prisma|sequelize|typeorm|postgres|mysql|knex|kafka|rabbit|amqp|nats|mqtt|^(?:pg|pool)/i;
 /** Matches `connect` as a call or as a value, and its receiver. */
@@ -18,7 +21,7 @@ const program = /(?:^|\/)bin\/[\w-]+$/;
 const isConnected = (files: Files, own: readonly (string | null)[]): boolean =>
   files.paths.some((path) => {
     const text = isSourcePath(path) || program.test(path) ? (files.text(path) ?? '') : '';
-    if (connecting.test(text)) return true;
+    if (connecting.test(text) || usesReady(text)) return true;
     return (
       text.includes('connect') &&
       ([...text.matchAll(connects)].some(([, name = '']) => own.includes(name) || !foreign.test(name)) ||
