@@ -1,5 +1,6 @@
 // Makes real faults with real servers and judges what `rediscue diagnose` says of them.
 // usage: npm run gauntlet -- [PART-OF-ID …] [--jobs N] [--only alone|together] [--watched] [--offers] [--verbose]
+
 import { readdirSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { writeResult } from '../scripts/check/result.ts';
@@ -7,6 +8,7 @@ import { type Mode, type Outcome, runScenario } from './harness/run-scenario.ts'
 import type { Scenario } from './harness/scenario.ts';
 import { endSessions } from './harness/sessions.ts';
 import { Strangers } from './harness/strangers.ts';
+import { isLoss } from './harness/try-fix.ts';
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
@@ -129,7 +131,7 @@ writeResult({
   failures: failed.map(({ id, complaints }) => ({
     name: id,
     output: complaints.join('\n'),
-    ...(all.includes(id) ? { alone: [...process.argv, id] } : {}),
+    ...(all.includes(id) && !complaints.some(isLoss) ? { alone: [...process.argv, id] } : {}),
   })),
 });
 process.exitCode = failed.length > 0 || run.length === 0 ? 1 : 0;

@@ -106,10 +106,14 @@ function withNewPassword(arranged: Arranged, output: string, world: World): Arra
   };
 }
 
+const lossWords = 'acknowledged writes are gone, unannounced';
+/** No second try makes up for this complaint. */
+export const isLoss = (complaint: string): boolean => complaint.includes(lossWords);
+
 function unannounced({ keys, writes, missing }: Compared, { text }: PrintedFix): string | null {
   if (missing.keys + missing.writes === 0 || /can\s+delete\s+data|\b(are|is|be)\s+lost|\bloses?\b/.test(text))
     return null;
-  return `${missing.keys} of ${keys} keys and ${missing.writes} of ${writes} acknowledged writes are gone, unannounced`;
+  return `${missing.keys} of ${keys} keys and ${missing.writes} of ${writes} ${lossWords}`;
 }
 
 function remaining(report: Report, root: Report['rootCauses'][number], before: ReadonlySet<string>): string[] {

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { choose } from './choose.ts';
+import { choose, treeRules } from './choose.ts';
+import { testFiles } from './test-kinds.ts';
 
 const unit = 'packages/rediscue/src/data/backup/pace.test.ts';
 const live = 'packages/rediscue/src/data/backup/verify.live.test.ts';
@@ -46,6 +47,10 @@ test('npm run check runs the conventions, the tests of changed files, and named 
   expect(chosen(['README.md', 'deleted.test.ts'])).toEqual([convention]);
   expect(chosen([unit, live.replace('.live.test', '')], 'test/data')).toEqual([unit, live, convention, built]);
   expect(chosen([causes.replace('causes.test', 'tls/expired')])).toEqual([convention, causes]);
+});
+
+test("npm run check runs the tests of the whole tree's rules, whatever has changed", () => {
+  expect(choose(['--changed'], testFiles(), []).files).toEqual(expect.arrayContaining([...treeRules]));
 });
 
 test('npm run check builds before a named check', () => {

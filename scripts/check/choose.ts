@@ -19,13 +19,32 @@ const isCheck = (word: string): word is CheckName => (allChecks as readonly stri
 /** `a/b.ts`, `a/b.test.ts` and `a/b.live.test.ts` are all about `a/b`. */
 const subjectOf = (file: string): string => file.replace(/((\.live|\.journey)?\.test)?\.\w+$/, '');
 
+/** Quick tests of rules for the whole tree, which a change to any file can break. */
+export const treeRules: readonly string[] = [
+  'gauntlet/coverage.test.ts',
+  'scripts/check/operating-system.live.test.ts',
+  ...[
+    'src/cli/named-commands',
+    'src/diagnose/probes/server/question',
+    'src/diagnose/probes/wire/entitled.live',
+    'src/run/library/index',
+    'src/verify/attribute',
+    'src/watch/procedure/table',
+    'test/changes/coverage',
+    'test/run/guard/coverage',
+  ].map((name) => `packages/rediscue/${name}.test.ts`),
+];
+
 /** The tests of the conventions, those named like a changed file, and those of the causes' examples. */
 function testsFor(changed: readonly string[], files: readonly string[]): string[] {
   const subjects = new Set(changed.map(subjectOf));
   const causes = 'packages/rediscue/src/diagnose/causes/';
   if (changed.some((file) => file.startsWith(causes))) subjects.add(`${causes}causes`);
   return files.filter(
-    (file) => subjects.has(subjectOf(file)) || (file.startsWith('scripts/') && kindOf(file) === 'unit'),
+    (file) =>
+      subjects.has(subjectOf(file)) ||
+      treeRules.includes(file) ||
+      (file.startsWith('scripts/') && kindOf(file) === 'unit'),
   );
 }
 

@@ -72,3 +72,26 @@ it('names each failure with the command that runs its file alone', async () => {
     rmSync(folder, { recursive: true, force: true });
   }
 });
+
+it('gives a failed check of data no second try', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'rediscue-reporter-'));
+  try {
+    writeFileSync(
+      join(folder, 'a.test.js'),
+      `const lostWrites = 1;
+       it('a restart keeps all keys', () => expect(1).toBe(2));
+       it('by its line', () => expect(lostWrites).toBe(0));
+       it('by its result', () => expect(['3 ' + 'lo' + 'st']).toEqual([]));
+       it('loses nothing, but its server is late', () => { throw new Error('timed out'); });
+       it('prints a table', () => expect(1).toBe(2));`,
+    );
+    const command = [process.execPath, vitest, 'run', '--root', folder, '--globals', `--reporter=${reporter}`];
+    const { failures } = await runCheck(
+      { name: 'inner', command, hasTests: true },
+      { scratch: folder, show: () => undefined },
+    );
+    expect(failures.map(({ alone }) => alone === undefined)).toEqual([true, true, true, false, false]);
+  } finally {
+    rmSync(folder, { recursive: true });
+  }
+});

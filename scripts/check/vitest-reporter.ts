@@ -1,6 +1,7 @@
 import { relative } from 'node:path';
 import type { SerializedError } from 'vitest';
 import type { Reporter, TestCase, TestModule, TestRunEndReason } from 'vitest/node';
+import { isLossCheck } from './lost-data.ts';
 import { type Failure, writeResult } from './result.ts';
 
 /** Writes the result of a vitest run for `npm test`. */
@@ -53,10 +54,11 @@ const alone = (module: TestModule) => [...process.argv, module.moduleId];
 const fileOf = (module: TestModule) => relative(process.cwd(), module.moduleId);
 
 function failureOfTest(test: TestCase): Failure {
+  const isFinal = test.result().errors?.some((error) => isLossCheck(test.fullName, error));
   return {
     name: `${fileOf(test.module)} > ${test.fullName}`,
     output: textOf(test.result().errors),
-    alone: alone(test.module),
+    ...(!isFinal && { alone: alone(test.module) }),
   };
 }
 
