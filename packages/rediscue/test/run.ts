@@ -28,6 +28,8 @@ export interface RunOptions {
   input?: string;
   /** Prefix that runs the program elsewhere, such as `apart`. */
   through?: readonly string[];
+  /** It leads a process group, as a job of a shell does. */
+  isJob?: boolean;
   /** Called with the process once it runs. */
   during?: (pid: number) => Promise<void>;
   /** Called with what it prints, as it comes. */
@@ -66,6 +68,7 @@ export async function rediscue(
     folder = world.folder,
     input,
     through = [],
+    isJob = false,
     during,
     onStdout,
   }: RunOptions = {},
@@ -76,6 +79,7 @@ export async function rediscue(
     cwd: folder,
     env: { ...surroundings(world), ...environment },
     stdio: ['pipe', 'pipe', 'pipe'],
+    detached: isJob,
   });
   world.defer(() => child.kill('SIGKILL'));
   let stdout = '';

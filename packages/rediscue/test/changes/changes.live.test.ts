@@ -8,7 +8,7 @@ import type { Trial } from './trial.ts';
 const sceneOf = (name: string): Scene => scenes.find((scene) => nameOf(scene) === name) as Scene;
 const check = (scene: Scene, topology: Trial['topology'], course: NonNullable<Trial['course']>) =>
   checkChange({ scene, topology, course, binary: serverBinary, seed: 1 });
-const quietly = { interruption: null, undoInterruption: null, restartsFirst: false };
+const quietly = { interruption: null, undoInterruption: null, restartsFirst: false, closesTerminal: false };
 const killed = (next: 'resume' | 'again' | 'undo') => ({ ...quietly, interruption: 'SIGKILL' as const, next });
 
 // `npm run changes` has all scenes, with courses by a seed.

@@ -16,6 +16,8 @@ export interface Course {
   undoInterruption: Signal | null;
   /** Restarts are by kill -9, where all servers have an append-only file. */
   crashes: boolean;
+  /** In the middle of each change and undo that nothing else interrupts. */
+  closesTerminal: boolean;
 }
 
 export function courseOf(scene: Scene, random: (below: number) => number): Course {
@@ -34,5 +36,6 @@ export function courseOf(scene: Scene, random: (below: number) => number): Cours
     undoInterruption: oneOf<Signal | null>(null, null, null, 'SIGKILL'),
     crashes: oneOf(true, false),
     hasServerFiles: scene.needsServerFiles ?? oneOf(true, false),
+    closesTerminal: oneOf(true, false, false),
   };
 }

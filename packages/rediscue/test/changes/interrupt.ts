@@ -65,3 +65,11 @@ export function interrupt({ machine }: Stage, pid: number, signal: NodeJS.Signal
 }
 
 const sum = (numbers: readonly number[]): number => numbers.reduce((all, each) => all + each, 0);
+
+/** When a terminal closes, its job and all children get SIGHUP: from the shell, and from the system. */
+export async function hangUp(stage: Stage, pid: number): Promise<void> {
+  const job = stage.machine === null ? -pid : pid;
+  interrupt(stage, job, 'SIGHUP');
+  await sleep(5);
+  interrupt(stage, job, 'SIGHUP');
+}

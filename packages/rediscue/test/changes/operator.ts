@@ -1,7 +1,7 @@
 import { adviceIn, reasonIn, wayOnIn } from './advice.ts';
 import type { App } from './app.ts';
 import type { Course, Signal } from './course.ts';
-import { afterJournalLine, amidKeys } from './interrupt.ts';
+import { afterJournalLine, amidKeys, type Cue } from './interrupt.ts';
 import { overrideIn } from './lasting.ts';
 import type { Outcome } from './outcome.ts';
 import type { Props, Scene } from './scene.ts';
@@ -36,6 +36,19 @@ export class Operator {
     this.#random = generatorOf(trial, 2);
   }
 
+  #closeDuringChanges(): void {
+    const onEnd = (status: number | null) => {
+      this.#outcome.events.push('terminal closed');
+      if (status === null || status > 3) this.#outcome.fail('harm', 'The closed terminal has stopped a change');
+    };
+    this.#terminal.closing = { cue: () => this.#cue(), onEnd };
+  }
+
+  async #cue(): Promise<Cue> {
+    const [stage, random] = [this.#stage, this.#random];
+    return this.#scene.isBulk ? await amidKeys(stage, this.#app, random) : afterJournalLine(stage, random);
+  }
+
   get props(): Props {
     const rediscue = async (line: string) => {
       const { status } = await this.#rediscue(line);
@@ -52,6 +65,7 @@ export class Operator {
 
   /** Returns all that was printed, and the last exit code. */
   async change(): Promise<Change> {
+    if (this.#course.closesTerminal) this.#closeDuringChanges();
     if (this.#scene.advice) return await this.#followAdvice(this.#scene.advice);
     const { next } = this.#course;
     let printed = await this.#plan();
@@ -158,9 +172,7 @@ export class Operator {
 
   async #rediscue(line: string, signal: Signal | null = null): Promise<Answer> {
     if (signal === null) return await this.#terminal.rediscue(line);
-    const [stage, random] = [this.#stage, this.#random];
-    const cue = this.#scene.isBulk ? await amidKeys(stage, this.#app, random) : afterJournalLine(stage, random);
-    const answer = await this.#terminal.rediscue(line, { signal, cue });
+    const answer = await this.#terminal.rediscue(line, { signal, cue: await this.#cue() });
     if (answer.status === null) this.#outcome.events.push(signal === 'SIGKILL' ? 'killed' : 'cancelled');
     return answer;
   }

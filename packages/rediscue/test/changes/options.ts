@@ -1,4 +1,5 @@
 // usage: npm run changes -- [PART-OF-NAME …] [--runs N] [--seed N] [--jobs N] [--program FILE] [--verbose]
+//   with a terminal that closes in every trial, and not in a third: --close-terminal
 //   on servers with a past: [--area settings|servers|keys] [--traits NAME,…|none] [--no-reduce]
 //     [--runner process|systemd|docker]
 //   on tidy ones, with interruptions: --on TOPOLOGY|all
@@ -23,6 +24,7 @@ const parsed = parseArgs({
     runner: { type: 'string' },
     program: { type: 'string' },
     'no-reduce': { type: 'boolean', default: false },
+    'close-terminal': { type: 'boolean', default: false },
     on: { type: 'string' },
     jobs: { type: 'string', default: '3' },
     verbose: { type: 'boolean', default: false },
@@ -44,14 +46,19 @@ export function chosenTrials(): Trial[] {
   if (program && !existsSync(program)) refuse(`${program} doesn't exist. --program takes the rediscue.mjs of a build.`);
   if (values.on && (values.area || values.traits || values.runner))
     refuse('--on takes tidy servers, so it has no --area, --traits or --runner.');
-  return (values.on ? tidyTrials() : drawnTrials()).map((trial) => ({ ...trial, ...(program && { program }) }));
+  return (values.on ? tidyTrials() : drawnTrials()).map((trial) => ({
+    ...trial,
+    ...(program && { program }),
+    ...(values['close-terminal'] && { course: { ...trial.course, closesTerminal: true } }),
+  }));
 }
 
 /** The command that repeats it, with the traits of these names. */
 export function commandOf({ scene, topology, binary, seed, runner, program }: Trial, chosen?: string): string {
   const server = chosen ? `--runner ${runner} --traits ${chosen} --no-reduce` : `--on ${topology}`;
   const options = `--seed ${seed} --runs 1 ${server}${program ? ` --program ${program}` : ''} --verbose`;
-  return `RUN_SERVERS=${binary} npm run changes -- '${nameOf(scene)}' ${options}`;
+  const closing = values['close-terminal'] ? ' --close-terminal' : '';
+  return `RUN_SERVERS=${binary} npm run changes -- '${nameOf(scene)}' ${options}${closing}`;
 }
 
 // A complete name selects only this scene, even if others begin with it.

@@ -3,7 +3,7 @@ import { resolve } from 'node:path';
 import { rediscue } from '../run.ts';
 import { asksForAdmin } from './advice.ts';
 import type { Signal } from './course.ts';
-import { type Cue, interrupt } from './interrupt.ts';
+import { type Cue, hangUp, interrupt } from './interrupt.ts';
 import { ManagedServer } from './runners/installed.ts';
 import type { Stage } from './stage.ts';
 
@@ -20,6 +20,8 @@ export const isChange = (line: string): boolean =>
 /** Runs commands in the project's folder, and keeps what they print. */
 export class Terminal {
   transcript = '';
+  /** It closes during each change. What is printed afterwards is still read, as with nohup. */
+  closing: { cue: () => Promise<Cue>; onEnd: (status: number | null) => void } | null = null;
   readonly #stage: Stage;
   readonly #program: { program?: string[] };
   readonly #admin: { REDIS_ADMIN_URL?: string; REDIS_REPLICA_URL?: string } = {};
@@ -34,7 +36,9 @@ export class Terminal {
     const stage = this.#stage;
     const words = (stage.filledIn(line).match(/(?:'[^']*'|\S)+/g) ?? []).map((word) => word.replaceAll("'", ''));
     let [pid, isOver] = [0, false];
+    const closes = !interruption && words.includes('--yes') ? await this.closing?.cue() : undefined;
     const running = rediscue(stage.world, words, {
+      isJob: closes !== undefined,
       ...this.#program,
       folder: stage.folder,
       through: stage.machine?.through ?? [],
@@ -47,7 +51,11 @@ export class Terminal {
     });
     await interruption?.cue(() => isOver);
     if (interruption && !isOver) interrupt(stage, pid, interruption.signal);
+    await closes?.(() => isOver);
+    const isClosed = closes !== undefined && !isOver;
+    if (isClosed) await hangUp(stage, pid);
     const { status, stdout, stderr } = await running;
+    if (isClosed) this.closing?.onEnd(status);
     const signal = status === null || status === 130 ? interruption?.signal : undefined;
     this.transcript += `$ rediscue ${line}\n${stdout}${stderr}[${signal ?? `exit ${status}`}]\n`;
     const { adminUrl } = stage.started;
