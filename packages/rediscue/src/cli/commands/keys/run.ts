@@ -41,7 +41,7 @@ export async function runDelete(
     return { status: 0, stdout: options.json ? jsonText(document) : `${plan}Nothing was deleted.\n` };
   }
   const lines = [
-    `Deleted ${plural(document.deleted, 'key')}.`,
+    `Deleted ${plural(document.deleted, 'key')} on ${clean(document.target)}.`,
     ...(document.kept === null ? [] : [`Saved in ${document.kept}`]),
     ...undoLines(document, text),
     ...(document.withoutRules ? [`${lostRulesText(document.withoutRules)}.`] : []),
@@ -101,7 +101,8 @@ export async function runExpire(
   }
   const id = document.run;
   const lines = [
-    `${plural(document.shortened, 'key')} now ${document.shortened === 1 ? 'expires' : 'expire'} within ${within}.`,
+    `${plural(document.shortened, 'key')} now ${document.shortened === 1 ? 'expires' : 'expire'} within ${within} ` +
+      `on ${clean(document.target)}.`,
     ...(document.left === 0 ? [] : [`${plural(document.left, 'key')} already had a shorter TTL.`]),
     ...(document.failed === 0
       ? []
