@@ -118,6 +118,7 @@ export async function factsFor(request: DiagnoseRequest, signal: AbortSignal, gi
     const otherStores = await request.otherStores;
     addFact(facts, 'otherStores', thisMachine, otherStores);
     addFact(facts, 'switchedOff', thisMachine, request.switchedOff);
+    addFact(facts, 'unfinishedRuns', thisMachine, request.unfinishedRuns);
     addFact(facts, 'history', thisMachine, request.history);
     const unread = [backups, ...(otherStores?.stores ?? [])].flatMap((each) =>
       each?.unreadable ? [{ what: `the backups in ${each.store}`, why: each.unreadable }] : [],

@@ -2,6 +2,7 @@ import type { Config } from '../config/read.ts';
 import type { HistoryFact } from '../facts/harm.ts';
 import type { AppLogFact, BackupsFact, CloudFact, Facts, OtherStoresFact, SwitchedOffFact } from '../facts/index.ts';
 import type { KnownQueues } from '../facts/queues.ts';
+import type { UnfinishedRunsFact } from '../facts/runs.ts';
 import type { HostedLog } from './cloud/hosted-log.ts';
 import type { LogTail } from './files/app/index.ts';
 import type { OwnStack } from './own-stack.ts';
@@ -64,6 +65,8 @@ export interface DiagnoseRequest {
   otherStores?: Promise<OtherStoresFact | undefined>;
   /** Since when the application works without Redis, because a run has switched it off. */
   switchedOff?: SwitchedOffFact;
+  /** Runs of this project, and the user's recent ones elsewhere. */
+  unfinishedRuns?: UnfinishedRunsFact | undefined;
   /** The incidents of the project's agent. */
   history?: HistoryFact | undefined;
   /** A target whose token can't be fetched is kept, without a password. Otherwise that is an error. */

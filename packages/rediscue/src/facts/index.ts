@@ -15,6 +15,7 @@ import * as place from './place.ts';
 import * as project from './project.ts';
 import { QueuesFact } from './queues.ts';
 import { RunningAppsFact } from './running-apps.ts';
+import { UnfinishedRunsFact } from './runs.ts';
 import * as server from './server.ts';
 import type { CommandResult } from './shared.ts';
 import { RivalsFact, TargetFact } from './target.ts';
@@ -84,6 +85,7 @@ export const factSchemas = {
   appContainers: AppContainersFact,
   runningApps: RunningAppsFact,
   switchedOff: app.SwitchedOffFact,
+  unfinishedRuns: UnfinishedRunsFact,
   history: HistoryFact,
   program: project.ProgramFact,
   dangling: project.DanglingFact,

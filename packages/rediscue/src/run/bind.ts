@@ -23,7 +23,7 @@ export interface BoundOperation {
   /** Why undoing it would do harm now; null if it wouldn't. */
   objection(): Promise<string | null>;
   save(): Promise<Json>;
-  do(saved: Json): Promise<Result>;
+  do(saved: Json, isResumed?: boolean): Promise<Result>;
   /** What is wrong afterwards; null if it worked. */
   check(saved: Json): Promise<string | null>;
   undo: ((saved: Json) => Promise<Result>) | null;
@@ -51,7 +51,7 @@ export function bind(operation: Operation, tools: Tools): BoundOperation {
     foresee: async (way) => (await behaviour.foresee?.(input, tools, way)) ?? [],
     objection: async () => (await behaviour.objection?.(input, tools)) ?? null,
     save: async () => (save === undefined ? null : save(input, tools)),
-    do: async (saved) => resultOf(await behaviour.do(input, tools, saved)),
+    do: async (saved, isResumed) => resultOf(await behaviour.do(input, tools, saved, isResumed)),
     check: async (saved) => {
       if (check !== undefined) return check(input, tools, saved);
       const state = await observed?.();

@@ -9,8 +9,10 @@ import { NotCopied, saveFirst } from './guard/save-first.ts';
 import { afterRestart } from './guard/saving.ts';
 import type { Journal } from './journal.ts';
 import type { Json, Operation, Way } from './operation.ts';
+import { rememberProject } from './recent-projects.ts';
 import type { Outcome, StepRecord } from './records.ts';
 import { lastingCopies, removeExpired } from './restart/copies.ts';
+import { ownCopies } from './restart/files.ts';
 import { compareStart, keepingData, undoingStart } from './restart/index.ts';
 import type { Tools } from './tools.ts';
 
@@ -37,10 +39,12 @@ export type OnStep = (step: number) => void;
  * guard checks before each step, and after the last.
  */
 export async function perform(journal: Journal, tools: Tools, onStep: OnStep): Promise<Ending> {
+  rememberProject(tools.project, tools.environment);
   const judge = await watchSteps(journal.record.operations, 'do', tools);
   removeExpired(dirname(journal.folder));
   const seen: Verdict[] = [];
   const ending = await doSteps(journal, tools, onStep, seen);
+  seen.push({ harms: [], notes: await ownCopies(journal.folder) });
   if (ending.outcome !== 'done') {
     const notes = [
       ...journal.record.steps.flatMap(({ warning }) => warning ?? []),
@@ -95,6 +99,7 @@ async function doSteps(
       tools.signal.throwIfAborted();
       const step = bind(operation, tools);
       const inRun = { journal, index, way: 'do', tools } as const;
+      const isResumed = record.state !== 'waiting';
       // A step that was interrupted has to be finished, whatever it has done so far.
       if (record.state === 'waiting') seen.push({ harms: [], notes: (await checkAhead([operation], tools)).unchecked });
       if (record.state !== 'done') {
@@ -105,7 +110,7 @@ async function doSteps(
       if (record.state === 'done') seen.push(await compareStart(inRun));
       if (record.state !== 'begun') continue;
       await using _ = await saveFirst(journal, operation, 'do', tools);
-      const result = await keepingData(inRun, () => step.do(record.saved));
+      const result = await keepingData(inRun, () => step.do(record.saved, isResumed));
       const { text, data = null, failure = null, unsaved = null, warning = null } = result;
       const compared = await compareStart(inRun);
       seen.push(compared);
@@ -177,6 +182,7 @@ export interface Undone {
 export async function undo(journal: Journal, tools: Tools, onStep: OnStep): Promise<Undone> {
   const { objections, unchecked } = await checkUndo(journal.record, tools);
   if (objections.length > 0) return { left: objections, isRefused: true, verdict: noVerdict };
+  rememberProject(tools.project, tools.environment);
   const open = stepsToUndo(journal.record);
   const operations = open.map(([, operation]) => operation);
   const judge = await watchSteps(operations, 'undo', tools);
@@ -224,6 +230,7 @@ export async function undo(journal: Journal, tools: Tools, onStep: OnStep): Prom
       if (record.state === 'undone') onStep(index);
     }
   }
+  seen.push({ harms: [], notes: await ownCopies(journal.folder) });
   if (tools.signal.aborted) return { left, isRefused: false, verdict: noVerdict };
   const verdict = allOf(...seen, await judge(), verdictAfter(notCopied));
   return {

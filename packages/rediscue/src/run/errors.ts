@@ -184,6 +184,15 @@ export const runErrors = defineErrors({
     say: ({ id }: { id: string }) => `${id} is running in this project`,
     hint: 'Wait until it is done.',
   },
+  restoring: {
+    code: 'run/restoring',
+    exit: 3,
+    when: 'Another restore to this server is going on, perhaps from another folder or machine.',
+    say: ({ target }: { target: string }) => `another restore to ${target} is going on, so nothing was changed`,
+    hint:
+      'Wait until it is done. It goes on even if its terminal was closed.\n' +
+      'In CLIENT LIST, its name is rediscue-restore.',
+  },
   nothingToDo: {
     code: 'run/nothing-to-do',
     exit: 2,

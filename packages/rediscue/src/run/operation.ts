@@ -114,8 +114,8 @@ export interface Behaviour<Input, Saved> {
   /** `do` may be repeated even if it took effect: it does several things, of which `observe` sees the first. */
   isRepeatable?: true;
   save?(input: Input, tools: Tools): Promise<Saved>;
-  /** Returns what was done; a text is its one sentence. */
-  do(input: Input, tools: Tools, saved: Saved): Promise<string | Result>;
+  /** Returns what was done; a text is its one sentence. `isResumed`: `saved` is from an earlier attempt. */
+  do(input: Input, tools: Tools, saved: Saved, isResumed?: boolean): Promise<string | Result>;
   /** Other steps don't rely on it: they are undone even if it can't be. */
   isAlone?: true;
   /** What doing or undoing it would harm now. The guard asks for the plan, and again right before the step. */

@@ -14,6 +14,8 @@ export interface RunStart {
   named: string | null;
   /** Its name in reports, without secrets; null if the run is only about files. */
   target: string | null;
+  /** The addresses or the socket that it names, unless they are Sentinels. Earlier releases didn't write it. */
+  servers?: readonly string[];
   /** The `--context` in which that name counts. */
   context?: string;
   by: 'person' | 'agent';
@@ -140,6 +142,8 @@ export const stopFileOf = (runs: string, id: string): string => join(runs, id, '
 export const askToStop = (runs: string, id: string): void => writeFileSync(stopFileOf(runs, id), '', { mode: 0o600 });
 /** The process that undoes the run unless somebody confirms it. */
 export const guardFileOf = (runs: string, id: string): string => join(runs, id, 'guard');
+/** In a run's folder, from the moment when a restore empties its server until that has whole data again. */
+export const partialFileIn = (folder: string): string => join(folder, 'partial-data');
 export const doingFileOf = (runs: string, id: string): string => join(runs, id, 'doing');
 
 /** All runs of a project, the newest first; with `since`, those whose journal has changed later. */
@@ -152,7 +156,7 @@ export function readRuns(runs: string, since: string | null = null): RunRecord[]
     .toSorted((one, other) => (one.startedAt < other.startedAt ? 1 : -1));
 }
 
-const changedAt = (file: string): number => statSync(file, { throwIfNoEntry: false })?.mtimeMs ?? 0;
+export const changedAt = (file: string): number => statSync(file, { throwIfNoEntry: false })?.mtimeMs ?? 0;
 
 /** Throws `run/unknown-run`. */
 export function readRun(runs: string, id: string): RunRecord {

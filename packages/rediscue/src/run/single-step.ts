@@ -1,9 +1,10 @@
-import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import type { Context, Progress } from '../common/context.ts';
 import { isRediscueError } from '../common/errors.ts';
 import { isSystemError } from '../common/system-error.ts';
+import { inUserState } from '../common/user-state.ts';
 import type { Target } from '../redis/target/index.ts';
 import { describe } from './bind.ts';
 import { perform } from './engine.ts';
@@ -15,7 +16,10 @@ import { nameInJournal } from './name-in-journal.ts';
 import type { Json, Operation } from './operation.ts';
 import { refuseUsed } from './plans.ts';
 import { readRuns, runsOf } from './records.ts';
+import { lockForRestore } from './restore-lock.ts';
 import { openTools } from './tools.ts';
+
+type Start = Parameters<typeof Journal.begin>[1];
 
 interface SingleStep {
   /** The runbook that does the same: its runs are named like it. */
@@ -55,7 +59,8 @@ export async function performStep(given: SingleStep, context: Context): Promise<
   let doing = title;
   using _ = given.progress?.(() => doing, { isLogged: true });
   const start = { runbook, title, ...nameInJournal(given.named, target), by: 'person' } as const;
-  using kept = openJournal(context.folder, { ...start, operations: [operation], causes: [] });
+  using _lock = await lockForRestore([operation], target, context);
+  using kept = openJournal(context.folder, { ...start, operations: [operation], causes: [] }, context.environment);
   const { journal } = kept;
   await using tools = openTools({
     project: context.folder,
@@ -89,9 +94,9 @@ export async function performStep(given: SingleStep, context: Context): Promise<
 
 /**
  * The project's own journal. Where its folder can't be written, or during another run, the command still works,
- * with a journal in a temporary folder. That is removed in the end, unless it has copies of keys.
+ * with a journal in a folder of its own. That is removed in the end, unless it has copies of keys.
  */
-export function openJournal(project: string, start: Parameters<typeof Journal.begin>[1]) {
+export function openJournal(project: string, start: Start, environment: Context['environment'] = process.env) {
   const runs = runsOf(project);
   const closing = (journal: Journal, isLasting: boolean, free: () => void) => ({
     journal,
@@ -112,11 +117,26 @@ export function openJournal(project: string, start: Parameters<typeof Journal.be
     // A saved plan needs its journal: the dashboard shows the run from it, and a second click must not repeat it.
     if (start.plan !== undefined) throw error;
     if (!isSystemError(error) && !(isRediscueError(error) && error.code === 'run/busy')) throw error;
-    const folder = mkdtempSync(join(tmpdir(), 'rediscue-run-'));
-    const journal = Journal.begin(folder, start);
+    // The system empties its temporary folder, so that is only for a machine with nothing else to write to.
+    const elsewhere = [inUserState(environment, 'runs'), tmpdir()];
+    const journal = beginApart(isSystemError(error) ? elsewhere : [runs, ...elsewhere], start);
     return closing(journal, false, () => {
-      if (!hasCopies(journal)) rmSync(folder, { recursive: true, force: true });
+      if (!hasCopies(journal)) rmSync(dirname(journal.folder), { recursive: true, force: true });
     });
+  }
+}
+
+/** Begins a journal in a new folder, below the first of these that can be written. */
+function beginApart([parent = '', ...others]: readonly string[], start: Start): Journal {
+  let folder: string | null = null;
+  try {
+    mkdirSync(parent, { recursive: true, mode: 0o700 });
+    folder = mkdtempSync(join(parent, 'rediscue-run-'));
+    return Journal.begin(folder, start);
+  } catch (error) {
+    if (folder !== null) rmSync(folder, { recursive: true, force: true });
+    if (!isSystemError(error) || others.length === 0) throw error;
+    return beginApart(others, start);
   }
 }
 
@@ -128,7 +148,7 @@ const hasCopies = ({ folder, record }: Journal): boolean =>
  * A command that was killed is simply given again. Its first run then no longer has to be continued; it can still be
  * undone.
  */
-function closeEarlier(runs: string, { runbook, target }: Parameters<typeof Journal.begin>[1]): void {
+function closeEarlier(runs: string, { runbook, target }: Start): void {
   for (const record of readRuns(runs)) {
     if (record.outcome !== null || record.runbook !== runbook || record.target !== target) continue;
     using journal = Journal.resume(runs, record.id);

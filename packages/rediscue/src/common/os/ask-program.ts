@@ -19,7 +19,9 @@ export async function askProgram(
     new Promise<ProgramAnswer>((resolve) => {
       execFile(program, words, { ...options, encoding: 'utf8' }, (error, stdout, stderr) =>
         resolve({ error, stdout, stderr }),
-      ).stdin?.on('error', () => undefined).end();
+      )
+        .stdin?.on('error', () => undefined)
+        .end();
     });
   const answer = await run();
   return answer.error?.signal === 'SIGHUP' ? run() : answer;

@@ -1,11 +1,12 @@
 // A folder whose disk isn't mounted looks like a new store. So each store's disk is recorded outside of it.
+
 import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { mkdir, realpath, stat } from 'node:fs/promises';
-import { homedir } from 'node:os';
 import { dirname, isAbsolute, join } from 'node:path';
 import type { Context } from '../../common/context.ts';
 import { giveBack } from '../../common/os/file-owner.ts';
+import { inUserState } from '../../common/user-state.ts';
 import { readState, writeState } from '../../stack/state-file.ts';
 
 interface KnownFolder {
@@ -23,7 +24,7 @@ export interface GoneFolder {
 
 function recordOf(address: string, { environment }: Context): string {
   const name = createHash('sha256').update(address).digest('hex').slice(0, 16);
-  return join(environment.HOME || homedir(), '.local', 'state', 'rediscue', 'stores', name);
+  return inUserState(environment, 'stores', name);
 }
 
 /** A missing folder would be made on the disk of its nearest ancestor. */

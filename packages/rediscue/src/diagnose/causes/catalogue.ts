@@ -254,6 +254,7 @@ const rows = {
   'process/oom-killed': { severity: 'critical', urgency: 'now', effect: 'fails', harm: ['restart'], failsProbe: true },
   'process/restart-loop': { severity: 'error', urgency: 'now', effect: 'fails', harm: ['restart'], failsProbe: true },
   'process/outside-unit': { severity: 'error', urgency: 'now', effect: 'data-at-risk', failsProbe: false },
+  'process/unfinished-run': { severity: 'error', urgency: 'now', effect: 'fails', failsProbe: true, isAboutUse: false },
   'process/unit-disabled': { severity: 'warning', urgency: 'standing-risk', effect: 'other' },
   'process/cpu-throttled': { severity: 'error', urgency: 'now', effect: 'fails', failsProbe: true },
   'process/open-files-limit': { severity: 'warning', urgency: 'now', effect: 'other' },

@@ -262,7 +262,7 @@ const programs: Readonly<Record<string, readonly (readonly [RegExp, Effect])[]>>
     ],
   ],
   rediscue: [
-    [/^(diagnose|audit|explain|status|top|connect|render|logs|alerts$|incidents report )/, 'none'],
+    [/^(diagnose|audit|explain|status|top|connect|render|logs|history|alerts$|incidents report )/, 'none'],
     [/^(keys( (?!delete|expire|rename)|$)|backup (list|verify|show))/, 'none'],
     [/(^| )--dry-run( |$)/, 'none'],
     [/^(up|backup create|archive|drill restore)/, 'safe'],

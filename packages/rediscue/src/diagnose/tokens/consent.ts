@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, realpathSync, writeFileSync } from 'node:fs';
-import { homedir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { dirname } from 'node:path';
 import { giveBack } from '../../common/os/file-owner.ts';
+import { inUserState } from '../../common/user-state.ts';
 import type { TokenProvider, TokenSource } from '../../redis/target/index.ts';
 
 export const providerTitles: Readonly<Record<TokenProvider, string>> = {
@@ -27,7 +27,7 @@ export const consentText = ({ from, server }: TokenSource): string =>
  */
 function fileOf({ folder, from, server, environment }: TokenSource): string {
   const hash = createHash('sha256').update(JSON.stringify([realpathSync(folder), from, server]));
-  return join(environment.HOME || homedir(), '.local', 'state', 'rediscue', 'allowed', hash.digest('hex'));
+  return inUserState(environment, 'allowed', hash.digest('hex'));
 }
 
 /** `--allow-commands` sets the variable. Env files of the project can't. */

@@ -1,5 +1,6 @@
 import { errors } from '../../common/errors.ts';
 import type { TargetView } from '../../diagnose/causes/view.ts';
+import { withoutLogin } from '../../facts/run-servers.ts';
 import type { Target } from '../../redis/target/index.ts';
 import { isHolder } from '../document.ts';
 import { holderOf } from '../lock.ts';
@@ -8,7 +9,6 @@ import { type FoundDrift, findDrift } from '../settings/drift.ts';
 import { settleAll } from './confirm/settle.ts';
 import type { RunContext } from './contract.ts';
 import { meantBy, survey } from './survey.ts';
-import { withoutLogin } from './target-of-run.ts';
 
 interface SettingsDrift {
   /** 1 if something differs or a change is half made, and 3 if nothing could be compared. */

@@ -48,7 +48,7 @@ interface SeenCause extends PresentCause {
 
 /** What `diagnose` would do with one target, or with the project. */
 export const requestFor = (named: string | null, context: Context): Promise<DiagnoseRequest> =>
-  requestOf({ targets: named === null ? [] : [named] }, context);
+  requestOf({ targets: named === null ? [] : [named], isOfRun: true }, context);
 
 /** Diagnoses the project, or one target of it. Throws `diagnose/no-target`. */
 export async function survey(

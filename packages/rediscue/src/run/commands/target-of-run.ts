@@ -4,15 +4,13 @@ import { quoted } from '../../common/quoted.ts';
 import { clean } from '../../common/text/layout.ts';
 import { activeTunnel } from '../../diagnose/probes/tunnel.ts';
 import { targetsOf } from '../../diagnose/targets.ts';
+import { withoutLogin } from '../../facts/run-servers.ts';
 import type { Target } from '../../redis/target/index.ts';
 import { oneTarget } from '../../stack/one-target.ts';
 import { runErrors } from '../errors.ts';
 import { nameInJournal } from '../name-in-journal.ts';
 import type { RunRecord } from '../records.ts';
 import { meantAgain, meantBy, requestFor } from './survey.ts';
-
-/** `redis://user:***@host` and `redis://host` are the same Redis. */
-export const withoutLogin = (name: string): string => name.replace(/\/\/[^/]*@/, '//');
 
 /** The option that means the same Redis in the next command, which gets a password from the environment. */
 export function targetOption(text: string | undefined, target: Target | undefined): string {

@@ -4,6 +4,7 @@ import type { Context } from '../../common/context.ts';
 import { durationOf } from '../../common/duration-option.ts';
 import { errors } from '../../common/errors.ts';
 import { projectOf } from '../../common/project-folder.ts';
+import { inUserState } from '../../common/user-state.ts';
 import { loadConfig } from '../../config/load.ts';
 import { rememberProjectPasswords } from '../../config/project-passwords.ts';
 import type { Config } from '../../config/read.ts';
@@ -37,6 +38,8 @@ export interface DiagnoseOptions extends CloudSources, ClusterNames, HistorySour
   pasted?: LogTail | null;
   /** What the agent remembers and a diagnosis can't see: replicas that their primary no longer names. */
   lostReplicas?: readonly LostReplica[];
+  /** The diagnosis is part of a run, which would only find itself. */
+  isOfRun?: boolean;
   /** The queues that the agent's last diagnosis has read. */
   knownQueues?: readonly KnownQueues[];
 }
@@ -79,6 +82,7 @@ export async function requestOf(options: DiagnoseOptions, context: Context): Pro
     ...(config?.settings.backup && { backups: backupsOf(config, project, budgetMs * 0.8, context) }),
     ...(hasOtherStores(project) && { otherStores: otherStoresOf(config, project, budgetMs * 0.8, context) }),
     ...(await switchedOff(project)),
+    unfinishedRuns: options.isOfRun ? undefined : await unfinishedRunsFor(project, context),
     history: await historyOf(project, options),
     lostReplicas: lostReplicas ?? (await lostReplicasIn(project)),
     ...(knownQueues && { knownQueues }),
@@ -150,4 +154,12 @@ async function switchedOff(project: string): Promise<Pick<DiagnoseRequest, 'swit
   if (!existsSync(join(project, '.rediscue', 'runs'))) return {};
   const since = (await import('../off-since.ts')).offSince(project);
   return since === null ? {} : { switchedOff: { since } };
+}
+
+async function unfinishedRunsFor(
+  project: string,
+  { environment }: Context,
+): Promise<DiagnoseRequest['unfinishedRuns']> {
+  if (![join(project, '.rediscue', 'runs'), inUserState(environment, 'projects')].some(existsSync)) return undefined;
+  return (await import('./unfinished-runs.ts')).readUnfinishedRuns(project, environment);
 }

@@ -3,6 +3,7 @@ import type { Report } from '../../diagnose/report/contract.ts';
 import type { DiagnoseRequest } from '../../diagnose/request.ts';
 import type { Facts } from '../../facts/index.ts';
 import { withAnswers } from './answers.ts';
+import { withUnfinishedRun } from './unfinished.ts';
 
 /** Somebody waits for the report, and most plans take a few milliseconds. */
 const usualMs = 2000;
@@ -27,6 +28,5 @@ export async function withCheckedOffers(
     hasOffer && withinMs > 0
       ? await (await import('./check-all.ts')).checkAll(report, facts, { ...request, budgetMs: withinMs }, context)
       : withAnswers(report, new Map());
-  // Journals that this user can't read don't take the diagnosis away.
-  return (await import('./unfinished.ts')).withUnfinishedRun(checked, facts, request.project).catch(() => checked);
+  return withUnfinishedRun(checked);
 }

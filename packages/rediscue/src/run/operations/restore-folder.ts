@@ -2,16 +2,18 @@ import { readdir, rmdir } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { z } from 'zod';
 import { explainInterruption } from '../../data/backup/explain-interruption.ts';
-import { isThere, move, putBack } from '../../data/backup/restore/aside.ts';
-import { asideIn, DataNames, namesOf } from '../../data/backup/restore/data-folder.ts';
+import { isThere, keepAside, move, putBack } from '../../data/backup/restore/aside.ts';
+import { asideIn, DataNames, dataIn, namesOf } from '../../data/backup/restore/data-folder.ts';
 import { placesOf, restoreExtras } from '../../data/backup/restore/extras.ts';
-import { whenUnused } from '../../data/backup/restore/running-server.ts';
+import { assertUnused, whenUnused } from '../../data/backup/restore/running-server.ts';
 import { settleLossIn } from '../../data/backup/restore/settle-loss.ts';
 import { beforeRestore, foldersOf, restoreToFolder } from '../../data/backup/restore/to-folder.ts';
 import { BackupSource, dataName, keysIn, openBackup, restoreCommands } from '../backup-source.ts';
 import { runErrors } from '../errors.ts';
 import { defineOperation } from '../operation.ts';
 import { openData } from '../point-in-time.ts';
+import { newCopyFolder } from '../restart/copies.ts';
+import type { Tools } from '../tools.ts';
 import { assertStopped, containersIn } from './containers/folder-users.ts';
 
 const Input = z.object({
@@ -60,12 +62,13 @@ export const restoreFolder = defineOperation<typeof Input, Saved>('restore-folde
       absent: places.filter((_, index) => !taken[index]),
     };
   },
-  do: async ({ source, folder, names, own }, tools, { at, earlier }) => {
+  do: async ({ source, folder, names, own }, tools, { at, earlier }, isResumed) => {
     const { signal } = tools;
     tools.progress(`Restoring ${source.id}`);
     await using opened = await openData(source, tools);
     const { readable, manifest, extras } = opened;
     assertStopped(await containersIn(foldersOf(manifest, folder), tools));
+    const since = isResumed ? await keepPresent(foldersOf(manifest, folder), names, tools) : [];
     const before = { at: new Date(at), earlier: earlier.map((each) => each ?? []) };
     const folders = await explainInterruption(signal, `${folder} is unchanged`, () =>
       restoreToFolder(readable, manifest, folder, names, signal, before),
@@ -77,7 +80,7 @@ export const restoreFolder = defineOperation<typeof Input, Saved>('restore-folde
       () => restoreExtras(extras, manifest, folder, own, signal),
     );
     return {
-      text: `The data of ${manifest.id} is in ${folder}`,
+      text: [`The data of ${manifest.id} is in ${folder}`, ...since].join('. '),
       data: { folders: folders.map((each) => ({ ...each })), written, left: left.map((each) => ({ ...each })) },
     };
   },
@@ -102,3 +105,17 @@ export const restoreFolder = defineOperation<typeof Input, Saved>('restore-folde
     return `The old data is back in ${folder}. The restored data, with any newer writes, is in ${to}`;
   },
 });
+
+/** A server may have run on these files since the interruption. Returns a sentence for each copy. */
+async function keepPresent(folders: readonly string[], names: DataNames, tools: Tools): Promise<string[]> {
+  const notes: string[] = [];
+  for (const folder of folders) {
+    const present = await dataIn(folder, names);
+    if (present.length === 0) continue;
+    await assertUnused(folder);
+    const copy = join(newCopyFolder(tools.folder, 'before-resume'), basename(folder));
+    await keepAside(folder, present, copy);
+    notes.push(`The files from after the interruption are in ${copy}`);
+  }
+  return notes;
+}

@@ -1,6 +1,7 @@
-import { appendFile, readFile } from 'node:fs/promises';
+import { appendFile, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { z } from 'zod';
+import { isRediscueError } from '../../common/errors.ts';
 import { plural } from '../../common/plural.ts';
 import { explainInterruption } from '../../data/backup/explain-interruption.ts';
 import { notDumpedLines } from '../../data/backup/not-dumped.ts';
@@ -22,6 +23,8 @@ import { typedTarget } from '../by-hand.ts';
 import { runErrors } from '../errors.ts';
 import { defineOperation } from '../operation.ts';
 import { openData } from '../point-in-time.ts';
+import { partialFileIn } from '../records.ts';
+import { runsOn } from '../restore-lock.ts';
 import type { Tools } from '../tools.ts';
 
 export const SafetyCopy = z.object({ program: z.string(), scratch: z.string() });
@@ -67,13 +70,19 @@ export const restoreServer = defineOperation<typeof Input, { keptAs: string | nu
     if (input.isEmpty) await assertStillEmpty(input.name, tools);
     return { keptAs: input.safety === null ? null : await saveData(input, tools) };
   },
-  do: async ({ source, name, present, acceptsLosses }, tools, { keptAs }) => {
+  do: async (input, tools, { keptAs }, isResumed) => {
+    const { source, name, present, acceptsLosses } = input;
     await using opened = await openData(source, tools);
+    const since = isResumed ? await saveBeforeResume(input, tools) : [];
     const { readable, manifest } = opened;
     const restored = await restore({ readable, manifest, keptAs, acceptsLosses }, name, tools);
     const has = `${typedTarget(name)} has ${plural(restored.keys, 'key')}, ${comparisonOf(restored)}`;
     return {
-      text: withLines(has, [...strayLines(restored.strayKeys), ...deletedIndexLines(restored.deletedIndexes)]),
+      text: withLines(has, [
+        ...strayLines(restored.strayKeys),
+        ...deletedIndexLines(restored.deletedIndexes),
+        ...since,
+      ]),
       data: { ...restored, replacedKeys: present, keptAs },
       failure: lossFailure(restored.losses),
     };
@@ -133,11 +142,40 @@ export async function saveBeforeUndo(
   input: Parameters<typeof saveData>[0],
   tools: Tools,
 ): Promise<{ since: string; earlier: string }> {
-  const list = join(tools.folder, 'backups-of-undo.txt');
-  const ids = (await readFile(list, 'utf8').catch(() => '')).split('\n').slice(0, -1);
-  const since = await saveData(input, tools);
-  await appendFile(list, `${since}\n`, { mode: 0o600, flush: true });
+  const ids = await laterBackups(tools);
+  const since = await saveAgain(input, tools);
   return { since, earlier: ids.map((id) => `. The data from before an earlier attempt is in backup ${id}`).join('') };
+}
+
+/** Lists the backups that a run has made after its first: before each undo, and before it went on. */
+const listIn = ({ folder }: Tools): string => join(folder, 'backups-of-undo.txt');
+const laterBackups = async (tools: Tools): Promise<string[]> =>
+  (await readFile(listIn(tools), 'utf8').catch(() => '')).split('\n').slice(0, -1);
+
+async function saveAgain(input: Parameters<typeof saveData>[0], tools: Tools): Promise<string> {
+  const id = await saveData(input, tools);
+  await appendFile(listIn(tools), `${id}\n`, { mode: 0o600, flush: true });
+  return id;
+}
+
+/** The restore empties the server again, and the app may have written for hours. Returns sentences for the result. */
+async function saveBeforeResume(input: z.infer<typeof Input>, tools: Tools): Promise<string[]> {
+  const { keys, libraries } = await readCurrentData(tools.target, tools.signal);
+  const lost: string[] = [];
+  try {
+    if (keys !== 0 || libraries > 0) await saveAgain(input, tools);
+  } catch (error) {
+    if (tools.signal.aborted || !isRediscueError(error)) throw error;
+    const isWaived = tools.acceptsDataLoss || (input.safety === null && !input.isEmpty);
+    if (!isWaived)
+      throw runErrors.notPossible({
+        why: `what was written since the interruption can't be saved: ${error.message}`,
+        instead: 'If you can lose that, add --accept-data-loss.',
+      });
+    lost.push("What was written since the interruption couldn't be saved, and is lost.");
+  }
+  const ids = await laterBackups(tools);
+  return [...ids.map((id) => `What was written while the restore was interrupted is in backup ${id}.`), ...lost];
 }
 
 function undoText(isSaved: boolean, isEmpty: boolean, name: string): string | null {
@@ -148,8 +186,9 @@ function undoText(isSaved: boolean, isEmpty: boolean, name: string): string | nu
 async function restore(
   from: Pick<RestoreToServerRequest, 'readable' | 'manifest' | 'keptAs' | 'acceptsLosses'>,
   name: string,
-  { target, signal, progress, acceptsDataLoss }: Tools,
+  tools: Tools,
 ): Promise<RestoredData> {
+  const { target, signal, progress, acceptsDataLoss, folder } = tools;
   const { manifest, keptAs } = from;
   // The copy of the current data may have taken space since the plan.
   if (!acceptsDataLoss) await assertDiskTakes(manifest, target, signal);
@@ -157,10 +196,17 @@ async function restore(
   const onProgress = ({ step, keys }: { step: string; keys: number }) =>
     progress(`Restoring ${manifest.id}: ${keys === 0 ? step : `${step}, ${keys} of ${all} keys`}`);
   const left = `${name} has only part of the backup${keptAs === null ? '' : `; its old data is in backup ${keptAs}`}`;
+  const onEmptying = () => writeFile(partialFileIn(folder), '', { mode: 0o600, flush: true });
   const restored = await explainInterruption(signal, left, () =>
-    restoreToServer({ ...from, target, onProgress, signal }),
+    restoreToServer({ ...from, target, onEmptying, onProgress, signal }),
   );
   // The data is restored: whatever happens here is no failure of that.
-  await settleLossOf(target, signal).catch(() => undefined);
+  await Promise.allSettled([settleLossOf(target, signal), settlePartialData(tools)]);
   return restored;
+}
+
+/** Whichever restore had left a part of its data there, the server has whole data now. */
+async function settlePartialData(tools: Tools): Promise<void> {
+  for (const { folder } of [tools, ...runsOn(tools.target, tools.project, tools.environment)])
+    await rm(partialFileIn(folder), { force: true });
 }

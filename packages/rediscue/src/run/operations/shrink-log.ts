@@ -104,17 +104,14 @@ async function ownershipOf(path: string): Promise<Ownership> {
 const pauseFileIn = (folder: string): string => join(folder, 'paused');
 
 /** What a step that was cut off has left. If this user can't see the file, a pause suggests that it has moved. */
-export async function leftBy(
-  step: Operation,
-  folder: string,
-): Promise<{ server: string; pausedId: string | null; hasMoved: boolean }> {
+export async function leftBy(step: Operation, folder: string): Promise<{ pausedId: string | null; hasMoved: boolean }> {
   const input = Input.parse(step.input);
   const pausedId = await readFile(pauseFileIn(folder), 'utf8').catch(() => null);
   const hasMoved = await movedParts(input, { folder }).then(
     ({ length }) => length > 0,
     () => pausedId !== null,
   );
-  return { server: input.server, pausedId, hasMoved };
+  return { pausedId, hasMoved };
 }
 
 async function movedParts(input: Input, tools: Pick<Tools, 'folder'>): Promise<string[]> {

@@ -1,8 +1,22 @@
 import { constants, existsSync } from 'node:fs';
-import { chmod, copyFile, lchown, link, mkdir, readdir, readFile, rm, stat, statfs } from 'node:fs/promises';
+import {
+  chmod,
+  copyFile,
+  lchown,
+  link,
+  lstat,
+  mkdir,
+  readdir,
+  readFile,
+  rename,
+  rm,
+  stat,
+  statfs,
+} from 'node:fs/promises';
 import { basename, join, posix } from 'node:path';
 import { bytes } from '../../common/bytes.ts';
 import { sudoUser } from '../../common/os/file-owner.ts';
+import { isSystemError } from '../../common/system-error.ts';
 import { syncPath } from '../../data/backup/restore/aside.ts';
 import type { DataNames } from '../../data/backup/restore/data-folder.ts';
 import { manifestOf } from '../../data/backup/restore/log-manifest.ts';
@@ -68,6 +82,38 @@ async function privateCopy(from: string, to: string): Promise<void> {
   // Some disks have no owners.
   if (sudoUser() !== null) await lchown(to, 0, 0).catch(() => undefined);
 }
+
+/**
+ * A link belongs to the server's user, so whoever called sudo can't read it. Once no server waits for the run, each
+ * becomes a copy. Returns notes about those that stay.
+ */
+export async function ownCopies(run: string): Promise<string[]> {
+  const kept = join(run, 'kept');
+  if (sudoUser() === null || !existsSync(kept)) return [];
+  const notes: string[] = [];
+  for (const name of await readdir(kept, { recursive: true })) {
+    const [path, draft] = [join(kept, name), join(kept, `${name}.unfinished`)];
+    try {
+      const found = await lstat(path);
+      if (found.uid === sudoUser()) continue;
+      // Root's own files are given back with the rest of the run's folder.
+      if (!found.isFile() || found.nlink === 1) await lchown(path, 0, 0);
+      else if (found.size > (await roomIn(kept, found.size))) notes.push(needsSudo(path));
+      else {
+        await privateCopy(path, draft);
+        await syncPath(draft);
+        await rename(draft, path);
+      }
+    } catch (error) {
+      if (!isSystemError(error)) throw error;
+      await rm(draft, { force: true });
+      notes.push(needsSudo(path));
+    }
+  }
+  return notes;
+}
+
+const needsSudo = (path: string): string => `You may need sudo to read ${path}.`;
 
 async function copyOne(place: DataPlace, name: string, to: string, kind: 'final' | 'grows'): Promise<string | null> {
   const [from, copy] = [posix.join(place.folder, name), join(to, basename(name))];

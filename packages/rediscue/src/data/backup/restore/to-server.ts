@@ -30,6 +30,8 @@ export interface RestoreToServerRequest {
   keptAs: string | null;
   /** Restore the rest if the server can't store everything. Otherwise nothing is changed then. */
   acceptsLosses?: boolean;
+  /** Called right before the current data is deleted. */
+  onEmptying?: () => Promise<void>;
   onProgress: (progress: { step: string; keys: number }) => void;
   signal: AbortSignal;
 }
@@ -69,6 +71,7 @@ export async function restoreToServer({
   target,
   keptAs,
   acceptsLosses = false,
+  onEmptying,
   onProgress,
   signal,
 }: RestoreToServerRequest): Promise<RestoredData> {
@@ -93,6 +96,7 @@ export async function restoreToServer({
       throw backupErrors.slotOpen({ server: destinations[0]?.server ?? target.fact.name, slot: null });
     await assertMayReplace(destinations, signal);
     const before = await Promise.all(destinations.map(({ connection }) => writeCountsOf(connection, signal)));
+    await onEmptying?.();
     onProgress({ step: 'deleting the current data', keys: 0 });
     for (const { connection } of destinations) {
       await clear(connection, target.fact.name, signal);

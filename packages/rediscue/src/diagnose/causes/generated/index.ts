@@ -187,6 +187,7 @@ import processOpenFilesLimit from '../process/open-files-limit.ts';
 import processOutsideUnit from '../process/outside-unit.ts';
 import processRestartLoop from '../process/restart-loop.ts';
 import processStartTimeout from '../process/start-timeout.ts';
+import processUnfinishedRun from '../process/unfinished-run.ts';
 import processUnitDisabled from '../process/unit-disabled.ts';
 import processUnitMisconfigured from '../process/unit-misconfigured.ts';
 import processUnresponsive from '../process/unresponsive.ts';
@@ -318,6 +319,7 @@ export const causes: readonly Cause[] = [
   processOomKilled as Cause<Scope>,
   processRestartLoop as Cause<Scope>,
   processOutsideUnit as Cause<Scope>,
+  processUnfinishedRun as Cause<Scope>,
   processUnitDisabled as Cause<Scope>,
   processCpuThrottled as Cause<Scope>,
   processOpenFilesLimit as Cause<Scope>,

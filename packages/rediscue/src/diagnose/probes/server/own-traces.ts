@@ -6,6 +6,8 @@ import type { ServerView } from './server-view.ts';
 export const ownName = 'rediscue';
 /** The agent's connections stay open. */
 export const watchName = 'rediscue-watch';
+/** A restore keeps one such connection open, so that no second one begins. */
+export const restoreName = 'rediscue-restore';
 const archiveName = 'rediscue-archive';
 
 /** `verify` sends a wrong password on purpose, over a connection that is logged in and has our name. */
@@ -27,7 +29,7 @@ export function lateSinceIn(name: string): number | null {
 
 /** Whether a name in CLIENT LIST or in a log is one of ours. */
 export const isOwnName = (name: string): boolean =>
-  name === ownName || name === watchName || name.startsWith(archiveName);
+  name === ownName || name === watchName || name === restoreName || name.startsWith(archiveName);
 
 /** Replicas, primaries and Sentinels keep a group together, and our own connections ask. */
 export const isApplication = ({ flags, name }: Pick<ClientLine, 'flags' | 'name'>): boolean =>

@@ -145,6 +145,7 @@ export const environment = {
       )
       .join('; ') || 'no process could be read',
   history: ({ incidents }) => `incidents of \`rediscue watch\`: ${incidents.map(({ id }) => id).join(', ') || 'none'}`,
+  unfinishedRuns: ({ runs }) => `runs without an end: ${runs.map(({ id }) => id).join(', ')}`,
   switchedOff: ({ since }) => `Redis is switched off in the application since ${since}`,
   otherStores: ({ stores }) =>
     list(

@@ -96,8 +96,9 @@ export async function restoreAllData(
   const change = { ...into, waiver: isEmpty || isKept ? null : '--no-backup', as: '--to' };
   if (!(await mayChangeData(plan, change, errors.noConsent({ what: name }), request, context)))
     return { kind, plan, outcome: 'declined' };
+  const inUse = isInUse ? [`Warning: programs are writing to ${name}, and will see half the data meanwhile.`] : [];
   if (request.yes)
-    for (const line of [...shortageLines(name, shortage), ...indexWarning(name, searchIndexes)])
+    for (const line of [...shortageLines(name, shortage), ...indexWarning(name, searchIndexes), ...inUse])
       request.note?.(`${line}\n`);
   const operation = restoreServer({
     ...{ source: source.inJournal, name, present, isEmpty, acceptsLosses, keys: total(manifest).keys },

@@ -7,7 +7,8 @@ import { BackupSource, dataName, keysIn } from '../../backup-source.ts';
 import { runErrors } from '../../errors.ts';
 import { defineOperation } from '../../operation.ts';
 import { openData } from '../../point-in-time.ts';
-import { NamedContainer, namesIn, nothingBackText, putBackIn, replaceIn, whyNotBack } from './volume.ts';
+import { newCopyFolder } from '../../restart/copies.ts';
+import { copyData, NamedContainer, namesIn, nothingBackText, putBackIn, replaceIn, whyNotBack } from './volume.ts';
 
 const Input = z.object({
   source: BackupSource,
@@ -33,7 +34,7 @@ export const restoreVolume = defineOperation<typeof Input, { kept: string[] }>('
   // Both ways, the files that it replaces are kept.
   loses: () => ({ keys: 'own-copy' }),
   save: async (input, { signal }) => ({ kept: await namesIn(input, namesOf(input.names), signal) }),
-  do: async (input, tools, { kept }) => {
+  do: async (input, tools, { kept }, isResumed) => {
     const { source, container, folder, names, keptIn } = input;
     tools.progress(`Restoring ${source.id}`);
     await using opened = await openData(source, tools);
@@ -48,8 +49,12 @@ export const restoreVolume = defineOperation<typeof Input, { kept: string[] }>('
       await extractShard(opened.readable, shard, file, tools.signal);
       await replaceData(copy, { file, rdbVersion: shard.rdbVersion }, names, new Date(), []);
     };
+    // The server may have run on these files since the interruption.
+    const since = isResumed ? newCopyFolder(tools.folder, 'before-resume') : null;
+    if (since !== null) await copyData(input, since, tools.signal);
     await replaceIn(input, { keptIn, kept }, write, tools);
-    return `The data of ${opened.manifest.id} is in ${folder} of ${container.name}`;
+    const copy = since === null ? '' : `. The files from after the interruption are in ${since}`;
+    return `The data of ${opened.manifest.id} is in ${folder} of ${container.name}${copy}`;
   },
   check: async () => null,
   objection: whyNotBack,

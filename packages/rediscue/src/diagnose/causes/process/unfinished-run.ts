@@ -1,0 +1,120 @@
+import { dayMs } from '../../../common/duration.ts';
+import { namesSameRedis } from '../../../facts/run-servers.ts';
+import type { UnfinishedRun } from '../../../facts/runs.ts';
+import type { Action } from '../../fixes/action.ts';
+import { agedText, ageOf } from '../backup/backups.ts';
+import { type CauseFinding, defineCause, type EndpointView } from '../define.ts';
+import type { ExampleFacts } from '../examples.ts';
+import { run as command, fix } from '../fixes/index.ts';
+
+const harms = {
+  data: { severity: 'error', says: 'The server has only part of its data.' },
+  down: { severity: 'critical', says: "It hasn't started Redis again." },
+  log: { severity: 'critical', says: "The append-only file is still on another disk. Don't start Redis without it." },
+  pause: { severity: 'critical', says: 'It pauses writes until the append-only file is rewritten.' },
+} as const;
+type Harm = keyof typeof harms;
+
+const isDown = (at: EndpointView): boolean => !at.get('connect')?.used;
+
+function harmOf({ left, pausedId, lastAt, state }: UnfinishedRun, at: EndpointView): Harm | null {
+  // The write of a diagnosis waits in a pause, and may hold up its INFO.
+  if (pausedId !== null && !isDown(at) && (at.info('run_id') ?? pausedId) === pausedId) return 'pause';
+  if (left === 'moved-log') return 'log';
+  // By then, somebody has probably repaired it by hand.
+  if (state !== 'running' && ageOf(lastAt, at.nowMs) > dayMs) return null;
+  if (left === 'partial-data') return isDown(at) ? null : 'data';
+  return left === 'no-start' && isDown(at) ? 'down' : null;
+}
+
+/** Projects take turns at `localhost:6379`, and each may have a container that is called `redis`. */
+function isItsServer(run: UnfinishedRun, at: EndpointView, harm: Harm | null): boolean {
+  if (run.project === null) return true;
+  if (/^(?!localhost:)[\w-]+:\d+$/.test(at.subject)) return false;
+  const seconds = at.infoNumber('uptime_in_seconds');
+  if (seconds === undefined) return harm !== null && harm !== 'data';
+  return (seconds + 2) * 1000 >= ageOf(run.startedAt, at.nowMs);
+}
+
+function fixesFor({ id, project, state, isUndoing }: UnfinishedRun, harm: Harm | null, at: EndpointView): Action[] {
+  const sudo = at.machine.get('unfinishedRuns')?.usesSudo ? ['sudo'] : [];
+  const own = (title: string, ...words: string[]) =>
+    fix(title, command(...sudo, 'rediscue', ...words, ...(project === null ? [] : ['--project', project])), {
+      verify: command('rediscue', 'diagnose'),
+      keepsData: true,
+    });
+  if (state === 'running') return [own('Wait for it, and read how it ended', 'history')];
+  if (harm === 'log' && isDown(at)) return [own('Copy back the append-only file', 'run', 'undo', id)];
+  if (isUndoing) return [own('Finish its undo', 'run', 'undo', id)];
+  return [own('Finish the run', 'run', 'resume', id), own('Undo the run', 'run', 'undo', id)];
+}
+
+function findingOf(run: UnfinishedRun, at: EndpointView): CauseFinding | null {
+  const { id, title, project, state, lastAt, left, isUndoing } = run;
+  const harm = harmOf(run, at);
+  const ageMs = ageOf(lastAt, at.nowMs);
+  const isOpen = state === 'cut-off' || (left === 'partial-data' && ageMs < 7 * dayMs);
+  if ((harm === null && !isOpen) || !isItsServer(run, at, harm)) return null;
+  const which = `The ${isUndoing ? 'undo of' : 'run'} ${id}${project === null ? '' : ` in ${project}`}`;
+  const how = state === 'running' ? 'is still going on' : `stopped halfway, ${agedText(ageMs)} ago`;
+  return {
+    summary: `${which} ${how}. ${harm === null ? `Its plan: ${title}.` : harms[harm].says}`,
+    which: project === null ? id : [id, project],
+    evidence: 'unfinishedRuns',
+    severity: harm === null || state === 'running' ? 'warning' : harms[harm].severity,
+    concerns: [at.subject],
+    explainsNothing: harm === null || harm === 'data',
+    sparesApp: harm === null || harm === 'data',
+    remedies: fixesFor(run, harm, at),
+  };
+}
+
+function example(changes: Partial<UnfinishedRun>, uptime = '86400'): ExampleFacts {
+  const at = '2026-11-20T09:50:00.000Z';
+  const run: UnfinishedRun = {
+    ...{ id: 'restore-backup-1', title: 'Restore a backup', project: null, startedAt: at, lastAt: at },
+    ...{ target: 'redis://redis.example:6379', servers: ['redis.example:6379'] },
+    ...{ state: 'cut-off', isUndoing: false, left: 'partial-data', pausedId: null },
+    ...changes,
+  };
+  return {
+    endpoints: { 'redis.example:6379': { info: { value: { uptime_in_seconds: uptime } } } },
+    machine: { unfinishedRuns: { runs: [run], usesSudo: false } },
+  };
+}
+
+export default defineCause({
+  code: 'process/unfinished-run',
+  scope: 'target',
+  title: 'A run of Rediscue has not finished',
+  meaning:
+    'A restore, a restart or another change was killed or cancelled halfway, or is still going on. The server may ' +
+    'have only part of its data, be down, or take no writes.',
+  detection:
+    "A journal for this server has no end, or a restore has emptied the server and didn't fill it again. Your runs " +
+    'of the last week in other folders count too, unless the server has restarted since. A restore or a restart ' +
+    'that stopped over a day ago is only a warning.',
+  advice: 'Continue the run, or undo it. Both save what your application has written since.',
+  explains: ['process/not-running', 'process/unresponsive', 'network/nothing-listening', 'container/exited'],
+  detect: ({ machine, name, endpoints, entries }) =>
+    machine.get('unfinishedRuns')?.runs.map((run) => {
+      const named = endpoints.filter(({ subject }) => namesSameRedis(run, { target: '', servers: [subject] }));
+      const servers = named.length === 0 && namesSameRedis(run, { target: name }) ? entries : named;
+      const at = servers.find((each) => harmOf(run, each) !== null) ?? servers[0];
+      return at && findingOf(run, at);
+    }),
+  examples: {
+    bad: [
+      { name: 'a restore was killed', facts: example({}), says: 'only part of its data', offers: 'Finish the run' },
+      { name: 'it began in another folder', facts: example({ project: '/srv/shop' }), says: 'in /srv/shop' },
+      { name: 'it goes on without its terminal', facts: example({ state: 'running' }), says: 'still going on' },
+      { name: 'its undo was killed', facts: example({ isUndoing: true }), offers: 'Finish its undo' },
+      { name: 'it was killed before it changed anything', facts: example({ left: null }), says: 'Its plan' },
+    ],
+    good: [
+      { name: 'a run of another server', facts: example({ target: 'redis://queue:6379', servers: ['queue:6379'] }) },
+      { name: "another folder's run, before this server started", facts: example({ project: '/srv/blog' }, '60') },
+      { name: 'a run that is going on, and holds nothing up', facts: example({ state: 'running', left: null }) },
+    ],
+  },
+});

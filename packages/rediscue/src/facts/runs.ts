@@ -1,0 +1,26 @@
+import { z } from 'zod';
+
+/** A run of Rediscue that has begun, and has not come to its end. */
+const UnfinishedRun = z.object({
+  id: z.string(),
+  title: z.string(),
+  /** The folder in which it began; null: the diagnosed project. */
+  project: z.string().nullable(),
+  /** Its target's name, and the addresses or sockets of its servers. */
+  target: z.string(),
+  servers: z.array(z.string()),
+  startedAt: z.iso.datetime(),
+  /** When its journal was last written. */
+  lastAt: z.iso.datetime(),
+  /** `ended`: it has reported that it stopped. `cut-off`: it hasn't, and blocks other runs of its project. */
+  state: z.enum(['running', 'cut-off', 'ended']),
+  isUndoing: z.boolean(),
+  /** `partial-data`: a restore has emptied the server. `no-start`: a step that starts the server is left. */
+  left: z.enum(['partial-data', 'moved-log', 'no-start']).nullable(),
+  /** The `run_id` of the server whose writes it has paused. */
+  pausedId: z.string().nullable(),
+});
+export type UnfinishedRun = z.infer<typeof UnfinishedRun>;
+
+export const UnfinishedRunsFact = z.object({ runs: z.array(UnfinishedRun), usesSudo: z.boolean() });
+export type UnfinishedRunsFact = z.infer<typeof UnfinishedRunsFact>;

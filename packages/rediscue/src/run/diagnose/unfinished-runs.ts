@@ -1,0 +1,48 @@
+import { existsSync } from 'node:fs';
+import type { Context } from '../../common/context.ts';
+import { usesSudo } from '../../common/os/root.ts';
+import type { UnfinishedRun, UnfinishedRunsFact } from '../../facts/runs.ts';
+import { type KnownRun, knownRuns } from '../known-runs.ts';
+import { changedAt, fileOf, partialFileIn, runsOf } from '../records.ts';
+
+const starting = ['restart-server', 'replace-container', 'start-server', 'load-data'];
+
+/** Undefined if every run has come to its end. */
+export async function readUnfinishedRuns(
+  project: string,
+  environment: Context['environment'],
+): Promise<UnfinishedRunsFact | undefined> {
+  const runs = (await Promise.all(knownRuns(project, environment).map((run) => unfinished(run, project)))).flat();
+  return runs.length === 0 ? undefined : { runs, usesSudo: usesSudo() };
+}
+
+async function unfinished(run: KnownRun, own: string): Promise<UnfinishedRun[]> {
+  const { id, title, target, servers = [], operations, outcome, startedAt, isUndoing } = run.record;
+  const { left, pausedId } = await leftBy(run);
+  if (target === null || (outcome !== null && left === null && pausedId === null)) return [];
+  const ofSteps = operations.flatMap(({ input }) => (input as { server?: unknown } | null)?.server ?? []);
+  const stopped = outcome === null ? 'cut-off' : 'ended';
+  return [
+    {
+      ...{ id, title, target, startedAt, left, pausedId },
+      project: run.project === own ? null : run.project,
+      servers: [...new Set([...servers, ...ofSteps.filter((each) => typeof each === 'string')])],
+      lastAt: new Date(changedAt(fileOf(runsOf(run.project), id))).toISOString(),
+      state: run.isRunning ? 'running' : stopped,
+      isUndoing: isUndoing || (outcome !== null && outcome !== 'stopped'),
+    },
+  ];
+}
+
+async function leftBy({ record, folder }: KnownRun): Promise<Pick<UnfinishedRun, 'left' | 'pausedId'>> {
+  const { operations, steps, outcome } = record;
+  if (existsSync(partialFileIn(folder))) return { left: 'partial-data', pausedId: null };
+  const present = operations[steps.findIndex(({ state }) => state === 'begun' || state === 'failed')];
+  if (present?.kind === 'shrink-log') {
+    const { pausedId, hasMoved } = await (await import('../operations/shrink-log.ts')).leftBy(present, folder);
+    return { left: hasMoved ? 'moved-log' : null, pausedId };
+  }
+  const hasBegun = outcome === null && steps.some(({ state }) => state !== 'waiting');
+  const ahead = operations.filter((_, index) => ['waiting', 'begun'].includes(steps[index]?.state ?? ''));
+  return { left: hasBegun && ahead.some(({ kind }) => starting.includes(kind)) ? 'no-start' : null, pausedId: null };
+}
