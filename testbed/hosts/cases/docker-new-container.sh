@@ -31,8 +31,8 @@ refused() { ! dev "rediscue run $1 --yes" && says "$2" || wrong "$1 doesn't refu
 # asks KEYS KEYS: of the server, and of the volume.
 asks() {
   local before=$(docker ps -aq; docker volume ls -q; cat compose.yaml)
-  ! dev 'rediscue run recreate-container --yes' && says "$1, in use" && says "$2, written" || wrong "it doesn't show both"
-  [ "$(docker ps -aq; docker volume ls -q; cat compose.yaml)" = "$before" ] || wrong "it changes something before the choice"
+  ! dev 'rediscue run recreate-container --yes' && says "$1, in use" && says "$2, written" || wrong "no choice"
+  [ "$(docker ps -aq; docker volume ls -q; cat compose.yaml)" = "$before" ] || wrong "it changes something"
 }
 choice() { grep -oE "(sudo )?rediscue run .*use=$1.*" $out; }
 

@@ -3,7 +3,7 @@
 #   app_writes    whether a write of the app works now
 #   count_keys    how many of the keys from before the trouble have their value
 
-keys=1000 asked="" use="" edit="" commands=0 lines=0 diagnose='rediscue diagnose'
+keys=1000 asked="" edit="" commands=0 lines=0 diagnose='rediscue diagnose'
 new_password=Vd41xs9QhhT2c7Lk # what the user types if a command asks for one
 
 # draw NAME ONE OTHER: sets the variable NAME by the seed and the row. Seed 0 always draws ONE. An even seed draws the
@@ -37,13 +37,7 @@ follow_report() {
   [[ $(first_fix) != *'--follow '* ]] || wrong "the text only says to watch the log"
   # The edit may be the whole fix.
   [ -z "$edit" ] || [ -n "$(first_fix)" ] || { : >/tmp/pasted; return; }
-  if [ -z "$use" ] || ! says "use=$use"; then paste_fix <<<$new_password; else : >/tmp/pasted; fi
-  # Between two sets of data, the row says which one the user wants.
-  if [ -n "$use" ]; then
-    says "use=$use" || wrong "the text doesn't let the user choose"
-    dev "$(grep -m 1 -oE "(sudo )?rediscue run .*use=$use.*" $out) --yes" || wrong "the choice fails"
-    commands=$((commands + 1))
-  fi
+  paste_fix <<<$new_password
   cat $out >>/tmp/told
   commands=$((commands + $(wc -l </tmp/pasted)))
   # A run may end with the command that makes it last.

@@ -143,7 +143,7 @@ row_damaged_aof() {
 
 # 21
 row_damaged_snapshot() {
-  error=$down use=copy
+  error=$down
   works && systemctl stop $unit && cp -a $data/dump.rdb{,.bak} && truncate -s 9000 $data/dump.rdb
 }
 

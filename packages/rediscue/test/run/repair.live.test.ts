@@ -168,7 +168,7 @@ test('the user chooses between a damaged snapshot and a whole copy', { timeout: 
   await server.call('SAVE');
   await failsToStart(server, () => truncateSync(file, readFileSync(file).length - 20));
   const before = filesOf(data);
-  const both = /999\s+keys,\s+written.*--set use=readable\n.*5,000\s+keys,\s+written.*--set use=copy\n/s;
+  const both = /5,000\s+keys,\s+written.*--set use=copy\n.*999\s+keys,\s+written.*--set use=readable\n/s;
   expect((await run(server, 'diagnose')).stdout).toMatch(both);
   const asked = await run(server, 'run', 'repair-snapshot', '--yes');
   expect(asked).toMatchObject({ status: 3, stderr: expect.stringMatching(both) });

@@ -2,6 +2,7 @@ import { basename, join } from 'node:path';
 import { bytes } from '../../common/bytes.ts';
 import { plural } from '../../common/plural.ts';
 import { ago } from '../../diagnose/causes/live/index.ts';
+import { copyBeside } from '../../diagnose/causes/persistence/copy-beside.ts';
 import { wholeCopyIn } from '../../diagnose/probes/host/whole-copy.ts';
 import { type ReadablePart, readablePart } from '../../redis/rdb/index.ts';
 import { choiceNeeded, chosenData } from '../data-choice.ts';
@@ -74,10 +75,12 @@ export const repairSnapshot = defineRunbook({
       });
     if (copy && part?.keys && use === undefined) {
       const written = ago(at, fault.file?.modifiedAt ?? null);
-      throw choiceNeeded('repair-snapshot', at.subject, [
+      const sets = [
         { use: 'readable', words: `what can be read of ${file} (${plural(part.keys, 'key')}, written ${written})` },
         { use: 'copy', words: `the whole copy ${copyWords}` },
-      ]);
+      ];
+      // The diagnosis prints these below its own suggestion, so that one comes first.
+      throw choiceNeeded('repair-snapshot', at.subject, copyBeside(at)?.isBetter ? sets.toReversed() : sets);
     }
     if (copy && use !== 'readable')
       return planOf(
