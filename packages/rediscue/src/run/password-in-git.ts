@@ -20,7 +20,7 @@ export async function commitWarnings(files: readonly string[], tools: Tools): Pr
   return warnings;
 }
 
-/** The same for the result of a step, as nobody sees the plan with `--yes`. */
+/** The same for the result of a step. */
 export const commitWarningText = async (files: readonly string[], tools: Tools): Promise<string | null> =>
   (await commitWarnings(files, tools)).map(({ why }) => `${why}.`).join(' ') || null;
 

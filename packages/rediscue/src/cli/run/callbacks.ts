@@ -21,7 +21,7 @@ export function runCallbacks({ json, yes }: Flags, world: World, words?: RunWord
   const callbacks: RunCallbacks = { ask: (question) => askAbout(question, world), askSecret: world.askSecret };
   if (yes)
     callbacks.onWarnings = (notes) => {
-      if (!json) world.print(notesText({ notes }));
+      if (!json) world.print(notesText({ notes: [...notes] }));
     };
   if (json) return callbacks;
   callbacks.onStep = (record, index) => {

@@ -26,9 +26,12 @@ export const endText = (
   starts: readonly string[] = [],
 ): string => outcomeText(document, terminal, others, starts) + notesText(document);
 
-/** The guard's warnings, and what it couldn't check. */
-export const notesText = ({ notes }: { notes: readonly string[] }): string =>
-  notes.map((note) => `  ! ${clean(note)}\n`).join('');
+/** The guard's warnings, and what it couldn't check. The plan's `warnings` were printed before the first step. */
+export function notesText({ notes, warnings = [] }: Pick<RunDocument, 'notes' | 'warnings'>): string {
+  // A step may join several of them in one note.
+  const isNew = (note: string): boolean => warnings.reduce((rest, each) => rest.replace(each, ''), note).trim() !== '';
+  return notes.flatMap((note) => (isNew(note) ? `  ! ${clean(note)}\n` : [])).join('');
+}
 
 function outcomeText(
   { id, runbook, outcome, why, confirmBy, steps, remaining, sentence, lead }: RunDocument,
