@@ -15,6 +15,7 @@ const UnfinishedRun = z.object({
   /** `ended`: it has reported that it stopped. `cut-off`: it hasn't, and blocks other runs of its project. */
   state: z.enum(['running', 'cut-off', 'ended']),
   isUndoing: z.boolean(),
+  needsSudo: z.boolean(),
   /** `partial-data`: a restore has emptied the server. `no-start`: a step that starts the server is left. */
   left: z.enum(['partial-data', 'moved-log', 'no-start']).nullable(),
   /** The `run_id` of the server whose writes it has paused. */
@@ -22,5 +23,5 @@ const UnfinishedRun = z.object({
 });
 export type UnfinishedRun = z.infer<typeof UnfinishedRun>;
 
-export const UnfinishedRunsFact = z.object({ runs: z.array(UnfinishedRun), usesSudo: z.boolean() });
+export const UnfinishedRunsFact = z.object({ runs: z.array(UnfinishedRun) });
 export type UnfinishedRunsFact = z.infer<typeof UnfinishedRunsFact>;

@@ -1,6 +1,7 @@
 import { closeSync, existsSync, fsyncSync, mkdirSync, openSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { giveBackAll, keepOwner } from '../common/os/file-owner.ts';
+import { isRoot } from '../common/os/root.ts';
 import { describe } from './bind.ts';
 import {
   apply,
@@ -41,7 +42,7 @@ export class Journal implements Disposable {
     const id = freeId(runs, start.runbook);
     const folder = join(runs, id);
     const described = start.operations.map(describe);
-    const first = { event: 'begun', schema: 1, id, ...start, described } as const;
+    const first = { event: 'begun', schema: 1, id, ...start, asRoot: isRoot(), described } as const;
     const file = openSync(fileOf(runs, id), 'ax', 0o600);
     // After a run as root, the next one may be that of the project's own user.
     for (const each of [dirname(runs), runs, join(runs, '.gitignore'), folder, fileOf(runs, id)]) keepOwner(each);

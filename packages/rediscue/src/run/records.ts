@@ -19,6 +19,8 @@ export interface RunStart {
   /** The `--context` in which that name counts. */
   context?: string;
   by: 'person' | 'agent';
+  /** Root began it, so its steps may need root. Earlier releases didn't write it. */
+  asRoot?: boolean;
   operations: readonly Operation[];
   /** The same for people: who shows a run needs to know no operation. Earlier releases didn't write it. */
   described?: readonly Description[];

@@ -105,6 +105,7 @@ test.each(['lists', 'hides'])(
     await duringRestore(async (pid) => {
       process.kill(pid, 'SIGSTOP');
       expect(await second()).toMatchObject({ status: 3, stderr: expect.stringContaining('run/restoring') });
+      expect((await call(['run', 'resume', '--yes'])).stderr).toContain('run/restoring');
       expect(await unfinishedIn(folder)).toMatchObject({ severity: 'warning' });
       process.kill(pid, 'SIGKILL');
     });

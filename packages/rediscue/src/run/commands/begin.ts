@@ -19,6 +19,7 @@ import { refuseAtProvider, withUsersWay } from '../managed.ts';
 import { nameInJournal } from '../name-in-journal.ts';
 import { refuseUsed } from '../plans.ts';
 import { type RunStart, runsOf } from '../records.ts';
+import { lockForRestore } from '../restore-lock.ts';
 import type { Plan, Runbook, Situation } from '../runbook.ts';
 import { keepStarts, type SeenStarts, seenStarts } from '../saving/arguments.ts';
 import { openTools } from '../tools.ts';
@@ -230,6 +231,7 @@ async function doRun(
 ): ReturnType<typeof performRun> {
   const { confirmWithinMs } = options;
   const runs = runsOf(context.folder);
+  using _restore = await lockForRestore(plan.operations, target, context);
   using _ = lockProject(runs, runbook.name);
   if (saved !== null) refuseUsed(saved, runs);
   using journal = Journal.begin(runs, {

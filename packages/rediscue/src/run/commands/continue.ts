@@ -14,6 +14,7 @@ import { Journal } from '../journal.ts';
 import { lockProject } from '../lock.ts';
 import type { Description } from '../operation.ts';
 import { askToStop, type RunRecord, readRuns, runsOf } from '../records.ts';
+import { lockForRestore } from '../restore-lock.ts';
 import { openTools } from '../tools.ts';
 import { startGuard } from './confirm/start-guard.ts';
 import type { ChangeRequest, RunContext, RunResult } from './contract.ts';
@@ -48,6 +49,7 @@ export async function undoRun(request: UndoRequest, context: RunContext): Promis
   if (!(await hasConsent({ kind: 'undo', record, warnings }, request, refusal, request)))
     return declined(runDocument(record, false));
   const target = await targetOf(record, again, context);
+  using _restore = await lockForRestore(record.operations, target, context);
   using _ = lockProject(runs, record.id);
   using journal = reopen(record, runs, 'undo');
   const ended = await withWarnings(warnings, request, () => undoJournal(journal, target, request, context));
@@ -106,6 +108,7 @@ export async function resumeRun(request: UndoRequest, context: RunContext): Prom
     return declined(runDocument(record, false));
   const again = await namedAgain(record, request.target, context);
   const target = await targetOf(record, again, context);
+  using _restore = await lockForRestore(record.operations, target, context);
   using _ = lockProject(runs, id);
   using journal = reopen(record, runs);
   if (record.confirmWithinMs !== undefined && !record.isConfirmed && !hasGuard(runs, id))

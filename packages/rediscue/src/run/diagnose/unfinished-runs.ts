@@ -13,7 +13,7 @@ export async function readUnfinishedRuns(
   environment: Context['environment'],
 ): Promise<UnfinishedRunsFact | undefined> {
   const runs = (await Promise.all(knownRuns(project, environment).map((run) => unfinished(run, project)))).flat();
-  return runs.length === 0 ? undefined : { runs, usesSudo: usesSudo() };
+  return runs.length === 0 ? undefined : { runs };
 }
 
 async function unfinished(run: KnownRun, own: string): Promise<UnfinishedRun[]> {
@@ -28,6 +28,7 @@ async function unfinished(run: KnownRun, own: string): Promise<UnfinishedRun[]> 
       project: run.project === own ? null : run.project,
       servers: [...new Set([...servers, ...ofSteps.filter((each) => typeof each === 'string')])],
       lastAt: new Date(changedAt(fileOf(runsOf(run.project), id))).toISOString(),
+      needsSudo: usesSudo() && (run.record.asRoot ?? (left === 'moved-log' || pausedId !== null)),
       state: run.isRunning ? 'running' : stopped,
       isUndoing: isUndoing || (outcome !== null && outcome !== 'stopped'),
     },

@@ -36,8 +36,12 @@ function isItsServer(run: UnfinishedRun, at: EndpointView, harm: Harm | null): b
   return (seconds + 2) * 1000 >= ageOf(run.startedAt, at.nowMs);
 }
 
-function fixesFor({ id, project, state, isUndoing }: UnfinishedRun, harm: Harm | null, at: EndpointView): Action[] {
-  const sudo = at.machine.get('unfinishedRuns')?.usesSudo ? ['sudo'] : [];
+function fixesFor(
+  { id, project, state, isUndoing, needsSudo }: UnfinishedRun,
+  harm: Harm | null,
+  at: EndpointView,
+): Action[] {
+  const sudo = needsSudo ? ['sudo'] : [];
   const own = (title: string, ...words: string[]) =>
     fix(title, command(...sudo, 'rediscue', ...words, ...(project === null ? [] : ['--project', project])), {
       verify: command('rediscue', 'diagnose'),
@@ -74,12 +78,12 @@ function example(changes: Partial<UnfinishedRun>, uptime = '86400'): ExampleFact
   const run: UnfinishedRun = {
     ...{ id: 'restore-backup-1', title: 'Restore a backup', project: null, startedAt: at, lastAt: at },
     ...{ target: 'redis://redis.example:6379', servers: ['redis.example:6379'] },
-    ...{ state: 'cut-off', isUndoing: false, left: 'partial-data', pausedId: null },
+    ...{ state: 'cut-off', isUndoing: false, needsSudo: false, left: 'partial-data', pausedId: null },
     ...changes,
   };
   return {
     endpoints: { 'redis.example:6379': { info: { value: { uptime_in_seconds: uptime } } } },
-    machine: { unfinishedRuns: { runs: [run], usesSudo: false } },
+    machine: { unfinishedRuns: { runs: [run] } },
   };
 }
 
