@@ -1,4 +1,4 @@
-import { spawn } from 'node:child_process';
+import { spawn } from './os/spawn.ts';
 import { refuseOnWindows } from './os/windows.ts';
 
 const lastWordsMs = 1000;

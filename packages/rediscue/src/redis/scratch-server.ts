@@ -1,8 +1,9 @@
-import { type ChildProcess, spawn } from 'node:child_process';
+import type { ChildProcess } from 'node:child_process';
 import { mkdtemp, open, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { killIfInFolder, withSystemTools } from '../common/os/shell.ts';
+import { spawn } from '../common/os/spawn.ts';
 import { dial } from '../common/os/unix-socket.ts';
 import { type Command, Connection, ConnectionLost, RedisError, type Reply } from '../redis/index.ts';
 

@@ -1,6 +1,7 @@
-import { type ChildProcess, spawn } from 'node:child_process';
+import type { ChildProcess } from 'node:child_process';
 import { closeSync, mkdirSync, openSync } from 'node:fs';
 import { relative } from 'node:path';
+import { spawn } from '../../common/os/spawn.ts';
 import type { Layout } from '../layout.ts';
 import { isSentinel, type Member, type Stack } from '../stack.ts';
 import { environmentOfPrograms } from './environment.ts';

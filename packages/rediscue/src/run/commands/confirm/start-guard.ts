@@ -1,5 +1,5 @@
-import { spawn } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
+import { spawn } from '../../../common/os/spawn.ts';
 import { until } from '../../../common/wait.ts';
 import { hasGuard } from '../../confirmation.ts';
 import { runErrors } from '../../errors.ts';

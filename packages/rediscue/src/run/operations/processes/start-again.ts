@@ -1,4 +1,4 @@
-import { type SpawnOptions, spawn } from 'node:child_process';
+import type { SpawnOptions } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, openSync, readFileSync, statSync } from 'node:fs';
 import { basename, isAbsolute, join, resolve } from 'node:path';
@@ -6,6 +6,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { knownDirectives } from '../../../common/known-directives.ts';
 import { argumentsOf, linkOf, procPath, statOf, statusOf } from '../../../common/os/proc.ts';
 import { againWithSudo } from '../../../common/os/root.ts';
+import { spawn } from '../../../common/os/spawn.ts';
 import { isSystemError, reason } from '../../../common/system-error.ts';
 import { writeWhole } from '../../../common/whole-file.ts';
 import { fromArgument, isExplained } from '../../../diagnose/causes/config/server-start.ts';
