@@ -18,6 +18,8 @@ const UnfinishedRun = z.object({
   needsSudo: z.boolean(),
   /** `partial-data`: a restore has emptied the server. `no-start`: a step that starts the server is left. */
   left: z.enum(['partial-data', 'moved-log', 'no-start']).nullable(),
+  /** Of a restore: the keys of the backup, or of the data before it if those were fewer. */
+  wholeKeys: z.number().optional(),
   /** The `run_id` of the server whose writes it has paused. */
   pausedId: z.string().nullable(),
 });

@@ -18,13 +18,13 @@ export async function readUnfinishedRuns(
 
 async function unfinished(run: KnownRun, own: string): Promise<UnfinishedRun[]> {
   const { id, title, target, servers = [], operations, outcome, startedAt, isUndoing } = run.record;
-  const { left, pausedId } = await leftBy(run);
+  const { left, pausedId, wholeKeys } = await leftBy(run);
   if (target === null || (outcome !== null && left === null && pausedId === null)) return [];
   const ofSteps = operations.flatMap(({ input }) => (input as { server?: unknown } | null)?.server ?? []);
   const stopped = outcome === null ? 'cut-off' : 'ended';
   return [
     {
-      ...{ id, title, target, startedAt, left, pausedId },
+      ...{ id, title, target, startedAt, left, pausedId, wholeKeys },
       project: run.project === own ? null : run.project,
       servers: [...new Set([...servers, ...ofSteps.filter((each) => typeof each === 'string')])],
       lastAt: new Date(changedAt(fileOf(runsOf(run.project), id))).toISOString(),
@@ -35,9 +35,13 @@ async function unfinished(run: KnownRun, own: string): Promise<UnfinishedRun[]> 
   ];
 }
 
-async function leftBy({ record, folder }: KnownRun): Promise<Pick<UnfinishedRun, 'left' | 'pausedId'>> {
+async function leftBy({ record, folder }: KnownRun): Promise<Pick<UnfinishedRun, 'left' | 'pausedId' | 'wholeKeys'>> {
   const { operations, steps, outcome } = record;
-  if (existsSync(partialFileIn(folder))) return { left: 'partial-data', pausedId: null };
+  const restore = operations.find(({ kind }) => kind === 'restore-server');
+  if (restore && existsSync(partialFileIn(folder))) {
+    const { keys, present } = restore.input as { keys: number; present: number | null };
+    return { left: 'partial-data', pausedId: null, wholeKeys: Math.min(keys, present || keys) };
+  }
   const present = operations[steps.findIndex(({ state }) => state === 'begun' || state === 'failed')];
   if (present?.kind === 'shrink-log') {
     const { pausedId, hasMoved } = await (await import('../operations/shrink-log.ts')).leftBy(present, folder);

@@ -6,24 +6,41 @@ import { agedText, ageOf } from '../backup/backups.ts';
 import { type CauseFinding, defineCause, type EndpointView } from '../define.ts';
 import type { ExampleFacts } from '../examples.ts';
 import { run as command, fix } from '../fixes/index.ts';
+import { keyCounts } from '../live/server.ts';
 
 const harms = {
   data: { severity: 'error', says: 'The server has only part of its data.' },
+  fewer: { severity: 'warning', says: 'The server has restarted since, and may still have only part of its data.' },
   down: { severity: 'critical', says: "It hasn't started Redis again." },
   log: { severity: 'critical', says: "The append-only file is still on another disk. Don't start Redis without it." },
   pause: { severity: 'critical', says: 'It pauses writes until the append-only file is rewritten.' },
 } as const;
 type Harm = keyof typeof harms;
 
+const stopsApp = (harm: Harm | null): boolean => harm !== null && harms[harm].severity === 'critical';
 const isDown = (at: EndpointView): boolean => !at.get('connect')?.used;
 
-function harmOf({ left, pausedId, lastAt, state }: UnfinishedRun, at: EndpointView): Harm | null {
+/** Undefined if the server doesn't say. */
+function hasRestarted({ startedAt }: UnfinishedRun, at: EndpointView): boolean | undefined {
+  const seconds = at.infoNumber('uptime_in_seconds');
+  return seconds === undefined ? undefined : (seconds + 2) * 1000 < ageOf(startedAt, at.nowMs);
+}
+
+/** A start may have loaded a whole snapshot, or the log of the half restore. */
+const isFullAgain = (run: UnfinishedRun, at: EndpointView): boolean =>
+  hasRestarted(run, at) === true && Number(keyCounts(at)?.keys) >= Number(run.wholeKeys);
+
+function harmOf(run: UnfinishedRun, at: EndpointView): Harm | null {
+  const { left, pausedId, lastAt, state } = run;
   // The write of a diagnosis waits in a pause, and may hold up its INFO.
   if (pausedId !== null && !isDown(at) && (at.info('run_id') ?? pausedId) === pausedId) return 'pause';
   if (left === 'moved-log') return 'log';
   // By then, somebody has probably repaired it by hand.
   if (state !== 'running' && ageOf(lastAt, at.nowMs) > dayMs) return null;
-  if (left === 'partial-data') return isDown(at) ? null : 'data';
+  if (left === 'partial-data') {
+    if (isDown(at) || isFullAgain(run, at)) return null;
+    return hasRestarted(run, at) ? 'fewer' : 'data';
+  }
   return left === 'no-start' && isDown(at) ? 'down' : null;
 }
 
@@ -31,13 +48,11 @@ function harmOf({ left, pausedId, lastAt, state }: UnfinishedRun, at: EndpointVi
 function isItsServer(run: UnfinishedRun, at: EndpointView, harm: Harm | null): boolean {
   if (run.project === null) return true;
   if (/^(?!localhost:)[\w-]+:\d+$/.test(at.subject)) return false;
-  const seconds = at.infoNumber('uptime_in_seconds');
-  if (seconds === undefined) return harm !== null && harm !== 'data';
-  return (seconds + 2) * 1000 >= ageOf(run.startedAt, at.nowMs);
+  return !(hasRestarted(run, at) ?? !stopsApp(harm));
 }
 
 function fixesFor(
-  { id, project, state, isUndoing, needsSudo }: UnfinishedRun,
+  { id, project, state, isUndoing, needsSudo, left }: UnfinishedRun,
   harm: Harm | null,
   at: EndpointView,
 ): Action[] {
@@ -50,14 +65,15 @@ function fixesFor(
   if (state === 'running') return [own('Wait for it, and read how it ended', 'history')];
   if (harm === 'log' && isDown(at)) return [own('Copy back the append-only file', 'run', 'undo', id)];
   if (isUndoing) return [own('Finish its undo', 'run', 'undo', id)];
-  return [own('Finish the run', 'run', 'resume', id), own('Undo the run', 'run', 'undo', id)];
+  const again = left === 'partial-data' ? '. That saves the present data, and replaces it with the backup' : '';
+  return [own(`Finish the run${again}`, 'run', 'resume', id), own('Undo the run', 'run', 'undo', id)];
 }
 
 function findingOf(run: UnfinishedRun, at: EndpointView): CauseFinding | null {
   const { id, title, project, state, lastAt, left, isUndoing } = run;
   const harm = harmOf(run, at);
   const ageMs = ageOf(lastAt, at.nowMs);
-  const isOpen = state === 'cut-off' || (left === 'partial-data' && ageMs < 7 * dayMs);
+  const isOpen = state === 'cut-off' || (left === 'partial-data' && ageMs < 7 * dayMs && !isFullAgain(run, at));
   if ((harm === null && !isOpen) || !isItsServer(run, at, harm)) return null;
   const which = `The ${isUndoing ? 'undo of' : 'run'} ${id}${project === null ? '' : ` in ${project}`}`;
   const how = state === 'running' ? 'is still going on' : `stopped halfway, ${agedText(ageMs)} ago`;
@@ -67,8 +83,8 @@ function findingOf(run: UnfinishedRun, at: EndpointView): CauseFinding | null {
     evidence: 'unfinishedRuns',
     severity: harm === null || state === 'running' ? 'warning' : harms[harm].severity,
     concerns: [at.subject],
-    explainsNothing: harm === null || harm === 'data',
-    sparesApp: harm === null || harm === 'data',
+    explainsNothing: !stopsApp(harm),
+    sparesApp: !stopsApp(harm),
     remedies: fixesFor(run, harm, at),
   };
 }
@@ -82,7 +98,9 @@ function example(changes: Partial<UnfinishedRun>, uptime = '86400'): ExampleFact
     ...changes,
   };
   return {
-    endpoints: { 'redis.example:6379': { info: { value: { uptime_in_seconds: uptime } } } },
+    endpoints: {
+      'redis.example:6379': { info: { value: { uptime_in_seconds: uptime, db0: 'keys=500,expires=0,avg_ttl=0' } } },
+    },
     machine: { unfinishedRuns: { runs: [run] } },
   };
 }
@@ -112,10 +130,15 @@ export default defineCause({
       { name: 'a restore was killed', facts: example({}), says: 'only part of its data', offers: 'Finish the run' },
       { name: 'it began in another folder', facts: example({ project: '/srv/shop' }), says: 'in /srv/shop' },
       { name: 'it goes on without its terminal', facts: example({ state: 'running' }), says: 'still going on' },
+      { name: 'the server has restarted, with few keys', facts: example({ wholeKeys: 900 }, '60'), says: 'may still' },
       { name: 'its undo was killed', facts: example({ isUndoing: true }), offers: 'Finish its undo' },
       { name: 'it was killed before it changed anything', facts: example({ left: null }), says: 'Its plan' },
     ],
     good: [
+      {
+        name: 'after Ctrl-C, a restart has brought all keys back',
+        facts: example({ state: 'ended', wholeKeys: 500 }, '60'),
+      },
       { name: 'a run of another server', facts: example({ target: 'redis://queue:6379', servers: ['queue:6379'] }) },
       { name: "another folder's run, before this server started", facts: example({ project: '/srv/blog' }, '60') },
       { name: 'a run that is going on, and holds nothing up', facts: example({ state: 'running', left: null }) },
