@@ -1,4 +1,4 @@
-import { appendFileSync, readFileSync, writeFileSync } from 'node:fs';
+import { appendFileSync, readFileSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterEach, beforeEach, expect, test } from 'vitest';
@@ -75,6 +75,15 @@ test('what was only in memory and is lost ends with 1, and the undo sets it agai
   expect(await run()).toEqual(ends(1, 'only in memory: user cron, set-max-intset-entries.'));
   expect(await run('', ['undo'])).toEqual(ends(0, 'Undone'));
   expect(String(await server.call('AUTH', 'cron', 'next'))).toBe('OK');
+});
+
+test('after a rewrite, a lost setting ends with 1, and an edited one is only listed', async ({ skip }) => {
+  await start({}, 'CONFIG REWRITE', 'CONFIG SET notify-keyspace-events Ex');
+  if (!(await countsSets())) skip();
+  appendFileSync(server.configFile, '\nset-max-intset-entries 100\n');
+  // Clearly newer than the server.
+  utimesSync(server.configFile, new Date(), new Date(Date.now() + 10_000));
+  expect(await run()).toEqual(ends(1, 'only in memory: notify-keyspace-events.'));
 });
 
 test('an edited setting is no failure', async () => {

@@ -7,6 +7,7 @@ import type { Journal } from '../journal.ts';
 import { loaded } from '../operations/processes/held.ts';
 import { readLive, saveLive } from '../operations/processes/live-settings.ts';
 import { primaryOf } from '../operations/replication/role.ts';
+import { runningStartOf } from '../saving/running-start.ts';
 import type { RunServer } from '../server.ts';
 import { steadily } from '../steadily.ts';
 import type { Tools } from '../tools.ts';
@@ -66,7 +67,9 @@ export async function compare(start: PlannedStart, before: Before, journal: Jour
       // Saving replaces the files, which may be the only copy.
       if (isWhole || isReplica || before.copy) carried.push(...(await carryPersistence(start, live, at, tools)));
       await saveLive(at, 'after', tools);
-      const now = { live: await readLive(at), version: versionIn(await at.info()) };
+      // After a rewrite, the time of the file shows no edit, but its lines may.
+      const started = before.byHand?.hasRewritten ? await runningStartOf(at, []) : null;
+      const now = { live: await readLive(at), version: versionIn(await at.info()), started };
       const { harms, notes } = differencesAfter(start, { ...before, live }, now, journal.record.id);
       verdict.harms.push(...harms);
       verdict.notes.push(...notes);

@@ -1,4 +1,5 @@
 import { canonicalName } from '../../common/known-directives.ts';
+import { fromArgument, type ServerStart } from '../../diagnose/causes/config/server-start.ts';
 import { listed } from '../../diagnose/causes/declared/server.ts';
 import type { Verdict } from '../guard/after.ts';
 import type { Info } from '../guard/reading.ts';
@@ -17,7 +18,7 @@ export const versionIn = (info: Info): string | undefined => info.get('valkey_ve
 export function differencesAfter(
   start: PlannedStart,
   before: Before & { live: Live },
-  { live: now, version }: { live: Live; version: string | undefined },
+  { live: now, version, started }: { live: Live; version: string | undefined; started: ServerStart | null },
   runId: string,
 ): Verdict {
   const { server } = start;
@@ -44,15 +45,17 @@ export function differencesAfter(
       summary: `${server} has started without its append-only file. To turn it on: rediscue run enable-persistence`,
     });
   for (const name of users) {
-    const [line, started] = linesOf(name);
-    if (line === '' || isOpen(line) || !isOpen(started)) continue;
+    const [line, next] = linesOf(name);
+    if (line === '' || isOpen(line) || !isOpen(next)) continue;
     const summary = `Anybody can log in to ${server} as \`${name}\` now, without a password.`;
-    if (isOpenedByMistake(line, started, start, before)) harms.push({ key: 'run/not-saved', summary });
+    if (isOpenedByMistake(line, next, start, before)) harms.push({ key: 'run/not-saved', summary });
     else notes.push(summary);
   }
 
+  const mayBeEdited = (name: string): boolean =>
+    isPlanned(start, 'settings') && (started === null || mayConfigure(started, canonicalName(name)));
   const isLostSetting = (name: string): boolean =>
-    byHand?.settings === true && !isPlanned(start, 'settings') && !judgedElsewhere.includes(canonicalName(name));
+    byHand?.settings === true && !mayBeEdited(name) && !judgedElsewhere.includes(canonicalName(name));
   // A restart may be meant to end a change that has locked the app out.
   const keepsUsers = !isPlanned(start, 'users') && before.tookApp === true && !start.mayLockOut;
   const isLostUser = (name: string): boolean =>
@@ -75,6 +78,9 @@ export function differencesAfter(
     notes.push(`If it is started with ${options.join(' or ')}, a restart undoes this. Change it there.`);
   return { harms, notes };
 }
+
+const mayConfigure = (start: ServerStart, setting: string): boolean =>
+  (start.lines?.some(({ name }) => canonicalName(name) === setting) ?? true) || fromArgument(start, setting) === 'yes';
 
 const namesOf = (users: readonly string[], settings: readonly string[]): string[] => [
   ...users.map((name) => `user ${name}`),

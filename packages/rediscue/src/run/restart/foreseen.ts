@@ -88,6 +88,8 @@ export async function foresee(
     name === 'appendonly' ? keepsLog : name === 'requirepass' && to === 'none' && keepsPassword;
   const warnings = [
     isOurStart && mayCopyByArgument(start) && formerReplicaNote,
+    ofFile.some((change) => change.name === 'requirepass' && isCarried(change)) &&
+      'Its file has no `requirepass`, but it keeps its password until Redis restarts again.',
     keepsLog &&
       '`appendonly` stays on until Redis restarts again: its file turns it off, but its usual command may not. ' +
         'If neither turns it on, turn it off now: rediscue config apply appendonly=no',
