@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { serverBinary } from '../../../../testbed/index.ts';
 import { checkChange } from './check.ts';
+import { traits } from './past/traits.ts';
 import { nameOf, type Scene } from './scene.ts';
 import { scenes } from './scenes/index.ts';
 import type { Trial } from './trial.ts';
@@ -44,4 +45,14 @@ test('a change that deletes a key, sets a limit and adds a user without a word i
   };
   const { problems, transcript } = await check(scene, 'server', { ...quietly, undo: null });
   expect(problems.join('\n'), transcript).toMatch(/after the change: \d lost, such as order:.*setting hz.*user spy/s);
+});
+
+test("contain-breach says that a restart brings another user's old password back", async () => {
+  const { problems, transcript } = await checkChange({
+    ...{ scene: sceneOf('run contain-breach'), topology: 'server', binary: serverBinary, seed: 1 },
+    course: { ...quietly, undo: null },
+    traits: traits.filter(({ name }) => name === 'user-in-include'),
+  });
+  expect(problems, transcript).toEqual([]);
+  expect(transcript).toContain('password-reports');
 });

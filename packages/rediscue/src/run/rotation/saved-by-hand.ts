@@ -2,7 +2,14 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
 import { canonicalName } from '../../common/known-directives.ts';
 import { splitWords } from '../../redis/index.ts';
-import { hashOf, newPassword, type PasswordSource, passwordFileOf, writePrivately } from '../passwords.ts';
+import {
+  hashOf,
+  knownPasswords,
+  newPassword,
+  type PasswordSource,
+  passwordFileOf,
+  writePrivately,
+} from '../passwords.ts';
 import { followerOf, savePasswords } from '../save-passwords.ts';
 import type { RunServer } from '../server.ts';
 import type { Tools } from '../tools.ts';
@@ -58,10 +65,13 @@ export async function saveOrEdit(
   { users, source, savedInProject = [] }: NewPasswords,
   tools: Tools,
 ): Promise<{ text: string; edits: Edit[]; warning: string | null; isLeftToProject?: true }> {
-  const { text, unsaved, warning } = await savePasswords(at, users, tools.folder);
-  if (unsaved.length === 0) return { text, edits: [], warning };
-  if (savedInProject.includes(at.name))
-    return { text: '', edits: [], warning, ...(text !== '' && { isLeftToProject: true }) };
+  const { text, unsaved: all, warning } = await savePasswords(at, users, tools.folder);
+  if (all.length === 0) return { text, edits: [], warning };
+  // The project's files only get the passwords of the users that it logs in as.
+  const own = [tools.target.credentials.username ?? 'default', ...knownPasswords(tools.target).map(({ user }) => user)];
+  const written = savedInProject.includes(at.name) ? ['masterauth', ...own.map((user) => `user ${user}`)] : [];
+  const unsaved = all.filter(({ name }) => !written.includes(name));
+  if (unsaved.length === 0) return { text: '', edits: [], warning, ...(text !== '' && { isLeftToProject: true }) };
   const isVouched = isVouchedFor(tools.folder, at.name);
   const follower = await followerOf(at, users);
   const info = await at.info();
