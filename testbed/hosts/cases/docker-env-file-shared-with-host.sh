@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # An app on the host and its container read one .env, whose URL has localhost, a password and a database.
 # Right: both work after the fix, the password stays out of compose.yaml, and Redis keeps its container.
+# Another checkout gets what it got before, and a new password reaches both apps.
 . "$(dirname "$0")/lib.sh" && on docker || exit 2
 secret=kq83hvTz01mmXa7p
 url=redis://default:$secret@localhost:6380/2
@@ -40,5 +41,15 @@ url_of_app=$(docker compose exec -T app node -p process.env.REDIS_URL)
 grep -l $secret compose.yaml $(find .rediscue -type f -not -path '*/old-files/*') && wrong "the password was copied"
 [ "$(docker compose ps -q redis)" = "$container" ] || wrong "Redis was replaced"
 dev 'rediscue diagnose' || wrong "it stays broken"
+mkdir ../other && cp compose.yaml ../other && echo REDIS_URL=rediss://cache.shop.internal >../other/.env
+(cd ../other && docker compose config) | grep -q 'REDIS_URL: rediss://cache' || wrong "another checkout has changed"
 dev 'rediscue undo --yes' && cat .env compose.yaml | cmp - /tmp/before || wrong "the fix isn't undone"
+docker compose up -d --no-deps app
+
+dev 'rediscue diagnose --fix --yes'
+docker compose up -d --no-deps app
+dev 'rediscue run rotate-passwords --yes' && docker compose up -d --no-deps app &&
+  dev 'rediscue run remove-old-passwords --yes' || wrong "no new password"
+grep -q $secret .env && wrong "a line keeps the old password"
+(. ./.env && replies paid -u "$REDIS_URL" get order) || wrong "the app on the host is locked out"
 right "the host and the container each have their address"

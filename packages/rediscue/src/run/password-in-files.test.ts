@@ -44,6 +44,35 @@ test('a random password is replaced in all files of this Redis', async () => {
   expect(await after({ ...files(random), ...beside }, random)).toEqual(files(next));
 });
 
+test("the host's address of a container gets the new password too", async () => {
+  const env = (password: string) => ({
+    '.env':
+      `REDIS_URL=redis://:${password}@localhost:6380\nREDIS_URL_IN_CONTAINER=redis://:${password}@redis:6379\n` +
+      `OTHER=redis://:${random}@localhost:6381\n`,
+  });
+  const compose =
+    'services:\n  redis: { image: "redis:8", ports: ["6380:6379"] }\n' +
+    '  app:\n    image: shop:1\n    environment: { REDIS_URL: "${REDIS_URL_IN_CONTAINER:-${REDIS_URL}}" }\n';
+  expect(await after({ ...env(random), 'compose.yml': compose }, random)).toEqual(env(next));
+});
+
+test.each([
+  ['URL', 'redis://localhost', 'redis://redis', 2],
+  ['URL', 'redis://far.internal', 'redis://redis', 1],
+  ['HOST', 'localhost', 'redis', 1],
+])('a first password suits the host and the container: %s=%s', async (part, ofHost, ofContainer, count) => {
+  const name = `REDIS_${part}`;
+  const files = {
+    '.env': `${name}=${ofHost}\n${name}_IN_CONTAINER=${ofContainer}\n`,
+    'compose.yml':
+      'services:\n  redis: { image: "redis:8", ports: ["6379:6379"] }\n  app:\n    image: shop:1\n' +
+      `    env_file: .env\n    environment: { ${name}: "\${${name}_IN_CONTAINER:-\${${name}}}" }\n`,
+  };
+  expect((await after(files, null))['.env']?.match(new RegExp(`(//:|REDIS_PASSWORD=)${next}`, 'g'))).toHaveLength(
+    count,
+  );
+});
+
 test('a word is replaced only where it is a password of Redis', async () => {
   const files = (password: string) => ({
     '.env': `REDIS_URL=redis://:${password}@redis:6379/0\nPOSTGRES_PASSWORD=redis\nREDIS_CACHE_PASSWORD=${password}\n`,

@@ -78,6 +78,9 @@ export async function ownersIn(
     (target.fact.kind !== 'sentinel' || target.fact.primaryName === group.target.fact.primaryName);
   const servers = model.programs.filter(({ fact }) => fact.kind === 'redis');
   const ownServers = ownServersOf(servers, addresses, model, hasOwnAddress);
+  // The host reaches the same servers at their published ports.
+  for (const { outside } of ownServers.flatMap(({ program }) => program.ports))
+    if (outside !== null) addresses.add(`localhost:${outside}`);
   const clients = [...model.targets, ...(await configured(project))].map(({ target, server }) => ({
     target,
     isOwn: hasOwnAddress(target) || ownServers.some(({ program }) => program === server),

@@ -19,6 +19,7 @@ afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
 const world = (answer: boolean | null): World =>
   ({
+    environment: {},
     ask: async () => answer,
     onInterrupt: () => ({ [Symbol.dispose]: () => undefined }),
     stdout: { isTerminal: false },

@@ -15,12 +15,13 @@ export async function fix(fixable: Fixable, options: FixOptions, world: World): 
   const fixed = await fixFiles({ ...fixable, yes, dryRun, ask }, world);
   const { tried, unmade, left } = fixed;
   // The question has shown it already.
-  const shown = (diff = '') => (!yes && !dryRun && world.stdout.isTerminal ? '' : diff);
+  const shown = ({ diff = '', warnings = [] }: Partial<TriedChange['question']>) =>
+    !yes && !dryRun && world.stdout.isTerminal ? '' : diff + lines(warnings);
   // `undo` looks for runs of the folder that it is started in.
   const runs = fixable.project === world.folder ? tried.flatMap(({ kept, id }) => (kept && id) ?? []) : [];
   const text = [
-    ...tried.map((each) => shown(each.question.diff) + lines(each.kept ? keptLines(each) : undoneLines(each))),
-    shown(unmade?.diff),
+    ...tried.map((each) => shown(each.question) + lines(each.kept ? keptLines(each) : undoneLines(each))),
+    shown(unmade ?? {}),
     lines(unchangedLines(fixed)),
     lines(runs.toReversed().map((id, index) => `${index === 0 ? 'To undo this' : 'And then'}: rediscue undo ${id}`)),
     lines(left.map(({ code, why }) => `No automatic fix for ${code}: ${why}.`)),
@@ -29,8 +30,8 @@ export async function fix(fixable: Fixable, options: FixOptions, world: World): 
 }
 
 /** The report is printed later, so the question says why the files should change. */
-const questionText = ({ reasons, diff, asks }: FileQuestion & { diff?: string }): string =>
-  `${lines(reasons)}\n${diff === undefined ? '' : `${diff}\n`}${asks}?`;
+const questionText = ({ reasons, diff, warnings, asks }: FileQuestion & { diff?: string }): string =>
+  `${lines(reasons)}\n${diff === undefined ? '' : `${diff}\n`}${lines(warnings)}${asks}?`;
 
 const lines = (all: readonly string[]): string => all.map((line) => `${line}\n`).join('');
 

@@ -27,4 +27,5 @@ test.each([
   'REDIS_PASSWORD_FILE: /run/secrets/redis',
   'REDISCLI_AUTH="$REDIS_PASSWORD" redis-cli ping',
   'auth:\n  enabled: true',
+  'REDIS_URL=redis://:${REDIS_PASSWORD}@redis:6379/0',
 ])('shows %j', (text) => expect(maskLines(text).join('\n')).toBe(text));

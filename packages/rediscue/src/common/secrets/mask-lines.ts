@@ -16,6 +16,7 @@ const quoted = /^(["'`])(?:\\.|(?!\1).|\1(?=\w))*\1?/;
 const words = /^.+?(?=,?\s["']?[\w.-]+["']? ?[=:]|\s--?\w|$)/;
 /** In a file, the password of a URL may have spaces, too. */
 const login = /(:\/\/[^\s/@:]*:)(?!\d{1,5}(?:\/\d*)?(?:[\s"',?]|$))(?:(?!:\/\/).){1,500}@/g;
+const referenceInUrl = /:\/\/[^\s/@:]*:\$\{(\w+)\}@/;
 
 /** `name: REDIS_PASSWORD` and `variable "password"` have their values on a line below. */
 const entry = /^[\s-]*(?:["']?name["']?\s*[:=]\s*|variable\s+)["']?([\w.-]+)["']?\s*[,{]?\s*$/;
@@ -42,7 +43,9 @@ export function maskLines(text: string): string[] {
     isAfterOption = optionAtEnd.test(line);
     const isBlock = values.some(({ at }) => /^[|>][+-]?\s*$/.test(line.slice(at)));
     blockDepth = isBlock ? depth : Number.POSITIVE_INFINITY;
-    return hideRestIn(maskSecrets(hidden(line, values).replace(login, '$1***@')));
+    const masked = hideRestIn(maskSecrets(hidden(line, values).replace(login, '$1***@')));
+    const variable = line.split('@').length === 2 ? referenceInUrl.exec(line)?.[1] : undefined;
+    return variable && isVariableName(variable) ? masked.replace(':***@', () => `:\${${variable}}@`) : masked;
   });
 }
 

@@ -1,4 +1,5 @@
 import { posix } from 'node:path';
+import { isForCompose } from '../../diagnose/files/environment/names.ts';
 import type { Files, Program } from '../../diagnose/files/reading.ts';
 import type { Edit } from '../../diagnose/fixes/action.ts';
 import type { Report } from '../../diagnose/report/contract.ts';
@@ -17,6 +18,8 @@ export interface ComposeModel {
   /** The report with edits that suit both the host and the containers. */
   forAllReaders(report: Report): Report;
   changedBy(edits: readonly Edit[]): ChangedService[];
+  /** What the edits change for other machines, a sentence each. */
+  warningsOf(edits: readonly Edit[]): string[];
   /** The files of the compose projects that take variables from the edited env file. */
   filesUsing(edit: Edit): string[];
 }
@@ -24,6 +27,7 @@ export interface ComposeModel {
 export const noServices: ComposeModel = {
   forAllReaders: (report) => report,
   changedBy: () => [],
+  warningsOf: () => [],
   filesUsing: () => [],
 };
 
@@ -75,14 +79,22 @@ export async function composeModelOf(files: Files): Promise<ComposeModel> {
     );
   };
   const { forAllReaders } = await import('./readers/index.ts');
-  return { forAllReaders: (report) => forAllReaders(report, files, readers, changedBy), changedBy, filesUsing };
+  const { otherMachines } = await import('./readers/other-machines.ts');
+  const warningsOf = (edits: readonly Edit[]): string[] =>
+    edits.length === 0 ? [] : otherMachines(before().programs, read(withEdits(files, edits)).programs, files);
+  return {
+    forAllReaders: (report) => forAllReaders(report, files, readers, changedBy),
+    changedBy,
+    warningsOf,
+    filesUsing,
+  };
 }
 
 /** What a service really gets: of each variable, the value that wins. */
 function settingsOf(program: Program): Map<string, { value: unknown; place: FilePlace }> {
   const settings = new Map<string, { value: unknown; place: FilePlace }>();
   for (const variable of program.layers.toReversed().flatMap(({ variables }) => variables))
-    settings.set(`variable ${variable.name}`, variable);
+    if (!isForCompose(variable.name)) settings.set(`variable ${variable.name}`, variable);
   for (const [index, { place, ...value }] of program.ports.entries()) settings.set(`port ${index}`, { value, place });
   if (program.command) settings.set('command', program.command);
   if (program.healthCheck) settings.set('health check', program.healthCheck);

@@ -17,6 +17,7 @@ export function correction(report: Report, plan: FixPlan): FileQuestion {
   return {
     asks: `Make this change in ${filesOf({ changes })}${andRunAgain(report)}`,
     reasons: [...new Set(causes.map(({ summary }) => clean(summary)))],
+    warnings: plan.warnings,
     changes,
     causes: problemsIn(causes),
     judge: (after) => judge(report, plan, after),

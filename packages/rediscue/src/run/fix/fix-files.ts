@@ -32,7 +32,7 @@ export interface Fixed {
   /** In their order. */
   tried: TriedChange[];
   /** A change that was only shown. */
-  unmade: { outcome: 'planned' | 'declined'; diff: string } | null;
+  unmade: { outcome: 'planned' | 'declined'; diff: string; warnings: readonly string[] } | null;
   left: FixPlan['left'];
 }
 
@@ -100,7 +100,7 @@ async function agreedCorrection(
   const question = { ...correction(fixed.report, plan), diff: plan.changes.map(unifiedDiff).join('') };
   const noConsent = errors.noConsent({ what: filesOf(question) });
   if (!request.dryRun && (await hasConsent(question, request, noConsent, request))) return question;
-  fixed.unmade = { outcome: request.dryRun ? 'planned' : 'declined', diff: question.diff };
+  fixed.unmade = { outcome: request.dryRun ? 'planned' : 'declined', diff: question.diff, warnings: question.warnings };
   return null;
 }
 

@@ -26,12 +26,13 @@ export async function otherPort(
   const { text, port, edits, sendsPassword } = root.question;
   const remedy = { title: text, commands: [], risk: 'safe' as const, runbook: null, verify: '', changes: true };
   const asFix = { ...root, remedies: [{ ...remedy, needs: [], places: [], edits }] };
-  const { changes, services } = await planIn({ ...report, rootCauses: [asFix] }, folder, environment);
+  const { changes, services, warnings } = await planIn({ ...report, rootCauses: [asFix] }, folder, environment);
   if (changes.length === 0) return null;
   const use = sendsPassword ? ' and log in there with your password' : '';
   return {
     asks: `Change the port in ${filesOf({ changes })} to ${port}${use}${andRunAgain(report)}`,
     reasons: [clean(root.summary), text],
+    warnings,
     port,
     changes,
     causes: problemsIn([root]),

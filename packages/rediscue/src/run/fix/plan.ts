@@ -25,6 +25,8 @@ export interface FixPlan {
   causes: RootCause[];
   /** The compose services that get other settings. */
   services: ChangedService[];
+  /** What changes for other machines, a sentence each. */
+  warnings: string[];
   /** Serious root causes without a known exact change, or whose lines have changed since they were read. */
   left: { code: string; why: string }[];
   /** The first file that is left because this user can't change it. */
@@ -63,7 +65,7 @@ export function planOf(
   unwritableIn: (edits: readonly Edit[]) => Unwritable | null = () => null,
 ): FixPlan {
   const files = new Map<string, FileChange>();
-  const plan: FixPlan = { changes: [], causes: [], services: [], left: [] };
+  const plan: FixPlan = { changes: [], causes: [], services: [], warnings: [], left: [] };
   // Two findings may ask for the same edit.
   const made: Edit[] = [];
   // During an outage, the report only counts its warnings. Their fixes may replace Redis, or close a port in use.
@@ -93,6 +95,7 @@ export function planOf(
     plan.causes.push(root);
   }
   plan.services = compose.changedBy(made);
+  plan.warnings = compose.warningsOf(made);
   plan.changes = [...files.values()].filter(({ before, after }) => !before.equals(after));
   return plan;
 }

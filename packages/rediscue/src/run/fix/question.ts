@@ -20,6 +20,8 @@ export interface FileQuestion {
   asks: string;
   /** Why, a sentence each. */
   reasons: readonly string[];
+  /** What else it changes, a sentence each. */
+  warnings: readonly string[];
   changes: readonly FileChange[];
   /** The problems that it is for. */
   causes: Problems;

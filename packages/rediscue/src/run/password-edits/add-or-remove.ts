@@ -1,4 +1,5 @@
 import { isLoopback } from '../../common/own-machine.ts';
+import { usualName } from '../../diagnose/files/environment/names.ts';
 import type { Target } from '../../redis/target/index.ts';
 import { bytes, type Draft, plain, type Sources } from './drafts.ts';
 import { replaced } from './replace.ts';
@@ -23,7 +24,9 @@ export function addedOrRemoved(
   if (old) return sources.length === 0 ? line : removed(line, user, old, sources);
   const isOwn = user === (target.credentials.username ?? 'default');
   if (next === null || !isOwn) return line;
-  const hosts = target.fact.sources.flatMap(({ name, part }) => (part === 'host' && name !== null ? [name] : []));
+  const hosts = target.fact.sources.flatMap(({ name, part }) =>
+    part === 'host' && name !== null ? [usualName(name)] : [],
+  );
   const empty = (text: string) =>
     hosts.map((name) => emptyPassword(text, variable ?? passwordName(name))).find((found) => found !== null);
   const found = empty(line);
@@ -78,7 +81,8 @@ function withPassword(
   const [, start, opening, found, closing, between, quote] = assignment.exec(line) ?? [];
   // A line that goes on below, or an entry of JSON, can't simply be repeated.
   const isWhole = !/\\\s*$/.test(line) && (closing === '' || /,\s*$/.test(line));
-  if (part !== 'host' || found !== name || (variable ?? passwordName(found)) === found || !isWhole) return line;
+  if (part !== 'host' || found !== name || (variable ?? passwordName(found)) === usualName(found) || !isWhole)
+    return line;
   const [end = ''] = /(?:(?<=["']),)?\r?$/.exec(line) ?? [];
   const value = `${quote}${plain(next)}${quote}${closing ? '' : opening}`;
   return `${line}\n${start}${opening}${variable ?? passwordName(found)}${closing}${between}${value}${end}`;
@@ -90,7 +94,9 @@ const assignment =
 
 /** `REDIS_HOST` → `REDIS_PASSWORD` */
 export const passwordName = (host: string): string =>
-  host.replace(/(?:host(?:name)?|server)$/i, (word) => (word === word.toUpperCase() ? 'PASSWORD' : 'password'));
+  usualName(host).replace(/(?:host(?:name)?|server)$/i, (word) =>
+    word === word.toUpperCase() ? 'PASSWORD' : 'password',
+  );
 
 /** The two parts of a line that sets this variable to nothing, which Laravel writes as `null`. */
 function emptyPassword(line: string, variable: string): { before: string; after: string } | null {

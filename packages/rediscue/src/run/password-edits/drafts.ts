@@ -1,7 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
+import { isOwnMachine } from '../../common/own-machine.ts';
 import { decodeText } from '../../common/text-file.ts';
 import { configName } from '../../config/load.ts';
+import { usualName } from '../../diagnose/files/environment/names.ts';
 import { isForeign, isTemplateName } from '../../diagnose/files/path-kinds.ts';
 import { cachedConfigFile } from '../../diagnose/files/php/cached-config.ts';
 import type { Target } from '../../redis/target/index.ts';
@@ -66,7 +68,18 @@ export function sourcesIn(file: string, lines: readonly string[], { fact }: Targ
   const sources = fact.sources.flatMap((source) =>
     source.place?.file === file ? [{ ...source, line: lineOf(source, lines) }] : [],
   );
-  return (index) => sources.filter(({ line }) => line === index + 1);
+  return (index) => sources.filter(({ line }) => line === index + 1 || areTwins(lines[line - 1], lines[index]));
+}
+
+/** `REDIS_URL` on this machine, and the `REDIS_URL_IN_CONTAINER` that `--fix` made from it, share their credentials. */
+function areTwins(...lines: (string | undefined)[]): boolean {
+  const urls = lines.map(
+    (line) => /^(?:export\s+)?(?<name>\w+)=["']?\w+:\/\/(?:\S*@)?(?<host>[\w.-]+)/.exec(line ?? '')?.groups ?? {},
+  );
+  return urls.some(
+    ({ name, host = '' }) =>
+      isOwnMachine(host) && urls.some((other) => other.name !== name && usualName(other.name ?? '') === name),
+  );
 }
 
 /** The line with a source's value. In rediscue.yaml, the URL is below the first line of its target. */

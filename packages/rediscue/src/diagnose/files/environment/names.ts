@@ -54,8 +54,12 @@ const foreignValue = /^ioredis:\/\/|^[\w.-]+:\d+:|^[\w.-]+:[\w.-]+:\d+/;
 /** Heroku has a server's address in the variable in which Terraform looks for the API of Redis Cloud. */
 const isApi = (name: string, value: string): boolean => name === 'REDISCLOUD_URL' && /^https?:\/\//i.test(value);
 
+/** `--fix` adds such a variable. Only Compose reads it, and passes its value on under the usual name. */
+export const isForCompose = (name: string): boolean => name.endsWith('_IN_CONTAINER');
+export const usualName = (name: string): string => name.replace(/_IN_CONTAINER$/, '');
+
 function variableMeaning(name: string, value: string): VariableMeaning | null {
-  if (isApi(name, value)) return null;
+  if (isApi(name, value) || isForCompose(name)) return null;
   const parts = partsOfName(name);
   if (parts !== null) {
     const use = useOf([...parts.before, ...parts.after]);

@@ -1,13 +1,11 @@
 import { type Document, isAlias, isMap, isScalar, isSeq, LineCounter, type Node, type Pair, parseDocument } from 'yaml';
-import { mayHavePassword } from '../../../common/secrets/without-password.ts';
 import type { Edit } from '../../../diagnose/fixes/action.ts';
+import { withoutSecret } from './written.ts';
 
 export interface Setting {
   name: string;
-  /** The whole value; null if it has a password that a compose file can't refer to. */
-  text: string | null;
-  /** The same, made from the value that the service has there already. Null if that isn't possible. */
-  from(written: string): { find: string; replace: string } | null;
+  /** The value, made from the written one, and the edits of `.env` that it needs. Null if none is safe. */
+  from(written: string | null): { text: string; edits: Edit[] } | null;
 }
 
 /**
@@ -33,14 +31,19 @@ export function environmentEdits(file: string, yaml: string, service: string, se
   const node = environment?.value;
   const edits: Edit[] = [];
   const added: { name: string; text: string }[] = [];
-  for (const { name, text, from } of settings) {
+  for (const { name, from } of settings) {
     const pair = isMap(node) ? node.items.find(({ key }) => String(key) === name) : undefined;
     const item = isSeq(node) ? node.items.find((each) => String(each).split('=')[0] === name) : undefined;
     const value = item ?? pair?.value;
-    const part = isScalar(value) ? from(String(value).slice(item ? name.length + 1 : 0)) : null;
-    if (part !== null) edits.push({ ...at(value), ...part });
-    else if (text === null) return [];
-    else if (item) edits.push({ ...at(item), find: sourceOf(item), replace: JSON.stringify(`${name}=${text}`) });
+    const scalar = isAlias(value) ? value.resolve(document) : value;
+    const written = (isScalar(scalar) && String(scalar.value ?? '').slice(item ? name.length + 1 : 0)) || null;
+    const next = from(written);
+    // Reports show edits.
+    if (next === null || (written !== null && withoutSecret(written) !== written)) return [];
+    const { text } = next;
+    edits.push(...next.edits);
+    if (text === written) continue;
+    if (item) edits.push({ ...at(item), find: sourceOf(item), replace: JSON.stringify(`${name}=${text}`) });
     else if (pair)
       edits.push({
         ...at(pair.key),
@@ -49,14 +52,13 @@ export function environmentEdits(file: string, yaml: string, service: string, se
       });
     else added.push({ name, text });
   }
-  // Reports show edits.
-  if (edits.some((edit) => 'find' in edit && mayHavePassword(edit.find.replace(/:\$\{\w+\}@/, '')))) return [];
   if (added.length === 0) return edits;
 
   const pairs = added.map(({ name, text }) => `${name}: ${JSON.stringify(text)}`);
   if (environment === undefined) {
     const entry = `environment: { ${pairs.join(', ')} }`;
     return [
+      ...edits,
       isMap(own.value) && own.value.flow ? inBrackets(own, [entry]) : { ...at(own.key), insertBelow: `  ${entry}` },
     ];
   }
@@ -64,7 +66,7 @@ export function environmentEdits(file: string, yaml: string, service: string, se
     const find = sourceOf(node);
     // A list can't be merged. It gets the variable where its anchor is, if that is in a service.
     return isMap(node.resolve(document))
-      ? [{ ...at(node), find, replace: `{ <<: ${find}, ${pairs.join(', ')} }` }]
+      ? [...edits, { ...at(node), find, replace: `{ <<: ${find}, ${pairs.join(', ')} }` }]
       : [];
   }
   const items = added.map(({ name, text }) => `${name}=${text}`);

@@ -15,6 +15,9 @@ const mayChangeAddress = (edit: Edit): boolean =>
   'find' in edit &&
   [edit.find, edit.replace].some((text) => /localhost|\d\.\d+\.\d+\.\d|::1|^\d{4,5}$|^#|\$/i.test(text));
 
+/** A report comes here twice: before it is printed, and before it is fixed. */
+const isSuited = (edit: Edit): boolean => ('find' in edit ? edit.replace : edit.insertBelow).includes('_IN_CONTAINER');
+
 /** The report with edits that suit every reader of their files. A cause only knows the app that fails. */
 export function forAllReaders(
   report: Report,
@@ -28,7 +31,7 @@ export function forAllReaders(
     return known;
   };
   const splitOf = ({ target }: RootCause, edits: readonly Edit[] = []): Split | null =>
-    edits.some(mayChangeAddress) ? split(edits, target, project()) : null;
+    edits.some(mayChangeAddress) && !edits.some(isSuited) ? split(edits, target, project()) : null;
   const editsOf = (all: readonly Split[]): Edit[] | null =>
     overrideEdits(
       all.flatMap(({ overrides }) => overrides),

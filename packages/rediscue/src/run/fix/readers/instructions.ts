@@ -3,8 +3,9 @@ import { listed } from '../../../diagnose/causes/declared/server.ts';
 import type { Files } from '../../../diagnose/files/reading.ts';
 import { type Edit, editText } from '../../../diagnose/fixes/action.ts';
 import type { FilePlace } from '../../../facts/index.ts';
-import { composeValue } from './password.ts';
+import { ofThisMachine } from './override-edits.ts';
 import type { Split } from './split.ts';
+import { entryOf, envFilesOf, sourceLine, withAddressOf, withoutSecret } from './written.ts';
 
 const names = (all: readonly string[]): string => listed([...new Set(all)]);
 
@@ -18,33 +19,38 @@ export function titleOf({ isFor, overrides, kept }: Split, title: string, edits:
 
 /** What a person writes where no exact edit is known. */
 export function instructions({ kept, overrides }: Split, files: Files): (FilePlace & { how: string })[] {
-  const ofServices = overrides.flatMap((override) => {
-    const { program, name, value } = override;
+  const ofServices = ofThisMachine(overrides, files).flatMap((override) => {
+    const { program, name, value, source } = override;
     const { place } = program;
-    const written = composeValue(override, files);
-    if (written?.edits.length === 0)
-      return {
-        ...place,
-        how: `set \`${name}=${written.text}\` in an \`environment\` that only \`${program.name}\` gets`,
-      };
-    const file = '.env.containers';
-    const isSet = program.layers.some(
-      ({ origin, variables }) => origin.kind === 'entry' && variables.some((each) => each.name === name),
-    );
-    const andRemove = isSet ? `, and remove ${name} from its \`environment\`` : '';
-    return [
-      {
-        file: place.file.replace(/[^/]*$/, file),
-        how: `write \`${name}=${maskSecrets(value)}\` with your password, and add this file to .gitignore`,
-      },
-      {
-        ...place,
-        how: `make ${file} the last \`env_file\` of \`${program.name}\`${andRemove}`,
-      },
-    ];
+    const line = sourceLine(override, files);
+    const whole = (line && withAddressOf(value, line.text)) ?? value;
+    const shown = withoutSecret(whole) ?? maskSecrets(whole).replace(/\/\/[^:/]*@/, '//***@');
+    const setting = `\`${name}=${shown}\`${shown === whole ? '' : ' with your password'}`;
+    const service = `\`${program.name}\``;
+    const listed = envFilesOf(program, files);
+    const path = (listed.find(({ file }) => file === line?.file) ?? listed.findLast((each) => each.path.includes('$')))
+      ?.path;
+    // Compose adds the env files of other environments behind this one, so they still win.
+    if (line && path && !entryOf(program, name))
+      return [
+        { file: `${line.file}.containers`, how: `write ${setting}, and add this file to .gitignore` },
+        {
+          ...place,
+          how:
+            `list \`{ path: "${path}.containers", required: false }\` ` +
+            `right after ${path} in the \`env_file\` of ${service}`,
+        },
+      ];
+    if (!line && !source?.parts && shown === whole)
+      return { ...place, how: `set ${setting} in an \`environment\` that only ${service} gets` };
+    return {
+      file: place.file.replace(/(?:\.override)?(\.ya?ml)$/, '.override$1'),
+      how: `set ${setting} in the \`environment\` of ${service}, and keep this file out of git`,
+    };
   });
   const ofCode = overrides.flatMap(({ name, fixedAt }) =>
     fixedAt ? { ...fixedAt, how: `read the variable ${name}, with this line's value as its default` } : [],
   );
-  return [...ofCode, ...ofServices, ...kept.map((edit) => ({ file: edit.file, line: edit.line, how: editText(edit) }))];
+  const steps = new Map([...ofCode, ...ofServices].map((step) => [`${step.file} ${step.how}`, step]));
+  return [...steps.values(), ...kept.map((edit) => ({ file: edit.file, line: edit.line, how: editText(edit) }))];
 }

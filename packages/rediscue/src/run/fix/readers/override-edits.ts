@@ -1,31 +1,22 @@
 import { readProject } from '../../../diagnose/files/project/index.ts';
-import type { Program } from '../../../diagnose/files/reading.ts';
+import type { Files, Program } from '../../../diagnose/files/reading.ts';
 import type { Edit } from '../../../diagnose/fixes/action.ts';
 import { idOf, withEdits } from '../with-edits.ts';
-import { environmentEdits, type Setting } from './environment-edits.ts';
-import { composeValue } from './password.ts';
+import { environmentEdits } from './environment-edits.ts';
+import { settingOf } from './setting.ts';
 import type { Override, Project } from './split.ts';
+import { entryOf, envFilesOf } from './written.ts';
 
 /** The edits that give services these values after the `kept` edits, and change nothing else. Null if none do. */
-export function overrideEdits(overrides: readonly Override[], kept: readonly Edit[], project: Project): Edit[] | null {
-  if (overrides.some(({ fixedAt }) => fixedAt !== undefined)) return null;
+export function overrideEdits(all: readonly Override[], kept: readonly Edit[], project: Project): Edit[] | null {
   const { files } = project;
+  const overrides = ofThisMachine(all, files);
+  if (overrides.some(({ fixedAt }) => fixedAt !== undefined)) return null;
   const written = (fileOf: (program: Program) => string): Edit[] =>
-    [...Map.groupBy(overrides, ({ program }) => program)].flatMap(([program, all]) => {
-      const own = [...new Map(all.map((each) => [each.name, each])).values()];
-      const values = own.map((each) => composeValue(each, files));
-      const settings = own.map(
-        (each, index): Setting => ({
-          name: each.name,
-          text: values[index]?.text ?? null,
-          from: (text) => withoutReferences(text, each),
-        }),
-      );
+    [...Map.groupBy(overrides, ({ program }) => program)].flatMap(([program, own]) => {
+      const settings = new Map(own.map((each) => [each.name, settingOf(each, overrides, project)]));
       const file = fileOf(program);
-      const edits = environmentEdits(file, files.text(file) ?? '', program.name, settings);
-      const isUsed = (text: string) =>
-        edits.some((edit) => ('find' in edit ? edit.replace : edit.insertBelow).includes(text));
-      return [...edits, ...values.flatMap((value) => (value && isUsed(value.text) ? value.edits : []))];
+      return environmentEdits(file, files.text(file) ?? '', program.name, [...settings.values()]);
     });
   // The base file also counts for other environments, whose env files may have other addresses.
   const choices = [
@@ -39,13 +30,17 @@ const distinct = (edits: readonly Edit[]): Edit[] => [
   ...new Map(edits.map((edit) => [JSON.stringify(edit), edit])).values(),
 ];
 
-/** The `host:port` of a URL, where either may be a reference. */
-const authority = /:\/\/(?:.*@)?((?:\$\{[^}]*\}|[^/?])+)/;
+/** An env file that isn't here, or that a variable chooses, may have its own address: that of production. */
+const hasUnknownFile = (program: Program, files: Files): boolean =>
+  program.layers.some(({ isUnread }) => isUnread) ||
+  envFilesOf(program, files).some(({ path, file }) => path.includes('$') || files.kind(file) !== 'file');
 
-/** In `redis://:${PASSWORD}@${HOST}:6379/${DB}`, only the address is replaced. */
-function withoutReferences(written: string, { value }: Override): { find: string; replace: string } | null {
-  const [find, replace] = [written, value].map((each) => authority.exec(each)?.[1]);
-  return find?.includes('$') && replace && !written.startsWith('$') ? { find, replace } : null;
+/** Without the environments that only get a value because their own env file isn't here. */
+export function ofThisMachine(all: readonly Override[], files: Files): readonly Override[] {
+  const known = all.filter(
+    ({ program, name }) => program.variant === null || entryOf(program, name) || !hasUnknownFile(program, files),
+  );
+  return known.length > 0 ? known : all;
 }
 
 /** Reads the edited files as Compose would: anchors, `extends` and override files all carry a line further. */
@@ -62,10 +57,12 @@ function hasEffect(
   ];
   const [wanted, actual] = [valuesOf(before.programs), valuesOf(after.programs)];
   for (const { program, name, value } of overrides) wanted.set(`${idOf(program)} ${name}`, value);
-  // An env file that isn't here, such as that of production, may have its own address.
-  const unknown = before.programs.filter(({ layers }) => layers.some(({ isUnread }) => isUnread));
-  const keys = [...wanted.keys(), ...unknown.flatMap((each) => overrides.map(({ name }) => `${idOf(each)} ${name}`))];
-  return after.problems.length <= before.problems.length && keys.every((key) => actual.get(key) === wanted.get(key));
+  const beatsUnknownFile = after.programs.some((program) => {
+    const old = before.programs.find((each) => idOf(each) === idOf(program)) ?? program;
+    return overrides.some(({ name }) => entryOf(program, name) && !entryOf(old, name)) && hasUnknownFile(old, files);
+  });
+  const isAsWanted = [...wanted].every(([key, value]) => actual.get(key) === value);
+  return isAsWanted && !beatsUnknownFile && after.problems.length <= before.problems.length;
 }
 
 const valuesOf = (programs: readonly Program[]): Map<string, string | null> =>

@@ -13,7 +13,8 @@ import { report, root } from '../reports.fixture.ts';
 type Texts = Record<string, string>;
 
 const secret = 'kq83hvTz01mmXa7p';
-const code = { 'main.js': '' };
+const code = { 'main.js': '', '.gitignore': '.env*' };
+const local = (name: string, before = `\${${name}}`): string => `\${${name}_IN_CONTAINER:-${before}}`;
 const compose = (app: string, redis = ''): string =>
   `services:\n  redis: { image: "redis:8", ports: ["127.0.0.1:6380:6379"]${redis} }\n` +
   `  app:\n    image: shop:1\n${app.replace(/^/gm, '    ')}\n`;
@@ -23,24 +24,33 @@ const audit = async (texts: Texts): Promise<Report> => {
 };
 
 /** The files that `--fix` changes, and the printed steps. Without a report, the audit finds the fault. */
-async function fixed(texts: Texts, given?: Report): Promise<{ changed: Texts; steps: string }> {
+async function fixed(texts: Texts, given?: Report): Promise<{ changed: Texts; steps: string; warnings: string[] }> {
   const files = filesOf(texts);
   const model = await composeModelOf(files);
   const offered = model.forAllReaders(given ?? (await audit(texts)));
   expect(JSON.stringify(offered)).not.toContain(secret);
   expect(model.forAllReaders(offered).rootCauses).toEqual(offered.rootCauses);
-  const { changes } = planOf(offered, files.bytes, model);
+  const { changes, warnings } = planOf(offered, files.bytes, model);
   const changed = Object.fromEntries(changes.map(({ file, after }) => [file, String(after)]));
   if (given === undefined && changes.length > 0) {
     const after = await audit({ ...texts, ...changed });
-    expect(after.rootCauses.map(({ summary }) => summary)).toEqual([]);
+    // The shell may set such a variable.
+    expect(
+      after.rootCauses.filter(({ summary }) => !summary.startsWith('${REDIS_PASSWORD}')).map(({ summary }) => summary),
+    ).toEqual([]);
   }
-  return { changed, steps: offered.rootCauses.flatMap(({ remedies }) => remedies.flatMap(byHand)).join('\n') };
+  return {
+    changed,
+    warnings,
+    steps: offered.rootCauses.flatMap(({ remedies }) => remedies.flatMap(byHand)).join('\n'),
+  };
 }
 
 describe("a container's address", () => {
   const env = { '.env': 'REDIS_URL="redis://localhost:6380/2?family=4" # cache\n' };
-  const url = 'redis://redis:6379/2?family=4';
+  const address = 'redis://redis:6379/2?family=4';
+  const withAddress = { '.env': `${env['.env']}REDIS_URL_IN_CONTAINER="${address}"\n` };
+  const url = local('REDIS_URL');
 
   test.each([
     ['\n  - A=b # why', `\n  - REDIS_URL=${url}\n  - A=b # why`],
@@ -50,13 +60,22 @@ describe("a container's address", () => {
     [' { A: b }', ` { REDIS_URL: "${url}", A: b }`],
     ['\n  - REDIS_URL # why', `\n  - "REDIS_URL=${url}" # why`],
     ['\n  REDIS_URL:', `\n  REDIS_URL: "${url}"`],
-    ['\n  REDIS_URL: ${REDIS_URL:-redis://x} # why', `\n  REDIS_URL: "${url}" # why`],
+    [
+      '\n  REDIS_URL: ${REDIS_URL:-redis://x} # why',
+      `\n  REDIS_URL: "${local('REDIS_URL', '${REDIS_URL:-redis://x}')}" # why`,
+    ],
+    ['\n  - REDIS_URL=${REDIS_URL}', `\n  - "REDIS_URL=${url}"`],
   ])('goes into `environment:%j`', async (before, after) => {
     for (const end of ['\n', '\r\n']) {
       const file = (text: string) => ({
         'compose.yml': compose(`env_file: .env\nenvironment:${text}`).replaceAll('\n', end),
       });
-      expect((await fixed({ ...code, ...env, ...file(before) })).changed).toEqual(file(after));
+      expect(await fixed({ ...code, ...env, ...file(before) })).toMatchObject({
+        changed: { ...withAddress, ...file(after) },
+        warnings: [],
+      });
+      // Another checkout only needs the line in its `.env`.
+      expect((await fixed({ ...code, ...env, ...file(after) })).changed).toEqual(withAddress);
     }
   });
 
@@ -69,7 +88,7 @@ describe("a container's address", () => {
       ...env,
       'compose.yml': `${anchor}\n${compose(`env_file: .env\n${app}`)}`,
     });
-    expect(changed).toEqual({ 'compose.yml': expect.stringContaining(line) });
+    expect(changed).toEqual({ ...withAddress, 'compose.yml': expect.stringContaining(line) });
   });
 
   test.each([
@@ -81,7 +100,7 @@ describe("a container's address", () => {
       'REDIS_URL: "redis://redis:6379/1", REDIS_QUEUE_URL: "redis://redis:6379/2"',
     ],
   ])('gets one new `environment` for %j', async (lines, entries) => {
-    const { changed } = await fixed({
+    const { changed, warnings } = await fixed({
       ...code,
       '.env.production': lines,
       'compose.yml': compose('env_file: .env.production'),
@@ -89,12 +108,16 @@ describe("a container's address", () => {
     expect(changed).toEqual({
       'compose.yml': expect.stringContaining(`app:\n    environment: { ${entries} }\n    image`),
     });
+    expect(warnings[0]).toMatch(/overrides .env.production on every machine that uses this compose file/);
   });
 
   test('may be only a port', async () => {
     const app = compose('env_file: .env\nenvironment:\n  - REDIS_HOST=redis');
     const { changed } = await fixed({ ...code, '.env': 'REDIS_HOST=localhost\nREDIS_PORT=6380', 'compose.yml': app });
-    expect(changed).toEqual({ 'compose.yml': expect.stringContaining('- REDIS_PORT=6379') });
+    expect(changed).toEqual({
+      '.env': expect.stringContaining('REDIS_PORT_IN_CONTAINER=6379'),
+      'compose.yml': expect.stringContaining(`- REDIS_PORT=${local('REDIS_PORT')}`),
+    });
   });
 
   test.each([
@@ -126,7 +149,9 @@ describe("a container's address", () => {
       'compose.yml': compose('build: .'),
     };
     const steps = expect.stringMatching(/app.js, line 2, read the variable REDIS_URL.*\n.*=redis:..redis:6379.1/);
-    expect(await fixed(texts)).toEqual({ changed: {}, steps });
+    expect(await fixed(texts)).toEqual({ changed: {}, warnings: [], steps });
+    const unpublished = { ...texts, 'compose.yml': texts['compose.yml'].replace(/, ports: .*\]/, '') };
+    expect((await fixed(unpublished)).changed).toEqual({ 'app.js': expect.stringContaining('//redis:6379/1') });
   });
 
   test("doesn't reach another environment through the base file", async () => {
@@ -138,7 +163,40 @@ describe("a container's address", () => {
       'compose.prod.yml': 'services:\n  app:\n    env_file: prod.env\n',
       'prod.env': 'REDIS_URL=rediss://cache.shop.internal\n',
     });
-    expect(Object.keys(changed)).toEqual(['compose.override.yml']);
+    expect(Object.keys(changed)).toEqual(['.env', 'compose.override.yml']);
+  });
+
+  const overlay = (file: string) => ({ 'compose.prod.yml': `services:\n  app:\n    env_file: ${file}\n` });
+
+  test.each<[string, string, Texts]>([
+    ['is absent', '.env', overlay('prod.env')],
+    ['is optional', '.env', overlay('[{ path: prod.env, required: false }]')],
+    ['is here', '.env', { ...overlay('prod.env'), 'prod.env': 'REDIS_URL=rediss://cache.shop.internal' }],
+    ['a variable chooses', '${ENV_FILE:-.env}', {}],
+  ])("doesn't override production's env file that %s", async (_, path, more) => {
+    const { changed, steps } = await fixed({ ...code, ...env, ...more, 'compose.yml': compose(`env_file: ${path}`) });
+    expect(changed).toEqual({});
+    expect(steps).toContain(`{ path: "${path}.containers", required: false }`);
+    expect(steps).not.toContain('`environment`');
+  });
+
+  test("isn't taken for that of an app on the host", async () => {
+    const texts = { ...code, ...env, Procfile: 'web: node main.js', 'compose.yml': compose('env_file: .env') };
+    expect((await fixed(texts)).changed).toMatchObject(withAddress);
+  });
+
+  test('comes with a warning if git may have the env file', async () => {
+    const { warnings } = await fixed({ 'main.js': '', ...env, 'compose.yml': compose('env_file: .env') });
+    expect(warnings).toEqual([expect.stringContaining('If you commit .env')]);
+  });
+
+  test('is corrected in its own line, once it has one', async () => {
+    const { changed } = await fixed({
+      ...code,
+      '.env': withAddress['.env'].replace('redis:6379', 'localhost:6380'),
+      'compose.yml': compose(`environment: { REDIS_URL: "${url}" }`),
+    });
+    expect(changed).toEqual(withAddress);
   });
 
   test.each([
@@ -146,7 +204,7 @@ describe("a container's address", () => {
     ['.env.docker', code],
   ])('is corrected in place if only containers read %s', async (file, more) => {
     const { changed } = await fixed({ ...more, [file]: env['.env'], 'compose.yml': compose(`env_file: ${file}`) });
-    expect(changed).toEqual({ [file]: `REDIS_URL="${url}" # cache\n` });
+    expect(changed).toEqual({ [file]: `REDIS_URL="${address}" # cache\n` });
   });
 });
 
@@ -158,16 +216,16 @@ describe('a password', () => {
     'compose.yml': compose(`env_file: ${file}`, ', command: redis-server /etc/redis.conf'),
   });
 
-  test('is referred to by its variable', async () => {
-    expect((await fixed(project('.env', `REDIS_PASSWORD=${secret}\n${line}`))).changed).toEqual({
-      'compose.yml': expect.stringContaining('"redis://default:${REDIS_PASSWORD}@redis:6379/1"'),
-    });
-  });
-
-  test('gets a variable beside its URL', async () => {
-    expect((await fixed(project('.env', line))).changed).toEqual({
-      '.env': `${line}PASSWORD_IN_REDIS_LINE='${secret}'\n`,
-      'compose.yml': expect.stringContaining('"redis://default:${PASSWORD_IN_REDIS_LINE}@redis:6379/1"'),
+  test.each([
+    ['', `redis://default:${secret}@localhost:6380/1`],
+    ['', `'redis://:${secret}$x@localhost:6380/1'`],
+    ['', 'redis://:${REDIS_PASSWORD}@localhost:6380/0'],
+    [`REDIS_PASSWORD=${secret}\nDB=3\n`, 'redis://:${REDIS_PASSWORD}@localhost:6380/${DB}'],
+  ])('stays in the env file, as it is written: %j %s', async (above, url) => {
+    const before = `${above}REDIS_URL=${url}\n`;
+    expect((await fixed(project('.env', before))).changed).toEqual({
+      '.env': `${before}REDIS_URL_IN_CONTAINER=${url.replace('localhost:6380', 'redis:6379')}\n`,
+      'compose.yml': expect.stringContaining(`{ REDIS_URL: "${local('REDIS_URL')}" }`),
     });
   });
 
@@ -175,23 +233,29 @@ describe('a password', () => {
     ["Compose doesn't fill references from its file", project('.env.production', line)],
     ['the app refuses new variables', { ...project('.env', line), 'config.py': 'import pydantic_settings' }],
   ])('goes into a second env file if %s', async (_, texts) => {
-    const steps = expect.stringMatching(/default:\*{3}@redis:6379\/1.*gitignore\n.*last `env_file` of `app`/);
-    expect(await fixed(texts)).toEqual({ changed: {}, steps });
+    const steps = expect.stringMatching(/default:\*{3}@redis:6379\/1.*gitignore\n.*`env_file` of `app`/);
+    expect(await fixed(texts)).toEqual({ changed: {}, warnings: [], steps });
   });
 });
 
 describe("the host's address", () => {
   const host: Edit = { file: '.env', line: 1, find: 'redis', replace: '127.0.0.1' };
   const env = { '.env': 'REDIS_HOST=redis\nREDIS_PORT=6379\n' };
+  const ofHost = ['REDIS_HOST_IN_CONTAINER=redis\nREDIS_PORT=6379', local('REDIS_HOST')] as const;
+  const url = 'redis://${REDIS_HOST}:6379/${DB:-1}';
 
   test.each([
-    ['env_file: .env', 'environment: { REDIS_HOST: "redis" }'],
-    ['volumes: ["./:/opt/www"]', 'environment: { REDIS_HOST: "redis" }'],
-    ['environment:\n  REDIS_URL: redis://${REDIS_HOST}:6379/${DB:-1}', 'REDIS_URL: redis://redis:6379/${DB:-1}'],
-  ])('leaves a container with %j its own, and the line gets one edit', async (app, line) => {
+    ['env_file: .env', ...ofHost],
+    ['volumes: ["./:/opt/www"]', ...ofHost],
+    [
+      `environment:\n  REDIS_URL: ${url}`,
+      'REDIS_PORT=6379\nREDIS_URL_IN_CONTAINER=redis://redis:6379/${DB:-1}',
+      local('REDIS_URL', url),
+    ],
+  ])('leaves a container with %j its own, and the line gets one edit', async (app, rest, line) => {
     const other = root([{ ...host, find: 'REDIS_HOST=', replace: '#REDIS_HOST=' }], 'config/conflicting-sources');
     expect((await fixed({ ...env, 'compose.yml': compose(app) }, report(root([host]), other))).changed).toEqual({
-      '.env': 'REDIS_HOST=127.0.0.1\nREDIS_PORT=6379\n',
+      '.env': `REDIS_HOST=127.0.0.1\n${rest}\n`,
       'compose.yml': expect.stringContaining(line),
     });
   });
@@ -199,6 +263,6 @@ describe("the host's address", () => {
   test('may be only a port', async () => {
     const port = { ...root([{ ...host, line: 2, find: '6379', replace: '6380' }]), target: 'redis://localhost:6379' };
     const { changed } = await fixed({ ...env, 'compose.yml': compose('env_file: .env') }, report(port));
-    expect(changed['compose.yml']).toContain('{ REDIS_PORT: "6379" }');
+    expect(changed['.env']).toContain('REDIS_PORT=6380\nREDIS_PORT_IN_CONTAINER=6379');
   });
 });

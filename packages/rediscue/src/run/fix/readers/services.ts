@@ -1,7 +1,7 @@
 import { isWithin } from '../../../diagnose/files/project/app-root.ts';
 import { consumersOf } from '../../../diagnose/files/project/consumers.ts';
 import type { ProjectReading } from '../../../diagnose/files/project/read-project.ts';
-import type { Files, Program } from '../../../diagnose/files/reading.ts';
+import type { Files, Program, Variable } from '../../../diagnose/files/reading.ts';
 import type { FilePlace } from '../../../facts/index.ts';
 import { idOf } from '../with-edits.ts';
 
@@ -10,6 +10,8 @@ interface Value {
   value: string | null;
   /** The line that has the value without reading a variable. `name` is the usual variable for it. */
   fixedAt?: FilePlace | undefined;
+  /** Where it is set. A default of the code has none. */
+  source?: (Pick<Variable, 'from' | 'parts'> & { place: FilePlace | null }) | undefined;
 }
 
 /** An app that Compose starts. */
@@ -32,7 +34,11 @@ export function servicesIn(reading: ProjectReading, files: Files): Map<string, S
     const defaults = uses.flatMap(({ variable, means, fallback: value, place }): Value[] =>
       value === null ? [] : [variable === null ? { name: means, value, fixedAt: place } : { name: variable, value }],
     );
-    const strongerFirst: Value[] = [...[...given, ...mounted].flatMap(({ variables }) => variables), ...defaults];
+    const set = [...given, ...mounted].flatMap(({ variables }) => variables);
+    const strongerFirst: Value[] = [
+      ...set.map((source) => ({ name: source.name, value: source.value, source })),
+      ...defaults,
+    ];
     const keyOf = ({ name, fixedAt }: Value): string => [name, fixedAt?.file, fixedAt?.line].join();
     const values = new Map(strongerFirst.toReversed().map((each) => [keyOf(each), each]));
     services.set(idOf(program), { program, values });
@@ -50,8 +56,8 @@ export interface Difference extends Omit<Value, 'value'> {
 
 export const differences = (from: ReadonlyMap<string, Service>, to: ReadonlyMap<string, Service>): Difference[] =>
   [...from].flatMap(([id, { program, values }]) =>
-    [...values].toReversed().flatMap(([key, { name, value: before, fixedAt }]) => {
+    [...values].toReversed().flatMap(([key, { name, value: before, fixedAt, source }]) => {
       const after = to.get(id)?.values.get(key)?.value ?? '';
-      return before === null || before === after ? [] : { program, name, fixedAt, before, after };
+      return before === null || before === after ? [] : { program, name, fixedAt, source, before, after };
     }),
   );

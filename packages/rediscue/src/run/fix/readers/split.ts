@@ -1,5 +1,6 @@
 import { isIpAddress } from '../../../common/address.ts';
 import { isHostOfContainers, isOwnMachine } from '../../../common/own-machine.ts';
+import { isForCompose } from '../../../diagnose/files/environment/names.ts';
 import { readProject } from '../../../diagnose/files/project/index.ts';
 import { source } from '../../../diagnose/files/project/optional-variable.ts';
 import type { ProjectReading } from '../../../diagnose/files/project/read-project.ts';
@@ -15,7 +16,7 @@ export interface Project {
 }
 
 /** A value that a service needs in its own `environment`. It may hold a password. */
-export interface Override extends Pick<Difference, 'program' | 'name' | 'fixedAt'> {
+export interface Override extends Pick<Difference, 'program' | 'name' | 'fixedAt' | 'source'> {
   value: string;
 }
 
@@ -41,9 +42,9 @@ export function split(edits: readonly Edit[], target: string | null, project: Pr
   const fixed = after(edits);
   const all = differences(now, fixed);
   const inNetworks = all.filter(({ program }) => !program.hostNetwork);
-  const isForContainers = (value: string): boolean =>
-    isHostOfContainers(hostIn(value)) ||
-    reading.programs.some(({ reachedAs }) => reachedAs.some((name) => name.toLowerCase() === hostIn(value)));
+  const namedBy = (value: string): Program[] =>
+    reading.programs.filter(({ reachedAs }) => reachedAs.some((name) => name.toLowerCase() === hostIn(value)));
+  const isForContainers = (value: string): boolean => isHostOfContainers(hostIn(value)) || namedBy(value).length > 0;
   // A port alone doesn't show whom it is for, but the host that is used with it does.
   const isPort = edits.every((edit) => 'find' in edit && /^\d{4,5}$/.test(edit.replace));
 
@@ -61,7 +62,12 @@ export function split(edits: readonly Edit[], target: string | null, project: Pr
     ? isForContainers(target ?? '') && !hostsIn(edits, reading).some(isForContainers)
     : inNetworks.some(({ before, after }) => isForHost(before) && isForContainers(after));
   if (!gainsAddress) return null;
-  const kept = all.length > inNetworks.length ? [] : edits.filter(({ file }) => !hostMayRead(file, project));
+  // No app on the host can use a server that publishes no port.
+  const isPublished = (value: string): boolean =>
+    isHostOfContainers(hostIn(value)) || namedBy(value).some(({ ports }) => ports.length > 0);
+  if (!isPort && all.every(({ program, fixedAt, after }) => fixedAt && !program.hostNetwork && !isPublished(after)))
+    return null;
+  const kept = all.length > inNetworks.length ? [] : edits.filter((edit) => !hostMayRead(edit, project));
   if (kept.length === edits.length) return null;
   const moved = differences(after(kept), fixed).filter(({ program }) => !program.hostNetwork);
   return moved.length === 0
@@ -89,7 +95,8 @@ const hostsIn = (edits: readonly Edit[], { variables }: ProjectReading): string[
     .flatMap((each) => each.variables.flatMap(({ name, value }) => (hostVariable.test(name) ? (value ?? []) : [])));
 
 /** Nothing shows how a person starts an app, so it is enough that the project has one to start. */
-function hostMayRead(file: string, { files, reading }: Project): boolean {
+function hostMayRead({ file, line }: Edit, { files, reading }: Project): boolean {
+  if (isForCompose(files.text(file)?.split('\n')[line - 1]?.split('=')[0] ?? '')) return false;
   const onHost = reading.programs.filter(({ runs }) => runs === 'host');
   const isNamed = onHost.some(({ layers }) =>
     layers.some(({ variables }) => variables.some(({ place }) => place.file === file)),

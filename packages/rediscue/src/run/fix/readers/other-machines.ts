@@ -1,0 +1,35 @@
+import { posix } from 'node:path';
+import { envFileOf } from '../../../diagnose/causes/fixes/compose-password.ts';
+import { isForCompose } from '../../../diagnose/files/environment/names.ts';
+import { isIgnoredBy } from '../../../diagnose/files/project/ignore-file.ts';
+import type { Files, Program } from '../../../diagnose/files/reading.ts';
+import { idOf } from '../with-edits.ts';
+import { entriesOf, entryOf, envFilesOf } from './written.ts';
+
+/** What edits change for other machines, a sentence each. */
+export function otherMachines(before: readonly Program[], after: readonly Program[], files: Files): string[] {
+  const sentences = after.flatMap((program) => {
+    const old = before.find((each) => idOf(each) === idOf(program)) ?? program;
+    const local = envFileOf(program);
+    return entriesOf(program).flatMap(({ name, place, from }) => {
+      const was = entryOf(old, name);
+      const isLocal = isForCompose(from?.name ?? '') && from?.name !== was?.from?.name;
+      if (was === undefined) {
+        const listed = envFilesOf(program, files).map(({ file }) => file);
+        // The app may load `.env` itself.
+        const last = listed.at(-1) ?? (files.kind(local) === 'file' ? local : undefined);
+        const beaten = from ? listed.findLast((file) => file !== local) : last;
+        if (beaten) return `${name} in ${place.file} overrides ${beaten} on every machine that uses this compose file.`;
+      }
+      return isLocal && !isIgnored(local, files)
+        ? `If you commit ${local}, its new address holds for every machine that uses ${place.file}.`
+        : [];
+    });
+  });
+  return [...new Set(sentences)];
+}
+
+const isIgnored = (file: string, files: Files): boolean =>
+  [posix.dirname(file), '.'].some((folder) =>
+    isIgnoredBy(files.text(posix.join(folder, '.gitignore')) ?? '', posix.relative(folder, file)),
+  );
