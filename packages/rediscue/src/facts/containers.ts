@@ -91,6 +91,8 @@ export const ContainerEntry = z.object({
   mainClient: z.object({ name: z.string(), count: z.number(), total: z.number() }).optional(),
   /** Its image may add options from a variable to the server's command. */
   hasExtraFlags: z.literal(true).optional(),
+  /** Its server runs as the child of this, and so doesn't get to save when the container stops. */
+  stopLostIn: z.enum(['shell', 'stack-script']).optional(),
   exposed: z.array(z.number()),
   networks: z.array(z.object({ name: z.string(), address: z.string().nullable() })),
   /** Containers of other services that run, and have the endpoint's name too in one of its networks. */

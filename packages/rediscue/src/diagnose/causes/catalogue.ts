@@ -286,6 +286,7 @@ const rows = {
   'container/image-missing': { severity: 'critical', urgency: 'now', effect: 'fails', failsProbe: true },
   'container/unhealthy': { severity: 'error', urgency: 'now', effect: 'other', failsProbe: true },
   'container/no-restart-policy': { severity: 'warning', urgency: 'good-practice', effect: 'other' },
+  'container/stop-signal-lost': { severity: 'warning', urgency: 'standing-risk', effect: 'other' },
   'container/duplicate': { severity: 'warning', urgency: 'now', effect: 'other' },
   'container/data-not-persisted': { severity: 'error', urgency: 'standing-risk', effect: 'other', failsProbe: false },
   'container/memory-limit-below-maxmemory': {

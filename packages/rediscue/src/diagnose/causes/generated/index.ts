@@ -100,6 +100,7 @@ import containerPaused from '../container/paused.ts';
 import containerReferenceUndeclared from '../container/reference-undeclared.ts';
 import containerRestartLoop from '../container/restart-loop.ts';
 import containerRunsAsRoot from '../container/runs-as-root.ts';
+import containerStopSignalLost from '../container/stop-signal-lost.ts';
 import containerUnhealthy from '../container/unhealthy.ts';
 import deliveryNoRollback from '../delivery/no-rollback.ts';
 import deliveryStepWithoutEffect from '../delivery/step-without-effect.ts';
@@ -331,6 +332,7 @@ export const causes: readonly Cause[] = [
   containerImageMissing as Cause<Scope>,
   containerUnhealthy as Cause<Scope>,
   containerNoRestartPolicy as Cause<Scope>,
+  containerStopSignalLost as Cause<Scope>,
   containerDuplicate as Cause<Scope>,
   containerDataNotPersisted as Cause<Scope>,
   containerMemoryLimitBelowMaxmemory as Cause<Scope>,

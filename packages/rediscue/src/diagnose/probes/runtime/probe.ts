@@ -25,6 +25,7 @@ import { ownSettings } from './own-settings.ts';
 import { portHolder } from './port-holder.ts';
 import { sharedMounts } from './shared-mounts.ts';
 import { type EndpointView, looksLikeRedis, partOf, tiesOf } from './tie.ts';
+import { stopLossOf } from './wrapper.ts';
 
 type Entry = FactData<'containers'>['containers'][number];
 
@@ -59,6 +60,10 @@ export const probeRuntime: HostProbe = async (endpoint, target, reached, context
     const view = viewOf(endpoint, target, reached, context);
     const byEngine = await Promise.all(engines.map((engine) => findContainers(engine, view, failed, limit)));
     if (limit.aborted) return late(context);
+    // With a limit of its own, so that a slow answer doesn't cost the other facts.
+    for (const { engine, containers } of failed ? [] : byEngine)
+      for (const each of containers.filter(({ part }) => part === 'server'))
+        Object.assign(each, await stopLossOf(engine.address, each, context.signal));
     const containers = byEngine.flatMap((one) => one.containers);
     const neighbours = byEngine.flatMap((one) => one.neighbours);
     const elsewhere = byEngine.flatMap((one) => one.elsewhere);
