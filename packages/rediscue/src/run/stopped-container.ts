@@ -25,12 +25,14 @@ export async function volumeOf(container: Container, signal: AbortSignal): Promi
       why: `${single.destination} is mounted by itself in ${name}, so it can't be replaced`,
       instead: `Mount the folder that has it at ${folder}, and run this again.`,
     });
-  if (hostPathOf(container, folder, ['bind', 'volume']) === null)
+  const volume = { container: { engine: engine.name, id, name }, folder, names };
+  const hasOnlySnapshot = async (): Promise<boolean> =>
+    names.usesLog === false && String(await namesIn(volume, namesOf(names), signal)) === names.snapshot;
+  if (hostPathOf(container, folder, ['bind', 'volume']) === null && !(await hasOnlySnapshot()))
     throw runErrors.notPossible({
       why: `${folder} of ${name} is in no volume`,
       instead: `Mount a copy at ${folder}, and run this again. To copy it: docker cp ${name}:${folder} redis-data`,
     });
-  const volume = { container: { engine: engine.name, id, name }, folder, names };
   const isGuess = names.usesLog === null && directivesOfImage(container.image) === null;
   if (isGuess && (await namesIn(volume, namesOf(names), signal)).length === 0)
     throw runErrors.notPossible({

@@ -26,10 +26,15 @@ export async function ownerFor(
   return null;
 }
 
-/** The folder changes its owner only if it has nothing else. */
-const giveScript = `cd "$1"; owner=$2; shift 2; count=0
-for name; do [ ! -e "$name" ] || { chown -R "$owner" "./$name"; count=$((count + 1)); }; done
-[ "$(ls -A | wc -l)" -ne $count ] || chown "$owner" .`;
+/** The folder changes its owner only if it has nothing else, apart from older snapshots and our own subfolders. */
+const giveScript = `cd "$1"; owner=$2; shift 2
+for name; do [ ! -e "$name" ] || chown -R "$owner" "./$name"; done
+for each in * .[!.]*; do
+  case $each in *.rdb | before-*-* | lost+found) continue ;; esac
+  for name; do [ "$each" != "$name" ] || continue 2; done
+  [ ! -e "$each" ] || exit 0
+done
+chown "$owner" .`;
 
 export async function giveTo(
   engine: EngineClient,

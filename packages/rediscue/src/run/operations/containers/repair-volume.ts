@@ -4,7 +4,16 @@ import { namesOf } from '../../../data/backup/restore/data-folder.ts';
 import { runErrors } from '../../errors.ts';
 import { defineOperation } from '../../operation.ts';
 import { describeRepair, isRepaired, RepairInput, repairFiles } from '../repair-data.ts';
-import { copyData, NamedContainer, namesIn, nothingBackText, putBackIn, replaceIn, whyNotBack } from './volume.ts';
+import {
+  copyData,
+  hasKept,
+  NamedContainer,
+  namesIn,
+  nothingBackText,
+  putBackIn,
+  replaceIn,
+  whyNotBack,
+} from './volume.ts';
 
 const Input = RepairInput.extend({ container: NamedContainer });
 
@@ -21,7 +30,7 @@ export const repairVolume = defineOperation<typeof Input, { kept: string[] }>('r
     const { folder, keptIn, container, to } = input;
     const { signal } = tools;
     const original = posix.join(folder, keptIn);
-    const wasBegun = (await namesIn(input, [keptIn], signal)).length > 0;
+    const wasBegun = await hasKept(input, keptIn, signal);
     const write = async (copy: string) => {
       await copyData({ ...input, folder: wasBegun ? original : folder }, copy, signal);
       await repairFiles({ ...input, folder: copy }, kept, signal);

@@ -1,4 +1,4 @@
-import { mkdir } from 'node:fs/promises';
+import { copyFile, mkdir } from 'node:fs/promises';
 import { join, posix } from 'node:path';
 import { z } from 'zod';
 import { inTemporaryFolder } from '../../../common/temporary-folder.ts';
@@ -8,12 +8,13 @@ import { EngineUnavailable } from '../../../diagnose/probes/runtime/engine-api.t
 import { EngineClient } from '../../engine-client.ts';
 import { runErrors } from '../../errors.ts';
 import { runOnVolumes } from './helper.ts';
+import { completeMark, type InnerSnapshot, replaceInner } from './inner-snapshot.ts';
 
 /** A container in the input of an operation. */
 export const NamedContainer = z.object({ engine: z.string(), id: z.string(), name: z.string() });
 export type NamedContainer = z.infer<typeof NamedContainer>;
 
-/** A data folder as a container names it. It is in a volume, or in a mounted folder. */
+/** A data folder as a container names it. It is in a volume, in a mounted folder, or has only a snapshot. */
 export interface Volume {
   container: NamedContainer;
   folder: string;
@@ -98,6 +99,20 @@ async function engineOfStopped(
   throw runErrors.notPossible({ why: `the container ${name} is ${state}`, instead: null });
 }
 
+/** Null if the folder is mounted. */
+async function innerSnapshot({ container, folder, names }: Volume, signal: AbortSignal): Promise<InnerSnapshot | null> {
+  const engine = await EngineClient.open(container.engine, signal);
+  const mounts = (await engine.inspect(container.id))?.Mounts ?? [];
+  if (mounts.some(({ Destination }) => !posix.relative(Destination, folder).startsWith('..'))) return null;
+  return { at: engine.container(container.id), folder, name: names.snapshot, signal };
+}
+
+/** Whether `replaceIn` has kept all old files in this subfolder. */
+export async function hasKept(volume: Volume, keptIn: string, signal: AbortSignal): Promise<boolean> {
+  const proof = (await innerSnapshot(volume, signal)) ? posix.join(keptIn, completeMark) : keptIn;
+  return (await namesIn(volume, [proof], signal)).length > 0;
+}
+
 /** Replaces the data files by those that `write` puts into an empty folder. It may be called again. */
 export function replaceIn(
   { container, folder, names }: Volume,
@@ -109,6 +124,11 @@ export function replaceIn(
     await mkdir(join(here, draft), { mode: 0o700 });
     await write(join(here, draft));
     const engine = await engineOfStopped(container, signal);
+    const inner = await innerSnapshot({ container, folder, names }, signal);
+    if (inner !== null) {
+      const fromDraft = (to: string) => copyFile(join(here, draft, inner.name), join(to, inner.name));
+      return replaceInner(inner, keptIn, fromDraft).catch(engineFailed);
+    }
     const script = (text: string, ...values: string[]) =>
       runOnVolumes(engine, container.id, text, [folder, ...values], signal);
     await script(`rm -rf "$1/${draft}"`);
@@ -151,10 +171,15 @@ export async function putBackIn(
 ): Promise<string | null> {
   const { folder, names } = volume;
   const container = (await containerNow(volume, keptIn, signal)) ?? volume.container;
-  if (kept.length > 0 && (await namesIn({ ...volume, container }, [keptIn], signal)).length === 0) return null;
+  if (kept.length > 0 && !(await hasKept({ ...volume, container }, keptIn, signal))) return null;
   const to = `before-undo-${new Date().toISOString().replace(/[:.]/g, '-')}`;
   const marked = namesOf(names).map((name) => `${kept.includes(name) ? '+' : '-'}${name}`);
   const engine = await engineOfStopped(container, signal);
-  await runOnVolumes(engine, container.id, putBackScript, [folder, keptIn, to, ...marked], signal);
+  const inner = await innerSnapshot({ ...volume, container }, signal);
+  if (inner === null) await runOnVolumes(engine, container.id, putBackScript, [folder, keptIn, to, ...marked], signal);
+  else {
+    const fromKept = (here: string) => copyOut(inner.at, posix.join(folder, keptIn, inner.name), here, signal);
+    await replaceInner(inner, to, fromKept).catch(engineFailed);
+  }
   return posix.join(folder, to);
 }
