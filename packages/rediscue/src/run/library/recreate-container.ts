@@ -171,6 +171,8 @@ async function forServer(
 ): Promise<Partial<Pick<Replacement, 'volume' | 'loadsLog' | 'carried' | 'next' | 'isPromoted'>>> {
   const { signal } = tools;
   const [mayDelete, mayLockOut] = [given['accept-data-loss'] === 'yes', given['break-clients'] === 'yes'];
+  // It saves before it stops.
+  if (canLogIn(at) && !tools.onlyReads) await (await tools.server(at.subject)).refusePlanted();
   const file = at.info('config_file') || null;
   const next = { file, startedAt: container.startedAt ?? '', mayDelete, mayLockOut };
   const data = await dataOf(at, container, engine, signal);

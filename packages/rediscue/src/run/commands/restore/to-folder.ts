@@ -15,7 +15,7 @@ import { foldersOf, type RestoredFolder } from '../../../data/backup/restore/to-
 import type { ReadableStore } from '../../../data/backup/shard-content.ts';
 import { parseRedisConf, type RedisConf } from '../../../diagnose/files/redis-conf/index.ts';
 import { assertStopped, containersIn } from '../../operations/containers/folder-users.ts';
-import { stop } from '../../operations/containers/kept.ts';
+import { stop } from '../../operations/containers/stop.ts';
 import { restoreFolder } from '../../operations/restore-folder.ts';
 import { namedConfiguration } from './configuration.ts';
 import type { FolderDocument } from './document.ts';

@@ -14,8 +14,9 @@ import { runErrors } from '../../errors.ts';
 import { saveSnapshot } from '../../snapshot.ts';
 import type { Tools } from '../../tools.ts';
 import { hasShell, helperOf, removeOwn } from './helper.ts';
-import { kept, keptImage, stop } from './kept.ts';
+import { kept, keptImage } from './kept.ts';
 import { addFiles, giveTo, ownerFor } from './owner.ts';
+import { stop } from './stop.ts';
 import { prepareStored, serverOrVolume, storedIn } from './stored-data.ts';
 import { copyData, namesIn, putBackIn, replaceIn, type Volume, whyNotBack } from './volume.ts';
 

@@ -1,15 +1,11 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { writeWhole } from '../../../common/whole-file.ts';
 import type { EngineClient, Inspected } from '../../engine-client.ts';
 import { runErrors } from '../../errors.ts';
 import type { Tools } from '../../tools.ts';
 import { createLike } from './create.ts';
-
-/** A server may need long to save its data when it stops. The engine would kill it after ten seconds. */
-const stopSeconds = 120;
-const setUpMs = 2000;
+import { stop } from './stop.ts';
 
 /** Its description has the environment, and so its passwords: it stays in the run's own folder. */
 const fileOf = (id: string, { folder }: Tools): string => join(folder, `container-${id.slice(0, 12)}.json`);
@@ -51,19 +47,6 @@ export function kept(id: string, name: string, tools: Tools): Inspected {
   const file = fileOf(id, tools);
   if (!existsSync(file)) throw runErrors.notPossible({ why: `how ${name} was created is not known`, instead: null });
   return JSON.parse(readFileSync(file, 'utf8')) as Inspected;
-}
-
-export async function stop(engine: EngineClient, container: string): Promise<void> {
-  const { State } = (await engine.inspect(container)) ?? {};
-  // The first process of a container ignores signals until it has set itself up.
-  const upMs = Date.now() - Date.parse(State?.StartedAt ?? '');
-  if (State?.Status === 'running' && upMs < setUpMs) await sleep(setUpMs - upMs);
-  await engine.send(
-    'POST',
-    `/containers/${encodeURIComponent(container)}/stop?t=${stopSeconds}`,
-    undefined,
-    [304, 404],
-  );
 }
 
 export const start = (engine: EngineClient, container: string): Promise<unknown> =>

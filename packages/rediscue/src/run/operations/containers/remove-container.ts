@@ -3,18 +3,8 @@ import { EngineClient } from '../../engine-client.ts';
 import { runErrors } from '../../errors.ts';
 import { defineOperation } from '../../operation.ts';
 import { unsavedInContainer } from '../processes/held.ts';
-import {
-  bringBack,
-  discard,
-  kept,
-  keptImage,
-  remove,
-  saveDescription,
-  savedImage,
-  saveFiles,
-  start,
-  stop,
-} from './kept.ts';
+import { bringBack, discard, kept, keptImage, remove, saveDescription, savedImage, saveFiles, start } from './kept.ts';
+import { stop } from './stop.ts';
 
 const Input = z.object({
   engine: z.string(),
@@ -45,12 +35,12 @@ export const removeContainer = defineOperation('remove-container', Input, {
   },
   do: async ({ engine: named, id, name }, tools) => {
     const engine = await EngineClient.open(named, tools.signal);
+    const warning = await stop(engine, id);
     if ((await engine.inspect(id)) !== null) {
-      await stop(engine, id);
       await saveFiles(engine, id, name);
       await remove(engine, id);
     }
-    return `${name} is removed. Its files are in the image ${keptImage(name, id)}`;
+    return { text: `${name} is removed. Its files are in the image ${keptImage(name, id)}`, warning };
   },
   undo: async ({ engine: named, id, name }, tools) => {
     const engine = await EngineClient.open(named, tools.signal);

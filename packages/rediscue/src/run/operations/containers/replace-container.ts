@@ -1,8 +1,10 @@
 import { z } from 'zod';
+import { isRediscueError } from '../../../common/errors.ts';
 import { quoted } from '../../../common/quoted.ts';
 import { EngineClient, type Inspected } from '../../engine-client.ts';
 import { runErrors } from '../../errors.ts';
 import { defineOperation, type Way } from '../../operation.ts';
+import { withServersReason } from '../../restart/failed-start.ts';
 import { harmsOfFile } from '../../restart/harms.ts';
 import { whenBack } from '../../restart/login.ts';
 import type { PlannedStart } from '../../restart/start.ts';
@@ -10,18 +12,8 @@ import type { Tools } from '../../tools.ts';
 import { unsavedInContainer } from '../processes/held.ts';
 import { Carried, carryData, mountOf, putBackOthersData, saveMemory } from './carry-data.ts';
 import { createLike } from './create.ts';
-import {
-  bringBack,
-  discard,
-  kept,
-  keptImage,
-  remove,
-  rename,
-  saveDescription,
-  saveFiles,
-  start,
-  stop,
-} from './kept.ts';
+import { bringBack, discard, kept, keptImage, remove, rename, saveDescription, saveFiles, start } from './kept.ts';
+import { isWrapped, stop } from './stop.ts';
 
 const Words = z.array(z.string());
 const Input = z.object({
@@ -60,6 +52,9 @@ const Input = z.object({
     .exactOptional(),
 });
 type Input = z.infer<typeof Input>;
+
+/** `note`: what became of its data. `warning`: the old server may not have saved. */
+type Replaced = { note: string | null; warning: string | null };
 
 const answerMs = 60_000;
 
@@ -116,13 +111,12 @@ export const replaceContainer = defineOperation('replace-container', Input, {
     const engine = await EngineClient.open(named, tools.signal);
     const old = await engine.inspect(id);
     if (old?.State.Status === 'running') await saveData(engine, old, input, tools);
-    const note = await (compose === null
+    const { note, warning } = await (compose === null
       ? replace(engine, input, tools)
       : replaceByCompose(engine, compose, input, tools));
-    // The engine lets us in if our user was only in memory.
-    if (server !== null) await (input.canLogIn ? whenBack(server, tools) : tools.server(server, answerMs));
+    if (server !== null) await untilAnswering(engine, server, input, tools);
     const text = `${name} is created again${server === null ? '' : `, and ${server} answers`}`;
-    return note ? `${text}. ${note}` : text;
+    return { text: note ? `${text}. ${note}` : text, warning };
   },
   undo: async (input, tools) => {
     await goBack(input, tools);
@@ -146,17 +140,47 @@ function startOf(server: string, input: Input, way: Way): PlannedStart {
   return { server, running, container: { engine, id, name }, mayDelete, mayLockOut };
 }
 
-async function goBack({ engine: named, id, name, isPromoted }: Input, tools: Tools): Promise<void> {
+async function goBack({ engine: named, id, name, isPromoted, compose }: Input, tools: Tools): Promise<void> {
   const engine = await EngineClient.open(named, tools.signal);
   const old = kept(id, name, tools);
   if ((await engine.inspect(id)) !== null) return putBack(engine, id, name, old.State.Status === 'running');
   const now = await successorOf(engine, old, name);
+  // It was put back after a failure, and may have newer data inside than its image.
+  if (compose !== null && isPutBack(now, { id, name }) && now?.State.Status === 'running') return;
   if (now !== null) {
     await putBackOthersData(engine, id, now.Id, tools);
     await discard(engine, now.Id);
   }
   await bringBack(engine, id, name, tools, isPromoted);
 }
+
+/** If the new server exits at its start, the old container comes back. One that runs may have taken writes. */
+async function untilAnswering(engine: EngineClient, server: string, input: Input, tools: Tools): Promise<void> {
+  const { id, name, canLogIn, compose } = input;
+  // The engine lets us in if our user was only in memory.
+  const wait = (): Promise<unknown> => (canLogIn ? whenBack(server, tools) : tools.server(server, answerMs));
+  try {
+    // The reason is in the log of the new container, so it is read before that is removed.
+    await withServersReason(startOf(server, input, 'do'), undefined, tools, wait);
+  } catch (error) {
+    if (tools.signal.aborted || !isRediscueError(error)) throw error;
+    const old = kept(id, name, tools);
+    const now = await successorOf(engine, old, name);
+    // Without compose, the old container has the same command and files, and would fail too.
+    if (compose !== null && now?.State.Status !== 'running' && mayRunAgain(old, input)) await recover(input, tools);
+    throw error;
+  }
+}
+
+/** Goes back after a failure, also after Ctrl-C. */
+async function recover(input: Input, tools: Tools): Promise<void> {
+  tools.progress(`Putting the old ${input.name} back`);
+  await goBack(input, { ...tools, signal: AbortSignal.timeout(answerMs) });
+}
+
+/** Compose never creates a container from the files of the old one. */
+const isPutBack = (now: Inspected | null, { id, name }: Pick<Input, 'id' | 'name'>): boolean =>
+  now?.Config.Image.endsWith(keptImage(name, id)) === true;
 
 /** Files in a tmpfs end with the container. */
 async function saveData(engine: EngineClient, old: Inspected, input: Input, tools: Tools): Promise<void> {
@@ -167,50 +191,51 @@ async function saveData(engine: EngineClient, old: Inspected, input: Input, tool
   await stop(engine, id);
 }
 
-/** If compose can't make a new container, the old one runs on. */
+/** If compose can't make or start a new container, the old one runs again. */
 async function replaceByCompose(
   engine: EngineClient,
   compose: readonly string[],
   input: Input,
   tools: Tools,
-): Promise<string | null> {
+): Promise<Replaced> {
   const { id, name, carried } = input;
   const old = kept(id, name, tools);
   const withOption = (from: string, to: string) => compose.map((word) => (word === from ? to : word));
-  if ((await engine.inspect(id)) !== null) {
-    try {
-      // The image has to have what the server writes last.
-      if (carried && mountOf(old, carried.folder) === undefined) await stop(engine, id);
-      await saveFiles(engine, id, name);
-      await runCompose(carried ? withOption('-d', '--no-start') : compose, tools);
-    } catch (error) {
-      if (!tools.signal.aborted && (await engine.inspect(id)) !== null && mayRunAgain(old, input))
-        await start(engine, id);
-      throw error;
-    }
-  }
-  const now = await successorOf(engine, old, name);
-  if (now === null || now.Id === id)
-    throw runErrors.failed({ program: compose.slice(0, 2).join(' '), why: `it didn't replace ${name}` });
-  if (now.Config.Image.endsWith(keptImage(name, id)))
+  const present = await engine.inspect(id);
+  if (isPutBack(await successorOf(engine, old, name), input))
     throw runErrors.notPossible({
-      why:
-        `${name} was put back, because its data couldn't be copied. ` +
-        `Begin again with \`rediscue run recreate-container\``,
+      why: `${name} was put back after a failure. Begin again with \`rediscue run recreate-container\``,
       instead: null,
     });
-  let note: string | null = null;
+  let warning: string | null = null;
+  let isCopying = false;
   try {
-    if (carried) note = await carryData(engine, input, carried, now, tools);
+    if (present !== null) {
+      // The image has to have what the server writes last. Otherwise it runs on while compose pulls an image.
+      const isInside = carried && mountOf(old, carried.folder) === undefined;
+      if (isInside || (await isWrapped(engine, present))) warning = await stop(engine, id);
+      await saveFiles(engine, id, name);
+      await runCompose(carried ? withOption('-d', '--no-start') : compose, tools);
+    }
+    const now = await successorOf(engine, old, name);
+    if (now === null || now.Id === id)
+      throw runErrors.failed({ program: compose.slice(0, 2).join(' '), why: `it didn't replace ${name}` });
+    isCopying = true;
+    const note = carried ? await carryData(engine, input, carried, now, tools) : null;
+    isCopying = false;
+    // Compose adds configs and secrets when it starts a container.
+    if (carried) await runCompose(withOption('--force-recreate', '--no-recreate'), tools);
+    await start(engine, now.Id);
+    return { note, warning };
   } catch (error) {
-    // Also after Ctrl-C: whoever starts the new container would get an empty Redis.
-    if (!carried?.isInMemory) await goBack(input, { ...tools, signal: AbortSignal.timeout(answerMs) });
+    // Without its copy, whoever starts the new container would get an empty Redis.
+    if (isCopying && !carried?.isInMemory) await recover(input, tools);
+    else if (!tools.signal.aborted && mayRunAgain(old, input)) {
+      // One that runs may have taken writes.
+      if ((await successorOf(engine, old, name))?.State.Status !== 'running') await recover(input, tools);
+    }
     throw error;
   }
-  // Compose adds configs and secrets when it starts a container.
-  if (carried) await runCompose(withOption('--force-recreate', '--no-recreate'), tools);
-  await start(engine, now.Id);
-  return note;
 }
 
 /** With a tmpfs, it would start empty. The copy of its memory waits for a resume. */
@@ -230,12 +255,13 @@ async function successorOf(engine: EngineClient, { Config }: Inspected, name: st
 }
 
 /** The old one is removed only when the new one runs. If that fails, the old one runs again. */
-async function replace(engine: EngineClient, input: Input, tools: Tools): Promise<string | null> {
+async function replace(engine: EngineClient, input: Input, tools: Tools): Promise<Replaced> {
   const { id, name, publish, isOpened, isPromoted = false, volume, canLogIn, carried } = input;
-  if ((await engine.inspect(id)) === null) return start(engine, name).then(() => null);
+  if ((await engine.inspect(id)) === null) return start(engine, name).then(() => ({ note: null, warning: null }));
   let note: string | null = null;
+  let warning: string | null = null;
   try {
-    await stop(engine, id);
+    warning = await stop(engine, id);
     await saveFiles(engine, id, name);
     if ((await engine.inspect(name))?.Id === id) await rename(engine, id, `${name}-before`);
     // An interrupted run may have created a part of it.
@@ -252,7 +278,7 @@ async function replace(engine: EngineClient, input: Input, tools: Tools): Promis
     throw error;
   }
   await remove(engine, id);
-  return note;
+  return { note, warning };
 }
 
 /** Lets the old container run as before, in place of a new one. */

@@ -3,7 +3,8 @@ import { EngineClient } from '../../engine-client.ts';
 import { defineOperation } from '../../operation.ts';
 import { lossByStart } from '../processes/held.ts';
 import { StartData } from '../processes/start-data.ts';
-import { start, stop } from './kept.ts';
+import { start } from './kept.ts';
+import { stop } from './stop.ts';
 
 const Input = z.object({
   engine: z.string(),
@@ -47,7 +48,7 @@ export const runContainer = defineOperation('run-container', Input, {
   undo: async ({ engine: named, id, name, isPaused }, { signal }) => {
     const engine = await EngineClient.open(named, signal);
     if (isPaused) await engine.send('POST', `/containers/${id}/pause`);
-    else await stop(engine, id);
-    return `${name} is ${isPaused ? 'paused' : 'stopped'} again`;
+    const warning = isPaused ? null : await stop(engine, id);
+    return { text: `${name} is ${isPaused ? 'paused' : 'stopped'} again`, warning };
   },
 });

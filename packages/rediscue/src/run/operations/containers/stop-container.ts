@@ -3,7 +3,7 @@ import { EngineClient } from '../../engine-client.ts';
 import { runErrors } from '../../errors.ts';
 import { defineOperation, losesNothing } from '../../operation.ts';
 import { answers } from '../processes/answers.ts';
-import { stop } from './kept.ts';
+import { stop } from './stop.ts';
 import { NamedContainer } from './volume.ts';
 
 const Input = NamedContainer.extend({ server: z.string() });

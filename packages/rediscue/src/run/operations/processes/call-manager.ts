@@ -1,6 +1,7 @@
 import { againWithSudo, isRoot } from '../../../common/os/root.ts';
 import { runErrors } from '../../errors.ts';
 import type { Tools } from '../../tools.ts';
+import { stopWrapped } from '../containers/stop.ts';
 import { outputOfUnit, reasonIn } from './start-reason.ts';
 
 /** A unit may wait until its server has saved or loaded its data. */
@@ -19,6 +20,7 @@ export async function callManager(argv: readonly string[], tools: Tools, input =
   const by = program === 'systemctl' ? { unit: argv.at(-1) ?? '', isUser: argv.includes('--user') } : null;
   // After several failures in a row, systemd refuses the next start. If this fails, that start says why.
   if (by && argv.at(-2) !== 'stop') await tools.program(systemctlFor(by, 'reset-failed'));
+  await stopWrapped(argv, tools);
   const { status, stdout, stderr } = await tools.program(argv, by ? { timeoutMs: unitMs } : { input });
   if (status === 0) return;
   if (status === 127) throw runErrors.failed({ program, why: "it isn't installed" });

@@ -11,6 +11,8 @@ import { harmsOfFile } from '../../restart/harms.ts';
 import type { PlannedStart } from '../../restart/start.ts';
 import { steadily } from '../../steadily.ts';
 import type { Tools } from '../../tools.ts';
+import { start as startContainer } from '../containers/kept.ts';
+import { restart as restartContainer } from '../containers/stop.ts';
 import { hostAndPort, primaryOf } from '../replication/role.ts';
 import { answers, isListening, runs } from './answers.ts';
 import { callManager, systemctlFor } from './call-manager.ts';
@@ -105,14 +107,17 @@ export const restartServer = defineOperation('restart-server', Input, {
     };
   },
   do: async ({ server, canLogIn, by, warnings = [] }, tools, { start }) => {
+    let unsaved: string | null = null;
     if (!(await isRestarted(server, by, tools))) {
       // The engine leaves a stack to its supervisor.
       if (by.kind === 'stack' && canLogIn && isAlive(by)) await keepData(await tools.server(server), tools);
       tools.progress(`${server} restarts`);
-      await restart(server, by, start, tools);
+      if (by.kind === 'container')
+        unsaved = await restartContainer(await EngineClient.open(by.engine, tools.signal), by.id);
+      else await restart(server, by, start, tools);
     }
     if (by.kind === 'stack' && canLogIn) await steadily(server, tools, (at) => saveLive(at, 'after', tools));
-    return { text: `${server} is restarted`, warning: warnings.join(' ') || null };
+    return { text: `${server} is restarted`, warning: warnings.concat(unsaved ?? []).join(' ') || null };
   },
   // For a stack, and for a run that an earlier release began: the engine has compared all others.
   check: async ({ server, startsEmpty, mayLockOut }, tools, { held }) =>
@@ -122,6 +127,10 @@ export const restartServer = defineOperation('restart-server', Input, {
     if (by.kind === 'nobody' && isUnfinished(server, tools) && (await isStopping(server, by, tools))) {
       await restart(server, by, start, tools);
       if (primary !== null) await copyAgain(server, primary, tools);
+    }
+    if (by.kind === 'container' && isUnfinished(server, tools)) {
+      const engine = await EngineClient.open(by.engine, tools.signal);
+      if ((await engine.inspect(by.id))?.State.Status === 'exited') await startContainer(engine, by.id);
     }
     const left = await restoreLive(await tools.server(server, 60_000), tools);
     return `${server} has its former settings and users${left.length === 0 ? '' : `, except ${left.join(', ')}`}`;
@@ -145,15 +154,15 @@ function startOf(input: Input): PlannedStart {
   };
 }
 
-async function restart(server: string, by: By, start: Start | null, tools: Tools): Promise<void> {
+async function restart(
+  server: string,
+  by: Exclude<By, { kind: 'container' }>,
+  start: Start | null,
+  tools: Tools,
+): Promise<void> {
   switch (by.kind) {
     case 'systemd':
       return callManager(systemctlFor(by, 'restart'), tools);
-    case 'container': {
-      const engine = await EngineClient.open(by.engine, tools.signal);
-      await engine.send('POST', `/containers/${by.id}/restart?t=${stopMs / 1000}`);
-      return;
-    }
     case 'stack': {
       // The supervisor does it, after a failover if it is the primary.
       const wanted = readWanted(by.folder) ?? { state: 'up' };

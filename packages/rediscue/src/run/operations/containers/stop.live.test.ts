@@ -1,0 +1,40 @@
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { can, type Engine, eventually, startEngine, World } from '../../../../../../testbed/index.ts';
+import { EngineClient } from '../../engine-client.ts';
+import { start } from './kept.ts';
+import { restart, stop } from './stop.ts';
+
+const world = new World();
+let engine: Engine;
+beforeAll(async () => {
+  if (can('containers')) engine = await startEngine(world);
+});
+afterAll(() => world.end());
+
+const count = (): Promise<string> => engine.inside('shop', ['redis-cli', 'INCR', 'visits']);
+const untilReady = (): Promise<unknown> =>
+  eventually('it answers', async () => (await engine.inside('shop', ['redis-cli', 'PING'])) === 'PONG');
+
+test.skipIf(!can('containers')).each([
+  ['a shell that ignores the signal', 'redis-server; exit'],
+  ['a script that exits at once', 'trap exit TERM; redis-server & wait'],
+])('a server saves behind %s, and its restart policy leaves it stopped', async (_, script) => {
+  await engine.remove('--all');
+  await engine.run('shop', ['--entrypoint=sh', '--restart=always'], ['-c', script]);
+  const client = await EngineClient.open(engine.host, new AbortController().signal);
+  await untilReady();
+  expect(await count()).toBe('1');
+
+  expect(await restart(client, 'shop')).toBeNull();
+  await untilReady();
+  expect(await count()).toBe('2');
+
+  expect(await stop(client, 'shop')).toBeNull();
+  // Not 137: the engine didn't have to kill it.
+  expect(await engine.podman('inspect', '--format', '{{.State.Running}} {{.State.ExitCode}}', 'shop')).toMatch(
+    /^false (0|143)$/,
+  );
+  await start(client, 'shop');
+  await untilReady();
+  expect(await count()).toBe('3');
+});
