@@ -25,7 +25,7 @@ volumes:
       expect: {
         root: 'network/port-not-published',
         chain: ['network/nothing-listening', 'network/port-not-published'],
-        says: ['shop-cache-1', 'docker-compose.yml:5', 'docker compose up -d --force-recreate cache'],
+        says: ['shop-cache-1', 'docker-compose.yml:5', 'rediscue run recreate-container'],
       },
       byHand: 'the containers of these tests are made without compose',
       heal: async () => {

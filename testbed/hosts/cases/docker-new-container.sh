@@ -74,7 +74,52 @@ row_volume_of_empty_server() {
 row_failed_start() {
   up 'volumes: ["one:/data"]' && service 'volumes: ["one:/data"]' 'command: --loadmodule missing.so'
   ! dev 'rediscue run recreate-container --yes' && says 'missing.so failed to load' || wrong "the reason isn't quoted"
+  whole "by the failure"
   undo
+}
+row_port_in_use() {
+  up 'volumes: ["one:/data"]' && docker run -d -p 127.0.0.1:6380:6379 redis && sed -i s/:6379:/:6380:/ compose.yaml
+  refused recreate-container 'failed'
+}
+# As podman-compose 1.3 does.
+row_compose_does_nothing() {
+  up 'command: --dir /tmp'
+  mkdir bin && printf '%s\n' '#!/bin/sh' 'case "$*" in *--no-start*) exit ;; esac' "exec $(command -v docker) \"\$@\"" >bin/docker
+  chmod +x bin/docker
+  ! dev 'PATH=$PWD/bin:$PATH rediscue run recreate-container --yes' && says "didn't replace" || wrong "no failure"
+  whole "by the failure"
+}
+# wrapped SCRIPT LINE …: a shell stays between the engine and Redis. `dev` gives up before a stop's time-out.
+wrapped() {
+  up 'volumes: ["one:/data"]' "command: [sh, -c, '$1']" "${@:2}"
+  recreate 'rediscue run restart-redis'; recreate
+}
+row_behind_shell() { wrapped 'redis-server --protected-mode no --rename-command SHUTDOWN ""; exit' 'restart: always'; }
+row_behind_script_that_exits() { wrapped 'redis-server --protected-mode no; exit' 'init: true' 'restart: unless-stopped'; }
+row_printed_fix_behind_shell() {
+  service 'volumes: ["one:/data"]' "command: [sh, -c, 'redis-server --protected-mode no; exit']"
+  sed -i s/127.0.0.1:// compose.yaml && docker compose up -d && fill
+  dev 'rediscue diagnose --json >report.json'
+  has_finding container/stop-signal-lost || wrong "no warning of the shell"
+  dev 'rediscue diagnose'; paste_fix
+  docker port shop-redis-1 | grep -q 127.0.0.1 || wrong "the port is still open"
+  whole "by the printed steps"
+}
+row_repair_without_volume() {
+  up 'command: --dir /home/redis' && docker compose stop && docker cp shop-redis-1:/home/redis/dump.rdb cut && truncate -s -4 cut &&
+    docker cp cut shop-redis-1:/home/redis/dump.rdb && docker compose up -d && docker wait shop-redis-1 || broken "no damage"
+  dev 'rediscue run repair-snapshot --yes' || wrong "the repair fails"
+  whole "by the repair"
+  dev 'rediscue undo --yes' && docker cp shop-redis-1:/home/redis/dump.rdb back && cmp cut back || wrong "the undo fails"
+}
+# Redis 8's script changes no owners if the folder has other files than those of Redis.
+row_folder_of_root() {
+  printf '%s\n' 'FROM redis' "RUN sed -i 's/^chown/ls | grep -qv rdb || &/' /usr/local/bin/docker-entrypoint.sh" |
+    docker build -q -t redis:8-alpine - || broken "no image"
+  up 'volumes: ["one:/data"]' && mkdir saved && redis-cli save && docker cp shop-redis-1:/data/dump.rdb saved && chown -R 0:0 saved
+  service 'volumes: ["./saved:/data"]'
+  recreate 'rediscue run recreate-container --set use=server'
+  replies OK save || wrong "Redis can't save"
 }
 # interrupt SIGNAL: during the copy.
 interrupt() {

@@ -4,6 +4,7 @@ import { providersWay } from './causes/cloud/managed.ts';
 import type { Basis, Cause, Citation, Finding, Severity, Undecided } from './causes/define.ts';
 import { sparingOwnReplicas } from './causes/fixes/full-replicas.ts';
 import { managersWay } from './causes/fixes/managers-way.ts';
+import { recreatingRedis } from './causes/fixes/new-container.ts';
 import { newestCopyFirst } from './causes/fixes/newest-copy.ts';
 import { forMac } from './causes/fixes/on-mac.ts';
 import { forWindows } from './causes/fixes/on-windows.ts';
@@ -77,11 +78,12 @@ export function detectAll(facts: Facts, project: ProjectView, causes: readonly C
             : says.remedies;
         const fixes = target && remedies ? remedies.map((remedy) => targetsWay(remedy, target)) : says.remedies;
         const servers = endpoint ? [endpoint] : about;
+        const reached = [...servers, ...project.targets.flatMap(({ endpoints }) => endpoints)];
         const safe =
           fixes &&
           keepingSkippedLog(fixes, servers).map((action) =>
             savingWay(
-              managersWay(sparingRedis(reloadingApps(action, project), project), servers),
+              managersWay(recreatingRedis(sparingRedis(reloadingApps(action, project), project), reached), servers),
               target?.endpoints ?? [],
             ),
           );

@@ -39,11 +39,11 @@ test("another project's Redis is only suggested to an app that misses its name, 
 
 test("a container in protected mode gets its password in the files, and the host's Redis is left alone", async () => {
   const [fix] = await fixesOf(protectedMode, withRedis('redis:8'), { ...running(), speak: { error: 'DENIED' } });
-  expect(fix?.commands).toEqual(['docker compose up -d --force-recreate redis', 'docker compose up -d --no-deps app']);
+  expect(fix?.commands).toEqual(['rediscue run recreate-container --yes', 'docker compose up -d --no-deps app']);
 });
 
 test('a new container for a server that lets nobody in warns of a missing volume', async () => {
-  const redis = { ...running({ mounts: [] }), speak: { error: 'DENIED' } };
+  const redis = { ...running({ mounts: [] }), speak: { error: 'DENIED' }, info: null, config: null };
   expect(await fixesOf(protectedMode, withRedis('redis:8'), redis)).toMatchObject([{ risk: 'destructive' }]);
 });
 
@@ -75,7 +75,7 @@ test('the log of a break-in is kept before its container goes', async () => {
     auth: { openWithoutLogin: true },
     log: logOf('ready', { kind: 'became-replica', text: 'REPLICAOF', detail }),
   });
-  expect(first?.commands.join('\n')).toMatch(/docker logs .*tee -a evidence.*compose up/s);
+  expect(first?.commands.join('\n')).toMatch(/docker logs .*tee -a evidence.*run recreate-container/s);
 });
 
 test('the labels of a container lead to its compose file', async () => {

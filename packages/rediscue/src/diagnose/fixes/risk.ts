@@ -268,7 +268,7 @@ const programs: Readonly<Record<string, readonly (readonly [RegExp, Effect])[]>>
     [/^(up|backup create|archive|drill restore)/, 'safe'],
     // Fixes only use it to start a stopped server.
     [/^run restart-redis .*--yes$/, 'safe'],
-    [/^(failover|down|backup prune|drill|run enable-redis)/, 'disruptive'],
+    [/^(failover|down|backup prune|drill|run (enable-redis|recreate-container))/, 'disruptive'],
   ],
   gcloud: [
     [/ (describe|list|get-iam-policy|read)( |$)/, 'none'],

@@ -28,7 +28,7 @@ async function fixFor(variables: string) {
 test("the server's command gets the app's variable, and is loaded", async () => {
   expect(await fixFor('REDIS_QUEUE_HOST=jobs\nREDIS_QUEUE_PASSWORD=u8Zr2Kq0pLw5\n')).toMatchObject({
     places: [{ line: 4, how: expect.stringContaining('"--requirepass", "${REDIS_QUEUE_PASSWORD:?}"') }],
-    commands: ['docker compose up -d --no-deps jobs'],
+    commands: ['rediscue run recreate-container'],
   });
 });
 

@@ -50,14 +50,13 @@ const failing: EndpointExample = {
   config: { value: { values: { 'repl-diskless-sync': 'no' } } },
 };
 
-test.each<[string, EndpointExample]>([
-  ['Redis saves nothing', unsaved()],
-  ["Redis can't save them", failing],
-  ['/var/lib/redis is not on a volume', { containers: containers(exampleContainer({ mounts: [] })) }],
-])('a container is only replaced after a backup if %s', async (reason, example) => {
-  const at = await endpointOf(example);
-  const changed = changeStart(at, 'Pin it', ({ image }) => image?.place, { find: 'redis', replace: 'redis:8' });
-  expect(changed?.title).toContain(reason);
+const noVolume = { containers: containers(exampleContainer({ mounts: [] })) };
+const pinning = async (example: EndpointExample): Promise<Action | null> =>
+  changeStart(await endpointOf(example), 'Pin it', ({ image }) => image?.place, { find: 'redis', replace: 'redis:8' });
+
+test("a container is only replaced after a backup if Redis can't save", async () => {
+  const changed = await pinning(failing);
+  expect(changed?.title).toContain("Redis can't save them");
   expect(shown(changed)).toMatchObject([
     {
       risk: 'destructive',
@@ -65,6 +64,20 @@ test.each<[string, EndpointExample]>([
     },
   ]);
   expect(changed?.edits).toBeUndefined();
+});
+
+test.each([unsaved(), noVolume])('the runbook carries over the keys that compose would lose: %#', async (example) => {
+  expect(shown(await pinning(example))).toMatchObject([
+    { title: 'Pin it', risk: 'disruptive', commands: ['rediscue run recreate-container'] },
+  ]);
+});
+
+test.each<[string, EndpointExample]>([
+  ['Redis saves nothing', unsaved()],
+  ["Redis can't save them", failing],
+  ['/var/lib/redis is not on a volume', noVolume],
+])('a setting is changed in the running server if %s', async (reason, example) => {
+  const at = await endpointOf(example);
   const raised = changeSettings(at, { maxmemory: '2gb' }, { title: 'Raise the limit' });
   expect(raised[0]?.title).toContain(reason);
   expect(commandsOf(...raised)).toContain('CONFIG SET maxmemory 2gb');

@@ -3,9 +3,10 @@ import { isAbove } from '../../../facts/info.ts';
 import { covers, dataFolder, savesNothing } from '../declared/server.ts';
 import type { EndpointView, ProgramView } from '../define.ts';
 import type { Container } from '../live/containers.ts';
-import { keyCounts, persists, roleOf, runningContainer, serverContainer } from '../live/index.ts';
+import { isUsable, keyCounts, persists, roleOf, runningContainer, serverContainer } from '../live/index.ts';
 import { otherStart, otherStartText } from '../persistence/next-start.ts';
 import { saveFault } from '../persistence/save-fault.ts';
+import { recreatingRedis, replacesRunning } from './new-container.ts';
 import { type Action, administer, declaredStart, diagnoseTarget, losingData, run, type Step } from './steps.ts';
 
 /** How a fix stops a running server. A new container or pod also loses the files that are on no volume. */
@@ -119,6 +120,8 @@ export function saveBackup(at: EndpointView): Step[] {
 export function keepingData(at: EndpointView, stop: Stop, action: Action): Action {
   const loss = lossBy(at, stop);
   if (loss === null) return action;
+  const canCarry = isUsable(at) && at.config('dir') !== undefined && otherStart(at) === null;
+  if (canCarry && action.steps.some((step) => replacesRunning(step, at))) return recreatingRedis(action, [at]);
   const backup = keyCounts(at) === undefined ? [] : saveBackup(at);
   return losingData(
     { ...action, save: [...backup, ...(action.save ?? [])] },
