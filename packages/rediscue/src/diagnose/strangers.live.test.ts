@@ -84,7 +84,7 @@ ${more}`;
   test('is created again if only its file has the password', async () => {
     const files = compose(`${server}    command: redis-server --requirepass ${password}\n`);
     const { root } = await beside(composeLabels(world, 'redis'), files);
-    expect(root?.remedies[0]?.commands).toEqual(['docker compose up -d redis']);
+    expect(root?.remedies[0]?.commands).toEqual(['rediscue run recreate-container']);
   });
 
   test('is it where the files declare none, and it has the name in a network of the application', async () => {
