@@ -1,10 +1,12 @@
 import { keepsRestarting } from '../../../facts/app-container-state.ts';
 import type { EndpointView } from '../define.ts';
-import { answersRedis, runningContainer } from '../live/containers.ts';
+import { answersRedis, runningContainer, secondsSince } from '../live/containers.ts';
 import { isFileOf, unappliedPort } from '../network/unapplied-port.ts';
 import { saveFault } from '../persistence/save-fault.ts';
 import { isUpOf } from './reload-app.ts';
 import { type Action, composeCall, run, type Step } from './steps.ts';
+
+const youngSeconds = 15;
 
 /** Whether this step lets compose replace the running container of this server. */
 export function replacesRunning(step: Step, at: EndpointView): boolean {
@@ -13,7 +15,9 @@ export function replacesRunning(step: Step, at: EndpointView): boolean {
   const container = runningContainer(at) ?? unappliedPort(at)?.container;
   // The runbook refuses a server that can't save. Its fix warns, and begins with a backup.
   if (container === undefined || saveFault(at) !== null) return false;
-  if (!answersRedis(at) && keepsRestarting(container, at.nowMs)) return false;
+  // One that fails at each start runs for moments, and has nothing to save.
+  const hasJustFailed = container.restartCount > 0 && (secondsSince(at, container.startedAt) ?? 0) < youngSeconds;
+  if (!answersRedis(at) && (hasJustFailed || keepsRestarting(container, at.nowMs))) return false;
   return at.target.project.programs.some(
     (each) =>
       each.kind === 'redis' &&
