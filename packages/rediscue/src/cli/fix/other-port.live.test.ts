@@ -68,7 +68,7 @@ function person(answer: boolean | null): { asked: string[]; world: World } {
     return answer;
   };
   const onInterrupt = () => ({ [Symbol.dispose]: () => undefined });
-  return { asked, world: { ask, onInterrupt, stdout: { isTerminal: false } } as unknown as World };
+  return { asked, world: { ask, environment: {}, onInterrupt, stdout: { isTerminal: false } } as unknown as World };
 }
 
 test('a yes changes the port and keeps the old file; --yes alone is none', async () => {
