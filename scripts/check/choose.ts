@@ -31,6 +31,7 @@ export const treeRules: readonly string[] = [
     'src/verify/attribute',
     'src/watch/procedure/table',
     'test/changes/coverage',
+    'test/parts.live',
     'test/run/guard/coverage',
   ].map((name) => `packages/rediscue/${name}.test.ts`),
 ];

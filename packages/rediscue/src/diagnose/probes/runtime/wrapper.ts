@@ -1,10 +1,10 @@
-import { z } from 'zod';
 import { signalWithin } from '../../../common/deadline.ts';
+import { asObject } from '../../../common/json.ts';
 import type { ContainerFact } from '../../../facts/containers.ts';
 import type { ContainerAt } from './engine.ts';
 import { callEngine, EngineUnavailable, getJson } from './engine-api.ts';
 
-const Top = z.object({ Titles: z.array(z.string()), Processes: z.array(z.array(z.string())) });
+const textsIn = (value: unknown): string[] => (Array.isArray(value) ? value.map(String) : []);
 
 const server = /^(\S*\/)?(redis|valkey|keydb)-server( |$)/;
 /** These pass a signal on to their child, and wait for it. */
@@ -15,7 +15,8 @@ const init = /^(\S*\/)?(tini(-static)?|(docker|podman|dumb)-init|catatonit)( |$)
  * between that signal and the server; it may have a password. Null: nothing does, or the list shows no server.
  */
 export function wrapperIn(top: unknown): string | null {
-  const { Titles = [], Processes = [] } = Top.safeParse(top).data ?? {};
+  const { Titles: titles, Processes: rows } = asObject(top);
+  const [Titles, Processes] = [textsIn(titles), Array.isArray(rows) ? rows.map(textsIn) : []];
   const last = Titles.length - 1;
   const all = Processes.map((row) => {
     // Some versions of Podman don't split a row into its columns.
