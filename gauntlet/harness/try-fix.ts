@@ -94,7 +94,7 @@ export async function applyFix(
 
 /** A runbook can't change a typed URL or a variable of the shell. A person copies the password from its file. */
 function withNewPassword(arranged: Arranged, output: string, world: World): Arranged {
-  const file = /The new one is in (\S+)/.exec(output)?.[1];
+  const file = /The new one is in (\S*\/\S+)/.exec(output)?.[1];
   if (file === undefined) return arranged;
   const { targets = [], env = {}, project = world.folder } = arranged;
   const password = readFileSync(resolve(project, file), 'utf8').trim();

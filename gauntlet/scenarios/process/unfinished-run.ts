@@ -8,7 +8,9 @@ export default scenario({
   name: 'a restore was killed after it had emptied the server',
   needs: ['server'],
   arrange: async (world) => {
-    const server = await startServer(world, { config: { maxmemory: '64mb', 'repl-diskless-sync-delay': '0' } });
+    const server = await startServer(world, {
+      config: { maxmemory: '64mb', 'slowlog-log-slower-than': '60000000', 'repl-diskless-sync-delay': '0' },
+    });
     const url = `redis://127.0.0.1:${server.port}`;
     const project = projectFolder(world, { '.env': `REDIS_URL=${url}\n` });
     const run = (...words: string[]) =>
@@ -16,7 +18,8 @@ export default scenario({
         cwd: project,
         env: { PATH: process.env.PATH, HOME: world.folder },
       });
-    await server.call('EVAL', "for n = 1, 60000 do redis.call('SET', 'order:' .. n, n) end", '0');
+    for (let batch = 0; batch < 300; batch += 1)
+      await server.call('MSET', ...Array.from({ length: 200 }, (_, n) => [`order:${batch}:${n}`, '1']).flat());
     await run('backup', 'create');
     await server.call('SET', 'marker', '1');
     const restore = run('backup', 'restore', 'latest', '--to', url, '--yes');
