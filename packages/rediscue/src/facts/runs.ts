@@ -20,6 +20,8 @@ const UnfinishedRun = z.object({
   left: z.enum(['partial-data', 'moved-log', 'no-start']).nullable(),
   /** Of a restore: the keys of the backup, or of the data before it if those were fewer. */
   wholeKeys: z.number().optional(),
+  /** Of a restore: the file that exists until the data is whole. */
+  marker: z.string().optional(),
   /** The `run_id` of the server whose writes it has paused. */
   pausedId: z.string().nullable(),
 });

@@ -3,7 +3,7 @@ import { plural } from '../common/plural.ts';
 import { listed } from '../diagnose/causes/declared/server.ts';
 import { confirmUntil } from './confirmation.ts';
 import type { Check, RunDocument } from './contract.ts';
-import { holderOf } from './lock.ts';
+import { holderOf, isHolder } from './lock.ts';
 import { aboutTarget } from './next-steps.ts';
 import { type Description, hasUndo, type Operation } from './operation.ts';
 import { doingFileOf, type RunRecord, readRun, type StepRecord } from './records.ts';
@@ -15,10 +15,6 @@ type UndoResult = NonNullable<RunDocument['undoResult']>;
 /** How a run ended, or how it is now. `isActive`: its process is still there. */
 const outcomeOf = ({ outcome }: Pick<RunRecord, 'outcome'>, isActive: boolean): Outcome =>
   outcome ?? (isActive ? 'running' : 'interrupted');
-
-/** `holder`: the run that holds the project now. While it begins, only its runbook is known. */
-export const isHolder = ({ id, runbook }: Pick<RunRecord, 'id' | 'runbook'>, holder: string | null): boolean =>
-  holder !== null && (holder === id || holder === runbook);
 
 /** A run that was begun, as its journal has it. */
 export function runDocument(record: RunRecord, isActive: boolean): RunDocument {

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import type { Context } from '../common/context.ts';
 import { isSystemError } from '../common/system-error.ts';
 import { realFolder } from '../redis/target/compose-origin.ts';
-import { holderOf } from './lock.ts';
+import { holderOf, isHolder } from './lock.ts';
 import { recentMs, recentProjects } from './recent-projects.ts';
 import { type RunRecord, readRuns, runsOf } from './records.ts';
 
@@ -27,7 +27,7 @@ function runsIn(project: string, since: string | null): KnownRun[] {
   try {
     // A run that begins or ends while its journal is read must not seem cut off.
     const [before, records, after] = [holderOf(runs), readRuns(runs, since), holderOf(runs)];
-    const holds = ({ id, runbook }: RunRecord) => [before, after].some((holder) => holder === id || holder === runbook);
+    const holds = (record: RunRecord) => isHolder(record, before) || isHolder(record, after);
     return records.map((record) => ({
       record,
       project,

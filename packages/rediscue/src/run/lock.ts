@@ -35,3 +35,7 @@ export function holderOf(runs: string): string | null {
     return null;
   }
 }
+
+/** `holder`: the run that holds the project now. While it begins, only its runbook is known. */
+export const isHolder = ({ id, runbook }: { id: string; runbook: string }, holder: string | null): boolean =>
+  holder !== null && (holder === id || holder === runbook);

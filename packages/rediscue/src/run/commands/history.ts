@@ -1,7 +1,7 @@
 import type { RunDocument } from '../contract.ts';
-import { isHolder, isUndoable, presentRun, runDocument } from '../document.ts';
+import { isUndoable, presentRun, runDocument } from '../document.ts';
 import { runErrors } from '../errors.ts';
-import { holderOf } from '../lock.ts';
+import { holderOf, isHolder } from '../lock.ts';
 import { type RunRecord, readRuns, runsOf } from '../records.ts';
 import { settleAll } from './confirm/settle.ts';
 import { recordOf } from './continue.ts';

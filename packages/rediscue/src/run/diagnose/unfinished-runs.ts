@@ -18,13 +18,13 @@ export async function readUnfinishedRuns(
 
 async function unfinished(run: KnownRun, own: string): Promise<UnfinishedRun[]> {
   const { id, title, target, servers = [], operations, outcome, startedAt, isUndoing } = run.record;
-  const { left, pausedId, wholeKeys } = await leftBy(run);
+  const { left, pausedId, wholeKeys, marker } = await leftBy(run);
   if (target === null || (outcome !== null && left === null && pausedId === null)) return [];
   const ofSteps = operations.flatMap(({ input }) => (input as { server?: unknown } | null)?.server ?? []);
   const stopped = outcome === null ? 'cut-off' : 'ended';
   return [
     {
-      ...{ id, title, target, startedAt, left, pausedId, wholeKeys },
+      ...{ id, title, target, startedAt, left, pausedId, wholeKeys, marker },
       project: run.project === own ? null : run.project,
       servers: [...new Set([...servers, ...ofSteps.filter((each) => typeof each === 'string')])],
       lastAt: new Date(changedAt(fileOf(runsOf(run.project), id))).toISOString(),
@@ -35,12 +35,16 @@ async function unfinished(run: KnownRun, own: string): Promise<UnfinishedRun[]> 
   ];
 }
 
-async function leftBy({ record, folder }: KnownRun): Promise<Pick<UnfinishedRun, 'left' | 'pausedId' | 'wholeKeys'>> {
+async function leftBy({
+  record,
+  folder,
+}: KnownRun): Promise<Pick<UnfinishedRun, 'left' | 'pausedId' | 'wholeKeys' | 'marker'>> {
   const { operations, steps, outcome } = record;
   const restore = operations.find(({ kind }) => kind === 'restore-server');
-  if (restore && existsSync(partialFileIn(folder))) {
+  const marker = partialFileIn(folder);
+  if (restore && existsSync(marker)) {
     const { keys, present } = restore.input as { keys: number; present: number | null };
-    return { left: 'partial-data', pausedId: null, wholeKeys: Math.min(keys, present || keys) };
+    return { left: 'partial-data', pausedId: null, wholeKeys: Math.min(keys, present || keys), marker };
   }
   const present = operations[steps.findIndex(({ state }) => state === 'begun' || state === 'failed')];
   if (present?.kind === 'shrink-log') {

@@ -17,7 +17,10 @@ import {
 } from '../../data/backup/restore/to-server.ts';
 import { deletedIndexLines, indexesText, readIndexes } from '../../data/backup/search-indexes.ts';
 import { assertDiskTakes } from '../../data/backup/server-disk.ts';
+import { askPrimaries } from '../../data/backup/sources/ask-primaries.ts';
 import { openStore } from '../../data/backup/stores/index.ts';
+import { infoNumber } from '../../facts/info.ts';
+import { parseInfo } from '../../redis/index.ts';
 import { BackupSource, dataName, keysIn, keysOf, openBackup, restoreCommands } from '../backup-source.ts';
 import { typedTarget } from '../by-hand.ts';
 import { runErrors } from '../errors.ts';
@@ -205,8 +208,20 @@ async function restore(
   return restored;
 }
 
-/** Whichever restore had left a part of its data there, the server has whole data now. */
-async function settlePartialData(tools: Tools): Promise<void> {
-  for (const { folder } of [tools, ...runsOn(tools.target, tools.project, tools.environment)])
-    await rm(partialFileIn(folder), { force: true });
+/**
+ * Whichever restore had left a part of its data there, the server has whole data now. Projects take turns at one
+ * address, so the run of another project counts only if the server was already up then.
+ */
+async function settlePartialData({ folder, target, project, environment, signal }: Tools): Promise<void> {
+  await rm(partialFileIn(folder), { force: true });
+  let upSinceMs = 0;
+  for await (const { replies } of askPrimaries(target, [['INFO', 'server']], signal)) {
+    const seconds = infoNumber(parseInfo(replies[0] ?? null), 'uptime_in_seconds') ?? Number.POSITIVE_INFINITY;
+    upSinceMs = Math.max(upSinceMs, Date.now() - (seconds + 2) * 1000);
+  }
+  const runs = runsOn(target, project, environment).filter(
+    (run) => run.project === project || Date.parse(run.record.startedAt) >= upSinceMs,
+  );
+  // A diagnosis names a marker that stays, such as root's, with the command that removes it.
+  await Promise.allSettled(runs.map((run) => rm(partialFileIn(run.folder), { force: true })));
 }

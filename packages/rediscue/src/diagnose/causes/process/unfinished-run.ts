@@ -1,4 +1,6 @@
+import { parseAddress } from '../../../common/address.ts';
 import { dayMs } from '../../../common/duration.ts';
+import { isOwnMachine } from '../../../common/own-machine.ts';
 import { namesSameRedis } from '../../../facts/run-servers.ts';
 import type { UnfinishedRun } from '../../../facts/runs.ts';
 import type { Action } from '../../fixes/action.ts';
@@ -10,7 +12,8 @@ import { keyCounts } from '../live/server.ts';
 
 const harms = {
   data: { severity: 'error', says: 'The server has only part of its data.' },
-  fewer: { severity: 'warning', says: 'The server has restarted since, and may still have only part of its data.' },
+  fewer: { severity: 'error', says: 'The server has restarted since, and still has fewer keys than before the run.' },
+  unknown: { severity: 'warning', says: 'The server has restarted since, and may still have only part of its data.' },
   down: { severity: 'critical', says: "It hasn't started Redis again." },
   log: { severity: 'critical', says: "The append-only file is still on another disk. Don't start Redis without it." },
   pause: { severity: 'critical', says: 'It pauses writes until the append-only file is rewritten.' },
@@ -30,29 +33,41 @@ function hasRestarted({ startedAt }: UnfinishedRun, at: EndpointView): boolean |
 const isFullAgain = (run: UnfinishedRun, at: EndpointView): boolean =>
   hasRestarted(run, at) === true && Number(keyCounts(at)?.keys) >= Number(run.wholeKeys);
 
+/** Projects take turns at `localhost:6379`. */
+const mayBeAnother = (run: UnfinishedRun, at: EndpointView): boolean =>
+  run.project !== null && isOwnMachine(parseAddress(at.subject)?.host ?? 'localhost');
+
+/** By then, somebody has probably repaired it by hand. */
+const isOld = ({ state, lastAt }: UnfinishedRun, at: EndpointView): boolean =>
+  state !== 'running' && ageOf(lastAt, at.nowMs) > dayMs;
+
+/** Missing keys count at any age. Enough keys prove little at first: the app's new ones may make up the number. */
+function harmToData(run: UnfinishedRun, at: EndpointView): Harm | null {
+  if (isDown(at) || isFullAgain(run, at)) return null;
+  const lacksKeys = Number(keyCounts(at)?.keys) < Number(run.wholeKeys);
+  if (!lacksKeys && isOld(run, at)) return null;
+  if (!hasRestarted(run, at)) return 'data';
+  return lacksKeys && !mayBeAnother(run, at) ? 'fewer' : 'unknown';
+}
+
 function harmOf(run: UnfinishedRun, at: EndpointView): Harm | null {
-  const { left, pausedId, lastAt, state } = run;
+  const { left, pausedId } = run;
   // The write of a diagnosis waits in a pause, and may hold up its INFO.
   if (pausedId !== null && !isDown(at) && (at.info('run_id') ?? pausedId) === pausedId) return 'pause';
   if (left === 'moved-log') return 'log';
-  // By then, somebody has probably repaired it by hand.
-  if (state !== 'running' && ageOf(lastAt, at.nowMs) > dayMs) return null;
-  if (left === 'partial-data') {
-    if (isDown(at) || isFullAgain(run, at)) return null;
-    return hasRestarted(run, at) ? 'fewer' : 'data';
-  }
-  return left === 'no-start' && isDown(at) ? 'down' : null;
+  if (left === 'partial-data') return harmToData(run, at);
+  return left === 'no-start' && isDown(at) && !isOld(run, at) ? 'down' : null;
 }
 
-/** Projects take turns at `localhost:6379`, and each may have a container that is called `redis`. */
 function isItsServer(run: UnfinishedRun, at: EndpointView, harm: Harm | null): boolean {
   if (run.project === null) return true;
+  // Each project may have a container that is called `redis`.
   if (/^(?!localhost:)[\w-]+:\d+$/.test(at.subject)) return false;
-  return !(hasRestarted(run, at) ?? !stopsApp(harm));
+  return harm === 'fewer' || harm === 'unknown' || !(hasRestarted(run, at) ?? !stopsApp(harm));
 }
 
 function fixesFor(
-  { id, project, state, isUndoing, needsSudo, left }: UnfinishedRun,
+  { id, project, state, isUndoing, needsSudo, left, marker }: UnfinishedRun,
   harm: Harm | null,
   at: EndpointView,
 ): Action[] {
@@ -64,9 +79,10 @@ function fixesFor(
     });
   if (state === 'running') return [own('Wait for it, and read how it ended', 'history')];
   if (harm === 'log' && isDown(at)) return [own('Copy back the append-only file', 'run', 'undo', id)];
-  if (isUndoing) return [own('Finish its undo', 'run', 'undo', id)];
+  const accept = marker ? [fix('If the present data is what you want, say so', command(...sudo, 'rm', marker))] : [];
+  if (isUndoing) return [own('Finish its undo', 'run', 'undo', id), ...accept];
   const again = left === 'partial-data' ? '. That saves the present data, and replaces it with the backup' : '';
-  return [own(`Finish the run${again}`, 'run', 'resume', id), own('Undo the run', 'run', 'undo', id)];
+  return [own(`Finish the run${again}`, 'run', 'resume', id), own('Undo the run', 'run', 'undo', id), ...accept];
 }
 
 function findingOf(run: UnfinishedRun, at: EndpointView): CauseFinding | null {
@@ -114,8 +130,9 @@ export default defineCause({
     'have only part of its data, be down, or take no writes.',
   detection:
     "A journal for this server has no end, or a restore has emptied the server and didn't fill it again. Your runs " +
-    'of the last week in other folders count too, unless the server has restarted since. A restore or a restart ' +
-    'that stopped over a day ago is only a warning.',
+    'of the last week in other folders count too. A restore is an error for as long as the server has fewer keys ' +
+    "than both the backup and its old data. It is only a warning if another folder's server on this machine has " +
+    'restarted since, because that may be another server. So is a restart that stopped over a day ago.',
   advice: 'Continue the run, or undo it. Both save what your application has written since.',
   explains: ['process/not-running', 'process/unresponsive', 'network/nothing-listening', 'container/exited'],
   detect: ({ machine, name, endpoints, entries }) =>
@@ -130,7 +147,18 @@ export default defineCause({
       { name: 'a restore was killed', facts: example({}), says: 'only part of its data', offers: 'Finish the run' },
       { name: 'it began in another folder', facts: example({ project: '/srv/shop' }), says: 'in /srv/shop' },
       { name: 'it goes on without its terminal', facts: example({ state: 'running' }), says: 'still going on' },
-      { name: 'the server has restarted, with few keys', facts: example({ wholeKeys: 900 }, '60'), says: 'may still' },
+      { name: 'the server has restarted, with few keys', facts: example({ wholeKeys: 900 }, '60'), says: 'fewer keys' },
+      {
+        name: 'keys are still missing after two weeks',
+        facts: example({ state: 'ended', wholeKeys: 900, lastAt: '2026-11-06T09:50:00.000Z' }),
+        says: 'only part of its data',
+      },
+      {
+        name: "after another folder's restore and a restart, keys are missing",
+        facts: example({ project: '/srv/shop', wholeKeys: 900, marker: '/srv/shop/partial-data' }, '60'),
+        says: 'fewer keys',
+        offers: 'If the present data is what you want',
+      },
       { name: 'its undo was killed', facts: example({ isUndoing: true }), offers: 'Finish its undo' },
       { name: 'it was killed before it changed anything', facts: example({ left: null }), says: 'Its plan' },
     ],
@@ -140,7 +168,10 @@ export default defineCause({
         facts: example({ state: 'ended', wholeKeys: 500 }, '60'),
       },
       { name: 'a run of another server', facts: example({ target: 'redis://queue:6379', servers: ['queue:6379'] }) },
-      { name: "another folder's run, before this server started", facts: example({ project: '/srv/blog' }, '60') },
+      {
+        name: "another folder's run, before this server started",
+        facts: example({ project: '/srv/blog', left: null }, '60'),
+      },
       { name: 'a run that is going on, and holds nothing up', facts: example({ state: 'running', left: null }) },
     ],
   },

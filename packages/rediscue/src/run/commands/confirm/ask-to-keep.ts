@@ -1,8 +1,7 @@
 import { until } from '../../../common/wait.ts';
 import { awaited } from '../../confirmation.ts';
-import { isHolder } from '../../document.ts';
 import { Journal } from '../../journal.ts';
-import { holderOf, lockProject } from '../../lock.ts';
+import { holderOf, isHolder, lockProject } from '../../lock.ts';
 import { readRun, runsOf } from '../../records.ts';
 import type { EndedRun, RunContext } from '../contract.ts';
 import { type PerformOptions, settled, undoJournal } from '../perform.ts';

@@ -1,8 +1,7 @@
 import { awaited } from '../../confirmation.ts';
-import { isHolder } from '../../document.ts';
 import { runErrors } from '../../errors.ts';
 import { Journal } from '../../journal.ts';
-import { holderOf, lockProject } from '../../lock.ts';
+import { holderOf, isHolder, lockProject } from '../../lock.ts';
 import { type RunRecord, readRuns, runsOf } from '../../records.ts';
 import { recordOf } from '../continue.ts';
 import type { EndedRun, RunContext } from '../contract.ts';

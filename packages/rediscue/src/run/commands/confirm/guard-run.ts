@@ -2,8 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { unattendedContext } from '../../../common/context.ts';
 import { dayMs } from '../../../common/duration.ts';
 import { awaited, becomeGuard } from '../../confirmation.ts';
-import { isHolder } from '../../document.ts';
-import { holderOf } from '../../lock.ts';
+import { holderOf, isHolder } from '../../lock.ts';
 import { readRun, runsOf } from '../../records.ts';
 import { takeBack } from './take-back.ts';
 

@@ -1,8 +1,8 @@
 import { isRediscueError } from '../../../common/errors.ts';
 import { until } from '../../../common/wait.ts';
 import { awaited, hasGuard } from '../../confirmation.ts';
-import { isHolder, runDocument } from '../../document.ts';
-import { holderOf } from '../../lock.ts';
+import { runDocument } from '../../document.ts';
+import { holderOf, isHolder } from '../../lock.ts';
 import { type RunRecord, readRun, readRuns, runsOf } from '../../records.ts';
 import type { RunContext } from '../contract.ts';
 import { startGuard } from './start-guard.ts';
