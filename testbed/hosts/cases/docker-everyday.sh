@@ -74,7 +74,7 @@ row_bound_to_loopback() {
 # Trouble 11
 row_socket_closed() {
   address=socket directives=('unixsocket /run/redis/redis.sock' 'unixsocketperm 770') mounts=(./run:/run/redis)
-  app=('user: "33:33"' 'volumes:' '  - ./run:/run/redis' 'group_add: ["1000"]')
+  app=('user: "33:33"' 'volumes:' '  - ./run:/run/redis' 'group_add: ["999", "1000"]')
   install -d -o 999 run && healthy && unset 'app[3]' && up && app_gets EACCES
 }
 # Trouble 12
@@ -151,7 +151,7 @@ row_snapshot_too_new() {
   draw successor redis valkey
   if_asked 'Redis 8[.0-9]* or newer.*compose.yaml, line 3' \
     "sed -i '3s/image: .*/image: redis:8/; s/valkey-server/redis-server/' compose.yaml"
-  healthy && brand=$successor && { [ $brand = valkey ] || { tag=:7.0 && make_old_redis; }; } && up &&
+  healthy && brand=$successor && { [ $brand = valkey ] || tag=:7.0; } && up &&
     complains "Can't handle RDB format"
 }
 # Trouble 23
@@ -201,13 +201,6 @@ limit_in_file() {
 
 # damage COMMAND COMPLAINT: runs the command in the data folder of the stopped server.
 damage() { docker compose stop && env -C "$(data_folder)" bash -c "$1" && docker compose up -d && complains "$2"; }
-
-# The image redis:7.0 has Debian's server.
-make_old_redis() {
-  docker create --name draft redis && docker cp -L /usr/bin/redis-server draft:/usr/local/bin/redis-server &&
-    ldd /usr/bin/redis-server | grep -oE '/lib\S+' | tar -chT - | docker cp - draft:/ &&
-    docker commit draft redis:7.0 && docker rm draft
-}
 
 # Docker Desktop has its engine in a virtual machine. Not even root reaches its folder, processes or addresses.
 as_on_mac() {

@@ -24,7 +24,9 @@ docker compose down && docker compose up -d || wrong "the health check fails"
 by_hand() { dev 'rediscue run set-app-password --dry-run' && says 'give redis in compose.yaml the password'; }
 project :Xk9%21vQ2mmXa7pLw@ && docker compose up -d || broken "no start"
 by_hand || wrong "no plan for a password that needs quotes"
-docker tag redis bitnami/redis && project :kq83hvTz01mmXa7p@ bitnami/redis && docker compose up -d || broken "no start"
+docker compose down -v && project :kq83hvTz01mmXa7p@ bitnami/redis &&
+  sed -i 's|data:/data"]|data:/bitnami/redis/data"]\n    environment: [ALLOW_EMPTY_PASSWORD=yes]|' compose.yaml &&
+  docker compose up -d || broken "no start"
 by_hand || wrong "no plan for an image with its own start script"
 
 echo REDIS_PASSWORD=kq83hvTz01mmXa7p >.env && echo TZ=UTC >prod.env && project :kq83hvTz01mmXa7p@

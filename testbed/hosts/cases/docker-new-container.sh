@@ -8,7 +8,7 @@ rm "$(command -v redis-server)"
 # service LINE …: the compose file, with these lines for Redis.
 service() {
   printf '%s\n' 'volumes: { one: {}, two: {} }' services: '  redis:' >compose.yaml
-  printf '    %s\n' 'image: redis:8-alpine' 'ports: ["127.0.0.1:6379:6379"]' "$@" >>compose.yaml
+  printf '    %s\n' "image: ${image:-redis:8-alpine}" 'ports: ["127.0.0.1:6379:6379"]' "$@" >>compose.yaml
   chown dev: compose.yaml
 }
 fill() { within 30 replies PONG ping && seq 1000 | sed 's/.*/SET order:& &/' | redis-cli >/dev/null || broken "no Redis"; }
@@ -37,7 +37,7 @@ asks() {
 choice() { grep -oE "(sudo )?rediscue run .*use=$1.*" $out; }
 
 row_stray_volume() { up 'volumes: ["one:/var/lib/redis"]'; recreate; lasts; }
-row_anonymous_volume() { up 'command: --appendonly yes'; recreate; lasts; }
+row_anonymous_volume() { image=redis:7; up 'command: --appendonly yes'; recreate; lasts; }
 row_no_volume() { up 'command: --dir /tmp'; service 'volumes: ["one:/data"]' 'command: --appendonly yes'; recreate; lasts; }
 row_other_names() {
   up 'volumes: ["one:/data"]'
@@ -114,8 +114,6 @@ row_repair_without_volume() {
 }
 # Redis 8's script changes no owners if the folder has other files than those of Redis.
 row_folder_of_root() {
-  printf '%s\n' 'FROM redis' "RUN sed -i 's/^chown/ls | grep -qv rdb || &/' /usr/local/bin/docker-entrypoint.sh" |
-    docker build -q -t redis:8-alpine - || broken "no image"
   up 'volumes: ["one:/data"]' && mkdir saved && redis-cli save && docker cp shop-redis-1:/data/dump.rdb saved && chown -R 0:0 saved
   service 'volumes: ["./saved:/data"]'
   recreate 'rediscue run recreate-container --set use=server'

@@ -89,7 +89,7 @@ point_in_time() {
   cli flushall; docker compose stop
   ends_with 21000 "run restore-backup --set at=$at"
 }
-row_point_in_time() { point_in_time redis:8; }
+row_point_in_time() { point_in_time redis:8-alpine; }
 # Redis 7.0 can't load the files of Redis 8.
 row_older_server() {
   mv /opt/old-server /usr/bin/redis-server
@@ -100,15 +100,8 @@ row_older_server() {
   dev 'docker cp shop-redis-1:/data/appendonlydir .' && cli flushall || broken "no append-only file"
   ends_with 21000 'backup restore ./appendonlydir --to redis://redis:6379'
 }
-# As in Debian's images: bash and Perl, and no nc.
-row_point_in_time_by_perl() {
-  docker run --name draft --entrypoint rm redis:8 /bin/nc
-  tar -chP /bin/bash /usr/bin/perl /usr/lib/*/perl-base $(ldd /bin/bash /usr/bin/perl | grep -o '/lib\S*' | sort -u) |
-    docker cp - draft:/ && docker commit -c 'ENTRYPOINT ["redis-server", "--protected-mode", "no"]' draft redis:debian &&
-    docker rm -v draft || broken "no image"
-  printf 'FROM redis:debian\nCMD []\n' | docker build -q -t redis:debian -
-  point_in_time redis:debian
-}
+# Debian's images have bash and Perl, and no nc.
+row_point_in_time_by_perl() { point_in_time redis:8; }
 
 "row_$(tr - _ </opt/hosts/row)"
 within 10 is_tidy || wrong "a container or a volume is left over"

@@ -1,7 +1,9 @@
-# Runs in the guest. Imitates the official images with busybox, the programs and their libraries: it can't pull any.
+# Runs in the guest. Imitates the published images with busybox, the programs and their libraries: it can't pull any.
+# Their start scripts are in images/, written from what the real ones do.
 [ -f /etc/rediscue-guest ] || { echo "This runs only in the guest." >&2; exit 2; }
 set -euo pipefail
 docker version || { journalctl -n 15 -u docker -u containerd; exit 2; }
+parts=/opt/hosts/images
 
 # begin USER UID GID
 begin() {
@@ -21,58 +23,92 @@ begin() {
 libraries_of() { ldd "$@" | grep -oE '\s/(usr/)?lib\S+' | sort -u | xargs cp -L --parents -t .; }
 add() { cp -L --parents "$@" . && libraries_of "$@"; }
 
-# finish NAME 'TAG …' [OPTIONS OF docker import]: the entry point is on standard input.
+# begin_server debian|alpine USER: unlike busybox, dash stays between the engine and the command of `sh -c`.
+begin_server() {
+  if [ "$1" = alpine ]; then begin "$2" 999 1000; else
+    begin "$2" 999 999
+    rm bin/{sh,nc,wget}
+    add /bin/{dash,bash} /usr/bin/perl
+    cp -a --parents /usr/lib/*/perl-base .
+    ln -s dash bin/sh
+  fi
+  add /usr/bin/{install,setpriv}
+}
+
+# add_redis_8 PREFIX, and so on: the server and its tools.
+add_redis_8() { mkdir -p "$1" && cp -a /opt/hosts/redis/. "$1" && libraries_of /opt/hosts/redis/bin/redis-{server,cli}; }
+add_redis_7() { add_packaged /usr/bin redis "$1"; }
+add_valkey() {
+  add_packaged $parts/unpacked/usr/bin valkey "$1"
+  for name in server cli benchmark sentinel check-{aof,rdb}; do ln -s valkey-$name "$1/bin/redis-$name"; done
+}
+add_packaged() {
+  install -Dt "$3/bin" "$1/$2"-{server,cli,benchmark}
+  libraries_of "$1/$2"-{server,cli,benchmark}
+  for name in sentinel check-{aof,rdb}; do ln -s "$2-server" "$3/bin/$2-$name"; done
+}
+version() { usr/local/bin/redis-server --version | grep -oP ' v=\K\S+'; }
+
+# finish NAME 'TAG …' [LINE OF A Dockerfile …]
 finish() {
-  install /dev/stdin usr/local/bin/docker-entrypoint.sh
-  tar -c . |
-    docker import -c 'ENV PATH=/usr/local/bin:/usr/bin:/bin' -c 'ENTRYPOINT ["docker-entrypoint.sh"]' "${@:3}" - "$1"
-  for tag in $2; do docker tag "$1" "$1:$tag"; done
+  local lines=('ENV PATH=/usr/local/bin:/usr/bin:/bin' "${@:3}") id
+  id=$(tar -c . | docker import "${lines[@]/#/--change=}" -)
+  for tag in $2; do docker tag "$id" "$1:$tag"; done
   cd / && rm -rf "$OLDPWD"
 }
 
-# finish_server NAME 'TAG …'
-finish_server() {
-  local brand=${1#*/}
-  add /usr/bin/{install,setpriv}
-  install -d -o 999 -g 1000 data
-  finish "$@" -c "CMD [\"$brand-server\"]" -c 'VOLUME /data' -c 'WORKDIR /data' -c 'EXPOSE 6379' \
-    <<<"${server_entry//redis/$brand}"
+# finish_official SCRIPT NAME 'TAG …' [LINE …]: for the current $base.
+finish_official() {
+  local brand=${2#*/} tags=$3
+  [ $base = debian ] || tags=$(printf '%s-alpine\n' $3 | sed s/^latest-//)
+  node $parts/unprotect.mjs "usr/local/bin/$brand-server"
+  install "$parts/$1" usr/local/bin/docker-entrypoint.sh
+  mkdir data && chown --reference="home/$brand" data
+  finish "$2" "$tags" "$entry_point" "${@:4}" "CMD [\"$brand-server\"]" 'WORKDIR /data' 'EXPOSE 6379'
 }
-server_entry=$(cat <<'END'
-#!/bin/sh
-case $1 in -* | *.conf) set -- redis-server "$@" ;; esac
-[ "$1" = redis-server ] || exec "$@"
-shift
-# The official build has protected mode off, unless a file or an option turns it on.
-case ${1:--} in
-  -*) set -- --protected-mode no "$@" ;;
-  *) file=$1; grep -qsi '^ *protected-mode' "$file" || { shift; set -- "$file" --protected-mode no "$@"; } ;;
-esac
-[ "$(id -u)" = 0 ] || exec /usr/local/bin/redis-server "$@"
-chown -R redis .
-exec /usr/bin/setpriv --reuid 999 --regid 1000 --clear-groups redis-server "$@"
-END
-)
+entry_point='ENTRYPOINT ["docker-entrypoint.sh"]'
 
-begin redis 999 1000
-cp -a /opt/hosts/redis/. usr/local
-libraries_of /opt/hosts/redis/bin/redis-{server,cli}
-version=$(/opt/hosts/redis/bin/redis-server --version | grep -oP ' v=\K\S+')
-finish_server redis "alpine 8 8-alpine 8.10.2-alpine $version"
+for base in debian alpine; do
+  begin_server $base redis
+  add_redis_8 usr/local
+  install -Dt usr/local/lib/redis/modules $parts/redisbloom.so
+  finish_official redis-8.sh redis "latest 8 8.10.2 $(version)"
 
-begin valkey 999 1000
-for package in /opt/hosts/valkey/*.deb; do dpkg -x "$package" unpacked; done
-mv unpacked/usr/bin/valkey-* usr/local/bin && rm -r unpacked
-for name in server cli check-aof check-rdb; do ln -s valkey-$name usr/local/bin/redis-$name; done
-libraries_of usr/local/bin/valkey-{server,cli}
-version=$(usr/local/bin/valkey-server --version | grep -oP ' v=\K\S+')
-finish_server valkey/valkey "alpine 8 8-alpine $version"
+  begin_server $base redis
+  add_redis_7 usr/local
+  finish_official redis-7.sh redis "7 7.0 $(version)" 'VOLUME /data'
+
+  begin_server $base valkey
+  add_valkey usr/local
+  add /usr/bin/tini
+  finish_official valkey.sh valkey/valkey "latest 8 $(version)" 'ENTRYPOINT ["tini", "--", "docker-entrypoint.sh"]'
+done
+
+begin_server debian redis
+add_redis_7 opt/redis-stack
+for program in opt/redis-stack/bin/*; do ln -s "/$program" usr/bin; done
+install -Dt opt/redis-stack/lib $parts/redisbloom.so
+install $parts/unpacked/usr/bin/dumb-init usr/bin
+install $parts/stack.sh entrypoint.sh
+mkdir -p data/redis{,insight}
+finish redis/redis-stack-server latest 'ENV REDIS_ARGS=' 'CMD ["/entrypoint.sh"]' 'EXPOSE 6379'
+
+# Its user has no name, and may write through the group of root.
+begin_server debian redis
+home=opt/bitnami/redis scripts=opt/bitnami/scripts/redis
+add_redis_8 $home
+mkdir -p $home/{etc,tmp,logs} bitnami/redis/data
+printf '%s\n' 'dir /bitnami/redis/data' "pidfile /$home/tmp/redis.pid" 'logfile ""' 'save ""' >$home/etc/redis.conf
+chmod -R g+rwX $home bitnami
+install -D $parts/bitnami.sh $scripts/entrypoint.sh
+install $parts/bitnami-run.sh $scripts/run.sh
+ln -s /$scripts/{entrypoint,run}.sh .
+finish bitnami/redis latest "ENV PATH=/$home/bin:/usr/bin:/bin HOME=/ BITNAMI_APP_NAME=redis" 'USER 1001' \
+  "ENTRYPOINT [\"/$scripts/entrypoint.sh\"]" "CMD [\"/$scripts/run.sh\"]" 'EXPOSE 6379'
+docker tag bitnami/redis bitnamilegacy/redis
 
 begin node 1000 1000
 add /usr/bin/install /usr/local/bin/node
 cp -a --parents /usr/local/bin/np[mx] /usr/local/lib/node_modules/npm .
-finish node 'alpine 20 20-alpine 24 24-alpine 24-slim' -c 'CMD ["node"]' <<'END'
-#!/bin/sh
-case $1 in -* | *.js | *.[cm]js) exec node "$@" ;; esac
-exec "$@"
-END
+install $parts/node.sh usr/local/bin/docker-entrypoint.sh
+finish node 'latest alpine 20 20-alpine 24 24-alpine 24-slim' "$entry_point" 'CMD ["node"]'

@@ -39,16 +39,25 @@ install_docker() {
   rm -f usr/sbin/policy-rc.d var/cache/apt/archives/*.deb
 }
 
-# boot NSPAWN HOST NUMBER LAST-NUMBER SCRIPT
-boot() {
-  local tools=$1 host=$2 number=$3 last=$4 script=$5
+# install_images NSPAWN: leaves the engine's store of images beside the guest.
+install_images() {
+  power_on "$1"
+  in_guest bash /opt/hosts/images.sh || exit
+  shut_down
+  mkdir -m 710 "$root/../docker" && mv "$root"/var/lib/docker/{image,overlay2} "$root/../docker"
+}
+
+power_on() {
   hide_machine || broken "can't mount the control groups"
   trap 'thaw /sys/fs/cgroup/freezer' EXIT
-  start_guest "$tools"
+  start_guest "$1"
   within 90 in_guest systemctl is-active multi-user.target || broken "systemd doesn't boot" "$log"
-  if [ "$host" = docker ] && [ "$number" = 1 ]; then
-    in_guest bash /opt/hosts/images.sh >"$log" 2>&1 || broken "can't make the images" "$log"
-  fi
+}
+
+# boot NSPAWN NUMBER LAST-NUMBER SCRIPT
+boot() {
+  local number=$2 last=$3 script=$4
+  power_on "$1"
   in_guest BOOT="$number" systemd-run --scope -q bash "/opt/hosts/$number/$script" || exit
   [ "$number" = "$last" ] || shut_down
 }

@@ -3,6 +3,7 @@ set -euo pipefail
 lib=$(dirname "$0") part=$1 folder=$2
 shift 2
 root=$folder/root
+modules=$root/usr/local/lib/node_modules
 export TMPDIR=$folder/tmp
 mkdir "$TMPDIR"
 
@@ -44,21 +45,36 @@ fetch_docker() {
   micromamba env remove -y -q -r "$TMPDIR/mamba" -p "$conda"
 }
 
+# A guest with all that images.sh needs.
+fetch_images() {
+  local parts=$root/opt/hosts/images
+  copy_with_node "$folder/../docker"
+  cp -r "$lib"/images{,.sh} "$root/opt/hosts"
+  gcc -shared -fPIC -nostdlib -o "$parts/redisbloom.so" "$parts/module.c"
+  cd "$TMPDIR"
+  apt_get download dumb-init
+  for package in ./*.deb "$folder"/../valkey/*.deb; do dpkg -x "$package" "$parts/unpacked"; done
+}
+
+copy_with_node() {
+  cp -a "$1/root" "$root"
+  mkdir -p "$modules"
+  cp "$(node -p process.execPath)" "$root/usr/local/bin/node"
+  cp -r "$(dirname "$(readlink -f "$(command -v npm)")")/.." "$modules/npm"
+  for name in npm npx; do ln -s ../lib/node_modules/npm/bin/$name-cli.js "$root/usr/local/bin/$name"; done
+}
+
 # guest CACHE SCRIPT …: a copy of Debian with the machine's Node.js, the product as it is published, and the scripts.
 guest() {
-  local product=packages/rediscue modules=$root/usr/local/lib/node_modules boot=0
+  local product=packages/rediscue boot=0
   [ -d $product/dist ] && [ -z "$(find $product/src -newer $product/dist -print -quit)" ] || node scripts/build.mjs
   (cd $product && npm pack --offline --ignore-scripts --cache "$TMPDIR/npm" --pack-destination "$TMPDIR")
 
-  cp -a "$1/root" "$root"
+  copy_with_node "$1"
   mkdir -p "$modules/rediscue" "$root/opt/hosts"
   tar -C "$modules/rediscue" --strip-components=1 -xzf "$TMPDIR"/*.tgz
-  cp "$(node -p process.execPath)" "$root/usr/local/bin/node"
-  cp -r "$(dirname "$(readlink -f "$(command -v npm)")")/.." "$modules/npm"
   ln -s ../lib/node_modules/rediscue/bin/rediscue.js "$root/usr/local/bin/rediscue"
-  for name in npm npx; do ln -s ../lib/node_modules/npm/bin/$name-cli.js "$root/usr/local/bin/$name"; done
 
-  cp "$lib/images.sh" "$root/opt/hosts"
   echo "${HOSTS_ROW:-}" >"$root/opt/hosts/row"
   echo "${HOSTS_SEED:-0}" >"$root/opt/hosts/seed"
   install -Dm 644 -t "$root/opt/hosts/valkey" "$1"/../valkey/*.deb
