@@ -21,9 +21,10 @@ export function otherMachines(before: readonly Program[], after: readonly Progra
         const beaten = from ? listed.findLast((file) => file !== local) : last;
         if (beaten) return `${name} in ${place.file} overrides ${beaten} on every machine that uses this compose file.`;
       }
-      return isLocal && !isIgnored(local, files)
-        ? `If you commit ${local}, its new address holds for every machine that uses ${place.file}.`
-        : [];
+      // Compose fills a reference from the shell first, and an `env_file` never.
+      const byShell = `Without ${from?.name}, an exported ${name} now wins over ${local} in the container.`;
+      const ifCommitted = `If you commit ${local}, its new address holds for every machine that uses ${place.file}.`;
+      return isLocal ? [isIgnored(local, files) ? [] : ifCommitted, was === undefined ? byShell : []].flat() : [];
     });
   });
   return [...new Set(sentences)];

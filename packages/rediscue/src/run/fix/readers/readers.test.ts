@@ -72,7 +72,7 @@ describe("a container's address", () => {
       });
       expect(await fixed({ ...code, ...env, ...file(before) })).toMatchObject({
         changed: { ...withAddress, ...file(after) },
-        warnings: [],
+        warnings: before.includes('REDIS_URL') ? [] : [expect.stringContaining('an exported REDIS_URL now wins')],
       });
       // Another checkout only needs the line in its `.env`.
       expect((await fixed({ ...code, ...env, ...file(after) })).changed).toEqual(withAddress);
@@ -187,7 +187,7 @@ describe("a container's address", () => {
 
   test('comes with a warning if git may have the env file', async () => {
     const { warnings } = await fixed({ 'main.js': '', ...env, 'compose.yml': compose('env_file: .env') });
-    expect(warnings).toEqual([expect.stringContaining('If you commit .env')]);
+    expect(warnings).toEqual([expect.stringContaining('If you commit .env'), expect.stringContaining('exported')]);
   });
 
   test('is corrected in its own line, once it has one', async () => {
