@@ -1,8 +1,8 @@
 import { posix } from 'node:path';
+import { serverImageOf } from '../common/server-images.ts';
 import { namesOf } from '../data/backup/restore/data-folder.ts';
 import { hostPathOf } from '../diagnose/causes/container/host-path.ts';
 import type { Container } from '../diagnose/causes/live/containers.ts';
-import { directivesOfImage } from '../diagnose/files/redis-conf/image-variables.ts';
 import { dataPlaceOf } from '../diagnose/probes/runtime/data-place.ts';
 import { readInspect } from '../diagnose/probes/runtime/inspect.ts';
 import { EngineClient } from './engine-client.ts';
@@ -33,7 +33,7 @@ export async function volumeOf(container: Container, signal: AbortSignal): Promi
       why: `${folder} of ${name} is in no volume`,
       instead: `Mount a copy at ${folder}, and run this again. To copy it: docker cp ${name}:${folder} redis-data`,
     });
-  const isGuess = names.usesLog === null && directivesOfImage(container.image) === null;
+  const isGuess = names.usesLog === null && !serverImageOf(container.image)?.flags;
   if (isGuess && (await namesIn(volume, namesOf(names), signal)).length === 0)
     throw runErrors.notPossible({
       why: `a script starts Redis in ${name}, and ${folder} has no data files, so it may load others`,

@@ -5,6 +5,7 @@ import { posix } from 'node:path';
 import type { Duplex } from 'node:stream';
 import { signalWithin } from '../../common/deadline.ts';
 import { asObject } from '../../common/json.ts';
+import { serverImages } from '../../common/server-images.ts';
 import { until } from '../../common/wait.ts';
 import { copyIn, copyOut } from '../../diagnose/probes/runtime/container-files.ts';
 import type { ContainerAt } from '../../diagnose/probes/runtime/engine.ts';
@@ -29,7 +30,7 @@ const script = `exec 2>&1
 server=$(command -v redis-server || command -v valkey-server) || { echo 'its image has no redis-server'; exit; }
 { command -v bash || command -v nc; } >/dev/null || { echo 'its image has neither bash nor nc'; exit; }
 mkdir -p ${inside} && cd ${inside} || exit
-for file in "\${server%/*}"/../lib/redis/modules/*.so /opt/redis-stack/lib/re[dj]*.so; do
+for file in "\${server%/*}"/../lib/redis/modules/*.so ${serverImages.stack.modules}re[dj]*.so; do
   [ ! -f "$file" ] || echo "loadmodule $file"
 done >${modulesFile}
 printf '${waiting}'; read -r word || exit

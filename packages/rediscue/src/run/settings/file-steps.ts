@@ -50,7 +50,9 @@ export function fileSteps(wishes: readonly FileWish[], project: string): FileSte
 
 function editsFor(text: string, { lasting, name, value }: FileWish): LineEdits | null {
   if (lasting.by === 'mount') return confEdits(text, name, value);
-  return lasting.by === 'line' ? lineEdit(text, lasting.line, name, value) : command(text, lasting, name, value);
+  return lasting.by === 'line'
+    ? lineEdit(text, lasting.line, name, value)
+    : commandOption(text, { ...lasting, name, value: written(name, value) });
 }
 
 /** Writes directives of a stack into rediscue.yaml, which `rediscue up` reads. */
@@ -83,13 +85,6 @@ export function stackFileSteps(settings: readonly { name: string; value: string 
 const textOf = (file: string, project: string): string =>
   decodeText(bytesOf(join(project, file)) ?? Buffer.alloc(0)).text;
 
-const command = (
-  text: string,
-  { service, program }: Extract<Lasting, { by: 'command' }>,
-  name: string,
-  value: string,
-) => commandOption(text, { service, program, name, value: written(name, value) });
-
 /** A line of a redis.conf, also inside another file: `maxmemory 1gb`. */
 function lineEdit(text: string, line: number, name: string, value: string): LineEdits | null {
   const now = text.split('\n')[line - 1] ?? '';
@@ -104,7 +99,10 @@ function lineEdit(text: string, line: number, name: string, value: string): Line
 
 function handText(lasting: FileWish['lasting'], name: string, value: string): string {
   const setting = `${name} ${written(name, value)}`;
-  if (lasting.by === 'command') return `Add \`--${setting}\` to the command of ${lasting.service} in ${lasting.file}`;
+  if (lasting.by === 'command') {
+    const { variable, service, file } = lasting;
+    return `Add \`--${setting}\` to ${variable?.name ?? 'the command'} of ${service} in ${file}`;
+  }
   if (lasting.by === 'mount') return `Set \`${setting}\` in ${lasting.file}`;
   // They add up.
   const others = name === 'save' ? ' and remove any other `save` lines' : '';

@@ -1,9 +1,11 @@
 import { normalize, relative } from 'node:path';
 import { canonicalName } from '../../common/known-directives.ts';
+import { serverImageOf, serverProgramOf } from '../../common/server-images.ts';
 import { managedBy } from '../../diagnose/causes/cloud/managed.ts';
 import { defaultsOf } from '../../diagnose/causes/config/defaults.ts';
 import { ownFile } from '../../diagnose/causes/config/own-file.ts';
-import { imageFamily, isContainer } from '../../diagnose/causes/declared/server.ts';
+import { optionsIn } from '../../diagnose/causes/config/server-start.ts';
+import { flagsVariable, imageFamily, isContainer, isGiven } from '../../diagnose/causes/declared/server.ts';
 import { ownStackOf } from '../../diagnose/causes/fixes/own-stack.ts';
 import { whyNotRewritten } from '../../diagnose/causes/fixes/saving-way.ts';
 import { canRewrite, inRenderedStack, isRendered } from '../../diagnose/causes/fixes/server.ts';
@@ -15,6 +17,7 @@ import { kindText } from '../../facts/server-kind.ts';
 import { canEdit } from '../saving/edit-lines.ts';
 import type { SettingChange } from './changes.ts';
 import { type MountedConf, mountedConf } from './mounted-conf.ts';
+import type { ServiceOptions } from './yaml-directives.ts';
 
 /** Where a setting has to be written so that it survives a restart of its server. */
 export type Lasting =
@@ -24,8 +27,8 @@ export type Lasting =
   /** A line of a file of the project that says it now. */
   | { by: 'line'; file: string; line: number }
   | ({ by: 'mount' } & MountedConf)
-  /** The command of a compose service. */
-  | { by: 'command'; file: string; service: string; program: string | null }
+  /** The options of a compose service. */
+  | ({ by: 'command'; file: string } & ServiceOptions)
   /** A person has to change it. `hasFile`: in a file, and not in the command that starts the server. */
   | { by: 'hand'; why: string; hasFile: boolean /** A provider may save it. */; isUnknown?: true };
 
@@ -177,13 +180,19 @@ function inDeclared(at: EndpointView, start: ProgramView, name: string, project:
       why: `${start.name} gets its settings from ${start.place.file}. Change it there`,
       hasFile: true,
     };
-  const program = /valkey/.test(start.image?.value ?? '') ? 'valkey-server' : 'redis-server';
+  const { flags } = serverImageOf(start.image?.value ?? '') ?? {};
+  const given = start.variables.find((each) => each.name === flags);
+  const isInFlags = declared !== undefined && declared.line === given?.place.line;
+  const isOption = optionsIn(start.command?.value ?? []).has(name);
+  const variable = isInFlags ? flags : !isOption && flagsVariable(start);
   return {
     by: 'command',
     file: place,
     service: start.name,
     // A new command would replace an inherited one, or be added to an entrypoint.
-    program: imageFamily(start) === 'official' && command === undefined ? program : null,
+    program:
+      imageFamily(start) === 'official' && command === undefined ? serverProgramOf(start.image?.value ?? '') : null,
+    ...(variable && { variable: { name: variable, isSet: isGiven(start, variable) } }),
   };
 }
 

@@ -51,3 +51,16 @@ test.each([
 ])('an option of a compose service goes into %j', (before, after) => {
   expect(inCommand(compose(before))).toBe(after === null ? null : compose(after));
 });
+
+test.each([
+  ['', '--maxmemory 1gb'],
+  ['environment:\n      - A=b', '--maxmemory 1gb'],
+  ['environment:\n      - REDIS_ARGS=--requirepass hunter2', '--maxmemory 1gb --requirepass hunter2'],
+  ['environment: { REDIS_ARGS: "--requirepass hunter2 --maxmemory 5mb" }', '--requirepass hunter2 --maxmemory 1gb'],
+])('an image with a start script gets an option in its variable: %j', (lines, wanted) => {
+  const text = `services:\n  redis:\n    image: redis/redis-stack\n    ${lines}\n`;
+  const variable = { name: 'REDIS_ARGS', isSet: lines.includes('REDIS_ARGS') };
+  const edits = commandOption(text, { service: 'redis', program: null, variable, name: 'maxmemory', value: '1gb' });
+  expect(withEdits(text, edits ?? [])).toMatch(new RegExp(`REDIS_ARGS[=:] ?"?${wanted}`));
+  expect(JSON.stringify(edits)).not.toMatch(/hunter2|command/);
+});

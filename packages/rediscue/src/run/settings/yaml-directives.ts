@@ -1,6 +1,7 @@
 import { isMap, isScalar, isSeq, type Pair, type ParsedNode, type Scalar } from 'yaml';
 import { type ParsedYaml, parseYaml } from '../../diagnose/files/yaml/parse.ts';
 import { edited } from '../../diagnose/fixes/edit.ts';
+import { environmentEdits } from '../fix/readers/environment-edits.ts';
 import type { FileEdits } from '../operations/edit-file.ts';
 
 export type LineEdits = FileEdits['edits'];
@@ -77,27 +78,47 @@ function belowComments(text: string, line: string): LineEdits | null {
   return ['stack:', '  directives:', `  ${line}`].map((insertBelow, index) => ({ line: last + index, insertBelow }));
 }
 
-/** The option of a server's command that sets a directive. */
-interface CommandOption {
+/** Where a compose service takes options. */
+export interface ServiceOptions {
   service: string;
-  name: string;
-  value: string;
   /** `redis-server`, where the service has no command yet. Null: its image has a start script of its own. */
   program: string | null;
+  /** It takes them from here, and not from its command. `isSet`: by any file. */
+  variable?: { name: string; isSet: boolean };
 }
 
-/** How the command of a compose service gets an option. Null: it is written in a way that a person has to change. */
+interface CommandOption extends ServiceOptions {
+  name: string;
+  value: string;
+}
+
+const serviceIn = (yaml: ParsedYaml, service: string): Node =>
+  entry(entry(yaml.documents[0], 'services')?.value, service)?.value;
+
+function optionsNode(yaml: ParsedYaml, { service, variable }: ServiceOptions): Node {
+  const node = entry(serviceIn(yaml, service), variable ? 'environment' : 'command')?.value;
+  if (variable === undefined) return node;
+  return isSeq(node)
+    ? node.items.find((item) => String(item).startsWith(`${variable.name}=`))
+    : entry(node, variable.name)?.value;
+}
+
+/** How a compose service gets an option. Null: it is written in a way that a person has to change. */
 export function commandOption(text: string, option: CommandOption): LineEdits | null {
-  const { service, name, value, program } = option;
   const yaml = parseYaml(text);
-  const settings = entry(entry(yaml.documents[0], 'services')?.value, service)?.value;
-  if (!isMap(settings) || !/^[\w.%-]+$/.test(value)) return null;
-  const command = entry(settings, 'command');
-  const edits =
-    command === undefined
-      ? newCommand(yaml, settings, program, `--${name} ${value}`)
-      : inCommand(yaml, command.value, option);
+  if (!isMap(serviceIn(yaml, option.service)) || !/^[\w.%-]+$/.test(option.value)) return null;
+  const node = optionsNode(yaml, option);
+  const edits = node === undefined ? firstOption(yaml, option) : inCommand(yaml, node, option);
   return edits !== null && hasOption(withEdits(text, edits), option) ? edits : null;
+}
+
+function firstOption(yaml: ParsedYaml, { service, program, variable, name, value }: CommandOption): LineEdits | null {
+  const text = `--${name} ${value}`;
+  if (variable === undefined) return newCommand(yaml, serviceIn(yaml, service), program, text);
+  // A new entry would hide the options of an env file.
+  if (variable.isSet) return null;
+  const edits = environmentEdits('', yaml.text, service, [{ name: variable.name, from: () => ({ text, edits: [] }) }]);
+  return edits.map(({ file: _, ...edit }) => edit);
 }
 
 function newCommand(yaml: ParsedYaml, settings: Node, program: string | null, words: string): LineEdits | null {
@@ -174,9 +195,9 @@ export function withEdits(text: string, edits: LineEdits): string | null {
   return typeof bytes === 'string' ? null : bytes.toString('utf8');
 }
 
-function hasOption(text: string | null, { service, name, value }: CommandOption): boolean {
+function hasOption(text: string | null, { name, value, ...where }: CommandOption): boolean {
   const yaml = parseYaml(text ?? '');
-  const command = entry(entry(entry(yaml.documents[0], 'services')?.value, service)?.value, 'command')?.value;
+  const command = optionsNode(yaml, where);
   const items = isSeq(command) ? command.items : [command];
   const words = items.flatMap((item) => (isScalar(item) ? String(item.value).split(/[\s="']+/) : []));
   // The last one wins.

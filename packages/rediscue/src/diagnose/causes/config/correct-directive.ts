@@ -114,8 +114,9 @@ export function safeCorrection(
       );
 }
 
-/** The file is mounted, and the server's command names it. */
-export const isRead = ({ mounts, command }: ProgramView, file: string): boolean =>
+/** The file is mounted, and the server's command or its image's script names it. */
+export const isRead = ({ mounts, command, server }: ProgramView, file: string): boolean =>
+  (mounts.some(({ source }) => source === file) && server?.settings.some(({ place }) => place.file === file)) ||
   mounts.some(
     ({ source, target }) =>
       source !== null &&

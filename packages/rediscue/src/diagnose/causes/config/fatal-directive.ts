@@ -24,6 +24,7 @@ import {
 } from './correct-directive.ts';
 import { directiveInPod } from './directive-in-pod.ts';
 import { lacksValue } from './lost-password.ts';
+import { moduleTwice } from './module-twice.ts';
 import { hostSettings, unwritablePaths } from './paths-of-host.ts';
 
 const kinds = ['config-fatal', 'config-unreadable', 'acl-fatal', 'module-failed'] as const;
@@ -74,6 +75,7 @@ function bySaying(at: EndpointView): Refusal | null {
       .join(': '),
     place: inFile,
     ...(flag ?? (event.kind === 'config-fatal' && !conf && mountedLine(at, directive, number))),
+    ...(isModule && moduleTwice(at, event.detail.path ?? '')),
     directive,
     lineOfLog: lineOf(log, event),
     evidence: 'log',
@@ -235,6 +237,22 @@ export default defineCause({
           log: logOf('exited', { kind: 'module-failed', text: "Can't load module", detail: { path: '/m.so' } }),
         },
         says: 'redis.conf:1',
+      },
+      {
+        name: "CONFIG REWRITE has copied the image's module into the file",
+        facts: {
+          ...unconnected('refused'),
+          containers: containers(
+            exampleContainer({ image: 'redis:8', state: 'exited', command: ['redis-server', '/conf/redis.conf'] }),
+          ),
+          log: logOf('exited', {
+            kind: 'module-failed',
+            text: "Can't load module",
+            detail: { path: '/usr/local/lib/redis/modules//redisbloom.so' },
+          }),
+        },
+        says: 'the image loads this module by itself',
+        offers: 'Remove each `loadmodule`',
       },
       {
         name: 'an option in the command of a unit',

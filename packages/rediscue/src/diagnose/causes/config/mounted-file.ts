@@ -1,3 +1,4 @@
+import { serverProgramOf } from '../../../common/server-images.ts';
 import { isAbove } from '../../../facts/info.ts';
 import { imageFamily, isKnown, placeOfSetting } from '../declared/server.ts';
 import type { CauseFinding, EndpointView } from '../define.ts';
@@ -32,7 +33,7 @@ function unreadFile(at: EndpointView): CauseFinding | null {
   const { name, command, place } = service;
   const different = differences(at, { directives: conf.server?.settings ?? [] }).filter((each) => each.place);
   if (different.length === 0) return null;
-  const program = /valkey/.test(service.image?.value ?? '') ? 'valkey-server' : 'redis-server';
+  const program = serverProgramOf(service.image?.value ?? '');
   const isHarmless = !different.some((each) => /^(appendonly|save|requirepass|maxmemory(-policy)?)$/.test(each.name));
   return {
     severity: isHarmless && 'warning',

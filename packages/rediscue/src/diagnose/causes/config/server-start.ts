@@ -1,5 +1,6 @@
 import { basename, relative, resolve } from 'node:path/posix';
 import { canonicalName } from '../../../common/known-directives.ts';
+import { isModuleOfImage } from '../../../common/server-images.ts';
 import type { EndpointView, FilePlace } from '../define.ts';
 import { runningContainer } from '../live/index.ts';
 import { defaultsOf } from './defaults.ts';
@@ -167,13 +168,10 @@ function isOwnChoice({ info, running }: ServerStart, name: string): boolean {
 const isWhole = ({ command, file }: ServerStart, name: string): boolean =>
   command.join(' ').includes(basename(file)) && !/\$|--include/.test(command.join(' ')) && !/^loadm/.test(name);
 
-/** The scripts of the images redis:8 and redis-stack add these: https://github.com/redis/redis/issues/14178 */
-const moduleOfImage = /^\/usr\/local\/lib\/redis\/modules\/\/|^\/opt\/redis-stack\/lib\//;
-
 /** Whether an argument sets this. A server hides its arguments, so without its command this is deduced. */
 export function fromArgument(start: ServerStart, name: string): 'yes' | 'maybe' | 'no' {
   if (optionsIn(start.command).has(mainName(name))) return 'yes';
-  if (start.lines === null && moduleOfImage.test(start.running.get(name) ?? '')) return 'maybe';
+  if (start.lines === null && isModuleOfImage(start.running.get(name) ?? '')) return 'maybe';
   if (isWhole(start, name) || isOwnChoice(start, name)) return 'no';
   if (isExplained(start, name) !== false) return !start.seemsBare && isCopied(start, name) ? 'maybe' : 'no';
   if (name !== 'dir' && start.isUnchanged && wasNeverChanged(start, name)) return start.seemsBare ? 'maybe' : 'yes';

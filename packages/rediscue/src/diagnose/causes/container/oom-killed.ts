@@ -1,5 +1,6 @@
 import { bytes, mebibyte } from '../../../common/bytes.ts';
-import { isKnown } from '../declared/server.ts';
+import { optionsVariable } from '../../../common/server-images.ts';
+import { isKnown, optionsText } from '../declared/server.ts';
 import { defineCause, type EndpointView, failedStart } from '../define.ts';
 import { containers, exampleContainer, unconnected } from '../example-parts.ts';
 import { type Action, changeStart, containerSteps, declaredStart, fix, losingData } from '../fixes/index.ts';
@@ -21,7 +22,7 @@ function limitCache(at: EndpointView, limitMiB: number): Action | null {
   if (!service || !lacksLimit(at) || !policy?.startsWith('allkeys-')) return null;
   const title =
     `${policy} evicts nothing without \`maxmemory\`. ` +
-    `Add \`--maxmemory ${Math.floor(limitMiB / 2)}mb\` to the command of \`${service.name}\``;
+    `Add \`--maxmemory ${Math.floor(limitMiB / 2)}mb\` to ${optionsText(service)} of \`${service.name}\``;
   const action = changeStart(at, title, ({ command }) => command?.place);
   return action && losingData(action, "Redis then deletes the keys that don't fit");
 }
@@ -60,8 +61,9 @@ export default defineCause({
     // Podman can change the limit of a running container only.
     const raise = wanted === null ? [] : [steps.limitMemory(wanted)];
     const now = engine(at) === 'podman' ? [...again, ...raise] : [...raise, ...again];
+    const options = optionsVariable(container.image, container.command) ?? 'its command';
     const ownLimit =
-      wanted && lacksLimit(at) ? `, and add \`--maxmemory ${Math.floor(wanted * 0.75)}mb\` to its command` : '';
+      wanted && lacksLimit(at) ? `, and add \`--maxmemory ${Math.floor(wanted * 0.75)}mb\` to ${options}` : '';
     const lasting =
       wanted === null
         ? null

@@ -1,3 +1,4 @@
+import { serverProgramOf } from '../../../common/server-images.ts';
 import type { ProgramView } from '../define.ts';
 import type { Edit } from '../fixes/steps.ts';
 import { placeText } from './places.ts';
@@ -64,8 +65,7 @@ function ignoredVariable(server: ProgramView): IgnoredPassword | null {
   };
 }
 
-const serverOf = ({ image }: ProgramView): string =>
-  image?.value.includes('valkey') ? 'valkey-server' : 'redis-server';
+const serverOf = ({ image }: ProgramView): string => serverProgramOf(image?.value ?? '');
 
 /** The server's current start arguments. `…` stands for those that a person has to copy. */
 function argumentsOf({ command }: ProgramView): string[] {

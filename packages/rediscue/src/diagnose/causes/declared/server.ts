@@ -1,5 +1,6 @@
-import { repositoryOf, tagOf } from '../../../common/image-name.ts';
+import { tagOf } from '../../../common/image-name.ts';
 import { bindsLoopbackOnly, isLoopback } from '../../../common/own-machine.ts';
+import { optionsVariable, originalImageOf, type ServerImage } from '../../../common/server-images.ts';
 import type { FilePlace, ProgramView } from '../define.ts';
 
 type Mount = ProgramView['mounts'][number];
@@ -7,14 +8,18 @@ type Mount = ProgramView['mounts'][number];
 /** It is started as a container by a file that an engine or a cluster obeys. */
 export const isContainer = ({ format }: ProgramView): boolean => format === 'compose' || format === 'kubernetes';
 
-/** The family of images whose rules it follows; null for any other image. */
-export function imageFamily({ image }: ProgramView): 'official' | 'bitnami' | 'stack' | null {
-  if (image === null) return null;
-  const path = repositoryOf(image.value);
-  if (/^(docker\.io\/)?redis$|(^|\/)library\/redis$|(^|\/)valkey\/valkey$/.test(path)) return 'official';
-  if (/(^|\/)bitnami(legacy|secure)?\/(redis|valkey)$/.test(path)) return 'bitnami';
-  return /(^|\/)redis\/redis-stack(-server)?$/.test(path) ? 'stack' : null;
-}
+/** The image whose rules it follows; null for any other image. */
+export const imageOf = ({ image }: ProgramView): ServerImage | null => originalImageOf(image?.value ?? '');
+
+export const imageFamily = (server: ProgramView): ServerImage['family'] | null => imageOf(server)?.family ?? null;
+
+/** The variable that takes its options; null: its command does. */
+export const flagsVariable = ({ image, command }: ProgramView): string | null =>
+  optionsVariable(image?.value ?? '', command?.value ?? []);
+
+/** Where it gets options: `the command`, `the variable REDIS_ARGS`. */
+export const optionsText = (server: ProgramView): string =>
+  flagsVariable(server) === null ? 'the command' : `the variable ${flagsVariable(server)}`;
 
 /** Major version by the image's tag; null where it names none. */
 export function majorVersion({ image }: ProgramView): number | null {
@@ -28,11 +33,9 @@ export function dataFolder(server: ProgramView): string | null {
   if (dir?.startsWith('/')) return dir;
   // A relative one begins at the working directory of the image.
   if (dir !== undefined && !/^\.\/?$/.test(dir)) return null;
-  const family = imageFamily(server);
-  if (family === 'bitnami')
-    return /valkey/i.test(server.image?.value ?? '') ? '/bitnami/valkey/data' : '/bitnami/redis/data';
-  if (family === 'stack') return folderOfStack(server);
-  return family === null ? null : startFolder(server, '/data');
+  const image = imageOf(server);
+  if (image?.family === 'stack') return folderOfStack(server, image);
+  return image?.family === 'official' ? startFolder(server, image.folder) : (image?.folder ?? null);
 }
 
 /** Its working folder: from the file, or else from the image. */
@@ -40,9 +43,9 @@ const startFolder = ({ workingFolder }: ProgramView, ofImage: string): string | 
   workingFolder === undefined ? ofImage : (/^\/[^$*{]*$/.exec(workingFolder)?.[0] ?? null);
 
 /** Only the start script of Redis Stack's image chooses /data, and a command replaces that script. */
-function folderOfStack(server: ProgramView): string | null {
+function folderOfStack(server: ProgramView, { script, folder }: ServerImage): string | null {
   const words = server.command?.value ?? [];
-  if (words.length === 0 || words[0] === '/entrypoint.sh') return isGiven(server, 'REDIS_DATA_DIR') ? null : '/data';
+  if (words.length === 0 || words[0] === script) return isGiven(server, 'REDIS_DATA_DIR') ? null : folder;
   if (server.isBuilt || !isKnown(server) || /^-|\.conf$/.test(words[0] ?? '')) return null;
   if (/(^|[\s;&])cd\s/.test(words.join(' '))) return null;
   return words.some((word) => stackProgram.test(word)) ? '/var/lib/redis-stack' : startFolder(server, '/');
@@ -79,7 +82,7 @@ export const hasSavePoints = (server: ProgramView): boolean => !isEmpty(server.s
 /** Saving is switched off on purpose. Bitnami's image uses an append-only file unless that is switched off. */
 export function savesNothing(server: ProgramView): boolean {
   const save = server.setting('save');
-  const append = server.setting('appendonly')?.toLowerCase() ?? (imageFamily(server) === 'bitnami' ? 'yes' : 'no');
+  const append = server.setting('appendonly')?.toLowerCase() ?? (imageOf(server)?.usesLog ? 'yes' : 'no');
   return isKnown(server) && save !== undefined && isEmpty(save) && append === 'no';
 }
 

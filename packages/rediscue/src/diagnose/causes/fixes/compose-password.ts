@@ -1,5 +1,5 @@
 import { declarationsOf, isPartAlone, placeOf, sourceOfPart, sourceText } from '../declared/places.ts';
-import { imageFamily } from '../declared/server.ts';
+import { flagsVariable, imageFamily, optionsText } from '../declared/server.ts';
 import type { ProgramView, TargetView } from '../define.ts';
 import { edit, type Step } from './steps.ts';
 
@@ -21,6 +21,8 @@ export function passwordForServer(server: ProgramView, variable = usualVariable)
   const { name, command, place } = server;
   const option = `--requirepass ${password}`;
   const family = imageFamily(server);
+  if (family === 'stack' && flagsVariable(server) !== null)
+    return edit(place, `add \`${option}\` to ${optionsText(server)} of \`${name}\``);
   if (command !== null) {
     const last = command.value.at(-1) ?? '';
     const form = /\s/.test(last)

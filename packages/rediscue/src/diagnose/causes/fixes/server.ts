@@ -1,4 +1,5 @@
 import { serverKind } from '../../../facts/server-kind.ts';
+import { optionsText } from '../declared/server.ts';
 import type { EndpointView } from '../define.ts';
 import { engine } from '../live/containers.ts';
 import { hostOf } from '../live/reach.ts';
@@ -44,7 +45,7 @@ export function changeSettings(at: EndpointView, settings: Readonly<Record<strin
   if (start !== null && start.runs !== 'host') {
     const place = start.command?.place ?? start.image?.place ?? start.place;
     const restart = start.format === 'compose' ? [composeUp(start, engine(at))] : [];
-    const add = `add ${lines.map((line) => `\`--${line}\``).join(' ')} to the command of ${start.name}`;
+    const add = `add ${lines.map((line) => `\`--${line}\``).join(' ')} to ${optionsText(start)} of ${start.name}`;
     // A server that starts with a new append-only file is empty, whatever it has saved.
     const isNewLog = settings.appendonly === 'yes';
     const loss = lossBy(at, 'new container', isNewLog);

@@ -1,5 +1,6 @@
 import { basename, dirname } from 'node:path/posix';
 import { plural } from '../../../common/plural.ts';
+import { serverImages } from '../../../common/server-images.ts';
 import { hostPathOf } from '../container/host-path.ts';
 import { inServers } from '../declared/faults.ts';
 import { covers, dataFolder, imageFamily, isKnown, savesNothing } from '../declared/server.ts';
@@ -58,7 +59,7 @@ const refused: EndpointExample = {
 };
 
 /** The user of Bitnami's images. The official ones start as root, and give the folder to their own. */
-const bitnamiUser = '1001';
+const bitnamiUser = serverImages.bitnamiRedis.user ?? '';
 
 /** A warning: some storage classes make volumes that everybody may write to. */
 const claimsOfRoot = inServers((server) => {

@@ -1,6 +1,6 @@
 import { inServers } from '../declared/faults.ts';
 import { isThrowaway } from '../declared/purpose.ts';
-import { dataFolder, hasSavePoints, imageFamily, isContainer, isKnown } from '../declared/server.ts';
+import { dataFolder, hasSavePoints, imageOf, isContainer, isKnown } from '../declared/server.ts';
 import type { EndpointView } from '../define.ts';
 import { type Action, administer, dataDirectory, fix, saveSnapshot } from '../fixes/index.ts';
 import { datedName, moveAside } from '../fixes/keep-file.ts';
@@ -49,7 +49,7 @@ export function loggedReason(at: EndpointView): LoggedReason | null {
 /** A snapshot that is mounted by itself, as people do to restore it. The server loads it, and never saves. */
 export const mountedSnapshots = inServers((server) => {
   const folder = isContainer(server) && isKnown(server) && !isThrowaway(server) ? dataFolder(server) : null;
-  const saves = server.setting('save') === undefined ? imageFamily(server) !== 'bitnami' : hasSavePoints(server);
+  const saves = server.setting('save') === undefined ? !imageOf(server)?.usesLog : hasSavePoints(server);
   if (folder === null || !saves || server.setting('stop-writes-on-bgsave-error') === 'no') return null;
   const name = server.setting('dbfilename') ?? 'dump.rdb';
   const mount = server.mounts.find(({ target }) => target === `${folder.replace(/\/$/, '')}/${name}`);

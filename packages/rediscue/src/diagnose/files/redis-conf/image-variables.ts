@@ -1,4 +1,5 @@
-import { imageName, repositoryOf } from '../../../common/image-name.ts';
+import { imageName } from '../../../common/image-name.ts';
+import { serverImageOf } from '../../../common/server-images.ts';
 import type { FilePlace } from '../../../facts/index.ts';
 import type { Variable } from '../reading.ts';
 import type { Directive } from './conf.ts';
@@ -13,41 +14,17 @@ export interface ImageVariables {
 }
 
 type Variables = ReadonlyMap<string, Variable>;
-type Family = 'bitnami-server' | 'bitnami-sentinel' | 'bitnami-cluster' | 'stack' | 'valkey';
-
-/** Which rules an image's start script follows; null: it ignores such variables, as the official `redis` image does. */
-export function directivesOfImage(image: string): Family | null {
-  const name = imageName(image);
-  const isBitnami = /(^|\/)bitnami(legacy|secure)?\//.test(repositoryOf(image)) || /^bitnami[-_.]/.test(name);
-  const flavour = name.replace(/^bitnami[-_.]/, '');
-  if (isBitnami) {
-    if (/^(redis|valkey)-sentinel$/.test(flavour)) return 'bitnami-sentinel';
-    if (/^(redis|valkey)-cluster$/.test(flavour)) return 'bitnami-cluster';
-    return /^(redis|valkey)$/.test(flavour) ? 'bitnami-server' : null;
-  }
-  if (/^redis-stack(-server)?$/.test(name)) return 'stack';
-  return name === 'valkey' ? 'valkey' : null;
-}
-
-/** If this file is mounted, Bitnami's script takes it as it is, and writes no variable into it. */
-export function confInsteadOfVariables(image: string): string | null {
-  const name = imageName(image).includes('valkey') ? 'valkey' : 'redis';
-  return directivesOfImage(image) === 'bitnami-server' ? `/opt/bitnami/${name}/mounted-etc/${name}.conf` : null;
-}
 
 /** Settings that come from the variables of an image, by the rules of its own start script. */
 export function imageVariables(image: string, variables: Variables): ImageVariables {
-  const family = directivesOfImage(image);
+  const row = serverImageOf(image);
   const found: ImageVariables = { directives: [], flags: [], isComplete: true };
-  if (family === null) return found;
-  if (family === 'stack' || family === 'valkey') {
-    addFlags(found, variables.get(family === 'stack' ? 'REDIS_ARGS' : 'VALKEY_EXTRA_FLAGS'));
-    return found;
+  if (row?.family === 'bitnami') {
+    const prefix = row.brand.toUpperCase();
+    if (imageName(image).endsWith('-sentinel')) addSentinel(found, variables, prefix);
+    else addServer(found, variables, prefix, imageName(image).endsWith('-cluster'));
   }
-  const prefix = imageName(image).includes('valkey') ? 'VALKEY' : 'REDIS';
-  if (family === 'bitnami-sentinel') addSentinel(found, variables, prefix);
-  else addServer(found, variables, prefix, family);
-  addFlags(found, variables.get(`${prefix}_EXTRA_FLAGS`));
+  if (row?.flags) addFlags(found, variables.get(row.flags));
   return found;
 }
 
@@ -71,7 +48,7 @@ function adder(found: ImageVariables, variables: Variables) {
 
 const isYes = (variable: Variable | undefined): boolean => /^(yes|true|1)$/i.test(variable?.value ?? '');
 
-function addServer(found: ImageVariables, variables: Variables, prefix: string, family: Family): void {
+function addServer(found: ImageVariables, variables: Variables, prefix: string, isCluster: boolean): void {
   const get = (name: string) => variables.get(`${prefix}_${name}`);
   const add = adder(found, variables);
   add('requirepass', [get('PASSWORD')]);
@@ -93,7 +70,7 @@ function addServer(found: ImageVariables, variables: Variables, prefix: string, 
     const place = get('DISABLE_COMMANDS')?.place;
     if (command !== '' && place) found.directives.push({ name: 'rename-command', values: [command, ''], place });
   }
-  if (family === 'bitnami-cluster') {
+  if (isCluster) {
     add('masterauth', [get('PASSWORD')]);
     const nodes = get('NODES');
     if (nodes) found.directives.push({ name: 'cluster-enabled', values: ['yes'], place: nodes.place });

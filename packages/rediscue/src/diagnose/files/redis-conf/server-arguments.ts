@@ -1,12 +1,13 @@
 import { basename } from 'node:path/posix';
 import { anyPattern } from '../../../common/any-pattern.ts';
 import { imageName, isSentinelImage, isServerImage } from '../../../common/image-name.ts';
+import { runsScript, serverImageOf } from '../../../common/server-images.ts';
 import type { FilePlace } from '../../../facts/index.ts';
 import { splitWords } from '../../../redis/index.ts';
 import type { Program, Variable } from '../reading.ts';
 import { meaningOf, parseShell } from '../shell/index.ts';
 import type { Directive } from './conf.ts';
-import { confInsteadOfVariables, directivesOfImage, imageVariables } from './image-variables.ts';
+import { imageVariables } from './image-variables.ts';
 
 /** The settings in a declared server's command and variables, in the server's order: the last one wins. */
 export interface ServerCommand {
@@ -32,9 +33,7 @@ const maxWords = 4_096;
 
 /** Its entry point gives a Redis server what the command says. Dragonfly has options of its own. */
 const takesArguments = (image: string): boolean =>
-  (isServerImage(image) && imageName(image) !== 'dragonfly') ||
-  isSentinelImage(image) ||
-  directivesOfImage(image) !== null;
+  (isServerImage(image) && imageName(image) !== 'dragonfly') || isSentinelImage(image) || serverImageOf(image) !== null;
 
 type Layers = { layers: readonly { variables: readonly Variable[] }[] };
 
@@ -50,17 +49,26 @@ export function serverCommand(
   const variables = effectiveVariables(program);
   const lookup = (name: string) => variables.get(name)?.value ?? undefined;
   const result: ServerCommand = { file: null, directives: [], isComplete: true, unset: [] };
-  if (image !== null) {
-    const own = imageVariables(image, variables);
-    const file = confInsteadOfVariables(image);
-    if (file !== null && isMounted(file)) result.file = file;
-    else result.directives.push(...own.directives);
-    result.isComplete = own.isComplete;
-    for (const flags of own.flags) readWords(splitFlags(flags.value), flags.place, result);
+  const row = serverImageOf(image ?? '');
+  const own = imageVariables(image ?? '', variables);
+  result.isComplete = own.isComplete;
+  // Bitnami's script takes a mounted file as it is, and writes no variable into it.
+  if (row?.file && runsScript(row, program.command?.value ?? []) && isMounted(row.file)) result.file = row.file;
+  else result.directives.push(...own.directives);
+  // That of Redis Stack overrides these in the file.
+  if (row?.family === 'stack' && result.file !== null) {
+    const options = ['--dir', lookup('REDIS_DATA_DIR') || row.folder, '--protected-mode', 'no', '--daemonize', 'no'];
+    readWords(options, program.image?.place ?? program.place, result);
   }
+  const readFlags = () => {
+    for (const flags of own.flags) readWords(splitFlags(flags.value), flags.place, result);
+  };
+  if (row?.script) readFlags();
   const isServer = image !== null && takesArguments(image);
   if (program.command !== null)
     readCommand(program.command.value, { place: program.command.place, isServer, lookup, depth: 0 }, result);
+  // An entry point puts them behind the command.
+  if (!row?.script) readFlags();
   return result;
 }
 

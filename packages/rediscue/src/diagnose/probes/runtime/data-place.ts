@@ -1,9 +1,8 @@
 import { readFile } from 'node:fs/promises';
 import { join, posix } from 'node:path';
-import { imageName } from '../../../common/image-name.ts';
+import { serverImageOf } from '../../../common/server-images.ts';
 import { inTemporaryFolder } from '../../../common/temporary-folder.ts';
 import type { Directive } from '../../files/redis-conf/conf.ts';
-import { directivesOfImage } from '../../files/redis-conf/image-variables.ts';
 import { parseRedisConf, serverCommand } from '../../files/redis-conf/index.ts';
 import { startsServer } from '../host/arguments.ts';
 import { copyOut, statIn } from './container-files.ts';
@@ -77,10 +76,10 @@ export async function dataPlaceOf(
   };
 }
 
+/** The official images only make it the working folder. */
 function folderOfImage(image: string): string {
-  const family = directivesOfImage(image);
-  if (family?.startsWith('bitnami')) return `/bitnami/${imageName(image).includes('valkey') ? 'valkey' : 'redis'}/data`;
-  return family === 'stack' ? '/data' : '.';
+  const row = serverImageOf(image);
+  return row?.script ? row.folder : '.';
 }
 
 async function textOf(container: ContainerAt, given: string, signal: AbortSignal): Promise<string | null> {

@@ -1,5 +1,6 @@
 import { signalWithin } from '../../../common/deadline.ts';
 import { asObject } from '../../../common/json.ts';
+import { serverImageOf } from '../../../common/server-images.ts';
 import type { ContainerFact } from '../../../facts/containers.ts';
 import type { ContainerAt } from './engine.ts';
 import { callEngine, EngineUnavailable, getJson } from './engine-api.ts';
@@ -50,12 +51,12 @@ type Entry = ContainerFact['containers'][number];
 
 const listMs = 1000;
 const shellLine = /(^|[ /])(a|ba|da)?sh (-\w+ )*-\w*c\w* /;
-const stackImage = /(^|\/)redis-stack(-server)?([:@]|$)/;
+const isStack = (image: string): boolean => serverImageOf(image)?.family === 'stack';
 
 /** Only what is known to lose the signal: any other script may pass it on with `trap`, which can't be seen here. */
 export function lossIn(wrapper: string, image: string): Entry['stopLostIn'] {
   if (shellLine.test(wrapper)) return /\b(trap|source|eval)\b| \. /.test(wrapper) ? undefined : 'shell';
-  return stackImage.test(image) && /sh \/entrypoint\.sh$/.test(wrapper) ? 'stack-script' : undefined;
+  return isStack(image) && /sh \/entrypoint\.sh$/.test(wrapper) ? 'stack-script' : undefined;
 }
 
 /** A list of processes takes time, so it is only asked for where the command or the image gives a reason. */
@@ -64,7 +65,7 @@ export async function stopLossOf(
   { id, state, command, image }: Pick<Entry, 'id' | 'state' | 'command' | 'image'>,
   signal: AbortSignal,
 ): Promise<Pick<Entry, 'stopLostIn'>> {
-  if (state !== 'running' || !(shellLine.test(command.join(' ')) || stackImage.test(image))) return {};
+  if (state !== 'running' || !(shellLine.test(command.join(' ')) || isStack(image))) return {};
   const wrapper = await wrapperOf({ address, id }, signalWithin(listMs, signal));
   const stopLostIn = wrapper === null ? undefined : lossIn(wrapper, image);
   return stopLostIn ? { stopLostIn } : {};

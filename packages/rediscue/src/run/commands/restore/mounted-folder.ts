@@ -1,20 +1,14 @@
 import { resolve } from 'node:path';
 import type { Context } from '../../../common/context.ts';
-import { imageName } from '../../../common/image-name.ts';
 import { quoted } from '../../../common/quoted.ts';
+import { serverImageOf } from '../../../common/server-images.ts';
 import { composeUp } from '../../../diagnose/causes/fixes/steps.ts';
-import { directivesOfImage } from '../../../diagnose/files/redis-conf/image-variables.ts';
 import type { ProgramFact } from '../../../facts/index.ts';
 
 const searchMs = 3000;
 
-function userOf({ user, image }: ProgramFact): string | undefined {
-  const name = image?.value ?? '';
-  const ofImage = directivesOfImage(name)?.startsWith('bitnami')
-    ? '1001'
-    : /^(redis|valkey)$/.exec(imageName(name))?.[0];
-  return user?.value ?? ofImage;
-}
+const userOf = ({ user, image }: ProgramFact): string | undefined =>
+  user?.value ?? serverImageOf(image?.value ?? '')?.user ?? undefined;
 
 /**
  * The command that gives a folder to the server of the compose service that mounts it. Restored files are private, and
