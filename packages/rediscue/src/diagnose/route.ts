@@ -68,9 +68,10 @@ export async function routeTo(
   if (route === 'apart') return 'in-place';
   recordExpected(declared, entry, context);
   if (route === 'nowhere') return 'absent';
+  const advice = await (await import('./probes/runtime/podman-socket.ts')).podmanAdvice(context.options.environment);
   context.skip(
     `${target.fact.name} as ${nameOf(declared)}`,
-    'no Docker or Podman answers here, and the port is not published',
+    `no Docker or Podman answers here, and the port is not published${advice ? `. ${advice}` : ''}`,
   );
   return 'not';
 }

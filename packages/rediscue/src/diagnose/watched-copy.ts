@@ -55,6 +55,7 @@ export async function diagnoseCopy(
     ...rest,
     fact: { ...fact, run: { ...fact.run, container: { name: entry.name, hasOwnNetwork, servers } } },
   });
+  const notChecked: Facts['notChecked'] = [];
   const watch = async (beforeStop: BeforeStop) => {
     const observation = await observe(
       {
@@ -69,13 +70,14 @@ export async function diagnoseCopy(
           ...secretsOf(environment),
         ],
       },
-      startCopy(found, found.paths),
+      startCopy(found, found.paths, (why) => notChecked.push({ what: `the exact image of ${entry.name}`, why })),
     );
     return inContainer(observation);
   };
   const check = async (seen: Observation) => {
     const facts = await factsOfCopy(seen, app, { ...request, ownStack: null, mayPingLogged: false }, signal);
     addFact(facts, 'appContainers', thisMachine, app.fact);
+    facts.notChecked.push(...notChecked);
     return facts;
   };
   return watchAndJudge({ watch, check, project: request.project, started }, run);

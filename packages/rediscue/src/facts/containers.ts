@@ -91,6 +91,8 @@ export const ContainerEntry = z.object({
   mainClient: z.object({ name: z.string(), count: z.number(), total: z.number() }).optional(),
   /** Its image may add options from a variable to the server's command. */
   hasExtraFlags: z.literal(true).optional(),
+  /** Where its start reads the data, if clients may change that. It isn't sure if a script starts the server. */
+  startPlace: z.object({ folder: z.string(), snapshot: z.string(), isSure: z.boolean() }).optional(),
   /** Its server runs as the child of this, and so doesn't get to save when the container stops. */
   stopLostIn: z.enum(['shell', 'stack-script']).optional(),
   exposed: z.array(z.number()),

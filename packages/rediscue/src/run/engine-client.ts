@@ -1,6 +1,7 @@
 import type { ContainerAt } from '../diagnose/probes/runtime/engine.ts';
 import { requestEngine } from '../diagnose/probes/runtime/request.ts';
 import { type EngineAddress, engineAddresses } from '../diagnose/probes/runtime/sockets.ts';
+import { type UsableImage, usableImage } from '../diagnose/probes/runtime/usable-image.ts';
 import { runErrors } from './errors.ts';
 
 /** Stopping a server with much data takes long, as does saving the files of a container. */
@@ -65,6 +66,11 @@ export class EngineClient {
     const { status, value } = await this.#ask('GET', `/containers/${encodeURIComponent(id)}/json`);
     if (status === 404) return null;
     return this.#accepted(status, value) as Inspected;
+  }
+
+  /** The image for another container like this one. */
+  imageOf(container: Inspected): Promise<UsableImage> {
+    return usableImage(this.#address, container, this.#signal);
   }
 
   /** `404` and `304` mean that there is nothing to do; they are accepted where `isDone` says so. */

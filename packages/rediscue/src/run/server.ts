@@ -32,13 +32,13 @@ export class RunServer {
   /** How many error replies `all` has returned, by their first word. */
   readonly errorCounts = new Map<string, number>();
   readonly #signal: AbortSignal;
-  readonly #database: number;
+  readonly database: number;
   readonly #onlyReads: boolean;
 
   /** `database`: the one that the connection has selected. */
   constructor(name: string, connection: Connection, signal: AbortSignal, database = 0, onlyReads = false) {
     this.#onlyReads = onlyReads;
-    this.#database = database;
+    this.database = database;
     this.name = name;
     this.connection = connection;
     this.#signal = signal;
@@ -73,7 +73,7 @@ export class RunServer {
 
   /** The databases that hold keys; null if the server doesn't say. */
   usedDatabases(): Promise<UsedDatabase[] | null> {
-    return findUsedDatabases((commands) => this.all(commands), this.#database);
+    return findUsedDatabases((commands) => this.all(commands), this.database);
   }
 
   /** CONFIG GET of one setting; null if the server doesn't have it. */

@@ -14,6 +14,7 @@ import { attach } from '../../diagnose/probes/runtime/engine-stream.ts';
 import { forwardFrom, forwardTo } from '../../diagnose/probes/runtime/forward.ts';
 import { frameReader } from '../../diagnose/probes/runtime/frames.ts';
 import { engineAddresses } from '../../diagnose/probes/runtime/sockets.ts';
+import { usableImage } from '../../diagnose/probes/runtime/usable-image.ts';
 import { type Command, Connection, ConnectionLost, RedisError, type Reply } from '../../redis/index.ts';
 import type { ScratchServer } from '../../redis/scratch-server.ts';
 import { backupErrors } from './errors.ts';
@@ -120,6 +121,8 @@ export class ContainerServer implements AsyncDisposable {
 
   async #run(): Promise<void> {
     const { address, model } = await inspect(containerIn(this.#program) ?? '', signalWithin(engineMs, this.#signal));
+    const { image, note } = await usableImage(address, model, signalWithin(engineMs, this.#signal));
+    if (note !== null) this.#output = `${note}\n`;
     const id = `rediscue-scratch-${randomBytes(6).toString('hex')}`;
     this.#container = { address, id };
     const post = async (path: string, body?: object) => {
@@ -132,7 +135,7 @@ export class ContainerServer implements AsyncDisposable {
       if (got.status >= 300) throw new EngineUnavailable(`the engine answered ${got.body.toString().trim()}`);
     };
     await post(`/containers/create?name=${id}`, {
-      ...{ Image: model.Image, User: '0', Entrypoint: ['sh'], Cmd: ['-c', script], Healthcheck: { Test: ['NONE'] } },
+      ...{ Image: image, User: '0', Entrypoint: ['sh'], Cmd: ['-c', script], Healthcheck: { Test: ['NONE'] } },
       ...{ OpenStdin: true, StdinOnce: true, AttachStdin: true, AttachStdout: true },
       // With the labels of an image that it has built, compose would take this one for the service.
       Labels: Object.fromEntries(Object.keys(asObject(asObject(model.Config).Labels)).map((label) => [label, ''])),

@@ -68,6 +68,8 @@ export type Step =
   | {
       do: 'keep';
       file: string;
+      /** The file is in this container. */
+      container?: { engine: string; name: string };
       /** For a file that must exist. `label` comes before the time; a copy with a `name` is made only once. */
       copy?: { label: string } | { name: string };
     }

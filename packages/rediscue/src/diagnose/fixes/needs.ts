@@ -29,6 +29,7 @@ function needsOfStep(step: Step): Need[] {
     case 'edit':
       return ['editor'];
     case 'keep':
+      return !step.container && systemFolder.test(step.file) ? ['root'] : [];
     case 'write':
       return systemFolder.test(step.file) ? ['root'] : [];
     case 'export':

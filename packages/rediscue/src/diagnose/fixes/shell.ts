@@ -67,9 +67,13 @@ const callOf = (argv: readonly string[]): string => argv.map(pastable).join(' ')
 
 export const printLines = (text: string): string => `printf '%s\\n' ${callOf(text.split('\n'))}`;
 
+/** The name keeps its ending: Redis's image doesn't take over a folder that has unknown files. */
+const keepInside = `[ ! -e "$0" ] || cp -pR "$0" "\${0%/*}/before-$(date +%s)-\${0##*/}"`;
+
 /** In a closed folder, only root sees whether the file exists. */
-export function keepLine({ file: path, copy }: Extract<Step, { do: 'keep' }>, withSudo: boolean): string {
+export function keepLine({ file: path, copy, container }: Extract<Step, { do: 'keep' }>, withSudo: boolean): string {
   const [file, sudo] = [pastable(path), withSudo ? 'sudo ' : ''];
+  if (container) return sudo + callOf([container.engine, 'exec', container.name, 'sh', '-c', keepInside, path]);
   if (copy && 'label' in copy) return `${sudo}cp -an ${file} ${file}.${copy.label}-$(date +%s)`;
   if (copy) return `(${sudo}test -e ${pastable(copy.name)} || ${sudo}cp -p ${file} ${pastable(copy.name)})`;
   return `{ ${sudo}[ ! -e ${file} ] || ${sudo}cp -pR ${file} ${file}.$(date +%s); }`;

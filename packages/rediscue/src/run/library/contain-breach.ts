@@ -54,6 +54,7 @@ export const containBreach = defineRunbook({
         ...traces.flatMap(({ first }) => first),
         ...cut.flatMap((step) => step ?? []),
         ...traces.flatMap(({ operations }) => operations),
+        ...traces.flatMap(({ saves }) => (data === 'yes' ? saves : [])),
         ...withoutAttackKeys(servers, situation),
         ...names.map((server) => setPasswords({ server, users: null, old: 'go', source: 'made', savedInProject })),
         ...(await sentinelSteps(names, known, 'made', situation)),

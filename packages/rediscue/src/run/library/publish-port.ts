@@ -7,7 +7,7 @@ import type { EndpointView } from '../../diagnose/causes/view.ts';
 import { runErrors } from '../errors.ts';
 import { defineRunbook } from '../runbook.ts';
 import { oneServer } from './one-server.ts';
-import { composeOf, replacement } from './recreate-container.ts';
+import { composeOf, imageNotes, replacement } from './recreate-container.ts';
 import { restartWaivers } from './restart-redis.ts';
 
 export const publishPort = defineRunbook({
@@ -47,6 +47,7 @@ export const publishPort = defineRunbook({
     return {
       title: `Publish port ${hostPort} of ${container.name}`,
       operations: [await replacement(at, container, situation, { how, publish }, waived)],
+      notes: await imageNotes(container, situation),
     };
   },
 });

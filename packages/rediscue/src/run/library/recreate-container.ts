@@ -1,8 +1,9 @@
 import { join } from 'node:path';
 import { bytesOf } from '../../common/bytes-of.ts';
+import { quoted } from '../../common/quoted.ts';
 import { defaultNames } from '../../data/backup/restore/data-folder.ts';
 import { workingRivals } from '../../diagnose/causes/config/rivals.ts';
-import { covers, dataFolder } from '../../diagnose/causes/declared/server.ts';
+import { covers } from '../../diagnose/causes/declared/server.ts';
 import { isCovered, isForData, namedMounts } from '../../diagnose/causes/fixes/keep-data.ts';
 import { composeCall, composeUp, declaredStart } from '../../diagnose/causes/fixes/steps.ts';
 import { unreadService } from '../../diagnose/causes/fixes/unread-service.ts';
@@ -19,6 +20,7 @@ import { oldFileName } from '../old-files.ts';
 import type { Operation } from '../operation.ts';
 import { type Carried, mountOf } from '../operations/containers/carry-data.ts';
 import { roleOptions } from '../operations/containers/create.ts';
+import { hasSameKeys } from '../operations/containers/has-same-keys.ts';
 import { replaceContainer } from '../operations/containers/replace-container.ts';
 import { refuseUnloaded, serverOrVolume } from '../operations/containers/stored-data.ts';
 import { namesIn } from '../operations/containers/volume.ts';
@@ -32,7 +34,15 @@ import { engineOf } from './engine-of.ts';
 import { canLogIn, oneServer } from './one-server.ts';
 import { containerOf } from './restart-container.ts';
 import { restartWaivers } from './restart-redis.ts';
-import { dataOf, loadsLog, newLimits, refuseLockout } from './steps/new-container.ts';
+import {
+  dataOf,
+  loadsLog,
+  newLimits,
+  nextFolder,
+  refuseChangedPlace,
+  refuseLockout,
+  refuseSystemFolder,
+} from './steps/new-container.ts';
 import { storedInNext } from './steps/next-volume.ts';
 
 const notPersisted = 'container/data-not-persisted';
@@ -53,15 +63,28 @@ export const recreateContainer = defineRunbook({
     const at = oneServer(situation, given.server, 'recreate-container');
     const stopped = runningContainer(at) ? undefined : stoppedUnpublished(at, declaredStart(at));
     const container = outdated(at) ?? shutContainer(at) ?? unappliedPort(at)?.container ?? stopped ?? containerOf(at);
-    const { edits = [], notes, planned } = mounting(at, container, situation);
+    const engine = await engineFor(container, situation);
+    const { edits = [], notes = [], planned } = await mounting(at, container, engine, situation);
+    notes.push(...(await imageNotes(container, situation)));
     const replacing = await replacement(at, container, situation, { planned }, given);
     return {
       title: `Create the container ${container.name} again`,
       operations: [...edits, replacing],
-      ...(notes && { notes }),
+      ...(notes.length > 0 && { notes }),
     };
   },
 });
+
+const engineFor = async ({ id, name }: Container, { tools: { signal } }: Situation): Promise<EngineClient> =>
+  EngineClient.open(await engineOf(id, name, signal), signal);
+
+/** Says so if the new container can't have the image of the old one. */
+export async function imageNotes(container: Container, situation: Situation): Promise<string[]> {
+  const engine = await engineFor(container, situation);
+  const old = await engine.inspect(container.id);
+  const note = old && (await engine.imageOf(old)).note;
+  return note === null ? [] : [note];
+}
 
 /** The application's container, if it still has settings that its file doesn't have any more. */
 function outdated(at: EndpointView): Container | undefined {
@@ -70,17 +93,19 @@ function outdated(at: EndpointView): Container | undefined {
 }
 
 /** Gives a service's data a named volume in its compose file, unless it has one. A note says why it can't. */
-function mounting(
+async function mounting(
   at: EndpointView,
   container: Container,
+  engine: EngineClient,
   { project, causes }: Situation,
-): { edits?: Operation[]; notes?: string[]; planned?: string } {
+): Promise<{ edits?: Operation[]; notes?: string[]; planned?: string }> {
   const service = composeProgram(at, container);
-  const folder = service && (dataFolder(service) ?? at.config('dir'));
+  const folder = service && (await nextFolder(at, container, service, engine));
   if (!service || !folder || container.part !== 'server' || !causes.some(({ code }) => code === notPersisted))
     return {};
   const mounts = service.mounts.filter((mount) => covers(mount, folder));
   if (mounts.some(({ source }) => source !== null)) return {};
+  refuseSystemFolder(at, folder, true);
   const others = at.target.project.programs.filter((each) => each.name !== service.name).flatMap((each) => each.mounts);
   // Only a volume that has no other use may move.
   const stray = service.mounts.find(
@@ -117,13 +142,12 @@ export async function replacement(
   given: Readonly<Record<string, string>>,
 ): Promise<Operation> {
   const { id, name } = container;
-  const { signal } = situation.tools;
-  const engine = await EngineClient.open(await engineOf(id, name, signal), signal);
+  const engine = await engineFor(container, situation);
   const compose = composeOf(at, container);
   const isOpened = compose === null && shutContainer(at)?.id === id;
   const ofServer =
     container.part === 'consumer' ? {} : await forServer(at, container, engine, given, situation, planned);
-  if (compose !== null) await requireCompose(engineName(at), situation);
+  if (compose !== null) await requireCompose(engineName(at), ofServer.carried && compose, situation);
   const changes = [
     ...(how === undefined ? [] : [how]),
     ...(compose === null ? [] : ['from its compose file']),
@@ -150,9 +174,21 @@ export async function replacement(
   });
 }
 
-/** Throws `run/not-possible`. Without this, the run would fail only after its first changes. */
-async function requireCompose(engine: string, { tools }: Situation): Promise<void> {
-  if ((await tools.program([engine, 'compose', 'version'])).status === 0) return;
+/**
+ * Throws `run/not-possible`. Without this, the run would fail only after its first changes. `carrying`: the command for
+ * a container that has to get data before it starts.
+ */
+async function requireCompose(engine: string, carrying: string[] | undefined, { tools }: Situation): Promise<void> {
+  const { status, stdout, stderr } = await tools.program([engine, 'compose', 'version']);
+  // Its `up --no-start` creates nothing. Podman's own banner names podman-compose(1) with any provider.
+  if (carrying && /^podman-compose version/m.test(`${stdout}\n${stderr}`))
+    throw runErrors.notPossible({
+      why: "podman-compose can't give a new container its data before it starts",
+      instead:
+        "Stop your app, and mount a named volume for Redis's data if it has none. Then run:\n" +
+        `rediscue backup create && ${carrying.map(quoted).join(' ')}\nrediscue run restore-backup`,
+    });
+  if (status === 0) return;
   const missing = engine === 'podman' ? 'Podman 4.7 or later, and docker-compose' : "Docker's Compose plugin";
   throw runErrors.notPossible({
     why: `\`${engine} compose\` doesn't work here`,
@@ -172,6 +208,7 @@ async function forServer(
   const { signal } = tools;
   const [mayDelete, mayLockOut] = [given['accept-data-loss'] === 'yes', given['break-clients'] === 'yes'];
   // It saves before it stops.
+  refuseChangedPlace(at);
   if (canLogIn(at) && !tools.onlyReads) await (await tools.server(at.subject)).refusePlanted();
   const file = at.info('config_file') || null;
   const next = { file, startedAt: container.startedAt ?? '', mayDelete, mayLockOut };
@@ -197,6 +234,7 @@ async function forServer(
     // Otherwise, the new container gets the same anonymous volume.
     const mounts = causes.some(({ code }) => code === notPersisted) ? namedMounts(container) : container.mounts;
     if (data === null || !at.config('dir') || isCovered(mounts, data.folder)) return guarded;
+    refuseSystemFolder(at, data.folder, false);
     const volume = { name: await freeVolume(engine, `${container.name}-data`), folder: data.folder };
     const inspected = await engine.inspect(container.id);
     // The engine itself fills a new volume with what is inside the container.
@@ -214,7 +252,7 @@ async function forServer(
   const appends = loadsLog(service);
   if (appends) refuseSkippedLog(at);
   if (!mayLockOut) refuseLockout(at, service);
-  const folder = dataFolder(service) ?? data?.folder ?? '';
+  const folder = (await nextFolder(at, container, service, engine)) ?? data?.folder ?? '';
   const isInMemory = service.mounts.some((mount) => mount.kind === 'tmpfs' && covers(mount, folder));
   if (isInMemory && container.state === 'running' && !data?.isEmpty && !mayDelete)
     throw runErrors.notPossible({
@@ -230,7 +268,9 @@ async function forServer(
   const writesLog = appends && skipped.length === 0;
   const carried = data && writesLog && canLogIn(at) ? { ...data, names: { ...data.names, usesLog: true } } : data;
   const use =
-    data && !isInMemory ? await dataToUse(at, container, { service, data, planned }, engine, given, tools) : undefined;
+    data && !isInMemory
+      ? await dataToUse(at, container, { service, data, folder, planned }, engine, given, tools)
+      : undefined;
   const hasSameFile = service.command?.value.some((word) => file !== null && word.includes(file));
   return {
     loadsLog: writesLog,
@@ -244,11 +284,16 @@ async function forServer(
   };
 }
 
-/** Throws `run/not-possible` if both the server and its new volume have data, and the user hasn't chosen. */
+/** Throws `run/not-possible` if the new volume has data that the server lacks, and the user hasn't chosen. */
 async function dataToUse(
   at: EndpointView,
   { id, name }: Container,
-  { service, data, planned }: { service: ProgramView; data: Carried; planned: string | undefined },
+  {
+    service,
+    data,
+    folder,
+    planned,
+  }: { service: ProgramView; data: Carried; folder: string; planned: string | undefined },
   engine: EngineClient,
   given: Readonly<Record<string, string>>,
   tools: Situation['tools'],
@@ -262,10 +307,12 @@ async function dataToUse(
     logFolder: service.setting('appenddirname') ?? defaultNames.logFolder,
     usesLog: loadsLog(service),
   };
-  const folder = dataFolder(service) ?? data.folder;
   const next = { compose: composeCall(service, engineName(at)), service: service.name, folder, names, planned };
-  const stored = await storedInNext(engine, { id, folder: data.folder }, next, tools);
+  const isInUse = async (file: string) =>
+    use === undefined && canLogIn(at) && hasSameKeys(await tools.server(at.subject), file);
+  const stored = await storedInNext(engine, { id, folder: data.folder, isInUse }, next, tools);
   if (stored === null) return use;
+  if (stored.isInUse) return 'server';
   if (use === undefined) throw serverOrVolume(name, keyCounts(at)?.keys, stored, given);
   refuseUnloaded(stored, names.usesLog);
   return use;

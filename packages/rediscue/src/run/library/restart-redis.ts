@@ -38,6 +38,7 @@ import { dataToLoad } from '../stopped-server.ts';
 import { engineOf } from './engine-of.ts';
 import { oneServer, stackFolder } from './one-server.ts';
 import { startOf } from './start-of.ts';
+import { refuseChangedPlace } from './steps/new-container.ts';
 
 /** Parameters of the runbooks that restart a server. */
 export const restartWaivers = {
@@ -103,6 +104,7 @@ export async function restartOf(
   const lines = await linesAtStart(at, by, tools.signal);
   refuseDeniedReplay(at, lines);
   refuseOldRole(at, lines);
+  refuseChangedPlace(at);
   refuseOtherFiles(at, lines);
   const server = canLogIn ? await tools.server(at.subject) : null;
   if (server !== null) await refuseUnreadable(at, server);

@@ -19,18 +19,23 @@ import { hasUnmaskablePassword, hidePasswords } from '../../common/secrets/known
 import { hideSecrets } from '../../common/secrets/known-secrets.ts';
 import { isSystemError, reason } from '../../common/system-error.ts';
 import { loadProjectPasswords } from '../../config/project-passwords.ts';
+import { copyOut } from '../../diagnose/probes/runtime/container-files.ts';
 import { maskInLogs } from '../../facts/secret-shape.ts';
+import { EngineClient } from '../engine-client.ts';
 import { runErrors } from '../errors.ts';
 import { copyMasked, isText, maskedText } from '../masked-copy.ts';
 import { defineOperation, losesNothing } from '../operation.ts';
 import { replyText } from '../reply-text.ts';
 import { saveSnapshot } from '../snapshot.ts';
 import type { Tools } from '../tools.ts';
+import { engineFailed } from './containers/volume.ts';
 
 const Item = z.discriminatedUnion('from', [
   z.object({ from: z.literal('reply'), server: z.string(), command: z.array(z.string()), file: z.string() }),
   /** All data of a server, as a replica gets it. Without it, the run stops. */
   z.object({ from: z.literal('snapshot'), server: z.string(), file: z.string() }),
+  /** Data files of a container, into a folder. If they exist and can't be copied, the run stops. */
+  z.object({ from: z.literal('container'), id: z.string(), paths: z.array(z.string()), file: z.string() }),
   /** A file or folder of this machine. */
   z.object({ from: z.literal('path'), path: z.string(), file: z.string() }),
   z.object({ from: z.literal('program'), program: z.array(z.string()), file: z.string() }),
@@ -64,7 +69,7 @@ export const saveEvidence = defineOperation('save-evidence', Input, {
       tools.progress(`${index + 1} of ${items.length}  Saving ${item.file}`);
       const why = await save(item, join(folder, item.file), tools, (what) => unmasked.push(`${item.file}: ${what}`));
       if (why === null) continue;
-      if (item.from === 'snapshot') throw runErrors.notWritten({ file: item.file, why });
+      if (item.from === 'snapshot' || item.from === 'container') throw runErrors.notWritten({ file: item.file, why });
       missing.push(`${item.file}: ${why}`);
     }
     if (missing.length > 0) writeFileSync(join(folder, 'missing.txt'), `${missing.join('\n')}\n`, { mode: 0o600 });
@@ -107,6 +112,13 @@ async function save(
         await saveSnapshot(item.server, file, tools);
         onUnmasked(allData);
         return null;
+      case 'container': {
+        const container = (await EngineClient.having(item.id, tools.signal))?.container(item.id);
+        if (container === undefined) return 'its container is gone';
+        for (const path of item.paths) await copyOut(container, path, file, tools.signal).catch(engineFailed);
+        if (existsSync(file)) onUnmasked(allData);
+        return null;
+      }
       case 'path':
         await copy(resolve(tools.project, item.path), file, tools.signal, onUnmasked);
         return null;

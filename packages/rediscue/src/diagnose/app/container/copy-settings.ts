@@ -31,7 +31,6 @@ export function copySettings(original: Fields, environment: readonly string[]): 
   );
   const body = {
     ...picked(config, fromConfig),
-    // The tag may mean a newer image by now.
     Image: original.Image,
     Env: environment.filter((line) => line !== `HOSTNAME=${ownName}`),
     Labels: { ...Object.fromEntries(ofCompose.map((name) => [name, ''])), [copyLabel]: `${hostname()}:${process.pid}` },

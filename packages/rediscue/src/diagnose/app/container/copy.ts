@@ -10,6 +10,7 @@ import { frameReader } from '../../probes/runtime/frames.ts';
 import { variablesOf } from '../../probes/runtime/inspect.ts';
 import { type Fields, number, text } from '../../probes/runtime/json.ts';
 import type { EngineAddress } from '../../probes/runtime/sockets.ts';
+import { usableImage } from '../../probes/runtime/usable-image.ts';
 import type { AppProcess } from '../app-process.ts';
 import type { HookEvent } from '../events.ts';
 import type { Start } from '../observe.ts';
@@ -25,9 +26,11 @@ const answerMs = 60_000;
 
 /** Starts a copy of the container with the hooks in it. It uses nothing but the engine's API: see decision 12. */
 export const startCopy =
-  ({ engine: { address }, container }: FoundContainer, paths: ContainerPaths): Start =>
+  ({ engine: { address }, container }: FoundContainer, paths: ContainerPaths, onNote: (note: string) => void): Start =>
   async (context) => {
     const original = await call(address, 'GET', `/containers/${container.entry.id}/json`);
+    const { image, note } = await usableImage(address, original, AbortSignal.timeout(answerMs));
+    if (note !== null) onNote(note);
     const name = `rediscue-copy-${randomBytes(6).toString('hex')}`;
     const own = `/containers/${name}`;
     await removeAbandoned(address, AbortSignal.timeout(answerMs)).catch(unavailable);
@@ -40,7 +43,7 @@ export const startCopy =
     });
     let isAnswered = false;
     const { body, networks } = copySettings(
-      original,
+      { ...original, Image: image },
       withHooks(variablesOf(container), container.entry.command, paths.root),
     );
     await call(address, 'POST', `/containers/create?name=${name}`, body, () => {

@@ -16,13 +16,15 @@ const choices = ({ meant, names }: Unknown, option: string, none: string): strin
   return names.length === 0 ? none : `There are: ${clean(names.slice(0, maxNames).join(', '))}${more}`;
 };
 
+type NoEngine = { why: string; advice?: string | null };
+
 export const containerErrors = defineErrors({
   noEngine: {
     code: 'diagnose/no-container-engine',
     exit: 3,
     when: '`--service` or `--container` was given, but neither Docker nor Podman answers.',
-    say: ({ why }: { why: string }) => `can't ask Docker or Podman: ${why}`,
-    hint: () => 'Start Docker, or set DOCKER_HOST. For Podman, start its API: podman system service',
+    say: ({ why }: NoEngine) => `can't ask Docker or Podman: ${why}`,
+    hint: ({ advice }: NoEngine) => `Start Docker, or set DOCKER_HOST.${advice ? ` ${advice}` : ''}`,
   },
   noContainer: {
     code: 'diagnose/unknown-container',

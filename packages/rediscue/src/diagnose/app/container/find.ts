@@ -4,6 +4,7 @@ import type { Environment } from '../../../redis/target/index.ts';
 import type { FoundContainer } from '../../probes/runtime/app-containers.ts';
 import type { Engines } from '../../probes/runtime/engine.ts';
 import { openEngines } from '../../probes/runtime/engines.ts';
+import { podmanAdvice } from '../../probes/runtime/podman-socket.ts';
 import { containerErrors } from './errors.ts';
 
 /** A person has asked about a container, so the engine gets more time than where it is only one source of many. */
@@ -14,7 +15,10 @@ export async function answeringEngines(environment: Environment, signal: AbortSi
   const found = await openEngines(environment, engineMs, signal);
   if (found.engines.length > 0) return found;
   const [failed] = found.failed;
-  throw containerErrors.noEngine({ why: failed ? `${failed.address}: ${failed.why}` : 'none is running' });
+  throw containerErrors.noEngine({
+    why: failed ? `${failed.address}: ${failed.why}` : 'none is running',
+    advice: await podmanAdvice(environment),
+  });
 }
 
 /** By its name, or by the start of its ID. Throws if there is none. */

@@ -18,10 +18,12 @@ import {
 import { sourceOfReplica } from '../declared/topology.ts';
 import { defineCause, type EndpointView, type ProgramView } from '../define.ts';
 import { containers, exampleContainer } from '../example-parts.ts';
-import { change, declaredStart, edit, fix, isCovered, saveSnapshot } from '../fixes/index.ts';
+import { type Action, change, declaredStart, edit, fix, isCovered, saveSnapshot } from '../fixes/index.ts';
 import { anonymousVolume, isForData, namedMounts } from '../fixes/keep-data.ts';
 import { unreadService } from '../fixes/unread-service.ts';
 import { type Container, roleOf, runningContainer } from '../live/index.ts';
+import { dataMount, formerPlace, takesNoVolume } from '../persistence/own-folder.ts';
+import { saveFault } from '../persistence/save-fault.ts';
 
 const namedVolume = '/var/lib/docker/volumes/shop_redis/_data';
 const namelessVolume = `/var/lib/docker/volumes/${'0f'.repeat(32)}/_data`;
@@ -77,7 +79,8 @@ export default defineCause({
   detect: (at) => {
     const container = runningContainer(at);
     const folder = at.config('dir');
-    if (!container || !folder) return null;
+    // A folder that a client has chosen must not get the volume.
+    if (!container || !folder || formerPlace(at) !== null) return null;
     const stray = container.mounts.find(
       (mount) => isForData(mount.source, mount.destination) && !isCovered([mount], folder),
     );
@@ -103,18 +106,20 @@ export default defineCause({
           : `created again: ${folder} is not on a volume`) +
         `${stray ? `. There is one at ${stray.destination}, where Redis doesn't save` : ''}.`,
       evidence: ['containers', 'config'],
-      remedies: [
-        unread && fix(`To move the keys to a named volume, run Rediscue in ${unread.folder}, without a URL`),
-        container.pod === null &&
-          !unread &&
-          fix('Move the keys to a named volume. That restarts Redis', [], { runbook: 'recreate-container' }),
-        fix(
-          `Back up the data, mount a named volume at ${folder} in ${container.service ?? container.name}, and ` +
-            'restore the data there',
-          start === null ? [] : [edit(start.place)],
-          { save: saveSnapshot(at, 'redis-before-volume.rdb') },
-        ),
-      ],
+      remedies: takesNoVolume(folder)
+        ? toOtherFolder(at, container)
+        : [
+            unread && fix(`To move the keys to a named volume, run Rediscue in ${unread.folder}, without a URL`),
+            container.pod === null &&
+              !unread &&
+              fix('Move the keys to a named volume. That restarts Redis', [], { runbook: 'recreate-container' }),
+            fix(
+              `Back up the data, mount a named volume at ${folder} in ${container.service ?? container.name}, and ` +
+                'restore the data there',
+              start === null ? [] : [edit(start.place)],
+              { save: saveSnapshot(at, 'redis-before-volume.rdb') },
+            ),
+          ],
     };
   },
   inFiles: [
@@ -330,3 +335,15 @@ export default defineCause({
 const setOnPurpose = (at: EndpointView, container: Container): boolean =>
   container.command.some((word) => word === '--save') ||
   at.get('configFile')?.directives.some(({ name }) => name.toLowerCase() === 'save') === true;
+
+function toOtherFolder(at: EndpointView, { service, name, pod }: Container): Action {
+  const [mount, start] = [dataMount(at), declaredStart(at)];
+  const volume = mount ? '' : ', with a volume there';
+  const how = `\`--dir ${mount ?? '/data'}\` in the command of ${service ?? name}${volume}`;
+  return pod === null && start !== null && saveFault(at) === null
+    ? fix(
+        `Set ${how}. Then move the keys with \`rediscue run recreate-container\``,
+        edit((start.command ?? start).place),
+      )
+    : fix(`Back up the data, set ${how}, and restore the data`);
+}

@@ -1,12 +1,16 @@
+import { join } from 'node:path/posix';
 import { changedAfterStart, ownFile } from '../config/own-file.ts';
 import { defineCause, type EndpointView, type FilePlace } from '../define.ts';
-import { configFile, serverProcess } from '../example-parts.ts';
+import { configFile, containers, exampleContainer, serverProcess } from '../example-parts.ts';
 import { configFileOf, dataOf } from '../example-servers.ts';
 import { type Action, administer, canRewrite, edit, fix } from '../fixes/index.ts';
 import { appendOnlyOn, directive, persists } from '../live/index.ts';
 import { webFolders } from '../security/planted-names.ts';
 import { wasFolderChanged } from '../security/save-place.ts';
+import { formerPlace } from './own-folder.ts';
 import { keepFilesIn } from './recover.ts';
+import { saveBackIn } from './save-back.ts';
+import { saveFault } from './save-fault.ts';
 
 const changed = dataOf({ directory: '/mnt/new', configured: '/var/lib/redis' });
 
@@ -48,6 +52,17 @@ const startedWith = {
   configFile: configFile([['dir', '/var/lib/redis']], { foundBy: 'arguments', modifiedAt: '2020-01-01T00:00:00.000Z' }),
 };
 
+const inContainer = (values: Record<string, string>, start: { folder?: string; isSure?: boolean } = {}) => ({
+  info: { value: { 'cmdstat_config|set': 'calls=1,usec=20' } },
+  config: { value: { values: { 'enable-protected-configs': 'yes', dbfilename: 'dump.rdb', ...values } } },
+  containers: containers(
+    exampleContainer({
+      mounts: [{ type: 'volume', source: 'shop_data', destination: '/data', sourceIs: null }],
+      startPlace: { folder: '/data', snapshot: 'dump.rdb', isSure: true, ...start },
+    }),
+  ),
+});
+
 export default defineCause({
   code: 'persistence/directory-changed',
   title: 'The server saves its data where its next start does not look',
@@ -56,13 +71,28 @@ export default defineCause({
     'snapshots and append-only files go to the new directory, and the next start loads the old ones.',
   detection:
     'The running server uses another directory than its configuration file names. Links to the same directory and ' +
-    '`--dir` on the command line do not count.',
+    '`--dir` on the command line do not count. In a container, it uses another snapshot than its start reads, ' +
+    'or has left the folder of its start for one that is on no volume.',
   advice:
     'Set it back, and save once. Only if you chose the new directory, write it to the configuration file instead: ' +
     'intruders change `dir` to write their files.',
   needs: ['info', 'config'],
   explains: ['persistence/files-missing'],
   detect: (at) => {
+    const former = persists(at) ? formerPlace(at) : null;
+    // The failed save is reported with the same fix.
+    if (former !== null && former.folder !== at.config('dir') && saveFault(at)?.reason === 'permission') return null;
+    if (former !== null)
+      return {
+        summary:
+          `${at.subject} saves its data as ${join(at.config('dir') ?? '', at.config('dbfilename') ?? '')}, but its ` +
+          `container starts with ${join(former.folder, former.snapshot)}. A restart loads old data, or none.`,
+        evidence: ['containers', 'config', 'info'],
+        remedies: fix(
+          "Keep a copy of the old files, and save there again. If you didn't change this, an intruder may have",
+          saveBackIn(at, former),
+        ),
+      };
     const data = at.get('data');
     if (data?.configured === undefined || persists(at) !== true) return null;
     if (!wasFolderChanged(at) && !wasMoved(at)) return null;
@@ -114,8 +144,26 @@ export default defineCause({
         says: 'is gone',
         facts: { ...startedWith, data: dataOf({ ...changed, configuredMadeAt: null }) },
       },
+      {
+        name: 'a container has left its volume',
+        says: 'starts with /data/dump.rdb',
+        facts: inContainer({ dir: '/tmp' }),
+      },
+      {
+        name: 'the snapshot of a container has a new name',
+        says: 'as /data/x.rdb',
+        facts: inContainer({ dir: '/data', dbfilename: 'x.rdb' }),
+      },
     ],
     good: [
+      {
+        name: 'a script of the container may have chosen the folder',
+        facts: inContainer({ dir: '/srv/redis' }, { isSure: false }),
+      },
+      {
+        name: 'a link may lead to the volume of the container',
+        facts: inContainer({ dir: '/data' }, { folder: '/var/lib/redis' }),
+      },
       {
         name: 'started with `--dir`, and the other directory is older than the server',
         facts: { ...startedWith, data: dataOf({ ...changed, configuredMadeAt: '2020-01-01T00:00:00.000Z' }) },

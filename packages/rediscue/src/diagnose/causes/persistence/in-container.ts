@@ -43,10 +43,10 @@ export function ownInContainer(
     asRoot('chown', user, folder),
     ...(paths.length === 0 ? [] : [asRoot('chown', '-R', user, ...paths)]),
     ...(mode?.at(-3) === '7' ? [] : [asRoot('chmod', 'u+rwX', folder, ...paths)]),
-    ...again.map((step) =>
-      step.do === 'command' && !step.server.tls
-        ? { ...step, server: { ...step.server, ...insideContainer(at) } }
-        : step,
-    ),
+    ...again.map((step) => fromInside(at, step)),
   ];
 }
+
+/** Sends a command with the client of the server's container, which lacks the certificates for TLS. */
+export const fromInside = (at: EndpointView, step: Step): Step =>
+  step.do === 'command' && !step.server.tls ? { ...step, server: { ...step.server, ...insideContainer(at) } } : step;

@@ -12,11 +12,12 @@ import { type Action, dataDirectory, fix, run, type Step, serverUser, start, thr
 import { appendOnlyOn, logPlace, serverContainer } from '../live/index.ts';
 import { explainedByFailedSave } from './consequences.ts';
 import { ownInContainer } from './in-container.ts';
+import { formerPlace, isOfSystem } from './own-folder.ts';
 import { mountedReadOnly, readOnlyOf } from './read-only.ts';
 import { saveAgain } from './recover.ts';
 import { type SaveFault, saveFault } from './save-fault.ts';
 import { sharedFolder } from './shared-folder.ts';
-import { isOfSystem, moveData } from './system-folder.ts';
+import { moveData } from './system-folder.ts';
 
 function dataPaths(at: EndpointView): string[] {
   const { snapshot, appendOnly } = at.get('data') ?? {};
@@ -172,6 +173,7 @@ export default defineCause({
           `folder${data.mode ? ` (mode ${data.mode})` : ''}`
         : `${at.subject} may not use its data folder ${directory}${owner}`;
     const what = readOnly ? `${at.subject} can't write to ${directory}: ${readOnly.words}` : refusal;
+    const isMisplaced = isOfSystem(directory) || (formerPlace(at)?.folder ?? directory) !== directory;
     const shared = isReadOnly ? null : sharedFolder(at);
     return {
       summary: `${what}: ${fault.words}.${shared ? ` ${shared.sentence}` : ''}`,
@@ -181,13 +183,12 @@ export default defineCause({
       ...fault.severity,
       remedies: [
         shared?.action,
-        isOfSystem(directory) && moveData(at, directory),
-        !isOfSystem(directory) &&
-          (readOnly ? readOnly.action : giveToServer(at, directory, fault.effect === 'down', again)),
+        isMisplaced && moveData(at, directory),
+        !isMisplaced && (readOnly ? readOnly.action : giveToServer(at, directory, fault.effect === 'down', again)),
         readOnly?.words === mountedReadOnly &&
           fix('See whether the disk has errors', through(run('dmesg'), ['tail', '-n', '20'])),
       ],
-      ...(!isReadOnly && !isOfSystem(directory) && refusedFile(at, fault)),
+      ...(!isReadOnly && !isMisplaced && refusedFile(at, fault)),
     };
   },
   inFiles: claimsOfRoot,

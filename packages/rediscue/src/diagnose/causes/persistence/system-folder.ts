@@ -1,17 +1,13 @@
-import { anyPattern } from '../../../common/any-pattern.ts';
+import { quoted } from '../../../common/quoted.ts';
 import type { EndpointView } from '../define.ts';
 import { type Action, administer, edit, fix, run, serverUser } from '../fixes/index.ts';
-import { appendOnlyOn, atLeast, isDown, portOf } from '../live/index.ts';
+import { saveBackup, saveSnapshot } from '../fixes/keep-data.ts';
+import { composeUp, declaredStart } from '../fixes/steps.ts';
+import { appendOnlyOn, atLeast, directive, engine, isDown, portOf, runningContainer } from '../live/index.ts';
+import { fromInside } from './in-container.ts';
+import { dataMount, formerPlace, mayChangePlace } from './own-folder.ts';
 import { afterCopy, copyTo, keepFilesIn } from './recover.ts';
-
-const systemFolder = anyPattern(
-  /^\/(?:(?:home|media|mnt|opt|run|srv|tmp|var(?:\/(?:lib|log|run|www))?)\/?)?$/,
-  /^\/(?:bin|boot|dev|etc|lib\w*|proc|root|sbin|sys|usr(?!\/local\/var\/\w+\/(?:redis|valkey)))(?:\/|$)/,
-  /^\/(?:(?:home|Users)\/(?!redis|valkey)[^/]+\/?$|var\/spool\/cron)/,
-);
-
-/** Folders of the system. A server that is started there by hand, without `dir`, would keep its data in them. */
-export const isOfSystem = (directory: string): boolean => systemFolder.test(directory);
+import { besideServer, saveBackIn } from './save-back.ts';
 
 /** Accounts of people begin here; those below, and the last one, only run services. */
 const firstPerson = 1000;
@@ -32,6 +28,12 @@ export function moveData(at: EndpointView, directory: string): Action {
         'folder, and start the server',
       place && edit(place),
     );
+  const former = runningContainer(at) ? formerPlace(at) : placeOfFile(at);
+  if (former !== null)
+    return fix(
+      `${directory} isn't its own folder. Let the server save in ${former.folder} again`,
+      saveBackIn(at, former),
+    );
   // A server that can't save refuses to stop otherwise.
   const moveTo = (folder: string) => [
     keepFilesIn(at, folder),
@@ -44,6 +46,7 @@ export function moveData(at: EndpointView, directory: string): Action {
     appendOnlyOn(at) === true
       ? '. Start it once with `appendonly no`, so that it loads the copy, and turn the append-only file on again'
       : '';
+  if (runningContainer(at) || at.get('process')?.containerId) return moveToMount(at, directory, once);
   if (isStartedByPerson(at)) {
     const own = 'redis-data';
     return fix(
@@ -72,5 +75,37 @@ export function moveData(at: EndpointView, directory: string): Action {
     `${directory} belongs to the system. Copy the data to ${own}, set \`dir ${own}\`${where}, and restart the server` +
       `${once}${atLeast(at, 7, 0) === false ? '' : afterCopy(at)}`,
     steps,
+  );
+}
+
+/** Where its configuration file saves, if the running server can go back there. */
+function placeOfFile(at: EndpointView): ReturnType<typeof formerPlace> {
+  const { configured: folder, configuredMadeAt } = at.get('data') ?? {};
+  if (folder === undefined || configuredMadeAt === null || !mayChangePlace(at)) return null;
+  return { folder, snapshot: directive(at, 'dbfilename') ?? at.config('dbfilename') ?? 'dump.rdb' };
+}
+
+/** No step stops the server: until somebody has changed its start, it would come back empty. */
+function moveToMount(at: EndpointView, directory: string, once: string): Action {
+  const [container, folder] = [runningContainer(at), dataMount(at)];
+  if (container?.pod !== null || folder === null)
+    return fix(
+      `${directory} belongs to the system. Back up the data. Then start the server with \`dir\` on a volume, and ` +
+        `restore the backup${afterCopy(at)}`,
+      saveBackup(at),
+    );
+  const copy = 'redis-before-volume.rdb';
+  const service = declaredStart(at);
+  const up = service?.format === 'compose' && composeUp(service, engine(at), '--force-recreate', '--no-deps');
+  return fix(
+    `${directory} belongs to the system. First copy the data to the volume at ${folder}, as below. Then start the ` +
+      `server with \`--dir ${folder}\`` +
+      `${up ? `: change its command, and run \`${up.argv.map(quoted).join(' ')}\`` : ''}` +
+      `${once}${afterCopy(at)}`,
+    [
+      saveSnapshot(at, copy).map((step) => fromInside(at, step)),
+      besideServer(at, keepFilesIn(at, folder)),
+      run(engine(at), 'cp', copy, `${container.name}:${folder}/${at.config('dbfilename') ?? 'dump.rdb'}`),
+    ],
   );
 }

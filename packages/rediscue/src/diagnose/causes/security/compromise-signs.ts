@@ -3,6 +3,8 @@ import { containers, exampleContainer, logOf } from '../example-parts.ts';
 import type { ExampleFacts } from '../examples.ts';
 import { type Action, administer, call, fix, run, through } from '../fixes/index.ts';
 import { keepCopy } from '../fixes/keep-file.ts';
+import { isInContainer } from '../persistence/in-container.ts';
+import { saveBackIn } from '../persistence/save-back.ts';
 import { replicaAt } from '../topology-examples.ts';
 import { attackSigns } from './attack-signs.ts';
 import { madeReplica } from './made-replica.ts';
@@ -13,6 +15,11 @@ import { intrudersPlace, ownPlace } from './save-place.ts';
 function backToOwnPlace(at: EndpointView): Action {
   const { folder, snapshot } = ownPlace(at);
   if (folder === null) return fix('Copy the old snapshot to a safe place. Then set `dir` and `dbfilename` back');
+  if (isInContainer(at))
+    return fix(
+      `Keep a copy of ${folder}/${snapshot}, and let the server save there again`,
+      saveBackIn(at, { folder, snapshot }),
+    );
   return fix(`Copy ${folder}/${snapshot} to a safe place, if it exists. Then let the server save there again`, [
     administer(at, 'CONFIG', 'SET', 'dir', folder),
     administer(at, 'CONFIG', 'SET', 'dbfilename', snapshot),

@@ -16,6 +16,8 @@ export interface DataPlace {
   /** `usesLog` is null if a script starts the server: it may add settings. */
   names: { snapshot: string; log: string; logFolder: string; usesLog: boolean | null };
   loadsTruncated: boolean;
+  /** No script can have chosen another place. */
+  isSure: boolean;
 }
 
 const maxConfBytes = 1024 * 1024;
@@ -64,8 +66,10 @@ export async function dataPlaceOf(
   const isDirect =
     entry.command.some(startsServer) || /docker-entrypoint\.sh (-|\S+\.conf)/.test(entry.command.join(' '));
   const usesLog = setting('appendonly') ?? (command.isComplete && isDirect ? 'no' : null);
+  // `redis-stack-server` is a script too.
+  const isPlain = isDirect && !entry.command.some((word) => word.endsWith('stack-server'));
   return {
-    folder: posix.resolve(workingFolder, setting('dir') ?? folderOfImage(entry.image)),
+    folder: posix.resolve(workingFolder, setting('dir') ?? (isPlain ? '.' : folderOfImage(entry.image))),
     names: {
       snapshot: setting('dbfilename') ?? 'dump.rdb',
       log: setting('appendfilename') ?? 'appendonly.aof',
@@ -73,6 +77,7 @@ export async function dataPlaceOf(
       usesLog: usesLog === null ? null : usesLog.toLowerCase() === 'yes',
     },
     loadsTruncated: setting('aof-load-truncated')?.toLowerCase() !== 'no',
+    isSure: command.isComplete && isPlain,
   };
 }
 

@@ -3,6 +3,7 @@ import type { Endpoint, TargetContainers } from '../../../redis/target/types.ts'
 import { ProbeContext } from '../context.ts';
 import { probeErrors } from '../errors.ts';
 import { resolveHost } from '../wire/resolve.ts';
+import { podmanAdvice } from './podman-socket.ts';
 import { findRoute, isHeldByOthers } from './route.ts';
 
 /** A command can't do without the engine's answer, so it waits longer than a diagnosis. */
@@ -50,6 +51,8 @@ export async function throughEngine(
   if (await resolvesHere()) return endpoint;
   throw unusable(
     'only containers know this name, and no Docker or Podman answers here',
-    'Check that the engine runs, and that you may use it: docker ps',
+    ['Check that the engine runs, and that you may use it: docker ps', (await podmanAdvice(environment)) ?? []]
+      .flat()
+      .join('\n'),
   );
 }

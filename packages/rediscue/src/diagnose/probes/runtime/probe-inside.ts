@@ -11,6 +11,7 @@ import { recognise } from '../host/log/recognise.ts';
 import { selectEvents } from '../host/log/select.ts';
 import type { HostProbe } from '../interface.ts';
 import { runningData, stoppedData } from './container-data.ts';
+import { dataPlaceOf } from './data-place.ts';
 import { EngineUnavailable, getLogs } from './engine-api.ts';
 import { engineLimit, enginesFor } from './engines.ts';
 import { filesBesideMount } from './full-mount.ts';
@@ -41,7 +42,8 @@ export const probeInside: HostProbe = async ({ subject }, { fact: { name } }, re
   const isSuspect = isRunning && isPublished && mayBeAttacked(context, subject, name);
   // Others can take a folder of the host from the server, which notices that only at its next save.
   const hasHostFolder = isRunning && entry.mounts.some(({ type, sourceIs }) => type === 'bind' && sourceIs !== 'file');
-  if (!isTroubled && !isSuspect && !hasHostFolder) return;
+  const mayHaveMoved = isRunning && reached.connection !== null && (await isPlaceOpen(context, subject, name));
+  if (!isTroubled && !isSuspect && !hasHostFolder && !mayHaveMoved) return;
   // To read files, Docker would create a missing source of a mount.
   if (hasFailed && entry.mounts.some(({ sourceIs }) => sourceIs === 'missing')) return;
   const start = context.clock.tick();
@@ -50,6 +52,9 @@ export const probeInside: HostProbe = async ({ subject }, { fact: { name } }, re
   const inspected = await engine?.inspect(entry.id, signal);
   if (!engine || !inspected) return;
   const container = { address: engine.address, id: entry.id };
+  // Without it, the mounts say where the data belongs.
+  const place = mayHaveMoved ? await dataPlaceOf(container, inspected, signal).catch(() => null) : null;
+  if (place) entry.startPlace = { folder: place.folder, snapshot: place.names.snapshot, isSure: place.isSure };
   const ofRunning = async (): Promise<DataFact | null> => {
     await context.known('config', subject, name, limitMs);
     const [config, info] = [context.get('config', subject, name), context.get('info', subject, name)];
@@ -95,6 +100,14 @@ export const probeInside: HostProbe = async ({ subject }, { fact: { name } }, re
     context.skip(files, signal.aborted ? 'their engine did not answer in time' : (error as Error).message);
   }
 };
+
+/** Clients may change `dir` and `dbfilename`. */
+async function isPlaceOpen(context: ProbeContext, subject: string, target: string): Promise<boolean> {
+  if (context.get('info', subject, target)?.state !== 'ok') return false;
+  await context.known('config', subject, target, searchMs);
+  const config = context.get('config', subject, target);
+  return config?.state === 'ok' && config.value.values['enable-protected-configs'] !== 'no';
+}
 
 /** It has no password, and got commands that attacks use. Only its log says from whom. */
 function mayBeAttacked(context: ProbeContext, subject: string, target: string): boolean {

@@ -4,6 +4,7 @@ import { loadConfig } from '../../../config/load.ts';
 import { runningContainer, serverContainer } from '../../../diagnose/causes/live/containers.ts';
 import { directive } from '../../../diagnose/causes/live/server.ts';
 import { isOnThisMachine, roleOf } from '../../../diagnose/causes/live/topology.ts';
+import { formerPlace } from '../../../diagnose/causes/persistence/own-folder.ts';
 import { ownPlace } from '../../../diagnose/causes/security/save-place.ts';
 import type { EndpointView } from '../../../diagnose/causes/view.ts';
 import type { EvidenceItem } from '../../operations/save-evidence.ts';
@@ -57,11 +58,21 @@ export function evidenceOf(at: EndpointView, hasData = true): EvidenceItem[] {
           ),
         ]
       : []),
+    ...(hasData ? formerFiles(at) : []),
     ...logsOf(at),
     ...(hasData && roleOf(at) === 'primary'
       ? [{ from: 'snapshot', server: at.subject, file: `${folder}/data.rdb` } as const]
       : []),
   ];
+}
+
+/** The files in the place that a container's server has left. */
+function formerFiles(at: EndpointView): EvidenceItem[] {
+  const [container, former] = [runningContainer(at), formerPlace(at)];
+  if (!container || !former) return [];
+  const log = at.config('appendonly') === 'yes' ? (at.config('appenddirname') ?? at.config('appendfilename')) : null;
+  const paths = [former.snapshot, log ?? []].flat().map((name) => `${former.folder}/${name}`);
+  return [{ from: 'container', id: container.id, paths, file: `${folderOf(at)}/earlier-data` }];
 }
 
 /** A relative path starts at the data folder, which an intruder may have changed since. */

@@ -1,13 +1,15 @@
 import { posix } from 'node:path';
 import { namesOf } from '../../../data/backup/restore/data-folder.ts';
 import { bytesIn } from '../../../diagnose/causes/config/own-file.ts';
-import { imageFamily, isKnown, listed } from '../../../diagnose/causes/declared/server.ts';
+import { dataFolder, imageFamily, isKnown, listed } from '../../../diagnose/causes/declared/server.ts';
 import type { ProgramView } from '../../../diagnose/causes/define.ts';
+import { isCovered } from '../../../diagnose/causes/fixes/keep-data.ts';
 import type { Container } from '../../../diagnose/causes/live/containers.ts';
 import { isUsable, keyCounts } from '../../../diagnose/causes/live/index.ts';
+import { dataMount, formerPlace, takesNoVolume } from '../../../diagnose/causes/persistence/own-folder.ts';
 import type { EndpointView } from '../../../diagnose/causes/view.ts';
 import { outputIn } from '../../../diagnose/probes/runtime/container-exec.ts';
-import type { EngineClient } from '../../engine-client.ts';
+import type { EngineClient, Inspected } from '../../engine-client.ts';
 import { runErrors } from '../../errors.ts';
 import { type Carried, dataPlaceIn, mountOf } from '../../operations/containers/carry-data.ts';
 
@@ -39,6 +41,54 @@ export async function dataOf(
   const isOther = (name: string) =>
     /^[^/]+$/.test(name) && !/^(temp|before)-/.test(name) && !namesOf(names).includes(name);
   return { folder, names, others: [...all].filter(isOther), isEmpty, isInMemory: type === 'tmpfs' };
+}
+
+/**
+ * Where the service's next container saves. An image's name only suggests that: if it starts like the running one, that
+ * server knows better.
+ */
+export async function nextFolder(
+  at: EndpointView,
+  container: Container,
+  service: ProgramView,
+  engine: EngineClient,
+): Promise<string | undefined> {
+  const [declared, used] = [dataFolder(service), at.config('dir')];
+  if (declared === null || used === undefined || declared === used) return declared ?? used;
+  const isChosen = service.setting('dir') !== undefined || service.workingFolder !== undefined;
+  const file = at.info('config_file');
+  // A mounted file may have had `dir` at the last start.
+  if (isChosen || (file && isCovered(container.mounts, file))) return declared;
+  const old = await engine.inspect(container.id);
+  const path = `/images/${service.image?.value}/json`;
+  const image = (await engine.send('GET', path, undefined, [400, 404])) as Pick<Inspected, 'Id' | 'Config'> | null;
+  if (!old || !image?.Id.endsWith(old.Image) || image.Config.WorkingDir !== old.Config.WorkingDir) return declared;
+  const [before, next] = [old.Config.Cmd ?? [], service.command?.value ?? image.Config.Cmd ?? []];
+  const isByFile = file && next.includes(file) && !before.includes('--dir');
+  return isByFile || String(before) === String(next) ? used : declared;
+}
+
+/** Throws `run/not-possible` if a client has changed where the server saves: its stop would write there. */
+export function refuseChangedPlace(at: EndpointView): void {
+  if (formerPlace(at) !== null)
+    throw runErrors.notPossible({
+      why:
+        `${at.subject} would save its data as ${at.config('dir')}/${at.config('dbfilename')}, ` +
+        "which its next start doesn't read. An intruder may have chosen that",
+      instead: 'Check it first: rediscue diagnose',
+    });
+}
+
+/** Throws `run/not-possible` if no volume can be mounted at this folder. */
+export function refuseSystemFolder(at: EndpointView, folder: string, isService: boolean): void {
+  const option = `\`--dir ${dataMount(at) ?? '/data'}\``;
+  if (takesNoVolume(folder))
+    throw runErrors.notPossible({
+      why: `${at.subject} saves its data in ${folder}, where no volume can be mounted`,
+      instead: isService
+        ? `Set ${option} in the command of its service, and run this again. It carries the keys over.`
+        : `Back up the data, create the container with ${option} and a volume there, and restore the data.`,
+    });
 }
 
 /** Whether the service loads an append-only file; null if its files don't say. */

@@ -5,7 +5,7 @@ import { z } from 'zod';
 import type { EngineClient, Inspected } from '../../engine-client.ts';
 import { lastingPath, mountOf } from '../../operations/containers/carry-data.ts';
 import { removeOwn } from '../../operations/containers/helper.ts';
-import { type StoredData, storedIn } from '../../operations/containers/stored-data.ts';
+import { type SnapshotTest, type StoredData, storedIn } from '../../operations/containers/stored-data.ts';
 import type { Volume } from '../../operations/containers/volume.ts';
 import type { Situation } from '../../runbook.ts';
 
@@ -34,7 +34,7 @@ interface NextPlace extends Pick<Volume, 'folder' | 'names'> {
 /** The data that a new container would find in another volume than the old one's. Null: none was found. */
 export async function storedInNext(
   engine: EngineClient,
-  { id, folder: oldFolder }: { id: string; folder: string },
+  { id, folder: oldFolder, isInUse }: { id: string; folder: string; isInUse: SnapshotTest },
   next: NextPlace,
   tools: Situation['tools'],
 ): Promise<StoredData | null> {
@@ -63,12 +63,12 @@ export async function storedInNext(
   const Labels = Object.fromEntries(Object.keys(old.Config.Labels ?? {}).map((label) => [label, '']));
   try {
     await engine.send('POST', `/containers/create?name=${name}`, {
-      Image: old.Image,
+      Image: (await engine.imageOf(old)).image,
       Cmd: ['true'],
       Labels,
       HostConfig,
     });
-    return await storedIn({ container: { engine: engine.name, id: name, name }, folder, names }, tools.signal);
+    return await storedIn({ container: { engine: engine.name, id: name, name }, folder, names }, tools.signal, isInUse);
   } finally {
     await removeOwn(engine, name);
   }

@@ -9,6 +9,7 @@ test.each([
   const bodies: unknown[] = [];
   const send: EngineClient['send'] = async (method, _, body) => (method === 'GET' ? { Id } : bodies.push(body));
   const old = { Id: 'c1', Image: 'sha256:aaa', Config: { Image: 'redis:latest' }, HostConfig: {}, NetworkSettings: {} };
-  await createLike({ send } as EngineClient, 'cache', old as Inspected, {});
+  const imageOf: EngineClient['imageOf'] = async (container) => ({ image: container.Image, note: null });
+  await createLike({ send, imageOf } as EngineClient, 'cache', old as Inspected, {});
   expect(bodies).toMatchObject([{ Image }]);
 });

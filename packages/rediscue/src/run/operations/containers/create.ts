@@ -84,9 +84,10 @@ function withVolume(old: Inspected, { name, folder }: { name: string; folder: st
 }
 
 /** After a pull, its tag means another version, whose data files the old container couldn't read after an undo. */
-async function sameImage(engine: EngineClient, { Config, Image }: Inspected): Promise<string> {
+async function sameImage(engine: EngineClient, old: Inspected): Promise<string> {
+  const { Config, Image } = old;
   const tagged = (await engine.send('GET', `/images/${Config.Image}/json`, undefined, [404])) as { Id: string } | null;
-  return tagged?.Id.endsWith(Image.replace('sha256:', '')) ? Config.Image : Image;
+  return tagged?.Id.endsWith(Image.replace('sha256:', '')) ? Config.Image : (await engine.imageOf(old)).image;
 }
 
 function withoutOption(command: string[], option: string): string[] {

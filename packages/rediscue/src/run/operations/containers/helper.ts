@@ -22,11 +22,12 @@ export async function runOnVolumes(
   const owner = await engine.inspect(id);
   if (owner === null) throw runErrors.notPossible({ why: 'its container was removed', instead: null });
   const name = helperOf(owner.Id);
+  const { image } = await engine.imageOf(owner);
   // A run that was killed may have left one.
   await removeOwn(engine, name);
   try {
     await engine.send('POST', `/containers/create?name=${name}`, {
-      ...{ Image: owner.Image, User: '0', Entrypoint: ['sh'], Cmd: ['-ec', script, 'sh', ...values] },
+      ...{ Image: image, User: '0', Entrypoint: ['sh'], Cmd: ['-ec', script, 'sh', ...values] },
       HostConfig: { VolumesFrom: [owner.Id], NetworkMode: 'none', CgroupParent: owner.HostConfig.CgroupParent },
     });
     await engine.send('POST', `/containers/${name}/start`);

@@ -19,20 +19,28 @@ export interface StoredData {
   kind: DataFiles['kind'];
   /** Its keys and its age. */
   words: string;
+  /** The running server has all of it, so there is nothing to choose. */
+  isInUse: boolean;
 }
 
+export type SnapshotTest = (file: string) => Promise<boolean>;
+
 /** Null: it has no files, or only those of an empty server. */
-export function storedIn(volume: Volume, signal: AbortSignal): Promise<StoredData | null> {
+export function storedIn(volume: Volume, signal: AbortSignal, isInUse?: SnapshotTest): Promise<StoredData | null> {
   const { snapshot, log, logFolder, usesLog } = volume.names;
   return inTemporaryFolder(async (here) => {
     await copyData(volume, here, signal);
+    let inUse: StoredData | null = null;
     // What the server would load comes first.
     for (const name of usesLog === false ? [snapshot, logFolder, log] : [logFolder, log, snapshot]) {
       const files = await dataFilesAt(join(here, name));
       const words = files && (await contentsOf(files, signal).catch(ifUnreadable));
-      if (words) return { kind: name === snapshot ? 'snapshot' : 'log', words };
+      if (!words) continue;
+      const kind = name === snapshot ? 'snapshot' : 'log';
+      if (kind === 'log' || !(await isInUse?.(join(here, name)))) return { kind, words, isInUse: false };
+      inUse = { kind, words, isInUse: true };
     }
-    return null;
+    return inUse;
   });
 }
 
