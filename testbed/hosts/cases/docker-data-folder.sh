@@ -75,12 +75,15 @@ row_podman_compose() {
 }
 row_image_gone() {
   build() { printf '%s\n' 'FROM redis' "LABEL build=$1" | docker build -q -t redis:8-alpine -; }
-  old=$(build 1) && start "$volume" && docker compose stop && build 2 && docker rmi -f "$old" &&
+  old=$(build 1) && start 'command: --dir /tmp' && docker compose stop && build 2 && docker rmi -f "$old" &&
     docker start shop-redis-1 && within 30 replies PONG ping && fill || broken "the image stays"
   rm "$(command -v redis-server)"
   dev 'rediscue backup create && rediscue backup verify latest' || wrong "no backup can be verified"
-  recreate; says 'image of shop-redis-1 is gone' || wrong "it doesn't say so"
+  service "$volume" && recreate || wrong "the run fails"
+  says 'image of shop-redis-1 is gone' || wrong "it doesn't say so"
   whole "by the run"
+  dev 'rediscue undo --yes' || wrong "the undo fails"
+  whole "by the undo"
 }
 
 "row_$(tr - _ </opt/hosts/row)"

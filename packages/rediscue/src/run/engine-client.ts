@@ -1,3 +1,4 @@
+import { exportAsImage } from '../diagnose/probes/runtime/container-files.ts';
 import type { ContainerAt } from '../diagnose/probes/runtime/engine.ts';
 import { requestEngine } from '../diagnose/probes/runtime/request.ts';
 import { type EngineAddress, engineAddresses } from '../diagnose/probes/runtime/sockets.ts';
@@ -71,6 +72,18 @@ export class EngineClient {
   /** The image for another container like this one. */
   imageOf(container: Inspected): Promise<UsableImage> {
     return usableImage(this.#address, container, this.#signal);
+  }
+
+  /** Saves the files of a container that belong to no volume, also if its own image is gone. */
+  async saveAsImage(id: string, repo: string, tag: string): Promise<void> {
+    const [name, container] = [new URLSearchParams({ repo, tag }), await this.inspect(id)];
+    if (container === null || (await this.imageOf(container)).image === container.Image)
+      await this.send('POST', `/commit?container=${id}&${name}&pause=false`, {});
+    else
+      await exportAsImage(this.container(id), name, this.#signal).catch((error: Error) => {
+        this.#signal.throwIfAborted();
+        throw runErrors.failed({ program: 'the container engine', why: error.message });
+      });
   }
 
   /** `404` and `304` mean that there is nothing to do; they are accepted where `isDone` says so. */

@@ -371,6 +371,16 @@ export default defineCause({
         },
         at: 'docker-compose.yml:5',
       },
+      {
+        name: "a command replaces the script of Bitnami's image that reads REDIS_PASSWORD",
+        files: {
+          'docker-compose.yml':
+            'services:\n  app:\n    image: shop\n    environment:\n      REDIS_URL: ' +
+            'redis://:u8Zr2Kq0pLw5@redis:6379\n  redis:\n    image: bitnami/redis:7.2\n    environment:\n      ' +
+            'REDIS_PASSWORD: u8Zr2Kq0pLw5\n    command: redis-server --protected-mode no\n',
+        },
+        at: 'docker-compose.yml:5',
+      },
     ],
     good: [
       { name: 'the server has a password, and it is right', facts: {} },

@@ -1,4 +1,5 @@
 import { isOwnMachine } from '../../../common/own-machine.ts';
+import { runsScript, serverImages } from '../../../common/server-images.ts';
 import { compose, services } from '../compose-examples.ts';
 import { inServers } from '../declared/faults.ts';
 import { editDeclared, sourceText } from '../declared/places.ts';
@@ -307,7 +308,7 @@ function closed(at: EndpointView): Action[] {
 
 /**
  * It certainly has no password: an empty one may be a variable that is set where it runs. Bitnami's image doesn't start
- * without a password unless that is allowed explicitly.
+ * without a password unless that is allowed explicitly, or a command replaces its script.
  */
 function isOpenInFiles(server: ProgramView): boolean {
   if (
@@ -318,6 +319,7 @@ function isOpenInFiles(server: ProgramView): boolean {
     return false;
   return (
     imageFamily(server) !== 'bitnami' ||
+    !runsScript(serverImages.bitnamiRedis, server.command?.value ?? []) ||
     server.variables.some(({ name, value }) => name === 'ALLOW_EMPTY_PASSWORD' && /^(yes|true|1)$/i.test(value ?? ''))
   );
 }

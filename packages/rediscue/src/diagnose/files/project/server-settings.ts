@@ -1,5 +1,6 @@
 import { basename, normalize } from 'node:path/posix';
 import { placeholderIn, variableIn } from '../../../common/secrets/placeholder.ts';
+import { runsScript, serverImageOf } from '../../../common/server-images.ts';
 import type { ConsumerFact, FilePlace, ProgramFact } from '../../../facts/index.ts';
 import type { Credentials } from '../../../redis/target/index.ts';
 import type { ConfigMap, Files, Program } from '../reading.ts';
@@ -32,7 +33,7 @@ export interface ServerSettings {
  * command on top.
  */
 export function serverSettings(program: Program, files: Files, configMaps: readonly ConfigMap[] = []): ServerSettings {
-  const command = serverCommand(program, (path) => {
+  const command = serverCommand(skipsScript(program) ? { ...program, image: null } : program, (path) => {
     const source = sourceOf(program, path);
     return source !== null && files.text(normalize(source)) !== null;
   });
@@ -65,6 +66,13 @@ export function serverSettings(program: Program, files: Files, configMaps: reado
     acl: aclFile === null || text === null || isTemplate(text) ? null : { file: normalize(aclFile), text },
     isComplete,
   };
+}
+
+/** Only an image's start script reads its variables, and this command starts the server in its place. */
+function skipsScript({ image, command }: Program): boolean {
+  const [row, words] = [serverImageOf(image?.value ?? ''), command?.value ?? []];
+  const isServer = /^(\S*sh -\w*c )?(exec )?(\S*\/)?(redis|valkey)-server( |$)/.test(words.join(' '));
+  return row !== null && isServer && !runsScript(row, words);
 }
 
 /** The configuration at a path inside a pod, where a key of a ConfigMap is mounted or copied there. */

@@ -130,3 +130,19 @@ export async function copyIn(
     response.destroy();
   }
 }
+
+/** Makes an image of a container's own files, without its settings. Unlike a commit, this needs no older image. */
+export async function exportAsImage(
+  { address, id }: ContainerAt,
+  name: URLSearchParams,
+  signal: AbortSignal,
+): Promise<void> {
+  const files = await transfer(address, `/containers/${id}/export`, signal);
+  if (files.statusCode !== 200) throw await refusalOf(files);
+  const response = await transfer(address, `/images/create?fromSrc=-&${name}`, signal, files, 'POST');
+  if (response.statusCode !== 200) throw await refusalOf(response);
+  // A later failure is a line of its progress.
+  const { body } = await readBody(response, { maxBytes: 1024 * 1024, keepsPartial: true });
+  const failure = /"error":\s*"(.*)"/.exec(body.toString())?.[1];
+  if (failure !== undefined) throw new EngineUnavailable(failure);
+}

@@ -18,10 +18,11 @@ export function transfer(
   path: string,
   signal: AbortSignal,
   archive?: Readable,
+  method = archive ? 'PUT' : 'GET',
 ): Promise<IncomingMessage> {
   return new Promise((resolve, reject) => {
     const fail = (error: Error) => reject(new EngineUnavailable(error.message));
-    const sent = begin(address, archive ? 'PUT' : 'GET', path, { 'content-type': 'application/x-tar' }, signal);
+    const sent = begin(address, method, path, { 'content-type': 'application/x-tar' }, signal);
     sent.on('response', resolve).on('error', fail);
     if (archive) pipeline(archive, sent).catch(fail);
     else sent.end();

@@ -205,7 +205,7 @@ async function oldFiles(
   const Labels = Object.fromEntries(Object.keys(old.Config.Labels ?? {}).map((label) => [label, '']));
   // A run that was killed may have left one.
   await removeOwn(engine, id);
-  const body = { Image: keptImage(name, old.Id), Labels, HostConfig: { Binds, NetworkMode: 'none' } };
+  const body = { Image: keptImage(name, old.Id), Cmd: ['true'], Labels, HostConfig: { Binds, NetworkMode: 'none' } };
   await engine.send('POST', `/containers/create?name=${id}`, body);
   const container = { engine: engine.name, id, name };
   return { container, folder, names, [Symbol.asyncDispose]: () => removeOwn(engine, id) };

@@ -36,11 +36,7 @@ export async function saveDescription(engine: EngineClient, id: string, name: st
 
 /** Saves the files of a stopped container that belong to no volume. */
 export const saveFiles = (engine: EngineClient, id: string, name: string): Promise<unknown> =>
-  engine.send(
-    'POST',
-    `/commit?container=${id}&repo=${encodeURIComponent(repositoryOf(name))}&tag=${tagOf(id)}&pause=false`,
-    {},
-  );
+  engine.saveAsImage(id, repositoryOf(name), tagOf(id));
 
 /** The description that was saved. */
 export function kept(id: string, name: string, tools: Tools): Inspected {
