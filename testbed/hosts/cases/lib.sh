@@ -31,7 +31,7 @@ within() {
 out=/tmp/out dev_prefix=()
 dev() {
   echo "\$ $1"
-  timeout -k 2 120 "${dev_prefix[@]}" runuser -u dev -- bash -c "$1" >$out 2>&1
+  timeout -k 2 "${dev_seconds:-120}" "${dev_prefix[@]}" runuser -u dev -- bash -c "$1" >$out 2>&1
   local status=$?
   cat $out
   return $status

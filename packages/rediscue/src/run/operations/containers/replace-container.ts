@@ -213,7 +213,9 @@ async function replaceByCompose(
     if (present !== null) {
       // The image has to have what the server writes last. Otherwise it runs on while compose pulls an image.
       const isInside = carried && mountOf(old, carried.folder) === undefined;
-      if (isInside || (await isWrapped(engine, present))) warning = await stop(engine, id);
+      // Nobody could ask it to save, and compose doesn't say when it kills a server that can't.
+      const isUnsaved = input.server !== null && !input.canLogIn;
+      if (isInside || isUnsaved || (await isWrapped(engine, present))) warning = await stop(engine, id);
       await saveFiles(engine, id, name);
       await runCompose(carried ? withOption('-d', '--no-start') : compose, tools);
     }
