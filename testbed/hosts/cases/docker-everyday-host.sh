@@ -30,6 +30,8 @@ install_server() {
 
 export COMPOSE_PROGRESS=quiet
 row=$(tr - _ </opt/hosts/row)
+draw server redis valkey
+base=debian launch=direct
 draw_project
 if [ "$BOOT" = 1 ]; then
   printf '%s\n' '[Service]' 'ExecStartPre=sleep 4' |

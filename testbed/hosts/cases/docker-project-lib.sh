@@ -3,29 +3,60 @@
 project=$PWD redis_folder=$PWD service=redis image=shop-app secret=kq83hvTz01mmXa7p
 redis=() app=() rest=() # more lines of the two services, and of the file
 directives=() mounts=() volumes=() settings=()
-app_host=redis data_path=/data listen=127.0.0.1: depends="" habit="" tag="" arguments=""
-conf_path=/usr/local/etc/redis/redis.conf reads_conf=yes
+app_host=redis listen=127.0.0.1: depends="" habit="" arguments=""
+reads_conf=yes saves_first=""
 
 # A row sets the variations that its trouble needs. The others are drawn.
 vary() { [ -v "$1" ] || draw "$@"; }
 draw_project() {
   vary auth none password
-  vary storage volume folder
+  vary server redis valkey redis7 stack bitnami
+  # An append-only file without a volume is a trouble of its own: row_no_volume.
+  [[ $server != bitnami && ${directives[*]} != *appendonly* ]] || vary storage volume folder
+  vary storage volume folder none
   vary variables environment env_file
   vary address url host
   vary port closed published
   vary config arguments file
-  vary brand redis valkey
+  case $server in stack | bitnami) base=debian launch=direct ;; esac
+  vary launch direct shell
+  vary base debian alpine
+  use_server $server
   vary typed project elsewhere
   password="" app_password=""
   [ $auth = none ] || password=$secret app_password=$secret
+}
+
+official_server() { vary server redis valkey redis7; }
+server_with_snapshots() { vary server redis valkey redis7 stack; }
+# For a trouble that begins with a new container: the keys have to get there without the product's help.
+outlives_container() { vary storage volume folder; saves_first=yes; }
+
+# `flags_in` is the key of the compose file that takes the server's flags.
+use_server() {
+  server=$1 brand=redis data_dir=/data flags_in=command conf_path=/usr/local/etc/redis/redis.conf
+  case $server in
+    redis) server_image=redis:8 ;;
+    redis7) server_image=redis:7 ;;
+    valkey) server_image=valkey/valkey:8 brand=valkey ;;
+    stack) server_image=redis/redis-stack-server flags_in=REDIS_ARGS conf_path=/redis-stack.conf ;;
+    bitnami)
+      server_image=bitnami/redis flags_in=REDIS_EXTRA_FLAGS data_dir=/bitnami/redis/data
+      conf_path=/opt/bitnami/redis/mounted-etc/overrides.conf
+      ;;
+  esac
+  [ $base = debian ] || server_image+=-alpine
+  data_path=$data_dir
 }
 
 # Starts the project without its trouble.
 healthy() {
   draw_project
   echo "drawn:$drawn"
-  build_app && start && within 30 app_writes && at_prompt check_healthy && echo "(the trouble begins)"
+  [ "$server $storage" != 'bitnami folder' ] || install -d -o 1001 data/redis
+  build_app && start && within 30 app_writes && at_prompt check_healthy || return
+  [ -z "$saves_first" ] || ! misses_stop || inside save
+  echo "(the trouble begins)"
 }
 start() { up && within 30 answers && inside eval "$fill_orders" 0 && [ "$(count_keys)" = $keys ]; }
 start_empty() { docker compose down -v && rm -rf data && start; }
@@ -62,21 +93,33 @@ write_project() {
 }
 
 redis_service() {
-  local mounts=("${mounts[@]}") command="" each
+  local mounts=("${mounts[@]}") flags="" command="" environment=() own_password=$password each
   case $storage in
     volume) mounts+=("data:$data_path") ;;
     folder) mounts+=("./data/redis:$data_path") ;;
   esac
-  if [ $config = file ]; then
-    printf '%s\n' 'dir /data' ${password:+"requirepass $password"} "${directives[@]}" >redis.conf
-    mounts+=("./redis.conf:$conf_path:ro") command=${reads_conf:+ $conf_path}
-  else
-    for each in ${password:+'requirepass ${REDIS_PASSWORD}'} "${directives[@]}"; do command+=" --$each"; done
+  if [ $server = bitnami ]; then
+    own_password=""
+    if [ -z "$password" ]; then environment=('ALLOW_EMPTY_PASSWORD: "yes"')
+    elif [ $config = file ]; then environment=("REDIS_PASSWORD: $password")
+    else environment=('REDIS_PASSWORD: ${REDIS_PASSWORD}')
+    fi
   fi
-  command+=${arguments:+ $arguments}
+  if [ $config = file ]; then
+    printf '%s\n' "dir $data_dir" ${own_password:+"requirepass $password"} "${directives[@]}" >redis.conf
+    mounts+=("./redis.conf:$conf_path:ro")
+    [ $flags_in != command ] || flags=${reads_conf:+ $conf_path}
+  else
+    for each in ${own_password:+'requirepass ${REDIS_PASSWORD}'} "${directives[@]}"; do flags+=" --$each"; done
+  fi
+  flags+=${arguments:+ $arguments}
+  if [ $flags_in != command ]; then environment+=(${flags:+"$flags_in:$flags"})
+  elif [ $launch = shell ]; then command="sh -c \"$brand-server$flags\""
+  else command=${flags:+$brand-server$flags}
+  fi
   echo "  $service:"
-  printf '    %s\n' "image: ${brand/valkey/valkey/valkey}$tag" ${command:+"command: $brand-server$command"} \
-    ${mounts:+volumes:} "${mounts[@]/#/  - }" "${redis[@]}"
+  printf '    %s\n' "image: $server_image" ${command:+"command: $command"} \
+    ${environment:+environment:} "${environment[@]/#/  }" ${mounts:+volumes:} "${mounts[@]/#/  - }" "${redis[@]}"
   [ $port = closed ] || printf '    %s\n' ports: "  - \"${listen}6379:6379\""
 }
 
@@ -108,7 +151,13 @@ app_variables() {
 }
 
 # The user's edits. add_flag FLAG prints one. asks_for_password [PATTERN COMMAND] expects a new password, and more.
-add_flag() { echo "sed -i '/command:/s/\$/ $1/' compose.yaml"; }
+add_flag() {
+  if grep -q " $flags_in:" compose.yaml; then echo "sed -i -E '/ $flags_in:/s/\"?\$/ $1&/' compose.yaml"
+  elif [ $flags_in = command ]; then echo "sed -i '3a\\    command: $brand-server $1' compose.yaml"
+  elif [ $server = bitnami ]; then echo "sed -i '4a\\      $flags_in: $1' compose.yaml"
+  else echo "sed -i '3a\\    environment: { $flags_in: \"$1\" }' compose.yaml"
+  fi
+}
 asks_for_password() {
   password=$new_password
   if_asked "In .env, add a line .REDIS_PASSWORD=.*(change .://. to|also set).*--requirepass.*${1:-}" "
@@ -167,4 +216,6 @@ is_set() { [ "$(inside config get "$1" | tail -n 1)" = "$2" ]; }
 count_keys() { inside mget order:{1..1000} | count_paid; }
 redis_logs() { docker logs "$(redis_container)" 2>&1 | grep -qE "$1"; }
 complains() { within 30 redis_logs "$1"; }
-data_folder() { docker inspect -f '{{range .Mounts}}{{if eq .Destination "/data"}}{{.Source}}{{end}}{{end}}' "$(redis_container)"; }
+# Whether a shell stands between the engine and Redis.
+misses_stop() { docker top "$(redis_container)" | grep -qE '[0-9] +(/bin/)?sh (-c .*-server|/entrypoint)'; }
+has_volume() { docker compose config --format json | jq -e "any(.services.$service.volumes[]?; .target == \"$data_dir\")"; }

@@ -6,13 +6,13 @@
 keys=1000 asked="" edit="" commands=0 lines=0 diagnose='rediscue diagnose'
 new_password=Vd41xs9QhhT2c7Lk # what the user types if a command asks for one
 
-# draw NAME ONE OTHER: sets the variable NAME by the seed and the row. Seed 0 always draws ONE. An even seed draws the
-# opposite of the seed before it, so that 1 and 2 try both values of each variation.
+# draw NAME ONE OTHER …: sets the variable NAME by the seed and the row. Seed 0 always draws ONE. Seeds 1 to N try each
+# of N values, and so do the next N.
 drawn=""
 draw() {
-  local seed=$(</opt/hosts/seed) hash
-  hash=$(md5sum <<<"$(</opt/hosts/row) $1 $(((seed + 1) / 2))")
-  printf -v "$1" %s "${@:2 + (seed > 0 && (0x${hash:0:1} + seed) % 2):1}"
+  local seed=$(</opt/hosts/seed) count=$(($# - 1)) hash
+  hash=$(md5sum <<<"$(</opt/hosts/row) $1 $(((seed + count - 1) / count))")
+  printf -v "$1" %s "${@:2 + (seed > 0) * ((0x${hash:0:1} + seed) % count):1}"
   drawn+=" $1=${!1}"
 }
 
