@@ -42,10 +42,12 @@ follow_report() {
   commands=$((commands + $(wc -l </tmp/pasted)))
   # A run may end with the command that makes it last.
   local lasting
-  lasting=$(sed -n 's/.*after a restart: \(.*rediscue config apply.*\)/\1/p' $out | tail -n 1)
-  [ -n "$lasting" ] || return 0
-  dev "$lasting --yes" || wrong "the command that makes it last fails"
-  commands=$((commands + 1))
+  for _ in 1 2; do
+    lasting=$(sed -nE 's/.*after a restart: (.*rediscue (config apply|run recreate-container).*)/\1/p' $out | tail -n 1)
+    [ -n "$lasting" ] || return 0
+    dev "$lasting --yes" || wrong "the command that makes it last fails"
+    commands=$((commands + 1))
+  done
 }
 
 # was_told PATTERN: whether the report or its commands said so.

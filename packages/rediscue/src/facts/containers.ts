@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { FilePlace } from './shared.ts';
 
 /** A key of a Secret or ConfigMap in a cluster. */
 export const Store = z.object({ kind: z.enum(['Secret', 'ConfigMap']), name: z.string(), key: z.string() });
@@ -49,6 +50,21 @@ const PortHolder = z.object({
 });
 export type PortHolder = z.infer<typeof PortHolder>;
 
+const Line = z.object({ name: z.string(), values: z.array(z.string()), place: FilePlace });
+
+/** What a container's server reads at a restart. Secrets are masked. */
+const ContainerStart = z.object({
+  /** From its command and its variables, which stay as they were when it was created. */
+  options: z.array(Line),
+  /** From its files, with their places on the host. Null: one of them isn't there. */
+  lines: z.array(Line).nullable(),
+  /** Its main file first, each with the other containers whose server reads it. */
+  files: z.array(z.object({ path: z.string(), otherReaders: z.array(z.string()) })),
+  /** No script of the user may add options, or write the file. */
+  isPlain: z.boolean(),
+});
+export type ContainerStart = z.infer<typeof ContainerStart>;
+
 /** One container as the runtime knows it. */
 export const ContainerEntry = z.object({
   id: z.string(),
@@ -89,10 +105,10 @@ export const ContainerEntry = z.object({
   portHolder: PortHolder.optional(),
   /** Only for a server that lets nobody in: the container that has most of its connections. */
   mainClient: z.object({ name: z.string(), count: z.number(), total: z.number() }).optional(),
-  /** Its image may add options from a variable to the server's command. */
-  hasExtraFlags: z.literal(true).optional(),
   /** Where its start reads the data, if clients may change that. It isn't sure if a script starts the server. */
   startPlace: z.object({ folder: z.string(), snapshot: z.string(), isSure: z.boolean() }).optional(),
+  /** Only for a running server. */
+  start: ContainerStart.optional(),
   /** Its server runs as the child of this, and so doesn't get to save when the container stops. */
   stopLostIn: z.enum(['shell', 'stack-script']).optional(),
   exposed: z.array(z.number()),
@@ -110,8 +126,6 @@ export const ContainerEntry = z.object({
       needsSudo: z.literal(true).optional(),
       /** Another container that may write to this folder of the host, and the folder that it mounts. */
       sharedWith: z.object({ name: z.string(), source: z.string() }).optional(),
-      /** Another container, running or not, mounts some of these files too. */
-      hasOtherReaders: z.literal(true).optional(),
     }),
   ),
   /** Entry point and arguments, secrets masked. */

@@ -75,6 +75,11 @@ export const RunDocument = z
       )
       .exactOptional()
       .describe('Keys that were saved before a step removed them. `restore`: the command that adds the missing ones.'),
+    diff: z.array(z.string()).exactOptional().describe("The edits that weren't made, and that a restart needs."),
+    next: z
+      .array(z.strictObject({ server: z.string(), command: z.string() }))
+      .exactOptional()
+      .describe('A restart undoes the change until each command has replaced the container of its server.'),
     warnings: z.array(z.string()).optional().describe('With `--yes`: the warnings of the plan, which was not shown.'),
     remaining: z
       .array(z.strictObject({ key: z.string(), summary: z.string() }))

@@ -63,6 +63,8 @@ export const customRunbook = (
       notes: parts.flatMap(({ notes = [] }) => notes),
       caveats: parts.flatMap(({ caveats = [] }) => caveats),
       unsaved: parts.flatMap(({ unsaved = [] }) => unsaved),
+      diff: parts.flatMap(({ diff = [] }) => diff),
+      next: parts.flatMap(({ next = [] }) => next),
       included: parts.flatMap(({ included = [] }) => included),
     };
   },

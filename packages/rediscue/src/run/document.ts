@@ -58,12 +58,20 @@ export function runDocument(record: RunRecord, isActive: boolean): RunDocument {
       checked,
       undoResult,
     }),
+    ...leftToDo(record, outcome, confirmBy !== null),
     ...(outcome === 'undone' && { undoResult }),
     ...{ startedAt, outcome, why, confirmBy, doing: null, can: choices(outcome, steps), steps },
     ...{ notes: [...lossNotes(gone, copies), ...record.notes], remaining: [...remaining] },
     ...{ checked: [...checked], gone, copies: [...copies] },
   };
   return aboutTarget(document, record);
+}
+
+function leftToDo({ next, diff }: RunRecord, outcome: Outcome, needsConfirming: boolean): Partial<RunDocument> {
+  if (outcome === 'not-verified') return { ...(diff && { diff: [...diff] }), ...(next && { next: [...next] }) };
+  if (outcome !== 'done' || next === undefined) return {};
+  const sentence = needsConfirming ? 'Changed' : 'Changed, but a restart undoes it until the container is replaced';
+  return { sentence, lead: next.map(({ command }) => `Run \`${command}\`.`).join(' '), next: [...next] };
 }
 
 function undoResultOf({ steps, why, isRefused }: RunRecord): UndoResult {

@@ -30,12 +30,20 @@ export interface RunStart {
   causes: readonly Problem[];
   /** What the plan leaves for a person to save. */
   unsaved?: readonly string[];
+  diff?: readonly string[];
+  next?: readonly NextStep[];
   /** Notes of the plan that the result repeats. */
   caveats?: readonly string[];
   /** It is undone unless somebody confirms it in this time after its end. */
   confirmWithinMs?: number;
   /** It is done completely or not at all: if it is interrupted, the next one undoes it first. */
   isWhole?: true;
+}
+
+/** The command that replaces the container of a server. */
+export interface NextStep {
+  server: string;
+  command: string;
 }
 
 export type Outcome = 'done' | 'not-verified' | 'stopped' | 'undone';

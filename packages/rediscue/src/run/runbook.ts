@@ -3,6 +3,7 @@ import type { ProjectView, TargetView } from '../diagnose/causes/view.ts';
 import type { SettingsOfServers } from '../diagnose/with-settings.ts';
 import type { Target } from '../redis/target/index.ts';
 import type { Operation } from './operation.ts';
+import type { NextStep } from './records.ts';
 import type { Tools } from './tools.ts';
 
 /** A value that a person may give: `rediscue run delete-keys 'cache:*'`, or `--set to=512mb`. */
@@ -58,6 +59,10 @@ export interface Plan {
   warnings?: readonly string[];
   /** Changes to files that no step can make, so that a restart undoes the run. It exits with 1 then. */
   unsaved?: readonly string[];
+  /** Those changes, as lines of a diff. */
+  diff?: readonly string[];
+  /** Containers that keep their old options until they are replaced. */
+  next?: readonly NextStep[];
   /** Names of the runbooks whose steps it has. */
   included?: readonly string[];
 }

@@ -24,7 +24,10 @@ export const endText = (
   terminal: Terminal,
   others: readonly string[] = [],
   starts: readonly string[] = [],
-): string => outcomeText(document, terminal, others, starts) + notesText(document);
+): string => outcomeText(document, terminal, others, starts) + notesText(document) + nextText(document);
+
+const nextText = ({ next = [] }: RunDocument): string =>
+  next.map(({ command }) => `  To keep it after a restart: ${clean(command)}\n`).join('');
 
 /** The guard's warnings, and what it couldn't check. The plan's `warnings` were printed before the first step. */
 export function notesText({ notes, warnings = [] }: Pick<RunDocument, 'notes' | 'warnings'>): string {
@@ -34,13 +37,13 @@ export function notesText({ notes, warnings = [] }: Pick<RunDocument, 'notes' | 
 }
 
 function outcomeText(
-  { id, runbook, outcome, why, confirmBy, steps, remaining, sentence, lead }: RunDocument,
+  { id, runbook, outcome, why, confirmBy, steps, remaining, sentence, lead, next, diff = [] }: RunDocument,
   { unicode }: Terminal,
   others: readonly string[],
   starts: readonly string[],
 ): string {
   const isPartly = outcome === 'undone' && (why !== null || remaining.length > 0 || lead !== null);
-  const mark = unicode ? `${isPartly ? '!' : (marks[outcome as keyof typeof marks] ?? '·')} ` : '';
+  const mark = unicode ? `${isPartly || next ? '!' : (marks[outcome as keyof typeof marks] ?? '·')} ` : '';
   const commands = commandsFor({ runbook, id });
   const canUndo = steps.some((step) => hasUndo(step) && ['begun', 'done', 'failed'].includes(step.state));
   const undo = canUndo ? [`  Undo it:      ${commands.undo}`] : [];
@@ -50,7 +53,7 @@ function outcomeText(
     : [`  Continue it:  rediscue run resume ${id}`, ...undo];
   if (confirmBy !== null) {
     const time = clockTime(Date.parse(confirmBy));
-    const isFine = outcome === 'done' && others.length === 0;
+    const isFine = outcome === 'done' && others.length === 0 && next === undefined;
     const problems = [...remaining.map(({ summary }) => summary), ...others];
     return lines(
       `${mark}${isFine ? 'Done' : clean(sentence)}. This is undone at ${time}, unless you confirm it.`,
@@ -62,7 +65,7 @@ function outcomeText(
   switch (outcome) {
     case 'done':
       if (others.length === 0)
-        return lines(`${mark}${sentence}.`, ...(lead === null ? [] : [`  ${clean(lead)}`]), ...undo);
+        return lines(`${mark}${sentence}.`, ...(lead === null || next ? [] : [`  ${clean(lead)}`]), ...undo);
       return lines(
         `${unicode ? '! ' : ''}The steps are done. But this still stops your app:`,
         ...others.map((summary) => `  ${clean(summary)}`),
@@ -75,6 +78,7 @@ function outcomeText(
       return lines(
         `${mark}${sentence}:`,
         ...remaining.map(({ summary }) => `  ${clean(summary)}`),
+        ...diff.map((line) => `    ${clean(line)}`),
         '',
         ...undo,
         ...(remaining.every(({ key }) => key === unsavedKey) ? [] : ['  See why:      rediscue diagnose']),

@@ -8,6 +8,7 @@ import type { runOptions } from '../commands/run/options.ts';
 import { runCallbacks, showRun } from './callbacks.ts';
 import { confirmationTime } from './confirmation-time.ts';
 import { runList } from './list.ts';
+import { offerNext } from './offer-next.ts';
 
 /** Without a name it lists the runbooks. With one it shows the plan, asks, and does it. */
 export async function runRun(
@@ -17,7 +18,8 @@ export async function runRun(
   const { target, yes, set, plan, automatic, 'dry-run': dryRun, 'save-plan': savePlan } = options;
   const request = { target, dryRun, ...runCallbacks(options, world) };
   const consent = { yes, confirmWithinMs: confirmationTime(options) };
-  const show = (result: RunResult) => showRun(result, options, world);
+  const show = (result: RunResult) =>
+    offerNext(showRun(result, options, world), result.document, { ...options, yes: yes || automatic }, world);
   if (plan !== undefined) {
     if (runbook !== undefined || set.length > 0 || automatic || savePlan)
       throw errors.conflictingOptions({

@@ -22,6 +22,7 @@ const rows = {
   'config/fatal-directive': { severity: 'critical', urgency: 'now', effect: 'fails', failsProbe: true },
   'config/unparsable-file': { severity: 'error', urgency: 'now', effect: 'other', failsProbe: false },
   'config/drift': { severity: 'warning', urgency: 'standing-risk', effect: 'other' },
+  'config/undone-by-start': { severity: 'error', urgency: 'standing-risk', effect: 'other', failsProbe: false },
   'config/change-not-applied': { severity: 'error', urgency: 'now', effect: 'fails', failsProbe: false },
   'config/tls-setting-conflict': { severity: 'critical', urgency: 'now', effect: 'fails', failsProbe: true },
   'config/rewrite-impossible': { severity: 'warning', urgency: 'standing-risk', effect: 'other' },

@@ -171,7 +171,7 @@ async function planFor<Made extends Plan>(
   if (plan.operations.length === 0)
     throw runErrors.notPossible({ why: `${runbook.name} has nothing to do`, instead: null });
   const before = surveyed.causes.filter(({ isSerious }) => isSerious).map(({ key }) => key);
-  const starts = view === null ? {} : seenStarts(view);
+  const starts = view === null ? {} : seenStarts(view, context.folder);
   const losing = surveyed.causes.flatMap((cause) => cause.losing);
   return { runbook, plan, named, before, starts, losing, causes: causes.map(({ key, summary }) => ({ key, summary })) };
 }
@@ -244,6 +244,8 @@ async function doRun(
     causes: plan.needsNextSteps ? [] : causes,
     ...(plan.caveats?.length && { caveats: plan.caveats }),
     ...(plan.unsaved?.length && { unsaved: plan.unsaved }),
+    ...(plan.diff?.length && { diff: plan.diff }),
+    ...(plan.next?.length && { next: plan.next }),
     ...(confirmWithinMs !== undefined && { confirmWithinMs }),
     ...(options.before !== undefined && { isWhole: true as const }),
   });

@@ -15,7 +15,7 @@ import { meantAgain, type ProjectSurvey, survey } from './survey.ts';
 const recheckDelayMs = 1500;
 
 /** A run that changes a file makes it newer than its server. */
-const ofFiles: readonly string[] = ['config/change-not-applied', 'config/drift'];
+const ofFiles: readonly string[] = ['config/change-not-applied', 'config/drift', 'config/undone-by-start'];
 const ofRefusals: readonly string[] = [
   'replication/not-enough-replicas',
   'memory/full-noeviction',
@@ -92,8 +92,17 @@ export async function undoJournal(
 ): Promise<EndedRun> {
   const undone = await withTools(journal, target, options, context, (tools, onStep) => undo(journal, tools, onStep));
   if (context.signal.aborted) return interrupted(journal);
-  endUndo(journal, undone, cause);
+  const notes = [...undone.verdict.notes, ...(await leftInContainer(journal.record, options.target, context))];
+  endUndo(journal, { ...undone, verdict: { ...undone.verdict, notes } }, cause);
   return settled(journal.record, undone.left.length + undone.verdict.harms.length === 0 ? 0 : 1);
+}
+
+/** A container that was replaced after the run has the undone options in its command. */
+async function leftInContainer(record: RunRecord, target: string | undefined, context: RunContext): Promise<string[]> {
+  if (record.next === undefined) return [];
+  const commands = record.next.map(({ command }) => `Run \`${command}\`.`).join(' ');
+  const causes = await presentCauses(record, target, context);
+  return causes.flatMap(({ code, summary }) => (code === 'config/undone-by-start' ? `${summary} ${commands}` : []));
 }
 
 /** Writes how an undo has ended: why steps stay as they are, and what the guard saw. */

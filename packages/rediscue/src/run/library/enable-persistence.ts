@@ -1,5 +1,6 @@
 import { bytes } from '../../common/bytes.ts';
 import { canRewrite } from '../../diagnose/causes/fixes/server.ts';
+import { runningContainer } from '../../diagnose/causes/live/containers.ts';
 import type { EndpointView } from '../../diagnose/causes/view.ts';
 import { sumOfReported } from '../../facts/info.ts';
 import { runErrors } from '../errors.ts';
@@ -8,6 +9,8 @@ import { refuseWithoutConfig } from '../guard/without-config.ts';
 import { saveData } from '../operations/save-data.ts';
 import { setConfig } from '../operations/set-config.ts';
 import { defineRunbook } from '../runbook.ts';
+import { plannedSettings } from '../settings/planned.ts';
+import { savingSteps } from '../settings/steps.ts';
 import { dataServers } from './steps/servers.ts';
 
 /** A server writes about so much to a disk. */
@@ -28,33 +31,48 @@ export const enablePersistence = defineRunbook({
     const ill = all.filter(({ subject }) => causes.some(({ subjects }) => subjects.includes(subject)));
     for (const at of all.filter((each) => each.info('aof_enabled') === '0'))
       refuseWithoutConfig(at, [{ name: 'appendonly', to: 'yes' }]);
-    const servers = [];
+    const servers: EndpointView[] = [];
     for (const at of ill.length > 0 ? ill : all)
       if ((await (await tools.server(at.subject)).setting('appendonly')) === 'no') servers.push(at);
     if (servers.length === 0)
       throw runErrors.notPossible({ why: `${target.fact.name} writes an append-only file already`, instead: null });
     for (const at of servers) refuseFullDisk(at);
+    const settings = [{ name: 'appendonly', from: 'no', to: 'yes' }];
+    const scope = { project: situation.project, group: servers };
+    // A container seldom saves a setting itself.
+    const edited = servers
+      .filter((at) => runningContainer(at)?.start)
+      .map((at) => ({ at, settings: plannedSettings(at, settings, scope, []) }))
+      .filter((each) => each.settings.every(({ lasting }) => lasting.by !== 'server'));
+    const savesItself = (at: EndpointView) => !edited.some((each) => each.at === at);
+    const { operations, byHand, ...left } = await savingSteps(edited, situation);
     return {
+      ...left,
+      caveats: byHand.filter((text) => !left.unsaved.includes(text)),
       title: `Save the data of ${servers.map(({ subject }) => subject).join(' and ')}`,
-      operations: servers.flatMap((at) => [
-        // If the disk doesn't take the data, nothing is changed.
-        saveData({
-          server: at.subject,
-          what: 'snapshot',
-          runId: at.info('run_id') ?? null,
-          seconds: Math.ceil(sumOfReported({ get: at.info }, 'used_memory') / bytesPerSecond),
-        }),
-        setConfig({
-          server: at.subject,
-          settings: [{ name: 'appendonly', from: 'no', to: 'yes' }],
-          title: `Turn on the append-only file of ${at.subject}`,
-          lasting: true,
-        }),
-      ]),
+      operations: [
+        ...servers.flatMap((at) => [
+          // If the disk doesn't take the data, nothing is changed.
+          saveData({
+            server: at.subject,
+            what: 'snapshot',
+            runId: at.info('run_id') ?? null,
+            seconds: Math.ceil(sumOfReported({ get: at.info }, 'used_memory') / bytesPerSecond),
+          }),
+          setConfig({
+            server: at.subject,
+            settings,
+            title: `Turn on the append-only file of ${at.subject}`,
+            lasting: savesItself(at),
+          }),
+        ]),
+        ...operations,
+      ],
       notes: [
+        ...left.unsaved,
         ...new Set(servers.flatMap(refuseSkippedLog)),
         ...servers
-          .filter((at) => canRewrite(at) === false)
+          .filter((at) => savesItself(at) && canRewrite(at) === false)
           .map(
             ({ subject }) =>
               `${subject} can't change its own configuration. Add \`appendonly yes\` where it is started, or a ` +

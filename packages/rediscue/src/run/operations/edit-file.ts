@@ -8,6 +8,7 @@ import { isSystemError, reason } from '../../common/system-error.ts';
 import { edited } from '../../diagnose/fixes/edit.ts';
 import { createOldFiles, oldFiles } from '../old-files.ts';
 import { defineOperation, losesNothing, type State } from '../operation.ts';
+import { linesNaming, withLines } from '../saving/edit-lines.ts';
 
 const replaced = { line: z.number(), find: z.string(), replace: z.string() };
 const added = { line: z.number(), insertBelow: z.string(), copiesPassword: z.literal(true).exactOptional() };
@@ -19,6 +20,10 @@ const Input = z.object({
   edits: z.array(
     z.union([z.object({ ...replaced, shown }), z.object({ ...added, shown }), z.object(replaced), z.object(added)]),
   ),
+  /** Of a redis.conf: all lines of a setting, before and after. */
+  settings: z
+    .array(z.object({ name: z.string(), from: z.array(z.string()), lines: z.array(z.string()) }))
+    .exactOptional(),
   /** The copy of the old file, from the project's folder. In runs of 0.2.0 and earlier, it is beside the file. */
   keptAs: z.string(),
   /** It saves an `appendonly` that the same run changes on the server. */
@@ -28,14 +33,17 @@ export type FileEdits = z.infer<typeof Input>;
 
 /** Changes lines of a file of the project. Everything else in it stays byte for byte. */
 export const editFile = defineOperation('edit-file', Input, {
-  describe: ({ file, edits, keptAs }) => ({
+  describe: ({ file, edits, settings = [], keptAs }) => ({
     title: `Change ${file}`,
-    changes: edits.map((edit) => ({
-      ...('find' in edit
-        ? { what: `line ${edit.line}`, from: edit.find, to: edit.replace }
-        : { what: `below line ${edit.line}`, from: null, to: edit.insertBelow }),
-      ...('shown' in edit && edit.shown),
-    })),
+    changes: [
+      ...edits.map((edit) => ({
+        ...('find' in edit
+          ? { what: `line ${edit.line}`, from: edit.find, to: edit.replace }
+          : { what: `below line ${edit.line}`, from: null, to: edit.insertBelow }),
+        ...('shown' in edit && edit.shown),
+      })),
+      ...settings.map(({ name, from, lines }) => ({ what: name, from: from.join(', ') || null, to: lines.join(', ') })),
+    ],
     effect: 'safe',
     saves: `the old file, as ${keptAs}`,
     undo: `Restore the old ${file}`,
@@ -118,8 +126,11 @@ function stateOf(input: FileEdits, project: string): State {
   return { is: 'changed', what: `${input.file} was ${now === null ? 'removed' : 'changed'} since` };
 }
 
-function withEdits(bytes: Buffer, { file, edits }: FileEdits): Buffer | string {
-  let content: Buffer | string = bytes;
+function withEdits(bytes: Buffer, { file, edits, settings = [] }: FileEdits): Buffer | string {
+  const changed = settings.find(({ name, from }) => linesNaming(String(bytes), name).join() !== from.join());
+  if (changed !== undefined) return `its lines for ${changed.name} have changed`;
+  const wanted = new Map(settings.map(({ name, lines }) => [name, lines]));
+  let content: Buffer | string = wanted.size === 0 ? bytes : withLines(bytes, wanted);
   for (const edit of edits) if (typeof content !== 'string') content = edited(content, { file, ...edit });
   return content;
 }
@@ -127,7 +138,8 @@ function withEdits(bytes: Buffer, { file, edits }: FileEdits): Buffer | string {
 /** Whether the lines of a file are no longer the old ones. */
 const hasEdits = (bytes: Buffer, input: FileEdits): boolean =>
   typeof withEdits(bytes, input) === 'string' ||
-  input.edits.every((edit) => 'insertBelow' in edit && bytes.includes(edit.insertBelow.replace(/\*{3}.*/, '')));
+  (input.edits.length > 0 &&
+    input.edits.every((edit) => 'insertBelow' in edit && bytes.includes(edit.insertBelow.replace(/\*{3}.*/, ''))));
 
 /** Saves the old content, with the same owner and permissions. Throws `fix/not-changed`. */
 function keepOld({ file, keptAs }: FileEdits, project: string): void {

@@ -1,4 +1,4 @@
-import { dirname, join, normalize } from 'node:path';
+import { dirname, join } from 'node:path';
 import { bytesOf } from '../../common/bytes-of.ts';
 import { namesIn } from '../../common/os/proc.ts';
 import {
@@ -10,11 +10,11 @@ import {
   type ServerStart,
 } from '../../diagnose/causes/config/server-start.ts';
 import { whyNotRewritten } from '../../diagnose/causes/fixes/saving-way.ts';
-import { serverContainer } from '../../diagnose/causes/live/containers.ts';
-import { portOf } from '../../diagnose/causes/live/reach.ts';
 import type { EndpointView, TargetView } from '../../diagnose/causes/view.ts';
 import { hashOf, writePrivately } from '../passwords.ts';
 import type { RunServer } from '../server.ts';
+import { replicaOption } from './left-to-do.ts';
+import { filesOf, otherReaders } from './readers.ts';
 import { type RunningStart, runningStartOf } from './running-start.ts';
 
 // A hidden argument shows only as a value that the files don't explain, and a change ends that. So a run keeps what it
@@ -24,28 +24,37 @@ import { type RunningStart, runningStartOf } from './running-start.ts';
 export type Arguments = Record<string, { isSure: boolean; digest: string }>;
 
 /** What only a diagnosis sees, by `run_id`: commands of units and containers, and files in containers. */
-export type SeenStarts = Record<string, { command: readonly string[]; whyNoRewrite: string | null; isShared: boolean }>;
+export type SeenStarts = Record<string, SeenStart>;
+
+interface SeenStart {
+  command: readonly string[];
+  whyNoRewrite: string | null;
+  /** A server of its group reads the same file. */
+  isShared: boolean;
+  /** Servers outside its group that do. Runs of 0.4.0 have neither this nor the next. */
+  strangers?: string[];
+  replicaOption?: ReturnType<typeof replicaOption>;
+}
 
 const seenFile = 'starts.json';
 
-/** Servers that differ only in their arguments. */
-function sharesFile(at: EndpointView): boolean {
-  const fileOf = (each: EndpointView) => (serverContainer(each) ? undefined : each.get('configFile')?.file);
-  const others = at.target.endpoints.filter(
-    (each) => each.info('run_id') !== at.info('run_id') && portOf(each) !== portOf(at),
-  );
-  const own = fileOf(at);
-  return own !== undefined && others.some((each) => normalize(fileOf(each) ?? '') === normalize(own));
+function seenStart(at: EndpointView, project: string): SeenStart {
+  const [file] = filesOf(at);
+  const readers = (group: readonly EndpointView[]) => (file ? otherReaders(at, file, group, project) : []);
+  return {
+    command: commandOf(at),
+    whyNoRewrite: whyNotRewritten(at),
+    isShared: readers([at]).length > 0,
+    strangers: readers(at.target.endpoints),
+    replicaOption: replicaOption(at),
+  };
 }
 
-export const seenStarts = ({ endpoints }: TargetView): SeenStarts =>
+export const seenStarts = ({ endpoints }: TargetView, project: string): SeenStarts =>
   Object.fromEntries(
     endpoints
-      .filter((at) => at.info('run_id') && at.info('config_file'))
-      .map((at) => [
-        at.info('run_id'),
-        { command: commandOf(at), whyNoRewrite: whyNotRewritten(at), isShared: sharesFile(at) },
-      ]),
+      .filter((at) => at.info('run_id') && (at.info('config_file') || replicaOption(at)))
+      .map((at) => [at.info('run_id'), seenStart(at, project)]),
   );
 
 export const keepStarts = (folder: string, starts: SeenStarts): void =>
@@ -76,7 +85,7 @@ export function argumentsOf(start: ServerStart, runs: string | null): Arguments 
   return { ...found, ...Object.fromEntries(earlier) };
 }
 
-export interface NotedStart {
+export interface NotedStart extends Pick<SeenStart, 'strangers' | 'replicaOption'> {
   start: RunningStart;
   given: Arguments;
   /** What the diagnosis has against CONFIG REWRITE. */
@@ -93,5 +102,5 @@ export async function noteStart(at: RunServer, folder: string): Promise<NotedSta
   const given = kept ?? argumentsOf(start, folder === '' ? null : dirname(folder));
   if (kept === null && folder !== '' && start.file !== '')
     writePrivately(folder, fileFor(start), JSON.stringify(given));
-  return { start, given, objection: seen?.whyNoRewrite ?? null, isShared: seen?.isShared ?? false };
+  return { ...seen, start, given, objection: seen?.whyNoRewrite ?? null, isShared: seen?.isShared ?? false };
 }

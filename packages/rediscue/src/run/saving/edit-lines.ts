@@ -25,14 +25,19 @@ export function linesSaying(name: string, value: string | undefined, isBefore7: 
   return [`${name} ${isBare ? written(name, value) : quoted(value)}`];
 }
 
+function nameIn(line: string): string {
+  const [name = '', ...values] = (splitWords(line) ?? []).map(({ text }) => text);
+  return nameOf({ name: name.toLowerCase(), values });
+}
+
+export const linesNaming = (text: string, name: string): string[] =>
+  text.split('\n').flatMap((line) => (nameIn(line) === name ? line.trim() : []));
+
 /** The new lines of each name take the place of its last line, or go to the end. All other bytes stay. */
 export function withLines(content: Buffer, wanted: ReadonlyMap<string, readonly string[]>): Buffer {
   const lines = content.toString('latin1').split(/(?<=\n)/);
   const end = lines[0]?.endsWith('\r\n') ? '\r\n' : '\n';
-  const names = lines.map((line) => {
-    const [name = '', ...values] = (splitWords(Buffer.from(line, 'latin1').toString()) ?? []).map(({ text }) => text);
-    return nameOf({ name: name.toLowerCase(), values });
-  });
+  const names = lines.map((line) => nameIn(Buffer.from(line, 'latin1').toString()));
   const textOf = (name: string) =>
     Buffer.from((wanted.get(name) ?? []).map((line) => line + end).join('')).toString('latin1');
   const kept = names

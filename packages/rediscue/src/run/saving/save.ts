@@ -15,7 +15,7 @@ import type { RunServer } from '../server.ts';
 import { saveAclFile } from '../users/save.ts';
 import { digestOf, type NotedStart, noteStart } from './arguments.ts';
 import { canEdit, editLines, linesSaying } from './edit-lines.ts';
-import { byArgument, byInclude, bySharedFile, sentenceOf, type Unsaved } from './overrides.ts';
+import { byArgument, byInclude, byOtherReaders, bySharedFile, sentenceOf, type Unsaved } from './overrides.ts';
 import { runningStartOf } from './running-start.ts';
 
 export interface Saving {
@@ -43,6 +43,16 @@ export async function save(at: RunServer, names: readonly string[], folder: stri
     ...(why === null ? [] : users.map((name) => failed(name, file, why))),
     ...(others.length === 0 ? [] : await saveInConf(at, others, noted)),
   ];
+  if (noted.replicaOption && names.includes('replicaof') && values.get('replicaof') === '') {
+    const role: Unsaved = {
+      ...noted.replicaOption,
+      name: 'replicaof',
+      by: 'argument',
+      file: noted.start.file,
+      isSure: true,
+    };
+    return { hasFile: true, unsaved: [role, ...unsaved.filter(({ name }) => name !== role.name)], isManaged };
+  }
   return { hasFile: users.length + others.length > 0, unsaved, isManaged };
 }
 
@@ -52,6 +62,8 @@ async function saveInConf(at: RunServer, names: string[], noted: NotedStart): Pr
   const argument = (name: string) => byArgument(at.name, noted, name, valueFor(name));
   if (noted.isShared && names.includes('replicaof') && valueFor('replicaof') !== '')
     return noted.given.replicaof && !argument('replicaof') ? [] : [bySharedFile(at.name, start, valueFor('replicaof'))];
+  const { strangers = [] } = noted;
+  if (strangers.length > 0) return names.map((name) => byOtherReaders(at.name, start, name, strangers));
   const elsewhere = names.filter(isDeclaredOnce).flatMap((name) => byInclude(start, name, '') ?? argument(name) ?? []);
   const own = names.filter((name) => !elsewhere.some((each) => each.name === name));
   const why = own.length === 0 ? null : await failureOf(() => write(at, own, noted));

@@ -4,6 +4,14 @@ import { expect, test } from 'vitest';
 import { World } from '../../../../../testbed/index.ts';
 import { fileSteps } from './file-steps.ts';
 
+const alone = async (): Promise<string[]> => [];
+
+async function stepsFor(file: string, text: string, name: string, value: string) {
+  await using world = new World();
+  writeFileSync(join(world.folder, file), `${text}\n`);
+  return await fileSteps([{ lasting: { by: 'line', file, line: 1 }, name, value }], world.folder, alone);
+}
+
 test.each([
   ['save 3600 1 300 100', 'save', '', 'save 3600 1 300 100', 'save ""'],
   ['save 3600 1\r', 'save', '', 'save 3600 1', 'save ""'],
@@ -19,18 +27,33 @@ test.each([
     'notify-keyspace-events Eg$x',
     'notify-keyspace-events Kl',
   ],
-])('the whole old value is replaced, and nothing else: %s', async (line, name, value, find, replace) => {
-  await using world = new World();
-  writeFileSync(join(world.folder, 'settings'), `${line}\n`);
-  const { operations } = fileSteps([{ lasting: { by: 'line', file: 'settings', line: 1 }, name, value }], world.folder);
+])('in a file of another kind, only the old value is replaced: %s', async (line, name, value, find, replace) => {
+  const { operations } = await stepsFor('settings.yaml', line, name, value);
   expect(operations).toMatchObject([{ input: { edits: [{ line: 1, find, replace }] } }]);
 });
 
-test('save points add up, so the other lines have to go', async () => {
-  await using world = new World();
-  writeFileSync(join(world.folder, 'redis.conf'), 'save 900 1\nsave 300 10\n');
-  const lasting = { by: 'line', file: 'redis.conf', line: 2 } as const;
-  expect(fileSteps([{ lasting, name: 'save', value: '3600 1' }], world.folder).byHand).toEqual([
-    'Change redis.conf, line 2, to `save 3600 1` and remove any other `save` lines',
+test('save points add up, so all their lines are replaced', async () => {
+  const { operations } = await stepsFor('redis.conf', 'save 900 1\nhz 5\nSAVE 300 10', 'save', '');
+  expect(operations).toMatchObject([
+    { input: { settings: [{ from: ['save 900 1', 'SAVE 300 10'], lines: ['save ""'] }] } },
   ]);
+});
+
+test('a template is left to a person', async () => {
+  const { byHand } = await stepsFor('redis.conf', 'hz {{ hz }}', 'hz', '20');
+  expect(byHand).toEqual(['Change redis.conf, line 1, to `hz 20`']);
+});
+
+test("a setting isn't saved without its partner", async () => {
+  await using world = new World();
+  writeFileSync(join(world.folder, 'compose.yaml'), 'services:\n  redis:\n    command: --appendonly yes --save ""\n');
+  const lasting = { by: 'command', file: 'compose.yaml', service: 'redis', program: null } as const;
+  const wishes = Object.entries({ appendonly: 'no', save: '60 1', hz: '20' }).map(([name, value]) => ({
+    lasting,
+    name,
+    value,
+  }));
+  const { operations, refused } = await fileSteps(wishes, world.folder, alone);
+  expect(refused.map(({ name }) => name)).toEqual(['appendonly', 'save']);
+  expect(operations).toMatchObject([{ input: { edits: [{ replace: '--hz 20 --appendonly' }] } }]);
 });

@@ -3,18 +3,21 @@ import { join } from 'node:path';
 import { bytesOf } from '../../common/bytes-of.ts';
 import { decodeText } from '../../common/text-file.ts';
 import { configName, configNames } from '../../config/load.ts';
+import { mainName } from '../../diagnose/causes/config/server-start.ts';
+import { listed } from '../../diagnose/causes/declared/server.ts';
 import { oldFileName } from '../old-files.ts';
 import type { Operation } from '../operation.ts';
 import { createFile } from '../operations/create-file.ts';
-import { editFile } from '../operations/edit-file.ts';
+import { editFile, type FileEdits } from '../operations/edit-file.ts';
+import { linesNaming, linesSaying } from '../saving/edit-lines.ts';
+import { pairsWith } from '../saving/save.ts';
 import { written } from './kinds.ts';
 import type { Lasting } from './lasting.ts';
-import { confEdits } from './mounted-conf.ts';
 import { commandOption, type LineEdits, stackDirective, withEdits } from './yaml-directives.ts';
 
 /** A setting that a file of the project has to say. */
-export interface FileWish {
-  lasting: Extract<Lasting, { by: 'line' | 'mount' | 'command' }>;
+interface FileWish {
+  lasting: Extract<Lasting, { by: 'line' | 'command' }>;
   name: string;
   value: string;
   /** The same run changes it on the server. */
@@ -27,33 +30,69 @@ interface FileSteps {
   byHand: string[];
 }
 
-/** Changes each file once, whatever it has to say for how many servers. */
-export function fileSteps(wishes: readonly FileWish[], project: string): FileSteps {
-  const files = new Map<string, { text: string; edits: LineEdits }>();
-  const byHand: string[] = [];
-  for (const { lasting, name, value } of wishes) {
-    const { file } = lasting;
-    const { text, edits } = files.get(file) ?? { text: textOf(file, project), edits: [] };
-    const more = editsFor(text, { lasting, name, value });
-    const next = more === null ? null : withEdits(text, more);
-    if (next === text) continue;
-    if (more !== null && next !== null) files.set(file, { text: next, edits: [...edits, ...more] });
-    else byHand.push(handText(lasting, name, value));
+/** The other servers that a file would change with this text. */
+type OthersChanged = (file: string, text: string) => Promise<string[]>;
+
+/** Changes each file once, whatever it has to say for how many servers. Of two partners, both are saved or neither. */
+export async function fileSteps<Wish extends FileWish>(
+  wishes: readonly Wish[],
+  project: string,
+  othersChanged: OthersChanged,
+): Promise<FileSteps & { refused: Wish[] }> {
+  const operations: Operation[] = [];
+  for (const [file, own] of Map.groupBy(wishes, ({ lasting }) => lasting.file)) {
+    const { edits, settings, text, unfit } = changesOf(textOf(file, project), own);
+    const others = unfit === undefined && edits.length > 0 ? await othersChanged(file, text) : [];
+    if (unfit !== undefined || others.length > 0) {
+      const failed = unfit === undefined ? own : [unfit];
+      const partners = pairsWith(failed.map(({ name }) => name));
+      const refused = wishes.filter((wish) => failed.includes(wish) || partners.includes(wish.name));
+      const rest = await fileSteps(
+        wishes.filter((wish) => !refused.includes(wish)),
+        project,
+        othersChanged,
+      );
+      const shared = others.length === 0 ? '' : `, but not for ${listed(others)}, which uses the same lines`;
+      const byHand = refused.map(({ lasting, name, value }) => handText(lasting, name, value) + shared);
+      return { ...rest, byHand: [...new Set([...byHand, ...rest.byHand])], refused: [...refused, ...rest.refused] };
+    }
+    const switchesLog = own.some(({ name, isChanged }) => isChanged && name === 'appendonly');
+    if (edits.length + settings.length > 0)
+      operations.push(
+        edit(file, edits, project, { ...(settings.length > 0 && { settings }), ...(switchesLog && { switchesLog }) }),
+      );
   }
-  const switchesLog = (file: string) =>
-    wishes.some(({ lasting, name, isChanged }) => isChanged && name === 'appendonly' && lasting.file === file);
-  return {
-    operations: [...files].map(([file, { edits }]) => edit(file, edits, project, switchesLog(file))),
-    byHand: [...new Set(byHand)],
-  };
+  return { operations, byHand: [], refused: [] };
 }
 
-function editsFor(text: string, { lasting, name, value }: FileWish): LineEdits | null {
-  if (lasting.by === 'mount') return confEdits(text, name, value);
-  return lasting.by === 'line'
-    ? lineEdit(text, lasting.line, name, value)
-    : commandOption(text, { ...lasting, name, value: written(name, value) });
+/** `unfit`: the first wish that a person has to write. */
+function changesOf<Wish extends FileWish>(old: string, wishes: readonly Wish[]) {
+  const edits: LineEdits = [];
+  const settings = new Map<string, NonNullable<FileEdits['settings']>[number]>();
+  let text = old;
+  const unfit = wishes.find(({ lasting, name, value }) => {
+    if (lasting.by === 'line' && isConf(old, lasting, name)) {
+      const [from, lines] = [linesNaming(old, mainName(name)), linesSaying(name, value, !/^\s*include\s/im.test(old))];
+      if (from.join() !== lines.join()) settings.set(name, { name: mainName(name), from, lines });
+      // Something fills in a template.
+      return from.some((line) => /\$\{|\{\{/.test(line));
+    }
+    const more =
+      lasting.by === 'line'
+        ? embeddedEdit(text, lasting.line ?? 0, name, value)
+        : commandOption(text, { ...lasting, name, value: written(name, value) });
+    const next = more && withEdits(text, more);
+    if (more === null || next === null) return true;
+    if (next !== text) edits.push(...more);
+    text = next;
+    return false;
+  });
+  return { edits, settings: [...settings.values()], text, unfit };
 }
+
+const isConf = (text: string, { file, line }: { file: string; line?: number }, name: string): boolean =>
+  line === undefined ||
+  (!/\.ya?ml$/.test(file) && linesNaming(text.split('\n')[line - 1] ?? '', mainName(name)).length > 0);
 
 /** Writes directives of a stack into rediscue.yaml, which `rediscue up` reads. */
 export function stackFileSteps(settings: readonly { name: string; value: string }[], project: string): FileSteps {
@@ -85,8 +124,8 @@ export function stackFileSteps(settings: readonly { name: string; value: string 
 const textOf = (file: string, project: string): string =>
   decodeText(bytesOf(join(project, file)) ?? Buffer.alloc(0)).text;
 
-/** A line of a redis.conf, also inside another file: `maxmemory 1gb`. */
-function lineEdit(text: string, line: number, name: string, value: string): LineEdits | null {
+/** A setting inside a file of another kind, such as a ConfigMap or an env file. */
+function embeddedEdit(text: string, line: number, name: string, value: string): LineEdits | null {
   const now = text.split('\n')[line - 1] ?? '';
   // Redis reads all words that follow as the value: `save 3600 1`.
   const words = String.raw`(?:"[^"$]*"|[^\s"'#$]+)(?:[ \t]+(?!--)[\w.:*-]+(?=[\s"']|$))*`;
@@ -103,16 +142,16 @@ function handText(lasting: FileWish['lasting'], name: string, value: string): st
     const { variable, service, file } = lasting;
     return `Add \`--${setting}\` to ${variable?.name ?? 'the command'} of ${service} in ${file}`;
   }
-  if (lasting.by === 'mount') return `Set \`${setting}\` in ${lasting.file}`;
+  if (lasting.line === undefined) return `Set \`${setting}\` in ${lasting.file}`;
   // They add up.
   const others = name === 'save' ? ' and remove any other `save` lines' : '';
   return `Change ${lasting.file}, line ${lasting.line}, to \`${setting}\`${others}`;
 }
 
-const edit = (file: string, edits: LineEdits, project: string, switchesLog = false): Operation =>
+const edit = (file: string, edits: LineEdits, project: string, more: Partial<FileEdits> = {}): Operation =>
   editFile({
     file,
     edits: [...edits],
     keptAs: oldFileName(file, new Date().toISOString(), project),
-    ...(switchesLog && { switchesLog }),
+    ...more,
   });

@@ -3,6 +3,7 @@ import { canonicalName } from '../../common/known-directives.ts';
 import { serverImageOf, serverProgramOf } from '../../common/server-images.ts';
 import { managedBy } from '../../diagnose/causes/cloud/managed.ts';
 import { defaultsOf } from '../../diagnose/causes/config/defaults.ts';
+import { answeringService } from '../../diagnose/causes/config/next-starts.ts';
 import { ownFile } from '../../diagnose/causes/config/own-file.ts';
 import { optionsIn } from '../../diagnose/causes/config/server-start.ts';
 import { flagsVariable, imageFamily, isContainer, isGiven } from '../../diagnose/causes/declared/server.ts';
@@ -16,7 +17,6 @@ import type { EndpointView, ProgramView } from '../../diagnose/causes/view.ts';
 import { kindText } from '../../facts/server-kind.ts';
 import { canEdit } from '../saving/edit-lines.ts';
 import type { SettingChange } from './changes.ts';
-import { type MountedConf, mountedConf } from './mounted-conf.ts';
 import type { ServiceOptions } from './yaml-directives.ts';
 
 /** Where a setting has to be written so that it survives a restart of its server. */
@@ -24,18 +24,18 @@ export type Lasting =
   | { by: 'stack' }
   /** CONFIG REWRITE. `file` is null if the server doesn't show it. */
   | { by: 'server'; file: string | null }
-  /** A line of a file of the project that says it now. */
-  | { by: 'line'; file: string; line: number }
-  | ({ by: 'mount' } & MountedConf)
+  /** A file that we edit, with the line that says it now. */
+  | { by: 'line'; file: string; line?: number }
   /** The options of a compose service. */
   | ({ by: 'command'; file: string } & ServiceOptions)
   /** A person has to change it. `hasFile`: in a file, and not in the command that starts the server. */
-  | { by: 'hand'; why: string; hasFile: boolean /** A provider may save it. */; isUnknown?: true };
+  | { by: 'hand'; why: string; file?: string; hasFile: boolean /** A provider may save it. */; isUnknown?: true };
 
 /** What the project's files start as this server: of several, that with the name of its container's service. */
 export function startOf(at: EndpointView): ProgramView | null {
   const service = serverContainer(at)?.service;
-  const own = at.target.project.programs.find(({ name, kind }) => kind === 'redis' && name === service);
+  const own =
+    answeringService(at) ?? at.target.project.programs.find(({ name, kind }) => kind === 'redis' && name === service);
   if (own !== undefined) return isOtherServer(at, own) ? null : own;
   return at.isEntry ? declaredStart(at) : null;
 }
@@ -55,32 +55,6 @@ export function lastingOf(at: EndpointView, name: string, project: string): Last
   return inOwnFile(at, name, project);
 }
 
-/**
- * The same for several settings of one change. If the server rewrites its file for one of them, it writes the others
- * too, and an edit of their lines would no longer find the old values.
- */
-export function lastingsOf(at: EndpointView, settings: readonly SettingChange[], project: string): Lasting[] {
-  const all = settings.map((setting) => {
-    const lasting = lastingOf(at, setting.name, project);
-    return (lasting.by === 'server' && inIncluded(at, setting)) || lasting;
-  });
-  const needsHost = (lasting: Lasting) =>
-    lasting.by === 'hand' || (lasting.by === 'server' && ownFile(at)?.writable !== true && !isWatched(at));
-  const mounted = all.every(needsHost) ? settings.map(({ name }) => inMount(at, name, project)) : [];
-  if (mounted.some(Boolean)) return settings.map(({ name }, index) => mounted[index] ?? inCommand(at, name, true));
-  const rewritten = all.find((each) => each.by === 'server');
-  if (rewritten?.file == null) return all;
-  const file = inProject(rewritten.file, project);
-  return all.map((each) => (each.by === 'line' && each.file === file ? rewritten : each));
-}
-
-/** A container can seldom rewrite a file that it gets from the host, but we can edit it there. */
-export function inMount(at: EndpointView, name: string, project: string): Extract<Lasting, { by: 'mount' }> | null {
-  const container = runningContainer(at);
-  const conf = container && !isRendered(at) ? mountedConf(container, fileOf(at), name) : null;
-  return conf && { by: 'mount', ...conf, file: relative(project, conf.file) };
-}
-
 export const inCommand = (at: EndpointView, name: string, hasFile: boolean): Lasting => ({
   by: 'hand',
   why: `the command that starts ${at.subject} sets ${name}. Change it there`,
@@ -88,14 +62,14 @@ export const inCommand = (at: EndpointView, name: string, hasFile: boolean): Las
 });
 
 /** CONFIG REWRITE overrides an included file only with a new last line, and adds none for a default. */
-function inIncluded(at: EndpointView, { name, to }: SettingChange): Lasting | null {
+export function inIncluded(at: EndpointView, { name, to }: SettingChange): Lasting | null {
   const directives = ownFile(at)?.directives ?? [];
   const main = directives.find((each) => each.name === 'include')?.place.file;
   const files = directives.filter((each) => canonicalName(each.name) === name).map(({ place }) => place.file);
   const last = files.at(-1);
   if (main === undefined || last === undefined || last === main) return null;
   return files.includes(main) || defaultsOf((field) => at.info(field)).get(name) === to
-    ? { by: 'hand', why: `the included file ${last} sets ${name}. Change it there`, hasFile: true }
+    ? { by: 'hand', why: `the included file ${last} sets ${name}. Change it there`, file: last, hasFile: true }
     : null;
 }
 
@@ -128,11 +102,12 @@ function inOwnFile(at: EndpointView, name: string, project: string): Lasting {
     return {
       by: 'hand',
       why: `${at.subject} would write its password into ${file}. Change ${name} there`,
+      file,
       hasFile: true,
     };
   const isRewriteUnsafe = file !== '' && runningContainer(at) && whyNotRewritten(at) !== null;
   if (isRewriteUnsafe)
-    return { by: 'hand', why: `${at.subject} can't safely rewrite ${file}. Change ${name} there`, hasFile: true };
+    return { by: 'hand', why: `${at.subject} can't safely rewrite ${file}. Change ${name} there`, file, hasFile: true };
   if (canRewrite(at) !== false) return { by: 'server', file: file || null };
   return {
     by: 'hand',
@@ -140,6 +115,7 @@ function inOwnFile(at: EndpointView, name: string, project: string): Lasting {
       file === ''
         ? `${at.subject} has no configuration file`
         : `${at.subject} can't write to ${file}. Change ${name} there`,
+    file,
     hasFile: file !== '',
   };
 }
@@ -163,8 +139,9 @@ function writesSecrets(at: EndpointView): boolean {
 
 function inDeclared(at: EndpointView, start: ProgramView, name: string, project: string): Lasting {
   const declared = start.server?.settings.findLast((each) => each.name === name)?.place;
-  const command = start.command?.place;
-  const isInCommand = declared?.file === start.place.file && start.format === 'compose';
+  const isInCommand =
+    [start.place.file, start.command?.place.file].some((file) => file && file === declared?.file) &&
+    start.format === 'compose';
   if (declared?.line !== undefined && !isInCommand) {
     const file = inProject(declared.file, project);
     return file === null ? inOwnFile(at, name, project) : { by: 'line', file, line: declared.line };
@@ -173,16 +150,24 @@ function inDeclared(at: EndpointView, start: ProgramView, name: string, project:
   const file = at.info('config_file') ?? '';
   const isKept = start.mounts.some(({ target, kind }) => kind !== 'tmpfs' && file.startsWith(`${target}/`));
   if (!isInCommand && isKept && canRewrite(at) !== false && whyNotRewritten(at) === null) return { by: 'server', file };
+  return inOptions(start, name, project);
+}
+
+/** In the command of a service, or in the variable from which its image takes options. */
+export function inOptions(start: ProgramView, name: string, project: string): Lasting {
+  const declared = start.server?.settings.findLast((each) => each.name === name)?.place;
+  const command = start.command?.place;
   const place = inProject((command ?? start.place).file, project);
   if (start.format !== 'compose' || place === null)
     return {
       by: 'hand',
       why: `${start.name} gets its settings from ${start.place.file}. Change it there`,
+      file: start.place.file,
       hasFile: true,
     };
   const { flags } = serverImageOf(start.image?.value ?? '') ?? {};
   const given = start.variables.find((each) => each.name === flags);
-  const isInFlags = declared !== undefined && declared.line === given?.place.line;
+  const isInFlags = declared !== undefined && declared.file === given?.place.file && declared.line === given.place.line;
   const isOption = optionsIn(start.command?.value ?? []).has(name);
   const variable = isInFlags ? flags : !isOption && flagsVariable(start);
   return {
@@ -197,7 +182,7 @@ function inDeclared(at: EndpointView, start: ProgramView, name: string, project:
 }
 
 /** Its path from the project's folder; null if it is elsewhere. */
-function inProject(file: string, project: string): string | null {
+export function inProject(file: string, project: string): string | null {
   const path = file.startsWith('/') ? relative(project, file) : file;
   return path.startsWith('..') || path.includes('://') ? null : path;
 }

@@ -19,10 +19,9 @@ import { changesOf, refuseLockout, refuseUnfit } from './changes.ts';
 import { type Consequence, effectsOf } from './effects.ts';
 import { groupOf } from './group.ts';
 import { meantValue } from './kinds.ts';
-import { isEditedByLine, type Lasting, lastingsOf } from './lasting.ts';
+import { isEditedByLine } from './lasting.ts';
 import { overridesOf } from './overridden.ts';
-import { unsavedPartners } from './partners.ts';
-import { survivalOf, valueInFile } from './saved.ts';
+import { plannedSettings } from './planned.ts';
 import { type PlannedServer, stepsFor } from './steps.ts';
 
 export interface SettingsPlan extends Plan {
@@ -82,7 +81,7 @@ export async function planSettings(situation: Situation, text: string, mayDelete
     });
   const names = listed(asked.map(({ name }) => name));
   const everywhere = everyOne(servers);
-  const { operations, ...steps } = await stepsFor(servers, mayDelete, situation);
+  const { operations, next, diff, ...steps } = await stepsFor(servers, mayDelete, situation);
   const overrides = await overridesOf(servers, situation);
   const [unsaved, byHand] = [
     [...steps.unsaved, ...overrides.unsaved],
@@ -91,14 +90,18 @@ export async function planSettings(situation: Situation, text: string, mayDelete
   if (operations.length === 0 && unsaved.length > 0)
     throw runErrors.notPossible({
       why: `${names} ${asked.length === 1 ? 'has this value' : 'have these values'} already, but can't be saved`,
-      instead: [...new Set([...unsaved, ...byHand])].join('\n'),
+      instead: [...new Set([...unsaved, ...byHand]), ...diff].join('\n'),
     });
-  if (operations.length === 0)
+  if (operations.length === 0 && next.length === 0)
     throw runErrors.alreadySo({
       what: [
         `${names} ${asked.length === 1 ? 'has this value' : 'have these values'} already on ${everywhere}`,
         ...byHand.map((each) => each.replace(/\.$/, '')),
       ].join('. '),
+    });
+  if (operations.length === 0)
+    throw runErrors.alreadySo({
+      what: `${names} is set and saved. But a restart undoes it until you run \`${next[0]?.command}\``,
     });
   const when = situation.view.entries.some(isForwarded) ? 'it runs, and its port is forwarded too' : 'it is back';
   const left = [...silent, ...forgottenServers(situation)].map(
@@ -121,6 +124,8 @@ export async function planSettings(situation: Situation, text: string, mayDelete
     effects,
     byHand,
     unsaved,
+    next,
+    diff,
     left,
     expected: problems.map(({ key }) => key),
   };
@@ -142,16 +147,11 @@ async function plannedServers(
   const { servers: group, silent } = await groupOf(situation);
   const planned: PlannedServer[] = [];
   const runs = readRuns(runsOf(situation.project));
+  const scope = { project: situation.project, group: group.map(({ at }) => at) };
   for (const one of group) {
     const { at } = one;
     const { settings, ...server } = await changesOf(one, asked, situation);
-    const lastings = lastingsOf(at, settings, situation.project);
-    const own = settings.map((setting, index) => {
-      const lasting = lastings[index] as Lasting;
-      const inFile = lasting.by === 'mount' ? lasting.inFile : valueInFile(at, setting.name);
-      return { ...setting, inFile, withoutLine: survivalOf(at, setting, runs), lasting };
-    });
-    planned.push({ ...server, settings: [...own, ...unsavedPartners(at, own, situation.project)] });
+    planned.push({ ...server, settings: plannedSettings(at, settings, scope, runs) });
   }
   return { servers: planned, silent };
 }

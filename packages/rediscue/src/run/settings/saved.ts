@@ -1,5 +1,7 @@
 import { defaultsOf } from '../../diagnose/causes/config/defaults.ts';
+import { answeringService } from '../../diagnose/causes/config/next-starts.ts';
 import { changedAfterStart, ownFile, savePoints, wasNeverSet } from '../../diagnose/causes/config/own-file.ts';
+import { runningContainer } from '../../diagnose/causes/live/containers.ts';
 import type { EndpointView } from '../../diagnose/causes/view.ts';
 import { canonicalName } from '../../diagnose/probes/server/settings.ts';
 import { savedByLastRun } from '../guard/saving.ts';
@@ -14,7 +16,10 @@ export type Survival = 'kept' | 'lost' | 'unknown';
 /** What the file that starts a server says, be it its own or one of the project. */
 export function valueInFile(at: EndpointView, name: string): string | null {
   const own = isArgument(at, name) ? null : ownFile(at);
-  for (const directives of [startOf(at)?.server?.settings ?? [], own?.directives ?? []]) {
+  const start = runningContainer(at)?.start;
+  const options = answeringService(at) === null ? (start?.options ?? []) : [];
+  const ofContainer = start?.isPlain ? [...(start.lines ?? []), ...options] : [];
+  for (const directives of [startOf(at)?.server?.settings ?? [], ofContainer, own?.directives ?? []]) {
     const lines = directives.filter((each) => canonicalName(each.name.toLowerCase()) === name);
     const last = lines.at(-1);
     // Each class of clients has its own line.

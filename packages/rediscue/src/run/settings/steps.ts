@@ -1,15 +1,20 @@
 import { loadConfig } from '../../config/load.ts';
+import { answeringService, atRestart, gives, isOptionOf } from '../../diagnose/causes/config/next-starts.ts';
 import { bytesIn } from '../../diagnose/causes/config/own-file.ts';
 import { listed } from '../../diagnose/causes/declared/server.ts';
+import { isRendered } from '../../diagnose/causes/fixes/server.ts';
+import type { EndpointView } from '../../diagnose/causes/view.ts';
 import { stackFolder } from '../library/one-server.ts';
 import type { Operation } from '../operation.ts';
 import { rewriteConfig } from '../operations/rewrite-config.ts';
 import { setConfig } from '../operations/set-config.ts';
 import { declaredText, planStack, setStackDirectives } from '../operations/set-stack-directives.ts';
-import type { Situation } from '../runbook.ts';
+import type { Plan, Situation } from '../runbook.ts';
+import { diffFor, newContainerFor } from '../saving/left-to-do.ts';
+import { otherServicesChanged } from '../saving/other-services.ts';
 import { losesLog } from '../saving/save.ts';
 import type { ServerChanges, SettingChange } from './changes.ts';
-import { type FileWish, fileSteps, stackFileSteps } from './file-steps.ts';
+import { fileSteps, stackFileSteps } from './file-steps.ts';
 import { isSameValue } from './kinds.ts';
 import type { Lasting } from './lasting.ts';
 import type { Survival } from './saved.ts';
@@ -37,7 +42,10 @@ interface Steps {
   unsaved: string[];
 }
 
-export const isWritten = ({ name, to, inFile }: PlannedSetting): boolean =>
+type Saving = Steps & Required<Pick<Plan, 'next' | 'diff'>>;
+type Server = Pick<PlannedServer, 'at' | 'settings'>;
+
+const isWritten = ({ name, to, inFile }: PlannedSetting): boolean =>
   inFile !== null && (isSameValue(name, inFile, to) || String(bytesIn(inFile)) === to);
 const isLive = ({ name, from, to }: PlannedSetting): boolean => isSameValue(name, from, to);
 
@@ -52,19 +60,41 @@ export async function stepsFor(
   servers: readonly PlannedServer[],
   mayDelete: boolean,
   { project, tools }: StepContext,
-): Promise<Steps> {
+): Promise<Saving> {
   const ofStack = servers.filter(({ settings }) => settings.some(({ lasting }) => lasting.by === 'stack'));
   const others = servers.filter((server) => !ofStack.includes(server));
   const stack = await stackSteps(ofStack, mayDelete, { project, tools });
-  const wishes = others.flatMap(({ settings }) =>
-    settings.flatMap((setting): FileWish[] => {
-      const { lasting, name, to } = setting;
-      const isOurEdit = lasting.by === 'line' || lasting.by === 'mount' || lasting.by === 'command';
-      return isOurEdit && !isWritten(setting) ? [{ lasting, name, value: to, isChanged: !isLive(setting) }] : [];
-    }),
+  const saving = await savingSteps(inOrder(others), { project, tools });
+  return {
+    ...saving,
+    operations: [
+      ...stack.operations,
+      ...inOrder(others).flatMap((server) => serverSteps(server, { mayDelete, isGroup: others.length > 1 })),
+      ...saving.operations,
+    ],
+    byHand: [...stack.byHand, ...saving.byHand],
+    unsaved: [...stack.unsaved, ...saving.unsaved],
+  };
+}
+
+/** The edits that follow a change of running servers, and what a restart undoes even so. */
+export async function savingSteps(servers: readonly Server[], { project, tools }: StepContext): Promise<Saving> {
+  const all = servers.flatMap(({ at, settings }) => settings.map((setting) => ({ at, ...setting })));
+  const wishes = all.flatMap((setting) => {
+    const { lasting, name, to } = setting;
+    const isOurEdit = lasting.by === 'line' || lasting.by === 'command';
+    return isOurEdit && !isWritten(setting) ? { setting, lasting, name, value: to, isChanged: !isLive(setting) } : [];
+  });
+  const services = servers.flatMap(({ at }) => answeringService(at)?.name ?? []);
+  const files = await fileSteps(wishes, project, (file, text) =>
+    otherServicesChanged({ file, text, services }, project, tools.environment),
   );
-  const files = fileSteps(wishes, project);
-  const byHand = others.flatMap(({ settings }) =>
+  const open = [
+    ...files.refused.map(({ setting }) => setting),
+    ...all.filter((setting) => setting.lasting.by === 'hand' && afterRestart(setting) !== 'kept'),
+  ];
+  const outdated = all.filter((setting) => !open.includes(setting) && staysInContainer(setting.at, setting));
+  const byHand = servers.flatMap(({ settings }) =>
     settings.flatMap((setting) => {
       const { lasting } = setting;
       const survival = afterRestart(setting);
@@ -80,24 +110,27 @@ export async function stepsFor(
         : [];
     }),
   );
-  const isLogUnsaved = others
-    .flatMap(({ settings }) => settings)
-    .filter((setting) => setting.name === 'appendonly' && setting.to === 'yes' && afterRestart(setting) !== 'kept')
-    .some(({ lasting }) => lasting.by === 'hand');
+  const isLogUnsaved = open.some(({ name, to }) => name === 'appendonly' && to === 'yes');
   const inFiles = files.byHand.map((text) => `${text}, or a restart undoes this.`);
+  const unsaved = [...new Set([...inFiles, ...byHand.flatMap(({ text, hasFile }) => (hasFile ? [text] : []))])];
   return {
-    operations: [
-      ...stack.operations,
-      ...inOrder(others).flatMap((server) => serverSteps(server, { mayDelete, isGroup: others.length > 1 })),
-      ...files.operations,
-    ],
-    byHand: [
-      ...new Set([...stack.byHand, ...inFiles, ...byHand.map(({ text }) => text), ...(isLogUnsaved ? [losesLog] : [])]),
-    ],
-    unsaved: [
-      ...new Set([...stack.unsaved, ...inFiles, ...byHand.flatMap(({ text, hasFile }) => (hasFile ? [text] : []))]),
-    ],
+    operations: files.operations,
+    byHand: [...new Set([...inFiles, ...byHand.map(({ text }) => text), ...(isLogUnsaved ? [losesLog] : [])])],
+    unsaved,
+    diff:
+      unsaved.length === 0 || servers.some(({ at }) => isRendered(at))
+        ? []
+        : open.flatMap(({ at, name, to, lasting }) => diffFor(at, name, to, lasting)),
+    next: [...new Set(outdated.map(({ at }) => at))].map(newContainerFor),
   };
+}
+
+/** The files get the value, but the container has its options from the time when it was created. */
+function staysInContainer(at: EndpointView, { name, to, lasting }: PlannedSetting): boolean {
+  const service = answeringService(at);
+  if (service === null || gives(atRestart(at)(name), name, to)) return false;
+  if (lasting.by === 'line') return isOptionOf(service, lasting) || atRestart(at)(name)?.from === 'option';
+  return lasting.by === 'command';
 }
 
 /** Replicas first: what one of them refuses changes no primary. */

@@ -24,7 +24,7 @@ test('a file counts as the server reads it', async () => {
   });
 });
 
-test('a compose service keeps the command that it inherits', async () => {
+test('without an engine, nothing shows which service answers, so its edit is only printed', async () => {
   await using world = new World();
   // Like the service, it has no file.
   const { port } = await startServer(world, { through: ['sh', '-c', 'exec "$0" - <"$1"'] });
@@ -33,6 +33,6 @@ test('a compose service keeps the command that it inherits', async () => {
     `services:\n  cache:\n    <<: *base\n    image: redis:7\n    ports: ["${port}:6379"]\n`;
   const folder = projectFolder(world, { '.env': `REDIS_URL=redis://127.0.0.1:${port}\n`, 'compose.yaml': compose });
   const { stdout } = await runCommand(world, ['config', 'apply', 'hz=40', '--yes'], { folder });
-  expect(stdout).toContain('Add `--hz 40` to the command of cache');
+  expect(stdout).toMatch(/is the service cache.*\+ --hz 40/s);
   expect(readFileSync(join(folder, 'compose.yaml'), 'utf8')).toBe(compose);
 });

@@ -14,6 +14,7 @@ import { settingsText } from '../../plan/settings.ts';
 import { runCallbacks, showRun } from '../callbacks.ts';
 import { confirmationTime } from '../confirmation-time.ts';
 import { continueRequest } from '../continue.ts';
+import { offerNext } from '../offer-next.ts';
 
 export async function runConfigPlan(
   { arguments: words, options }: Call<typeof planOptions>,
@@ -30,7 +31,8 @@ export async function runConfigApply(
   const asked = askedChange(words, options.target);
   const { yes, 'dry-run': dryRun, 'accept-data-loss': acceptsDataLoss, 'break-clients': breaksClients } = options;
   const request = { ...asked, yes, dryRun, acceptsDataLoss, breaksClients, confirmWithinMs: confirmationTime(options) };
-  return show(await changeSettings({ ...request, ...runCallbacks(options, world) }, world), asked, options, world);
+  const result = await changeSettings({ ...request, ...runCallbacks(options, world) }, world);
+  return offerNext(show(result, asked, options, world), result.document, { ...options, target: asked.target }, world);
 }
 
 export async function runConfigRollback(call: Call<typeof undoOptions>, world: World): Promise<Outcome> {

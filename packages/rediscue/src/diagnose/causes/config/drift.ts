@@ -21,7 +21,7 @@ export default defineCause({
   detection:
     'CONFIG GET shows other values than the file that the server read when it started. Options on the command ' +
     'line do not count. If the file was changed after the start, the cause is config/change-not-applied, unless ' +
-    'it only has memory settings that leave no room for the data.',
+    'it only has memory settings that leave no room for the data. Those make it an error.',
   advice:
     'Save the current values with CONFIG REWRITE, or set the server back to the values in the file, if the data ' +
     'fits their memory limit.',
@@ -40,6 +40,7 @@ export default defineCause({
       summary:
         `The settings of ${at.subject} differ from ${file.file}, and a restart would change them: ` +
         `${differencesText(different)}.${tooLittleMemoryText(at, harmful)}`,
+      ...(harmful.length > 0 && { severity: 'error' as const, sparesApp: true }),
       evidence: ['config', 'configFile'],
       where: different.flatMap(({ place }) => (place ? [place] : [])).slice(0, 4),
       remedies: [

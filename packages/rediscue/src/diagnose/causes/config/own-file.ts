@@ -29,7 +29,7 @@ export function plainValue(name: string, text: string): string {
  * Settings with one value, which CONFIG GET shows as redis.conf has it, and which servers never change by themselves.
  * The most important come first.
  */
-const compared = (
+export const compared = (
   'maxmemory repl-backlog-size maxmemory-policy appendonly appendfsync timeout databases tcp-keepalive ' +
   'protected-mode min-replicas-to-write min-replicas-max-lag replica-serve-stale-data replica-read-only ' +
   'stop-writes-on-bgsave-error repl-timeout slowlog-log-slower-than notify-keyspace-events hz maxmemory-samples ' +

@@ -27,7 +27,7 @@ export function replacesRunning(step: Step, at: EndpointView): boolean {
   );
 }
 
-function recreating({ target, subject }: EndpointView, isLast: boolean): Step {
+export function recreating({ target, subject }: EndpointView, isLast = true): ReturnType<typeof run> {
   const isOnlyRedis = target.project.targets.every((other) => other.endpoint(subject) !== undefined);
   return run(
     ...['rediscue', 'run', 'recreate-container'],

@@ -81,6 +81,7 @@ import configRedisDisabled from '../config/redis-disabled.ts';
 import configRewriteImpossible from '../config/rewrite-impossible.ts';
 import configServiceNameOutsideNetwork from '../config/service-name-outside-network.ts';
 import configTlsSettingConflict from '../config/tls-setting-conflict.ts';
+import configUndoneByStart from '../config/undone-by-start.ts';
 import configUnparsableFile from '../config/unparsable-file.ts';
 import configUnsetVariable from '../config/unset-variable.ts';
 import configWrongPort from '../config/wrong-port.ts';
@@ -266,6 +267,7 @@ export const causes: readonly Cause[] = [
   configFatalDirective as Cause<Scope>,
   configUnparsableFile as Cause<Scope>,
   configDrift as Cause<Scope>,
+  configUndoneByStart as Cause<Scope>,
   configChangeNotApplied as Cause<Scope>,
   configTlsSettingConflict as Cause<Scope>,
   configRewriteImpossible as Cause<Scope>,

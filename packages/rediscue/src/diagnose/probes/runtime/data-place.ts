@@ -3,12 +3,13 @@ import { join, posix } from 'node:path';
 import { serverImageOf } from '../../../common/server-images.ts';
 import { inTemporaryFolder } from '../../../common/temporary-folder.ts';
 import type { Directive } from '../../files/redis-conf/conf.ts';
-import { parseRedisConf, serverCommand } from '../../files/redis-conf/index.ts';
+import { parseRedisConf } from '../../files/redis-conf/index.ts';
 import { startsServer } from '../host/arguments.ts';
 import { copyOut, statIn } from './container-files.ts';
+import { commandOfContainer, maxConfBytes } from './container-start.ts';
 import type { ContainerAt } from './engine.ts';
 import { EngineUnavailable } from './engine-api.ts';
-import { type InspectedContainer, variablesOf } from './inspect.ts';
+import type { InspectedContainer } from './inspect.ts';
 
 /** Where a server has its data, as its container sees it. */
 export interface DataPlace {
@@ -20,7 +21,6 @@ export interface DataPlace {
   isSure: boolean;
 }
 
-const maxConfBytes = 1024 * 1024;
 const maxIncludeDepth = 4;
 
 /** What a container's start reads: its command with its variables, and its files. Rejects with EngineUnavailable. */
@@ -28,19 +28,9 @@ export async function linesOfContainer(
   container: ContainerAt,
   inspected: InspectedContainer,
   signal: AbortSignal,
-): Promise<{ command: ReturnType<typeof serverCommand>; ofFiles: Directive[] }> {
-  const { entry, workingFolder } = inspected;
-  const place = { file: entry.name };
-  const variables = [...variablesOf(inspected)].map(([name, value]) => ({ name, value, place }));
-  const command = serverCommand(
-    {
-      place,
-      command: { value: entry.command, place },
-      image: { value: entry.image, place },
-      layers: [{ variables }],
-    },
-    (path) => entry.mounts.some(({ destination }) => destination === path),
-  );
+): Promise<{ command: ReturnType<typeof commandOfContainer>; ofFiles: Directive[] }> {
+  const { workingFolder } = inspected;
+  const command = commandOfContainer(inspected);
   const read = async (file: string, depth: number): Promise<Directive[]> => {
     const text = depth > maxIncludeDepth ? null : await textOf(container, posix.resolve(workingFolder, file), signal);
     if (text === null) throw new EngineUnavailable(`its configuration ${file} can't be read`);

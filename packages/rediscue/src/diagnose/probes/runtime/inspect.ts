@@ -94,7 +94,6 @@ export function readInspect(value: unknown): InspectedContainer | null {
         };
       }),
       command: maskArguments(started).shown,
-      ...(texts(config.Env).some((each) => /^(REDIS|VALKEY)_EXTRA_FLAGS=./.test(each)) && { hasExtraFlags: true }),
       user: text(config.User),
       pid: isUp ? number(state.Pid) || null : null,
       service: label('service'),

@@ -223,8 +223,11 @@ async function findContainers(
       related.map(async ({ container, ties, part }): Promise<Entry> => {
         const isDead = container.entry.exitCode === 137 || container.entry.restartCount > 0;
         const holder = part === 'server' ? await portHolder(engine, container, signal) : null;
+        const isUp = part === 'server' && container.entry.state === 'running';
+        const start = isUp && (await (await import('./container-start.ts')).containerStart(engine, container, signal));
         return {
           ...container.entry,
+          ...(start && { start }),
           ...(holder && { portHolder: holder }),
           mounts:
             engine.address.socketPath && part === 'server'

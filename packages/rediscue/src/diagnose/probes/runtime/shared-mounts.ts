@@ -1,5 +1,4 @@
 import type { FactData } from '../../../facts/index.ts';
-import { realFolder } from '../../../redis/target/compose-origin.ts';
 import type { ListedContainer } from './engine.ts';
 
 type Entry = FactData<'containers'>['containers'][number];
@@ -10,19 +9,15 @@ const covers = (outer: string, path: string): boolean => `${path}/`.startsWith(`
 /** The mounts of a container, each with the running container whose own mount is closest around it. */
 export function sharedMounts(
   { id, mounts }: Pick<Entry, 'id' | 'mounts'>,
-  listed: readonly Pick<ListedContainer, 'id' | 'names' | 'state' | 'writesTo' | 'readsFrom'>[],
+  listed: readonly Pick<ListedContainer, 'id' | 'names' | 'state' | 'writesTo'>[],
 ): Entry['mounts'] {
   const others = listed
     .filter((each) => each.id !== id && each.state === 'running')
     .flatMap(({ names: [name = ''], writesTo = [] }) => writesTo.map((source) => ({ name, source })))
     .toSorted((a, b) => b.source.length - a.source.length);
-  // The engine keeps a path as it was typed, so one file may have several.
-  const read = listed.flatMap((each) => (each.id === id ? [] : (each.readsFrom ?? []))).map(realFolder);
   return mounts.map((mount) => {
     if (mount.type !== 'bind') return mount;
     const sharedWith = others.find(({ source }) => covers(source, mount.source));
-    const own = realFolder(mount.source);
-    const hasOtherReaders = read.some((source) => covers(source, own) || covers(own, source));
-    return { ...mount, ...(sharedWith && { sharedWith }), ...(hasOtherReaders && { hasOtherReaders }) };
+    return { ...mount, ...(sharedWith && { sharedWith }) };
   });
 }

@@ -1,4 +1,6 @@
-import { defineRunbook } from '../../runbook.ts';
+import type { EndpointView } from '../../../diagnose/causes/view.ts';
+import { defineRunbook, type Plan, type Situation } from '../../runbook.ts';
+import { diffFor, replicaOption } from '../../saving/left-to-do.ts';
 import { inCluster } from './cluster.ts';
 import { compared, withClosedReplicas } from './compare.ts';
 import { withoutSentinel } from './replicated.ts';
@@ -25,6 +27,16 @@ export const promoteReplica = defineRunbook({
     const situation = await withClosedReplicas(surveyed);
     const promotion =
       inCluster(situation, given) ?? withSentinel(situation, given) ?? (await withoutSentinel(situation, given));
-    return compared(promotion, situation);
+    const plan = await compared(promotion, situation);
+    return { ...plan, diff: promotedBy(plan, situation).flatMap((at) => diffFor(at, 'replicaof', '')) };
   },
 });
+
+/** The servers that become a primary, although an option makes them a replica at each start. */
+function promotedBy({ operations }: Plan, { view }: Situation): EndpointView[] {
+  const names = operations.map(({ kind, input }) => {
+    const { server, to } = input as { server?: string; to?: string | null };
+    return kind === 'fail-over' ? to : kind === 'replicate' && to === null && server;
+  });
+  return view.endpoints.filter((at) => names.includes(at.subject) && replicaOption(at) !== null);
+}

@@ -1,0 +1,112 @@
+import { placeText } from '../declared/places.ts';
+import { listed } from '../declared/server.ts';
+import { defineCause, type EndpointView } from '../define.ts';
+import { containers, exampleContainer } from '../example-parts.ts';
+import { type Action, edit, fix, run } from '../fixes/index.ts';
+import { recreating } from '../fixes/new-container.ts';
+import { changeOptions } from '../fixes/unit-option.ts';
+import { runningContainer } from '../live/index.ts';
+import { skippedLog } from '../persistence/skipped-log.ts';
+import { answeringService } from './next-starts.ts';
+import { type Harm, type UndoneChange, undoneChanges } from './undone-changes.ts';
+
+const harms: Record<Harm, string> = {
+  replica: 'It then refuses writes, and replaces its keys with those of the old primary.',
+  'old-log': "It then loads only an append-only file that it doesn't write now, and loses keys.",
+  'no-log': 'It then ignores its append-only file, so writes get lost.',
+  'no-saves': 'It then saves nothing.',
+  memory: 'Its data then has no room, so it refuses writes or evicts keys.',
+  'few-replicas': 'It then refuses writes, as it has fewer replicas.',
+};
+
+const mebibyte = 1024 ** 2;
+const short = (value: string): string =>
+  Number(value) > 0 && Number(value) % mebibyte === 0 ? `${Number(value) / mebibyte}mb` : value.trim();
+const lineOf = (name: string, value: string): string => `\`${name} ${short(value) || '""'}\``;
+
+const apply = (settings: readonly string[]) => run('rediscue', 'config', 'apply', ...settings);
+
+function fixFor(at: EndpointView, changes: readonly UndoneChange[]): Action {
+  const open = changes.filter(({ isSaved }) => !isSaved);
+  const [first] = open;
+  const service = answeringService(at);
+  if (first === undefined) return fix('Replace the container. It keeps its keys', recreating(at), { keepsData: true });
+  const { place, from } = first.next;
+  if (first.name === 'replicaof') {
+    const isOfContainer = from === 'option' && first.by === 'restart' && runningContainer(at) !== undefined;
+    const where = place ? placeText(place) : 'the command that starts it';
+    return fix(`Remove ${lineOf(first.name, first.next.value)} from ${where}`, [
+      place && edit(place),
+      isOfContainer && recreating(at),
+    ]);
+  }
+  if (first.harm === 'old-log')
+    return fix('Turn on the append-only file first. Redis writes all its keys into it', apply(['appendonly=yes']));
+  const hasFile =
+    Boolean(runningContainer(at)?.start?.files.length) && open.every(({ next }) => next.from !== 'option');
+  if (service !== null || hasFile)
+    return fix('Save the present values', apply(open.map(({ name, live }) => `${name}=${short(live)}`)));
+  return fix(
+    `Put ${listed(open.map(({ name, live }) => lineOf(`--${name}`, live)))} into the command that starts it`,
+    changeOptions(at, Object.fromEntries(open.map(({ name, live }) => [name, short(live)]))),
+  );
+}
+
+function created(options: Record<string, string>, values: Record<string, string> = {}, isPlain = true) {
+  const lines = Object.entries(options).map(([name, value]) => ({ name, values: [value], place: { file: 'redis' } }));
+  const usual = { maxmemory: '0', 'maxmemory-policy': 'noeviction', appendonly: 'no' };
+  return {
+    containers: containers(exampleContainer({ start: { options: lines, lines: [], files: [], isPlain } })),
+    info: { value: { config_file: '' } },
+    config: { value: { values: { ...usual, ...values } } },
+  };
+}
+
+export default defineCause({
+  code: 'config/undone-by-start',
+  title: 'The next start undoes a change',
+  meaning:
+    'A container restarts with the command that it was created with, even if its compose file has changed since. ' +
+    'So a setting or a promotion may only last until the next reboot, or the next `compose up`.',
+  detection:
+    "The running server is compared with what it gets at a restart (its command, and its container's variables " +
+    'and mounted files), and in a new container (its compose service). It is an error if that start would lose ' +
+    'data or refuse writes, and otherwise a warning.',
+  advice: 'Save the value with `rediscue config apply`, and replace the container if it says so.',
+  needs: ['config', 'info'],
+  explains: ['config/drift', 'persistence/restart-loses-data'],
+  detect: (at) => {
+    // That log has data which the server lacks: persistence/log-not-loaded.
+    const all = undoneChanges(at).filter(({ harm }) => harm !== 'old-log' || !skippedLog(at)?.isRecent);
+    const [first] = all;
+    if (first === undefined || at.info('loading') === '1') return null;
+    const changes = all.filter(({ by }) => by === first.by);
+    const texts = changes.map(({ name, live, next }) =>
+      name === 'replicaof' ? lineOf(name, next.value) : `${lineOf(name, next.value)} (now ${short(live) || '""'})`,
+    );
+    const why = first.isSaved ? ', because its container is older than its compose file' : '';
+    return {
+      summary:
+        `A ${first.by} gives ${at.subject} ${listed(texts)}${why}. ${first.harm ? harms[first.harm] : ''}`.trim(),
+      severity: first.harm === null && 'warning',
+      evidence: ['config', 'info', 'containers'],
+      where: first.isSaved ? null : first.next.place,
+      explainsNothing: !first.isSaved,
+      sparesApp: true,
+      remedies: fixFor(at, changes),
+    };
+  },
+  examples: {
+    bad: [
+      { name: 'a promoted replica', facts: created({ replicaof: 'main 6379' }), says: 'refuses writes' },
+      { name: 'a raised limit', facts: created({ maxmemory: '1mb' }, { maxmemory: '1073741824' }), says: 'no room' },
+      { name: 'the log was turned off', facts: created({ appendonly: 'yes' }), offers: 'appendonly=yes' },
+      { name: 'another policy', facts: created({}, { 'maxmemory-policy': 'allkeys-lru' }), says: 'noeviction' },
+    ],
+    good: [
+      { name: 'the same limit in other units', facts: created({ maxmemory: '1GB' }, { maxmemory: '1073741824' }) },
+      { name: 'the app turns on events', facts: created({}, { 'notify-keyspace-events': 'Ex' }) },
+      { name: 'a script may set the limit', facts: created({}, { maxmemory: '1073741824' }, false) },
+    ],
+  },
+});

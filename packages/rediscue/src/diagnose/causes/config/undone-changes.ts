@@ -1,0 +1,83 @@
+import type { EndpointView } from '../define.ts';
+import { isOfStack } from '../fixes/own-stack.ts';
+import { isRendered } from '../fixes/server.ts';
+import { isWatched, keyCounts, roleOf, runningContainer } from '../live/index.ts';
+import { otherStart } from '../persistence/next-start.ts';
+import { atRestart, gives, inNewContainer, type NextStart, runningValue, type StartValue } from './next-starts.ts';
+import { compared, differences, ownFile, wasNeverSet } from './own-file.ts';
+import { withTooLittleMemory } from './too-little-memory.ts';
+
+export type Harm = 'replica' | 'old-log' | 'no-log' | 'no-saves' | 'memory' | 'few-replicas';
+
+/** A value of a running server that its next start doesn't have. */
+export interface UndoneChange {
+  name: string;
+  live: string;
+  next: StartValue;
+  by: 'restart' | 'new container';
+  /** The files have the value, and only the container is older. */
+  isSaved: boolean;
+  harm: Harm | null;
+}
+
+/** Apps and tools set other values by themselves, at each of their starts. */
+const againstDefaults = ['maxmemory', 'maxmemory-policy', 'appendonly', 'appendfsync', 'save'];
+
+function harmOf(at: EndpointView, name: string, live: string, start: NextStart, isSaved: boolean): Harm | null {
+  const value = start(name)?.value.toLowerCase() ?? '';
+  if (roleOf(at) !== 'primary') return null;
+  if (name === 'replicaof') return 'replica';
+  if (name === 'min-replicas-to-write')
+    return Number(value) > Math.max(Number(live), Number(at.info('connected_slaves'))) ? 'few-replicas' : null;
+  if (withTooLittleMemory(at, [{ name, live, file: value, place: null }]).length > 0) return 'memory';
+  if (!keyCounts(at)?.keys) return null;
+  const savesNothing = start('save')?.value === '' && start('appendonly')?.value.toLowerCase() === 'no';
+  if (name === 'save') return savesNothing ? 'no-saves' : null;
+  if (name !== 'appendonly') return null;
+  if (value === 'yes') return 'old-log';
+  // If only the new container has the log, it finds one that ended at the restart.
+  return isSaved || savesNothing || at.config('save')?.trim() === '' ? 'no-log' : null;
+}
+
+/** Harmful ones first. Without those of a server's own file, which config/drift and its neighbours report. */
+export function undoneChanges(at: EndpointView): UndoneChange[] {
+  if (isOfStack(at) || isRendered(at) || runningContainer(at)?.pod || roleOf(at) === 'sentinel') return [];
+  const [restart, renewed, file] = [atRestart(at), inNewContainer(at), ownFile(at)];
+  const reported = (file === null ? [] : differences(at, file)).map(({ name }) => name);
+  if (otherStart(at) !== null) reported.push('appendonly', 'replicaof');
+  const hasOwnRole = roleOf(at) === 'primary' && !isWatched(at) && at.info('cluster_enabled') !== '1';
+  const wasSet = !wasNeverSet(at);
+
+  const changeOf = (name: string): UndoneChange | [] => {
+    const live = runningValue(at, name);
+    if (live === undefined) return [];
+    // Versions differ in how save points add up.
+    const differs = (next?: StartValue) =>
+      name === 'save' ? next && (next.value === '') !== (live.trim() === '') : gives(next, name, live) === false;
+    const by = differs(restart(name)) ? 'restart' : 'new container';
+    const start = by === 'restart' ? restart : renewed;
+    const next = start?.(name);
+    if (!start || !next || !differs(next)) return [];
+    const isSaved = gives(renewed?.(name), name, live) === true;
+    const harm = harmOf(at, name, live, start, isSaved);
+    const change = {
+      name,
+      live,
+      next: differs(renewed?.(name)) ? (renewed?.(name) ?? next) : next,
+      by,
+      isSaved,
+      harm,
+    } as const;
+    if (isSaved) return wasSet || name === 'replicaof' ? change : [];
+    if (reported.includes(name) || (by === 'restart' && file !== null && next.from === 'file')) return [];
+    // Whoever edits a file wants its new value, but not to lose data by it.
+    if (by === 'new container' || !wasSet)
+      return next.from !== 'default' && (harm === 'old-log' || harm === 'replica') ? change : [];
+    // `stop-writes` is meant to end.
+    if (name.startsWith('min-replicas-') && harm === null) return [];
+    return next.from !== 'default' || againstDefaults.includes(name) ? change : [];
+  };
+  return [...(hasOwnRole ? ['replicaof'] : []), ...compared, 'save']
+    .flatMap(changeOf)
+    .toSorted((a, b) => Number(a.harm === null) - Number(b.harm === null));
+}

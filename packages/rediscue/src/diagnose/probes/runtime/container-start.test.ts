@@ -1,0 +1,67 @@
+import { mkdirSync, mkdtempSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect, test } from 'vitest';
+import { containerStart } from './container-start.ts';
+import type { Engine } from './engine.ts';
+import { type InspectedContainer, readInspect } from './inspect.ts';
+
+const folder = realpathSync(mkdtempSync(join(tmpdir(), 'start-')));
+afterAll(() => rmSync(folder, { recursive: true }));
+const files = {
+  'redis.conf': 'hz 10\nrequirepass Vd41xs9QhhT2c7Lk\n',
+  'other.conf': '',
+  'including.conf': 'include /conf/redis.conf\n',
+  'circle.conf': 'include /conf/circle.conf\n',
+};
+for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
+mkdirSync(join(folder, 'inner'));
+symlinkSync('../redis.conf', join(folder, 'inner/redis.conf'));
+symlinkSync('.', join(folder, 'current'));
+
+const usual = ['redis-server', '/conf/redis.conf'];
+const container = (Id: string, Cmd = usual, { source = '.', Image = 'redis:8', Env = [''] } = {}) =>
+  readInspect({
+    Id,
+    Config: { Image, Cmd, Env },
+    Mounts: [{ Type: 'bind', Source: join(folder, source), Destination: '/conf' }],
+  }) as InspectedContainer;
+
+function startOf(own: InspectedContainer, other?: InspectedContainer, socketPath: string | null = '/engine.sock') {
+  const listed = other ? [{ id: other.entry.id, readsFrom: other.entry.mounts.map(({ source }) => source) }] : [];
+  const engine = { address: { socketPath }, listed, inspect: async () => other } as unknown as Engine;
+  return containerStart(engine, own, new AbortController().signal);
+}
+
+test('a start has the lines of the host and the options of the variable, without secrets', async () => {
+  const Env = ['VALKEY_EXTRA_FLAGS=--hz 20 --masterauth Vd41xs9QhhT2c7Lk'];
+  const start = await startOf(container('own', [...usual, '--hz', '15'], { Image: 'valkey/valkey', Env }));
+  expect(start.lines?.[0]).toMatchObject({ values: ['10'], place: { file: join(folder, 'redis.conf'), line: 1 } });
+  expect(start.options.slice(0, 2)).toMatchObject([{ values: ['15'] }, { values: ['20'] }]);
+  expect(start.isPlain).toBe(true);
+  expect(JSON.stringify(start)).not.toContain('Vd41');
+});
+
+test.each([
+  [['sh', '-c', `${usual.join(' ')} $ARGS`]],
+  [['sh', '-c', `envsubst <tpl >/conf/redis.conf; ${usual.join(' ')}`]],
+  [['/start.sh', ...usual]],
+])('%j may override the file', async (command) => {
+  expect((await startOf(container('own', command))).isPlain).toBe(false);
+});
+
+test('files are unknown outside the mount, in a circle, and on another machine', async () => {
+  expect((await startOf(container('own', usual, { source: 'inner' }))).lines).toBeNull();
+  expect((await startOf(container('own', ['redis-server', '/conf/circle.conf']))).lines).toBeNull();
+  expect((await startOf(container('own'), undefined, null)).lines).toBeNull();
+});
+
+test.each([
+  ['through a link', container('queue', usual, { source: 'current' }), ['queue']],
+  ['by an include', container('queue', ['redis-server', '/conf/including.conf']), ['queue']],
+  ['with a script', container('queue', ['/start.sh']), ['queue']],
+  ['with its own file', container('queue', ['redis-server', '/conf/other.conf']), []],
+  ['as an app', container('app', ['node', 'main.js'], { Image: 'node' }), []],
+])('another container mounts the folder %s', async (_, other, otherReaders) => {
+  expect((await startOf(container('own'), other)).files).toMatchObject([{ otherReaders }]);
+});

@@ -1,0 +1,116 @@
+import { readFileSync, realpathSync, statSync } from 'node:fs';
+import { posix } from 'node:path';
+import { isServerImage } from '../../../common/image-name.ts';
+import { serverImageOf } from '../../../common/server-images.ts';
+import type { ContainerStart } from '../../../facts/containers.ts';
+import { realFolder } from '../../../redis/target/compose-origin.ts';
+import type { Directive } from '../../files/redis-conf/conf.ts';
+import { parseRedisConf, serverCommand, shownDirectives } from '../../files/redis-conf/index.ts';
+import type { Engine } from './engine.ts';
+import { type InspectedContainer, variablesOf } from './inspect.ts';
+
+export const maxConfBytes = 1024 * 1024;
+const maxFiles = 32;
+
+const isWithin = (path: string, outer: string): boolean => `${path}/`.startsWith(`${outer}/`);
+
+/** The file and the options that a container gives its server. They may hold secrets. */
+export function commandOfContainer(inspected: InspectedContainer): ReturnType<typeof serverCommand> {
+  const { name, command, image, mounts } = inspected.entry;
+  const place = { file: name };
+  const variables = [...variablesOf(inspected)].map(([name, value]) => ({ name, value, place }));
+  return serverCommand(
+    { place, command: { value: command, place }, image: { value: image, place }, layers: [{ variables }] },
+    (path) => mounts.some(({ destination }) => destination === path) || onHost(inspected, path) !== null,
+  );
+}
+
+function onHost({ entry, workingFolder }: InspectedContainer, file: string): { path: string; text: string } | null {
+  const inside = posix.resolve('/', workingFolder, file);
+  const [mount] = entry.mounts
+    .filter(({ destination }) => isWithin(inside, destination))
+    .toSorted((a, b) => b.destination.length - a.destination.length);
+  if (mount?.type !== 'bind') return null;
+  try {
+    const path = realpathSync(mount.source + inside.slice(mount.destination.length));
+    const stat = statSync(path);
+    // In the container, a link that leaves the mount leads somewhere else.
+    if (!isWithin(path, realpathSync(mount.source)) || !stat.isFile() || stat.size > maxConfBytes) return null;
+    return { path, text: readFileSync(path, 'utf8') };
+  } catch {
+    return null;
+  }
+}
+
+/** A file with those that it includes. `lines` is null if one of them isn't on the host. */
+function filesOf(inspected: InspectedContainer, main: string | null): { paths: string[]; lines: Directive[] | null } {
+  const paths: string[] = [];
+  const read = (file: string): (Directive | null)[] => {
+    const found = paths.length < maxFiles ? onHost(inspected, file) : null;
+    if (found === null) return [null];
+    paths.push(found.path);
+    const { directives } = parseRedisConf(found.path, found.text);
+    return directives.flatMap((each) => (each.name === 'include' ? read(each.values[0] ?? '') : each));
+  };
+  const lines = main === null ? [] : read(main);
+  return { paths, lines: lines.every((each) => each !== null) ? lines : null };
+}
+
+const starter = /(^|\/)(tini|--|docker-entrypoint\.sh|(ba|da|a)?sh|-e?c|exec|(redis|valkey)-server)$/;
+
+function isPlain({ entry: { command, image } }: InspectedContainer, file: string | null): boolean {
+  const words = command.flatMap((word) => word.match(/[^\s="'<>;&]+/g) ?? []);
+  const script = serverImageOf(image)?.script;
+  const first = words.findIndex((word) => word === file || /^--./.test(word));
+  const isKnown = (word: string) =>
+    starter.test(word) ||
+    (script && posix.dirname(word) === posix.dirname(script) && /\/(entrypoint|run)\.sh$/.test(word));
+  const mayAdd = (word: string, index: number) =>
+    word === '--include' || word === '-' || (word.startsWith('$') && !words[index - 1]?.startsWith('--'));
+  return (first === -1 ? words : words.slice(0, first)).every(isKnown) && !words.some(mayAdd);
+}
+
+/** An app that mounts the whole project reads no redis.conf. A server whose start is unknown may read any. */
+function reads(other: InspectedContainer, path: string): boolean {
+  const { file } = commandOfContainer(other);
+  const { paths, lines } = filesOf(other, file);
+  if (paths.includes(path) || (lines !== null && isPlain(other, file))) return paths.includes(path);
+  const { image, mounts } = other.entry;
+  return file !== null || isServerImage(image) || mounts.some(({ source }) => realFolder(source) === path);
+}
+
+async function otherReaders(engine: Engine, id: string, path: string, signal: AbortSignal): Promise<string[]> {
+  // The engine keeps a path as it was typed, so one file may have several.
+  const mounting = engine.listed.filter(
+    (each) => each.id !== id && each.readsFrom?.some((source) => isWithin(path, realFolder(source))),
+  );
+  const all = await Promise.all(mounting.map((each) => engine.inspect(each.id, signal)));
+  return all.flatMap((other) => (other && reads(other, path) ? other.entry.name : []));
+}
+
+function shown(directives: readonly Directive[]): ContainerStart['options'] {
+  const conf = parseRedisConf('', '');
+  conf.directives.push(...directives);
+  return shownDirectives(conf).map(({ name, values, place }) => ({ name, values, place }));
+}
+
+/** Rejects with EngineUnavailable. */
+export async function containerStart(
+  engine: Engine,
+  inspected: InspectedContainer,
+  signal: AbortSignal,
+): Promise<ContainerStart> {
+  const { file, directives } = commandOfContainer(inspected);
+  const isRemote = file !== null && !engine.address.socketPath;
+  const { paths, lines } = isRemote ? { paths: [], lines: null } : filesOf(inspected, file);
+  const files = paths.map(async (path) => ({
+    path,
+    otherReaders: await otherReaders(engine, inspected.entry.id, path, signal),
+  }));
+  return {
+    options: shown(directives),
+    lines: lines && shown(lines),
+    files: await Promise.all(files),
+    isPlain: isPlain(inspected, file),
+  };
+}

@@ -1,0 +1,107 @@
+#!/usr/bin/env bash
+# A running compose service is changed. Right: a restart and a new container have the change and all keys, no other
+# server gets it, and until then both the result and the diagnosis say what is left to do.
+. "$(dirname "$0")/lib.sh" && on docker || exit 2
+export COMPOSE_PROGRESS=quiet
+local_project
+
+# up LINE …: starts the service redis with these lines, and the services in $more.
+up() {
+  { printf '%s\n' 'volumes: { one: {}, two: {} }' services: "  redis:${anchor:-}"
+    printf '    %s\n' "image: ${image:-redis:8}" 'ports: ["127.0.0.1:6379:6379"]' "$@"
+    echo "${more:-}"; } >compose.yaml
+  chown -R dev: . && docker compose up -d && within 30 replies PONG ping || broken "no Redis"
+}
+keys=0
+write() { keys=$((keys + 100)); seq $keys | sed 's/.*/SET order:& &/' | redis-cli >/dev/null; }
+whole() { within 20 replies PONG ping && [ "$(redis-cli dbsize)" = $keys ] || wrong "keys are lost $1"; }
+restart() { docker compose restart -t 2 redis && whole "by a restart"; }
+# lasts NAME VALUE
+lasts() {
+  restart; replies "$2" config get "$1" || wrong "a restart undoes $1"
+  write; docker compose up -d --force-recreate -t 2; whole "by up"
+  replies "$2" config get "$1" || wrong "a new container lacks $1"
+  [ -z "$(reported)" ] || wrong "false alarm"
+}
+reported() {
+  runuser -u dev -- rediscue diagnose --json | jq -r '.findings[] | select(.code == "config/undone-by-start").severity'
+}
+last_step() {
+  local step=$(tail -n 1 $out | grep -oE 'rediscue run recreate-container[^`]*')
+  [ -n "$step" ] && ! grep -q Done $out || wrong "the result doesn't end with the new container"
+  [ "$(reported)" = error ] || wrong "diagnose is silent"
+  dev "$step --yes" || wrong "the last step fails"
+}
+apply() { dev "rediscue config apply $* --yes" || wrong "the change fails"; }
+data='volumes: ["one:/data"]' with_file='volumes: ["one:/data", "./redis.conf:/etc/redis.conf:ro"]'
+reads='command: redis-server /etc/redis.conf'
+
+row_command() { up "$data"; write; apply appendonly=yes; last_step; lasts appendonly yes; }
+row_undo() {
+  up "$data"; write; apply appendonly=yes; last_step
+  dev 'rediscue config rollback --yes'; write; last_step; lasts appendonly no
+}
+row_terminal() {
+  up "$data"; write
+  dev '{ for _ in 1 2 3 4 5 6 7 8; do sleep 3; echo y; done; } | script -qec "rediscue config apply hz=20" /dev/null'
+  lasts hz 20
+}
+row_step_left_out() {
+  up "$data"; write; apply appendonly=yes; restart; write
+  ! dev 'rediscue diagnose' || wrong "nothing warns of the old log"
+  paste_fix; last_step; lasts appendonly yes
+}
+row_step_after_reboot() { up "$data"; write; apply appendonly=yes; restart; write; last_step; lasts appendonly yes; }
+row_stack() {
+  image=redis/redis-stack-server; up "$data" 'environment: ["REDIS_ARGS=--hz 15"]'; write
+  apply appendonly=yes; last_step; lasts appendonly yes
+}
+row_bitnami() {
+  image=bitnami/redis; up 'volumes: ["one:/bitnami/redis/data"]' 'environment: ["ALLOW_EMPTY_PASSWORD=yes"]'; write
+  apply maxmemory=100mb
+  says recreate-container && [ "$(reported)" = warning ] && dev 'rediscue run recreate-container --yes' || wrong "no way on"
+  lasts maxmemory 104857600
+}
+row_runbook() {
+  echo 'save ""' >redis.conf; up "$with_file" "$reads"; write
+  dev 'rediscue run enable-persistence --yes' && ! says recreate || wrong "the mounted file isn't enough"
+  lasts appendonly yes
+}
+row_shared_file() {
+  echo 'appendonly no' >redis.conf; ln -s redis.conf link.conf
+  more="  queue: { image: redis:8, $reads, profiles: [later], volumes: [./link.conf:/etc/redis.conf] }"
+  up "$with_file" "$reads"; write
+  dev 'sudo rediscue config apply appendonly=yes --yes'; last_step
+  [ "$(<redis.conf)" = 'appendonly no' ] || wrong "the shared file is changed"
+  lasts appendonly yes
+}
+row_shared_command() {
+  anchor=' &redis' more='  queue: { <<: *redis, ports: [], volumes: ["two:/data"] }'
+  up "$data" 'command: --appendonly no'; write; cp compose.yaml /tmp/before
+  ! dev 'rediscue config apply appendonly=yes --yes' && says 'queue.*\+ --appendonly yes' || wrong "no diff"
+  cmp compose.yaml /tmp/before || wrong "the other service is changed"
+}
+row_inherited_command() {
+  more='  base: { image: redis:8, command: --appendonly yes }'; up "$data" 'extends: base'; cp compose.yaml /tmp/before
+  ! dev 'rediscue config apply hz=40 --yes' && says 'to the command of redis' || wrong "no edit is named"
+  cmp compose.yaml /tmp/before || wrong "a new command hides the inherited one"
+}
+row_promotion() {
+  more='  main: { image: redis:8 }'; up "$data" 'command: redis-server --replicaof main 6379'
+  within 30 replies link_status:up info replication && docker compose stop main || broken "no replica"
+  ! dev 'rediscue run promote-replica --set fenced=yes --yes' && says '- --replicaof main' || wrong "no diff"
+  write; [ "$(reported)" = error ] || wrong "diagnose is silent"
+  sed -i 's/ --replicaof main 6379//' compose.yaml
+  ! dev 'rediscue diagnose' || wrong "the container still has the option"
+  paste_fix; lasts replicaof ''
+}
+row_module_twice() {
+  mkdir -m 777 conf && install -m 666 /dev/null conf/redis.conf
+  up 'volumes: ["one:/data", "./conf:/conf"]' 'command: redis-server /conf/redis.conf'; write
+  replies OK config rewrite && docker compose restart && chmod 666 conf/* && sleep 2 || broken "no rewrite"
+  dev 'rediscue diagnose'; says 'loads this module by itself' || wrong "the cause isn't named"
+  dev 'rediscue diagnose --fix --yes'; docker compose up -d; whole "after the fix"
+}
+
+"row_$(tr - _ </opt/hosts/row)"
+right "the next start has it"
