@@ -36,3 +36,13 @@ export function wayOnIn(refusal: string, command: string): string[] {
   const own = lines.findIndex(isRediscue);
   return own === -1 ? lines : lines.slice(0, Math.max(1, own));
 }
+
+/** The commands with which a result ends, if the change doesn't last without them. */
+export function lastStepsIn(result: string): string[] {
+  const steps = result.matchAll(/To keep [^:\n]* after a restart:((?:\s+rediscue .+)+)/g);
+  return [...steps].flatMap(([, lines = '']) => lines.trim().split(/\n\s*/));
+}
+
+/** The undo of each run that these results name, the newest first. A new container needs none. */
+export const undosIn = (results: string): string[] =>
+  [...new Set(results.match(/(?<=Undo it: +rediscue )undo (?!recreate-container).+/g))].toReversed();

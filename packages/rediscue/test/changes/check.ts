@@ -2,6 +2,7 @@ import { World } from '../../../../testbed/index.ts';
 import { App } from './app.ts';
 import { within } from './connect.ts';
 import { Judge } from './judge.ts';
+import { startNeighbour } from './neighbour.ts';
 import { Operator } from './operator.ts';
 import { Outcome } from './outcome.ts';
 import type { Stage } from './stage.ts';
@@ -45,6 +46,8 @@ async function play(trial: Trial, stage: Stage, app: App, terminal: Terminal, ou
   const operator = new Operator(trial, stage, app, terminal, outcome);
   const judge = new Judge(trial, stage, app, terminal, outcome);
   await prepare(trial, app, operator.props);
+  // It starts after the scene's own edits of the files.
+  const checkNeighbour = await startNeighbour(stage, outcome);
   await judge.afterSetUp();
   await scene.outage?.(operator.props);
   app.start();
@@ -52,6 +55,7 @@ async function play(trial: Trial, stage: Stage, app: App, terminal: Terminal, ou
   const change = await operator.change();
   judge.expectNoFalseAlarm(change);
   await scene.afterwards?.(operator.props);
+  await checkNeighbour?.();
   if (traits && scene.outage && !(await judge.isOutageOver(change))) return;
   const changed = await judge.afterChange(change);
   if (changed !== null && (restartsFirst || undo === null)) await judge.restart(changed, change);
@@ -60,6 +64,7 @@ async function play(trial: Trial, stage: Stage, app: App, terminal: Terminal, ou
   const undone = await operator.undo(undo);
   const seen = await judge.afterUndo(undone, change.text);
   judge.expectNoFalseAlarm(undone);
+  await checkNeighbour?.();
   // What was unsaved before the change is unsaved again.
   const unsaved = [...stage.setByHand, ...(control?.changed ?? [])];
   const text = (undone.status === 0 ? '' : change.text) + undone.text + (undone.ofStart ?? '');

@@ -29,6 +29,7 @@ import { areLinked, type Observation, savesData, settled } from './observe.ts';
 import { type Change, hasNothingToDo } from './operator.ts';
 import type { Outcome, Verdict } from './outcome.ts';
 import { replicaDifferences } from './replicas.ts';
+import { ComposeServer } from './runners/compose.ts';
 import { ManagedServer } from './runners/installed.ts';
 import type { Scene } from './scene.ts';
 import { isListening, type Stage } from './stage.ts';
@@ -163,7 +164,38 @@ export class Judge {
     return seen;
   }
 
-  async restart(before: Observation, answer: Answer, unsaved: readonly string[] = []): Promise<void> {
+  async restart(before: Observation, answer: Change, unsaved: readonly string[] = []): Promise<void> {
+    await this.#reboot(before, answer, unsaved);
+    await this.#deploy(before, answer);
+  }
+
+  /** Under Compose, the app writes after the reboot, and then `up -d` replaces each container whose service differs. */
+  async #deploy(changed: Observation, answer: Answer): Promise<void> {
+    const services = this.#stage.servers.filter((server) => server instanceof ComposeServer);
+    if (services[0] === undefined) return;
+    await this.#app.writesMore(20, 500);
+    const before = await this.#observe();
+    this.#outcome.events.push('up -d');
+    this.#terminal.transcript += '(The app writes.)\n$ docker compose up -d\n';
+    services[0].up(services);
+    const after = await settled(this.#stage, this.#app.deleted, areLinked(before.servers));
+    const { lately } = await this.#evictions.count(this.#stage);
+    if (before.servers.every(savesData))
+      this.#report('up -d', unannouncedAtRestart(dataDifferences(before.items, after.items), answer.text, lately));
+    // What the reboot has undone was judged then, and may come back.
+    const unexpected = new Set(serverDifferences(changed.servers, after.servers).map(stateOf));
+    const settings = serverDifferences(before.servers, after.servers).filter((each) => unexpected.has(stateOf(each)));
+    this.#report('up -d', settings, 'false success');
+    await this.#expectReplicas('up -d', before.servers, after);
+  }
+
+  /** No warning excuses its loss. Compose always has a file for a role, or for a setting that was asked for. */
+  #mustLast({ name }: Difference, { status, isKept }: Change): boolean {
+    const isAsked = name === 'replicaof' || this.#scene.command.includes(` ${name}=`);
+    return status === 0 && (isKept === true || (isAsked && this.#trial.runner === 'compose'));
+  }
+
+  async #reboot(before: Observation, answer: Change, unsaved: readonly string[]): Promise<void> {
     const { control } = this.#trial;
     const crashes =
       wholeCourse(this.#trial).crashes && before.servers.every(({ settings }) => settings.appendonly === 'yes');
@@ -177,7 +209,8 @@ export class Judge {
     const settings = serverDifferences(before.servers, after.servers);
     // A restart also undoes what others have left unsaved, and empties a server that never saved.
     const savedNothing =
-      this.#stage.options.setup?.hasNoFile || ((hasNothingToDo(answer) || answer.status === 3) && !this.#isDone);
+      (this.#stage.options.setup?.hasNoFile && !answer.isKept) ||
+      ((hasNothingToDo(answer) || answer.status === 3) && !this.#isDone);
     const isOnlyByHand = savedNothing && (unsaved.includes('appendonly') || this.#stage.setByHand.has('appendonly'));
     // The log that the change has begun is judged as a setting. Without it, a server loses what it always did.
     const hadNoLog = this.#before.every((each) => each.settings.appendonly === 'no');
@@ -195,7 +228,9 @@ export class Judge {
     const ofChange = settings.filter(
       (each) => isOfChange(each) && !unsaved.includes(each.name) && !this.#diedWithIt(each),
     );
-    const warned = ofChange.filter((each) => warnsOf(each, answer, !this.#stage.options.setup?.hasNoFile));
+    const warned = ofChange.filter(
+      (each) => !this.#mustLast(each, answer) && warnsOf(each, answer, !this.#stage.options.setup?.hasNoFile),
+    );
     if (warned.length > 0) this.#outcome.events.push('warned of the restart');
     this.#report(
       'a restart',

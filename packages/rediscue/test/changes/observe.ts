@@ -57,7 +57,7 @@ export async function settled(
 /** Redis lists some settings twice, under other names. `daemonize` only says who has started it. */
 const skipped = /slave|ziplist|^lua-time-limit$|^primary|^daemonize$/;
 
-async function stateOf(redis: Redis, port: number, configCommand: string): Promise<ServerState> {
+export async function stateOf(redis: Redis, port: number, configCommand: string): Promise<ServerState> {
   const { loading, master_link_status: link } = await infoOf(redis);
   if (loading !== '0') throw new Error(`the server on port ${port} is loading its data`);
   const words = (await redis.call(configCommand, 'GET', '*')) as string[];

@@ -1,4 +1,4 @@
-import { adviceIn, reasonIn, wayOnIn } from './advice.ts';
+import { adviceIn, lastStepsIn, reasonIn, undosIn, wayOnIn } from './advice.ts';
 import type { App } from './app.ts';
 import type { Course, Signal } from './course.ts';
 import { afterJournalLine, amidKeys, type Cue } from './interrupt.ts';
@@ -6,12 +6,15 @@ import { overrideIn } from './lasting.ts';
 import type { Outcome } from './outcome.ts';
 import type { Props, Scene } from './scene.ts';
 import { isListening, type Stage } from './stage.ts';
+import { hostOf } from './stage-options.ts';
 import { type Answer, isChange, type Terminal } from './terminal.ts';
 import { generatorOf, type Trial, wholeCourse } from './trial.ts';
 
 export interface Change extends Answer {
   /** Its only command has refused to begin, so the plan excuses nothing. */
   isRefusal?: boolean;
+  /** The last step that it printed has worked, so no earlier warning of a restart applies. */
+  isKept?: boolean;
 }
 
 /** The person at the terminal: makes the change, follows advice, interrupts and undoes. It judges only exit codes. */
@@ -24,6 +27,8 @@ export class Operator {
   readonly #terminal: Terminal;
   readonly #course: Course;
   readonly #random: (below: number) => number;
+  /** After a last step, the change is no longer the newest run, so it is undone by its name. */
+  #undos: string[] = [];
 
   constructor(trial: Trial, stage: Stage, app: App, terminal: Terminal, outcome: Outcome) {
     this.#trial = trial;
@@ -65,6 +70,24 @@ export class Operator {
 
   /** Returns all that was printed, and the last exit code. */
   async change(): Promise<Change> {
+    const change = await this.#keep(await this.#change());
+    if (change.isKept !== undefined) this.#undos = undosIn(change.text);
+    return change;
+  }
+
+  /** Follows the last step that a result prints. That one may print another. */
+  async #keep(change: Change, printed = change.text, followed: readonly string[] = []): Promise<Change> {
+    const lines = [...new Set(lastStepsIn(printed))].filter((line) => !followed.includes(line));
+    if (change.status !== 0 || lines.length === 0) return change;
+    this.#outcome.events.push('last step followed');
+    let answer = await this.#terminal.paste(lines, printed);
+    if (answer.status !== 0) answer = await this.#goOn(lines[0]?.replace('rediscue ', '') ?? '', answer, answer.text);
+    // The change itself was made, also if this step has refused.
+    const kept = { text: change.text + answer.text, status: answer.status === 0 ? 0 : 1, isKept: answer.status === 0 };
+    return await this.#keep(kept, answer.text, [...followed, ...lines]);
+  }
+
+  async #change(): Promise<Change> {
     if (this.#course.closesTerminal) this.#closeDuringChanges();
     if (this.#scene.advice) return await this.#followAdvice(this.#scene.advice);
     const { next } = this.#course;
@@ -92,7 +115,14 @@ export class Operator {
   }
 
   /** `ofStart`: what the start after it has printed. */
-  async undo(command: string): Promise<Answer & { ofStart?: string }> {
+  async undo(usual: string): Promise<Change & { ofStart?: string }> {
+    let text = '';
+    for (const command of this.#undos.slice(0, -1)) text += (await this.#undo(command)).text;
+    const last = await this.#undo(this.#undos.at(-1) ?? usual);
+    return await this.#keep({ ...last, text: text + last.text });
+  }
+
+  async #undo(command: string): Promise<Answer & { ofStart?: string }> {
     await this.#app.writesMore(50, 1000);
     let answer = await this.#rediscue(`${command} --yes`, this.#course.undoInterruption);
     if (answer.status === null) {
@@ -110,7 +140,7 @@ export class Operator {
     if (!(await isListening(this.#stage.first)) && this.#scene.outage !== undefined) {
       const { options, isDamaged, first } = this.#stage;
       // Damage in a container shows only in the log of its last start.
-      if (options.runner === 'docker' && isDamaged) await this.#stage.failToStart(first);
+      if (hostOf(options.runner) === 'docker' && isDamaged) await this.#stage.failToStart(first);
       const again = await this.#rediscue(`${this.#command} --yes`);
       this.#expectStatus(again, [0]);
       return { ...answer, ofStart: again.text };

@@ -1,7 +1,7 @@
 // usage: npm run changes -- [PART-OF-NAME …] [--runs N] [--seed N] [--jobs N] [--program FILE] [--verbose]
 //   with a terminal that closes in every trial, and not in a third: --close-terminal
 //   on servers with a past: [--area settings|servers|keys] [--traits NAME,…|none] [--no-reduce]
-//     [--runner process|systemd|docker]
+//     [--runner process|systemd|docker|compose]
 //   on tidy ones, with interruptions: --on TOPOLOGY|all
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';

@@ -5,9 +5,12 @@ import type { ContainerOptions, Machine } from './container.ts';
 export const topologies = ['server', 'pair', 'sentinel', 'cluster', 'container'] as const;
 export type Topology = (typeof topologies)[number];
 
-/** Who runs the servers. The last two need a host of testbed/hosts. */
-export const runners = ['process', 'systemd', 'docker'] as const;
+/** Who runs the servers. All but the first need a host of testbed/hosts. */
+export const runners = ['process', 'systemd', 'docker', 'compose'] as const;
 export type Runner = (typeof runners)[number];
+
+/** Compose runs on the host of Docker, and has its scenes and traits too. */
+export const hostOf = (runner: Runner): Runner => (runner === 'compose' ? 'docker' : runner);
 
 export interface StageOptions {
   runner: Runner;
@@ -66,6 +69,10 @@ export interface Setup {
   /** Instead of the folder of its configuration. Redis can't replace such a file. */
   mountsEachFile?: true;
   hasHostNetwork?: true;
+  /** A service's `command` is a list, not a string. */
+  hasCommandList?: true;
+  /** Another service reads the files of the first server. */
+  hasNeighbour?: true;
   /** What CONFIG is renamed to. */
   configCommand?: string;
 }

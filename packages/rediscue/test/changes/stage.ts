@@ -18,7 +18,7 @@ import { type Access, host, infoOf, once, within, withServer } from './connect.t
 import { type Machine, restartContainers, startContainer } from './container.ts';
 import { install } from './past/install.ts';
 import { ManagedServer } from './runners/installed.ts';
-import type { StageOptions, Started, Topology } from './stage-options.ts';
+import { hostOf, type StageOptions, type Started, type Topology } from './stage-options.ts';
 
 /** Real servers, and the folder of a project that uses them. */
 export class Stage {
@@ -65,7 +65,7 @@ export class Stage {
     this.machine = machine ?? null;
     this.environment = machine?.environment ?? {
       // No container engine of this machine belongs to the check.
-      ...(options.runner !== 'docker' && { DOCKER_HOST: 'unix:///nonexistent' }),
+      ...(hostOf(options.runner) !== 'docker' && { DOCKER_HOST: 'unix:///nonexistent' }),
       // A backup is verified by a server of its own version.
       PATH: [...(isAbsolute(options.binary) ? [dirname(options.binary)] : []), process.env.PATH].join(delimiter),
       ...(caFile && { REDIS_TLS_CA_FILE: caFile }),

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { nameOf, type Scene, topologiesOf } from '../scene.ts';
-import type { Runner, Topology } from '../stage-options.ts';
+import { hostOf, type Runner, type Topology } from '../stage-options.ts';
 import type { Trial } from '../trial.ts';
 import { isOfScene, setupOf, type Trait, traits, worksUnder } from './traits.ts';
 
@@ -12,9 +12,9 @@ const lotOf = (seed: number, name: string): number =>
 export const plainTopologyOf = (scene: Scene): Topology | undefined =>
   topologiesOf(scene).find((topology) => topology === 'server' || topology === 'pair');
 
-/** A tenth each for the two that are slower. */
+/** A tenth each for those that are slower. */
 const drawRunner = (seed: number): Runner =>
-  (['systemd', 'docker'] as const)[Math.floor(lotOf(seed, 'runner') * 10)] ?? 'process';
+  (['systemd', 'docker', 'compose'] as const)[Math.floor(lotOf(seed, 'runner') * 10)] ?? 'process';
 
 export function drawTrial(
   seed: number,
@@ -22,7 +22,7 @@ export function drawTrial(
   binaries: readonly string[],
   runner: Runner = drawRunner(seed),
 ): Trial {
-  const fitting = scenes.filter((each) => (each.runner ?? runner) === runner);
+  const fitting = scenes.filter((each) => each.runner === undefined || each.runner === hostOf(runner));
   if (fitting.length === 0 && scenes[0]) return drawTrial(seed, scenes, binaries, scenes[0].runner);
   const scene = fitting.reduce((one, other) => (lotOf(seed, nameOf(one)) < lotOf(seed, nameOf(other)) ? one : other));
   const topology = plainTopologyOf(scene) ?? 'server';

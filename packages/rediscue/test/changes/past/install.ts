@@ -2,12 +2,13 @@ import { chmodSync, mkdirSync, renameSync, rmSync, symlinkSync, writeFileSync } 
 import { join } from 'node:path';
 import { Authority, freePort, tlsOnly, type World } from '../../../../../testbed/index.ts';
 import { host } from '../connect.ts';
+import { ComposeServer } from '../runners/compose.ts';
 import { DockerServer } from '../runners/docker.ts';
 import { InstalledServer } from '../runners/installed.ts';
 import { UnitServer } from '../runners/unit.ts';
 import type { Config, Place, Setup, StageOptions, Started } from '../stage-options.ts';
 
-const kinds = { process: InstalledServer, systemd: UnitServer, docker: DockerServer };
+const kinds = { process: InstalledServer, systemd: UnitServer, docker: DockerServer, compose: ComposeServer };
 
 /** Writes the files of a server or a pair. It doesn't start them. */
 export async function install(world: World, options: StageOptions, setup: Setup): Promise<Started> {
@@ -38,7 +39,7 @@ export async function install(world: World, options: StageOptions, setup: Setup)
       user: [options.config.user ?? [], appUser].flat(),
     };
     const words = writeFiles(server, config, setup);
-    if (setup.runsAsNobody && runner !== 'docker') giveToNobody(server, setup);
+    if (setup.runsAsNobody && !(server instanceof DockerServer)) giveToNobody(server, setup);
     return server.register(words);
   });
   const urlOf = (login: string) => `${setup.hasTls ? 'rediss' : 'redis'}://${login}${host}:${ports[0]}`;
@@ -63,6 +64,8 @@ function writeFiles(server: InstalledServer, config: Config, setup: Setup): stri
     bind: host,
     logfile: pathTo('redis.log'),
     save: '""',
+    // As in the redis.conf that Redis comes with.
+    ...(setup.hasNeighbour && { appendonly: 'no' }),
     'repl-diskless-sync-delay': '0',
     ...(hasAclFile && { aclfile: pathTo('users.acl') }),
     ...config,

@@ -2,7 +2,7 @@ import { appendFileSync } from 'node:fs';
 import { addressOf } from '../runners/installed.ts';
 import type { Scene } from '../scene.ts';
 import type { Stage } from '../stage.ts';
-import type { Place, Runner, Setup, Topology } from '../stage-options.ts';
+import { hostOf, type Place, type Runner, type Setup, type Topology } from '../stage-options.ts';
 
 /** One way in which a server differs from a tidy one. */
 export interface Trait extends Setup {
@@ -41,14 +41,18 @@ const narrowUser: Part = { ...user, group: 'rights', appRights: '+@all -@admin -
 const replica: Part = { group: 'replica', replica: 'second', fits: (_, topology) => topology === 'server' };
 const promoted: Part = { group: 'replica', replica: 'first' };
 const nobody: Part = { group: 'owner', runsAsNobody: true, fits: () => process.getuid?.() === 0 };
+const noFile: Part = { group: 'file', hasNoFile: true, fits: ({ situation }) => situation !== 'ignored' };
 const onHost: Part = { runners: ['process', 'systemd'] };
 const inContainer: Part = { runners: ['docker'] };
+const inCompose: Part = { runners: ['compose'] };
 const hasFile = ({ hasNoFile }: Setup) => !hasNoFile;
 const canRewrite = (setup: Setup) =>
   hasFile(setup) &&
   !setup.isFileReadOnly &&
   !setup.mountsEachFile &&
   !['include', 'arguments'].includes(setup.places?.user ?? '');
+/** With the same port or the same primary, it would be no server of its own. */
+const canShare = (setup: Setup) => hasFile(setup) && !setup.hasHostNetwork && setup.replica !== 'first';
 const keepsPasswords = ({ command }: Scene) => !/password|rotat|breach/.test(command);
 const takesTarget = (scene: Scene) => keepsPasswords(scene) && /^(run|config|acl) /.test(scene.command);
 
@@ -70,7 +74,7 @@ export const traits: readonly Trait[] = [
   { name: 'role-in-arguments', oneIn: 4, ...put('arguments', 'replicaof') },
   { name: 'include-first', oneIn: 3, includesFirst: true },
   { name: 'own-file', oneIn: Infinity, group: 'file' },
-  { name: 'no-file', oneIn: 14, group: 'file', hasNoFile: true, fits: ({ situation }) => situation !== 'ignored' },
+  { name: 'no-file', oneIn: 14, ...noFile },
   { name: 'linked-file', oneIn: 10, group: 'file', isFileLinked: true },
   { name: 'relative-paths', oneIn: 5, ...onHost, hasRelativePaths: true },
   { name: 'outside-project', oneIn: 2, isOutsideProject: true, fits: ({ needsServerFiles }) => !needsServerFiles },
@@ -84,6 +88,9 @@ export const traits: readonly Trait[] = [
   { name: 'volume', oneIn: 2, ...inContainer, hasVolume: true },
   { name: 'mounted-files', oneIn: 4, ...inContainer, mountsEachFile: true },
   { name: 'host-network', oneIn: 5, ...inContainer, hasHostNetwork: true },
+  { name: 'only-command', oneIn: 3, ...inCompose, ...noFile },
+  { name: 'command-list', oneIn: 2, ...inCompose, hasCommandList: true },
+  { name: 'shared-file', oneIn: 2, ...inCompose, hasNeighbour: true, goesWith: canShare },
 
   { name: 'no-password', oneIn: 6, hasNoPassword: true, fits: keepsPasswords },
   { name: 'user-in-file', oneIn: 10, ...user, ...put('file', 'user') },
@@ -107,7 +114,8 @@ export const traits: readonly Trait[] = [
   { name: 'removed-commands', oneIn: 10, config: { 'rename-command': ['FLUSHALL ""', 'DEBUG ""', 'MONITOR ""'] } },
 ];
 
-export const worksUnder = ({ runners }: Trait, runner: Runner): boolean => runners?.includes(runner) ?? true;
+export const worksUnder = ({ runners }: Trait, runner: Runner): boolean =>
+  runners?.some((each) => each === runner || each === hostOf(runner)) ?? true;
 
 export const isOfScene = ({ name }: Trait, scene: Scene): boolean => scene.traits?.includes(name) ?? false;
 

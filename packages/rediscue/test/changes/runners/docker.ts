@@ -6,10 +6,15 @@ import type { Config } from '../stage-options.ts';
 import { ManagedServer } from './installed.ts';
 
 const configFolder = '/usr/local/etc/redis';
+export const image = 'redis:8';
+/** This host has no DNS server, and a replica would hang for 10 s in each lookup of its stopped primary. */
+export const dnsOptions = ['timeout:1', 'attempts:1'];
 
 /** A server in a container of Docker. Its paths there aren't those of the host, and it logs to its output. */
 export class DockerServer extends ManagedServer {
   innerPort: number = this.port;
+  /** The folder of the host that has its configuration. */
+  protected configSource: string = this.folder;
 
   override get address(): string {
     return this.setup.hasHostNetwork ? super.address : this.name;
@@ -32,33 +37,38 @@ export class DockerServer extends ManagedServer {
     }
     // The user of the image.
     if (!setup.isFileReadOnly) world.run('chown', ['-R', '999:1000', this.folder]);
-    const options = [
-      `--name=${name}`,
-      ...this.#mounts().map((mount) => `--volume=${mount}`),
-      `--network=${setup.hasHostNetwork ? 'host' : 'shop'}`,
-      // This host has no DNS server, and a replica would hang for 10 s in each lookup of its stopped primary.
-      ...['--dns-opt=timeout:1', '--dns-opt=attempts:1'],
-      ...(setup.hasHostNetwork ? [] : [`--publish=127.0.0.1:${this.port}:${this.innerPort}`]),
-      ...(setup.hasRestartPolicy ? ['--restart=unless-stopped'] : []),
-      ...['redis:8', 'redis-server', ...words],
-    ];
-    this.#docker('create', ...options);
+    const command = this.create(words, this.#mounts());
     world.defer(() => {
       // Rediscue keeps a container that it has replaced, under a longer name.
       this.#docker('rm', '--force', ...this.#docker('ps', '--all', '--quiet', `--filter=name=${name}`).split('\n'));
       if (setup.hasVolume) this.#docker('volume', 'rm', name);
     });
+    return command;
+  }
+
+  protected create(words: readonly string[], mounts: readonly string[]): string {
+    const { name, setup } = this;
+    const options = [
+      `--name=${name}`,
+      ...mounts.map((mount) => `--volume=${mount}`),
+      `--network=${setup.hasHostNetwork ? 'host' : 'shop'}`,
+      ...dnsOptions.map((option) => `--dns-opt=${option}`),
+      ...(setup.hasHostNetwork ? [] : [`--publish=127.0.0.1:${this.port}:${this.innerPort}`]),
+      ...(setup.hasRestartPolicy ? ['--restart=unless-stopped'] : []),
+      ...[image, 'redis-server', ...words],
+    ];
+    this.#docker('create', ...options);
     return `docker run --detach ${options.join(' ')}`;
   }
 
   #mounts(): string[] {
     const { hasVolume, hasTls, mountsEachFile, isFileReadOnly } = this.setup;
-    const files = ['redis.conf', 'local.conf', 'users.acl'].filter((file) => existsSync(join(this.folder, file)));
+    const files = ['redis.conf', 'local.conf', 'users.acl'].filter((file) => existsSync(join(this.configSource, file)));
     const certificates = join(this.world.folder, 'authority');
     return [
       `${hasVolume ? this.name : this.dataFolder}:/data`,
       ...(mountsEachFile || files.length === 0 ? files : ['.']).map(
-        (path) => `${join(this.folder, path)}:${join(configFolder, path)}${isFileReadOnly ? ':ro' : ''}`,
+        (path) => `${join(this.configSource, path)}:${join(configFolder, path)}${isFileReadOnly ? ':ro' : ''}`,
       ),
       ...(hasTls ? [`${certificates}:${certificates}:ro`] : []),
     ];

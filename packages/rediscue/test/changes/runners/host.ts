@@ -8,7 +8,7 @@ import { build } from 'esbuild';
 import { World } from '../../../../../testbed/index.ts';
 import type { Report } from '../report.ts';
 import { nameOf } from '../scene.ts';
-import type { Runner } from '../stage-options.ts';
+import { hostOf, type Runner } from '../stage-options.ts';
 import type { Trial } from '../trial.ts';
 
 /** What one host is to do. Scenes and traits go by their names. */
@@ -40,7 +40,7 @@ export async function runOnHosts(runner: Runner, work: Work): Promise<void> {
   const servers = new Map(
     [...new Set(work.trials.map(({ binary }) => binary))].map((binary, index) => [
       binary,
-      runner === 'docker' ? serverOfImage : packServer(world, binary, `server-${index}`),
+      hostOf(runner) === 'docker' ? serverOfImage : packServer(world, binary, `server-${index}`),
     ]),
   );
   const program = work.trials[0]?.program && packProgram(world, work.trials[0].program);
@@ -60,7 +60,7 @@ export async function runOnHosts(runner: Runner, work: Work): Promise<void> {
 
 async function runBatch(world: World, runner: Runner, number: number, { trials, onReport }: Work): Promise<void> {
   const limit = String(trials.length * secondsPerTrial);
-  const child = spawn('bash', [`testbed/hosts/${runner}`, join(import.meta.dirname, 'guest.sh')], {
+  const child = spawn('bash', [`testbed/hosts/${hostOf(runner)}`, join(import.meta.dirname, 'guest.sh')], {
     cwd: checkout,
     env: { ...process.env, HOSTS_FILES: world.folder, HOSTS_ROW: String(number), HOSTS_SECONDS: limit },
     stdio: ['ignore', 'pipe', 'inherit'],
