@@ -17,9 +17,12 @@ project() {
 running() { docker compose ps -q --status running "$1" | wc -l; }
 
 project "" && chown -R dev . && docker compose up -d --scale worker=2 && docker compose stop mailer || broken "no start"
+dev 'git init -q && git add . || mkdir .git'
 dev 'rediscue run set-app-password --yes' || wrong "the run fails"
+! grep -E '[0-9a-f]{64}' compose.yaml && grep -qx /.env .gitignore || wrong "a commit would have the password"
 [ "$(running worker) $(running mailer)" = '2 0' ] || wrong "other containers run than before"
 docker compose down && docker compose up -d || wrong "the health check fails"
+docker compose down && rm -r .git .env
 
 by_hand() { dev 'rediscue run set-app-password --dry-run' && says 'give redis in compose.yaml the password'; }
 project :Xk9%21vQ2mmXa7pLw@ && docker compose up -d || broken "no start"

@@ -294,7 +294,7 @@ test('a compose service and all its clients get one password, each in the variab
     { target: first.target, servers: [] },
     { subject: 'redis in compose.yaml', command: { file: 'compose.yaml', service: 'redis', program: 'redis-server' } },
   );
-  expect(files.map((each) => String(each.after))).toEqual([compose((text) => text.replace('#', '${REDIS_SECRET}'))]);
+  expect(files.map((each) => String(each.after))).toEqual([compose((text) => text.replace('#', '${REDIS_SECRET:?}'))]);
   expect(lacking).toEqual([]);
 });
 
@@ -318,7 +318,7 @@ test("the server's secret goes neither into code nor over a wrong password in th
     { target: first.target, servers: [] },
     { subject: 'redis in compose.yaml', command: null },
   );
-  expect(files.map((each) => String(each.after))).toEqual([compose('${REDIS_PASSWORD}')]);
+  expect(files.map((each) => String(each.after))).toEqual([compose('${REDIS_PASSWORD:?}')]);
   expect(referringFiles(files, next)).toEqual(['compose.yaml']);
   expect(lacking).toEqual([]);
 });

@@ -4,7 +4,9 @@ import { declaredAt, lackingIn, type SharedServer, savedModel } from './password
 import { addedOrRemoved, type PasswordChange } from './password-edits/add-or-remove.ts';
 import { giveToAll } from './password-edits/compose.ts';
 import { draftsOf, readDrafts } from './password-edits/drafts.ts';
+import { keepOutOfGit } from './password-edits/out-of-git.ts';
 import { replaceOwn } from './password-edits/replace.ts';
+import type { GitTools } from './password-in-git.ts';
 import type { Group, Occurrence } from './password-owners.ts';
 
 export interface ChangedFile {
@@ -22,13 +24,15 @@ type Place = { file: string; lines: number[] };
  * Works out how the project's files change for these passwords, and writes nothing. `others`: lines that use the old
  * password for something else, and keep it. With `shared`, all clients of that server get the password, and `lacking`
  * names those that have no line for it. Throws `run/not-possible` if one line serves this Redis and another server.
+ * With `tools`, a new password stays out of git. `tracked` is a file for which that isn't possible.
  */
 export async function filesWith(
   changes: readonly PasswordChange[],
   project: string,
   group: Group,
   shared?: SharedServer,
-): Promise<{ files: ChangedFile[]; others: Place[]; lacking: string[] }> {
+  tools?: GitTools,
+): Promise<{ files: ChangedFile[]; others: Place[]; lacking: string[]; tracked: string | null }> {
   const { target } = group;
   const drafts = await draftsOf(project, target);
   let left: Occurrence[] = [];
@@ -52,6 +56,7 @@ export async function filesWith(
         draft.lines = draft.lines.map((line, index) =>
           addedOrRemoved(line, { user, old, next }, draft.sourcesAt(index), target, draft),
         );
+  const tracked = tools === undefined ? null : await keepOutOfGit(drafts, changes, tools);
   const files = drafts.flatMap(({ file, before, lines: after }) => {
     const lines = before
       .toString('latin1')
@@ -63,7 +68,7 @@ export async function filesWith(
     file,
     lines: [...new Set(some.map(({ line }) => line))],
   }));
-  return { files, others, lacking: [...new Set(lacking)] };
+  return { files, others, tracked, lacking: [...new Set(lacking)] };
 }
 
 /** The files that change without getting the password, because they refer to a variable. */
@@ -71,6 +76,14 @@ export const referringFiles = (files: readonly ChangedFile[], password: string):
   files
     .filter(({ after }) => !after.includes(password) && !after.includes(encodeURIComponent(password)))
     .map(({ file }) => file);
+
+/** A sentence for each variable that these files need from now on. */
+export function neededElsewhere(files: readonly ChangedFile[]): string[] {
+  const names = files.flatMap(({ before, after }) =>
+    [...String(after).matchAll(/\$\{(\w+):\?\}/g)].flatMap(([whole, name]) => (before.includes(whole) ? [] : [name])),
+  );
+  return [...new Set(names)].map((name) => `Other checkouts need ${name} in their env file, or Compose doesn't start.`);
+}
 
 /** A sentence without its full stop. */
 export function othersText(others: readonly Place[]): string {

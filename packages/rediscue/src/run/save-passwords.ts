@@ -1,7 +1,10 @@
 import { infoNumber, isAbove } from '../facts/info.ts';
+import { takesNoPassword } from './password-in-git.ts';
+import { noteStart } from './saving/arguments.ts';
 import { sentenceOf, type Unsaved } from './saving/overrides.ts';
 import { save } from './saving/save.ts';
 import type { RunServer } from './server.ts';
+import type { Tools } from './tools.ts';
 
 interface SavedPasswords {
   /** The end of a sentence if a restart undoes the change; otherwise empty. */
@@ -9,17 +12,25 @@ interface SavedPasswords {
   /** Users, and `masterauth`. */
   unsaved: Unsaved[];
   warning: string | null;
+  /** Its start command has `--requirepass`. */
+  isInCommand: boolean;
 }
 
-/** Saves these users, and the settings that have their passwords. */
-export async function savePasswords(at: RunServer, users: readonly string[], folder: string): Promise<SavedPasswords> {
+/** Saves these users, and the settings that have their passwords. `tools`: of the run, if there is one. */
+export async function savePasswords(
+  at: RunServer,
+  users: readonly string[],
+  tools: Tools | null,
+): Promise<SavedPasswords> {
   const follower = (await at.setting('masteruser')) || 'default';
   const names = [
     ...users.map((user) => `user ${user}`),
     ...(users.includes('default') ? ['requirepass'] : []),
     ...(users.includes(follower) ? ['masterauth'] : []),
   ];
-  const saving = await save(at, names, folder);
+  const folder = tools?.folder ?? '';
+  const { onHost } = await noteStart(at, folder);
+  const saving = await save(at, names, folder, tools !== null && (await takesNoPassword(onHost, tools)));
   // The saved default user overrides `requirepass`, wherever that is set.
   const all = saving.unsaved.filter(({ name }) => name !== 'requirepass');
   const stale = saving.unsaved.find(({ name, by }) => name === 'requirepass' && by !== 'failure');
@@ -29,6 +40,7 @@ export async function savePasswords(at: RunServer, users: readonly string[], fol
   return {
     text: why === undefined ? '' : `, until it restarts: ${why}`,
     unsaved: all.filter(counts),
+    isInCommand: stale?.by === 'argument' && stale.isSure,
     warning:
       [
         ...all.filter((each) => !counts(each)).map(sentenceOf),

@@ -1,4 +1,5 @@
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { createHash } from 'node:crypto';
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { startServer, World } from '../../../../testbed/index.ts';
@@ -59,4 +60,49 @@ test('there is no warning without a repository, and a broken one stops nothing',
   expect(await warnedOf('run', 'rotate-passwords', '--dry-run')).toEqual([]);
   write('.git', 'gitdir: gone\n');
   expect(await output('run', 'rotate-passwords', '--yes')).toMatch(/Don't commit \.env .*git couldn't be asked/);
+});
+
+const read = (name: string): string => readFileSync(join(folder, name), 'utf8');
+
+test('a tracked redis.conf gets only the hash of a first password', async () => {
+  const { port, configFile } = await startServer(world);
+  folder = dirname(configFile);
+  write('.env', `REDIS_URL=redis://127.0.0.1:${port}/0\n`);
+  write('.gitignore', '.env\n');
+  git('init', '-q');
+  git('add', configFile);
+  expect(await warnedOf('run', 'set-app-password', '--yes')).toEqual([]);
+  const { password } = new URL(read('.env').slice('REDIS_URL='.length));
+  expect(read(basename(configFile))).not.toContain(password);
+  expect(read(basename(configFile))).toContain(`#${createHash('sha256').update(password).digest('hex')}`);
+});
+
+test('a tracked .env gets no first password, until the printed command has run', async () => {
+  const env = `REDIS_URL=redis://127.0.0.1:${(await startServer(world)).port}/0\n`;
+  write('.env', env);
+  git('init', '-q');
+  git('add', '.env');
+  const environment = { DOCKER_HOST: 'unix:///nonexistent' };
+  const { status, stderr } = await runCommand(world, ['run', 'set-app-password', '--yes'], { folder, environment });
+  expect([status, read('.env')]).toEqual([3, env]);
+  world.run('sh', ['-c', /git rm .*gitignore/.exec(stderr)?.[0] ?? ''], { cwd: folder });
+  expect(await warnedOf('run', 'set-app-password', '--yes')).toEqual([]);
+});
+
+test.each([
+  'environment:\n      REDIS_URL: URL_',
+  'environment: [A=b, REDIS_URL=URL_]',
+  'environment: { REDIS_URL: "URL_" }',
+])('a compose file refers to a new, ignored .env: %j', async (lines) => {
+  const url = `redis://127.0.0.1:${(await startServer(world)).port}`;
+  const compose = `services:\n  app:\n    image: shop\n    network_mode: host\n    ${lines.replace('URL_', url)}\n`;
+  write('compose.yaml', compose);
+  git('init', '-q');
+  git('add', '.');
+  expect(await output('run', 'set-app-password', '--yes')).toContain('Other checkouts need REDIS_PASSWORD');
+  expect(read('compose.yaml')).toMatch(/:\$\{REDIS_PASSWORD:\?\}@/);
+  expect(read('.env')).toMatch(/^REDIS_PASSWORD=[0-9a-f]{64}\n$/);
+  expect(read('.gitignore')).toBe('/.env\n');
+  await output('undo', '--yes');
+  expect([read('compose.yaml'), existsSync(join(folder, '.env'))]).toEqual([compose, false]);
 });

@@ -11,6 +11,7 @@ import { setConfig } from '../operations/set-config.ts';
 import { setPasswords } from '../operations/set-passwords.ts';
 import { tryOldPasswords } from '../operations/try-old-passwords.ts';
 import { defineRunbook } from '../runbook.ts';
+import { newContainerFor } from '../saving/left-to-do.ts';
 import { refuseLockedOutCopies } from './set-replica-password.ts';
 import { appLog, evidenceOf } from './steps/evidence.ts';
 import { writtenToFiles } from './steps/passwords.ts';
@@ -40,7 +41,7 @@ export const containBreach = defineRunbook({
     const items = [...servers.flatMap((at) => evidenceOf(at, data === 'yes')), ...(await appLog(situation))];
     const cut = servers.map(isolated);
     const traces = await Promise.all(servers.map((at) => withoutTraces(at, situation)));
-    const written = await writtenToFiles(situation, 'made', null);
+    const written = await writtenToFiles(situation, 'made', null, { isUrgent: true });
     const { savedInProject } = written;
     const users = await Promise.all(
       names.map(async (server) => (await situation.tools.server(server)).list('ACL', 'USERS')),
@@ -62,6 +63,11 @@ export const containBreach = defineRunbook({
         ...names.map((server) => closeConnections({ server })),
         ...names.map((server) => tryOldPasswords({ server, isForAll: true })),
       ],
+      unsaved: written.unsaved ?? [],
+      next: servers
+        .filter((at) => savedInProject.includes(at.subject))
+        .filter((at) => runningContainer(at)?.start?.options.some(({ name }) => name === 'requirepass'))
+        .map(newContainerFor),
       notes: [
         ...written.notes,
         'The new passwords of all users are in the folder of this run, below .rediscue/runs. ' +

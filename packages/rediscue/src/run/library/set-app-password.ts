@@ -52,7 +52,7 @@ export const setAppPassword = defineRunbook({
     const { set, weak, placeholder, variable } = target.fact.password;
     const isGood = set && weak === null && placeholder === null && variable === null;
     refuseCachedSettings(situation, true);
-    const shared = user === 'default' && servers.length === 1 ? sharedServer(first, project) : null;
+    const shared = user === 'default' && servers.length === 1 ? await sharedServer(first, situation) : null;
     const isRefused = ['missing', 'rejected'].includes(first.get('auth')?.outcome ?? '');
     const declared = shared && isRefused ? await serverPassword(project, shared) : null;
     const known = file === undefined ? declared : secretIn(file, project);

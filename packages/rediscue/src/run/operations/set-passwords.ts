@@ -6,7 +6,7 @@ import { redisCliWithPassword } from '../by-hand.ts';
 import { runErrors } from '../errors.ts';
 import { defineOperation, losesNothing } from '../operation.ts';
 import { passwordsInFiles } from '../password-in-files.ts';
-import { commitWarnings, commitWarningText, configInProject } from '../password-in-git.ts';
+import { commitWarnings, commitWarningText, configInProject, takesNoPassword } from '../password-in-git.ts';
 import { askingPassword, hashOf, newPassword, PasswordSource, passwordFileOf, writePrivately } from '../passwords.ts';
 import { saveMark } from '../rotation/connections.ts';
 import { askedDuring, saveOrEdit, unsavedText } from '../rotation/saved-by-hand.ts';
@@ -140,7 +140,7 @@ export const setPasswords = defineOperation('set-passwords', Input, {
     const { text, unsaved } = await savePasswords(
       at,
       changed.map(({ name }) => name),
-      tools.folder,
+      tools,
     );
     // Other steps take care of files that the project or a person has changed.
     const isOurs = !input.savedInProject?.includes(at.name) && askedDuring(tools.folder, at.name) === null;
@@ -156,6 +156,7 @@ export const setPasswords = defineOperation('set-passwords', Input, {
 async function filesWithPassword(at: RunServer, input: Input, tools: Tools): Promise<string[]> {
   const { server, users, savedInProject } = input;
   const files = savedInProject?.includes(server) ? [] : await configInProject(at, tools);
+  if (await takesNoPassword(files[0], tools)) return [];
   if (files.length === 0 || users === null || users.includes('default')) return files;
   return (await followerOf(at, users)) === null ? [] : files;
 }

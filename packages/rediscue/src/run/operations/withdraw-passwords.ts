@@ -77,7 +77,7 @@ export const withdrawPasswords = defineOperation('withdraw-passwords', Input, {
             instead: null,
           });
       await old.restore(at);
-      note = (await savePasswords(at, users, tools.folder)).text || note;
+      note = (await savePasswords(at, users, tools)).text || note;
     }
     return `the old password is valid again${note}`;
   },

@@ -1,11 +1,14 @@
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { z } from 'zod';
+import { bytesOf } from '../../common/bytes-of.ts';
 import { changeFile } from '../../common/change-file.ts';
+import { keepOwner } from '../../common/os/file-owner.ts';
 import { listed } from '../../diagnose/causes/declared/server.ts';
 import { runErrors } from '../errors.ts';
 import { defineOperation, losesNothing, type State } from '../operation.ts';
 import { SharedServer, serverPassword } from '../password-clients.ts';
+import { trackedError } from '../password-edits/out-of-git.ts';
 import { filesWith, othersText, passwordsInFiles } from '../password-in-files.ts';
 import { commitWarnings, commitWarningText } from '../password-in-git.ts';
 import { newPassword, PasswordSource, passwordFileOf, passwordsBefore, writePrivately } from '../passwords.ts';
@@ -39,7 +42,7 @@ type Input = z.infer<typeof Input>;
 
 /** Writes the new passwords of a run into the project's files. */
 export const writePasswords = defineOperation('write-passwords', Input, {
-  describe: ({ places, isFirst, source, restart }) => ({
+  describe: ({ places, isFirst, source, restart, referring = [] }) => ({
     title:
       `${source === null ? 'Remove the password from' : 'Write the new password to'} ${placesText(places)}` +
       `${restart === null ? '' : ', and restart the application'}`,
@@ -47,6 +50,8 @@ export const writePasswords = defineOperation('write-passwords', Input, {
       what: `${file}, line ${lines.join(', ')}`,
       from: isFirst ? 'no password' : 'the old password',
       to: source === null ? 'no password' : 'the new one',
+      ...(referring.includes(file) && { to: 'a variable' }),
+      ...(isIgnoreFile(file) && { from: null, to: 'the env file' }),
     })),
     effect: restart === null ? 'safe' : 'disruptive',
     undo:
@@ -58,7 +63,7 @@ export const writePasswords = defineOperation('write-passwords', Input, {
   loses: losesNothing,
   observe: async (_, tools) => {
     const states = savedFiles(tools).map(({ file, before, after }): State => {
-      const now = readFileSync(join(tools.project, file));
+      const now = contentOf(join(tools.project, file));
       if (now.equals(after)) return { is: 'after' };
       return now.equals(before) ? { is: 'before' } : { is: 'changed', what: `${file} was changed meanwhile` };
     });
@@ -75,20 +80,32 @@ export const writePasswords = defineOperation('write-passwords', Input, {
       old: password,
       next: source === null ? null : newPassword(tools, user, source),
     }));
-    const { files } = await filesWith(changes, tools.project, { target: tools.target, servers }, shared);
-    for (const [index, { before, after }] of files.entries()) {
+    const { files, tracked } = await filesWith(
+      changes,
+      tools.project,
+      { target: tools.target, servers },
+      shared,
+      tools,
+    );
+    if (tracked !== null) throw trackedError(tracked);
+    for (const [index, { file, before, after }] of files.entries()) {
+      if (!existsSync(join(tools.project, file))) writePrivately(tools.folder, `file-${index}.new`, '');
       writePrivately(tools.folder, `file-${index}.before`, before);
       writePrivately(tools.folder, `file-${index}.after`, after);
     }
     writePrivately(tools.folder, list, JSON.stringify(files.map(({ file }) => file)));
     return null;
   },
-  foresee: async (input, tools, way) => (way === 'do' ? commitWarnings(filesWithPassword(input), tools) : []),
+  // If the step makes git ignore a file, only its result can say what is still exposed.
+  foresee: async (input, tools, way) =>
+    way === 'do' && !input.places.some(({ file }) => isIgnoreFile(file))
+      ? commitWarnings(filesWithPassword(input), tools)
+      : [],
   do: async (input, tools) => {
     const { source, restart, others = [], remarks = [] } = input;
     for (const { file, before, after } of savedFiles(tools)) write(tools, file, before, after);
     await restarted(restart, tools);
-    const files = savedFiles(tools).map(({ file }) => file);
+    const files = savedFiles(tools).flatMap(({ file }) => (isIgnoreFile(file) ? [] : file));
     const have = files.length > 1 ? 'have' : 'has';
     const todo = restart === null ? '. Restart your application, so that it reads the file again' : '';
     const left = others.length === 0 ? '' : `. ${othersText(others)}`;
@@ -112,7 +129,10 @@ export const writePasswords = defineOperation('write-passwords', Input, {
   },
   undo: async ({ restart }, tools) => {
     const files = savedFiles(tools);
-    for (const { file, before, after } of files) write(tools, file, after, before);
+    for (const { file, before, after, isNew } of files.toReversed()) {
+      write(tools, file, after, before);
+      if (isNew) rmSync(join(tools.project, file), { force: true });
+    }
     await restarted(restart, tools);
     return `${files.map(({ file }) => file).join(' and ')} ${files.length === 1 ? 'is' : 'are'} as before`;
   },
@@ -121,8 +141,10 @@ export const writePasswords = defineOperation('write-passwords', Input, {
 const list = 'files.json';
 const restartMs = 300_000;
 
-const placesText = (places: Input['places']): string =>
-  places.length > 2 ? `${places.length} files` : places.map(({ file }) => file).join(' and ');
+function placesText(places: Input['places']): string {
+  const files = places.flatMap(({ file }) => (isIgnoreFile(file) ? [] : file));
+  return files.length > 2 ? `${files.length} files` : files.join(' and ');
+}
 
 const filesWithPassword = ({ source, places, referring = [] }: Input): string[] =>
   source === null ? [] : places.map(({ file }) => file).filter((file) => !referring.includes(file));
@@ -135,13 +157,14 @@ function passwordsOf(tools: Tools, users: Input['users']): { user: string; passw
   return all.filter(({ user }) => users === null || users.includes(user));
 }
 
-const savedFiles = ({ folder }: Tools): { file: string; before: Buffer; after: Buffer }[] => {
+const savedFiles = ({ folder }: Tools): { file: string; before: Buffer; after: Buffer; isNew: boolean }[] => {
   if (!existsSync(join(folder, list))) return [];
   const files: string[] = JSON.parse(readFileSync(join(folder, list), 'utf8'));
   return files.map((file, index) => ({
     file,
     before: readFileSync(join(folder, `file-${index}.before`)),
     after: readFileSync(join(folder, `file-${index}.after`)),
+    isNew: existsSync(join(folder, `file-${index}.new`)),
   }));
 };
 
@@ -151,10 +174,17 @@ async function restarted(command: string | null, tools: Tools): Promise<void> {
   if (status !== 0) throw runErrors.failed({ program: command, why: `it ended with status ${status}` });
 }
 
+const contentOf = (path: string): Buffer => bytesOf(path) ?? Buffer.alloc(0);
+const isIgnoreFile = (file: string): boolean => basename(file) === '.gitignore';
+
 /** Changes a file, unless it has been changed already. */
 function write({ project }: Tools, file: string, before: Buffer, after: Buffer): void {
   const path = join(project, file);
-  if (readFileSync(path).equals(after)) return;
+  if (contentOf(path).equals(after)) return;
+  if (before.length === 0 && !existsSync(path)) {
+    writeFileSync(path, '', { flag: 'wx', mode: isIgnoreFile(file) ? 0o644 : 0o600 });
+    keepOwner(path);
+  }
   const why = changeFile(path, before, after);
   if (why !== null) throw runErrors.notWritten({ file, why });
 }

@@ -59,7 +59,7 @@ export async function giveToAll(
       line.replace(new RegExp(`${marker}(@?)`, 'g'), (_, at: string) => {
         const needsQuotes = /(?<!\$)[[{]/.test(line) && !/["']/.test(line);
         const fits = at ? encodeURIComponent(next) === next : !/[\s"'\\]/.test(next);
-        if (variable && fits && !needsQuotes && compose?.files.includes(draft.file)) return `\${${variable}}${at}`;
+        if (variable && fits && !needsQuotes && compose?.files.includes(draft.file)) return `\${${variable}:?}${at}`;
         return at ? `${encodeURIComponent(next)}@` : plain(next);
       }),
     );

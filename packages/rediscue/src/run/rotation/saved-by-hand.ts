@@ -65,12 +65,15 @@ export async function saveOrEdit(
   { users, source, savedInProject = [] }: NewPasswords,
   tools: Tools,
 ): Promise<{ text: string; edits: Edit[]; warning: string | null; isLeftToProject?: true }> {
-  const { text, unsaved: all, warning } = await savePasswords(at, users, tools.folder);
+  const { text, unsaved: all, warning, isInCommand } = await savePasswords(at, users, tools);
   if (all.length === 0) return { text, edits: [], warning };
   // The project's files only get the passwords of the users that it logs in as.
   const own = [tools.target.credentials.username ?? 'default', ...knownPasswords(tools.target).map(({ user }) => user)];
   const written = savedInProject.includes(at.name) ? ['masterauth', ...own.map((user) => `user ${user}`)] : [];
-  const unsaved = all.filter(({ name }) => !written.includes(name));
+  // A line in redis.conf doesn't reach an argument.
+  const unsaved = all.filter(
+    ({ name, by }) => !written.includes(name) || (name === 'masterauth' && by === 'argument' && !isInCommand),
+  );
   if (unsaved.length === 0) return { text: '', edits: [], warning, ...(text !== '' && { isLeftToProject: true }) };
   const isVouched = isVouchedFor(tools.folder, at.name);
   const follower = await followerOf(at, users);

@@ -31,8 +31,10 @@ interface SeenStart {
   whyNoRewrite: string | null;
   /** A server of its group reads the same file. */
   isShared: boolean;
-  /** Servers outside its group that do. Runs of 0.4.0 have neither this nor the next. */
+  /** Servers outside its group that do. Runs of 0.4.0 have none of the following fields. */
   strangers?: string[];
+  /** Its main file, on this machine. */
+  onHost?: string | undefined;
   replicaOption?: ReturnType<typeof replicaOption>;
 }
 
@@ -42,6 +44,7 @@ function seenStart(at: EndpointView, project: string): SeenStart {
   const [file] = filesOf(at);
   const readers = (group: readonly EndpointView[]) => (file ? otherReaders(at, file, group, project) : []);
   return {
+    onHost: file,
     command: commandOf(at),
     whyNoRewrite: whyNotRewritten(at),
     isShared: readers([at]).length > 0,
@@ -85,9 +88,11 @@ export function argumentsOf(start: ServerStart, runs: string | null): Arguments 
   return { ...found, ...Object.fromEntries(earlier) };
 }
 
-export interface NotedStart extends Pick<SeenStart, 'strangers' | 'replicaOption'> {
+export interface NotedStart extends Pick<SeenStart, 'strangers' | 'onHost' | 'replicaOption'> {
   start: RunningStart;
   given: Arguments;
+  /** Its file must get no password in plain text. */
+  isPublic?: boolean;
   /** What the diagnosis has against CONFIG REWRITE. */
   objection: string | null;
   /** Another server reads the same file. */

@@ -8,6 +8,7 @@ import {
   mainName,
   whyNoRewrite,
 } from '../../diagnose/causes/config/server-start.ts';
+import { isSecretSetting } from '../../redis/index.ts';
 import { runErrors } from '../errors.ts';
 import { nopassAhead, unsavedAhead } from '../guard/saving.ts';
 import type { Harm, Result } from '../operation.ts';
@@ -30,8 +31,8 @@ export interface Saving {
  * what a restart still undoes. If they can't be read from here, an empty `unsaved` only means that the server answered
  * OK. `folder`: of the run, which has called `noteStart` before its change.
  */
-export async function save(at: RunServer, names: readonly string[], folder: string): Promise<Saving> {
-  const noted = await noteStart(at, folder);
+export async function save(at: RunServer, names: readonly string[], folder: string, isPublic = false): Promise<Saving> {
+  const noted = { ...(await noteStart(at, folder)), isPublic };
   const { info, values } = noted.start;
   const aclFile = values.get('aclfile') ?? '';
   const users = aclFile === '' ? [] : names.filter(isDeclaredOnce);
@@ -93,8 +94,11 @@ function needsNoLine({ start, given }: NotedStart, name: string): boolean {
  * CONFIG REWRITE writes all that a server has: it overwrites edits, and copies arguments and included lines. So it is
  * for servers whose one file explains them, and for files that we can't edit.
  */
-async function wayFor(at: RunServer, names: readonly string[], { start, given, objection }: NotedStart) {
-  const danger = whyNoRewrite(start, (name) => name in given) ?? (start.lines === null ? objection : null);
+async function wayFor(at: RunServer, names: readonly string[], { start, given, objection, isPublic }: NotedStart) {
+  const danger =
+    (isPublic ? `git tracks ${start.file}, which would get the password` : null) ??
+    whyNoRewrite(start, (name) => name in given) ??
+    (start.lines === null ? objection : null);
   const hasPast =
     linesFor(start, 'include').length > 0 ||
     !start.values.has('dir') ||
@@ -161,7 +165,8 @@ async function edit(at: RunServer, names: string[], noted: NotedStart): Promise<
     (name) =>
       isAlwaysWritten(name) || (start.values.has(name) && !isExplained(start, name) && !needsNoLine(noted, name)),
   );
-  const lines = new Map(open.map((name) => [mainName(name), linesSaying(name, start.values.get(name), isBefore7)]));
+  const allowed = open.filter((name) => !(noted.isPublic && isSecretSetting(name)));
+  const lines = new Map(allowed.map((name) => [mainName(name), linesSaying(name, start.values.get(name), isBefore7)]));
   await editLines(start.file, lines).catch((error: Error) => {
     throw runErrors.notWritten({ file: start.file, why: error.message });
   });

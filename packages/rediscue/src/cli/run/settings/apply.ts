@@ -39,6 +39,8 @@ export async function runConfigRollback(call: Call<typeof undoOptions>, world: W
   const result = await rollBackSettings({ ...continueRequest(call, world), checks: !call.options.json }, world);
   const outcome = showRun(result, call.options, world);
   if (result.problems === undefined) return outcome;
+  // Its last line may be the command that replaces the container.
+  if (result.problems.length === 0 && 'record' in result && result.record.next) return outcome;
   if (result.problems.length === 0) return { status: 0, stdout: `${outcome.stdout}  Redis is working.\n` };
   const lines = result.problems.map((summary) => `  ${clean(summary)}\n`);
   return { status: 1, stdout: `${outcome.stdout}But this is wrong now:\n${lines.join('')}` };

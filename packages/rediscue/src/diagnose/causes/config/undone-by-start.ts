@@ -26,6 +26,16 @@ const lineOf = (name: string, value: string): string => `\`${name} ${short(value
 
 const apply = (settings: readonly string[]) => run('rediscue', 'config', 'apply', ...settings);
 
+const firstStartMs = 2000;
+
+/** An append-only file from before that restart may be the only copy, and turning the log on would replace it. */
+function hasRestartedEmpty(at: EndpointView): boolean {
+  const { createdAt, startedAt } = runningContainer(at) ?? {};
+  const loaded = at.infoNumber('rdb_last_load_keys_loaded');
+  const hasNoSnapshot = loaded === 0 || at.config('save')?.trim() === '';
+  return hasNoSnapshot && Date.parse(startedAt ?? '') - Date.parse(createdAt ?? '') > firstStartMs;
+}
+
 function fixFor(at: EndpointView, changes: readonly UndoneChange[]): Action {
   const open = changes.filter(({ isSaved }) => !isSaved);
   const [first] = open;
@@ -40,12 +50,21 @@ function fixFor(at: EndpointView, changes: readonly UndoneChange[]): Action {
       isOfContainer && recreating(at),
     ]);
   }
+  if (first.harm === 'old-log' && hasRestartedEmpty(at))
+    return fix(
+      'If keys are missing since the last restart, they are in that file. Then back up the newer keys, let a new ' +
+        'container load the file, and restore them. If none are missing, run `rediscue config apply appendonly=yes`',
+    );
   if (first.harm === 'old-log')
-    return fix('Turn on the append-only file first. Redis writes all its keys into it', apply(['appendonly=yes']));
+    return fix('Turn on the append-only file first. Redis writes all its keys into it', apply(['appendonly=yes']), {
+      keepsData: true,
+    });
   const hasFile =
     Boolean(runningContainer(at)?.start?.files.length) && open.every(({ next }) => next.from !== 'option');
   if (service !== null || hasFile)
-    return fix('Save the present values', apply(open.map(({ name, live }) => `${name}=${short(live)}`)));
+    return fix('Save the present values', apply(open.map(({ name, live }) => `${name}=${short(live)}`)), {
+      keepsData: true,
+    });
   return fix(
     `Put ${listed(open.map(({ name, live }) => lineOf(`--${name}`, live)))} into the command that starts it`,
     changeOptions(at, Object.fromEntries(open.map(({ name, live }) => [name, short(live)]))),

@@ -9,7 +9,8 @@ import { runErrors } from '../../errors.ts';
 import type { Operation } from '../../operation.ts';
 import { writePasswords } from '../../operations/write-passwords.ts';
 import { guessedVariables, guessText } from '../../password-edits/guessed.ts';
-import { filesWith, othersText } from '../../password-in-files.ts';
+import { trackedError } from '../../password-edits/out-of-git.ts';
+import { filesWith, neededElsewhere, othersText, referringFiles } from '../../password-in-files.ts';
 import { knownPasswords, type PasswordSource } from '../../passwords.ts';
 import type { Situation } from '../../runbook.ts';
 import { lastingOf, startOf } from '../../settings/lasting.ts';
@@ -20,6 +21,8 @@ export interface Written {
   operations: Operation[];
   /** What a person has to do. */
   notes: string[];
+  /** Those of the notes for which the run exits with 1. */
+  unsaved?: string[];
   /** Servers that start from one of these files, so they need not save the password themselves. */
   savedInProject: string[];
 }
@@ -32,12 +35,13 @@ export const previewOf = (source: PasswordSource, project: string): string =>
 
 /**
  * Writes the new passwords of these users (null: all that are known) where applications read them, and restarts the
- * application if rediscue.yaml says how.
+ * application if rediscue.yaml says how. `isUrgent`: a file in git doesn't stop the run.
  */
 export async function writtenToFiles(
   situation: Situation,
   source: PasswordSource | null,
   users: readonly string[] | null,
+  { isUrgent = false } = {},
 ): Promise<Written> {
   const { project, target } = situation;
   const restart = await restartCommand(project);
@@ -49,19 +53,40 @@ export async function writtenToFiles(
   if (all.some(({ user }) => user === own)) refuseCachedSettings(situation, renewsCache(restart));
   const next = source === null ? null : previewOf(source, project);
   const servers = addressesOf(situation);
-  const { files, others } = await filesWith(
+  const { files, others, tracked } = await filesWith(
     all.map((each) => ({ ...each, next })),
     project,
     { target, servers },
+    undefined,
+    situation.tools,
   );
+  if (tracked !== null) {
+    if (!isUrgent) throw trackedError(tracked);
+    const todo = `Your app is locked out until you give it the new password. ${tracked} stays: git tracks it.`;
+    return { operations: [], notes: [todo], unsaved: [todo], savedInProject: [] };
+  }
   const places = files.map(({ file, lines }) => ({ file, lines }));
   const left = others.length === 0 ? [] : [`${othersText(others)}.`];
   if (places.length === 0) return { operations: [], notes: [elsewhere(situation), ...left], savedInProject: [] };
+  const [remarks, referring] = [neededElsewhere(files), next === null ? [] : referringFiles(files, next)];
   const isFirst = !target.credentials.password;
   return {
-    operations: [writePasswords({ places, isFirst, source, restart, users: users && [...users], servers, others })],
+    operations: [
+      writePasswords({
+        places,
+        isFirst,
+        source,
+        restart,
+        users: users && [...users],
+        servers,
+        others,
+        remarks,
+        referring,
+      }),
+    ],
     notes: [
       ...left,
+      ...remarks,
       ...guessedVariables(files, situation.all).map(guessText),
       ...ofOtherServers(places, situation).map(
         (file) => `If another server runs with ${file}, it keeps the old password until it restarts.`,

@@ -11,21 +11,25 @@ import { runErrors } from '../../errors.ts';
 import { writePasswords } from '../../operations/write-passwords.ts';
 import { cliAuth, type SharedServer, savedModel } from '../../password-clients.ts';
 import { guessedVariables, guessText } from '../../password-edits/guessed.ts';
-import { filesWith, othersText, referringFiles } from '../../password-in-files.ts';
+import { trackedError } from '../../password-edits/out-of-git.ts';
+import { filesWith, neededElsewhere, othersText, referringFiles } from '../../password-in-files.ts';
+import { takesNoPassword } from '../../password-in-git.ts';
 import type { PasswordSource } from '../../passwords.ts';
 import type { Situation } from '../../runbook.ts';
-import { lastingOf, startOf } from '../../settings/lasting.ts';
+import { filesOf } from '../../saving/readers.ts';
+import { inOptions, lastingOf, startOf } from '../../settings/lasting.ts';
 import { refuseCachedSettings, renewsCache } from './cached-settings.ts';
 import { addressesOf, restartAfterwards, restartCommand, type Written } from './passwords.ts';
 
 /** The compose service that answers here; null for any other server. */
-export function sharedServer(at: EndpointView, project: string): SharedServer | null {
+export async function sharedServer(at: EndpointView, { project, tools }: Situation): Promise<SharedServer | null> {
   const start = startOf(at);
   const container = runningContainer(at);
   if (start?.format !== 'compose' || container?.service !== start.name) return null;
   if (container.project !== null && container.project !== start.compose?.name) return null;
   if (!at.target.consumers.some(({ server }) => server?.program === start.subject)) return null;
-  const lasting = lastingOf(at, 'requirepass', project);
+  const isKeptOut = await takesNoPassword(filesOf(at)[0], tools);
+  const lasting = isKeptOut ? inOptions(start, 'requirepass', project) : lastingOf(at, 'requirepass', project);
   const isOpen = at.get('auth')?.openWithoutLogin === true;
   const needsOption = isOpen && lasting.by === 'command';
   return {
@@ -99,12 +103,14 @@ async function written(
   const envFile = unreadEnvFile(situation, model, shared);
   const servers = addressesOf(situation);
   const old = target.credentials.password;
-  const { files, others, lacking } = await filesWith(
+  const { files, others, lacking, tracked } = await filesWith(
     [{ user: 'default', old, next }],
     project,
     { target, servers },
     shared,
+    situation.tools,
   );
+  if (tracked !== null) throw trackedError(tracked);
   if (envFile !== undefined && files.length + lacking.length > 0)
     throw runErrors.notPossible({
       why: `the project was started with --env-file ${envFile}, and Rediscue can't tell what that gives each service`,
@@ -115,7 +121,7 @@ async function written(
       why: `Rediscue finds no line where it can give ${listed(lacking)} the password`,
       instead: 'Set the password there by hand. Then check again: rediscue diagnose',
     });
-  const defaults = defaultNotes(model, shared, next);
+  const defaults = [...defaultNotes(model, shared, next), ...neededElsewhere(files)];
   if (files.length === 0) return { operations: [], notes: defaults, savedInProject: [] };
   const clients = declaredConnections(all).filter(({ server }) => server?.subject === shared.subject);
   const services = [...new Set(clients.flatMap(({ program }) => program ?? []))].filter(

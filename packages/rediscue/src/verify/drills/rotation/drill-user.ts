@@ -17,6 +17,6 @@ export async function deleteDrillUser(servers: readonly RunServer[]): Promise<vo
   for (const at of servers) {
     await at.call('ACL', 'DELUSER', drillUser);
     // The rotation has saved it.
-    await savePasswords(at, [drillUser], '');
+    await savePasswords(at, [drillUser], null);
   }
 }
