@@ -37,6 +37,10 @@ data='volumes: ["one:/data"]' with_file='volumes: ["one:/data", "./redis.conf:/e
 reads='command: redis-server /etc/redis.conf'
 
 row_command() { up "$data"; write; apply appendonly=yes; last_step; lasts appendonly yes; }
+row_agent() {
+  up "$data"; write; apply appendonly=yes
+  dev 'timeout 30 rediscue watch'; says 'A restart gives|next start undoes' || wrong "the agent is silent"
+}
 row_undo() {
   up "$data"; write; apply appendonly=yes; last_step
   dev 'rediscue config rollback --yes'; write; last_step; lasts appendonly no

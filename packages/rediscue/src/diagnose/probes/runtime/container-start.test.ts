@@ -65,3 +65,11 @@ test.each([
 ])('another container mounts the folder %s', async (_, other, otherReaders) => {
   expect((await startOf(container('own'), other)).files).toMatchObject([{ otherReaders }]);
 });
+
+test.each([
+  ['redis/redis-stack', ['/entrypoint.sh'], 0],
+  ['bitnami/redis', ['/opt/bitnami/scripts/redis/entrypoint.sh', '/opt/bitnami/scripts/redis/run.sh'], 0],
+  ['redis', ['docker-entrypoint.sh', '/conf/redis.conf', '--hz', '5'], 2],
+])('the script of %s is no file', async (Image, command, count) => {
+  expect((await startOf(container('own', command, { Image }))).lines).toHaveLength(count);
+});

@@ -19,10 +19,18 @@ export function commandOfContainer(inspected: InspectedContainer): ReturnType<ty
   const { name, command, image, mounts } = inspected.entry;
   const place = { file: name };
   const variables = [...variablesOf(inspected)].map(([name, value]) => ({ name, value, place }));
+  const value = asDeclared(command, image);
   return serverCommand(
-    { place, command: { value: command, place }, image: { value: image, place }, layers: [{ variables }] },
+    { place, command: value && { value, place }, image: { value: image, place }, layers: [{ variables }] },
     (path) => mounts.some(({ destination }) => destination === path) || onHost(inspected, path) !== null,
   );
+}
+
+/** The engine shows a command with the entry point and the default of its image. Null: it has nothing else. */
+function asDeclared(command: readonly string[], image: string): string[] | null {
+  if (command.at(-1) === serverImageOf(image)?.script) return null;
+  const next = command.findIndex((word) => word.endsWith('docker-entrypoint.sh')) + 1;
+  return next > 0 && /^\S+\.conf$/.test(command[next] ?? '') ? ['redis-server', ...command.slice(next)] : [...command];
 }
 
 function onHost({ entry, workingFolder }: InspectedContainer, file: string): { path: string; text: string } | null {
