@@ -35,6 +35,12 @@ row_intruder() {
   grep -rq deleted-since .rediscue/runs/*/evidence/*/earlier-data || wrong "the old files aren't kept"
   lasts
 }
+# No plan can ask this server for its folder.
+row_locked_intruder() {
+  up "$open yes" "$volume"; move /tmp root; redis-cli config set requirepass unknown-to-us
+  ! dev 'rediscue run recreate-container --yes --set accept-data-loss=yes --set break-clients=yes' && says intruder &&
+    inside test ! -e /tmp/root || wrong "the stop saves the intruder's file"
+}
 row_closed_folder() { up "$open local" "$volume"; move /etc dump.rdb; save_fails; follow; writes; lasts; }
 row_no_volume() {
   up "$open yes --dir /home/redis --dbfilename shop.rdb"; move /tmp x.rdb

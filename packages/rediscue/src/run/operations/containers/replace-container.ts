@@ -13,7 +13,7 @@ import { unsavedInContainer } from '../processes/held.ts';
 import { Carried, carryData, mountOf, putBackOthersData, saveMemory } from './carry-data.ts';
 import { createLike } from './create.ts';
 import { bringBack, discard, kept, keptImage, remove, rename, saveDescription, saveFiles, start } from './kept.ts';
-import { isWrapped, stop } from './stop.ts';
+import { prepareStop, stop } from './stop.ts';
 
 const Words = z.array(z.string());
 const Input = z.object({
@@ -215,7 +215,7 @@ async function replaceByCompose(
       const isInside = carried && mountOf(old, carried.folder) === undefined;
       // Nobody could ask it to save, and compose doesn't say when it kills a server that can't.
       const isUnsaved = input.server !== null && !input.canLogIn;
-      if (isInside || isUnsaved || (await isWrapped(engine, present))) warning = await stop(engine, id);
+      warning = await (isInside || isUnsaved ? stop(engine, id) : prepareStop(engine, present));
       await saveFiles(engine, id, name);
       await runCompose(carried ? withOption('-d', '--no-start') : compose, tools);
     }

@@ -38,3 +38,18 @@ test.skipIf(!can('containers')).each([
   await untilReady();
   expect(await count()).toBe('3');
 });
+
+test.skipIf(!can('containers'))('no stop saves in a folder that a client has chosen', async () => {
+  await engine.remove('--all');
+  await engine.run('shop', ['--entrypoint=redis-server'], ['--enable-protected-configs', 'yes', '--dir', '/data']);
+  const client = await EngineClient.open(engine.host, new AbortController().signal);
+  await untilReady();
+  await count();
+  await engine.inside('shop', ['redis-cli', 'CONFIG', 'SET', 'dir', '/etc']);
+  await expect(stop(client, 'shop')).rejects.toThrow('would save its data in /etc');
+  await expect(restart(client, 'shop')).rejects.toThrow('would save its data in /etc');
+  expect(await count()).toBe('2');
+
+  await engine.inside('shop', ['redis-cli', 'CONFIG', 'SET', 'dir', '/data']);
+  expect(await stop(client, 'shop')).toBeNull();
+});

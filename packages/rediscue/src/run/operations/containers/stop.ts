@@ -11,6 +11,7 @@ import { unframe } from '../../../diagnose/probes/runtime/engine-api.ts';
 import { wrapperOf } from '../../../diagnose/probes/runtime/wrapper.ts';
 import { EngineClient, type Inspected } from '../../engine-client.ts';
 import type { Tools } from '../../tools.ts';
+import { refuseChangedFolder } from './changed-folder.ts';
 
 /** A server may need long to save its data when it stops. The engine would kill it after ten seconds. */
 const saveSeconds = { stop: 120, restart: 300 };
@@ -18,7 +19,7 @@ const setUpMs = 2000;
 const answerMs = 30_000;
 
 /** Whether its server runs behind a shell or a script, so that the stop of the engine or of compose isn't enough. */
-export const isWrapped = async (engine: EngineClient, { Id, State }: Inspected): Promise<boolean> =>
+const isWrapped = async (engine: EngineClient, { Id, State }: Inspected): Promise<boolean> =>
   State.Status === 'running' && (await wrapperOf(engine.container(Id), AbortSignal.timeout(answerMs))) !== null;
 
 /** Returns a warning if its server may not have saved. A container that is stopped or gone is no error. */
@@ -29,6 +30,13 @@ export const stop = (engine: EngineClient, container: string): Promise<string | 
 export const restart = (engine: EngineClient, container: string): Promise<string | null> =>
   halt(engine, container, 'restart');
 
+/** Before another program stops it. It is stopped now if that wouldn't let its server save. */
+export async function prepareStop(engine: EngineClient, container: Inspected): Promise<string | null> {
+  if (await isWrapped(engine, container)) return stop(engine, container.Id);
+  await refuseChangedFolder(engine, container);
+  return null;
+}
+
 /** Before a `docker stop NAME` or `docker compose stop SERVICE` of a journal. Other commands need nothing. */
 export async function stopWrapped(argv: readonly string[], tools: Tools): Promise<void> {
   if (!/^(docker|podman)$/.test(argv[0] ?? '') || argv.at(-2) !== 'stop') return;
@@ -37,7 +45,7 @@ export async function stopWrapped(argv: readonly string[], tools: Tools): Promis
   for (const id of stdout.match(/^[0-9a-f]{12,}$/gm) ?? []) {
     const engine = await EngineClient.having(id, tools.signal);
     const found = await engine?.inspect(id);
-    const warning = engine && found && (await isWrapped(engine, found)) && (await stop(engine, id));
+    const warning = engine && found && (await prepareStop(engine, found));
     if (warning) tools.progress(warning);
   }
 }
@@ -48,6 +56,7 @@ async function halt(engine: EngineClient, container: string, verb: 'stop' | 'res
     by.send('POST', `/containers/${encodeURIComponent(container)}/${verb}${query}`, undefined, nothingToDo[verb]);
   const before = await engine.inspect(container);
   const isRunning = before?.State.Status === 'running';
+  if (isRunning) await refuseChangedFolder(engine, before);
   // The first process of a container ignores signals until it has set itself up.
   const upMs = Date.now() - Date.parse(before?.State.StartedAt ?? '');
   if (isRunning && upMs < setUpMs) await sleep(Math.min(setUpMs - upMs, setUpMs));
