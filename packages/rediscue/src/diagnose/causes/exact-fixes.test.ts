@@ -155,9 +155,9 @@ test('our own commands name a typed URL with its user, and without its hidden pa
 
 test.each([
   // Somebody who started the server by hand may not be root.
-  ['ana', 1000, [], /^mkdir -p redis-data && .* --rdb redis-data\/dump\.rdb && .* SHUTDOWN NOSAVE$/],
+  ['ana', 1000, [], /^mkdir -p redis-data\n.* --rdb redis-data\/dump\.rdb$/],
   // Another server may use the folder of the system's own one.
-  ['redis', 999, ['root'], /^install -d -o redis -m 0750 \/var\/lib\/redis\/6379 && /],
+  ['redis', 999, ['root'], /^install -d -o redis -m 0750 \/var\/lib\/redis\/6379\n/],
 ])('data in a folder of the system moves to one that %s can use', (user, uid, needs, command) => {
   const cause = causes.filter(({ code }) => code === 'persistence/permission-denied');
   const facts = exampleFacts({
@@ -168,6 +168,8 @@ test.each([
   const [fix] = reportedFixes(finding?.found.remedies ?? []);
   expect(fix?.needs.filter((need) => need === 'root')).toEqual(needs);
   expect(fix?.commands.join('\n')).toMatch(command);
+  // Before its start is changed, it would come back empty.
+  expect(fix?.commands.join('\n')).not.toContain('SHUTDOWN');
 });
 
 test('only the database that was emptied is restored if others have data', () => {

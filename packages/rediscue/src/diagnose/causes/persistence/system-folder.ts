@@ -34,13 +34,10 @@ export function moveData(at: EndpointView, directory: string): Action {
       `${directory} isn't its own folder. Let the server save in ${former.folder} again`,
       saveBackIn(at, former),
     );
+  // No step stops the server: until somebody has changed its start, it would come back empty.
+  const moveTo = (folder: string) => [keepFilesIn(at, folder), copyTo(at, folder), place && edit(place)];
   // A server that can't save refuses to stop otherwise.
-  const moveTo = (folder: string) => [
-    keepFilesIn(at, folder),
-    copyTo(at, folder),
-    place && edit(place),
-    administer(at, 'SHUTDOWN', 'NOSAVE'),
-  ];
+  const stop = 'stop the server with `SHUTDOWN NOSAVE`';
   // With the append-only file on, the next start ignores the copy.
   const once =
     appendOnlyOn(at) === true
@@ -50,8 +47,8 @@ export function moveData(at: EndpointView, directory: string): Action {
   if (isStartedByPerson(at)) {
     const own = 'redis-data';
     return fix(
-      `${directory} belongs to the system. Copy the data to the folder ${own}, stop the server, and start it with ` +
-        `the whole path of this folder as \`dir\`${once}${afterCopy(at)}`,
+      `${directory} belongs to the system. First copy the data to the folder ${own}, as below. Then ${stop}, ` +
+        `and start it with the whole path of this folder as \`dir\`${once}${afterCopy(at)}`,
       [run('mkdir', '-p', own), moveTo(own)],
     );
   }
@@ -71,9 +68,12 @@ export function moveData(at: EndpointView, directory: string): Action {
       : moveTo(own)),
   ];
   const where = place ? '' : ' in its configuration, or start it with `--dir`';
+  const restart =
+    atLeast(at, 7, 0) === false
+      ? `, and restart the server${once}`
+      : `. Only then ${stop}, and start it${once}${afterCopy(at)}`;
   return fix(
-    `${directory} belongs to the system. Copy the data to ${own}, set \`dir ${own}\`${where}, and restart the server` +
-      `${once}${atLeast(at, 7, 0) === false ? '' : afterCopy(at)}`,
+    `${directory} belongs to the system. Copy the data to ${own}, as below. Set \`dir ${own}\`${where}${restart}`,
     steps,
   );
 }
@@ -85,7 +85,6 @@ function placeOfFile(at: EndpointView): ReturnType<typeof formerPlace> {
   return { folder, snapshot: directive(at, 'dbfilename') ?? at.config('dbfilename') ?? 'dump.rdb' };
 }
 
-/** No step stops the server: until somebody has changed its start, it would come back empty. */
 function moveToMount(at: EndpointView, directory: string, once: string): Action {
   const [container, folder] = [runningContainer(at), dataMount(at)];
   if (container?.pod !== null || folder === null)
