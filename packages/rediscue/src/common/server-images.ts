@@ -8,6 +8,8 @@ export interface ServerImage {
   script: string | null;
   /** The script gives the server this configuration, if it is mounted. */
   file: string | null;
+  /** Without `file`, the script includes this one after the settings of its variables, if it is mounted. */
+  overrides?: string;
   /** The script adds the words of this variable to the server's options. */
   flags: string | null;
   /** For the data. */
@@ -27,6 +29,7 @@ const bitnami = (brand: ServerImage['brand']): ServerImage => ({
   brand,
   script: `/opt/bitnami/scripts/${brand}/run.sh`,
   file: `/opt/bitnami/${brand}/mounted-etc/${brand}.conf`,
+  overrides: `/opt/bitnami/${brand}/mounted-etc/overrides.conf`,
   flags: `${brand.toUpperCase()}_EXTRA_FLAGS`,
   folder: `/bitnami/${brand}/data`,
   usesLog: true,

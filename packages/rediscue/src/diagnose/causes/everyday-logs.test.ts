@@ -166,3 +166,12 @@ test.each([
   const facts = exampleFacts({ targets: { [url]: { endpoints: { 'redis:6379': server } } }, machine } as ExampleFacts);
   expect(loggedErrors(projectView(facts))).toHaveLength(count);
 });
+
+test.each([
+  [exampleNow, 'warning'],
+  ['2026-11-20T10:00:00.200Z', 'error'],
+])('LOADING at %s, from a server that has loaded its data: %s', (at, severity) => {
+  const { appLog } = appLogs({ kind: 'loading', error: 'reply/loading', address: null, at });
+  const facts = exampleFacts({ endpoints: { 'redis:6379': {} }, machine: { appLog } } as ExampleFacts);
+  expect(loggedErrors(projectView(facts))).toMatchObject([{ severity }]);
+});

@@ -109,8 +109,18 @@ export function seemsFixed(error: Unjudged, { nowMs }: ProjectView): boolean {
   const goesOn =
     (log.container !== undefined && Date.parse(event.at ?? '') > nowMs) ||
     (event.kind === 'out-of-memory' && targets.some(({ endpoints }) => endpoints.some(refuses)));
-  return !goesOn && [hasPasswordNow, wasRefusedByEarlierServer, hasRoomNow, isBoundNow].some((isGone) => isGone(error));
+  const repairs = [hasPasswordNow, wasRefusedByEarlierServer, hasRoomNow, isBoundNow, hasLoadedNow];
+  return !goesOn && repairs.some((isGone) => isGone(error));
 }
+
+/** Every server has loaded its data. That leaves a warning: the client may have given up. */
+const hasLoadedNow = ({ log, event, targets }: Unjudged): boolean =>
+  event.kind === 'loading' &&
+  mayBeOver(log) &&
+  targets.length > 0 &&
+  targets.every(
+    (target) => stateOf(target) === 'healthy' && target.endpoints.every((at) => at.info('loading') === '0'),
+  );
 
 /** A restart may have given the server the app's password. That leaves a warning: the client may have given up. */
 const wasRefusedByEarlierServer = (error: Unjudged): boolean =>

@@ -1,9 +1,10 @@
 import { serverProgramOf } from '../../../common/server-images.ts';
 import { isAbove } from '../../../facts/info.ts';
-import { imageFamily, isKnown, placeOfSetting } from '../declared/server.ts';
+import { imageFamily, imageOf, isKnown, optionsText, placeOfSetting } from '../declared/server.ts';
 import type { CauseFinding, EndpointView } from '../define.ts';
 import { change, declaredStart } from '../fixes/index.ts';
 import { runningContainer } from '../live/index.ts';
+import { isRead } from './correct-directive.ts';
 import { bytesIn, differences, differencesText } from './own-file.ts';
 
 /** Unlike `compose up`, it keeps the keys, and refuses to lock clients out. */
@@ -12,7 +13,7 @@ const guarded = { runbook: 'recreate-container' };
 /** The running compose service, and the one redis.conf that it mounts. */
 function mountedConf(at: EndpointView) {
   const service = declaredStart(at);
-  if (service?.format !== 'compose' || !runningContainer(at) || imageFamily(service) !== 'official') return null;
+  if (service?.format !== 'compose' || !runningContainer(at) || imageFamily(service) === null) return null;
   const [mounted, ...others] = at.target.project.programs.flatMap((conf) => {
     const { file } = conf.place;
     // A mounted folder may have a file that is meant for another server.
@@ -28,7 +29,7 @@ export const mountedInVain = (at: EndpointView): CauseFinding | null =>
 
 function unreadFile(at: EndpointView): CauseFinding | null {
   const mounted = mountedConf(at);
-  if (!mounted) return null;
+  if (!mounted || imageFamily(mounted.service) !== 'official') return null;
   const { conf, file, mount, service } = mounted;
   const { name, command, place } = service;
   const different = differences(at, { directives: conf.server?.settings ?? [] }).filter((each) => each.place);
@@ -65,13 +66,16 @@ export function overriddenLimit(at: EndpointView): CauseFinding | null {
   const limit = bytesIn(given);
   const used = at.infoNumber('used_memory');
   const isFull = limit && limit === at.infoNumber('maxmemory') && at.get('write')?.error === 'OOM';
-  if (at.info('config_file') !== mount.target || !isFull) return null;
+  const image = imageOf(service);
+  const isOfScript = [image?.file, image?.overrides].includes(mount.target) && isRead(service, file);
+  if (!(isOfScript || at.info('config_file') === mount.target) || !isFull) return null;
   if (used === undefined || !isAbove(bytesIn(wanted) ?? 0, Math.max(limit, used))) return null;
   const where = placeOfSetting(service, 'maxmemory');
   return {
     summary:
       `\`maxmemory ${wanted}\` in ${file} has no effect: ` +
-      `\`--maxmemory ${given}\` in the command of \`${service.name}\` overrides it, and that memory is full.`,
+      `\`--maxmemory ${given}\` in ${optionsText(service)} of \`${service.name}\` overrides it, ` +
+      'and that memory is full.',
     evidence: ['info', 'write'],
     where,
     explainsNothing: true,

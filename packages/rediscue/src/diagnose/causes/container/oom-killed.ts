@@ -1,6 +1,6 @@
 import { bytes, mebibyte } from '../../../common/bytes.ts';
 import { optionsVariable } from '../../../common/server-images.ts';
-import { isKnown, optionsText } from '../declared/server.ts';
+import { isKnown, optionsPlace, optionsText } from '../declared/server.ts';
 import { defineCause, type EndpointView, failedStart } from '../define.ts';
 import { containers, exampleContainer, unconnected } from '../example-parts.ts';
 import { type Action, changeStart, containerSteps, declaredStart, fix, losingData } from '../fixes/index.ts';
@@ -23,7 +23,7 @@ function limitCache(at: EndpointView, limitMiB: number): Action | null {
   const title =
     `${policy} evicts nothing without \`maxmemory\`. ` +
     `Add \`--maxmemory ${Math.floor(limitMiB / 2)}mb\` to ${optionsText(service)} of \`${service.name}\``;
-  const action = changeStart(at, title, ({ command }) => command?.place);
+  const action = changeStart(at, title, optionsPlace);
   return action && losingData(action, "Redis then deletes the keys that don't fit");
 }
 

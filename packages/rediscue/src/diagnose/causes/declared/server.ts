@@ -21,6 +21,16 @@ export const flagsVariable = ({ image, command }: ProgramView): string | null =>
 export const optionsText = (server: ProgramView): string =>
   flagsVariable(server) === null ? 'the command' : `the variable ${flagsVariable(server)}`;
 
+/** The line of `optionsText`, if it has one. */
+export const optionsPlace = (server: ProgramView): FilePlace | undefined =>
+  (server.variables.find(({ name }) => name === flagsVariable(server)) ?? server.command)?.place;
+
+/** The line of `optionsText` decides this setting. */
+export function isOption(server: ProgramView, name: string): boolean {
+  const [own, options] = [server.server?.settings.findLast((each) => each.name === name)?.place, optionsPlace(server)];
+  return own !== undefined && own.file === options?.file && own.line === options.line;
+}
+
 /** Major version by the image's tag; null where it names none. */
 export function majorVersion({ image }: ProgramView): number | null {
   const major = /^(\d+)([.-]|$)/.exec((image && tagOf(image.value)) ?? '')?.[1];
@@ -128,6 +138,10 @@ export const hasOwnLines = ({ place, image }: ProgramView): boolean =>
 export function isWhole(server: ProgramView): boolean {
   if (server.format === 'redis-conf') return server.server?.isComplete === true;
   if (!isKnown(server) && !isPlainSentinel(server)) return false;
+  // These lines only add to the image's own file, whose values aren't the defaults.
+  const { overrides } = imageOf(server) ?? {};
+  const addsToImage = server.mounts.some((mount) => overrides && covers(mount, overrides));
+  if (addsToImage && server.server?.settings.some(({ place }) => place.file !== server.place.file)) return false;
   const line = server.command?.value.join(' ') ?? '';
   return !/[$`]|\|\s*\S*(redis|valkey|keydb)-(server|sentinel)/.test(line);
 }

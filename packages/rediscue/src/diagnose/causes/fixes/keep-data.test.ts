@@ -152,3 +152,11 @@ test('a container of Podman is replaced by Podman', async () => {
   const at = await endpointOf({ containers: { ...inContainer.containers, runtime: 'podman' } });
   expect(commandsOf(...changeSettings(at, { maxmemory: '2gb' }, { title: 'Raise it' }))).toContain('podman compose');
 });
+
+test('a policy that evicts is set in the running server before it gets a new container', async () => {
+  const files = compose({ redis: 'command: redis-server --maxmemory-policy noeviction' });
+  const at = await endpointOf(inContainer, files);
+  const [first = null] = changeSettings(at, { 'maxmemory-policy': 'allkeys-lru' }, { title: 'Evict' });
+  expect(first?.title).toBe('Evict: set `--maxmemory-policy allkeys-lru` in the command of redis');
+  expect(commandsOf(first)).toMatch(/CONFIG SET maxmemory-policy allkeys-lru.*compose up/s);
+});

@@ -1,5 +1,5 @@
 import { serverKind } from '../../../facts/server-kind.ts';
-import { optionsText } from '../declared/server.ts';
+import { isOption, optionsPlace, optionsText } from '../declared/server.ts';
 import type { EndpointView } from '../define.ts';
 import { engine } from '../live/containers.ts';
 import { hostOf } from '../live/reach.ts';
@@ -43,16 +43,20 @@ export function changeSettings(at: EndpointView, settings: Readonly<Record<strin
   if (serverKind({ host: hostOf(at), info: { get: at.info } })?.service) return [fix(title, now, more)];
   const start = declaredStart(at);
   if (start !== null && start.runs !== 'host') {
-    const place = start.command?.place ?? start.image?.place ?? start.place;
+    const place = optionsPlace(start) ?? start.image?.place ?? start.place;
     const restart = start.format === 'compose' ? [composeUp(start, engine(at))] : [];
-    const add = `add ${lines.map((line) => `\`--${line}\``).join(' ')} to ${optionsText(start)} of ${start.name}`;
+    const options = lines.map((line) => `\`--${line}\``).join(' ');
+    const isThere = Object.keys(settings).some((name) => isOption(start, name));
+    const add = `${isThere ? `set ${options} in` : `add ${options} to`} ${optionsText(start)} of ${start.name}`;
     // A server that starts with a new append-only file is empty, whatever it has saved.
     const isNewLog = settings.appendonly === 'yes';
     const loss = lossBy(at, 'new container', isNewLog);
     const warning = loss === null ? '' : `. Back up the data before you apply the file: a new container ${loss}`;
     if (isNewLog || loss !== null) return [fix(`${title}. Then ${add}${warning}`, [now, edit(place)], more)];
+    // The runbook for a new container refuses a start that evicts keys, unless the running server does so too.
+    const evicts = restart.length > 0 && (settings['maxmemory-policy'] ?? 'noeviction') !== 'noeviction';
     return [
-      fix(`${title}: ${add}`, [edit(place), restart], more),
+      fix(`${title}: ${add}`, [edit(place), evicts && now, restart], more),
       fix(`${title} now. This lasts until ${start.name} restarts`, now, { ...more, runbook: null }),
     ];
   }

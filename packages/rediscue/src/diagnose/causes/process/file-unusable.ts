@@ -2,12 +2,25 @@ import { dirname } from 'node:path/posix';
 import type { LogKind } from '../../../facts/log-kinds.ts';
 import type { UnitFact } from '../../../facts/unit.ts';
 import { isFailing } from '../../../facts/unit-state.ts';
+import { isRead } from '../config/correct-directive.ts';
+import { placeOfSetting } from '../declared/server.ts';
 import { type CauseFinding, defineCause, type EndpointView, failedStart, staleReplicas } from '../define.ts';
 import { logOf } from '../example-parts.ts';
 import { deadServer } from '../example-servers.ts';
 import { failedUnit, fromDebian } from '../example-units.ts';
-import { edit, fix, managerOf, ownUnit, run, serverUser, start } from '../fixes/index.ts';
-import { hurt, isDown, lastEvent, optionOf, placeIn, replicationNeighbours } from '../live/index.ts';
+import {
+  change,
+  composeUp,
+  declaredStart,
+  edit,
+  fix,
+  managerOf,
+  ownUnit,
+  run,
+  serverUser,
+  start,
+} from '../fixes/index.ts';
+import { engine, hurt, isDown, lastEvent, optionOf, placeIn, replicationNeighbours } from '../live/index.ts';
 import { blockerOf } from './blocked-path.ts';
 
 /** For each setting: what it names, and the error with which the server exits. */
@@ -60,18 +73,39 @@ function ofUnit(at: EndpointView, unit: UnitFact): CauseFinding | null {
 
 /** Without a unit, only the server's own error is known. */
 function ofLogFile(at: EndpointView): CauseFinding | null {
-  const { path, errno, reason } = lastEvent(at, 'log-unwritable')?.detail ?? {};
-  if (path === undefined || managerOf(at).kind !== 'process') return null;
+  const event = lastEvent(at, 'log-unwritable');
+  if (event === undefined) return null;
+  const { kind } = managerOf(at);
+  // Newer servers don't name the file.
+  const declared = kind === 'container' ? declaredStart(at)?.setting('logfile') : undefined;
+  const { path = declared, errno, reason } = event.detail;
+  const summary = `Redis on ${at.subject} can't start without its log file${path ? ` ${path}` : ''}. ${reason}.`;
+  if (kind === 'container') return { summary, evidence: 'log', ...logToContainer(at, declared) };
+  if (kind !== 'process' || path === undefined) return null;
   const user = serverUser(at);
   const create = run('install', '-d', ...(user ? ['-o', user] : []), dirname(path));
   return {
-    summary: `Redis on ${at.subject} can't start without its log file ${path}. ${reason}.`,
+    summary,
     evidence: 'log',
     remedies:
       errno === 'ENOENT' && path.startsWith('/')
         ? fix(`Create ${dirname(path)}, and start the server`, [create, start(at)])
         : fix('Set `logfile` to a file that the server may write, and start it', start(at)),
   };
+}
+
+function logToContainer(at: EndpointView, path?: string): Pick<CauseFinding, 'where' | 'remedies'> {
+  const service = declaredStart(at);
+  const title = "Remove `logfile`, so that Redis writes to the container's log";
+  if (service?.format !== 'compose') return { remedies: fix(title) };
+  const up = composeUp(service, engine(at));
+  if (!path) return { remedies: fix(title, up) };
+  const where = placeOfSetting(service, 'logfile');
+  // An empty value wouldn't survive the quotes of a shell, or a variable.
+  const exact = isRead(service, where.file)
+    ? { find: 'logfile', replace: '# logfile' }
+    : { find: `--logfile ${path}`, replace: '' };
+  return { where, remedies: change(title, where, exact, up) };
 }
 
 const failing = (kind: LogKind, ...paths: UnitFact['paths']) => ({

@@ -1,6 +1,5 @@
 import { basename, normalize } from 'node:path/posix';
 import { placeholderIn, variableIn } from '../../../common/secrets/placeholder.ts';
-import { runsScript, serverImageOf } from '../../../common/server-images.ts';
 import type { ConsumerFact, FilePlace, ProgramFact } from '../../../facts/index.ts';
 import type { Credentials } from '../../../redis/target/index.ts';
 import type { ConfigMap, Files, Program } from '../reading.ts';
@@ -16,7 +15,7 @@ import {
   takesPassword,
   type UserRules,
 } from '../redis-conf/index.ts';
-import { serverCommand } from '../redis-conf/server-arguments.ts';
+import { beyondFile, serverCommand } from '../redis-conf/server-arguments.ts';
 
 /** The settings of a declared server, as far as files show: its mounted configuration, overridden by its command. */
 export interface ServerSettings {
@@ -33,13 +32,14 @@ export interface ServerSettings {
  * command on top.
  */
 export function serverSettings(program: Program, files: Files, configMaps: readonly ConfigMap[] = []): ServerSettings {
-  const command = serverCommand(skipsScript(program) ? { ...program, image: null } : program, (path) => {
+  const command = serverCommand(program, (path) => {
     const source = sourceOf(program, path);
     return source !== null && files.text(normalize(source)) !== null;
   });
   const conf = parseRedisConf(program.place.file, '');
   let isComplete = command.isComplete;
-  const named = command.file === null ? null : sourceOf(program, command.file);
+  const inside = command.file ?? command.overrides?.file;
+  const named = inside === undefined ? null : sourceOf(program, inside);
   const file = program.format === 'redis-conf' ? program.place.file : named;
   const mapped =
     program.format === 'kubernetes' && command.file !== null ? ofConfigMap(program, command.file, configMaps) : null;
@@ -56,7 +56,7 @@ export function serverSettings(program: Program, files: Files, configMaps: reado
     conf.variables.push(...whole.conf.variables);
     isComplete &&= whole.outside.length === 0;
   }
-  conf.directives.push(...command.directives);
+  conf.directives.push(...beyondFile(command, conf.directives));
   const users = conf.setting('aclfile');
   const aclFile = users === undefined ? null : sourceOf(program, users);
   const text = aclFile === null ? null : files.text(normalize(aclFile));
@@ -66,13 +66,6 @@ export function serverSettings(program: Program, files: Files, configMaps: reado
     acl: aclFile === null || text === null || isTemplate(text) ? null : { file: normalize(aclFile), text },
     isComplete,
   };
-}
-
-/** Only an image's start script reads its variables, and this command starts the server in its place. */
-function skipsScript({ image, command }: Program): boolean {
-  const [row, words] = [serverImageOf(image?.value ?? ''), command?.value ?? []];
-  const isServer = /^(\S*sh -\w*c )?(exec )?(\S*\/)?(redis|valkey)-server( |$)/.test(words.join(' '));
-  return row !== null && isServer && !runsScript(row, words);
 }
 
 /** The configuration at a path inside a pod, where a key of a ConfigMap is mounted or copied there. */

@@ -13,4 +13,4 @@ export {
 export { isRedisConf, parseRedisConf, readRedisConf } from './read.ts';
 export { redisConfReader } from './reader.ts';
 export { shownDirectives } from './secrets.ts';
-export { serverCommand } from './server-arguments.ts';
+export { beyondFile, serverCommand } from './server-arguments.ts';

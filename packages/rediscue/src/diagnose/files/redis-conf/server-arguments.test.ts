@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Program } from '../reading.ts';
-import { serverCommand } from './index.ts';
+import { beyondFile, parseRedisConf, serverCommand } from './index.ts';
 
 const place = { file: 'docker-compose.yml', line: 7, column: 14 };
 type StartedProgram = Pick<Program, 'command' | 'image' | 'layers' | 'place'>;
@@ -126,6 +126,16 @@ describe('images', () => {
     const file = '/opt/bitnami/redis/mounted-etc/redis.conf';
     const command = serverCommand(program('bitnami/redis', null, { REDIS_PASSWORD: 'x' }), (path) => path === file);
     expect(command).toMatchObject({ file, directives: [] });
+  });
+  test('overrides.conf beats the variables of Bitnami, but not its flags', () => {
+    const variables = { REDIS_PASSWORD: 'x', REDIS_AOF_ENABLED: 'no', REDIS_EXTRA_FLAGS: '--maxmemory 1mb' };
+    const command = serverCommand(program('bitnami/redis', null, variables), (path) => path.endsWith('overrides.conf'));
+    const { directives } = parseRedisConf('overrides.conf', 'appendonly yes\nmaxmemory 2mb\n');
+    expect(beyondFile(command, directives).map(({ name }) => name)).toEqual(['requirepass', 'maxmemory']);
+  });
+  test('a container that skips its script ignores the variables', () => {
+    const command = ['/opt/bitnami/scripts/redis/entrypoint.sh', 'redis-server', '--port', '1'];
+    expect(settings(program('bitnami/redis', command, { REDIS_PASSWORD: 'x' }))).toEqual(['port 1']);
   });
   test('Bitnami’s follow theirs', () => {
     const primary = {

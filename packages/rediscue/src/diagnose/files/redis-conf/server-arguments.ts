@@ -15,6 +15,8 @@ export interface ServerCommand {
   file: string | null;
   /** Settings beyond the file, which they beat. They may hold secrets and stay in memory. */
   directives: Directive[];
+  /** A file that the image's script includes, and those of `directives` that it beats. */
+  overrides?: { file: string; beats: readonly Directive[] };
   /** Something of it is only known while it runs: the output of a command, a variable that is set elsewhere. */
   isComplete: boolean;
   /** Unset variables that a shell expands to nothing. */
@@ -45,16 +47,19 @@ export function serverCommand(
   program: Pick<Program, 'command' | 'image' | 'place'> & Layers,
   isMounted: (path: string) => boolean = () => false,
 ): ServerCommand {
-  const image = program.image?.value ?? null;
+  const image = skipsScript(program) ? null : (program.image?.value ?? null);
   const variables = effectiveVariables(program);
   const lookup = (name: string) => variables.get(name)?.value ?? undefined;
   const result: ServerCommand = { file: null, directives: [], isComplete: true, unset: [] };
   const row = serverImageOf(image ?? '');
   const own = imageVariables(image ?? '', variables);
   result.isComplete = own.isComplete;
+  const isRead = (path: string) => row !== null && runsScript(row, program.command?.value ?? []) && isMounted(path);
   // Bitnami's script takes a mounted file as it is, and writes no variable into it.
-  if (row?.file && runsScript(row, program.command?.value ?? []) && isMounted(row.file)) result.file = row.file;
+  if (row?.file && isRead(row.file)) result.file = row.file;
   else result.directives.push(...own.directives);
+  if (result.file === null && row?.file && row.overrides && isRead(row.overrides))
+    result.overrides = { file: row.overrides, beats: own.directives.filter(({ name }) => name !== 'rename-command') };
   // That of Redis Stack overrides these in the file.
   if (row?.family === 'stack' && result.file !== null) {
     const options = ['--dir', lookup('REDIS_DATA_DIR') || row.folder, '--protected-mode', 'no', '--daemonize', 'no'];
@@ -70,6 +75,19 @@ export function serverCommand(
   // An entry point puts them behind the command.
   if (!row?.script) readFlags();
   return result;
+}
+
+/** Those settings of a command that come after the lines of its file, and so win. */
+export const beyondFile = ({ directives, overrides }: ServerCommand, lines: readonly Directive[]): Directive[] =>
+  directives.filter((each) => !(overrides?.beats.includes(each) && lines.some(({ name }) => name === each.name)));
+
+/** The command of a container begins with its entry point. */
+const serverFirst = /^(\S*entrypoint\.sh )?(\S*sh -\w*c )?(exec )?(\S*\/)?(redis|valkey)-server( |$)/;
+
+/** Only an image's start script reads its variables, and this command starts the server in its place. */
+function skipsScript({ image, command }: Pick<Program, 'command' | 'image'>): boolean {
+  const [row, words] = [serverImageOf(image?.value ?? ''), command?.value ?? []];
+  return row !== null && serverFirst.test(words.join(' ')) && !runsScript(row, words);
 }
 
 /** Whether its command starts the server itself, and not a script or a client. */

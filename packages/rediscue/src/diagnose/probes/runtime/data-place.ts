@@ -3,7 +3,7 @@ import { join, posix } from 'node:path';
 import { serverImageOf } from '../../../common/server-images.ts';
 import { inTemporaryFolder } from '../../../common/temporary-folder.ts';
 import type { Directive } from '../../files/redis-conf/conf.ts';
-import { parseRedisConf } from '../../files/redis-conf/index.ts';
+import { beyondFile, parseRedisConf } from '../../files/redis-conf/index.ts';
 import { startsServer } from '../host/arguments.ts';
 import { copyOut, statIn } from './container-files.ts';
 import { commandOfContainer, maxConfBytes } from './container-start.ts';
@@ -39,7 +39,9 @@ export async function linesOfContainer(
     );
     return (await Promise.all(lines)).flat();
   };
-  return { command, ofFiles: command.file === null ? [] : await read(command.file, 0) };
+  const file = command.file ?? command.overrides?.file;
+  const ofFiles = file === undefined ? [] : await read(file, 0);
+  return { command: { ...command, directives: beyondFile(command, ofFiles) }, ofFiles };
 }
 
 /** Rejects with EngineUnavailable. */
