@@ -103,10 +103,11 @@ export type Edit = { file: string; line: number } & (
     }
 );
 
-export const editText = (edit: Edit): string =>
-  'find' in edit
-    ? `change \`${edit.find}\` to \`${edit.replace}\``
-    : `add \`${edit.insertBelow.trim()}\` below${edit.copiesPassword ? ", with that line's password" : ''}`;
+export function editText(edit: Edit): string {
+  if ('find' in edit)
+    return edit.replace === '' ? `remove \`${edit.find}\`` : `change \`${edit.find}\` to \`${edit.replace}\``;
+  return `add \`${edit.insertBelow.trim()}\` below${edit.copiesPassword ? ", with that line's password" : ''}`;
+}
 
 /** Says which of its two states something is in; `neither` after somebody else changed it. */
 interface Observation {
