@@ -39,8 +39,8 @@ export function wayOnIn(refusal: string, command: string): string[] {
 
 /** The commands with which a result ends, if the change doesn't last without them. */
 export function lastStepsIn(result: string): string[] {
-  const steps = result.matchAll(/To keep [^:\n]* after a restart:((?:\s+rediscue .+)+)/g);
-  return [...steps].flatMap(([, lines = '']) => lines.trim().split(/\n\s*/));
+  const steps = /To keep [^:\n]* after a restart: (rediscue .+)|Run `(rediscue run recreate-container[^`]*)`/g;
+  return [...result.matchAll(steps)].map(([, ofChange, ofUndo = '']) => ofChange ?? ofUndo);
 }
 
 /** The undo of each run that these results name, the newest first. A new container needs none. */
