@@ -71,6 +71,10 @@ row_runbook() {
   dev 'rediscue run enable-persistence --yes' && ! says recreate || wrong "the mounted file isn't enough"
   lasts appendonly yes
 }
+row_partner_not_in_container() {
+  echo 'save 60 1' >redis.conf; up "$with_file" "$reads --appendonly no"; write
+  apply appendonly=yes; apply save=; last_step; lasts appendonly yes
+}
 row_shared_file() {
   echo 'appendonly no' >redis.conf; ln -s redis.conf link.conf
   more="  queue: { image: redis:8, $reads, profiles: [later], volumes: [./link.conf:/etc/redis.conf] }"
@@ -87,7 +91,7 @@ row_shared_command() {
 }
 row_inherited_command() {
   more='  base: { image: redis:8, command: --appendonly yes }'; up "$data" 'extends: base'; cp compose.yaml /tmp/before
-  ! dev 'rediscue config apply hz=40 --yes' && says 'to the command of redis' || wrong "no edit is named"
+  ! dev 'rediscue config apply hz=40 --yes' && says 'command of redis.*recreate-container' || wrong "no edit is named"
   cmp compose.yaml /tmp/before || wrong "a new command hides the inherited one"
 }
 row_promotion() {

@@ -28,7 +28,7 @@ export const asksForAdmin = (text: string): boolean => /^Set REDIS_ADMIN_URL/m.t
 
 /** What a refusal of `command` offers. An undo is a way back, not a way on. */
 export function wayOnIn(refusal: string, command: string): string[] {
-  const option = /\badd `?(--set [\w-]+=\w+|--[\w-]+)/i.exec(refusal)?.[1];
+  const option = /\badd (?!`[^`]+` to the command)`?(--set [\w-]+=\w+|--[\w-]+)/i.exec(refusal)?.[1];
   if (option !== undefined) return [`rediscue ${command} ${option}`];
   if (asksForAdmin(refusal)) return [`rediscue ${command}`];
   const offered = refusal.matchAll(/(?:^ *|: +)((?:rediscue|(?:redis|valkey)-cli) .+)$/gm);

@@ -8,6 +8,7 @@ import { runErrors } from '../errors.ts';
 import { forgottenServers, notReached } from '../guard/unreached.ts';
 import { setRights } from '../operations/set-rights.ts';
 import { readRuns, runsOf } from '../records.ts';
+import { seenStarts } from '../saving/arguments.ts';
 import { planChange, stepsFor, type UserChange } from '../users/change.ts';
 import type { AclPlanDocument } from '../users/contract.ts';
 import { changeDocument } from '../users/document.ts';
@@ -74,7 +75,8 @@ export async function changeRights(request: RightsRequest, context: RunContext):
   const title = `Change the rights of ${[request.user, ...request.rules].map(quoted).join(' ')}`;
   const view = all?.targets.find(({ name }) => name === target.fact.name);
   const caveats = view ? forgottenServers({ view, project: context.folder }).map(notReached) : [];
-  const run = { runbook, plan: { title, operations, caveats }, target, before, causes: [] };
+  const starts = view ? seenStarts(view, context.folder) : {};
+  const run = { runbook, plan: { title, operations, caveats }, target, before, starts, causes: [] };
   const acceptsErrors = breaksClients || (disconnect && change.servers.every(({ effect }) => !effect.to.isOn));
   return beginRun(run, { named, by: 'person' }, { ...request, before, acceptsErrors }, context);
 }

@@ -14,7 +14,7 @@ import type { EndpointView, TargetView } from '../../diagnose/causes/view.ts';
 import { hashOf, writePrivately } from '../passwords.ts';
 import type { RunServer } from '../server.ts';
 import { replicaOption } from './left-to-do.ts';
-import { filesOf, otherReaders } from './readers.ts';
+import { aclFileOf, filesOf, otherReaders } from './readers.ts';
 import { type RunningStart, runningStartOf } from './running-start.ts';
 
 // A hidden argument shows only as a value that the files don't explain, and a change ends that. So a run keeps what it
@@ -33,6 +33,8 @@ interface SeenStart {
   isShared: boolean;
   /** Servers outside its group that do. Runs of 0.4.0 have none of the following fields. */
   strangers?: string[];
+  /** Those that read its ACL file. */
+  aclStrangers?: string[];
   /** Its main file, on this machine. */
   onHost?: string | undefined;
   replicaOption?: ReturnType<typeof replicaOption>;
@@ -42,6 +44,7 @@ const seenFile = 'starts.json';
 
 function seenStart(at: EndpointView, project: string): SeenStart {
   const [file] = filesOf(at);
+  const aclFile = aclFileOf(at);
   const readers = (group: readonly EndpointView[]) => (file ? otherReaders(at, file, group, project) : []);
   return {
     onHost: file,
@@ -49,6 +52,7 @@ function seenStart(at: EndpointView, project: string): SeenStart {
     whyNoRewrite: whyNotRewritten(at),
     isShared: readers([at]).length > 0,
     strangers: readers(at.target.endpoints),
+    aclStrangers: aclFile ? otherReaders(at, aclFile, at.target.endpoints, project) : [],
     replicaOption: replicaOption(at),
   };
 }
@@ -88,7 +92,7 @@ export function argumentsOf(start: ServerStart, runs: string | null): Arguments 
   return { ...found, ...Object.fromEntries(earlier) };
 }
 
-export interface NotedStart extends Pick<SeenStart, 'strangers' | 'onHost' | 'replicaOption'> {
+export interface NotedStart extends Pick<SeenStart, 'strangers' | 'aclStrangers' | 'onHost' | 'replicaOption'> {
   start: RunningStart;
   given: Arguments;
   /** Its file must get no password in plain text. */

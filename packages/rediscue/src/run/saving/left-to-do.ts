@@ -26,7 +26,7 @@ export function diffFor(at: EndpointView, name: string, to: string, lasting?: La
   return [
     isThere ? placeText(declared.place) : (file ?? `the command that starts ${at.subject}`),
     ...(old === null ? [] : [`- ${line(old)}`]),
-    ...(name === 'replicaof' ? [] : [`+ ${line(written(name, to))}`]),
+    ...(name === 'replicaof' && to === '' ? [] : [`+ ${line(written(name, to))}`]),
   ];
 }
 

@@ -65,7 +65,7 @@ export const bySharedFile = (server: string, { file }: ServerStart, primary: str
 });
 
 /** The change would reach them at their next start. */
-export const byOtherReaders = (server: string, { file }: ServerStart, name: string, readers: string[]): Unsaved => ({
+export const byOtherReaders = (server: string, file: string, name: string, readers: string[]): Unsaved => ({
   ...{ name, by: 'include', file, isSure: true },
   why: `${server} shares ${file} with ${readers.join(', ')}`,
   todo: `Give it its own file, and change \`${name}\` there`,

@@ -1,6 +1,6 @@
-import { resolve } from 'node:path';
+import { basename, resolve } from 'node:path';
 import { isRead } from '../../diagnose/causes/config/correct-directive.ts';
-import { answeringService } from '../../diagnose/causes/config/next-starts.ts';
+import { answeringService, atRestart } from '../../diagnose/causes/config/next-starts.ts';
 import { ownFile } from '../../diagnose/causes/config/own-file.ts';
 import { runningContainer } from '../../diagnose/causes/live/containers.ts';
 import type { EndpointView } from '../../diagnose/causes/view.ts';
@@ -14,6 +14,10 @@ export function filesOf(at: EndpointView): string[] {
   if (container) return container.start?.files.map(({ path }) => path) ?? [];
   return own === null ? [] : [...new Set([own.file, ...own.directives.map(({ place }) => place.file)])].map(realFolder);
 }
+
+/** The ACL file that a container gets from this machine. */
+export const aclFileOf = (at: EndpointView): string | undefined =>
+  filesOf(at).findLast((path) => basename(path) === basename(atRestart(at)('aclfile')?.value ?? ''));
 
 /**
  * The servers outside `group` that read this file at their next start: other containers, services that have none yet,

@@ -37,11 +37,9 @@ export async function save(at: RunServer, names: readonly string[], folder: stri
   const aclFile = values.get('aclfile') ?? '';
   const users = aclFile === '' ? [] : names.filter(isDeclaredOnce);
   const others = info('config_file') === '' ? [] : names.filter((name) => !users.includes(name));
-  const why = users.length === 0 ? null : await failureOf(() => saveAclFile(at, folder || undefined));
-  const file = resolve('/', values.get('dir') ?? '', aclFile);
   const isManaged = await isInGroup(at);
   const unsaved = [
-    ...(why === null ? [] : users.map((name) => failed(name, file, why))),
+    ...(users.length === 0 ? [] : await saveInAclFile(at, users, noted, folder)),
     ...(others.length === 0 ? [] : await saveInConf(at, others, noted)),
   ];
   if (noted.replicaOption && names.includes('replicaof') && values.get('replicaof') === '') {
@@ -57,6 +55,14 @@ export async function save(at: RunServer, names: readonly string[], folder: stri
   return { hasFile: users.length + others.length > 0, unsaved, isManaged };
 }
 
+async function saveInAclFile(at: RunServer, users: string[], noted: NotedStart, folder: string): Promise<Unsaved[]> {
+  const { start, aclStrangers = [] } = noted;
+  const file = resolve('/', start.values.get('dir') ?? '', start.values.get('aclfile') ?? '');
+  if (aclStrangers.length > 0) return users.map((name) => byOtherReaders(at.name, file, name, aclStrangers));
+  const why = await failureOf(() => saveAclFile(at, folder || undefined));
+  return why === null ? [] : users.map((name) => failed(name, file, why));
+}
+
 async function saveInConf(at: RunServer, names: string[], noted: NotedStart): Promise<Unsaved[]> {
   const { start } = noted;
   const valueFor = (name: string) => start.values.get(name) ?? '';
@@ -64,7 +70,7 @@ async function saveInConf(at: RunServer, names: string[], noted: NotedStart): Pr
   if (noted.isShared && names.includes('replicaof') && valueFor('replicaof') !== '')
     return noted.given.replicaof && !argument('replicaof') ? [] : [bySharedFile(at.name, start, valueFor('replicaof'))];
   const { strangers = [] } = noted;
-  if (strangers.length > 0) return names.map((name) => byOtherReaders(at.name, start, name, strangers));
+  if (strangers.length > 0) return names.map((name) => byOtherReaders(at.name, start.file, name, strangers));
   const elsewhere = names.filter(isDeclaredOnce).flatMap((name) => byInclude(start, name, '') ?? argument(name) ?? []);
   const own = names.filter((name) => !elsewhere.some((each) => each.name === name));
   const why = own.length === 0 ? null : await failureOf(() => write(at, own, noted));
@@ -144,6 +150,10 @@ export const pairsWith = (names: readonly string[]): string[] =>
 
 export const losesLog =
   'A start without `appendonly yes` ignores the append-only file, and loses all keys that no snapshot has.';
+
+export const loadsOldLog = (server: string): string =>
+  `If ${server} starts with \`appendonly yes\` again, it loads the old append-only file. ` +
+  'Such a restart loses all data written from now on.';
 
 async function edit(at: RunServer, names: string[], noted: NotedStart): Promise<void> {
   const { start } = noted;

@@ -4,7 +4,7 @@ import type { Situation } from '../runbook.ts';
 import { argumentsOf } from '../saving/arguments.ts';
 import { byArgument, type Unsaved } from '../saving/overrides.ts';
 import { runningStartOf } from '../saving/running-start.ts';
-import { isInGroup, resultOf } from '../saving/save.ts';
+import { isInGroup, loadsOldLog, resultOf } from '../saving/save.ts';
 import type { PlannedServer } from './steps.ts';
 
 /** What a plan says of arguments that override its files. `unsaved`: the notes for which it exits with 1. */
@@ -37,8 +37,5 @@ function staleLog({ at, settings }: PlannedServer, overridden: readonly Unsaved[
   const off = settings.find(({ name, from, to }) => name === 'appendonly' && from === 'yes' && to === 'no');
   if (off === undefined || (off.lasting.by !== 'hand' && !overridden.some(({ name }) => name === off.name)))
     return null;
-  return (
-    `If ${at.subject} starts with \`appendonly yes\` again, it loads the old append-only file. ` +
-    'Such a restart loses all data written from now on.'
-  );
+  return loadsOldLog(at.subject);
 }

@@ -5,6 +5,7 @@ import { changeSetting, managedBy, wayOf } from '../../diagnose/causes/cloud/man
 import { differences, differencesText, ownFile } from '../../diagnose/causes/config/own-file.ts';
 import { listed } from '../../diagnose/causes/declared/server.ts';
 import { isForwarded } from '../../diagnose/causes/live/containers.ts';
+import type { EndpointView } from '../../diagnose/causes/view.ts';
 import { shellLines } from '../../diagnose/fixes/shell.ts';
 import { kindText } from '../../facts/server-kind.ts';
 import { parseConfig } from '../../redis/index.ts';
@@ -181,11 +182,22 @@ async function refuseManaged(asked: readonly AskedSetting[], { view, tools }: Si
   });
 }
 
+/** A replica may know its primary by another address than we do, and a diagnosis checks both. */
+const addressesOf = (at: EndpointView): string[] => [
+  at.subject,
+  ...at.target.endpoints
+    .filter((each) => each.info('run_id') && each.info('run_id') === at.info('run_id'))
+    .map(({ subject }) => subject),
+];
+
 /** What causes would say of the servers then. */
 const foreseen = (servers: readonly PlannedServer[], { foresee }: Situation): readonly PresentCause[] =>
   foresee(
     new Map(
-      servers.map(({ at, settings }) => [at.subject, Object.fromEntries(settings.map(({ name, to }) => [name, to]))]),
+      servers.flatMap(({ at, settings }) => {
+        const values = Object.fromEntries(settings.map(({ name, to }) => [name, to]));
+        return addressesOf(at).map((address) => [address, values] as const);
+      }),
     ),
   );
 

@@ -42,7 +42,9 @@ function unsavedPartners(at: EndpointView, asked: readonly SettingChange[]): Set
   return pairsWith(asked.map(({ name }) => name)).flatMap((name) => {
     const to = at.config(name);
     if (to === undefined || asked.some((each) => each.name === name)) return [];
-    const isSaved = gives(inNewContainer(at)?.(name) ?? atRestart(at)(name), name, to);
+    const [renewed, restarted] = [inNewContainer(at)?.(name), atRestart(at)(name)].map((each) => gives(each, name, to));
+    // The compose file may have it, and the container not yet.
+    const isSaved = restarted !== false && (renewed ?? restarted);
     const isUsual = runningContainer(at) !== undefined || defaultsOf(at.info).get(name) === to;
     return (isSaved ?? isUsual) ? [] : { name, from: to, to };
   });

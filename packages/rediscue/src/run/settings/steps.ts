@@ -12,7 +12,7 @@ import { declaredText, planStack, setStackDirectives } from '../operations/set-s
 import type { Plan, Situation } from '../runbook.ts';
 import { diffFor, newContainerFor } from '../saving/left-to-do.ts';
 import { otherServicesChanged } from '../saving/other-services.ts';
-import { losesLog } from '../saving/save.ts';
+import { loadsOldLog, losesLog } from '../saving/save.ts';
 import type { ServerChanges, SettingChange } from './changes.ts';
 import { fileSteps, stackFileSteps } from './file-steps.ts';
 import { isSameValue } from './kinds.ts';
@@ -111,7 +111,10 @@ export async function savingSteps(servers: readonly Server[], { project, tools }
     }),
   );
   const isLogUnsaved = open.some(({ name, to }) => name === 'appendonly' && to === 'yes');
-  const inFiles = files.byHand.map((text) => `${text}, or a restart undoes this.`);
+  const inFiles = [
+    ...files.byHand.map((text) => `${text}, or a restart undoes this.`),
+    ...files.refused.flatMap(({ setting }) => notesOnHandEdit(setting.at, setting)),
+  ];
   const unsaved = [...new Set([...inFiles, ...byHand.flatMap(({ text, hasFile }) => (hasFile ? [text] : []))])];
   return {
     operations: files.operations,
@@ -124,6 +127,12 @@ export async function savingSteps(servers: readonly Server[], { project, tools }
     next: [...new Set(outdated.map(({ at }) => at))].map(newContainerFor),
   };
 }
+
+/** What else a person has to know who makes our edit. */
+const notesOnHandEdit = (at: EndpointView, setting: PlannedSetting): string[] => [
+  ...(staysInContainer(at, setting) ? [`After that edit, run \`${newContainerFor(at).command}\`.`] : []),
+  ...(setting.name === 'appendonly' && setting.to === 'no' && !isLive(setting) ? [loadsOldLog(at.subject)] : []),
+];
 
 /** The files get the value, but the container has its options from the time when it was created. */
 function staysInContainer(at: EndpointView, { name, to, lasting }: PlannedSetting): boolean {

@@ -11,6 +11,8 @@ afterAll(() => rmSync(folder, { recursive: true }));
 const files = {
   'redis.conf': 'hz 10\nrequirepass Vd41xs9QhhT2c7Lk\n',
   'other.conf': '',
+  'users.acl': '',
+  'with-users.conf': 'aclfile /conf/users.acl\n',
   'including.conf': 'include /conf/redis.conf\n',
   'circle.conf': 'include /conf/circle.conf\n',
 };
@@ -48,6 +50,12 @@ test.each([
   [['/start.sh', ...usual]],
 ])('%j may override the file', async (command) => {
   expect((await startOf(container('own', command))).isPlain).toBe(false);
+});
+
+test('an ACL file has other readers too', async () => {
+  const command = ['redis-server', '/conf/with-users.conf'];
+  const { files } = await startOf(container('own', command), container('queue', command));
+  expect(files[1]).toEqual({ path: join(folder, 'users.acl'), otherReaders: ['queue'] });
 });
 
 test('files are unknown outside the mount, in a circle, and on another machine', async () => {

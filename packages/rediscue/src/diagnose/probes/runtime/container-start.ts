@@ -50,7 +50,7 @@ function onHost({ entry, workingFolder }: InspectedContainer, file: string): { p
   }
 }
 
-/** A file with those that it includes. `lines` is null if one of them isn't on the host. */
+/** A file with those that it includes, and its ACL file. `lines` is null if an included one isn't on the host. */
 function filesOf(inspected: InspectedContainer, main: string | null): { paths: string[]; lines: Directive[] | null } {
   const paths: string[] = [];
   const read = (file: string): (Directive | null)[] => {
@@ -61,6 +61,9 @@ function filesOf(inspected: InspectedContainer, main: string | null): { paths: s
     return directives.flatMap((each) => (each.name === 'include' ? read(each.values[0] ?? '') : each));
   };
   const lines = main === null ? [] : read(main);
+  const aclFile = lines.findLast((each) => each?.name === 'aclfile')?.values[0];
+  const users = aclFile ? onHost(inspected, aclFile) : null;
+  if (users !== null) paths.push(users.path);
   return { paths, lines: lines.every((each) => each !== null) ? lines : null };
 }
 

@@ -1,5 +1,6 @@
-import type { EndpointView } from '../../../diagnose/causes/view.ts';
-import { defineRunbook, type Plan, type Situation } from '../../runbook.ts';
+import type { Operation } from '../../operation.ts';
+import { hostAndPort } from '../../operations/replication/role.ts';
+import { defineRunbook, type Situation } from '../../runbook.ts';
 import { diffFor, replicaOption } from '../../saving/left-to-do.ts';
 import { inCluster } from './cluster.ts';
 import { compared, withClosedReplicas } from './compare.ts';
@@ -28,15 +29,25 @@ export const promoteReplica = defineRunbook({
     const promotion =
       inCluster(situation, given) ?? withSentinel(situation, given) ?? (await withoutSentinel(situation, given));
     const plan = await compared(promotion, situation);
-    return { ...plan, diff: promotedBy(plan, situation).flatMap((at) => diffFor(at, 'replicaof', '')) };
+    return { ...plan, diff: plan.operations.flatMap((operation) => roleEdits(operation, situation)) };
   },
 });
 
-/** The servers that become a primary, although an option makes them a replica at each start. */
-function promotedBy({ operations }: Plan, { view }: Situation): EndpointView[] {
-  const names = operations.map(({ kind, input }) => {
-    const { server, to } = input as { server?: string; to?: string | null };
-    return kind === 'fail-over' ? to : kind === 'replicate' && to === null && server;
-  });
-  return view.endpoints.filter((at) => names.includes(at.subject) && replicaOption(at) !== null);
+/** The edits for a server that becomes a primary, although an option makes it a replica at each start. */
+function roleEdits({ kind, input }: Operation, { view }: Situation): string[] {
+  const { server, from, to, called } = input as {
+    server?: string;
+    from?: string;
+    to?: string | null;
+    called?: { to: string };
+  };
+  const names = kind === 'fail-over' ? [to, called?.to] : [kind === 'replicate' && to === null && server];
+  const promoted = view.endpoints.find((at) => names.includes(at.subject) && replicaOption(at) !== null);
+  if (promoted === undefined) return [];
+  // Without a file for its new role, the old primary would start as a second one.
+  const old = view.endpoints.find((at) => at.subject === from && at.info('config_file') === '');
+  return [
+    ...diffFor(promoted, 'replicaof', ''),
+    ...(old && to ? diffFor(old, 'replicaof', hostAndPort(to).join(' ')) : []),
+  ];
 }
