@@ -60,6 +60,9 @@ export async function applyFix(
   const before = new Set([...findings.filter(isSerious).map(({ code }) => code), ...(arranged.traces ?? [])]);
   const data = printed && (await DataInUse.begin(world));
   const pasted = await (printed === null ? edit(arranged, folder) : paste(printed, arranged, folder));
+  // A run may end with the command that makes its change last.
+  const lasting = /after a restart: (rediscue config apply .*)/.exec(pasted.output)?.[1];
+  if (printed && lasting) await paste({ ...printed, commands: [`${lasting} --yes`] }, arranged, folder);
   await data?.stopWriting();
   const failed = (wrong: string[]): Fixed => ({
     state: 'failed',

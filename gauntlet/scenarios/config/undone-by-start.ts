@@ -6,12 +6,9 @@ export default scenario({
   needs: ['containers'],
   arrange: async (world) => {
     const engine = await startEngine(world);
-    const serve = (options: string): Promise<string> =>
-      engine.serve('shop-redis', {
-        options: { entrypoint: 'sh' },
-        command: ['-c', `exec redis-server /etc/redis/redis.conf ${options}`],
-      });
-    await serve('--replicaof 127.0.0.1 1');
+    const serve = (...options: string[]): Promise<string> =>
+      engine.serve('shop-redis', { command: ['/etc/redis/redis.conf', ...options] });
+    await serve('--replicaof', '127.0.0.1', '1');
     await engine.cli('shop-redis', 'replicaof', 'no', 'one');
     return {
       ...engine.seen,
@@ -19,7 +16,7 @@ export default scenario({
       expect: { root: 'config/undone-by-start', says: ['replicaof 127.0.0.1 1'] },
       heal: async () => {
         await engine.remove('shop-redis');
-        await serve('');
+        await serve();
       },
     };
   },

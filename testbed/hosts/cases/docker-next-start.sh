@@ -15,7 +15,7 @@ up() {
 keys=0
 write() { keys=$((keys + 100)); seq $keys | sed 's/.*/SET order:& &/' | redis-cli >/dev/null; }
 whole() { within 20 replies PONG ping && [ "$(redis-cli dbsize)" = $keys ] || wrong "keys are lost $1"; }
-restart() { docker compose restart -t 2 redis && whole "by a restart"; }
+restart() { docker compose restart --no-deps -t 2 redis || broken "no restart"; whole "by a restart"; }
 # lasts NAME VALUE
 lasts() {
   restart; replies "$2" config get "$1" || wrong "a restart undoes $1"
@@ -95,11 +95,13 @@ row_inherited_command() {
   cmp compose.yaml /tmp/before || wrong "a new command hides the inherited one"
 }
 row_promotion() {
-  more='  main: { image: redis:8 }'; up "$data" 'command: redis-server --replicaof main 6379'
+  # By address: without a DNS server, Redis hangs in each lookup of a stopped primary.
+  more='  main: { image: redis:8, command: --port 6380, network_mode: "service:redis" }'
+  up "$data" 'command: redis-server --replicaof 127.0.0.1 6380'
   within 30 replies link_status:up info replication && docker compose stop main || broken "no replica"
-  ! dev 'rediscue run promote-replica --set fenced=yes --yes' && says '- --replicaof main' || wrong "no diff"
+  ! dev 'rediscue run promote-replica --set fenced=yes --yes' && says '- --replicaof 127' || wrong "no diff"
   write; [ "$(reported)" = error ] || wrong "diagnose is silent"
-  sed -i 's/ --replicaof main 6379//' compose.yaml
+  sed -i 's/ --replicaof 127.0.0.1 6380//' compose.yaml
   ! dev 'rediscue diagnose' || wrong "the container still has the option"
   paste_fix; lasts replicaof ''
 }

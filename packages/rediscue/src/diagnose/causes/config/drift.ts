@@ -2,7 +2,7 @@ import { defineCause } from '../define.ts';
 import { configFile, serverProcess } from '../example-parts.ts';
 import { administer, edit, fix } from '../fixes/index.ts';
 import { changedAfterStart, differences, differencesText, ownFile, wasNeverSet } from './own-file.ts';
-import { tooLittleMemoryText, withTooLittleMemory } from './too-little-memory.ts';
+import { staysCache, tooLittleMemoryText, withTooLittleMemory } from './too-little-memory.ts';
 
 const lines = [
   ['port', '6379'],
@@ -21,7 +21,7 @@ export default defineCause({
   detection:
     'CONFIG GET shows other values than the file that the server read when it started. Options on the command ' +
     'line do not count. If the file was changed after the start, the cause is config/change-not-applied, unless ' +
-    'it only has memory settings that leave no room for the data. Those make it an error.',
+    'it only has memory settings that leave no room for the data. Those make it an error, except in a cache.',
   advice:
     'Save the current values with CONFIG REWRITE, or set the server back to the values in the file, if the data ' +
     'fits their memory limit.',
@@ -36,11 +36,12 @@ export default defineCause({
     // CONFIG REWRITE makes a file newer, too. In either case, values that the data doesn't fit must not be applied.
     const written = isNewer ? different.filter(({ place }) => place !== null) : [];
     if (written.length > 0 ? harmful.length < written.length : isNewer === undefined || wasNeverSet(at)) return null;
+    const policy = different.find(({ name }) => name === 'maxmemory-policy')?.file;
     return {
       summary:
         `The settings of ${at.subject} differ from ${file.file}, and a restart would change them: ` +
         `${differencesText(different)}.${tooLittleMemoryText(at, harmful)}`,
-      ...(harmful.length > 0 && { severity: 'error' as const, sparesApp: true }),
+      ...(harmful.length > 0 && !staysCache(at, policy) && { severity: 'error' as const, sparesApp: true }),
       evidence: ['config', 'configFile'],
       where: different.flatMap(({ place }) => (place ? [place] : [])).slice(0, 4),
       remedies: [

@@ -23,3 +23,8 @@ export const tooLittleMemoryText = (at: EndpointView, harmful: readonly Differen
   const settings = harmful.map(({ name, file }) => `${name} ${file}`).join(' and ');
   return ` Redis uses ${bytes(used)}, too much for ${settings}.`;
 };
+
+/** A full cache that may evict any key, now and after a start, only does what it was set up for. */
+export const staysCache = (at: EndpointView, policyAtStart = at.config('maxmemory-policy')): boolean =>
+  at.config('maxmemory') !== '0' &&
+  [at.config('maxmemory-policy'), policyAtStart].every((each) => /^allkeys-/i.test(each ?? ''));

@@ -44,6 +44,12 @@ function fixFor(at: EndpointView, changes: readonly UndoneChange[]): Action {
   const { place, from } = first.next;
   if (first.name === 'replicaof') {
     const isOfContainer = from === 'option' && first.by === 'restart' && runningContainer(at) !== undefined;
+    if (isOfContainer && service === null)
+      return fix('Create the container again, without `--replicaof`', [], {
+        runbook: 'recreate-container',
+        given: { server: at.subject },
+        keepsData: true,
+      });
     const where = place ? placeText(place) : 'the command that starts it';
     return fix(`Remove ${lineOf(first.name, first.next.value)} from ${where}`, [
       place && edit(place),

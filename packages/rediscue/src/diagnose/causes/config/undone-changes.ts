@@ -5,7 +5,7 @@ import { isWatched, keyCounts, roleOf, runningContainer } from '../live/index.ts
 import { otherStart } from '../persistence/next-start.ts';
 import { atRestart, gives, inNewContainer, type NextStart, runningValue, type StartValue } from './next-starts.ts';
 import { compared, differences, ownFile, wasNeverSet } from './own-file.ts';
-import { withTooLittleMemory } from './too-little-memory.ts';
+import { staysCache, withTooLittleMemory } from './too-little-memory.ts';
 
 export type Harm = 'replica' | 'old-log' | 'no-log' | 'no-saves' | 'memory' | 'few-replicas';
 
@@ -29,7 +29,8 @@ function harmOf(at: EndpointView, name: string, live: string, start: NextStart, 
   if (name === 'replicaof') return 'replica';
   if (name === 'min-replicas-to-write')
     return Number(value) > Math.max(Number(live), Number(at.info('connected_slaves'))) ? 'few-replicas' : null;
-  if (withTooLittleMemory(at, [{ name, live, file: value, place: null }]).length > 0) return 'memory';
+  if (withTooLittleMemory(at, [{ name, live, file: value, place: null }]).length > 0)
+    return staysCache(at, start('maxmemory-policy')?.value) ? null : 'memory';
   if (!keyCounts(at)?.keys) return null;
   const savesNothing = start('save')?.value === '' && start('appendonly')?.value.toLowerCase() === 'no';
   if (name === 'save') return savesNothing ? 'no-saves' : null;
