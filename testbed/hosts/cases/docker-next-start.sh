@@ -56,6 +56,12 @@ row_step_left_out() {
   paste_fix; last_step; lasts appendonly yes
 }
 row_step_after_reboot() { up "$data"; write; apply appendonly=yes; restart; write; last_step; lasts appendonly yes; }
+row_down_after_reboot() {
+  up "$data"; write; apply appendonly=yes; restart; write; docker compose down
+  dev 'rediscue diagnose'; says 'set `--appendonly no`' || wrong "the advice loads the old log"
+  paste_fix; says dump.rdb && sed -i 's/appendonly yes/appendonly no/' compose.yaml && docker compose up -d
+  whole "by the advice"
+}
 row_stack() {
   image=redis/redis-stack-server; up "$data" 'environment: ["REDIS_ARGS=--hz 15"]'; write
   apply appendonly=yes; last_step; lasts appendonly yes

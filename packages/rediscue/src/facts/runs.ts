@@ -27,5 +27,9 @@ const UnfinishedRun = z.object({
 });
 export type UnfinishedRun = z.infer<typeof UnfinishedRun>;
 
-export const UnfinishedRunsFact = z.object({ runs: z.array(UnfinishedRun) });
+export const UnfinishedRunsFact = z.object({
+  runs: z.array(UnfinishedRun),
+  /** The last run that changed `appendonly` in a compose command, if no run has replaced a container since. */
+  logSwitch: z.object({ id: z.string(), servers: z.array(z.string()) }).optional(),
+});
 export type UnfinishedRunsFact = z.infer<typeof UnfinishedRunsFact>;

@@ -3,7 +3,7 @@ import type { Context } from '../../common/context.ts';
 import { usesSudo } from '../../common/os/root.ts';
 import type { UnfinishedRun, UnfinishedRunsFact } from '../../facts/runs.ts';
 import { type KnownRun, knownRuns } from '../known-runs.ts';
-import { changedAt, fileOf, partialFileIn, runsOf } from '../records.ts';
+import { changedAt, fileOf, partialFileIn, type RunRecord, runsOf } from '../records.ts';
 
 const starting = ['restart-server', 'replace-container', 'start-server', 'load-data'];
 
@@ -12,8 +12,22 @@ export async function readUnfinishedRuns(
   project: string,
   environment: Context['environment'],
 ): Promise<UnfinishedRunsFact | undefined> {
-  const runs = (await Promise.all(knownRuns(project, environment).map((run) => unfinished(run, project)))).flat();
-  return runs.length === 0 ? undefined : { runs };
+  const known = knownRuns(project, environment);
+  const runs = (await Promise.all(known.map((run) => unfinished(run, project)))).flat();
+  const logSwitch = openLogSwitch(known.flatMap((run) => (run.project === project ? run.record : [])));
+  return runs.length === 0 && logSwitch === undefined ? undefined : { runs, logSwitch };
+}
+
+/** `records`: the newest first. */
+function openLogSwitch(records: readonly RunRecord[]): UnfinishedRunsFact['logSwitch'] {
+  const last = records.find(({ operations, steps }) =>
+    operations.some(
+      ({ kind, input }, index) =>
+        steps[index]?.state === 'done' &&
+        (kind === 'replace-container' || (input as { switchesLog?: true } | null)?.switchesLog),
+    ),
+  );
+  return last?.next && { id: last.id, servers: last.next.map(({ server }) => server) };
 }
 
 async function unfinished(run: KnownRun, own: string): Promise<UnfinishedRun[]> {

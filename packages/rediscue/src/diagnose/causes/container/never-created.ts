@@ -3,6 +3,7 @@ import { defineCause } from '../define.ts';
 import { containers, exampleContainer, unconnected } from '../example-parts.ts';
 import { composeUp, fix, run } from '../fixes/index.ts';
 import { answersRedis, containersOf, engine, servingContainers, works } from '../live/index.ts';
+import { checkLogFirst } from './old-log.ts';
 
 const plannedByFile = {
   by: [
@@ -66,10 +67,12 @@ export default defineCause({
         `not have ${lacking}.${held}`,
       evidence: ['containers', 'expected', 'connect'],
       where: plan.place,
-      remedies: fix(
-        `Start the containers of the project${image ? ". If the image can't be downloaded, correct its name" : ''}`,
-        declared ? composeUp(declared, program) : run(program, 'compose', '-f', plan.place.file, 'up', '-d'),
-      ),
+      remedies:
+        (declared && checkLogFirst(at, declared)) ??
+        fix(
+          `Start the containers of the project${image ? ". If the image can't be downloaded, correct its name" : ''}`,
+          declared ? composeUp(declared, program) : run(program, 'compose', '-f', plan.place.file, 'up', '-d'),
+        ),
     };
   },
   examples: {

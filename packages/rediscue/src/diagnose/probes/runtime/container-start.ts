@@ -111,7 +111,7 @@ export async function containerStart(
   inspected: InspectedContainer,
   signal: AbortSignal,
 ): Promise<ContainerStart> {
-  const { file, directives } = commandOfContainer(inspected);
+  const { file, directives, overrides } = commandOfContainer(inspected);
   const isRemote = file !== null && !engine.address.socketPath;
   const { paths, lines } = isRemote ? { paths: [], lines: null } : filesOf(inspected, file);
   const files = paths.map(async (path) => ({
@@ -119,7 +119,8 @@ export async function containerStart(
     otherReaders: await otherReaders(engine, inspected.entry.id, path, signal),
   }));
   return {
-    options: shown(directives),
+    // Bitnami's overrides.conf may beat these, and isn't read here.
+    options: shown(directives.filter((each) => !overrides?.beats.includes(each))),
     lines: lines && shown(lines),
     files: await Promise.all(files),
     isPlain: isPlain(inspected, file),

@@ -5,6 +5,7 @@ import { readSecretFile } from '../../../config/secret-file.ts';
 import { ownFile } from '../../../diagnose/causes/config/own-file.ts';
 import { roleOf } from '../../../diagnose/causes/live/topology.ts';
 import { isRedisConf } from '../../../diagnose/files/redis-conf/index.ts';
+import { realFolder } from '../../../redis/target/compose-origin.ts';
 import { runErrors } from '../../errors.ts';
 import type { Operation } from '../../operation.ts';
 import { writePasswords } from '../../operations/write-passwords.ts';
@@ -13,6 +14,7 @@ import { trackedError } from '../../password-edits/out-of-git.ts';
 import { filesWith, neededElsewhere, othersText, referringFiles } from '../../password-in-files.ts';
 import { knownPasswords, type PasswordSource } from '../../passwords.ts';
 import type { Situation } from '../../runbook.ts';
+import { filesOf, otherReaders } from '../../saving/readers.ts';
 import { lastingOf, startOf } from '../../settings/lasting.ts';
 import { refuseCachedSettings, renewsCache } from './cached-settings.ts';
 
@@ -35,7 +37,7 @@ export const previewOf = (source: PasswordSource, project: string): string =>
 
 /**
  * Writes the new passwords of these users (null: all that are known) where applications read them, and restarts the
- * application if rediscue.yaml says how. `isUrgent`: a file in git doesn't stop the run.
+ * application if rediscue.yaml says how. `isUrgent`: a file that has to stay doesn't stop the run.
  */
 export async function writtenToFiles(
   situation: Situation,
@@ -60,9 +62,10 @@ export async function writtenToFiles(
     undefined,
     situation.tools,
   );
-  if (tracked !== null) {
-    if (!isUrgent) throw trackedError(tracked);
-    const todo = `Your app is locked out until you give it the new password. ${tracked} stays: git tracks it.`;
+  const refusal = tracked === null ? sharedError(files, situation) : trackedError(tracked);
+  if (refusal !== null) {
+    if (!isUrgent) throw refusal;
+    const todo = `Your app is locked out until you give it the new password. No file gets it: ${refusal.message}.`;
     return { operations: [], notes: [todo], unsaved: [todo], savedInProject: [] };
   }
   const places = files.map(({ file, lines }) => ({ file, lines }));
@@ -95,6 +98,20 @@ export async function writtenToFiles(
     ],
     savedInProject: startedFrom(places, situation),
   };
+}
+
+/** Another server would get the password at its next start, and lock its clients out. */
+function sharedError(files: readonly { file: string }[], { view: { endpoints }, project }: Situation): Error | null {
+  for (const { file } of files) {
+    const own = endpoints.filter((at) => filesOf(at).includes(realFolder(resolve(project, file))));
+    const [other] = own.flatMap((at) => otherReaders(at, file, endpoints, project));
+    if (other !== undefined)
+      return runErrors.notPossible({
+        why: `${other} also reads ${file}, and would get this password at its next start`,
+        instead: `Start ${other} with a copy of that file first.`,
+      });
+  }
+  return null;
 }
 
 /** The password in a file of a person. Throws `run/bad-parameter`. */
