@@ -28,9 +28,7 @@ export async function savePasswords(
     ...(users.includes('default') ? ['requirepass'] : []),
     ...(users.includes(follower) ? ['masterauth'] : []),
   ];
-  const folder = tools?.folder ?? '';
-  const { onHost } = await noteStart(at, folder);
-  const saving = await save(at, names, folder, tools !== null && (await takesNoPassword(onHost, tools)));
+  const saving = await save(at, names, tools?.folder ?? '', tools !== null && (await hasPublicFile(at, tools)));
   // The saved default user overrides `requirepass`, wherever that is set.
   const all = saving.unsaved.filter(({ name }) => name !== 'requirepass');
   const stale = saving.unsaved.find(({ name, by }) => name === 'requirepass' && by !== 'failure');
@@ -48,6 +46,10 @@ export async function savePasswords(
       ].join(' ') || null,
   };
 }
+
+/** Its redis.conf must get no password in plain text. */
+export const hasPublicFile = async (at: RunServer, tools: Tools): Promise<boolean> =>
+  takesNoPassword((await noteStart(at, tools.folder)).onHost, tools);
 
 function staleText(server: string, { by, why, isSure }: Unsaved): string {
   const where = by === 'argument' && !isSure ? `if ${server} is started with \`--requirepass\`` : `because ${why}`;

@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
+import { parseDocument } from 'yaml';
 import { startServer, World } from '../../../../testbed/index.ts';
 import { runCommand } from '../run.ts';
 
@@ -91,18 +92,24 @@ test('a tracked .env gets no first password, until the printed command has run',
 
 test.each([
   'environment:\n      REDIS_URL: URL_',
+  'environment: [\n      A=b,\n      REDIS_URL=URL_\n      ]',
+  'environment: { REDIS_URL: "URL_" }\ninclude: [infra/db.yaml]',
   'environment: [A=b, REDIS_URL=URL_]',
   'environment: { REDIS_URL: "URL_" }',
 ])('a compose file refers to a new, ignored .env: %j', async (lines) => {
   const url = `redis://127.0.0.1:${(await startServer(world)).port}`;
   const compose = `services:\n  app:\n    image: shop\n    network_mode: host\n    ${lines.replace('URL_', url)}\n`;
   write('compose.yaml', compose);
+  mkdirSync(join(folder, 'infra'));
+  write('infra/db.yaml', 'services: { db: { image: postgres } }\n');
   git('init', '-q');
   git('add', '.');
   expect(await output('run', 'set-app-password', '--yes')).toContain('Other checkouts need REDIS_PASSWORD');
   expect(read('compose.yaml')).toMatch(/:\$\{REDIS_PASSWORD:\?\}@/);
   expect(read('.env')).toMatch(/^REDIS_PASSWORD=[0-9a-f]{64}\n$/);
   expect(read('.gitignore')).toBe('/.env\n');
+  expect(parseDocument(read('compose.yaml')).errors).toEqual([]);
+  write('.gitignore', '/.env\ndist\n');
   await output('undo', '--yes');
   expect([read('compose.yaml'), existsSync(join(folder, '.env'))]).toEqual([compose, false]);
 });

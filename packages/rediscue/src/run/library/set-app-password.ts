@@ -67,7 +67,7 @@ export const setAppPassword = defineRunbook({
         ? { operations: [], notes: [], savedInProject: [] }
         : writtenToFiles(situation, source, [user]);
     };
-    const { operations, notes, savedInProject } = await written();
+    const { operations, notes, savedInProject, unsaved = [] } = await written();
     // A container keeps its command, so a restart would take the password away again.
     const hasNewCommand = shared?.command && savedInProject.length > 0;
     const renewal = hasNewCommand ? await recreateContainer.plan({ ...situation, causes: [] }, {}) : null;
@@ -89,6 +89,7 @@ export const setAppPassword = defineRunbook({
         ...operations,
         ...(renewal?.operations ?? []),
       ],
+      unsaved,
       notes: isOpen ? [...notes, 'Other applications that use this Redis need the password, too.'] : notes,
     };
   },

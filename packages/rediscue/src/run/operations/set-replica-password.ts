@@ -11,6 +11,7 @@ import { unsavedAhead } from '../guard/saving.ts';
 import { defineOperation } from '../operation.ts';
 import { askingPassword, writePrivately } from '../passwords.ts';
 import { replicationPassword } from '../replication-password.ts';
+import { hasPublicFile } from '../save-passwords.ts';
 import { noteStart } from '../saving/arguments.ts';
 import { saveForStep } from '../saving/save.ts';
 import type { Tools } from '../tools.ts';
@@ -67,7 +68,9 @@ export const setReplicaPasswordStep = defineOperation<typeof Input, { keys: numb
       if (!input.mayDelete) await refuseOnlyCopy(input, tools);
       await noteStart(at, tools.folder);
       await at.call('CONFIG', 'SET', 'masterauth', password);
-      const { text, ...saved } = lasting ? await saveForStep(at, ['masterauth'], tools.folder) : { text: '' };
+      const { text, ...saved } = lasting
+        ? await saveForStep(at, ['masterauth'], tools.folder, await hasPublicFile(at, tools))
+        : { text: '' };
       const link = await linkOf(input, tools);
       if (link === 'down')
         return { text: '', failure: `${server} still has no link to ${primary}. See its log`, ...saved };
@@ -83,7 +86,9 @@ export const setReplicaPasswordStep = defineOperation<typeof Input, { keys: numb
         throw runErrors.notPossible({ why: `somebody has changed masterauth of ${at.name} since`, instead: null });
       await noteStart(at, tools.folder);
       await at.call('CONFIG', 'SET', 'masterauth', old);
-      const { text, ...saved } = input.lasting ? await saveForStep(at, ['masterauth'], tools.folder) : { text: '' };
+      const { text, ...saved } = input.lasting
+        ? await saveForStep(at, ['masterauth'], tools.folder, await hasPublicFile(at, tools))
+        : { text: '' };
       const isGone = replaced !== null && (await onlyCopyOn(input, tools).catch(() => null))?.keys !== replaced.keys;
       const failure = isGone ? `the ${plural(replaced.keys, 'key')} that ${at.name} had are not back` : null;
       return { text: `it has the old masterauth again${text}`, ...saved, failure };

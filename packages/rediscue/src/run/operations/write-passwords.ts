@@ -62,11 +62,13 @@ export const writePasswords = defineOperation('write-passwords', Input, {
   }),
   loses: losesNothing,
   observe: async (_, tools) => {
-    const states = savedFiles(tools).map(({ file, before, after }): State => {
-      const now = contentOf(join(tools.project, file));
-      if (now.equals(after)) return { is: 'after' };
-      return now.equals(before) ? { is: 'before' } : { is: 'changed', what: `${file} was changed meanwhile` };
-    });
+    const states = savedFiles(tools)
+      .filter(({ file }) => !isIgnoreFile(file))
+      .map(({ file, before, after }): State => {
+        const now = contentOf(join(tools.project, file));
+        if (now.equals(after)) return { is: 'after' };
+        return now.equals(before) ? { is: 'before' } : { is: 'changed', what: `${file} was changed meanwhile` };
+      });
     const isDone = states.length > 0 && states.every(({ is }) => is === 'after');
     return states.find(({ is }) => is === 'changed') ?? { is: isDone ? 'after' : 'before' };
   },
@@ -128,7 +130,10 @@ export const writePasswords = defineOperation('write-passwords', Input, {
     return isRead ? null : 'the application does not get the new password from there. Change it by hand, and continue';
   },
   undo: async ({ restart }, tools) => {
-    const files = savedFiles(tools);
+    // A .gitignore that was edited since keeps its rule, which does no harm.
+    const files = savedFiles(tools).filter(
+      ({ file, after }) => !isIgnoreFile(file) || contentOf(join(tools.project, file)).equals(after),
+    );
     for (const { file, before, after, isNew } of files.toReversed()) {
       write(tools, file, after, before);
       if (isNew) rmSync(join(tools.project, file), { force: true });

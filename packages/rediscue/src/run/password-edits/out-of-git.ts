@@ -2,6 +2,7 @@ import { join, posix } from 'node:path';
 import { bytesOf } from '../../common/bytes-of.ts';
 import { quoted } from '../../common/quoted.ts';
 import { envFileOf } from '../../diagnose/causes/fixes/compose-password.ts';
+import type { ProgramFact } from '../../facts/index.ts';
 import { runErrors } from '../errors.ts';
 import { savedModel } from '../password-clients.ts';
 import { type GitTools, gitStateOf } from '../password-in-git.ts';
@@ -30,17 +31,25 @@ export async function keepOutOfGit(
     const isReplaced = (text: string) => String(before).split(text).length > lines.join().split(text).length;
     if (added.length === 0 || old.flatMap(formsOf).some(isReplaced)) continue;
     const state = await gitStateOf(file, tools);
-    const service = programs.find(({ fact }) => fact.format === 'compose' && fact.compose?.files.includes(file))?.fact;
-    if (service === undefined && state === 'tracked') return file;
-    if (service === undefined || state === 'ignored') continue;
-    const env = await ignoredDraft(envFileOf(service), drafts, tools);
-    if (env === null) return envFileOf(service);
+    const [envFile] = programs.flatMap(({ fact }) => envFileFor(file, fact) ?? []);
+    if (envFile === undefined && state === 'tracked') return file;
+    if (envFile === undefined || state === 'ignored') continue;
+    const env = await ignoredDraft(envFile, drafts, tools);
+    if (env === null) return envFile;
     for (const text of added) {
       const name = variableFor(text, env, drafts, tools);
       draft.lines = draft.lines.map((line) => referring(line, text, name));
     }
   }
   return null;
+}
+
+/** The env file of the main compose file also fills those that it includes. Null: `file` isn't this service's. */
+function envFileFor(file: string, service: ProgramFact): string | null {
+  const { format, compose, place, command } = service;
+  const files = [...(compose?.files ?? []), place.file, command?.place.file];
+  if (format !== 'compose' || !/\.ya?ml$/.test(file) || !files.includes(file)) return null;
+  return envFileOf({ ...service, place: { file: files[0] ?? file } });
 }
 
 export const trackedError = (file: string): Error =>
@@ -95,7 +104,7 @@ function variableFor(text: string, env: Draft, drafts: readonly Draft[], { envir
 
 /** Between brackets, a value with braces needs quotes. */
 function referring(line: string, text: string, name: string): string {
-  const isFlow = /(?<!\$)[[{]|,\s*$/.test(line);
+  const isFlow = /(?<!\$)[[{]|,\s*$|^\s*\S+\s*\]?\s*$/.test(line);
   return line.replaceAll(/"[^"]*"|'[^']*'|[^\s"',[\]{}]+/g, (word) => {
     const changed = word.replaceAll(text, () => `\${${name}:?}`);
     return changed !== word && isFlow && !/^["']/.test(word) ? `"${changed}"` : changed;

@@ -226,8 +226,13 @@ export function resultOf(server: string, { hasFile, unsaved, isManaged }: Saving
   };
 }
 
-export async function saveForStep(at: RunServer, names: readonly string[], folder: string): Promise<SavingResult> {
-  const result = resultOf(at.name, await save(at, names, folder));
+export async function saveForStep(
+  at: RunServer,
+  names: readonly string[],
+  folder: string,
+  isPublic = false,
+): Promise<SavingResult> {
+  const result = resultOf(at.name, await save(at, names, folder, isPublic));
   if (result.unsaved === null || !names.includes('appendonly') || (await at.setting('appendonly')) !== 'yes')
     return result;
   return { ...result, warning: [result.warning, losesLog].filter(Boolean).join(' ') };

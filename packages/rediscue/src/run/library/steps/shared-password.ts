@@ -85,10 +85,8 @@ export async function writtenForAll(
       ...(shared.command ? ['the password'] : []),
       ...(shared.needsCliAuth ? [`${cliAuth} for its health check`] : []),
     ];
-    return {
-      ...rest,
-      notes: [...rest.notes, `Before its next start, give ${shared.subject} ${listed(todo)} by hand.`],
-    };
+    const byHand = `Before its next start, give ${shared.subject} ${listed(todo)} by hand: ${error.message}.`;
+    return { ...rest, notes: [...rest.notes, byHand], unsaved: shared.command ? [byHand] : [] };
   }
 }
 
