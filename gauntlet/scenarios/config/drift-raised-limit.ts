@@ -18,8 +18,7 @@ export default scenario({
       targets: [`redis://127.0.0.1:${server.port}`],
       project: server.folder,
       expect: {
-        root: null,
-        finds: ['config/drift'],
+        root: 'config/drift',
         says: ['too much for maxmemory 8mb', 'CONFIG REWRITE'],
         never: ['config/change-not-applied'],
       },

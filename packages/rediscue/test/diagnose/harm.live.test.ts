@@ -45,6 +45,7 @@ describe.each(serverBinaries)('%s', { timeout: 180_000 }, (binary) => {
     const server = await start({ maxmemory: '1' });
     await send(server, 62, 'LPUSH', 'jobs', 'x');
     await server.call('CONFIG', 'SET', 'maxmemory', '100mb');
+    await server.call('CONFIG', 'REWRITE');
     const url = urlOf(server);
     for (const argv of [
       ['diagnose', url],

@@ -13,6 +13,7 @@ test.runIf(can('chromium'))('the first page shows refusals from before the agent
   const client = await server.client();
   for (let count = 0; count < 62; count++) await client.quietly('LPUSH', 'jobs', 'x');
   await server.call('CONFIG', 'SET', 'maxmemory', '100mb');
+  await server.call('CONFIG', 'REWRITE');
   const folder = projectFolder(world, { '.env': `REDIS_URL=redis://127.0.0.1:${server.port}\n` });
   const { loginUrl } = await AgentOfTest.start(world, folder);
   const browser = await openBrowser();
