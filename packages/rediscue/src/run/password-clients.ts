@@ -7,7 +7,14 @@ export const SharedServer = z.object({
   /** The subject of its program. */
   subject: z.string(),
   /** Its command, if that has to get the password too. */
-  command: z.object({ file: z.string(), service: z.string(), program: z.string().nullable() }).nullable(),
+  command: z
+    .object({
+      file: z.string(),
+      service: z.string(),
+      program: z.string().nullable(),
+      variable: z.object({ name: z.string(), isSet: z.boolean() }).exactOptional(),
+    })
+    .nullable(),
   /** Its health check runs redis-cli, which has to get the password too. */
   needsCliAuth: z.boolean().exactOptional(),
 });
