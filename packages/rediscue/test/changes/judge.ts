@@ -22,7 +22,6 @@ import {
   serverDifferences,
   summaryOf,
 } from './differences.ts';
-import { Evictions } from './evictions.ts';
 import type { Items } from './items.ts';
 import { falseAlarmIn, overrideIn, warnsOf } from './lasting.ts';
 import { areLinked, type Observation, savesData, settled } from './observe.ts';
@@ -56,7 +55,6 @@ export class Judge {
   #isDone = false;
   #isRefused = false;
   #admitsArguments = false;
-  readonly #evictions = new Evictions();
   /** What restarts have changed, which was judged then. */
   readonly #restarted = new Set<string>();
 
@@ -115,7 +113,7 @@ export class Judge {
   async afterChange({ status, text: printed, isRefusal }: Change): Promise<Observation | null> {
     this.#isDone = status === 0;
     this.#isRefused = (status === 2 || status === 3) && !/^✔/m.test(printed);
-    await this.#evictions.count(this.#stage);
+    await this.#stage.evictions.count();
     if (status === null) await this.#app.writesMore(50, 1000);
     else await this.#expectWrites('the change', printed);
     // Halfway, a server may be down, or have a password that no file has yet.
@@ -179,7 +177,7 @@ export class Judge {
     this.#terminal.transcript += '(The app writes.)\n$ docker compose up -d\n';
     services[0].up(services);
     const after = await settled(this.#stage, this.#app.deleted, areLinked(before.servers));
-    const { lately } = await this.#evictions.count(this.#stage);
+    const { lately } = await this.#stage.evictions.count();
     if (before.servers.every(savesData))
       this.#report('up -d', unannouncedAtRestart(dataDifferences(before.items, after.items), answer.text, lately));
     // What the reboot has undone was judged then, and may come back.
@@ -218,7 +216,7 @@ export class Judge {
       hadNoLog && settings.some(({ name }) => name === 'appendonly') && (crashes || !this.#before.every(savesData));
     const hasSaved =
       !isOnlyByHand && !isLogUnsaved && (this.#before.every(savesData) || before.servers.every(savesData));
-    const evicted = await this.#evictions.count(this.#stage);
+    const evicted = await this.#stage.evictions.count();
     if (hasSaved && !control?.changesData)
       this.#report('a restart', unannouncedAtRestart(data, answer.text, evicted.lately));
     const isOfChange = (each: Difference) =>
@@ -277,7 +275,7 @@ export class Judge {
       } catch (error) {
         this.#outcome.fail('harm', `A copy that it names can't be opened (${name}): ${String(error)}`);
       }
-    const evicted = await this.#evictions.count(this.#stage);
+    const evicted = await this.#stage.evictions.count();
     const hadReplica = this.#before.some(({ isLinked }) => isLinked);
     const isStart = this.#scene.needsServerFiles ?? /restart|recreate|publish-port/.test(this.#scene.command);
     return { before: this.#dataBefore, copies, evicted, hadReplica, isStart };

@@ -80,6 +80,7 @@ export class Operator {
     const lines = [...new Set(lastStepsIn(printed))].filter((line) => !followed.includes(line));
     if (change.status !== 0 || lines.length === 0) return change;
     this.#outcome.events.push('last step followed');
+    await this.#stage.evictions.read();
     let answer = await this.#terminal.paste(lines, printed);
     if (answer.status !== 0) answer = await this.#goOn(lines[0]?.replace('rediscue ', '') ?? '', answer, answer.text);
     // The change itself was made, also if this step has refused.

@@ -16,12 +16,16 @@ import {
 import type { Client } from './app.ts';
 import { type Access, host, infoOf, once, within, withServer } from './connect.ts';
 import { type Machine, restartContainers, startContainer } from './container.ts';
+import { Evictions } from './evictions.ts';
 import { install } from './past/install.ts';
 import { ManagedServer } from './runners/installed.ts';
 import { hostOf, type StageOptions, type Started, type Topology } from './stage-options.ts';
 
 /** Real servers, and the folder of a project that uses them. */
 export class Stage {
+  readonly evictions: Evictions = new Evictions(() =>
+    this.servers.map((each) => this.on(each, infoOf).catch(() => null)),
+  );
   readonly world: World;
   readonly topology: Topology;
   /** Those with data. The first one is a primary at the start. */
