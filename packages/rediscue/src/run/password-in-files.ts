@@ -15,6 +15,8 @@ export interface ChangedFile {
   lines: number[];
   before: Buffer;
   after: Buffer;
+  /** The file in git that would get the password: this one, or its env file. */
+  tracked?: string | undefined;
 }
 
 /** Lines of a file, counted from 1. */
@@ -24,7 +26,7 @@ type Place = { file: string; lines: number[] };
  * Works out how the project's files change for these passwords, and writes nothing. `others`: lines that use the old
  * password for something else, and keep it. With `shared`, all clients of that server get the password, and `lacking`
  * names those that have no line for it. Throws `run/not-possible` if one line serves this Redis and another server.
- * With `tools`, a new password stays out of git. `tracked` is a file for which that isn't possible.
+ * With `tools`, a new password stays out of git. A file has `tracked` if that isn't possible.
  */
 export async function filesWith(
   changes: readonly PasswordChange[],
@@ -32,7 +34,7 @@ export async function filesWith(
   group: Group,
   shared?: SharedServer,
   tools?: GitTools,
-): Promise<{ files: ChangedFile[]; others: Place[]; lacking: string[]; tracked: string | null }> {
+): Promise<{ files: ChangedFile[]; others: Place[]; lacking: string[] }> {
   const { target } = group;
   const drafts = await draftsOf(project, target);
   let left: Occurrence[] = [];
@@ -62,13 +64,15 @@ export async function filesWith(
       .toString('latin1')
       .split('\n')
       .flatMap((line, index) => (line === after[index] ? [] : [index + 1]));
-    return lines.length === 0 ? [] : [{ file, lines, before, after: Buffer.from(after.join('\n'), 'latin1') }];
+    return lines.length === 0
+      ? []
+      : [{ file, lines, before, after: Buffer.from(after.join('\n'), 'latin1'), tracked: tracked?.get(file) }];
   });
   const others = [...Map.groupBy(left, ({ file }) => file)].map(([file, some]) => ({
     file,
     lines: [...new Set(some.map(({ line }) => line))],
   }));
-  return { files, others, tracked, lacking: [...new Set(lacking)] };
+  return { files, others, lacking: [...new Set(lacking)] };
 }
 
 /** The files that change without getting the password, because they refer to a variable. */

@@ -8,7 +8,7 @@ import { listed } from '../../diagnose/causes/declared/server.ts';
 import { runErrors } from '../errors.ts';
 import { defineOperation, losesNothing, type State } from '../operation.ts';
 import { SharedServer, serverPassword } from '../password-clients.ts';
-import { trackedError } from '../password-edits/out-of-git.ts';
+import { refuseTracked } from '../password-edits/out-of-git.ts';
 import { filesWith, othersText, passwordsInFiles } from '../password-in-files.ts';
 import { commitWarnings, commitWarningText } from '../password-in-git.ts';
 import { newPassword, PasswordSource, passwordFileOf, passwordsBefore, writePrivately } from '../passwords.ts';
@@ -22,6 +22,8 @@ const Input = z.object({
   referring: z.array(z.string()).exactOptional(),
   /** Lines with the same text that are for something else, and stay. */
   others: z.array(Place).exactOptional(),
+  /** Files that are left to a person. The plan says so, and the run exits with 1. */
+  staying: z.array(z.string()).exactOptional(),
   /** Addresses of the servers of the group, beside those that the target names. */
   servers: z.array(z.string()).exactOptional(),
   shared: SharedServer.exactOptional(),
@@ -74,7 +76,7 @@ export const writePasswords = defineOperation('write-passwords', Input, {
   },
   // A part of the files may have been changed, or the application not restarted.
   isRepeatable: true,
-  save: async ({ source, users, servers = [], shared }, tools) => {
+  save: async ({ source, users, servers = [], shared, staying = [] }, tools) => {
     const declared = source === 'server' && shared ? await serverPassword(tools.project, shared) : null;
     if (declared !== null) writePrivately(tools.folder, basename(passwordFileOf(tools.folder, 'default')), declared);
     const changes = passwordsOf(tools, users).map(({ user, password }) => ({
@@ -82,14 +84,9 @@ export const writePasswords = defineOperation('write-passwords', Input, {
       old: password,
       next: source === null ? null : newPassword(tools, user, source),
     }));
-    const { files, tracked } = await filesWith(
-      changes,
-      tools.project,
-      { target: tools.target, servers },
-      shared,
-      tools,
-    );
-    if (tracked !== null) throw trackedError(tracked);
+    const found = await filesWith(changes, tools.project, { target: tools.target, servers }, shared, tools);
+    const files = found.files.filter(({ file }) => !staying.includes(file));
+    refuseTracked(files);
     for (const [index, { file, before, after }] of files.entries()) {
       if (!existsSync(join(tools.project, file))) writePrivately(tools.folder, `file-${index}.new`, '');
       writePrivately(tools.folder, `file-${index}.before`, before);
@@ -117,12 +114,12 @@ export const writePasswords = defineOperation('write-passwords', Input, {
       warning: await commitWarningText(filesWithPassword(input), tools),
     };
   },
-  check: async ({ source, users }, tools) => {
+  check: async ({ source, users, staying = [] }, tools) => {
     const old = (source === 'own' ? [] : passwordsOf(tools, users)).map(({ password }) => password);
     const inFiles = await passwordsInFiles(tools.project, tools.target);
     const left = inFiles.find(({ password }) => password !== null && old.includes(password));
     if (left !== undefined) return `${left.application} still has the old password. Change it by hand, and continue`;
-    if (source === null || inFiles.length === 0) return null;
+    if (source === null || inFiles.length === 0 || staying.length > 0) return null;
     const own = tools.target.credentials.username ?? 'default';
     if (users?.includes(own) === false) return null;
     const next = newPassword(tools, own, source);

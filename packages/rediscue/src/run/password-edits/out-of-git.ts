@@ -14,13 +14,15 @@ const formsOf = (password: string | null): string[] =>
 
 /**
  * Takes a new password out of each file that git has, unless the old one stood there. A compose file refers to an
- * ignored env file instead, which is added to `drafts`. Returns a tracked file that would get the password even so.
+ * ignored env file instead, which is added to `drafts`. Returns the drafts for which that isn't possible, each with
+ * the tracked file that would get the password.
  */
 export async function keepOutOfGit(
   drafts: Draft[],
   changes: readonly PasswordChange[],
   tools: GitTools,
-): Promise<string | null> {
+): Promise<Map<string, string>> {
+  const tracked = new Map<string, string>();
   const { programs, targets } = await savedModel(tools.project);
   const old = [...changes.map((each) => each.old), ...targets.map(({ target }) => target.credentials.password)];
   for (const draft of [...drafts]) {
@@ -32,16 +34,19 @@ export async function keepOutOfGit(
     if (added.length === 0 || old.flatMap(formsOf).some(isReplaced)) continue;
     const state = await gitStateOf(file, tools);
     const [envFile] = programs.flatMap(({ fact }) => envFileFor(file, fact) ?? []);
-    if (envFile === undefined && state === 'tracked') return file;
+    if (envFile === undefined && state === 'tracked') tracked.set(file, file);
     if (envFile === undefined || state === 'ignored') continue;
     const env = await ignoredDraft(envFile, drafts, tools);
-    if (env === null) return envFile;
+    if (env === null) {
+      tracked.set(file, envFile);
+      continue;
+    }
     for (const text of added) {
       const name = variableFor(text, env, drafts, tools);
       draft.lines = draft.lines.map((line) => referring(line, text, name));
     }
   }
-  return null;
+  return tracked;
 }
 
 /** The env file of the main compose file also fills those that it includes. Null: `file` isn't this service's. */
@@ -52,14 +57,18 @@ function envFileFor(file: string, service: ProgramFact): string | null {
   return envFileOf({ ...service, place: { file: files[0] ?? file } });
 }
 
-export const trackedError = (file: string): Error =>
-  runErrors.notPossible({
-    why: `git tracks ${file}, which would get the password`,
-    instead: /(^|[/.])env(\.|$)/.test(file)
-      ? `Keep it on this machine only, and run this again:\n` +
-        `git rm --cached ${quoted(file)} && echo ${quoted(file)} >>.gitignore`
-      : 'Let it read the address from REDIS_URL, set that in a .env that git ignores, and run this again.',
-  });
+/** Why a file can't get the password, and the way on. `then`: what to do once that is out of the way. */
+export const trackedObstacle = (file: string, then = 'run this again'): { why: string; instead: string } => ({
+  why: `git tracks ${file}, which would get the password`,
+  instead: /(^|[/.])env(\.|$)/.test(file)
+    ? `Keep it on this machine only, and ${then}:\n` +
+      `git rm --cached ${quoted(file)} && echo ${quoted(file)} >>.gitignore`
+    : `Let it read the address from REDIS_URL, set that in a .env that git ignores, and ${then}.`,
+});
+
+export function refuseTracked(files: readonly { tracked?: string | undefined }[]): void {
+  for (const { tracked } of files) if (tracked !== undefined) throw runErrors.notPossible(trackedObstacle(tracked));
+}
 
 function draftOf(file: string, drafts: Draft[], project: string): Draft {
   const known = drafts.find((each) => each.file === file);

@@ -10,8 +10,8 @@ import { runErrors } from '../../errors.ts';
 import type { Operation } from '../../operation.ts';
 import { writePasswords } from '../../operations/write-passwords.ts';
 import { guessedVariables, guessText } from '../../password-edits/guessed.ts';
-import { trackedError } from '../../password-edits/out-of-git.ts';
-import { filesWith, neededElsewhere, othersText, referringFiles } from '../../password-in-files.ts';
+import { trackedObstacle } from '../../password-edits/out-of-git.ts';
+import { type ChangedFile, filesWith, neededElsewhere, othersText, referringFiles } from '../../password-in-files.ts';
 import { knownPasswords, type PasswordSource } from '../../passwords.ts';
 import type { Situation } from '../../runbook.ts';
 import { filesOf, otherReaders } from '../../saving/readers.ts';
@@ -55,22 +55,33 @@ export async function writtenToFiles(
   if (all.some(({ user }) => user === own)) refuseCachedSettings(situation, renewsCache(restart));
   const next = source === null ? null : previewOf(source, project);
   const servers = addressesOf(situation);
-  const { files, others, tracked } = await filesWith(
+  const { files: wanted, others } = await filesWith(
     all.map((each) => ({ ...each, next })),
     project,
     { target, servers },
     undefined,
     situation.tools,
   );
-  const refusal = tracked === null ? sharedError(files, situation) : trackedError(tracked);
-  if (refusal !== null) {
-    if (!isUrgent) throw refusal;
-    const todo = `Your app is locked out until you give it the new password. No file gets it: ${refusal.message}.`;
-    return { operations: [], notes: [todo], unsaved: [todo], savedInProject: [] };
-  }
+  const staying = wanted.flatMap((each) => {
+    const obstacle = obstacleFor(each, situation, isUrgent ? 'add the password yourself' : undefined);
+    if (obstacle !== null && !isUrgent) throw runErrors.notPossible(obstacle);
+    return obstacle === null ? [] : { ...each, ...obstacle };
+  });
+  const unsaved = staying.map(
+    ({ file, lines, tracked, why, instead }) =>
+      `${file}, line ${lines.join(', ')}, doesn't get the new password: ${why}. ` +
+      `${tracked ? 'An app that logs in with that line is locked out. ' : ''}${instead}`,
+  );
+  const files = wanted.filter(({ file }) => !staying.some((each) => each.file === file));
   const places = files.map(({ file, lines }) => ({ file, lines }));
   const left = others.length === 0 ? [] : [`${othersText(others)}.`];
-  if (places.length === 0) return { operations: [], notes: [elsewhere(situation), ...left], savedInProject: [] };
+  if (places.length === 0)
+    return {
+      operations: [],
+      notes: [...(unsaved.length > 0 ? unsaved : [elsewhere(situation)]), ...left],
+      unsaved,
+      savedInProject: [],
+    };
   const [remarks, referring] = [neededElsewhere(files), next === null ? [] : referringFiles(files, next)];
   const isFirst = !target.credentials.password;
   return {
@@ -85,9 +96,12 @@ export async function writtenToFiles(
         others,
         remarks,
         referring,
+        staying: staying.map(({ file }) => file),
       }),
     ],
+    unsaved,
     notes: [
+      ...unsaved,
       ...left,
       ...remarks,
       ...guessedVariables(files, situation.all).map(guessText),
@@ -100,18 +114,16 @@ export async function writtenToFiles(
   };
 }
 
-/** Another server would get the password at its next start, and lock its clients out. */
-function sharedError(files: readonly { file: string }[], { view: { endpoints }, project }: Situation): Error | null {
-  for (const { file } of files) {
-    const own = endpoints.filter((at) => filesOf(at).includes(realFolder(resolve(project, file))));
-    const [other] = own.flatMap((at) => otherReaders(at, file, endpoints, project));
-    if (other !== undefined)
-      return runErrors.notPossible({
-        why: `${other} also reads ${file}, and would get this password at its next start`,
-        instead: `Start ${other} with a copy of that file first.`,
-      });
-  }
-  return null;
+/** Git would get the password, or another server, which would lock its clients out at its next start. */
+function obstacleFor({ file, tracked }: ChangedFile, { view: { endpoints }, project }: Situation, then?: string) {
+  if (tracked !== undefined) return trackedObstacle(tracked, then);
+  const own = endpoints.filter((at) => filesOf(at).includes(realFolder(resolve(project, file))));
+  const [other] = own.flatMap((at) => otherReaders(at, file, endpoints, project));
+  if (other === undefined) return null;
+  return {
+    why: `${other} also reads ${file}, and would get this password at its next start`,
+    instead: `Start ${other} with a copy of that file first.`,
+  };
 }
 
 /** The password in a file of a person. Throws `run/bad-parameter`. */

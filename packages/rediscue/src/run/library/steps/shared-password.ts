@@ -11,7 +11,7 @@ import { runErrors } from '../../errors.ts';
 import { writePasswords } from '../../operations/write-passwords.ts';
 import { cliAuth, type SharedServer, savedModel } from '../../password-clients.ts';
 import { guessedVariables, guessText } from '../../password-edits/guessed.ts';
-import { trackedError } from '../../password-edits/out-of-git.ts';
+import { refuseTracked } from '../../password-edits/out-of-git.ts';
 import { filesWith, neededElsewhere, othersText, referringFiles } from '../../password-in-files.ts';
 import { takesNoPassword } from '../../password-in-git.ts';
 import type { PasswordSource } from '../../passwords.ts';
@@ -105,14 +105,14 @@ async function written(
   const envFile = unreadEnvFile(situation, model, shared);
   const servers = addressesOf(situation);
   const old = target.credentials.password;
-  const { files, others, lacking, tracked } = await filesWith(
+  const { files, others, lacking } = await filesWith(
     [{ user: 'default', old, next }],
     project,
     { target, servers },
     shared,
     situation.tools,
   );
-  if (tracked !== null) throw trackedError(tracked);
+  refuseTracked(files);
   if (envFile !== undefined && files.length + lacking.length > 0)
     throw runErrors.notPossible({
       why: `the project was started with --env-file ${envFile}, and Rediscue can't tell what that gives each service`,
