@@ -12,7 +12,7 @@ interface SavedPasswords {
   /** Users, and `masterauth`. */
   unsaved: Unsaved[];
   warning: string | null;
-  /** Its start command has `--requirepass`. */
+  /** Its command has `--requirepass`, and stands in a compose file, which a run can edit. */
   isInCommand: boolean;
 }
 
@@ -38,7 +38,8 @@ export async function savePasswords(
   return {
     text: why === undefined ? '' : `, until it restarts: ${why}`,
     unsaved: all.filter(counts),
-    isInCommand: stale?.by === 'argument' && stale.isSure,
+    isInCommand:
+      stale?.by === 'argument' && stale.isSure && (await noteStart(at, tools?.folder ?? '')).isService === true,
     warning:
       [
         ...all.filter((each) => !counts(each)).map(sentenceOf),

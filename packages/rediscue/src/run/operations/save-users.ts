@@ -1,7 +1,11 @@
 import { z } from 'zod';
 import { redisCli } from '../by-hand.ts';
+import { unsavedAhead } from '../guard/saving.ts';
 import { defineOperation, losesNothing } from '../operation.ts';
+import { noteStart } from '../saving/arguments.ts';
+import { sentenceOf } from '../saving/overrides.ts';
 import { resultOf, save } from '../saving/save.ts';
+import { lineByHand, saveInMounted } from '../users/mounted-file.ts';
 import { noteProgress, progressOn } from '../users/progress.ts';
 
 const Input = z.object({
@@ -31,7 +35,23 @@ export const saveUsers = defineOperation('save-users', Input, {
     const names = (user === undefined ? await at.list('ACL', 'USERS') : [user]).map((name) => `user ${name}`);
     const saving = await save(at, names, tools.folder);
     if (saving.unsaved.length === names.length) noteProgress(tools, server, { changedAt, isSaved: false });
-    const failure = saving.unsaved.find(({ by }) => by === 'failure')?.why ?? null;
+    const failed = saving.unsaved.find(({ by }) => by === 'failure');
+    const { start, mounted, objection } = await noteStart(at, tools.folder);
+    const isInConf = start.lines === null && start.values.get('aclfile') === '';
+    if (failed && user !== undefined && isInConf && (mounted || objection)) {
+      let why: string | null = failed.why;
+      // Who may not save through the server doesn't go around it.
+      if (mounted && (await unsavedAhead(at)).length === 0) {
+        await at.refuseQuotes(null);
+        noteProgress(tools, server, { changedAt, isSaved: true, mounted });
+        why = await saveInMounted(at, user, mounted);
+      }
+      if (why === null) return `they are saved in ${mounted}`;
+      noteProgress(tools, server, { changedAt, isSaved: false });
+      const todo = await lineByHand(at, user, mounted ?? failed.file);
+      return { text: 'they are changed, until the server restarts', unsaved: sentenceOf({ ...failed, why, todo }) };
+    }
+    const failure = failed?.why ?? null;
     const { text, ...saved } = resultOf(server, saving);
     // Its next start isn't known: files that can't be read from here, or hidden arguments, may override the users.
     return { text: text === '' ? 'they are saved' : `they are changed${text}`, failure, ...saved };

@@ -12,6 +12,7 @@ import { saveMark } from '../rotation/connections.ts';
 import { askedDuring, saveOrEdit, unsavedText } from '../rotation/saved-by-hand.ts';
 import { followerOf, savePasswords } from '../save-passwords.ts';
 import { noteStart } from '../saving/arguments.ts';
+import { isInGroup } from '../saving/save.ts';
 import { type RunServer, textsOf } from '../server.ts';
 import type { Tools } from '../tools.ts';
 import { inTransaction } from '../transaction.ts';
@@ -156,7 +157,8 @@ export const setPasswords = defineOperation('set-passwords', Input, {
 async function filesWithPassword(at: RunServer, input: Input, tools: Tools): Promise<string[]> {
   const { server, users, savedInProject } = input;
   const files = savedInProject?.includes(server) ? [] : await configInProject(at, tools);
-  if (await takesNoPassword(files[0], tools)) return [];
+  // At a failover, a Sentinel lets the server write all its settings.
+  if ((await takesNoPassword(files[0], tools)) && !(await isInGroup(at))) return [];
   if (files.length === 0 || users === null || users.includes('default')) return files;
   return (await followerOf(at, users)) === null ? [] : files;
 }

@@ -7,6 +7,8 @@ import { defineOperation, type State } from '../operation.ts';
 import { noteStart } from '../saving/arguments.ts';
 import { save } from '../saving/save.ts';
 import { type RunServer, textsOf } from '../server.ts';
+import type { Tools } from '../tools.ts';
+import { saveInMounted } from '../users/mounted-file.ts';
 import { noteProgress, progressOn } from '../users/progress.ts';
 import { usersUnsavedAhead } from '../users/save.ts';
 import { storageOf, storingServer } from '../users/storage.ts';
@@ -61,11 +63,18 @@ export const setRights = defineOperation('set-rights', Input, {
     else await set(at, input, from);
     // Whoever has saved the users or the settings since has saved this change, too.
     const isSaved = progressOn(tools, server)?.isSaved || (wasInFile === false && (await isInFile(at, input)));
-    const failure = isSaved ? ((await save(at, [`user ${user}`], tools.folder)).unsaved[0]?.why ?? null) : null;
+    const failure = isSaved ? await saveAgain(at, user, tools) : null;
     const text = from === null ? 'it is deleted' : 'it has its old rights';
     return { text, failure: failure === null ? null : `${text}, but not after a restart: ${failure}` };
   },
 });
+
+/** Returns why it could not. */
+async function saveAgain(at: RunServer, user: string, tools: Tools): Promise<string | null> {
+  const mounted = progressOn(tools, at.name)?.mounted;
+  if (mounted !== undefined) return saveInMounted(at, user, mounted);
+  return (await save(at, [`user ${user}`], tools.folder)).unsaved[0]?.why ?? null;
+}
 
 const isInFile = async (at: RunServer, { user, to }: Input): Promise<boolean> =>
   (await storageOf(await storingServer(at), user)).saved?.rights === rightsText(to);

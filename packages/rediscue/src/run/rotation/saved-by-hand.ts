@@ -81,14 +81,17 @@ export async function saveOrEdit(
   const hasAclFile = Boolean(await at.setting('aclfile'));
   const server = { at, endpoint: { host: hostOf(at) }, info };
   const texts = await Promise.all(unsaved.map(({ file }) => fileText(server, file)));
-  const edits = unsaved.flatMap(({ name, by, file, why, todo }, index): Edit[] => {
+  const edits = unsaved.flatMap(({ name, by, file, why, todo, readers }, index): Edit[] => {
     const isUser = name !== 'masterauth';
     const user = isUser ? name.slice('user '.length) : follower;
     if (user === null) return [];
     const where = relative(tools.project, passwordFileOf(tools.folder, user));
     const wanted = { user, where, password: newPassword(tools, user, source) };
+    const first = readers
+      ? `First start ${readers.join(' and ')} with a copy of that file. Then change the original. `
+      : '';
     const editOf = (place: string, { has, todo }: Pick<Edit, 'has' | 'todo'>): Edit[] => [
-      { server: at.name, file: place, why, todo, has: has === 'unknown' && isVouched ? 'new' : has },
+      { server: at.name, file: place, why, todo: first + todo, has: has === 'unknown' && isVouched ? 'new' : has },
     ];
     if (by === 'argument')
       return editOf(`the argument \`--${name}\``, { has: 'unknown', todo: `${todo}. The password is in ${where}.` });
@@ -168,7 +171,11 @@ function userEdit(lines: Lines, wanted: Wanted, { isAclFile }: { isAclFile: bool
       todo: `In line ${index + 1} (\`user ${user}\`), remove the old password.`,
     };
   }
-  if (user !== 'default' || isAclFile) return { has: 'unknown', todo: `In the line \`user ${user}\`, ${replace}` };
+  if (user !== 'default' || isAclFile)
+    return {
+      has: 'unknown',
+      todo: `In the line \`user ${user}\`, ${replace} If no file has that line, take it from ACL LIST.`,
+    };
   const edit = settingEdit(lines, 'requirepass', wanted);
   if (lines !== null) return edit;
   return { ...edit, todo: `${edit.todo} If the file has a line \`user default\`, change the password there, too.` };

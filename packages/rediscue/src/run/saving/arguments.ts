@@ -1,6 +1,7 @@
 import { dirname, join } from 'node:path';
 import { bytesOf } from '../../common/bytes-of.ts';
 import { namesIn } from '../../common/os/proc.ts';
+import { answeringService } from '../../diagnose/causes/config/next-starts.ts';
 import {
   commandOf,
   comparable,
@@ -10,6 +11,7 @@ import {
   type ServerStart,
 } from '../../diagnose/causes/config/server-start.ts';
 import { whyNotRewritten } from '../../diagnose/causes/fixes/saving-way.ts';
+import { runningContainer } from '../../diagnose/causes/live/containers.ts';
 import type { EndpointView, TargetView } from '../../diagnose/causes/view.ts';
 import { hashOf, writePrivately } from '../passwords.ts';
 import type { RunServer } from '../server.ts';
@@ -37,6 +39,10 @@ interface SeenStart {
   aclStrangers?: string[];
   /** Its main file, on this machine. */
   onHost?: string | undefined;
+  /** The same, if a container is known to start from it, and its command adds no users. */
+  mounted?: string | undefined;
+  /** Its command stands in a compose file of the project. */
+  isService?: boolean;
   replicaOption?: ReturnType<typeof replicaOption>;
 }
 
@@ -46,8 +52,12 @@ function seenStart(at: EndpointView, project: string): SeenStart {
   const [file] = filesOf(at);
   const aclFile = aclFileOf(at);
   const readers = (group: readonly EndpointView[]) => (file ? otherReaders(at, file, group, project) : []);
+  const start = runningContainer(at)?.start;
   return {
     onHost: file,
+    mounted:
+      start?.isPlain && start.lines?.length && start.options.every(({ name }) => name !== 'user') ? file : undefined,
+    isService: answeringService(at) !== null,
     command: commandOf(at),
     whyNoRewrite: whyNotRewritten(at),
     isShared: readers([at]).length > 0,
@@ -92,15 +102,13 @@ export function argumentsOf(start: ServerStart, runs: string | null): Arguments 
   return { ...found, ...Object.fromEntries(earlier) };
 }
 
-export interface NotedStart extends Pick<SeenStart, 'strangers' | 'aclStrangers' | 'onHost' | 'replicaOption'> {
+export interface NotedStart extends Omit<SeenStart, 'command' | 'whyNoRewrite'> {
   start: RunningStart;
   given: Arguments;
   /** Its file must get no password in plain text. */
   isPublic?: boolean;
   /** What the diagnosis has against CONFIG REWRITE. */
   objection: string | null;
-  /** Another server reads the same file. */
-  isShared: boolean;
 }
 
 /** Call it before a change. It returns the server as it is now, with the arguments that the first call has found. */

@@ -14,6 +14,8 @@ export interface Unsaved {
   todo: string;
   /** False: only a warning. */
   isSure: boolean;
+  /** Other servers that read the file. */
+  readers?: string[];
 }
 
 export const sentenceOf = ({ why, todo, isSure }: Unsaved): string =>
@@ -66,7 +68,7 @@ export const bySharedFile = (server: string, { file }: ServerStart, primary: str
 
 /** The change would reach them at their next start. */
 export const byOtherReaders = (server: string, file: string, name: string, readers: string[]): Unsaved => ({
-  ...{ name, by: 'include', file, isSure: true },
+  ...{ name, by: 'include', file, isSure: true, readers },
   why: `${server} shares ${file} with ${readers.join(', ')}`,
   todo: `Give it its own file, and change \`${name}\` there`,
 });

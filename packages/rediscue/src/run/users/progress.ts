@@ -9,6 +9,8 @@ interface Progress {
   changedAt: number;
   /** The server's file has them, too. */
   isSaved: boolean;
+  /** The file of this machine into which Rediscue has written them for a container. */
+  mounted?: string;
 }
 
 const nameOf = (server: string): string => `rights-${encodeURIComponent(server)}.json`;

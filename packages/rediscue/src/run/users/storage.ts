@@ -112,7 +112,7 @@ async function savedIn(
   return { rights: rightsText(trial.rights), passwords: login && passwordsIn(login) };
 }
 
-const isLogin = (rule: string): boolean => /^([><#!]|nopass$|resetpass$|reset$)/i.test(rule);
+export const isLogin = (rule: string): boolean => /^([><#!]|nopass$|resetpass$|reset$)/i.test(rule);
 
 /** The passwords that a user has after these rules, as `passwordsText` writes them. */
 export function passwordsIn(rules: readonly string[]): string {

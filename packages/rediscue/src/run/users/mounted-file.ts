@@ -1,0 +1,49 @@
+import { statSync } from 'node:fs';
+import { bytesOf } from '../../common/bytes-of.ts';
+import { changeFile } from '../../common/change-file.ts';
+import { splitWords } from '../../redis/index.ts';
+import { linesNaming, withLines } from '../saving/edit-lines.ts';
+import type { RunServer } from '../server.ts';
+import { isLogin } from './storage.ts';
+
+/** Undefined: there is no such user. */
+const rulesOf = async (at: RunServer, user: string): Promise<string[] | undefined> =>
+  (await at.list('ACL', 'LIST'))
+    .find((line) => line.startsWith(`user ${user} `))
+    ?.split(' ')
+    .slice(2);
+
+const rightsIn = (rules: readonly string[]): string[] => rules.filter((rule) => !isLogin(rule));
+
+/** The passwords of a `user` line, as they are written: a rotation has to find them there. */
+function loginIn(line: string): string[] {
+  const words = splitWords(line)?.slice(2) ?? [];
+  return words.flatMap(({ text, column }, index) =>
+    isLogin(text) ? line.slice(column - 1, (words[index + 1]?.column ?? Infinity) - 1).trim() : [],
+  );
+}
+
+/** Writes a user's rights into the redis.conf that a container gets from this machine. Returns why it could not. */
+export async function saveInMounted(at: RunServer, user: string, file: string): Promise<string | null> {
+  const [name, rules, before] = [`user ${user}`, await rulesOf(at, user), bytesOf(file)];
+  if (before === null || (statSync(file).mode & 0o200) === 0) return `${file} isn't writable`;
+  const lineOf = (each: string) => linesNaming(String(before), each).at(-1);
+  const old = lineOf(name);
+  if (old === undefined && rules !== undefined) {
+    if (user === 'default') return 'a new line `user default` would override `requirepass` from now on';
+    // A server doesn't start with a user in two places.
+    if (lineOf('include') || lineOf('aclfile')) return `a file that ${file} names may have this user`;
+  }
+  const words = rules && (old === undefined ? rules : [...loginIn(old), ...rightsIn(rules)]);
+  const after = withLines(before, new Map([[name, words ? [[name, ...words].join(' ')] : []]]));
+  const why = changeFile(file, before, after);
+  return why && `${file} can't be written (${why})`;
+}
+
+/** The same for a person, without a full stop. It shows no password. */
+export async function lineByHand(at: RunServer, user: string, file: string): Promise<string> {
+  const rules = (await rulesOf(at, user)) ?? [];
+  const shown = rules.filter((rule) => !rule.startsWith('#'));
+  const password = shown.length < rules.length ? ', followed by `>` and its password' : '';
+  return `In ${file}, the one line for this user has to be \`user ${user} ${shown.join(' ')}\`${password}`;
+}
