@@ -62,6 +62,33 @@ row_down_after_reboot() {
   paste_fix; says dump.rdb && sed -i 's/appendonly yes/appendonly no/' compose.yaml && docker compose up -d
   whole "by the advice"
 }
+row_restarted_empty() {
+  up "$data" 'command: redis-server --save ""'; write; apply appendonly=yes
+  docker compose restart -t 2 && within 20 replies PONG ping && replies OK set order:1 newer || broken "no restart"
+  ! dev 'rediscue diagnose' || wrong "nothing warns of the old log"
+  paste_fix; local restore=$(grep -oE 'rediscue backup restore .*' $out); last_step
+  dev "${restore:-false} --yes" && replies newer get order:1 || wrong "no way back to the old keys"
+  lasts appendonly yes
+}
+row_repeated() {
+  up "$data"; write; apply appendonly=yes; apply appendonly=yes --json; says '"next"' || wrong "JSON lacks the step"
+  dev 'rediscue run config --set settings=appendonly=yes --yes'; says recreate-container || wrong "the runbook lacks it"
+  apply appendonly=yes; last_step; lasts appendonly yes
+}
+row_set_by_hand() {
+  up "$data"; write; replies OK config set maxmemory 100mb notify-keyspace-events Ex appendonly yes || broken "not set"
+  apply hz=20; dev 'rediscue run recreate-container --yes' && says 'only in memory' || wrong "the last step fails"
+  replies 104857600 config get maxmemory && replies xE config get notify-keyspace-events &&
+    replies yes config get appendonly || wrong "a new container lacks what was set by hand"
+  whole "by a new container"
+}
+row_rotation() {
+  echo 'REDIS_URL=redis://:old-S3cret-0123456789@127.0.0.1:6379' >.env; export REDISCLI_AUTH=old-S3cret-0123456789
+  up "$data" "command: redis-server --requirepass $REDISCLI_AUTH"; write; unset REDISCLI_AUTH
+  ! dev 'rediscue run rotate-passwords --yes' && says recreate-container || wrong "the old container isn't named"
+  ! dev 'rediscue diagnose' || wrong "diagnose is silent"
+  paste_fix; export REDISCLI_AUTH=$(grep -oP '//:\K[^@]+' .env); lasts appendonly no
+}
 row_stack() {
   image=redis/redis-stack-server; up "$data" 'environment: ["REDIS_ARGS=--hz 15"]'; write
   apply appendonly=yes; last_step; lasts appendonly yes
@@ -110,6 +137,23 @@ row_promotion() {
   sed -i 's/ --replicaof 127.0.0.1 6380//' compose.yaml
   ! dev 'rediscue diagnose' || wrong "the container still has the option"
   paste_fix; lasts replicaof ''
+}
+row_promotion_in_file() {
+  more='  main: { image: redis:8, command: --port 6380, network_mode: "service:redis" }'
+  echo 'replicaof 127.0.0.1 6380' >redis.conf; up "$with_file" "$reads"
+  within 30 replies link_status:up info replication && docker compose stop main || broken "no replica"
+  ! dev 'rediscue run promote-replica --set fenced=yes --yes' && says 'redis.conf:1 +- replicaof 127' || wrong "no diff"
+  write; ! dev 'rediscue diagnose' || wrong "diagnose is silent"
+  : >redis.conf; lasts replicaof ''
+}
+row_promoted_without_login() {
+  export REDISCLI_AUTH=S3cret-0123456789; echo "REDIS_URL=redis://:$REDISCLI_AUTH@127.0.0.1:6379" >.env
+  docker run -d --name cache -p 127.0.0.1:6379:6379 -v one:/data redis:8 \
+    sh -c "redis-server --replicaof 127.0.0.1 6380 --requirepass $REDISCLI_AUTH"
+  within 30 replies OK replicaof no one || broken "no Redis"
+  write; replies OK config set requirepass forgotten
+  dev 'rediscue run recreate-container --yes' && says 'without --replicaof' || wrong "no new container"
+  whole "by a new container"; replies role:master info replication || wrong "it is a replica again"
 }
 row_module_twice() {
   mkdir -m 777 conf && install -m 666 /dev/null conf/redis.conf

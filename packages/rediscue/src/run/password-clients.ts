@@ -13,6 +13,8 @@ export const SharedServer = z.object({
       service: z.string(),
       program: z.string().nullable(),
       variable: z.object({ name: z.string(), isSet: z.boolean() }).exactOptional(),
+      /** Its image takes the password from this variable, so it needs no option. */
+      passwordVariable: z.string().exactOptional(),
     })
     .nullable(),
   /** Its health check runs redis-cli, which has to get the password too. */

@@ -26,7 +26,7 @@ export const endText = (
   starts: readonly string[] = [],
 ): string => outcomeText(document, terminal, others, starts) + notesText(document) + nextText(document);
 
-const nextText = ({ next = [] }: RunDocument): string =>
+export const nextText = ({ next = [] }: RunDocument): string =>
   next.map(({ command }) => `  To keep it after a restart: ${clean(command)}\n`).join('');
 
 /** The guard's warnings, and what it couldn't check. The plan's `warnings` were printed before the first step. */

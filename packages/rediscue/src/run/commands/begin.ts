@@ -168,7 +168,7 @@ async function planFor<Made extends Plan>(
   ];
   const plan =
     warnings.length === 0 ? made : { ...made, caveats, warnings, notes: [...(made.notes ?? []), ...warnings] };
-  if (plan.operations.length === 0)
+  if (plan.operations.length === 0 && !plan.next?.length)
     throw runErrors.notPossible({ why: `${runbook.name} has nothing to do`, instead: null });
   const before = surveyed.causes.filter(({ isSerious }) => isSerious).map(({ key }) => key);
   const starts = view === null ? {} : seenStarts(view, context.folder);

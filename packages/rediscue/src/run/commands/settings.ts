@@ -39,6 +39,7 @@ export async function changeSettings(request: SettingsRequest, context: RunConte
     const run = await planned(request, mayDelete || dryRun, context).catch(ifUnneeded);
     if ('kind' in run) return run;
     const { plan } = run;
+    if (plan.operations.length === 0) return unneeded(onlyInFiles, plan.next);
     if (dryRun) return { kind: 'planned', status: 0, document: settingsDocument(run, 'planned'), run };
     const refusal = runErrors.noConsent({ runbook: 'config apply' });
     const ask = (production: string | null) => request.ask?.({ kind: 'settings', plan, production });
@@ -93,8 +94,18 @@ export async function rollBackSettings(
 
 function ifUnneeded(error: unknown): SettingsResult {
   if (!isRediscueError(error) || error.code !== runErrors.table.alreadySo.code) throw error;
-  const plan = { title: error.message, operations: [] };
-  return { kind: 'unneeded', status: 0, document: planDocument({ runbook: config, plan }, 'done') };
+  return unneeded(error.message);
+}
+
+const onlyInFiles = 'This is set and saved already, but a restart undoes it until the container is replaced';
+
+function unneeded(title: string, next: SettingsPlan['next'] = []): SettingsResult {
+  const document = planDocument({ runbook: config, plan: { title, operations: [] } }, 'done');
+  return {
+    kind: 'unneeded',
+    status: 0,
+    document: { ...document, ...(next.length > 0 && { sentence: title, next: [...next] }) },
+  };
 }
 
 async function planned(

@@ -167,3 +167,10 @@ async function readingOf(server: RunServer, endpoint: Endpoint, refused: Map<str
     refusals: log?.filter(({ client, clientName }) => !ours.has(client) && !isOwnName(clientName)) ?? null,
   };
 }
+
+export const unlessAway =
+  <Value>(value: Value, { signal }: Tools) =>
+  (error: unknown): Value => {
+    if (signal.aborted || !isOfServer(error)) throw error;
+    return value;
+  };

@@ -1,24 +1,20 @@
 import { existsSync, rmSync } from 'node:fs';
 import { join, relative } from 'node:path';
-import { quoted } from '../../common/quoted.ts';
-import { withoutPassword } from '../../diagnose/report/run-command.ts';
 import { namedFields, text } from '../../redis/index.ts';
-import { stackTarget } from '../../stack/stack-target.ts';
 import { lossOf } from '../bind.ts';
-import { wholeTarget } from '../by-hand.ts';
 import type { Journal } from '../journal.ts';
 import type { AtRisk, Operation, Way } from '../operation.ts';
 import { isListening } from '../operations/processes/answers.ts';
 import { type Held, heldBy, heldText } from '../operations/processes/held.ts';
 import { primaryOf } from '../operations/replication/role.ts';
-import type { KeysCopy } from '../records.ts';
 import { isRefusedLogin } from '../restart/login.ts';
 import type { RunServer } from '../server.ts';
 import { saveSnapshot } from '../snapshot.ts';
 import type { Tools } from '../tools.ts';
 import { onlyCopyOn } from './only-copy.ts';
 import { ofOtherTarget } from './other-target.ts';
-import { isOfServer } from './reading.ts';
+import { isOfServer, unlessAway } from './reading.ts';
+import { restoreCommand } from './restore-command.ts';
 
 /** Writes continue after this time, whatever happens to us. */
 const pauseMs = 10_000;
@@ -128,13 +124,6 @@ function risksOf(operation: Operation, way: Way): readonly AtRisk[] {
   return typeof keys === 'string' ? [] : keys;
 }
 
-const unlessAway =
-  <Value>(value: Value, { signal }: Tools) =>
-  (error: unknown): Value => {
-    if (signal.aborted || !isOfServer(error)) throw error;
-    return value;
-  };
-
 const causeOf = (risk: AtRisk): string =>
   risk.by === 'copying' ? `when it copies ${risk.source ?? 'its primary'}` : 'when it stops';
 
@@ -196,35 +185,4 @@ async function copyOf(server: string, way: Way, tools: Tools): Promise<{ file: s
     rmSync(file, { force: true });
     throw error;
   }
-}
-
-/** A replica takes no writes, so a target of one address gives way to the primary. Sentinels find it themselves. */
-export async function restoreCommand(
-  file: string,
-  risk: AtRisk,
-  primary: string | null,
-  named: string | null,
-  tools: Tools,
-): Promise<Pick<KeysCopy, 'restore' | 'needsPassword'>> {
-  const { target } = tools;
-  const writable = (risk.by === 'copying' ? risk.source : null) ?? primary ?? risk.server;
-  const to = wholeTarget(target).replace(/^((?:redis|valkey)s?:\/\/)[^,/?]+$/, (_, scheme) => `${scheme}${writable}`);
-  // The project's password goes only to the server that it was given for.
-  const known = to === wholeTarget(target) ? await nameInProject(named, tools) : null;
-  const user = /\/\/([^/]*@)/.exec(withoutPassword(target.fact.name))?.[1] ?? '';
-  const where = known ?? to.replace('//', () => `//${user}`);
-  return {
-    restore: `rediscue backup restore ${quoted(file)} --keys '*' --to ${quoted(where)}`,
-    needsPassword: known === null && Boolean(target.credentials.password),
-  };
-}
-
-/** A name for the run's target by which the project finds its credentials; null if there is none. */
-async function nameInProject(named: string | null, tools: Tools): Promise<string | null> {
-  const { target, project } = tools;
-  const stack = await stackTarget('.rediscue', { folder: project }).catch(unlessAway(null, tools));
-  if (stack !== null && wholeTarget(stack) === wholeTarget(target)) return '.rediscue';
-  // A restore to a URL with a database takes only one database.
-  if (target.fact.database || named?.includes('://')) return null;
-  return named ?? target.fact.name;
 }

@@ -5,9 +5,9 @@ import { runErrors } from '../errors.ts';
 
 /**
  * For a plan that turns on the append-only file of a running server. Throws `run/not-possible` if that replaces one
- * that may be the only copy. Returns a note if its folder can't be seen.
+ * that may be the only copy.
  */
-export function refuseSkippedLog(at: EndpointView): string[] {
+export function refuseSkippedLog(at: EndpointView): void {
   const log = skippedLog(at);
   if (log !== null)
     throw runErrors.notPossible({
@@ -16,7 +16,4 @@ export function refuseSkippedLog(at: EndpointView): string[] {
         'If you need that data, back up the newer keys, stop the server, and start it with `appendonly yes`.\n' +
         'If not, move it away, and run this again.',
     });
-  return at.get('data')?.state === 'ok' && at.get('data')?.writableByUs !== false
-    ? []
-    : ['This replaces any older append-only file. If keys are missing since a restart, copy that file first.'];
 }

@@ -4,11 +4,11 @@ import { runningContainer } from '../../diagnose/causes/live/containers.ts';
 import type { EndpointView } from '../../diagnose/causes/view.ts';
 import { sumOfReported } from '../../facts/info.ts';
 import { runErrors } from '../errors.ts';
-import { refuseSkippedLog } from '../guard/skipped-log.ts';
 import { refuseWithoutConfig } from '../guard/without-config.ts';
 import { saveData } from '../operations/save-data.ts';
 import { setConfig } from '../operations/set-config.ts';
 import { defineRunbook } from '../runbook.ts';
+import { keepingOldLogs } from '../settings/old-logs.ts';
 import { plannedSettings } from '../settings/planned.ts';
 import { savingSteps } from '../settings/steps.ts';
 import { dataServers } from './steps/servers.ts';
@@ -37,6 +37,7 @@ export const enablePersistence = defineRunbook({
     if (servers.length === 0)
       throw runErrors.notPossible({ why: `${target.fact.name} writes an append-only file already`, instead: null });
     for (const at of servers) refuseFullDisk(at);
+    const oldLogs = await keepingOldLogs(servers, false, tools.signal);
     const settings = [{ name: 'appendonly', from: 'no', to: 'yes' }];
     const scope = { project: situation.project, group: servers };
     // A container seldom saves a setting itself.
@@ -51,6 +52,7 @@ export const enablePersistence = defineRunbook({
       caveats: byHand.filter((text) => !left.unsaved.includes(text)),
       title: `Save the data of ${servers.map(({ subject }) => subject).join(' and ')}`,
       operations: [
+        ...oldLogs.operations,
         ...servers.flatMap((at) => [
           // If the disk doesn't take the data, nothing is changed.
           saveData({
@@ -70,7 +72,7 @@ export const enablePersistence = defineRunbook({
       ],
       notes: [
         ...left.unsaved,
-        ...new Set(servers.flatMap(refuseSkippedLog)),
+        ...oldLogs.notes,
         ...servers
           .filter((at) => savesItself(at) && canRewrite(at) === false)
           .map(

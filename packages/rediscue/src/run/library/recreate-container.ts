@@ -19,15 +19,14 @@ import { refuseSkippedLog } from '../guard/skipped-log.ts';
 import { oldFileName } from '../old-files.ts';
 import type { Operation } from '../operation.ts';
 import { type Carried, mountOf } from '../operations/containers/carry-data.ts';
-import { roleOptions } from '../operations/containers/create.ts';
 import { hasSameKeys } from '../operations/containers/has-same-keys.ts';
 import { replaceContainer } from '../operations/containers/replace-container.ts';
 import { refuseUnloaded, serverOrVolume } from '../operations/containers/stored-data.ts';
 import { namesIn } from '../operations/containers/volume.ts';
 import { editFile } from '../operations/edit-file.ts';
-import { foresee, loadsLogBy } from '../restart/foreseen.ts';
-import { lastLine, linesAtStart } from '../restart/lines.ts';
-import { primaryAtStart, refuseDeniedReplay, refuseOldRole } from '../restart/refusals.ts';
+import { foresee, isConfEdited, loadsLogBy } from '../restart/foreseen.ts';
+import { linesAtStart } from '../restart/lines.ts';
+import { refuseDeniedReplay } from '../restart/refusals.ts';
 import { defineRunbook, type Situation } from '../runbook.ts';
 import { newVolumeName, volumeEdits } from '../settings/volume-edits.ts';
 import { engineOf } from './engine-of.ts';
@@ -37,12 +36,13 @@ import { restartWaivers } from './restart-redis.ts';
 import {
   dataOf,
   loadsLog,
-  newLimits,
   nextFolder,
   refuseChangedPlace,
   refuseLockout,
   refuseSystemFolder,
 } from './steps/new-container.ts';
+import { nextRole } from './steps/next-role.ts';
+import { newLimits, onlyInMemory } from './steps/next-settings.ts';
 import { storedInNext } from './steps/next-volume.ts';
 
 const notPersisted = 'container/data-not-persisted';
@@ -211,15 +211,21 @@ async function forServer(
   refuseChangedPlace(at);
   if (canLogIn(at) && !tools.onlyReads) await (await tools.server(at.subject)).refusePlanted();
   const file = at.info('config_file') || null;
-  const next = { file, startedAt: container.startedAt ?? '', mayDelete, mayLockOut };
+  const startedAt = container.startedAt ?? '';
   const data = await dataOf(at, container, engine, signal);
   const service = composeProgram(at, container);
-  const by = { kind: 'container', engine: engine.name, id: container.id, startedAt: next.startedAt } as const;
+  const by = { kind: 'container', engine: engine.name, id: container.id, startedAt } as const;
   const lines = await linesAtStart(at, by, signal);
+  const kept = onlyInMemory(at, Boolean(container.start?.files.length) && (await isConfEdited(at, lines, by, signal)));
+  const next = { file, startedAt, mayDelete, mayLockOut, ...(kept.length > 0 && { kept }) };
+  const { isPromoted, keepsRole } = await nextRole(
+    at,
+    { container, service, lines },
+    mayDelete || data?.isEmpty === true,
+    engine,
+    signal,
+  );
   if (service === undefined) {
-    const command = (await engine.inspect(container.id))?.Config.Cmd ?? [];
-    const isPromoted = at.info('role') === 'master' && command.some((word) => roleOptions.includes(word));
-    if (!isPromoted || lastLine(lines, 'replicaof', 'slaveof')) refuseOldRole(at, lines);
     refuseDeniedReplay(at, lines);
     const foreseen = await foresee(at, canLogIn(at) ? await tools.server(at.subject) : null, by, lines, signal);
     const changes = [
@@ -240,15 +246,6 @@ async function forServer(
     // The engine itself fills a new volume with what is inside the container.
     return { ...guarded, volume, ...(inspected && mountOf(inspected, data.folder) && { carried: data }) };
   }
-  const source = service.setting('replicaof') ?? service.setting('slaveof');
-  const isDemoted = source !== undefined && source.toLowerCase() !== 'no one' && at.info('role') === 'master';
-  if (isDemoted && !data?.isEmpty && !mayDelete)
-    throw runErrors.notPossible({
-      why: `${at.subject} is a primary now, but \`${service.name}\` starts as a replica of ${source.replace(' ', ':')}`,
-      instead:
-        'Remove replicaof from its command or its file. If you can lose its keys, add --set accept-data-loss=yes',
-    });
-  const keepsRole = !isDemoted && source === primaryAtStart(at, lines);
   const appends = loadsLog(service);
   if (appends) refuseSkippedLog(at);
   if (!mayLockOut) refuseLockout(at, service);
@@ -277,7 +274,7 @@ async function forServer(
     next: {
       ...next,
       file: hasSameFile ? file : null,
-      settings: newLimits(at, service),
+      settings: newLimits(at, service, kept),
       changes: [...(keepsRole ? [] : ['replicaof']), ...(isInMemory || use === 'volume' ? ['keys'] : [])],
     },
     ...(carried && !isInMemory && { carried: { ...carried, ...(use && { use }) } }),

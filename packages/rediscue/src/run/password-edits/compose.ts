@@ -29,7 +29,7 @@ export async function giveToAll(
   for (const client of clients.filter(({ target }) => !target.credentials.password))
     for (const draft of drafts) addTo(draft, client, model, { user, old: null, next: marker });
   const ofServer = drafts.find(({ file }) => file === shared.command?.file);
-  if (ofServer && shared.command) {
+  if (ofServer && shared.command && !shared.command.passwordVariable) {
     const { commandOption, withEdits } = await import('../settings/yaml-directives.ts');
     const option = { ...shared.command, name: 'requirepass', value: marker };
     for (const edit of commandOption(ofServer.before.toString('latin1'), option) ?? []) {
@@ -38,14 +38,19 @@ export async function giveToAll(
     }
   }
   const server = model.programs.find(({ subject }) => subject === shared.subject)?.fact;
-  if (server && shared.needsCliAuth)
+  const names = [shared.command?.passwordVariable ?? [], shared.needsCliAuth ? cliAuth : []].flat();
+  if (server)
     for (const draft of drafts)
       draft.lines = draft.lines.map((line, index) =>
-        withVariable(line, { file: draft.file, line: index + 1 }, server, {
-          name: cliAuth,
-          value: marker,
-          mayAddLine: true,
-        }),
+        names.reduce(
+          (text, name) =>
+            withVariable(text, { file: draft.file, line: index + 1 }, server, {
+              name,
+              value: marker,
+              mayAddLine: true,
+            }),
+          line,
+        ),
       );
   const compose = server?.compose;
   // A compose file is usually committed, so it refers to `.env` if that has the password.

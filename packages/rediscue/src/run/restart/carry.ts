@@ -118,6 +118,21 @@ export async function carryPersistence(
   return (await at.setting('appendonly')) === 'yes' ? log : carryLost(['save'], start, live, at);
 }
 
+/** The others that the plan keeps. A value that the server refuses shows in the comparison. */
+export async function carrySettings({ running }: PlannedStart, live: Live, at: RunServer): Promise<string[]> {
+  const carried: string[] = [];
+  // A limit must not apply with another policy, even for a moment.
+  for (const name of (running?.kept ?? []).toSorted((a, b) => Number(a === 'maxmemory') - Number(b === 'maxmemory'))) {
+    const value = live.settings[name];
+    if (value === undefined || value === (await at.setting(name))) continue;
+    // A start that saves more than before does no harm.
+    if (name === 'appendonly' || (name === 'save' && value === '')) continue;
+    const [reply] = await at.all([['CONFIG', 'SET', name, value]]);
+    if (String(reply) === 'OK') carried.push(name);
+  }
+  return carried;
+}
+
 async function carryLost(names: readonly string[], start: PlannedStart, live: Live, at: RunServer): Promise<string[]> {
   const isOff = (value: string | null) => !value || value === 'no';
   const carried: string[] = [];

@@ -2,7 +2,7 @@ import { join, relative } from 'node:path';
 import { listed } from '../../diagnose/causes/declared/server.ts';
 import type { Verdict } from '../guard/after.ts';
 import { answerOf } from '../guard/answer.ts';
-import { restoreCommand } from '../guard/save-first.ts';
+import { restoreCommand } from '../guard/restore-command.ts';
 import type { Journal } from '../journal.ts';
 import { loaded } from '../operations/processes/held.ts';
 import { readLive, saveLive } from '../operations/processes/live-settings.ts';
@@ -12,7 +12,7 @@ import type { RunServer } from '../server.ts';
 import { steadily } from '../steadily.ts';
 import type { Tools } from '../tools.ts';
 import type { Before } from './before.ts';
-import { carryPersistence, carryRole, carryUsers } from './carry.ts';
+import { carryPersistence, carryRole, carrySettings, carryUsers } from './carry.ts';
 import { lastingCopies, letExpire } from './copies.ts';
 import { differencesAfter, versionIn } from './differences.ts';
 import { takesApp, whenBack } from './login.ts';
@@ -65,7 +65,8 @@ export async function compare(start: PlannedStart, before: Before, journal: Jour
   if (live !== null)
     await askServer(`whether ${server} has its settings`, async (at) => {
       // Saving replaces the files, which may be the only copy.
-      if (isWhole || isReplica || before.copy) carried.push(...(await carryPersistence(start, live, at, tools)));
+      if (isWhole || isReplica || before.copy)
+        carried.push(...(await carryPersistence(start, live, at, tools)), ...(await carrySettings(start, live, at)));
       await saveLive(at, 'after', tools);
       // After a rewrite, the time of the file shows no edit, but its lines may.
       const started = before.byHand?.hasRewritten ? await runningStartOf(at, []) : null;

@@ -70,13 +70,12 @@ export async function foresee(
   });
   const next = options.get('appendonly') ?? lastLine(lines, 'appendonly')?.values[0];
   const maySkipLog = isRepeated && at.info('aof_enabled') === '1' && next?.toLowerCase() !== 'yes';
-  const areEdited = async (files: readonly string[]): Promise<boolean> =>
-    by.kind !== 'stack' && server !== null && (await areFilesEdited(files, by, signal));
-  const isConfEdited = await areEdited(
-    [at.info('config_file') || [], lines?.map(({ place }) => place.file) ?? []].flat(),
-  );
+  const canTell = by.kind !== 'stack' && server !== null;
+  const hasNewConf = canTell && (await isConfEdited(at, lines, by, signal));
   const acl = at.config('aclfile');
-  const isEdited = acl ? await areEdited([posix.resolve(at.config('dir') ?? '/', acl)]) : isConfEdited;
+  const isEdited = acl
+    ? canTell && (await areFilesEdited([posix.resolve(at.config('dir') ?? '/', acl)], by, signal))
+    : hasNewConf;
   const mayUnitBeEdited =
     by.kind === 'systemd' &&
     [...options].some(([name, to]) => comparable(name, start.running.get(name) ?? to) !== comparable(name, to));
@@ -101,10 +100,19 @@ export async function foresee(
     ...(by.kind === 'nobody' && mayBeArguments.length > 0 && { mayBeArguments }),
     ...(warnings.length > 0 && { warnings }),
     ...(isEdited && { areUsersEdited: true }),
-    ...((isConfEdited || mayUnitBeEdited) && { areSettingsEdited: true }),
+    ...((hasNewConf || mayUnitBeEdited) && { areSettingsEdited: true }),
     ...(maySkipLog && { maySkipLog }),
   };
 }
+
+/** Whether a server's configuration files are newer than its start. */
+export const isConfEdited = (
+  at: EndpointView,
+  lines: Lines | null,
+  by: Runner,
+  signal: AbortSignal,
+): Promise<boolean> =>
+  areFilesEdited([at.info('config_file') || [], lines?.map(({ place }) => place.file) ?? []].flat(), by, signal);
 
 /** The clock for the start of a process has hundredths of a second. */
 const marginMs = 50;

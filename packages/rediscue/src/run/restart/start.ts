@@ -7,6 +7,8 @@ export interface PlannedStart {
   running?: {
     /** What the plan changes: settings, `replicaof`, `users`, `keys`, and `settings` if any of them may be edited. */
     changes: readonly string[];
+    /** Settings that it has only in memory, and gets again. */
+    kept?: readonly string[];
     /** Whether the start loads the append-only file. Null: as now. */
     loadsLog: boolean | null;
     /** The step stops the server right away, so writes can wait for the last part of the copy. */

@@ -17,7 +17,8 @@ export const newContainerFor = (at: EndpointView): NextStep => ({
 export function diffFor(at: EndpointView, name: string, to: string, lasting?: Lasting): string[] {
   const now = inNewContainer(at)?.(name) ?? atRestart(at)(name);
   const declared = startOf(at)?.server?.settings.findLast((each) => each.name === name);
-  const file = (lasting && 'file' in lasting ? lasting.file : now?.from === 'option' && now.place?.file) || null;
+  const file =
+    (lasting && 'file' in lasting ? lasting.file : (!lasting || now?.from === 'option') && now?.place?.file) || null;
   const isOption = file === null || lasting?.by === 'command' || /\.ya?ml$/.test(file);
   const isThere = declared !== undefined && declared.place.file === file;
   const atStart = now?.from === (isOption ? 'option' : 'file') ? now.value : null;

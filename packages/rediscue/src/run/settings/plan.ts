@@ -10,7 +10,6 @@ import { shellLines } from '../../diagnose/fixes/shell.ts';
 import { kindText } from '../../facts/server-kind.ts';
 import { parseConfig } from '../../redis/index.ts';
 import { runErrors } from '../errors.ts';
-import { refuseSkippedLog } from '../guard/skipped-log.ts';
 import { forgottenServers } from '../guard/unreached.ts';
 import { refuseWithoutConfig } from '../guard/without-config.ts';
 import { readRuns, runsOf } from '../records.ts';
@@ -21,6 +20,7 @@ import { type Consequence, effectsOf } from './effects.ts';
 import { groupOf } from './group.ts';
 import { meantValue } from './kinds.ts';
 import { isEditedByLine } from './lasting.ts';
+import { keepingOldLogs } from './old-logs.ts';
 import { overridesOf } from './overridden.ts';
 import { plannedSettings } from './planned.ts';
 import { type PlannedServer, stepsFor } from './steps.ts';
@@ -73,7 +73,11 @@ export async function planSettings(situation: Situation, text: string, mayDelete
   const logging = servers.filter(({ settings }) =>
     settings.some(({ name, from, to }) => name === 'appendonly' && from !== to && to === 'yes'),
   );
-  const replaced = logging.flatMap(({ at }) => refuseSkippedLog(at));
+  const oldLogs = await keepingOldLogs(
+    logging.map(({ at }) => at),
+    mayDelete,
+    situation.tools.signal,
+  );
   const shortages = await diskShortages(logging, situation);
   if (shortages.length > 0 && !mayDelete)
     throw runErrors.notPossible({
@@ -100,10 +104,6 @@ export async function planSettings(situation: Situation, text: string, mayDelete
         ...byHand.map((each) => each.replace(/\.$/, '')),
       ].join('. '),
     });
-  if (operations.length === 0)
-    throw runErrors.alreadySo({
-      what: `${names} is set and saved. But a restart undoes it until you run \`${next[0]?.command}\``,
-    });
   const when = situation.view.entries.some(isForwarded) ? 'it runs, and its port is forwarded too' : 'it is back';
   const left = [...silent, ...forgottenServers(situation)].map(
     (name) => `${name} doesn't answer, and keeps its settings. Run this again when ${when}.`,
@@ -111,11 +111,11 @@ export async function planSettings(situation: Situation, text: string, mayDelete
   const problems = foreseen(servers, situation);
   return {
     title: `Set ${names} on ${everywhere}`,
-    operations,
+    operations: [...oldLogs.operations, ...operations],
     notes: [
       ...effects.map(({ text: effect }) => effect),
       ...problemTexts(problems, effects),
-      ...new Set(replaced),
+      ...oldLogs.notes,
       ...shortages.map((why) => `${why}.`),
       ...alsoSaved(servers),
       ...byHand,

@@ -14,6 +14,7 @@ import { settingsText } from '../../plan/settings.ts';
 import { runCallbacks, showRun } from '../callbacks.ts';
 import { confirmationTime } from '../confirmation-time.ts';
 import { continueRequest } from '../continue.ts';
+import { nextText } from '../end-text.ts';
 import { offerNext } from '../offer-next.ts';
 
 export async function runConfigPlan(
@@ -32,7 +33,8 @@ export async function runConfigApply(
   const { yes, 'dry-run': dryRun, 'accept-data-loss': acceptsDataLoss, 'break-clients': breaksClients } = options;
   const request = { ...asked, yes, dryRun, acceptsDataLoss, breaksClients, confirmWithinMs: confirmationTime(options) };
   const result = await changeSettings({ ...request, ...runCallbacks(options, world) }, world);
-  return offerNext(show(result, asked, options, world), result.document, { ...options, target: asked.target }, world);
+  const shown = show(result, asked, options, world);
+  return dryRun ? shown : offerNext(shown, result.document, { ...options, target: asked.target }, world);
 }
 
 export async function runConfigRollback(call: Call<typeof undoOptions>, world: World): Promise<Outcome> {
@@ -54,7 +56,8 @@ function show(
 ): Outcome {
   const { status, document } = result;
   if (flags.json) return { status, stdout: jsonText(document) };
-  if (result.kind === 'unneeded') return { status, stdout: `Nothing to do: ${document.title}.\n` };
+  if (result.kind === 'unneeded')
+    return { status, stdout: `${document.next ? '' : 'Nothing to do: '}${document.title}.\n${nextText(document)}` };
   if (result.kind === 'planned') {
     const { plan, target } = result.run;
     const deletes = plan.effects.some(({ harm }) => harm === 'deletes') ? ' --accept-data-loss' : '';

@@ -9,6 +9,7 @@ import { runningContainer } from '../live/index.ts';
 import { skippedLog } from '../persistence/skipped-log.ts';
 import { answeringService } from './next-starts.ts';
 import { type Harm, type UndoneChange, undoneChanges } from './undone-changes.ts';
+import { undonePassword } from './undone-password.ts';
 
 const harms: Record<Harm, string> = {
   replica: 'It then refuses writes, and replaces its keys with those of the old primary.',
@@ -25,16 +26,6 @@ const short = (value: string): string =>
 const lineOf = (name: string, value: string): string => `\`${name} ${short(value) || '""'}\``;
 
 const apply = (settings: readonly string[]) => run('rediscue', 'config', 'apply', ...settings);
-
-const firstStartMs = 2000;
-
-/** An append-only file from before that restart may be the only copy, and turning the log on would replace it. */
-function hasRestartedEmpty(at: EndpointView): boolean {
-  const { createdAt, startedAt } = runningContainer(at) ?? {};
-  const loaded = at.infoNumber('rdb_last_load_keys_loaded');
-  const hasNoSnapshot = loaded === 0 || at.config('save')?.trim() === '';
-  return hasNoSnapshot && Date.parse(startedAt ?? '') - Date.parse(createdAt ?? '') > firstStartMs;
-}
 
 function fixFor(at: EndpointView, changes: readonly UndoneChange[]): Action {
   const open = changes.filter(({ isSaved }) => !isSaved);
@@ -56,15 +47,14 @@ function fixFor(at: EndpointView, changes: readonly UndoneChange[]): Action {
       isOfContainer && recreating(at),
     ]);
   }
-  if (first.harm === 'old-log' && hasRestartedEmpty(at))
-    return fix(
-      'If keys are missing since the last restart, they are in that file. Then back up the newer keys, let a new ' +
-        'container load the file, and restore them. If none are missing, run `rediscue config apply appendonly=yes`',
-    );
   if (first.harm === 'old-log')
-    return fix('Turn on the append-only file first. Redis writes all its keys into it', apply(['appendonly=yes']), {
-      keepsData: true,
-    });
+    return fix(
+      'Turn on the append-only file first. If it has older data, Rediscue keeps a copy',
+      apply(['appendonly=yes']),
+      {
+        keepsData: true,
+      },
+    );
   const hasFile =
     Boolean(runningContainer(at)?.start?.files.length) && open.every(({ next }) => next.from !== 'option');
   if (service !== null || hasFile)
@@ -92,7 +82,7 @@ export default defineCause({
   title: 'The next start undoes a change',
   meaning:
     'A container restarts with the command that it was created with, even if its compose file has changed since. ' +
-    'So a setting or a promotion may only last until the next reboot, or the next `compose up`.',
+    'So a setting, password or promotion may only last until the next reboot, or the next `compose up`.',
   detection:
     "The running server is compared with what it gets at a restart (its command, and its container's variables " +
     'and mounted files), and in a new container (its compose service). It is an error if that start would lose ' +
@@ -104,7 +94,9 @@ export default defineCause({
     // That log has data which the server lacks: persistence/log-not-loaded.
     const all = undoneChanges(at).filter(({ harm }) => harm !== 'old-log' || !skippedLog(at)?.isRecent);
     const [first] = all;
-    if (first === undefined || at.info('loading') === '1') return null;
+    if (at.info('loading') === '1') return null;
+    const lockout = first?.harm ? null : undonePassword(at);
+    if (first === undefined || lockout !== null) return lockout;
     const changes = all.filter(({ by }) => by === first.by);
     const texts = changes.map(({ name, live, next }) =>
       name === 'replicaof' ? lineOf(name, next.value) : `${lineOf(name, next.value)} (now ${short(live) || '""'})`,

@@ -1,6 +1,6 @@
 import { defineCause } from '../define.ts';
 import { containers, exampleContainer } from '../example-parts.ts';
-import { administer, changeStart, fix } from '../fixes/index.ts';
+import { changeStart, fix, run } from '../fixes/index.ts';
 import { persists, roleOf, runningContainer } from '../live/index.ts';
 
 const snapshotsOnly = {
@@ -34,10 +34,9 @@ export default defineCause({
       evidence: ['containers', 'info'],
       remedies: isShell
         ? (changeStart(at, title, ({ command }) => command?.place) ?? fix(`${title}. Run SAVE before you stop it`))
-        : fix(
-            'Turn on the append-only file. Then add `--appendonly yes` to REDIS_ARGS',
-            administer(at, 'CONFIG', 'SET', 'appendonly', 'yes'),
-          ),
+        : fix('Turn on the append-only file', run('rediscue', 'config', 'apply', 'appendonly=yes'), {
+            keepsData: true,
+          }),
     };
   },
   examples: {

@@ -32,7 +32,7 @@ const container = (Id: string, Cmd = usual, { source = '.', Image = 'redis:8', E
 function startOf(own: InspectedContainer, other?: InspectedContainer, socketPath: string | null = '/engine.sock') {
   const listed = other ? [{ id: other.entry.id, readsFrom: other.entry.mounts.map(({ source }) => source) }] : [];
   const engine = { address: { socketPath }, listed, inspect: async () => other } as unknown as Engine;
-  return containerStart(engine, own, new AbortController().signal);
+  return containerStart(engine, own, { username: null, password: 'Vd41xs9QhhT2c7Lk' }, new AbortController().signal);
 }
 
 test('a start has the lines of the host and the options of the variable, without secrets', async () => {
@@ -80,4 +80,17 @@ test.each([
   ['redis', ['docker-entrypoint.sh', '/conf/redis.conf', '--hz', '5'], 2],
 ])('the script of %s is no file', async (Image, command, count) => {
   expect((await startOf(container('own', command, { Image }))).lines).toHaveLength(count);
+});
+
+test.each([
+  [usual, {}, 'same'],
+  [[...usual, '--requirepass', 'older'], {}, 'other'],
+  [['sh', '-c', 'redis-server --requirepass "$PASS"'], { Env: ['PASS=Vd41xs9QhhT2c7Lk'] }, 'same'],
+  [['redis-server'], {}, 'none'],
+  [['redis-server'], { Image: 'shop/redis' }, undefined],
+  [['redis-server', '/conf/with-users.conf'], {}, undefined],
+  [['sh', '-c', 'redis-server --requirepass "$(cat /run/secrets/redis)"'], {}, undefined],
+  [['/opt/bitnami/scripts/redis/run.sh'], { Image: 'bitnami/redis', Env: ['REDIS_PASSWORD_FILE=/secret'] }, undefined],
+])("beside the app's password, that of %j with %j is %s", async (command, more, password) => {
+  expect((await startOf(container('own', command, more))).password).toBe(password);
 });

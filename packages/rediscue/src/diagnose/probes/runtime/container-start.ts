@@ -1,9 +1,10 @@
 import { readFileSync, realpathSync, statSync } from 'node:fs';
 import { posix } from 'node:path';
 import { isServerImage } from '../../../common/image-name.ts';
-import { serverImageOf } from '../../../common/server-images.ts';
+import { originalImageOf, serverImageOf } from '../../../common/server-images.ts';
 import type { ContainerStart } from '../../../facts/containers.ts';
 import { realFolder } from '../../../redis/target/compose-origin.ts';
+import type { Target } from '../../../redis/target/types.ts';
 import type { Directive } from '../../files/redis-conf/conf.ts';
 import { parseRedisConf, serverCommand, shownDirectives } from '../../files/redis-conf/index.ts';
 import type { Engine } from './engine.ts';
@@ -105,10 +106,30 @@ function shown(directives: readonly Directive[]): ContainerStart['options'] {
   return shownDirectives(conf).map(({ name, values, place }) => ({ name, values, place }));
 }
 
+type Credentials = Pick<Target['credentials'], 'username' | 'password'>;
+
+function passwordAtStart(
+  inspected: InspectedContainer,
+  lines: readonly Directive[] | null,
+  app: Credentials,
+): ContainerStart['password'] {
+  if (!app.password || (app.username ?? 'default') !== 'default' || lines === null) return undefined;
+  const unmasked = { ...inspected, entry: { ...inspected.entry, command: inspected.command } };
+  const { file, directives, overrides, isComplete } = commandOfContainer(unmasked);
+  if (!isComplete || overrides || !isPlain(inspected, file) || !originalImageOf(inspected.entry.image))
+    return undefined;
+  const all = [...lines, ...directives];
+  if (all.some(({ name }) => name === 'user' || name === 'aclfile')) return undefined;
+  const password = all.findLast(({ name }) => name === 'requirepass')?.values[0];
+  if (!password) return 'none';
+  return password === app.password ? 'same' : 'other';
+}
+
 /** Rejects with EngineUnavailable. */
 export async function containerStart(
   engine: Engine,
   inspected: InspectedContainer,
+  app: Credentials,
   signal: AbortSignal,
 ): Promise<ContainerStart> {
   const { file, directives, overrides } = commandOfContainer(inspected);
@@ -118,7 +139,9 @@ export async function containerStart(
     path,
     otherReaders: await otherReaders(engine, inspected.entry.id, path, signal),
   }));
+  const password = passwordAtStart(inspected, lines, app);
   return {
+    ...(password && { password }),
     // Bitnami's overrides.conf may beat these, and isn't read here.
     options: shown(directives.filter((each) => !overrides?.beats.includes(each))),
     lines: lines && shown(lines),

@@ -224,7 +224,11 @@ async function findContainers(
         const isDead = container.entry.exitCode === 137 || container.entry.restartCount > 0;
         const holder = part === 'server' ? await portHolder(engine, container, signal) : null;
         const isUp = part === 'server' && container.entry.state === 'running';
-        const start = isUp && (await (await import('./container-start.ts')).containerStart(engine, container, signal));
+        const start =
+          isUp &&
+          (await (
+            await import('./container-start.ts')
+          ).containerStart(engine, container, view.target.credentials, signal));
         return {
           ...container.entry,
           ...(start && { start }),

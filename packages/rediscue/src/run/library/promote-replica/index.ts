@@ -1,3 +1,8 @@
+import { replicaAtStart } from '../../../diagnose/causes/config/next-starts.ts';
+import { whyNotRewritten } from '../../../diagnose/causes/fixes/saving-way.ts';
+import { canRewrite } from '../../../diagnose/causes/fixes/server.ts';
+import { runningContainer } from '../../../diagnose/causes/live/containers.ts';
+import type { EndpointView } from '../../../diagnose/causes/view.ts';
 import type { Operation } from '../../operation.ts';
 import { hostAndPort } from '../../operations/replication/role.ts';
 import { defineRunbook, type Situation } from '../../runbook.ts';
@@ -33,7 +38,14 @@ export const promoteReplica = defineRunbook({
   },
 });
 
-/** The edits for a server that becomes a primary, although an option makes it a replica at each start. */
+/** A container can't rewrite a file that it gets from the host. */
+const needsEdit = (at: EndpointView): boolean =>
+  replicaOption(at) !== null ||
+  (runningContainer(at) !== undefined &&
+    replicaAtStart(at) !== undefined &&
+    (canRewrite(at) === false || whyNotRewritten(at) !== null));
+
+/** The edits for a server that becomes a primary, although each start makes it a replica. */
 function roleEdits({ kind, input }: Operation, { view }: Situation): string[] {
   const { server, from, to, called } = input as {
     server?: string;
@@ -42,7 +54,7 @@ function roleEdits({ kind, input }: Operation, { view }: Situation): string[] {
     called?: { to: string };
   };
   const names = kind === 'fail-over' ? [to, called?.to] : [kind === 'replicate' && to === null && server];
-  const promoted = view.endpoints.find((at) => names.includes(at.subject) && replicaOption(at) !== null);
+  const promoted = view.endpoints.find((at) => names.includes(at.subject) && needsEdit(at));
   if (promoted === undefined) return [];
   // Without a file for its new role, the old primary would start as a second one.
   const old = view.endpoints.find((at) => at.subject === from && at.info('config_file') === '');

@@ -1,6 +1,5 @@
 import { posix } from 'node:path';
 import { namesOf } from '../../../data/backup/restore/data-folder.ts';
-import { bytesIn } from '../../../diagnose/causes/config/own-file.ts';
 import { dataFolder, imageFamily, isKnown, listed } from '../../../diagnose/causes/declared/server.ts';
 import type { ProgramView } from '../../../diagnose/causes/define.ts';
 import { isCovered } from '../../../diagnose/causes/fixes/keep-data.ts';
@@ -97,13 +96,6 @@ export function loadsLog(service: ProgramView): boolean | null {
   const appends = service.setting('appendonly') ?? (isOfficial ? 'no' : null);
   return appends === null ? null : appends.toLowerCase() === 'yes';
 }
-
-/** The limits that the service has in its files, and the running server doesn't. */
-export const newLimits = (at: EndpointView, service: ProgramView): { name: string; from: string; to: string }[] =>
-  ['maxmemory', 'maxmemory-policy', 'databases'].flatMap((name) => {
-    const [from = '', to] = [at.config(name), service.setting(name)];
-    return to === undefined || String(bytesIn(to) ?? to) === from ? [] : { name, from, to };
-  });
 
 /** Throws `run/not-possible` if a client that can log in now couldn't with the service's files. */
 export function refuseLockout({ target }: EndpointView, service: ProgramView): void {

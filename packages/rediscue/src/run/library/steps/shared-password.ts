@@ -1,7 +1,7 @@
 import { isRediscueError } from '../../../common/errors.ts';
 import { runsOnce } from '../../../common/one-off.ts';
 import { declaredConnections } from '../../../diagnose/causes/declared/connections.ts';
-import { imageFamily, listed } from '../../../diagnose/causes/declared/server.ts';
+import { imageOf, listed } from '../../../diagnose/causes/declared/server.ts';
 import { composeUp } from '../../../diagnose/causes/fixes/steps.ts';
 import { runningContainer } from '../../../diagnose/causes/live/containers.ts';
 import type { EndpointView, ProgramView } from '../../../diagnose/causes/view.ts';
@@ -32,13 +32,15 @@ export async function sharedServer(at: EndpointView, { project, tools }: Situati
   const lasting = isKeptOut ? inOptions(start, 'requirepass', project) : lastingOf(at, 'requirepass', project);
   const isOpen = at.get('auth')?.openWithoutLogin === true;
   const needsOption = isOpen && lasting.by === 'command';
-  // Bitnami's script has a variable of its own for the password.
-  const variable = needsOption && imageFamily(start) === 'stack' && lasting.variable;
+  const image = imageOf(start);
+  const variable = needsOption && image?.script && lasting.variable;
+  // With a mounted redis.conf, Bitnami's script ignores its variable for the password.
+  const passwordVariable =
+    variable && image.family === 'bitnami' && filesOf(at).length === 0 && `${image.brand.toUpperCase()}_PASSWORD`;
+  const by = passwordVariable ? { passwordVariable } : variable && { variable };
   return {
     subject: start.subject,
-    command: needsOption
-      ? { file: lasting.file, service: lasting.service, program: lasting.program, ...(variable && { variable }) }
-      : null,
+    command: needsOption ? { file: lasting.file, service: lasting.service, program: lasting.program, ...by } : null,
     needsCliAuth: isOpen && lasting.by !== 'hand' && checksWithoutPassword(start),
   };
 }

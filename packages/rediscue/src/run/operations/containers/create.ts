@@ -1,4 +1,5 @@
 import type { EngineClient, Inspected } from '../../engine-client.ts';
+import { roleOptions, withoutOptions } from './without-options.ts';
 
 /** What a new container has in place of the old one's. */
 export interface Changes {
@@ -10,8 +11,6 @@ export interface Changes {
   volume?: { name: string; folder: string } | null;
   publish?: readonly { hostAddress: string; hostPort: number; containerPort: number }[];
 }
-
-export const roleOptions: readonly string[] = ['--replicaof', '--slaveof'];
 
 const usualNetworks = ['bridge', 'default', 'host', 'none', 'podman', ''];
 
@@ -27,14 +26,14 @@ export async function createLike(
   const [first, ...others] = networksOf(old);
   // Without `--bind`, Redis listens on all addresses.
   const dropped = [...(isOpened ? ['--bind'] : []), ...(isPromoted ? roleOptions : [])];
-  const environment = (Config.Env as string[] | null | undefined) ?? [];
+  const { Cmd, Env } = withoutOptions(Config, dropped);
   await engine.send('POST', `/containers/create?name=${encodeURIComponent(name)}`, {
     ...Config,
     // By default it is the ID, and it differs for each container.
     Hostname: Id.startsWith(String(hostname)) ? '' : hostname,
-    Env: environment.filter((each) => each !== `HOSTNAME=${hostname}`),
+    Env: Env.filter((each) => each !== `HOSTNAME=${hostname}`),
     Image: image ?? (await sameImage(engine, old)),
-    Cmd: Config.Cmd && dropped.reduce(withoutOption, Config.Cmd),
+    Cmd,
     ExposedPorts: {
       ...((Config.ExposedPorts as object | null) ?? {}),
       ...Object.fromEntries(publish.map(({ containerPort }) => [`${containerPort}/tcp`, {}])),
@@ -88,13 +87,6 @@ async function sameImage(engine: EngineClient, old: Inspected): Promise<string> 
   const { Config, Image } = old;
   const tagged = (await engine.send('GET', `/images/${Config.Image}/json`, undefined, [404])) as { Id: string } | null;
   return tagged?.Id.endsWith(Image.replace('sha256:', '')) ? Config.Image : (await engine.imageOf(old)).image;
-}
-
-function withoutOption(command: string[], option: string): string[] {
-  const at = command.findIndex((word) => word === option || word.startsWith(`${option} `));
-  if (at === -1) return [...command];
-  const next = command.findIndex((word, index) => index > at && word.startsWith('--'));
-  return [...command.slice(0, at), ...(next === -1 ? [] : command.slice(next))];
 }
 
 /** Networks that somebody made; the usual one has no names. */

@@ -48,6 +48,7 @@ const Input = z.object({
       mayLockOut: z.boolean(),
       /** Further names for `PlannedStart`. */
       changes: Words.exactOptional(),
+      kept: Words.exactOptional(),
     })
     .exactOptional(),
 });
@@ -115,7 +116,9 @@ export const replaceContainer = defineOperation('replace-container', Input, {
       ? replace(engine, input, tools)
       : replaceByCompose(engine, compose, input, tools));
     if (server !== null) await untilAnswering(engine, server, input, tools);
-    const text = `${name} is created again${server === null ? '' : `, and ${server} answers`}`;
+    const values = (input.next?.settings ?? []).map((each) => `${each.name} ${each.to}`).join(', ');
+    const created = `${name} is created again${values && ` with ${values}`}`;
+    const text = `${created}${server === null ? '' : `, and ${server} answers`}`;
     return { text: note ? `${text}. ${note}` : text, warning };
   },
   undo: async (input, tools) => {
@@ -130,13 +133,13 @@ export const replaceContainer = defineOperation('replace-container', Input, {
 
 function startOf(server: string, input: Input, way: Way): PlannedStart {
   const { engine, id, name, compose, carried, loadsLog, next, isOpened } = input;
-  const { settings = [], changes: more = [], mayDelete = false, mayLockOut = false } = next ?? {};
-  const ofFile = compose === null ? [] : ['users', 'appendonly', 'save'];
+  const { settings = [], changes: more = [], kept: inMemory = [], mayDelete = false, mayLockOut = false } = next ?? {};
+  const ofFile = compose === null ? [] : ['users', 'appendonly', 'save'].filter((each) => !inMemory.includes(each));
   const changes = [...settings.map(({ name }) => name), ...more, ...ofFile, ...(way === 'undo' ? ['keys'] : [])];
   if (compose !== null || isOpened || way === 'undo') changes.push('settings');
   const data: 'saved' | 'moved' | undefined = way === 'undo' || carried?.isInMemory ? 'saved' : carried && 'moved';
   // Compose may pull an image first.
-  const running = { changes, loadsLog, stopsAtOnce: compose === null, ...(data && { data }) } as const;
+  const running = { changes, kept: inMemory, loadsLog, stopsAtOnce: compose === null, ...(data && { data }) } as const;
   return { server, running, container: { engine, id, name }, mayDelete, mayLockOut };
 }
 

@@ -1,0 +1,64 @@
+import { basename, dirname, relative } from 'node:path';
+import { z } from 'zod';
+import { bytes } from '../../../common/bytes.ts';
+import { infoNumber } from '../../../facts/info.ts';
+import { EngineClient } from '../../engine-client.ts';
+import { runErrors } from '../../errors.ts';
+import { isOfServer } from '../../guard/reading.ts';
+import { restoreCommand } from '../../guard/restore-command.ts';
+import { defineOperation, losesNothing, type Result } from '../../operation.ts';
+import { readRun } from '../../records.ts';
+import { letExpire, newCopyFolder } from '../../restart/copies.ts';
+import { copyLog, logBytesIn } from '../../restart/files.ts';
+import { filesOf } from '../../restart/keep.ts';
+import type { Tools } from '../../tools.ts';
+import { readLive } from '../processes/live-settings.ts';
+import { NamedContainer } from './volume.ts';
+
+const Input = z.object({ server: z.string(), container: NamedContainer, mayDelete: z.boolean() });
+type Input = z.infer<typeof Input>;
+
+/** Turning `appendonly` on replaces an unused append-only file, which may have keys that the server never loaded. */
+export const keepLog = defineOperation('keep-log', Input, {
+  describe: ({ container }) => ({
+    title: `Copy the old append-only file of ${container.name}`,
+    changes: [],
+    effect: 'safe',
+    undo: 'Nothing: the copy stays',
+    commands: [],
+    seconds: 2,
+  }),
+  loses: losesNothing,
+  do: async (input, tools) => {
+    const { server, container, mayDelete } = input;
+    const to = newCopyFolder(tools.folder, 'older-log');
+    try {
+      return await copied(input, to, tools);
+    } catch (error) {
+      letExpire(to);
+      if (tools.signal.aborted || !isOfServer(error)) throw error;
+      const why = `the old append-only file of ${container.name} can't be copied: ${(error as Error).message}`;
+      if (mayDelete) return { text: 'There is no copy', warning: `${server} replaces it, although ${why}.` };
+      throw runErrors.notPossible({
+        why,
+        instead: "Move it away first. If you don't need it: rediscue config apply appendonly=yes --accept-data-loss",
+      });
+    }
+  },
+  undo: async () => 'The copy stays',
+});
+
+async function copied({ server, container: { engine, id } }: Input, to: string, tools: Tools): Promise<Result> {
+  const { signal, folder, project } = tools;
+  const at = await tools.server(server);
+  const container = (await EngineClient.open(engine, signal)).container(id);
+  const neededBytes = infoNumber(await at.info(), 'used_memory') ?? 0;
+  const copy = await copyLog({ ...filesOf(await readLive(at)), container, neededBytes, signal }, to);
+  if (copy === null) throw runErrors.notPossible({ why: 'it has no manifest', instead: null });
+  const { named } = readRun(dirname(folder), basename(folder));
+  const { restore } = await restoreCommand(relative(project, copy), { server, by: 'stopping' }, null, named, tools);
+  return {
+    text: `${bytes(await logBytesIn(to))} stay in ${relative(project, to)} until you delete them`,
+    warning: `If keys are missing since the last restart, add them from the old append-only file: ${restore}`,
+  };
+}
