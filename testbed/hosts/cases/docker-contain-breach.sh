@@ -24,7 +24,13 @@ docker compose restart && within 10 is_contained || wrong "a restart lets the at
 
 docker compose down -v && start "$(service redis 6379 /etc/redis.conf)" "$(service queue 6380 /etc/redis.conf)"
 dev 'rediscue run contain-breach --yes'
-[ $? = 1 ] && says 'shares .*redis.conf with queue' || wrong "it doesn't say what is left"
+[ $? = 1 ] && says 'queue also reads redis.conf.*A restart undoes this' || wrong "it doesn't say what is left"
 is_contained || wrong "the app is locked out"
 grep -q $old redis.conf || wrong "the other server would lock its clients out"
+
+docker compose down -v && start "$(service redis 6379 "/etc/redis.conf --requirepass $old")"
+dev 'rediscue run rotate-passwords --yes'
+[ $? = 1 ] && says 'rediscue run recreate-container' || wrong "a rotation overlooks the argument beside a file"
+dev 'rediscue run recreate-container --yes' && docker compose restart && within 10 is_contained ||
+  wrong "a restart undoes the rotation"
 right "only the attacker is locked out"

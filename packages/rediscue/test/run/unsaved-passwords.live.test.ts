@@ -58,3 +58,13 @@ test('a tracked redis.conf is named if a Sentinel may let the server rewrite it'
   track(server.configFile);
   expect(await run('run set-app-password', 0)).toMatch(/Don't commit \S+redis.conf/);
 });
+
+test('the result of acl apply names a replica that keeps the old rights', async () => {
+  const password = world.secret();
+  const replica = { config: { requirepass: password }, login: { password } };
+  const { primary, replicas } = await startReplicated(world, { replicas: 1, replica });
+  write('.env', `REDIS_URL=redis://127.0.0.1:${primary.port}\n`);
+  expect(await run('acl apply reports on +get --observe 0s', 0)).toContain(
+    `not changed: 127.0.0.1:${replicas[0]?.port}`,
+  );
+});

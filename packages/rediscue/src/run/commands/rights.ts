@@ -74,7 +74,8 @@ export async function changeRights(request: RightsRequest, context: RunContext):
   ];
   const title = `Change the rights of ${[request.user, ...request.rules].map(quoted).join(' ')}`;
   const view = all?.targets.find(({ name }) => name === target.fact.name);
-  const caveats = view ? forgottenServers({ view, project: context.folder }).map(notReached) : [];
+  const forgotten = view ? forgottenServers({ view, project: context.folder }) : [];
+  const caveats = [...new Set([...change.absent, ...forgotten])].map(notReached);
   const starts = view ? seenStarts(view, context.folder) : {};
   const run = { runbook, plan: { title, operations, caveats }, target, before, starts, causes: [] };
   const acceptsErrors = breaksClients || (disconnect && change.servers.every(({ effect }) => !effect.to.isOn));

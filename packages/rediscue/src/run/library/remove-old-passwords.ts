@@ -51,7 +51,7 @@ export const removeOldPasswords = defineRunbook({
     const savedInProject = savedByRotation(situation, user);
     const wasRotated = lastRotation(situation.project, user, (password) => password === target.credentials.password);
     const inFiles = wasRotated && user === 'default' ? servers.filter(isSetByCompose) : [];
-    const unsaved = outdatedContainers(inFiles).map((at) => recreateStep(at, servers));
+    const unsaved = outdatedContainers(inFiles, [user]).map((at) => recreateStep(at, servers));
     return {
       title: `Remove the old passwords of ${target.fact.name}`,
       operations: [

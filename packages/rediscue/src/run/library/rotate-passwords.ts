@@ -10,7 +10,7 @@ import { knownPasswords, type PasswordSource } from '../passwords.ts';
 import { usersText } from '../rotation/words.ts';
 import { defineRunbook, type Situation } from '../runbook.ts';
 import { refuseLockedOutCopies } from './set-replica-password.ts';
-import { isSetByCompose, outdatedContainers, recreateStep, reloadCommand } from './steps/after-rotation.ts';
+import { isSetByCompose, outdatedContainers, recreateStep, reloadCommand, savesUsers } from './steps/after-rotation.ts';
 import { restartAfterwards, restartCommand, secretIn, writtenToFiles } from './steps/passwords.ts';
 import { notSaved, refuseUnchangeable, refuseWithoutLog, wholeGroup } from './steps/rotation.ts';
 import { sentinelSteps } from './steps/sentinels.ts';
@@ -74,11 +74,9 @@ export const rotatePasswords = defineRunbook({
       (at) => savedInProject.includes(at.subject) || (isDefaultWritten && isSetByCompose(at)),
     );
     const toReload = reload === null ? [] : [`Your app keeps the old password until you run: ${reload}`];
-    const toRecreate = outdatedContainers(inFiles).map((at) => recreateStep(at, servers));
-    const nextSteps =
-      withdrawn === false
-        ? [...toReload, ...toRecreate, ...(toRecreate.length < servers.length ? [removeOld] : [])]
-        : toRecreate;
+    const toRecreate = outdatedContainers(inFiles, users).map((at) => recreateStep(at, servers));
+    const keepsOld = toRecreate.length < servers.length || servers.some((at) => savesUsers(at) !== false);
+    const nextSteps = withdrawn === false ? [...toReload, ...toRecreate, ...(keepsOld ? [removeOld] : [])] : toRecreate;
     const unsaved = toRecreate.length > 0 ? nextSteps : [];
     return {
       title: `Change the password of ${usersText(users)} on ${target.fact.name}`,

@@ -115,7 +115,7 @@ export const setPasswords = defineOperation('set-passwords', Input, {
     const inGit = await commitWarningText(await filesWithPassword(at, input, tools), tools);
     return {
       text: `${old === 'stay' ? 'both are' : 'only the new one is'} valid${until}${where}`,
-      unsaved,
+      unsaved: unsaved && `A restart undoes this: ${unsaved}`,
       warning: [warning, inGit].filter(Boolean).join(' ') || null,
     };
   },

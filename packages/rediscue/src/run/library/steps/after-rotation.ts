@@ -1,6 +1,8 @@
 import { runsOnce } from '../../../common/one-off.ts';
 import { declaredConnections } from '../../../diagnose/causes/declared/connections.ts';
 import { passwordOf } from '../../../diagnose/causes/declared/server.ts';
+import { whyNotRewritten } from '../../../diagnose/causes/fixes/saving-way.ts';
+import { canRewrite } from '../../../diagnose/causes/fixes/server.ts';
 import { composeUp, declaredStart } from '../../../diagnose/causes/fixes/steps.ts';
 import { runningContainer } from '../../../diagnose/causes/live/containers.ts';
 import type { EndpointView } from '../../../diagnose/causes/view.ts';
@@ -22,14 +24,27 @@ export function reloadCommand({ view, all }: Situation): string | null {
 }
 
 /** Servers whose files have the new password. A container keeps the command that it was created with. */
-export const outdatedContainers = (inFiles: readonly EndpointView[]): EndpointView[] =>
+export const outdatedContainers = (inFiles: readonly EndpointView[], users: readonly string[]): EndpointView[] =>
   inFiles.filter(
     (at) =>
       declaredStart(at)?.format === 'compose' &&
       runningContainer(at) &&
-      !at.info('config_file') &&
+      (!at.info('config_file') || (users.includes('default') && needsArgument(at) && savesUsers(at) !== true)) &&
       !at.config('aclfile'),
   );
+
+/** A line `user default` would override `--requirepass`. */
+function needsArgument(at: EndpointView): boolean {
+  const { options = [], lines } = runningContainer(at)?.start ?? {};
+  const hasUser = lines?.some(({ name, values }) => name === 'user' && values[0] === 'default');
+  return !hasUser && options.some(({ name }) => name === 'requirepass');
+}
+
+/** Whether a container writes its users into its redis.conf. Undefined: only a try shows it. */
+export function savesUsers(at: EndpointView): boolean | undefined {
+  if (whyNotRewritten(at) !== null || canRewrite(at) === false) return false;
+  return runningContainer(at)?.start?.files[0]?.otherReaders.length ? undefined : canRewrite(at);
+}
 
 /** Until this step is taken, a restart locks the app out. */
 export const recreateStep = ({ subject }: EndpointView, servers: readonly EndpointView[]): string =>
