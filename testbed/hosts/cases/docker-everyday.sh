@@ -68,11 +68,16 @@ row_password_wrong() { auth=password; healthy && app_password=w7Rt20bnQx55LmPa &
 row_password_not_on_server() {
   auth=none
   healthy && app_password=$secret && up && password=$secret && app_gets 'without any password' || return
-  # Without a volume, the first fix is two edits and a new container.
-  dev "$diagnose"
-  [[ $(first_fix) == *recreate-container* ]] || return 0
-  local variable=$(grep -m 1 -oE 'REDIS_\w*PASSWORD:\?' $out | head -n 1)
-  if_asked --requirepass "echo ${variable%:?}=$secret >>.env && $(add_flag "--requirepass \${$variable}")"
+  # Without a volume, or if the runbook's plan wasn't checked in time, the first fix is an edit and a new container.
+  choose_edit() {
+    [[ $(first_fix) == *recreate-container* ]] || return 0
+    local variable=$(grep -m 1 -oE 'REDIS_\w*PASSWORD:\?' $out | head -n 1)
+    local in_env="echo ${variable%:?}=$secret >>.env"
+    if [ $server = bitnami ]; then
+      if_asked 'replace ALLOW_EMPTY' "$in_env && sed -i 's/ALLOW_EMPTY.*/REDIS_PASSWORD: \${$variable}/' compose.yaml"
+    else if_asked --requirepass "$in_env && $(add_flag "--requirepass \${$variable}")"
+    fi
+  }
 }
 # Trouble 10. Both lines come with a copy of the stock redis.conf.
 row_protected_mode() {
@@ -234,12 +239,18 @@ damage() {
 }
 
 # Without a volume, or behind a shell, `down` loses keys whatever the trouble was. The product has to warn of that.
-heed_warnings() {
+heed_missing_volume() {
+  [[ $redis_folder = "$project" && $drawn == *storage=none* && $keys != 0 ]] && ! has_volume || return 0
+  # It is an error for a queue.
+  dev "$diagnose --json >report.json" ||
+    jq -e 'all(.findings[] | select(.severity | test("error|critical")); .code == "container/data-not-persisted")' \
+      report.json || wrong "the app works, but diagnose still finds a fault"
+  dev "$diagnose"; says 'rediscue run recreate-container' || wrong "no warning that the data is in no volume"
+  dev 'rediscue run recreate-container --yes' || wrong "Redis gets no volume"
+  check_fixed "with a volume"
+}
+heed_lost_signal() {
   [ "$redis_folder" = "$project" ] || return 0
-  if [[ $drawn == *storage=none* && $keys != 0 ]] && ! has_volume; then
-    says 'rediscue run recreate-container' || wrong "no warning that the data is in no volume"
-    dev 'rediscue run recreate-container --yes' || wrong "Redis gets no volume"
-  fi
   misses_stop && is_set appendonly no || return 0
   dev "$diagnose --json >report.json"
   has_finding container/stop-signal-lost || wrong "no warning that Redis doesn't get the stop signal"
@@ -258,8 +269,9 @@ row=$(tr - _ </opt/hosts/row)
 "row_$row" || broken "can't make the trouble \"$row\""
 at_prompt follow_report
 check_fixed "after the printed steps"
+heed_missing_volume
 check_report
-heed_warnings
+heed_lost_signal
 start_again || wrong "the project doesn't start again"
 check_fixed "after down and up"
 check_more

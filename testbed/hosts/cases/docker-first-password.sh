@@ -30,7 +30,9 @@ by_hand || wrong "no plan for a password that needs quotes"
 docker compose down -v && project :kq83hvTz01mmXa7p@ bitnami/redis &&
   sed -i 's|data:/data"]|data:/bitnami/redis/data"]\n    environment: [ALLOW_EMPTY_PASSWORD=yes]|' compose.yaml &&
   docker compose up -d || broken "no start"
-by_hand || wrong "no plan for an image with its own start script"
+dev 'rediscue run set-app-password --yes' && docker compose down && docker compose up -d &&
+  docker compose exec -T -e REDISCLI_AUTH=wrong redis redis-cli ping 2>&1 | grep WRONGPASS ||
+  wrong "an image with its own start script doesn't keep the password"
 
 echo REDIS_PASSWORD=kq83hvTz01mmXa7p >.env && echo TZ=UTC >prod.env && project :kq83hvTz01mmXa7p@
 docker compose down && docker compose --env-file prod.env up -d || broken "no start"

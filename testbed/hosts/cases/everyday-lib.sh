@@ -18,6 +18,8 @@ draw() {
 
 # if_asked PATTERN COMMAND: an edit that the user makes, and that the report has to ask for.
 if_asked() { asked=$1 edit=$2; }
+# A row may call that here instead, once the report is in $out.
+choose_edit() { :; }
 
 follow_report() {
   dev "$diagnose"
@@ -30,6 +32,7 @@ follow_report() {
   fi
   lines=$(wc -l <$out)
   cp $out /tmp/told
+  choose_edit
   if [ -n "$edit" ]; then
     says "$asked" || wrong "the text doesn't ask for the edit ($asked)"
     out=/tmp/edited dev "$edit" || broken "the edit fails"

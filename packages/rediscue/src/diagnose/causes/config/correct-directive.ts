@@ -1,7 +1,7 @@
 import { knownDirectives } from '../../../common/known-directives.ts';
 import { nearestWord } from '../../../common/nearest-word.ts';
 import { hasOnlyOptions } from '../../../facts/unit-state.ts';
-import { placeOfSetting } from '../declared/server.ts';
+import { imageOf, isOption, optionsText, placeOfSetting } from '../declared/server.ts';
 import type { EndpointView, FilePlace, ProgramView } from '../define.ts';
 import {
   type Action,
@@ -74,19 +74,25 @@ export function refusedFlag(
   if (unit && !isInFile && (hasOnlyOptions(unit) || (directive && optionOf(unit, directive) !== undefined)))
     return { place: placeIn(unit, 'ExecStart') };
   const server = declaredStart(at);
-  if (!server?.command) return null;
-  const words = server.command.value.flatMap((word) => word.toLowerCase().split(/\s+/));
+  if (server === null || isInFile) return null;
+  const words = (server.command?.value ?? []).flatMap((word) => word.toLowerCase().split(/\s+/));
   // Neither the log nor the command keeps a name that may be part of a password.
   const hasOnlyFlags =
     words.some((word) => word.startsWith('--')) && !file && !words.some((word) => word.endsWith('.conf'));
   const isFlag =
     (hasOnlyFlags && (directive === undefined || words.includes('***'))) || words.includes(`--${directive}`);
-  return isFlag && !isInFile ? { flagOf: server, place: placeOfSetting(server, directive ?? '') } : null;
+  if (isFlag) return { flagOf: server, place: placeOfSetting(server, directive ?? '') };
+  const variable = server.variables.find(({ name }) => name === imageOf(server)?.flags);
+  // Its value is masked where it may be a password. But if no file has an unknown directive, the variable has it.
+  const isInVariable = knownDirectives.has(directive ?? '')
+    ? isOption(server, directive ?? '')
+    : server.server?.isComplete && !(mountedLine(at, directive, line) ?? mountedLine(at, directive, 0));
+  return variable && isInVariable ? { flagOf: server, place: variable.place } : null;
 }
 
 /** A container keeps its command, so starting it again doesn't help: it has to be created again. */
 export function correctFlag(at: EndpointView, server: ProgramView, place: FilePlace): Action {
-  const title = `Correct the command of \`${server.name}\``;
+  const title = `Correct ${optionsText(server)} of \`${server.name}\``;
   if (server.format !== 'compose') return change(`${title}, and apply the change`, place);
   return safeCorrection(`${title}, and start it`, place, misspelledFlag(at), composeUp(server, engine(at)));
 }

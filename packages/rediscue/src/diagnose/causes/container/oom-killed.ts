@@ -3,7 +3,16 @@ import { optionsVariable } from '../../../common/server-images.ts';
 import { isKnown, optionsPlace, optionsText } from '../declared/server.ts';
 import { defineCause, type EndpointView, failedStart } from '../define.ts';
 import { containers, exampleContainer, unconnected } from '../example-parts.ts';
-import { type Action, changeStart, containerSteps, declaredStart, fix, losingData } from '../fixes/index.ts';
+import {
+  type Action,
+  administer,
+  changeStart,
+  containerSteps,
+  declaredStart,
+  fix,
+  losingData,
+} from '../fixes/index.ts';
+import { replacesRunning } from '../fixes/new-container.ts';
 import { ago, answersRedis, engine, secondsSince, servingContainers, wasKilledForMemory } from '../live/index.ts';
 
 const dead = unconnected('refused', ['127.0.0.1']);
@@ -20,11 +29,16 @@ function limitCache(at: EndpointView, limitMiB: number): Action | null {
   const service = declaredStart(at);
   const policy = service?.setting('maxmemory-policy');
   if (!service || !lacksLimit(at) || !policy?.startsWith('allkeys-')) return null;
+  const size = `${Math.floor(limitMiB / 2)}mb`;
   const title =
     `${policy} evicts nothing without \`maxmemory\`. ` +
-    `Add \`--maxmemory ${Math.floor(limitMiB / 2)}mb\` to ${optionsText(service)} of \`${service.name}\``;
+    `Add \`--maxmemory ${size}\` to ${optionsText(service)} of \`${service.name}\``;
   const action = changeStart(at, title, optionsPlace);
-  return action && losingData(action, "Redis then deletes the keys that don't fit");
+  if (action === null) return null;
+  // A running server has to fit first: a new container is refused if it evicts keys, and a save needs room.
+  const isUp = action.steps.some((step) => replacesRunning(step, at));
+  const steps = isUp ? action.steps.toSpliced(-1, 0, administer(at, 'CONFIG', 'SET', 'maxmemory', size)) : action.steps;
+  return losingData({ ...action, steps }, "Redis then deletes the keys that don't fit");
 }
 
 export default defineCause({
