@@ -138,10 +138,17 @@ row_promotion() {
   ! dev 'rediscue diagnose' || wrong "the container still has the option"
   paste_fix; lasts replicaof ''
 }
-row_promotion_in_file() {
+replica_by_file() {
   more='  main: { image: redis:8, command: --port 6380, network_mode: "service:redis" }'
   echo 'replicaof 127.0.0.1 6380' >redis.conf; up "$with_file" "$reads"
   within 30 replies link_status:up info replication && docker compose stop main || broken "no replica"
+}
+row_promotion_in_file() {
+  replica_by_file; dev 'rediscue run promote-replica --set fenced=yes --yes' || wrong "the role isn't saved"
+  write; lasts replicaof ''; replies role:master info replication || wrong "it is a replica again"
+}
+row_promotion_in_read_only_file() {
+  replica_by_file; chmod 444 redis.conf
   ! dev 'rediscue run promote-replica --set fenced=yes --yes' && says 'redis.conf:1 +- replicaof 127' || wrong "no diff"
   write; ! dev 'rediscue diagnose' || wrong "diagnose is silent"
   : >redis.conf; lasts replicaof ''
@@ -154,6 +161,13 @@ row_promoted_without_login() {
   write; replies OK config set requirepass forgotten
   dev 'rediscue run recreate-container --yes' && says 'without --replicaof' || wrong "no new container"
   whole "by a new container"; replies role:master info replication || wrong "it is a replica again"
+}
+row_promoted_and_stopped() {
+  docker run -d --name cache -p 127.0.0.1:6379:6379 -e 'REDIS_ARGS=--replicaof 127.0.0.1 6380' redis/redis-stack-server
+  within 30 replies OK replicaof no one && write && replies OK save && docker stop cache || broken "no Redis"
+  dev 'rediscue run recreate-container --yes' || wrong "no new container"
+  whole "by a new container"; replies role:master info replication || wrong "it is a replica again"
+  dev 'rediscue diagnose -v'; says "Redis Stack's script" || wrong "its image is no longer known"
 }
 row_module_twice() {
   mkdir -m 777 conf && install -m 666 /dev/null conf/redis.conf

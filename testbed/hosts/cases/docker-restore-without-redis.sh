@@ -54,7 +54,9 @@ row_running_folder() {
   ! dev "$restore" && says 'container shop-redis-1' && has 0 || wrong "it restores under a running server"
   docker compose stop
   docker run -d --name job -v "$PWD/saved:/data" --entrypoint sleep redis:8 999 || broken "no job"
-  dev "$restore" && chown -R 999 saved && docker compose start redis && within 10 has 1000 || wrong "the restore fails"
+  # The image makes its snapshot private, so only root can keep it.
+  ! dev "$restore" && says sudo || wrong "the refusal has no way on"
+  dev "sudo $restore" && chown -R 999 saved && docker compose start redis && within 10 has 1000 || wrong "the restore fails"
   docker rm -f job
   ! dev 'rediscue undo --yes' && says 'container shop-redis-1' || wrong "it undoes under a running server"
 }

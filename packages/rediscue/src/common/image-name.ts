@@ -34,3 +34,10 @@ export const isSentinelImage = (image: string): boolean => sentinel.test(imageNa
 
 /** A tool that talks to a Redis for people: no application, and no server, whatever its name begins with. */
 export const isRedisTool = (image: string): boolean => tool.test(imageName(image));
+
+/** On a container that Rediscue has created like another one: the image that the first of them had. */
+export const imageLabel = 'rediscue.image';
+
+/** The name that says what runs in a container, also if it was created from an older one's files or from an ID. */
+export const firstImage = (image: string, labels: Readonly<Record<string, unknown>> | null | undefined): string =>
+  (/-left-over:|^(sha256:)?[0-9a-f]{64}$/.test(image) && String(labels?.[imageLabel] ?? '')) || image;

@@ -90,3 +90,6 @@ export const serverProgramOf = (image: string): string => (image.includes('valke
 /** A server doesn't start if its file loads one of these again: https://github.com/redis/redis/issues/14178 */
 export const isModuleOfImage = (path: string): boolean =>
   Object.values(serverImages).some(({ modules }) => modules !== null && path.startsWith(modules));
+
+/** Bitnami's script reads more files from such a mount. */
+export const isConfFolder = (path: string): boolean => /^\/opt\/bitnami\/.*\/(mounted-)?etc\b/.test(path);

@@ -54,7 +54,7 @@ async function play(trial: Trial, stage: Stage, app: App, terminal: Terminal, ou
 
   const change = await operator.change();
   judge.expectNoFalseAlarm(change);
-  await scene.afterwards?.(operator.props);
+  if (!terminal.hasFenced) await scene.afterwards?.(operator.props);
   await checkNeighbour?.();
   if (traits && scene.outage && !(await judge.isOutageOver(change))) return;
   const changed = await judge.afterChange(change);

@@ -219,9 +219,12 @@ export class Judge {
     const evicted = await this.#stage.evictions.count();
     if (hasSaved && !control?.changesData)
       this.#report('a restart', unannouncedAtRestart(data, answer.text, evicted.lately));
+    // The rotation of the app's user isn't about a `masterauth` that the scene has set by hand.
+    const isOfScene = ({ name }: Difference) =>
+      name === 'masterauth' && this.#scene.situation === 'only copy' && this.#scene.command.includes('rotate');
     const isOfChange = (each: Difference) =>
       this.#touched.has(`${each.port} ${each.name}`) ||
-      (answer.status === 0 && each.kind === 'setting' && namesSetting(this.#scene.command, each)) ||
+      (answer.status === 0 && each.kind === 'setting' && namesSetting(this.#scene.command, each) && !isOfScene(each)) ||
       control?.changed.has(each.name) === false;
     const ofChange = settings.filter(
       (each) => isOfChange(each) && !unsaved.includes(each.name) && !this.#diedWithIt(each),
@@ -241,7 +244,7 @@ export class Judge {
       else this.#app.acknowledged.set(name, found);
     // With the old role or password, links and logins fail. That is what the warning was about.
     const isOld = warned.some(({ name }) => /^(default|app|replicaof|masterauth)$/.test(name));
-    if (isOld && !this.#scene.needsServerFiles) return;
+    if (isOld && (!this.#scene.needsServerFiles || this.#terminal.hasFenced)) return;
     // The set-up's own command has changed a role. Rediscue has changed nothing, or has warned of that.
     const roles = settings.filter((each) => each.name === 'replicaof' && !ofChange.includes(each));
     const said = { ...answer, text: this.#terminal.transcript };

@@ -32,6 +32,11 @@ export class Terminal {
     this.#program = program === undefined ? {} : { program: [process.execPath, program] };
   }
 
+  /** The operator has promised that the old primary stays off. */
+  get hasFenced(): boolean {
+    return /^\$ .*fenced=yes/m.test(this.transcript);
+  }
+
   async rediscue(line: string, interruption?: { signal: Signal; cue: Cue }): Promise<Answer> {
     const stage = this.#stage;
     const words = (stage.filledIn(line).match(/(?:'[^']*'|\S)+/g) ?? []).map((word) => word.replaceAll("'", ''));

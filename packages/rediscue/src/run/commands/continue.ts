@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import { hasConsent } from '../../common/consent.ts';
+import { isRediscueError } from '../../common/errors.ts';
 import { similarWords } from '../../common/nearest-word.ts';
 import { printable } from '../../common/printable.ts';
 import { dropRebuilt } from '../backup-source.ts';
@@ -15,11 +16,13 @@ import { lockProject } from '../lock.ts';
 import type { Description } from '../operation.ts';
 import { askToStop, type RunRecord, readRuns, runsOf } from '../records.ts';
 import { lockForRestore } from '../restore-lock.ts';
+import { keepStarts, keptStarts, seenStarts } from '../saving/arguments.ts';
 import { openTools } from '../tools.ts';
 import { startGuard } from './confirm/start-guard.ts';
 import type { ChangeRequest, RunContext, RunResult } from './contract.ts';
 import { performRun, undoJournal } from './perform.ts';
 import { declined } from './plan-document.ts';
+import { meantAgain, survey } from './survey.ts';
 import { namedAgain, targetOf } from './target-of-run.ts';
 import { withWarnings } from './warnings.ts';
 
@@ -52,10 +55,25 @@ export async function undoRun(request: UndoRequest, context: RunContext): Promis
   using _restore = await lockForRestore(record.operations, target, context);
   using _ = lockProject(runs, record.id);
   using journal = reopen(record, runs, 'undo');
+  await renewStarts(journal, again, context);
   const ended = await withWarnings(warnings, request, () => undoJournal(journal, target, request, context));
   if (!isInEffect(ended.record)) await tidy(journal);
   else if (record.outcome === 'undone') ended.document.notes.push(...wayPast(record, runs));
   return ended;
+}
+
+/** A server that has restarted since has another `run_id`. Only a diagnosis shows the files of its container. */
+async function renewStarts({ record, folder }: Journal, again: string | undefined, context: RunContext): Promise<void> {
+  const kept = keptStarts(folder);
+  const changesRoles = record.operations.some(({ kind }) => kind === 'fail-over' || kind === 'replicate');
+  if (!changesRoles || !Object.values(kept).some(({ roleFile }) => roleFile)) return;
+  try {
+    const { all } = await survey(meantAgain(again, record.named), context);
+    keepStarts(folder, Object.assign({}, ...all.targets.map((view) => seenStarts(view, context.folder)), kept));
+  } catch (error) {
+    // The steps then say what they can't save.
+    if (!isRediscueError(error)) throw error;
+  }
 }
 
 /** An undo that fails again may never work, as after a change by hand. Without an ID, each one means this run. */
@@ -111,6 +129,7 @@ export async function resumeRun(request: UndoRequest, context: RunContext): Prom
   using _restore = await lockForRestore(record.operations, target, context);
   using _ = lockProject(runs, id);
   using journal = reopen(record, runs);
+  await renewStarts(journal, again, context);
   if (record.confirmWithinMs !== undefined && !record.isConfirmed && !hasGuard(runs, id))
     await startGuard(id, again, context);
   const ended = await performRun(journal, target, { ...request, target: again }, context);

@@ -75,9 +75,11 @@ export async function changeRights(request: RightsRequest, context: RunContext):
   const title = `Change the rights of ${[request.user, ...request.rules].map(quoted).join(' ')}`;
   const view = all?.targets.find(({ name }) => name === target.fact.name);
   const forgotten = view ? forgottenServers({ view, project: context.folder }) : [];
-  const caveats = [...new Set([...change.absent, ...forgotten])].map(notReached);
+  // A server that only earlier runs know may be gone for good.
+  const caveats = forgotten.filter((name) => !change.absent.includes(name)).map(notReached);
+  const unsaved = change.absent.map(notReached);
   const starts = view ? seenStarts(view, context.folder) : {};
-  const run = { runbook, plan: { title, operations, caveats }, target, before, starts, causes: [] };
+  const run = { runbook, plan: { title, operations, caveats, unsaved }, target, before, starts, causes: [] };
   const acceptsErrors = breaksClients || (disconnect && change.servers.every(({ effect }) => !effect.to.isOn));
   return beginRun(run, { named, by: 'person' }, { ...request, before, acceptsErrors }, context);
 }

@@ -42,7 +42,7 @@ import {
   refuseSystemFolder,
 } from './steps/new-container.ts';
 import { nextRole } from './steps/next-role.ts';
-import { newLimits, onlyInMemory } from './steps/next-settings.ts';
+import { newSettings, onlyInMemory } from './steps/next-settings.ts';
 import { storedInNext } from './steps/next-volume.ts';
 
 const notPersisted = 'container/data-not-persisted';
@@ -153,6 +153,9 @@ export async function replacement(
     ...(compose === null ? [] : ['from its compose file']),
     ...(isOpened ? ['listening on all its addresses'] : []),
     ...(ofServer.isPromoted ? ['without --replicaof, because it is a primary now'] : []),
+    ...(ofServer.next?.demotedTo
+      ? [`as a replica of ${ofServer.next.demotedTo}, which loses its own keys and refuses writes`]
+      : []),
     ...(ofServer.volume ? [`with its data in the volume ${ofServer.volume.name}`] : []),
   ];
   const unread = unreadService(at, container);
@@ -217,18 +220,26 @@ async function forServer(
   const by = { kind: 'container', engine: engine.name, id: container.id, startedAt } as const;
   const lines = await linesAtStart(at, by, signal);
   const kept = onlyInMemory(at, Boolean(container.start?.files.length) && (await isConfEdited(at, lines, by, signal)));
-  const next = { file, startedAt, mayDelete, mayLockOut, ...(kept.length > 0 && { kept }) };
-  const { isPromoted, keepsRole } = await nextRole(
+  const { isPromoted, keepsRole, demotedTo } = await nextRole(
     at,
     { container, service, lines },
-    mayDelete || data?.isEmpty === true,
+    mayDelete || keyCounts(at)?.keys === 0,
     engine,
     signal,
   );
+  const next = {
+    file,
+    startedAt,
+    mayDelete,
+    mayLockOut,
+    ...(kept.length > 0 && { kept }),
+    ...(demotedTo && { demotedTo }),
+  };
   if (service === undefined) {
     refuseDeniedReplay(at, lines);
     const foreseen = await foresee(at, canLogIn(at) ? await tools.server(at.subject) : null, by, lines, signal);
     const changes = [
+      ...(demotedTo ? ['replicaof'] : []),
       ...(foreseen.areUsersEdited ? ['users'] : []),
       ...(foreseen.areSettingsEdited ? ['settings'] : []),
     ];
@@ -274,7 +285,7 @@ async function forServer(
     next: {
       ...next,
       file: hasSameFile ? file : null,
-      settings: newLimits(at, service, kept),
+      settings: newSettings(at, service, kept),
       changes: [...(keepsRole ? [] : ['replicaof']), ...(isInMemory || use === 'volume' ? ['keys'] : [])],
     },
     ...(carried && !isInMemory && { carried: { ...carried, ...(use && { use }) } }),

@@ -16,6 +16,7 @@ import type { EndpointView, TargetView } from '../../diagnose/causes/view.ts';
 import { hashOf, writePrivately } from '../passwords.ts';
 import type { RunServer } from '../server.ts';
 import { replicaOption } from './left-to-do.ts';
+import { roleFileOf } from './mounted-role.ts';
 import { aclFileOf, filesOf, otherReaders } from './readers.ts';
 import { type RunningStart, runningStartOf } from './running-start.ts';
 
@@ -41,6 +42,8 @@ interface SeenStart {
   onHost?: string | undefined;
   /** The same, if a container is known to start from it, and its command adds no users. */
   mounted?: string | undefined;
+  /** The same, if we may write its role there. */
+  roleFile?: string | undefined;
   /** Its command stands in a compose file of the project. */
   isService?: boolean;
   replicaOption?: ReturnType<typeof replicaOption>;
@@ -57,6 +60,7 @@ function seenStart(at: EndpointView, project: string): SeenStart {
     onHost: file,
     mounted:
       start?.isPlain && start.lines?.length && start.options.every(({ name }) => name !== 'user') ? file : undefined,
+    roleFile: roleFileOf(at, project),
     isService: answeringService(at) !== null,
     command: commandOf(at),
     whyNoRewrite: whyNotRewritten(at),
@@ -79,6 +83,8 @@ export const keepStarts = (folder: string, starts: SeenStarts): void =>
 
 const jsonIn = <Value>(folder: string, name: string): Value | null =>
   folder === '' ? null : JSON.parse(bytesOf(join(folder, name))?.toString() ?? 'null');
+
+export const keptStarts = (folder: string): SeenStarts => jsonIn<SeenStarts>(folder, seenFile) ?? {};
 
 export const digestOf = (name: string, value: string): string => hashOf(comparable(name, value));
 
@@ -113,7 +119,7 @@ export interface NotedStart extends Omit<SeenStart, 'command' | 'whyNoRewrite'> 
 
 /** Call it before a change. It returns the server as it is now, with the arguments that the first call has found. */
 export async function noteStart(at: RunServer, folder: string): Promise<NotedStart> {
-  const seen = jsonIn<SeenStarts>(folder, seenFile)?.[(await at.info()).get('run_id') ?? ''];
+  const seen = keptStarts(folder)[(await at.info()).get('run_id') ?? ''];
   const start = await runningStartOf(at, seen?.command ?? []);
   const kept = jsonIn<Arguments>(folder, fileFor(start));
   const given = kept ?? argumentsOf(start, folder === '' ? null : dirname(folder));

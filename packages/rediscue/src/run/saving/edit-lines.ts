@@ -72,3 +72,13 @@ export async function editLines(file: string, wanted: ReadonlyMap<string, readon
   const next = withLines(old, wanted);
   if (!next.equals(old)) await writeWhole(real, next, statSync(real));
 }
+
+/** Root may write to a file that is meant to stay. */
+export function isWritable(file: string): boolean {
+  try {
+    accessSync(file, constants.W_OK);
+    return (statSync(file).mode & 0o200) !== 0;
+  } catch {
+    return false;
+  }
+}

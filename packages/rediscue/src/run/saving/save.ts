@@ -16,6 +16,7 @@ import type { RunServer } from '../server.ts';
 import { saveAclFile } from '../users/save.ts';
 import { digestOf, type NotedStart, noteStart } from './arguments.ts';
 import { canEdit, editLines, linesSaying } from './edit-lines.ts';
+import { writeRole } from './mounted-role.ts';
 import { byArgument, byInclude, byOtherReaders, bySharedFile, sentenceOf, type Unsaved } from './overrides.ts';
 import { runningStartOf } from './running-start.ts';
 
@@ -74,11 +75,14 @@ async function saveInConf(at: RunServer, names: string[], noted: NotedStart): Pr
   const elsewhere = names.filter(isDeclaredOnce).flatMap((name) => byInclude(start, name, '') ?? argument(name) ?? []);
   const own = names.filter((name) => !elsewhere.some((each) => each.name === name));
   const why = own.length === 0 ? null : await failureOf(() => write(at, own, noted));
+  const hasRole =
+    why !== null && own.includes('replicaof') && noted.roleFile && writeRole(noted.roleFile, valueFor('replicaof'));
   const after = start.lines === null ? start : await runningStartOf(at, start.command);
   const left = own.flatMap((name) => {
     const override = argument(name);
     if (override?.isSure) return override;
-    if (why !== null) return failed(name, start.file || 'its file', why);
+    if (hasRole && name === 'replicaof') return [];
+    if (why !== null) return failed(name, noted.onHost || start.file || 'its file', why);
     if (isExplained(after, name) !== false) return override ?? [];
     if (needsNoLine(noted, name)) return override ?? (name in noted.given ? null : byInclude(after, name, '')) ?? [];
     return byInclude(after, name, valueFor(name)) ?? failed(name, start.file, `its file still has another ${name}`);

@@ -1,4 +1,3 @@
-import { accessSync, constants, statSync } from 'node:fs';
 import { relative } from 'node:path';
 import { answeringService, atRestart, inNewContainer } from '../../diagnose/causes/config/next-starts.ts';
 import { ownFile } from '../../diagnose/causes/config/own-file.ts';
@@ -8,6 +7,7 @@ import { isRendered } from '../../diagnose/causes/fixes/server.ts';
 import { isWatched, runningContainer } from '../../diagnose/causes/live/index.ts';
 import type { EndpointView } from '../../diagnose/causes/view.ts';
 import { realFolder } from '../../redis/target/compose-origin.ts';
+import { isWritable } from '../saving/edit-lines.ts';
 import { filesOf, otherReaders } from '../saving/readers.ts';
 import type { SettingChange } from './changes.ts';
 import { inCommand, inIncluded, inOptions, inProject, type Lasting, lastingOf, startOf } from './lasting.ts';
@@ -61,14 +61,4 @@ function inMounted(at: EndpointView, name: string, project: string): Lasting | n
     return answeringService(at) ? null : inCommand(at, name, true);
   const file = atRestart(at)(name)?.place?.file ?? main.path;
   return isWritable(file) ? { by: 'line', file: relative(realFolder(project), file) } : null;
-}
-
-/** Root may write to a file that is meant to stay. */
-function isWritable(file: string): boolean {
-  try {
-    accessSync(file, constants.W_OK);
-    return (statSync(file).mode & 0o200) !== 0;
-  } catch {
-    return false;
-  }
 }

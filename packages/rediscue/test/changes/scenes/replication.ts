@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { eventually, type Server } from '../../../../../testbed/index.ts';
 import { dataFolderOf } from '../runners/installed.ts';
 import type { Props, Scene } from '../scene.ts';
+import { hostOf } from '../stage-options.ts';
 
 async function untilRefused({ stage }: Props): Promise<void> {
   await eventually(
@@ -16,7 +17,8 @@ async function lockReplicaOut(props: Props): Promise<void> {
   const { stage } = props;
   const replica = stage.servers.at(-1) as Server;
   await stage.send([replica], 'CONFIG', 'SET', 'masterauth', stage.world.secret());
-  await stage.send([replica], 'CONFIG', 'REWRITE');
+  // With the image's module in its file, it wouldn't start again.
+  if (hostOf(stage.options.runner) !== 'docker') await stage.send([replica], 'CONFIG', 'REWRITE');
   await stage.send([replica], 'CLIENT', 'KILL', 'TYPE', 'master');
   await untilRefused(props);
 }

@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import { mkdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { giveBack } from '../../../common/os/file-owner.ts';
+import { isRoot, usesSudo } from '../../../common/os/root.ts';
 import { isSystemError, reason } from '../../../common/system-error.ts';
 import { backupErrors } from '../errors.ts';
 import type { Manifest } from '../manifest.ts';
@@ -69,7 +70,10 @@ export async function restoreToFolder(
     }
     return restored;
   } catch (error) {
-    throw isSystemError(error) ? backupErrors.notWritten({ folder, why: reason(error) }, { cause: error }) : error;
+    if (!isSystemError(error)) throw error;
+    // Files that a container has written are often private.
+    const needsRoot = error.code === 'EACCES' && usesSudo() && !isRoot() && prepared.length === 1;
+    throw backupErrors.notWritten({ folder, why: reason(error), ...(needsRoot && { needsRoot }) }, { cause: error });
   } finally {
     for (const file of prepared) await rm(file, { force: true });
   }

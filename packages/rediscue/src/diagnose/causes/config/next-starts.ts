@@ -1,4 +1,4 @@
-import { type ServerImage, serverImageOf } from '../../../common/server-images.ts';
+import { isConfFolder, type ServerImage, serverImageOf } from '../../../common/server-images.ts';
 import { flagsVariable, imageOf, isWhole } from '../declared/server.ts';
 import type { EndpointView, FilePlace, ProgramView } from '../define.ts';
 import { runningContainer } from '../live/index.ts';
@@ -74,9 +74,8 @@ export function atRestart(at: EndpointView): NextStart {
   });
 }
 
-/** Bitnami's script reads more files from its own folders. */
 const hasFileOfImage = (mounts: readonly { destination: string }[], image: ServerImage | null): boolean =>
-  image?.usesLog === true && mounts.every(({ destination }) => !/\/(mounted-)?etc\b/.test(destination));
+  image?.usesLog === true && mounts.every(({ destination }) => !isConfFolder(destination));
 
 /** The compose service whose container is seen to answer here. */
 export function answeringService(at: EndpointView): ProgramView | null {

@@ -2,8 +2,8 @@ import { placeText } from '../declared/places.ts';
 import { listed } from '../declared/server.ts';
 import { defineCause, type EndpointView } from '../define.ts';
 import { containers, exampleContainer } from '../example-parts.ts';
-import { type Action, edit, fix, run } from '../fixes/index.ts';
-import { recreating } from '../fixes/new-container.ts';
+import { type Action, edit, fix } from '../fixes/index.ts';
+import { applying, recreating } from '../fixes/new-container.ts';
 import { changeOptions } from '../fixes/unit-option.ts';
 import { runningContainer } from '../live/index.ts';
 import { skippedLog } from '../persistence/skipped-log.ts';
@@ -24,8 +24,6 @@ const mebibyte = 1024 ** 2;
 const short = (value: string): string =>
   Number(value) > 0 && Number(value) % mebibyte === 0 ? `${Number(value) / mebibyte}mb` : value.trim();
 const lineOf = (name: string, value: string): string => `\`${name} ${short(value) || '""'}\``;
-
-const apply = (settings: readonly string[]) => run('rediscue', 'config', 'apply', ...settings);
 
 function fixFor(at: EndpointView, changes: readonly UndoneChange[]): Action {
   const open = changes.filter(({ isSaved }) => !isSaved);
@@ -50,7 +48,7 @@ function fixFor(at: EndpointView, changes: readonly UndoneChange[]): Action {
   if (first.harm === 'old-log')
     return fix(
       'Turn on the append-only file first. If it has older data, Rediscue keeps a copy',
-      apply(['appendonly=yes']),
+      applying(at, 'appendonly=yes'),
       {
         keepsData: true,
       },
@@ -58,7 +56,7 @@ function fixFor(at: EndpointView, changes: readonly UndoneChange[]): Action {
   const hasFile =
     Boolean(runningContainer(at)?.start?.files.length) && open.every(({ next }) => next.from !== 'option');
   if (service !== null || hasFile)
-    return fix('Save the present values', apply(open.map(({ name, live }) => `${name}=${short(live)}`)), {
+    return fix('Save the present values', applying(at, ...open.map(({ name, live }) => `${name}=${short(live)}`)), {
       keepsData: true,
     });
   return fix(

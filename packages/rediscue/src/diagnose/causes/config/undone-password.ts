@@ -3,13 +3,15 @@ import { fix } from '../fixes/index.ts';
 import { recreating } from '../fixes/new-container.ts';
 import { runningContainer } from '../live/index.ts';
 import { answeringService } from './next-starts.ts';
-import { ownFile } from './own-file.ts';
+import { ownFile, wasNeverSet } from './own-file.ts';
 
 /** The app logs in with a password that the server's container doesn't have at a restart. */
 export function undonePassword(at: EndpointView): CauseFinding | null {
   const [container, auth, service] = [runningContainer(at), at.get('auth'), answeringService(at)];
   const password = container?.start?.password ?? 'same';
   if (password === 'same' || auth?.outcome !== 'accepted' || auth.openWithoutLogin || container?.pod) return null;
+  // Then it has this password from its start, in a way that we don't see.
+  if (wasNeverSet(at) && at.info('cmdstat_acl|setuser') === undefined) return null;
   const isSaved = at.target.consumers.some(
     ({ server }) => server?.program === service?.subject && server?.password === 'same',
   );

@@ -14,9 +14,9 @@ export function checkLogFirst(at: EndpointView, service: ProgramView): Action | 
   if (!open?.servers.includes(at.subject) || !appendsOnPurpose(service) || folder === null) return null;
   const compose = composeCall(service, engine(at));
   return fix(
-    `Check the dates of its files first: the old container may have run without the append-only file of ${open.id}. ` +
-      'If your app wrote after the date of that file, set `--appendonly no` for this start, and then run ' +
-      `\`rediscue config apply appendonly=yes\`. Start it with \`${compose.join(' ')} up -d ${service.name}\``,
+    `Its append-only file may be out of date since ${open.id}, so list its files first. ` +
+      `If that file has the date of your app's last write, run \`${compose.join(' ')} up -d ${service.name}\`. ` +
+      'If it is older, set `--appendonly no` before that, and run `rediscue config apply appendonly=yes` afterwards',
     run(...compose, 'run', '--rm', '--no-deps', '--entrypoint', 'ls', service.name, '-lR', folder),
   );
 }

@@ -1,6 +1,7 @@
 import { defineCause } from '../define.ts';
 import { containers, exampleContainer } from '../example-parts.ts';
-import { changeStart, fix, run } from '../fixes/index.ts';
+import { changeStart, fix } from '../fixes/index.ts';
+import { applying } from '../fixes/new-container.ts';
 import { persists, roleOf, runningContainer } from '../live/index.ts';
 
 const snapshotsOnly = {
@@ -34,7 +35,7 @@ export default defineCause({
       evidence: ['containers', 'info'],
       remedies: isShell
         ? (changeStart(at, title, ({ command }) => command?.place) ?? fix(`${title}. Run SAVE before you stop it`))
-        : fix('Turn on the append-only file', run('rediscue', 'config', 'apply', 'appendonly=yes'), {
+        : fix('Turn on the append-only file', applying(at, 'appendonly=yes'), {
             keepsData: true,
           }),
     };

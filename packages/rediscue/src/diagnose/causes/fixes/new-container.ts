@@ -1,3 +1,4 @@
+import { withoutPassword } from '../../../common/secrets/without-password.ts';
 import { keepsRestarting } from '../../../facts/app-container-state.ts';
 import type { EndpointView } from '../define.ts';
 import { answersRedis, runningContainer, secondsSince } from '../live/containers.ts';
@@ -27,12 +28,27 @@ export function replacesRunning(step: Step, at: EndpointView): boolean {
   );
 }
 
-export function recreating({ target, subject }: EndpointView, isLast = true): ReturnType<typeof run> {
-  const isOnlyRedis = target.project.targets.every((other) => other.endpoint(subject) !== undefined);
+const isOnlyRedis = ({ target, subject }: EndpointView): boolean =>
+  target.project.targets.every((other) => other.endpoint(subject) !== undefined);
+
+/** Changes and saves settings of this server, each as `NAME=VALUE`. Its result says if a new container is needed. */
+export function applying(at: EndpointView, ...settings: string[]): Step {
+  const { name, declared } = at.target;
+  const isTyped = declared?.sources[0]?.kind === 'argument';
+  const named = isTyped ? withoutPassword(name) : name;
+  const target = isTyped || !isOnlyRedis(at) ? ['--target', named] : [];
+  return {
+    ...run('rediscue', 'config', 'apply', ...settings, ...target),
+    ...(named !== name && { needsPassword: true }),
+  };
+}
+
+export function recreating(at: EndpointView, isLast = true): ReturnType<typeof run> {
+  const { target, subject } = at;
   return run(
     ...['rediscue', 'run', 'recreate-container'],
     ...(target.endpoints.length > 1 ? [subject] : []),
-    ...(isOnlyRedis ? [] : ['--target', target.name]),
+    ...(isOnlyRedis(at) ? [] : ['--target', target.name]),
     // A question would take the next pasted line for its answer.
     ...(isLast ? [] : ['--yes']),
   );

@@ -118,7 +118,7 @@ function readCommand(words: readonly string[], context: Context, result: ServerC
     if (starters.test(name)) isStarted = true;
     else if (!isStarted) break;
     // Options and users of a starter: `gosu redis redis-server`, `tini -- redis-server`, `env A=b redis-server`.
-    else if (at > 12) return false;
+    else if (at > 12) break;
   }
   const name = basename(words[at] ?? '');
   if (binary.test(name)) {

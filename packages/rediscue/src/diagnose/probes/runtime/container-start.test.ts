@@ -2,6 +2,7 @@ import { mkdirSync, mkdtempSync, realpathSync, rmSync, symlinkSync, writeFileSyn
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
+import { imageLabel } from '../../../common/image-name.ts';
 import { containerStart } from './container-start.ts';
 import type { Engine } from './engine.ts';
 import { type InspectedContainer, readInspect } from './inspect.ts';
@@ -87,10 +88,33 @@ test.each([
   [[...usual, '--requirepass', 'older'], {}, 'other'],
   [['sh', '-c', 'redis-server --requirepass "$PASS"'], { Env: ['PASS=Vd41xs9QhhT2c7Lk'] }, 'same'],
   [['redis-server'], {}, 'none'],
+  [`docker-entrypoint.sh ${'--hz 10 '.repeat(8)}--requirepass Vd41xs9QhhT2c7Lk`.split(' '), {}, 'same'],
+  [['sh', '-c', 'docker-entrypoint.sh --requirepass Vd41xs9QhhT2c7Lk'], {}, undefined],
   [['redis-server'], { Image: 'shop/redis' }, undefined],
   [['redis-server', '/conf/with-users.conf'], {}, undefined],
   [['sh', '-c', 'redis-server --requirepass "$(cat /run/secrets/redis)"'], {}, undefined],
   [['/opt/bitnami/scripts/redis/run.sh'], { Image: 'bitnami/redis', Env: ['REDIS_PASSWORD_FILE=/secret'] }, undefined],
 ])("beside the app's password, that of %j with %j is %s", async (command, more, password) => {
   expect((await startOf(container('own', command, more))).password).toBe(password);
+});
+
+test('an ACL file that an option names has readers too', async () => {
+  const users = ['--aclfile', '/conf/users.acl'];
+  const start = await startOf(
+    container('own', [...usual, ...users]),
+    container('other', ['redis-server', '/conf/other.conf', ...users]),
+  );
+  expect(start.files.map(({ otherReaders }) => otherReaders.length)).toEqual([0, 1]);
+});
+
+test('a container from the files of an older one keeps the facts of its image', async () => {
+  const Config = {
+    Image: 'cache-left-over:of-0123456789ab',
+    Cmd: ['/entrypoint.sh'],
+    Env: ['REDIS_ARGS=--hz 20'],
+    Labels: { [imageLabel]: 'redis/redis-stack' },
+  };
+  expect((await startOf(readInspect({ Id: 'own', Config }) as InspectedContainer)).options).toMatchObject([
+    { name: 'hz' },
+  ]);
 });

@@ -1,7 +1,7 @@
 import { readFileSync, realpathSync, statSync } from 'node:fs';
 import { posix } from 'node:path';
 import { isServerImage } from '../../../common/image-name.ts';
-import { originalImageOf, serverImageOf } from '../../../common/server-images.ts';
+import { isConfFolder, originalImageOf, serverImageOf } from '../../../common/server-images.ts';
 import type { ContainerStart } from '../../../facts/containers.ts';
 import { realFolder } from '../../../redis/target/compose-origin.ts';
 import type { Target } from '../../../redis/target/types.ts';
@@ -52,7 +52,8 @@ function onHost({ entry, workingFolder }: InspectedContainer, file: string): { p
 }
 
 /** A file with those that it includes, and its ACL file. `lines` is null if an included one isn't on the host. */
-function filesOf(inspected: InspectedContainer, main: string | null): { paths: string[]; lines: Directive[] | null } {
+function filesOf(inspected: InspectedContainer): { paths: string[]; lines: Directive[] | null } {
+  const { file: main, directives: options } = commandOfContainer(inspected);
   const paths: string[] = [];
   const read = (file: string): (Directive | null)[] => {
     const found = paths.length < maxFiles ? onHost(inspected, file) : null;
@@ -62,15 +63,17 @@ function filesOf(inspected: InspectedContainer, main: string | null): { paths: s
     return directives.flatMap((each) => (each.name === 'include' ? read(each.values[0] ?? '') : each));
   };
   const lines = main === null ? [] : read(main);
-  const aclFile = lines.findLast((each) => each?.name === 'aclfile')?.values[0];
+  const aclFile = [...lines, ...options].findLast((each) => each?.name === 'aclfile')?.values[0];
   const users = aclFile ? onHost(inspected, aclFile) : null;
-  if (users !== null) paths.push(users.path);
+  // Whoever edits settings takes the first path for the main file.
+  if (users !== null && paths.length > 0) paths.push(users.path);
   return { paths, lines: lines.every((each) => each !== null) ? lines : null };
 }
 
 const starter = /(^|\/)(tini|--|docker-entrypoint\.sh|(ba|da|a)?sh|-e?c|exec|(redis|valkey)-server)$/;
 
-function isPlain({ entry: { command, image } }: InspectedContainer, file: string | null): boolean {
+function isPlain(inspected: InspectedContainer): boolean {
+  const [{ command, image }, { file, directives }] = [inspected.entry, commandOfContainer(inspected)];
   const words = command.flatMap((word) => word.match(/[^\s="'<>;&]+/g) ?? []);
   const script = serverImageOf(image)?.script;
   const first = words.findIndex((word) => word === file || /^--./.test(word));
@@ -79,14 +82,16 @@ function isPlain({ entry: { command, image } }: InspectedContainer, file: string
     (script && posix.dirname(word) === posix.dirname(script) && /\/(entrypoint|run)\.sh$/.test(word));
   const mayAdd = (word: string, index: number) =>
     word === '--include' || word === '-' || (word.startsWith('$') && !words[index - 1]?.startsWith('--'));
-  return (first === -1 ? words : words.slice(0, first)).every(isKnown) && !words.some(mayAdd);
+  const isUnread = (word: string) =>
+    /^--\w/.test(word) && !directives.some(({ name }) => `--${name}` === word.toLowerCase());
+  return (first === -1 ? words : words.slice(0, first)).every(isKnown) && !words.some(mayAdd) && !words.some(isUnread);
 }
 
 /** An app that mounts the whole project reads no redis.conf. A server whose start is unknown may read any. */
 function reads(other: InspectedContainer, path: string): boolean {
   const { file } = commandOfContainer(other);
-  const { paths, lines } = filesOf(other, file);
-  if (paths.includes(path) || (lines !== null && isPlain(other, file))) return paths.includes(path);
+  const { paths, lines } = filesOf(other);
+  if (paths.includes(path) || (lines !== null && isPlain(other))) return paths.includes(path);
   const { image, mounts } = other.entry;
   return file !== null || isServerImage(image) || mounts.some(({ source }) => realFolder(source) === path);
 }
@@ -116,8 +121,8 @@ function passwordAtStart(
   if (!app.password || (app.username ?? 'default') !== 'default' || lines === null) return undefined;
   const unmasked = { ...inspected, entry: { ...inspected.entry, command: inspected.command } };
   const { file, directives, overrides, isComplete } = commandOfContainer(unmasked);
-  if (!isComplete || overrides || !isPlain(inspected, file) || !originalImageOf(inspected.entry.image))
-    return undefined;
+  if (!isComplete || overrides || !isPlain(inspected) || !originalImageOf(inspected.entry.image)) return undefined;
+  if (file === null && inspected.entry.mounts.some(({ destination }) => isConfFolder(destination))) return undefined;
   const all = [...lines, ...directives];
   if (all.some(({ name }) => name === 'user' || name === 'aclfile')) return undefined;
   const password = all.findLast(({ name }) => name === 'requirepass')?.values[0];
@@ -134,7 +139,7 @@ export async function containerStart(
 ): Promise<ContainerStart> {
   const { file, directives, overrides } = commandOfContainer(inspected);
   const isRemote = file !== null && !engine.address.socketPath;
-  const { paths, lines } = isRemote ? { paths: [], lines: null } : filesOf(inspected, file);
+  const { paths, lines } = isRemote ? { paths: [], lines: null } : filesOf(inspected);
   const files = paths.map(async (path) => ({
     path,
     otherReaders: await otherReaders(engine, inspected.entry.id, path, signal),
@@ -146,6 +151,6 @@ export async function containerStart(
     options: shown(directives.filter((each) => !overrides?.beats.includes(each))),
     lines: lines && shown(lines),
     files: await Promise.all(files),
-    isPlain: isPlain(inspected, file),
+    isPlain: isPlain(inspected),
   };
 }

@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
+import { firstImage } from '../../../common/image-name.ts';
 import { asObject } from '../../../common/json.ts';
 import { maskArguments, maskText } from '../../../common/secrets/index.ts';
 import { rememberSecretsIn } from '../../../common/secrets/known-secrets.ts';
@@ -61,7 +62,7 @@ export function readInspect(value: unknown): InspectedContainer | null {
     entry: {
       id,
       name,
-      image: text(config.Image) ?? text(whole.ImageName) ?? '',
+      image: firstImage(text(config.Image) ?? text(whole.ImageName) ?? '', labels),
       state: status,
       exitCode: isUp || (startedAt === null && finishedAt === null && !error) ? null : number(state.ExitCode),
       oomKilled: state.OOMKilled === true,

@@ -7,6 +7,7 @@ import type { Operation } from '../../operation.ts';
 import { hostAndPort } from '../../operations/replication/role.ts';
 import { defineRunbook, type Situation } from '../../runbook.ts';
 import { diffFor, replicaOption } from '../../saving/left-to-do.ts';
+import { roleFileOf } from '../../saving/mounted-role.ts';
 import { inCluster } from './cluster.ts';
 import { compared, withClosedReplicas } from './compare.ts';
 import { withoutSentinel } from './replicated.ts';
@@ -38,15 +39,14 @@ export const promoteReplica = defineRunbook({
   },
 });
 
-/** A container can't rewrite a file that it gets from the host. */
-const needsEdit = (at: EndpointView): boolean =>
-  replicaOption(at) !== null ||
-  (runningContainer(at) !== undefined &&
-    replicaAtStart(at) !== undefined &&
-    (canRewrite(at) === false || whyNotRewritten(at) !== null));
+/** Neither it nor we can write its role into its container's file. */
+const isReadOnly = (at: EndpointView, project: string): boolean =>
+  runningContainer(at) !== undefined &&
+  (canRewrite(at) === false || whyNotRewritten(at) !== null) &&
+  roleFileOf(at, project) === undefined;
 
 /** The edits for a server that becomes a primary, although each start makes it a replica. */
-function roleEdits({ kind, input }: Operation, { view }: Situation): string[] {
+function roleEdits({ kind, input }: Operation, { view, project }: Situation): string[] {
   const { server, from, to, called } = input as {
     server?: string;
     from?: string;
@@ -54,10 +54,15 @@ function roleEdits({ kind, input }: Operation, { view }: Situation): string[] {
     called?: { to: string };
   };
   const names = kind === 'fail-over' ? [to, called?.to] : [kind === 'replicate' && to === null && server];
-  const promoted = view.endpoints.find((at) => names.includes(at.subject) && needsEdit(at));
+  const promoted = view.endpoints.find(
+    (at) =>
+      names.includes(at.subject) && (replicaOption(at) !== null || (replicaAtStart(at) && isReadOnly(at, project))),
+  );
   if (promoted === undefined) return [];
   // Without a file for its new role, the old primary would start as a second one.
-  const old = view.endpoints.find((at) => at.subject === from && at.info('config_file') === '');
+  const old = view.endpoints.find(
+    (at) => at.subject === from && (at.info('config_file') === '' || isReadOnly(at, project)),
+  );
   return [
     ...diffFor(promoted, 'replicaof', ''),
     ...(old && to ? diffFor(old, 'replicaof', hostAndPort(to).join(' ')) : []),

@@ -1,4 +1,6 @@
 import { atRestart } from '../../../diagnose/causes/config/next-starts.ts';
+import { placeText } from '../../../diagnose/causes/declared/places.ts';
+import { placeOfSetting } from '../../../diagnose/causes/declared/server.ts';
 import type { Container } from '../../../diagnose/causes/live/containers.ts';
 import type { EndpointView, ProgramView } from '../../../diagnose/causes/view.ts';
 import { getLogs } from '../../../diagnose/probes/runtime/engine-api.ts';
@@ -21,29 +23,35 @@ export async function nextRole(
   mayLose: boolean,
   engine: EngineClient,
   signal: AbortSignal,
-): Promise<{ isPromoted: boolean; keepsRole: boolean }> {
+): Promise<{ isPromoted: boolean; keepsRole: boolean; demotedTo?: string }> {
   const former = primaryAtStart(at, lines) ?? (atRestart(at)('replicaof')?.value || undefined);
-  const source = service ? (service.setting('replicaof') ?? service.setting('slaveof')) : former;
+  const config = service ? undefined : (await engine.inspect(container.id))?.Config;
+  const hasOption = config !== undefined && hasRoleOption(config);
+  const source = service
+    ? (service.setting('replicaof') ?? service.setting('slaveof'))
+    : (former ?? (hasOption ? 'its old primary' : undefined));
   const asPlanned = { isPromoted: false, keepsRole: source === former };
-  if (source === undefined || source.toLowerCase() === 'no one' || container.state !== 'running') return asPlanned;
+  if (source === undefined || source.toLowerCase() === 'no one') return asPlanned;
   const role = at.info('role') ?? (await loggedRole(engine, container.id, signal));
-  if (role === 'slave') return asPlanned;
+  // Nobody can ever log in to a stopped server, so a doubt doesn't keep it down.
+  if (role === 'slave' || (role === undefined && container.state !== 'running')) return asPlanned;
   const line = lastLine(lines, 'replicaof', 'slaveof');
   if (service === undefined) {
-    const config = (await engine.inspect(container.id))?.Config;
-    if (role && !line && config && hasRoleOption(config)) return { isPromoted: true, keepsRole: true };
+    if (role && !line && hasOption) return { isPromoted: true, keepsRole: true };
     if (line) refuseOldRole(at, lines);
   }
-  if (mayLose) return { isPromoted: false, keepsRole: false };
-  const starts = `\`${service?.name ?? container.name}\` starts as a replica of ${source.replace(' ', ':')}`;
+  const primary = source.replace(/ (?=\d+$)/, ':');
+  if (mayLose) return { isPromoted: false, keepsRole: false, ...(role && { demotedTo: primary }) };
+  const starts = `\`${service?.name ?? container.name}\` starts as a replica of ${primary}`;
   if (role === undefined)
     throw runErrors.notPossible({
       why: `${starts}, and nobody can log in to see whether it has become a primary`,
       instead: `Set REDIS_ADMIN_URL to the URL of an administrator. ${waiver}`,
     });
+  const place = service ? placeOfSetting(service, 'replicaof', 'slaveof') : line?.place;
   throw runErrors.notPossible({
     why: `${at.subject} is a primary now, but ${starts}`,
-    instead: `Remove replicaof from its command or its file. ${waiver}`,
+    instead: `Remove replicaof from ${place ? placeText(place) : 'its command'}, and run this again. ${waiver}`,
   });
 }
 

@@ -1,6 +1,6 @@
 import { defaultsOf } from '../../../diagnose/causes/config/defaults.ts';
 import { atRestart, gives, inNewContainer } from '../../../diagnose/causes/config/next-starts.ts';
-import { wasNeverSet } from '../../../diagnose/causes/config/own-file.ts';
+import { compared, wasNeverSet } from '../../../diagnose/causes/config/own-file.ts';
 import { comparable } from '../../../diagnose/causes/config/server-start.ts';
 import type { EndpointView, ProgramView } from '../../../diagnose/causes/view.ts';
 
@@ -23,14 +23,19 @@ export function onlyInMemory(at: EndpointView, isFileEdited: boolean): string[] 
   });
 }
 
-/** The limits that the service changes, apart from those in `kept`. */
-export const newLimits = (
+/** With another value of these, a start evicts keys, refuses writes, or fails. */
+const limits = ['maxmemory', 'maxmemory-policy', 'databases'];
+
+/** What the service changes, apart from the settings in `kept`. */
+export const newSettings = (
   at: EndpointView,
   service: ProgramView,
   kept: readonly string[],
 ): { name: string; from: string; to: string }[] =>
-  ['maxmemory', 'maxmemory-policy', 'databases'].flatMap((name) => {
-    const from = at.config(name) ?? '';
-    const to = service.setting(name) ?? (from ? inNewContainer(at)?.(name)?.value : undefined);
-    return to === undefined || kept.includes(name) || comparable(name, to) === from ? [] : { name, from, to };
+  compared.flatMap((name) => {
+    const [from, next] = [at.config(name), inNewContainer(at)?.(name)];
+    const declared = next?.from === 'default' ? undefined : next?.value;
+    const to = limits.includes(name) ? (service.setting(name) ?? next?.value) : declared;
+    if (from === undefined || to === undefined || kept.includes(name)) return [];
+    return comparable(name, to) === comparable(name, from) ? [] : { name, from, to };
   });

@@ -1,3 +1,4 @@
+import { firstImage, imageLabel } from '../../../common/image-name.ts';
 import type { EngineClient, Inspected } from '../../engine-client.ts';
 import { roleOptions, withoutOptions } from './without-options.ts';
 
@@ -27,12 +28,16 @@ export async function createLike(
   // Without `--bind`, Redis listens on all addresses.
   const dropped = [...(isOpened ? ['--bind'] : []), ...(isPromoted ? roleOptions : [])];
   const { Cmd, Env } = withoutOptions(Config, dropped);
+  const Image = image ?? (await sameImage(engine, old));
   await engine.send('POST', `/containers/create?name=${encodeURIComponent(name)}`, {
     ...Config,
     // By default it is the ID, and it differs for each container.
     Hostname: Id.startsWith(String(hostname)) ? '' : hostname,
     Env: Env.filter((each) => each !== `HOSTNAME=${hostname}`),
-    Image: image ?? (await sameImage(engine, old)),
+    Image,
+    ...(Image !== Config.Image && {
+      Labels: { ...Config.Labels, [imageLabel]: firstImage(Config.Image, Config.Labels) },
+    }),
     Cmd,
     ExposedPorts: {
       ...((Config.ExposedPorts as object | null) ?? {}),

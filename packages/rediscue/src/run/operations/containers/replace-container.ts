@@ -49,6 +49,8 @@ const Input = z.object({
       /** Further names for `PlannedStart`. */
       changes: Words.exactOptional(),
       kept: Words.exactOptional(),
+      /** It is a primary, and starts as a replica of this server. */
+      demotedTo: z.string().exactOptional(),
     })
     .exactOptional(),
 });
@@ -86,7 +88,8 @@ export const replaceContainer = defineOperation('replace-container', Input, {
   loses: (input, way) => {
     const { server, canLogIn, carried } = input;
     const start = server !== null && canLogIn ? { start: startOf(server, input, way) } : null;
-    if (way === 'do' && server !== null && canLogIn && (carried?.isInMemory || carried?.use === 'volume'))
+    const dropsKeys = carried?.isInMemory || carried?.use === 'volume' || input.next?.demotedTo !== undefined;
+    if (way === 'do' && server !== null && canLogIn && dropsKeys)
       return { keys: [{ server, by: 'removing' }], gone: 'closed connections', ...start };
     if (way === 'do') return { keys: 'own-copy', gone: start ? 'closed connections' : unsavedInContainer, ...start };
     // The old container comes back with its old files.
@@ -123,13 +126,23 @@ export const replaceContainer = defineOperation('replace-container', Input, {
   },
   undo: async (input, tools) => {
     await goBack(input, tools);
-    const { name, carried } = input;
-    const failure = carried?.isInMemory ? `${name} is empty, because its data was on a tmpfs. Restore the copy` : null;
+    const { name } = input;
+    const failure = await leftByUndo(input, tools);
     const edited = input.next?.settings.map((each) => each.name).join(', ');
     const warning = edited ? `${name} has read its file again, so these may not be as before: ${edited}.` : null;
     return { text: `${name} is as it was${input.isPromoted ? ', but without --replicaof' : ''}`, failure, warning };
   },
 });
+
+/** What the old container had only in memory. */
+async function leftByUndo({ name, server, canLogIn, carried, next }: Input, tools: Tools): Promise<string | null> {
+  if (carried?.isInMemory) return `${name} is empty, because its data was on a tmpfs. Restore the copy`;
+  if (next?.demotedTo === undefined || server === null || !canLogIn) return null;
+  const at = await whenBack(server, tools);
+  return at !== null && (await at.info()).get('role') === 'master'
+    ? `${name} has the keys of ${next.demotedTo}. Restore the copy`
+    : `${name} is still a replica, and refuses writes. Remove its replicaof, create it again, and restore the copy`;
+}
 
 function startOf(server: string, input: Input, way: Way): PlannedStart {
   const { engine, id, name, compose, carried, loadsLog, next, isOpened } = input;

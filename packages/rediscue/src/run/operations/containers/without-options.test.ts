@@ -26,3 +26,8 @@ test.each(['redis-server --replicaof $(cat /primary) 6379', 'redis-server --repl
     expect(hasRoleOption(shell(line))).toBe(false);
   },
 );
+
+test("Bitnami's image has its role from a variable", () => {
+  const config = { Image: 'bitnami/redis', Cmd: null, Env: ['REDIS_REPLICATION_MODE=slave'] };
+  expect(withoutOptions(config, roleOptions).Env).toEqual(['REDIS_REPLICATION_MODE=']);
+});

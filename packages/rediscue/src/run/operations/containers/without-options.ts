@@ -1,3 +1,4 @@
+import { firstImage } from '../../../common/image-name.ts';
 import { serverImageOf } from '../../../common/server-images.ts';
 import type { Inspected } from '../../engine-client.ts';
 
@@ -6,12 +7,16 @@ type Start = { Cmd: Inspected['Config']['Cmd']; Env: string[] };
 export const roleOptions: readonly string[] = ['--replicaof', '--slaveof'];
 
 /** A container's command and variables without these options of its server, also inside `sh -c "…"`. */
-export function withoutOptions({ Cmd, Env, Image }: Inspected['Config'], options: readonly string[]): Start {
-  const flags = `${serverImageOf(Image)?.flags}=`;
+export function withoutOptions({ Cmd, Env, Image, Labels }: Inspected['Config'], options: readonly string[]): Start {
+  const image = serverImageOf(firstImage(Image, Labels));
+  const withRole = (variable: string) =>
+    image?.family === 'bitnami' && options.includes('--replicaof')
+      ? variable.replace(/^(\w+_REPLICATION_MODE=)(slave|replica)$/, '$1')
+      : variable;
   return {
     Cmd: Cmd && options.reduce(fromCommand, Cmd),
     Env: ((Env as string[] | null | undefined) ?? []).map((each) =>
-      each.startsWith(flags) ? options.reduce(fromLine, each) : each,
+      each.startsWith(`${image?.flags}=`) ? options.reduce(fromLine, each) : withRole(each),
     ),
   };
 }
