@@ -1,4 +1,5 @@
 import { isLoopback } from '../../common/own-machine.ts';
+import { answeringService } from '../../diagnose/causes/config/next-starts.ts';
 import { runningContainer } from '../../diagnose/causes/live/containers.ts';
 import { isOnThisMachine } from '../../diagnose/causes/live/topology.ts';
 import { usedAddress } from '../../diagnose/causes/security/exposure.ts';
@@ -48,6 +49,10 @@ export const containBreach = defineRunbook({
     );
     const known = [...new Set(users.flat())].toSorted();
     const open = names.filter((_, index) => cut[index] === null);
+    // Only the app's password is replaced in the project's files.
+    const withOldUsers = servers.filter(
+      (at) => answeringService(at) && !at.info('config_file') && hasOption(at, 'user'),
+    );
     return {
       title: `Lock an attacker out of ${situation.target.fact.name}`,
       operations: [
@@ -63,10 +68,11 @@ export const containBreach = defineRunbook({
         ...names.map((server) => closeConnections({ server })),
         ...names.map((server) => tryOldPasswords({ server, isForAll: true })),
       ],
-      unsaved: written.unsaved ?? [],
+      unsaved: [...(written.unsaved ?? []), ...withOldUsers.map(oldUsersText)],
       next: servers
-        .filter((at) => savedInProject.includes(at.subject))
-        .filter((at) => runningContainer(at)?.start?.options.some(({ name }) => name === 'requirepass'))
+        .filter(
+          (at) => savedInProject.includes(at.subject) && hasOption(at, 'requirepass') && !withOldUsers.includes(at),
+        )
         .map(newContainerFor),
       notes: [
         ...written.notes,
@@ -85,6 +91,13 @@ export const containBreach = defineRunbook({
     };
   },
 });
+
+const hasOption = (at: EndpointView, option: string): boolean =>
+  runningContainer(at)?.start?.options.some(({ name }) => name === option) === true;
+
+const oldUsersText = (at: EndpointView): string =>
+  `A restart undoes this: the command of ${at.subject} has old passwords. Check that its \`--user\` options and all ` +
+  `others have the new ones from this run's folder. Then run \`${newContainerFor(at).command}\`.`;
 
 /** Lets only this machine connect. Empty if it is so; null if that would lock us out, or a container decides it. */
 function isolated(at: EndpointView): Operation[] | null {

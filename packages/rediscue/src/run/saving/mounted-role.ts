@@ -7,8 +7,16 @@ import { filesOf, otherReaders } from './readers.ts';
 
 // A container can seldom rewrite a file that it gets from this machine, so we write its role there.
 
-/** The file that alone gives this container its role, if we may edit it. */
+/** With only some roles saved, a restart would leave two primaries, or none. So each server needs such a file. */
 export function roleFileOf(at: EndpointView, project: string): string | undefined {
+  const group = at.target.endpoints.filter((each) => each.info('run_id'));
+  // One server may have several addresses, of which only one shows its container.
+  const saved = group.filter((each) => editableFile(each, project)).map((each) => each.info('run_id'));
+  return group.every((each) => saved.includes(each.info('run_id'))) ? editableFile(at, project) : undefined;
+}
+
+/** The file that alone gives this container its role, if we may edit it. */
+function editableFile(at: EndpointView, project: string): string | undefined {
   const [start, [file]] = [runningContainer(at)?.start, filesOf(at)];
   if (!file || !start?.isPlain || start.lines === null || isWatched(at) || at.info('cluster_enabled') === '1')
     return undefined;

@@ -19,6 +19,7 @@ import {
   saveSnapshot,
   setPassword,
 } from './index.ts';
+import { recreatingRedis } from './new-container.ts';
 
 /** The last server of the example, in a project whose compose file starts `redis`. */
 async function endpointOf(
@@ -74,12 +75,19 @@ test.each([unsaved(), noVolume])('the runbook carries over the keys that compose
 
 test.each<[string, EndpointExample]>([
   ['Redis saves nothing', unsaved()],
-  ["Redis can't save them", failing],
-  ['/var/lib/redis is not on a volume', noVolume],
-])('a setting is changed in the running server if %s', async (reason, example) => {
+  ['it has no volume', noVolume],
+])('a setting gets a new container with the keys, although %s', async (_, example) => {
   const at = await endpointOf(example);
+  const [raised] = changeSettings(at, { maxmemory: '2gb' }, { title: 'Raise the limit' });
+  expect(shown(recreatingRedis(raised as Action, [at]))).toMatchObject([
+    { commands: ['rediscue run recreate-container'] },
+  ]);
+});
+
+test("a setting is changed in the running server if Redis can't save", async () => {
+  const at = await endpointOf(failing);
   const raised = changeSettings(at, { maxmemory: '2gb' }, { title: 'Raise the limit' });
-  expect(raised[0]?.title).toContain(reason);
+  expect(raised[0]?.title).toContain("Redis can't save them");
   expect(commandsOf(...raised)).toContain('CONFIG SET maxmemory 2gb');
   expect(commandsOf(...raised)).not.toContain('compose up');
 });

@@ -116,12 +116,18 @@ export function saveBackup(at: EndpointView): Step[] {
     : [];
 }
 
+/** One of these steps becomes `recreate-container`, which takes the keys along. */
+export const carriesData = (at: EndpointView, steps: readonly Step[]): boolean =>
+  isUsable(at) &&
+  at.config('dir') !== undefined &&
+  otherStart(at) === null &&
+  steps.some((step) => replacesRunning(step, at));
+
 /** A fix that stops the running server. If that loses data, the fix says so and saves a backup first. */
 export function keepingData(at: EndpointView, stop: Stop, action: Action): Action {
   const loss = lossBy(at, stop);
   if (loss === null) return action;
-  const canCarry = isUsable(at) && at.config('dir') !== undefined && otherStart(at) === null;
-  if (canCarry && action.steps.some((step) => replacesRunning(step, at))) return recreatingRedis(action, [at]);
+  if (carriesData(at, action.steps)) return recreatingRedis(action, [at]);
   const backup = keyCounts(at) === undefined ? [] : saveBackup(at);
   return losingData(
     { ...action, save: [...backup, ...(action.save ?? [])] },

@@ -4,7 +4,7 @@ import type { EndpointView } from '../define.ts';
 import { engine } from '../live/containers.ts';
 import { hostOf } from '../live/reach.ts';
 import { directive } from '../live/server.ts';
-import { lossBy } from './keep-data.ts';
+import { carriesData, lossBy } from './keep-data.ts';
 import { type Action, administer, composeUp, declaredStart, edit, fix, type Step, serverAt } from './steps.ts';
 import { changeOptions } from './unit-option.ts';
 
@@ -50,7 +50,7 @@ export function changeSettings(at: EndpointView, settings: Readonly<Record<strin
     const add = `${isThere ? `set ${options} in` : `add ${options} to`} ${optionsText(start)} of ${start.name}`;
     // A server that starts with a new append-only file is empty, whatever it has saved.
     const isNewLog = settings.appendonly === 'yes';
-    const loss = lossBy(at, 'new container', isNewLog);
+    const loss = !isNewLog && carriesData(at, restart) ? null : lossBy(at, 'new container', isNewLog);
     const warning = loss === null ? '' : `. Back up the data before you apply the file: a new container ${loss}`;
     if (isNewLog || loss !== null) return [fix(`${title}. Then ${add}${warning}`, [now, edit(place)], more)];
     // The runbook for a new container refuses a start that evicts keys, unless the running server does so too.
