@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { join, posix } from 'node:path';
-import { serverImageOf } from '../../../common/server-images.ts';
+import { originalImageOf, serverImageOf } from '../../../common/server-images.ts';
 import { inTemporaryFolder } from '../../../common/temporary-folder.ts';
 import type { Directive } from '../../files/redis-conf/conf.ts';
 import { beyondFile, parseRedisConf } from '../../files/redis-conf/index.ts';
@@ -14,7 +14,7 @@ import type { InspectedContainer } from './inspect.ts';
 /** Where a server has its data, as its container sees it. */
 export interface DataPlace {
   folder: string;
-  /** `usesLog` is null if a script starts the server: it may add settings. */
+  /** `usesLog` is null if an unknown script starts the server: it may add settings. */
   names: { snapshot: string; log: string; logFolder: string; usesLog: boolean | null };
   loadsTruncated: boolean;
   /** No script can have chosen another place. */
@@ -57,7 +57,9 @@ export async function dataPlaceOf(
   // The official images put the server's name before an option or a file.
   const isDirect =
     entry.command.some(startsServer) || /docker-entrypoint\.sh (-|\S+\.conf)/.test(entry.command.join(' '));
-  const usesLog = setting('appendonly') ?? (command.isComplete && isDirect ? 'no' : null);
+  const image = originalImageOf(entry.image);
+  const isKnown = isDirect || (entry.command.join(' ') === image?.script && !image.usesLog);
+  const usesLog = setting('appendonly') ?? (command.isComplete && isKnown ? 'no' : null);
   // `redis-stack-server` is a script too.
   const isPlain = isDirect && !entry.command.some((word) => word.endsWith('stack-server'));
   return {
