@@ -322,3 +322,13 @@ test("the server's secret goes neither into code nor over a wrong password in th
   expect(referringFiles(files, next)).toEqual(['compose.yaml']);
   expect(lacking).toEqual([]);
 });
+
+test("a service in the host's network gets the password, also behind the option of another user", async () => {
+  const files = (password: string) => ({
+    '.env': `REDIS_URL=redis://app:${password}@127.0.0.1:7001\n`,
+    'compose.yml':
+      'services:\n  redis:\n    image: redis:8\n    network_mode: host\n' +
+      `    command: redis-server --port 7001 --user reports on ">${random}" --user app on ">${password}"\n`,
+  });
+  expect(await after(files(random), random)).toEqual(files(next));
+});

@@ -167,7 +167,7 @@ export async function ownersIn(
 function userOf(before: string, text: string): string | undefined {
   if (/requirepass\W+$/i.test(before)) return 'default';
   if (/masterauth\W+$/i.test(before)) return /^[^#\n]*masteruser\W+([^\s"',]+)/im.exec(text)?.[1] ?? 'default';
-  return /(?:^\s*|--)user\s+(\S+)\s.*>$/i.exec(before)?.[1];
+  return /^(?:\s*|.*--)user\s+(\S+)\s.*>$/i.exec(before)?.[1];
 }
 
 /** The declared servers that belong to the group: by an application's address, by their port, or as replicas. */
@@ -178,11 +178,13 @@ function ownServersOf(
   hasOwnAddress: (target: Target) => boolean,
 ): Declared[] {
   const listensAt = (each: Declared): boolean => {
-    const { format, ports } = each.program;
-    if (format !== 'redis-conf') return ports.some(({ outside }) => addresses.has(`localhost:${outside}`));
-    const listening = valuesOf(each, /^(tls-)?port$/);
+    const { format, ports, hostNetwork } = each.program;
+    const set = valuesOf(each, /^(tls-)?port$/);
+    const listening = set.length === 0 ? ['6379'] : set;
+    const onHost = hostNetwork && format === 'compose' ? listening : ports.map(({ outside }) => outside);
+    if (format !== 'redis-conf') return onHost.some((port) => addresses.has(`localhost:${port}`));
     // A name without a dot is this machine, or a container that may be started with this file.
-    return (listening.length === 0 ? ['6379'] : listening).some((port) =>
+    return listening.some((port) =>
       [...addresses].some((address) => !address.includes('.') && address.endsWith(`:${port}`)),
     );
   };

@@ -49,7 +49,7 @@ export const containBreach = defineRunbook({
     );
     const known = [...new Set(users.flat())].toSorted();
     const open = names.filter((_, index) => cut[index] === null);
-    // Only the app's password is replaced in the project's files.
+    // Only the passwords that the project knows are replaced in its files.
     const withOldUsers = servers.filter(
       (at) => answeringService(at) && !at.info('config_file') && hasOption(at, 'user'),
     );
