@@ -64,7 +64,7 @@ test('the result of acl apply names a replica that keeps the old rights', async 
   const replica = { config: { requirepass: password }, login: { password } };
   const { primary, replicas } = await startReplicated(world, { replicas: 1, replica });
   write('.env', `REDIS_URL=redis://127.0.0.1:${primary.port}\n`);
-  expect(await run('acl apply reports on +get --observe 0s', 0)).toContain(
+  expect(await run('acl apply reports on +get --observe 0s', 1)).toContain(
     `not changed: 127.0.0.1:${replicas[0]?.port}`,
   );
 });
