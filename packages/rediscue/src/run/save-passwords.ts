@@ -12,7 +12,7 @@ interface SavedPasswords {
   /** Users, and `masterauth`. */
   unsaved: Unsaved[];
   warning: string | null;
-  /** Its command has `--requirepass`, and stands in a compose file, which a run can edit. */
+  /** Its command has `--requirepass`, and is in a compose file, which a run can edit. */
   isInCommand: boolean;
 }
 

@@ -44,7 +44,7 @@ interface SeenStart {
   mounted?: string | undefined;
   /** The same, if we may write its role there. */
   roleFile?: string | undefined;
-  /** Its command stands in a compose file of the project. */
+  /** Its command is in a compose file of the project. */
   isService?: boolean;
   replicaOption?: ReturnType<typeof replicaOption>;
 }
