@@ -169,6 +169,40 @@ row_promoted_and_stopped() {
   whole "by a new container"; replies role:master info replication || wrong "it is a replica again"
   dev 'rediscue diagnose -v'; says "Redis Stack's script" || wrong "its image is no longer known"
 }
+# promoted OPTION …: its old primary still runs, and has an older value.
+promoted() {
+  more='  main: { image: redis:8, command: --repl-diskless-sync-delay 0 }'
+  up "$data" "command: redis-server --replicaof main 6379 $*"
+  within 30 docker compose exec main redis-cli set order:1 stale && replies OK replicaof no one && write || broken "no pair"
+}
+way_back() {
+  within 30 replies stale get order:1 || wrong "it doesn't start as a replica"
+  grep -oE '(redis-cli|rediscue backup) .*' $out | sed -E 's/rediscue [^&]+/& --yes /g' >/tmp/pasted
+  sed -i 's/ --replicaof main 6379//' compose.yaml
+  dev 'bash -ev /tmp/pasted' && replies 1 get order:1 || wrong "no way back"
+  lasts replicaof ''
+}
+row_role_unknown() {
+  promoted --logfile redis.log "$@"; docker compose stop redis
+  dev 'rediscue run recreate-container --yes' || wrong "it stays down"
+  way_back
+}
+row_role_unknown_aof() { row_role_unknown --appendonly yes; }
+row_role_unknown_disk_full() {
+  promoted --logfile redis.log; docker compose stop redis
+  mkdir .rediscue && mount -t tmpfs -o size=8m,mode=700,uid=$(id -u dev) none .rediscue || broken "no small disk"
+  ! dev 'rediscue run recreate-container --yes' && ! replies PONG ping || wrong "it starts without a copy"
+  dev "$(grep -om1 'rediscue run resume [^ ]* --accept-data-loss' $out) --yes" && replies PONG ping || wrong "no way on"
+}
+row_role_in_last_line() {
+  promoted --loglevel warning; docker compose stop redis
+  ! dev 'rediscue run recreate-container --yes' && says 'is a primary now' || wrong "it is a replica again"
+}
+row_demotion_undone() {
+  promoted; dev 'rediscue run recreate-container --set accept-data-loss=yes --yes'
+  within 30 replies stale get order:1; ! dev 'rediscue undo --yes' || wrong "the undo claims success"
+  way_back
+}
 row_module_twice() {
   mkdir -m 777 conf && install -m 666 /dev/null conf/redis.conf
   up 'volumes: ["one:/data", "./conf:/conf"]' 'command: redis-server /conf/redis.conf'; write

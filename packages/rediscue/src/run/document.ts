@@ -6,6 +6,7 @@ import type { Check, RunDocument } from './contract.ts';
 import { holderOf, isHolder } from './lock.ts';
 import { aboutTarget } from './next-steps.ts';
 import { type Description, hasUndo, type Operation } from './operation.ts';
+import { backToPrimary } from './operations/containers/back-to-primary.ts';
 import { doingFileOf, type RunRecord, readRun, type StepRecord } from './records.ts';
 
 type Step = RunDocument['steps'][number];
@@ -61,7 +62,7 @@ export function runDocument(record: RunRecord, isActive: boolean): RunDocument {
     ...leftToDo(record, outcome, confirmBy !== null),
     ...(outcome === 'undone' && { undoResult }),
     ...{ startedAt, outcome, why, confirmBy, doing: null, can: choices(outcome, steps), steps },
-    ...{ notes: [...lossNotes(gone, copies), ...record.notes], remaining: [...remaining] },
+    ...{ notes: [...lossNotes(gone, record), ...record.notes], remaining: [...remaining] },
     ...{ checked: [...checked], gone, copies: [...copies] },
   };
   return aboutTarget(document, record);
@@ -79,12 +80,17 @@ function undoResultOf({ steps, why, isRefused }: RunRecord): UndoResult {
   return why === null && steps.every(({ evictedKeys }) => evictedKeys === 0) ? 'complete' : 'partial';
 }
 
-const lossNotes = (gone: readonly string[], copies: RunRecord['copies']): string[] => [
+const isDemotion = ({ kind, input }: Operation): boolean =>
+  kind === 'replace-container' && (input as { next?: { demotedTo?: string } }).next?.demotedTo !== undefined;
+
+const lossNotes = (gone: readonly string[], { copies, operations }: RunRecord): string[] => [
   ...(gone.length === 0 ? [] : [`Can't come back: ${gone.join('; ')}.`]),
   ...copies.map(
-    ({ server, keys, restore, needsPassword }) =>
-      `Saved first: ${keys === 0 ? 'the data' : plural(keys, 'key')} of ${server}. To add the missing ones` +
-      `${needsPassword ? ', with the password in REDISCLI_AUTH' : ''}: ${restore}`,
+    ({ server, keys, restore, needsPassword }, index) =>
+      `Saved first: ${keys === 0 ? 'the data' : plural(keys, 'key')} of ${server}. ` +
+      (index === 0 && operations.some(isDemotion)
+        ? `To make it a primary with this data again, ${backToPrimary({ server, restore })}`
+        : `To add the missing ones${needsPassword ? ', with the password in REDISCLI_AUTH' : ''}: ${restore}`),
   ),
 ];
 

@@ -96,8 +96,9 @@ const hasOption = (at: EndpointView, option: string): boolean =>
   runningContainer(at)?.start?.options.some(({ name }) => name === option) === true;
 
 const oldUsersText = (at: EndpointView): string =>
-  `A restart undoes this: the command of ${at.subject} has old passwords. Check that its \`--user\` options and all ` +
-  `others have the new ones from this run's folder. Then run \`${newContainerFor(at).command}\`.`;
+  `A restart undoes this: the command that starts ${at.subject} still has old passwords. Replace each one in ` +
+  `your compose file, including those after \`--user\`. The new passwords are in this run's folder. ` +
+  `Then run \`${newContainerFor(at).command}\`.`;
 
 /** Lets only this machine connect. Empty if it is so; null if that would lock us out, or a container decides it. */
 function isolated(at: EndpointView): Operation[] | null {

@@ -46,7 +46,7 @@ export const publishPort = defineRunbook({
     const publish = [{ hostAddress: '127.0.0.1', hostPort, containerPort }];
     return {
       title: `Publish port ${hostPort} of ${container.name}`,
-      operations: [await replacement(at, container, situation, { how, publish }, waived)],
+      operations: await replacement(at, container, situation, { how, publish }, waived),
       notes: await imageNotes(container, situation),
     };
   },

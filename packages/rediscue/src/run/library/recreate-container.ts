@@ -20,6 +20,7 @@ import { oldFileName } from '../old-files.ts';
 import type { Operation } from '../operation.ts';
 import { type Carried, mountOf } from '../operations/containers/carry-data.ts';
 import { hasSameKeys } from '../operations/containers/has-same-keys.ts';
+import { keepKeys } from '../operations/containers/keep-keys.ts';
 import { replaceContainer } from '../operations/containers/replace-container.ts';
 import { refuseUnloaded, serverOrVolume } from '../operations/containers/stored-data.ts';
 import { namesIn } from '../operations/containers/volume.ts';
@@ -41,7 +42,7 @@ import {
   refuseLockout,
   refuseSystemFolder,
 } from './steps/new-container.ts';
-import { nextRole } from './steps/next-role.ts';
+import { type NextRole, nextRole } from './steps/next-role.ts';
 import { newSettings, onlyInMemory } from './steps/next-settings.ts';
 import { storedInNext } from './steps/next-volume.ts';
 
@@ -69,7 +70,7 @@ export const recreateContainer = defineRunbook({
     const replacing = await replacement(at, container, situation, { planned }, given);
     return {
       title: `Create the container ${container.name} again`,
-      operations: [...edits, replacing],
+      operations: [...edits, ...replacing],
       ...(notes.length > 0 && { notes }),
     };
   },
@@ -140,12 +141,12 @@ export async function replacement(
   situation: Situation,
   { how, publish = [], planned }: { how?: string; planned?: string | undefined; publish?: Replacement['publish'] },
   given: Readonly<Record<string, string>>,
-): Promise<Operation> {
+): Promise<Operation[]> {
   const { id, name } = container;
   const engine = await engineFor(container, situation);
   const compose = composeOf(at, container);
   const isOpened = compose === null && shutContainer(at)?.id === id;
-  const ofServer =
+  const { stopped, ...ofServer } =
     container.part === 'consumer' ? {} : await forServer(at, container, engine, given, situation, planned);
   if (compose !== null) await requireCompose(engineName(at), ofServer.carried && compose, situation);
   const changes = [
@@ -154,7 +155,7 @@ export async function replacement(
     ...(isOpened ? ['listening on all its addresses'] : []),
     ...(ofServer.isPromoted ? ['without --replicaof, because it is a primary now'] : []),
     ...(ofServer.next?.demotedTo
-      ? [`as a replica of ${ofServer.next.demotedTo}, which loses its own keys and refuses writes`]
+      ? [`as a read-only replica of ${ofServer.next.demotedTo} (${name} loses its own keys)`]
       : []),
     ...(ofServer.volume ? [`with its data in the volume ${ofServer.volume.name}`] : []),
   ];
@@ -169,12 +170,18 @@ export async function replacement(
     });
   // The run has the app's old address and password, which may never work. The diagnosis afterwards has the new ones.
   const server = container.part === 'consumer' ? null : at.subject;
-  return replaceContainer({
+  const replacing = replaceContainer({
     ...{ engine: engine.name, id, name, server, publish, isOpened, compose },
     how: changes.length === 0 ? 'as it was' : changes.join(', '),
     canLogIn: container.part === 'server' && canLogIn(at),
     ...{ volume: null, loadsLog: null, ...ofServer },
   });
+  if (stopped === undefined) return [replacing];
+  const mayDelete = given['accept-data-loss'] === 'yes';
+  return [
+    keepKeys({ server: at.subject, container: { engine: engine.name, id, name }, mayDelete, ...stopped }),
+    replacing,
+  ];
 }
 
 /**
@@ -207,7 +214,9 @@ async function forServer(
   given: Readonly<Record<string, string>>,
   { causes, tools }: Situation,
   planned: string | undefined,
-): Promise<Partial<Pick<Replacement, 'volume' | 'loadsLog' | 'carried' | 'next' | 'isPromoted'>>> {
+): Promise<
+  Partial<Pick<Replacement, 'volume' | 'loadsLog' | 'carried' | 'next' | 'isPromoted'>> & Pick<NextRole, 'stopped'>
+> {
   const { signal } = tools;
   const [mayDelete, mayLockOut] = [given['accept-data-loss'] === 'yes', given['break-clients'] === 'yes'];
   // It saves before it stops.
@@ -220,7 +229,7 @@ async function forServer(
   const by = { kind: 'container', engine: engine.name, id: container.id, startedAt } as const;
   const lines = await linesAtStart(at, by, signal);
   const kept = onlyInMemory(at, Boolean(container.start?.files.length) && (await isConfEdited(at, lines, by, signal)));
-  const { isPromoted, keepsRole, demotedTo } = await nextRole(
+  const { isPromoted, keepsRole, demotedTo, stopped } = await nextRole(
     at,
     { container, service, lines },
     mayDelete || keyCounts(at)?.keys === 0,
@@ -247,6 +256,7 @@ async function forServer(
       next: { ...next, settings: foreseen.settings, changes },
       loadsLog: loadsLogBy(foreseen),
       ...(isPromoted && { isPromoted }),
+      ...(stopped && { stopped }),
     };
     // Otherwise, the new container gets the same anonymous volume.
     const mounts = causes.some(({ code }) => code === notPersisted) ? namedMounts(container) : container.mounts;
@@ -282,6 +292,7 @@ async function forServer(
   const hasSameFile = service.command?.value.some((word) => file !== null && word.includes(file));
   return {
     loadsLog: writesLog,
+    ...(stopped && { stopped }),
     next: {
       ...next,
       file: hasSameFile ? file : null,

@@ -13,9 +13,18 @@ import { primaryAtStart, refuseOldRole } from '../../restart/refusals.ts';
 const logLines = 50;
 const waiver = 'If you can lose its keys, add --set accept-data-loss=yes';
 
+export interface NextRole {
+  /** Its new container loses the option. */
+  isPromoted: boolean;
+  keepsRole: boolean;
+  demotedTo?: string;
+  /** It is stopped, and starts as a replica. Only its log hints at its last role, so its files are copied first. */
+  stopped?: { wasReplica: boolean };
+}
+
 /**
- * Keeps a promoted server from starting as a replica, which would replace its keys. `isPromoted`: its new container
- * loses the option. `mayLose`: it has no keys, or the user gives them up. Throws `run/not-possible`.
+ * Keeps a promoted server from starting as a replica, which would replace its keys. `mayLose`: it has no keys, or the
+ * user gives them up. Throws `run/not-possible`.
  */
 export async function nextRole(
   at: EndpointView,
@@ -23,7 +32,7 @@ export async function nextRole(
   mayLose: boolean,
   engine: EngineClient,
   signal: AbortSignal,
-): Promise<{ isPromoted: boolean; keepsRole: boolean; demotedTo?: string }> {
+): Promise<NextRole> {
   const former = primaryAtStart(at, lines) ?? (atRestart(at)('replicaof')?.value || undefined);
   const config = service ? undefined : (await engine.inspect(container.id))?.Config;
   const hasOption = config !== undefined && hasRoleOption(config);
@@ -33,20 +42,25 @@ export async function nextRole(
   const asPlanned = { isPromoted: false, keepsRole: source === former };
   if (source === undefined || source.toLowerCase() === 'no one') return asPlanned;
   const role = at.info('role') ?? (await loggedRole(engine, container.id, signal));
+  const isStopped = !/^(running|paused)$/.test(container.state);
+  const copied = isStopped && { stopped: { wasReplica: role === 'slave' } };
   // Nobody can ever log in to a stopped server, so a doubt doesn't keep it down.
-  if (role === 'slave' || (role === undefined && container.state !== 'running')) return asPlanned;
+  if (role === 'slave' || (role === undefined && isStopped)) return { ...asPlanned, ...copied };
   const line = lastLine(lines, 'replicaof', 'slaveof');
   if (service === undefined) {
     if (role && !line && hasOption) return { isPromoted: true, keepsRole: true };
     if (line) refuseOldRole(at, lines);
   }
   const primary = source.replace(/ (?=\d+$)/, ':');
-  if (mayLose) return { isPromoted: false, keepsRole: false, ...(role && { demotedTo: primary }) };
+  if (mayLose) return { isPromoted: false, keepsRole: false, ...copied, ...(role && { demotedTo: primary }) };
   const starts = `\`${service?.name ?? container.name}\` starts as a replica of ${primary}`;
   if (role === undefined)
     throw runErrors.notPossible({
       why: `${starts}, and nobody can log in to see whether it has become a primary`,
-      instead: `Set REDIS_ADMIN_URL to the URL of an administrator. ${waiver}`,
+      instead:
+        container.state === 'paused'
+          ? 'Unpause it first: rediscue run restart-container'
+          : `Set REDIS_ADMIN_URL to the URL of an administrator. ${waiver}`,
     });
   const place = service ? placeOfSetting(service, 'replicaof', 'slaveof') : line?.place;
   throw runErrors.notPossible({
@@ -55,10 +69,10 @@ export async function nextRole(
   });
 }
 
-/** Each line of a server's log has its role: `1:M` or `1:S`. */
+/** Each line of a server's log has its role: `1:M` or `1:S`. A log that can't be read leaves the role unknown. */
 async function loggedRole(engine: EngineClient, id: string, signal: AbortSignal): Promise<string | undefined> {
   const log = await getLogs(engine.container(id).address, id, logLines, signal).catch(() => '');
-  // With `loglevel warning`, a promotion leaves no line.
-  const letter = [...log.matchAll(/^\d+:([MS]) [\w :.]+ \* /gm)].at(-1)?.[1];
+  // With `loglevel warning`, a promotion leaves no line, but a clean stop does.
+  const letter = [...log.matchAll(/^\d+:([MS]) [\w :.]+ (?:\* |# \w+ is now ready to exit)/gm)].at(-1)?.[1];
   return letter && (letter === 'M' ? 'master' : 'slave');
 }
