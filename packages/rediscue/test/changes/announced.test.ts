@@ -75,6 +75,11 @@ test('a copy excuses only the values that it has', () => {
   expect(names(unannouncedByChange(lost('a'), 'Saved first: 3 keys', { ...evidence, isStart: true }))).toEqual(['a']);
 });
 
+test('no sentence lets a copy excuse a loss at a start', () => {
+  const evidence = { ...none, copies: [items({ a: 'v1' })], isStart: true };
+  expect(unannouncedByChange(lost('a'), 'It loses its own keys. Saved first: 1 key', evidence)).toHaveLength(1);
+});
+
 test('a damaged file excuses no loss of what a replica had', () => {
   const printed = "The last 4 KiB can't be used, and are lost";
   expect(unannouncedByChange(lost('a'), printed, none)).toEqual([]);

@@ -76,8 +76,7 @@ function itemsCutOff(text: string): number {
 const isData = ({ port }: Difference): boolean => port === null;
 const isIn = (items: Items, { name, expected }: Difference): boolean => (items.get(name) ?? null) === expected;
 const isCopied = ({ copies }: Evidence, each: Difference): boolean => copies.some((copy) => isIn(copy, each));
-const isSavedFirst = (text: string, { isStart }: Evidence): boolean =>
-  (!isStart || text.includes('loses its own keys')) && /saved first: \d/i.test(text);
+const isSavedFirst = (text: string, { isStart }: Evidence): boolean => !isStart && /saved first: \d/i.test(text);
 
 /** Users know these settings by other words. */
 const settingWords: Readonly<Record<string, RegExp>> = {

@@ -81,8 +81,11 @@ export class Operator {
     if (change.status !== 0 || lines.length === 0) return change;
     this.#outcome.events.push('last step followed');
     await this.#stage.evictions.read();
+    const { mayBeRefused } = this.#app;
     let answer = await this.#terminal.paste(lines, printed);
     if (answer.status !== 0) answer = await this.#goOn(lines[0]?.replace('rediscue ', '') ?? '', answer, answer.text);
+    // This step only keeps the change, so no waiver that it asks for excuses a lockout.
+    this.#app.mayBeRefused = mayBeRefused;
     // The change itself was made, also if this step has refused.
     const kept = { text: change.text + answer.text, status: answer.status === 0 ? 0 : 1, isKept: answer.status === 0 };
     return await this.#keep(kept, answer.text, [...followed, ...lines]);
