@@ -45,6 +45,13 @@ row_undo() {
   up "$data"; write; apply appendonly=yes; last_step
   dev 'rediscue config rollback --yes'; write; last_step; lasts appendonly no
 }
+row_undo_with_edited_file() {
+  echo 'hz 10' >redis.conf; up "$with_file" "$reads"; write; echo 'hz 15' >redis.conf
+  sed -i 's/command: .*/& --timeout 300/' compose.yaml
+  dev 'rediscue run recreate-container --yes' || wrong "no new container"
+  ! dev 'rediscue undo --yes' && grep -q "isn't as before: hz$" $out || wrong "the undo doesn't name what it leaves"
+  whole "by the undo"
+}
 row_terminal() {
   up "$data"; write
   dev '{ for _ in 1 2 3 4 5 6 7 8; do sleep 3; echo y; done; } | script -qec "rediscue config apply hz=20" /dev/null'
@@ -69,6 +76,27 @@ row_restarted_empty() {
   paste_fix; local restore=$(grep -oE 'rediscue backup restore .*' $out); last_step
   dev "${restore:-false} --yes" && replies newer get order:1 || wrong "no way back to the old keys"
   lasts appendonly yes
+}
+row_old_log_with_password() {
+  local password=S3cret-0123456789; rm .env; export REDISCLI_AUTH=$password
+  up "$data" "command: redis-server --save '' --requirepass $password"; write; leave_log
+  mkdir -m 777 ../other && cd ../other
+  REDISCLI_AUTH='' dev "rediscue config apply appendonly=yes --yes --target redis://:$password@127.0.0.1:6379"
+  says 'REDISCLI_AUTH: rediscue backup restore' || wrong "nothing says that the restore needs the password"
+  dev "$(grep -oE 'rediscue backup restore .*' $out) --yes"; whole "after the restore"
+}
+row_old_log_not_copied() {
+  up "$data" 'command: redis-server --save ""'; write; leave_log
+  docker exec shop-redis-1 sh -c 'rm appendonlydir/*.incr.aof'
+  ! dev 'rediscue config apply appendonly=yes hz=20 --yes' && says "can't be copied" &&
+    replies no config get appendonly || wrong "the old log is replaced without a copy"
+  says 'add --accept-data-loss' || wrong "the way on is another change"
+  apply appendonly=yes hz=20 --accept-data-loss
+  says 'no copy' && replies yes config get appendonly || wrong "the way on fails"
+}
+leave_log() {
+  replies OK config set appendonly yes && within 10 replies aof_rewrite_in_progress:0 info persistence &&
+    docker compose restart -t 2 && within 20 replies PONG ping || broken "no old log"
 }
 row_repeated() {
   up "$data"; write; apply appendonly=yes; apply appendonly=yes --json; says '"next"' || wrong "JSON lacks the step"

@@ -39,26 +39,31 @@ export const keepLog = defineOperation('keep-log', Input, {
       if (tools.signal.aborted || !isOfServer(error)) throw error;
       const why = `the old append-only file of ${container.name} can't be copied: ${(error as Error).message}`;
       if (mayDelete) return { text: 'There is no copy', warning: `${server} replaces it, although ${why}.` };
-      throw runErrors.notPossible({
-        why,
-        instead: "Move it away first. If you don't need it: rediscue config apply appendonly=yes --accept-data-loss",
-      });
+      const waiver =
+        runOf(tools).runbook === 'config'
+          ? 'add --accept-data-loss to `rediscue config apply`'
+          : `run \`rediscue config apply appendonly=yes --accept-data-loss\` for ${server}`;
+      throw runErrors.notPossible({ why, instead: `Move it away first. If you don't need it, ${waiver}.` });
     }
   },
-  undo: async () => 'The copy stays',
+  undo: async () => 'Any copy stays',
 });
 
+const runOf = ({ folder }: Tools) => readRun(dirname(folder), basename(folder));
+
 async function copied({ server, container: { engine, id } }: Input, to: string, tools: Tools): Promise<Result> {
-  const { signal, folder, project } = tools;
+  const { signal, project } = tools;
   const at = await tools.server(server);
   const container = (await EngineClient.open(engine, signal)).container(id);
   const neededBytes = infoNumber(await at.info(), 'used_memory') ?? 0;
   const copy = await copyLog({ ...filesOf(await readLive(at)), container, neededBytes, signal }, to);
   if (copy === null) throw runErrors.notPossible({ why: 'it has no manifest', instead: null });
-  const { named } = readRun(dirname(folder), basename(folder));
-  const { restore } = await restoreCommand(relative(project, copy), { server, by: 'stopping' }, null, named, tools);
+  const { named } = runOf(tools);
+  const file = relative(project, copy);
+  const { restore, needsPassword } = await restoreCommand(file, { server, by: 'stopping' }, null, named, tools);
+  const hint = needsPassword ? ', with the password in REDISCLI_AUTH' : '';
   return {
     text: `${bytes(await logBytesIn(to))} stay in ${relative(project, to)} until you delete them`,
-    warning: `If keys are missing since the last restart, add them from the old append-only file: ${restore}`,
+    warning: `If keys are missing since the last restart, add them from the old append-only file${hint}: ${restore}`,
   };
 }

@@ -13,6 +13,7 @@ import { unsavedInContainer } from '../processes/held.ts';
 import { Carried, carryData, mountOf, putBackOthersData, saveMemory } from './carry-data.ts';
 import { createLike } from './create.ts';
 import { bringBack, discard, kept, keptImage, remove, rename, saveDescription, saveFiles, start } from './kept.ts';
+import { leftSettings } from './left-settings.ts';
 import { prepareStop, stop } from './stop.ts';
 
 const Words = z.array(z.string());
@@ -126,11 +127,10 @@ export const replaceContainer = defineOperation('replace-container', Input, {
   },
   undo: async (input, tools) => {
     await goBack(input, tools);
-    const { name } = input;
-    const failure = await leftByUndo(input, tools);
-    const edited = input.next?.settings.map((each) => each.name).join(', ');
-    const warning = edited ? `${name} has read its file again, so these may not be as before: ${edited}.` : null;
-    return { text: `${name} is as it was${input.isPromoted ? ', but without --replicaof' : ''}`, failure, warning };
+    const left = [await leftByUndo(input, tools), await leftByFiles(input, tools)];
+    const failure = left.filter((each) => each !== null).join('. ') || null;
+    const text = failure === null ? `${input.name} is as it was` : `The old ${input.name} is back`;
+    return { text: `${text}${input.isPromoted ? ', but without --replicaof' : ''}`, failure };
   },
 });
 
@@ -142,6 +142,12 @@ async function leftByUndo({ name, server, canLogIn, carried, next }: Input, tool
   return at !== null && (await at.info()).get('role') === 'master'
     ? `${name} has the keys of ${next.demotedTo}. Restore the copy`
     : `${name} is still a replica, and refuses writes. Remove its replicaof, create it again, and restore the copy`;
+}
+
+async function leftByFiles({ id, name, server, next }: Input, tools: Tools): Promise<string | null> {
+  const all = server === null ? [] : await leftSettings(id, server, tools);
+  const left = all.filter((each) => each !== 'replicaof' || next?.demotedTo === undefined);
+  return left.length === 0 ? null : `${name} has read its files again, so this isn't as before: ${left.join(', ')}`;
 }
 
 function startOf(server: string, input: Input, way: Way): PlannedStart {
