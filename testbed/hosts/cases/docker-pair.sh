@@ -6,7 +6,8 @@
 row_by_primary() { port=7001 successor=localhost:7002; }
 row_by_replica() { port=7002 successor=second; }
 row_with_third() { row_by_primary; third=third; }
-third=""
+row_user_on_primary() { row_by_primary; user=app; }
+third="" user=""
 
 start() {
   printf '%s\n' 'requirepass of-both' 'masterauth of-both' 'repl-diskless-sync-delay 0' "${3:-}" |
@@ -25,6 +26,12 @@ docker network create shop && start first 7001 && start second 7002 'replicaof f
     docker network connect other first && docker network connect other second
 } || broken "no third server"
 dev "echo REDIS_URL=redis://:of-both@localhost:$port >.env"
+if [ -n "$user" ]; then
+  cli 7001 acl setuser $user on '>of-the-app' allkeys allchannels +@all
+  ! dev "rediscue failover $successor --target redis://$user:of-the-app@localhost:7001 --yes" &&
+    says "doesn't replicate users" || wrong "the refusal has no reason"
+  right "the missing user is named"
+fi
 
 dev "rediscue run promote-replica --set to=$successor --yes" && within 10 copies 7001 second ||
   wrong "no failover"

@@ -43,7 +43,7 @@ export async function withoutSentinel(situation: Situation, options: PromotionOp
     );
   // A running primary hands over only to a replica of its own.
   const able = replicas.filter(({ old, between }) => between === 0 || !old || !isUsable(old));
-  if (to !== null || able.length === 0) refuseClosed(situation, to);
+  if (to !== null || able.length === 0) refuseClosed(situation, able.length === 0 ? null : to);
   // A running primary waits for a replica that lags, so one that accepts the app is better.
   const ready = able.find(
     ({ at, old }) => old && isUsable(old) && isUsable(at) && at.info('master_link_status') === 'up',
