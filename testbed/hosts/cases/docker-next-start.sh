@@ -117,6 +117,24 @@ row_rotation() {
   ! dev 'rediscue diagnose' || wrong "diagnose is silent"
   paste_fix; export REDISCLI_AUTH=$(grep -oP '//:\K[^@]+' .env); lasts appendonly no
 }
+row_named_user() {
+  echo 'REDIS_URL=redis://app:S3cret-0123456789@127.0.0.1:6379' >.env
+  REDISCLI_AUTH=of-the-admin up "$data" 'command: redis-server --requirepass of-the-admin'
+  REDISCLI_AUTH=of-the-admin redis-cli acl setuser app on '>S3cret-0123456789' allkeys allchannels +@all
+  dev 'rediscue diagnose'; says 'user only in memory' || wrong "diagnose is silent"
+  sed -i "s/command: .*/& --user app on '>S3cret-0123456789' allkeys allchannels +@all/" compose.yaml
+  ! dev 'rediscue diagnose' || wrong "the container still lacks the user"
+  paste_fix; docker compose restart && within 20 dev 'rediscue diagnose' && [ -z "$(reported)" ] || wrong "it doesn't last"
+}
+row_acl_file() {
+  echo 'REDIS_URL=redis://app:newer-0123456789@127.0.0.1:6379' >.env
+  printf '%s\n' 'user default off' 'user app on >older ~* &* +@all' >../users.acl
+  docker run -d --name cache -p 127.0.0.1:6379:6379 -v one:/data -v /home/dev/users.acl:/users.acl redis:8 --aclfile /users.acl
+  within 30 replies OK --user app --pass older acl setuser app '>newer-0123456789' || broken "no Redis"
+  ! dev 'rediscue diagnose' && says 'another password' || wrong "diagnose is silent"
+  printf '%s\n' 'user default off' 'user app on >newer-0123456789 ~* &* +@all' >../users.acl
+  [ -z "$(reported)" ] || wrong "false alarm"
+}
 row_stack() {
   image=redis/redis-stack-server; up "$data" 'environment: ["REDIS_ARGS=--hz 15"]'; write
   apply appendonly=yes; last_step; lasts appendonly yes

@@ -62,8 +62,8 @@ const ContainerStart = z.object({
   files: z.array(z.object({ path: z.string(), otherReaders: z.array(z.string()) })),
   /** No script of the user may add options, or write the file. */
   isPlain: z.boolean(),
-  /** The default user's password, compared with the app's. Absent if the app has none, or if it can't be known. */
-  password: z.enum(['same', 'other', 'none']).optional(),
+  /** That of the app's user, compared with the app's. Absent if the app has none, or if it can't be known. */
+  password: z.enum(['same', 'other', 'none', 'no-user']).optional(),
 });
 export type ContainerStart = z.infer<typeof ContainerStart>;
 

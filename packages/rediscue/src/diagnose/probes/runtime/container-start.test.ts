@@ -13,6 +13,7 @@ const files = {
   'redis.conf': 'hz 10\nrequirepass Vd41xs9QhhT2c7Lk\n',
   'other.conf': '',
   'users.acl': '',
+  'app.acl': 'user app on >newer\nuser default on >older\n',
   'with-users.conf': 'aclfile /conf/users.acl\n',
   'including.conf': 'include /conf/redis.conf\n',
   'circle.conf': 'include /conf/circle.conf\n',
@@ -88,6 +89,7 @@ test.each([
   [[...usual, '--requirepass', 'older'], {}, 'other'],
   [['sh', '-c', 'redis-server --requirepass "$PASS"'], { Env: ['PASS=Vd41xs9QhhT2c7Lk'] }, 'same'],
   [['redis-server'], {}, 'none'],
+  [['redis-server', '--aclfile', '/conf/app.acl'], {}, 'other'],
   [`docker-entrypoint.sh ${'--hz 10 '.repeat(8)}--requirepass Vd41xs9QhhT2c7Lk`.split(' '), {}, 'same'],
   [['sh', '-c', 'docker-entrypoint.sh --requirepass Vd41xs9QhhT2c7Lk'], {}, undefined],
   [['redis-server'], { Image: 'shop/redis' }, undefined],
@@ -96,6 +98,21 @@ test.each([
   [['/opt/bitnami/scripts/redis/run.sh'], { Image: 'bitnami/redis', Env: ['REDIS_PASSWORD_FILE=/secret'] }, undefined],
 ])("beside the app's password, that of %j with %j is %s", async (command, more, password) => {
   expect((await startOf(container('own', command, more))).password).toBe(password);
+});
+
+test.each([
+  [['--user', 'app', 'on', '>newer'], 'same'],
+  [['--user', 'app', 'on', '>older', '--requirepass', 'newer'], 'other'],
+  [['--user', 'app', 'on', 'nopass'], undefined],
+  [['--requirepass', 'newer'], 'no-user'],
+  [['--aclfile', '/conf/app.acl'], 'same'],
+  [['--aclfile', '/conf/users.acl'], 'no-user'],
+  [['--aclfile', '/data/users.acl'], undefined],
+  [['--dir', '/data', '--aclfile', 'conf/users.acl'], undefined],
+])('with %j, the password of a named user is %s', async (options, password) => {
+  const engine = { address: { socketPath: '/engine.sock' }, listed: [] } as unknown as Engine;
+  const [own, app] = [container('own', ['redis-server', ...options]), { username: 'app', password: 'newer' }];
+  expect((await containerStart(engine, own, app, new AbortController().signal)).password).toBe(password);
 });
 
 test('an ACL file that an option names has readers too', async () => {

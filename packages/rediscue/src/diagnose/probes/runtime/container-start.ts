@@ -5,8 +5,9 @@ import { isConfFolder, originalImageOf, serverImageOf } from '../../../common/se
 import type { ContainerStart } from '../../../facts/containers.ts';
 import { realFolder } from '../../../redis/target/compose-origin.ts';
 import type { Target } from '../../../redis/target/types.ts';
-import type { Directive } from '../../files/redis-conf/conf.ts';
+import type { Directive, RedisConf } from '../../files/redis-conf/conf.ts';
 import { parseRedisConf, serverCommand, shownDirectives } from '../../files/redis-conf/index.ts';
+import { rulesInAcl, rulesInConf, takesPassword } from '../../files/redis-conf/login.ts';
 import type { Engine } from './engine.ts';
 import { type InspectedContainer, variablesOf } from './inspect.ts';
 
@@ -105,11 +106,14 @@ async function otherReaders(engine: Engine, id: string, path: string, signal: Ab
   return all.flatMap((other) => (other && reads(other, path) ? other.entry.name : []));
 }
 
-function shown(directives: readonly Directive[]): ContainerStart['options'] {
+function confOf(directives: readonly Directive[]): RedisConf {
   const conf = parseRedisConf('', '');
   conf.directives.push(...directives);
-  return shownDirectives(conf).map(({ name, values, place }) => ({ name, values, place }));
+  return conf;
 }
+
+const shown = (directives: readonly Directive[]): ContainerStart['options'] =>
+  shownDirectives(confOf(directives)).map(({ name, values, place }) => ({ name, values, place }));
 
 type Credentials = Pick<Target['credentials'], 'username' | 'password'>;
 
@@ -117,17 +121,32 @@ function passwordAtStart(
   inspected: InspectedContainer,
   lines: readonly Directive[] | null,
   app: Credentials,
+  isLocal: boolean,
 ): ContainerStart['password'] {
-  if (!app.password || (app.username ?? 'default') !== 'default' || lines === null) return undefined;
+  if (!app.password || lines === null) return undefined;
   const unmasked = { ...inspected, entry: { ...inspected.entry, command: inspected.command } };
   const { file, directives, overrides, isComplete } = commandOfContainer(unmasked);
   if (!isComplete || overrides || !isPlain(inspected) || !originalImageOf(inspected.entry.image)) return undefined;
   if (file === null && inspected.entry.mounts.some(({ destination }) => isConfFolder(destination))) return undefined;
-  const all = [...lines, ...directives];
-  if (all.some(({ name }) => name === 'user' || name === 'aclfile')) return undefined;
-  const password = all.findLast(({ name }) => name === 'requirepass')?.values[0];
-  if (!password) return 'none';
-  return password === app.password ? 'same' : 'other';
+  const user = app.username ?? 'default';
+  const found = rulesAtStart(inspected, confOf([...lines, ...directives]), user, isLocal);
+  if (found === null) return user === 'default' ? 'none' : 'no-user';
+  const takes = found ? takesPassword(found.rules, app.password) : null;
+  if (takes === null) return undefined;
+  return takes ? 'same' : 'other';
+}
+
+/** Null: nothing sets this user. Undefined: not known. */
+function rulesAtStart(inspected: InspectedContainer, conf: RedisConf, user: string, isLocal: boolean) {
+  const file = conf.directives.findLast(({ name }) => name === 'aclfile')?.values[0];
+  if (!file) {
+    const isByScript = [...variablesOf(inspected)].some(([name, value]) => name.endsWith('_ACLFILE') && value);
+    return isByScript ? undefined : rulesInConf(conf, user);
+  }
+  // A relative path begins at `dir`.
+  const acl = isLocal && posix.isAbsolute(file) ? onHost(inspected, file) : null;
+  if (acl === null) return undefined;
+  return rulesInAcl({ file, text: acl.text }, user) ?? (user === 'default' ? undefined : null);
 }
 
 /** Rejects with EngineUnavailable. */
@@ -144,7 +163,7 @@ export async function containerStart(
     path,
     otherReaders: await otherReaders(engine, inspected.entry.id, path, signal),
   }));
-  const password = passwordAtStart(inspected, lines, app);
+  const password = passwordAtStart(inspected, lines, app, Boolean(engine.address.socketPath));
   return {
     ...(password && { password }),
     // Bitnami's overrides.conf may beat these, and isn't read here.
