@@ -191,6 +191,7 @@ replica_by_file() {
 }
 row_promotion_in_file() {
   replica_by_file; dev 'rediscue run promote-replica --set fenced=yes --yes' || wrong "the role isn't saved"
+  says 'second primary' || wrong "nothing warns of the old primary"
   write; lasts replicaof ''; replies role:master info replication || wrong "it is a replica again"
 }
 row_promotion_in_read_only_file() {
@@ -223,14 +224,15 @@ promoted() {
 }
 way_back() {
   within 30 replies stale get order:1 || wrong "it doesn't start as a replica"
-  grep -oE '(redis-cli|rediscue backup) .*' $out | sed -E 's/rediscue [^&]+/& --yes /g' >/tmp/pasted
+  grep -oE '(redis-cli|rediscue (backup|run)) .*' $out | sed '/^rediscue/s/$/ --yes/' >/tmp/pasted
   sed -i 's/ --replicaof main 6379//' compose.yaml
   dev 'bash -ev /tmp/pasted' && replies 1 get order:1 || wrong "no way back"
   lasts replicaof ''
 }
 row_role_unknown() {
   promoted --logfile redis.log "$@"; docker compose stop redis
-  dev 'rediscue run recreate-container --yes' || wrong "it stays down"
+  dev 'cd / && rediscue run recreate-container --project /home/dev/shop --yes' || wrong "it stays down"
+  says 'overwrite --project' || wrong "the way back is for another project"
   way_back
 }
 row_role_unknown_aof() { row_role_unknown --appendonly yes; }

@@ -7,25 +7,45 @@ row_by_primary() { port=7001 successor=localhost:7002; }
 row_by_replica() { port=7002 successor=second; }
 row_with_third() { row_by_primary; third=third; }
 row_user_on_primary() { row_by_primary; user=app; }
-third="" user=""
+row_file_fails() {
+  mode=ro; pair first; promote
+  chmod 444 /srv/second/redis.conf
+  ! dev 'rediscue undo --yes' || wrong "the undo claims to last"
+  docker restart first second; within 30 copies 7001 second || wrong "only one role is saved"
+  grep -qx 'replicaof first 6379' .rediscue/runs/*/before-role-* || wrong "the old file isn't kept"
+  right "a restart leaves one primary"
+}
+row_by_address() {
+  mode=ro; pair 172.30.0.2; promote
+  says 'may get another' || wrong "nothing warns of the address"
+  right "it warns of the address"
+}
+third="" user="" mode=rw port=7001
 
 start() {
   printf '%s\n' 'requirepass of-both' 'masterauth of-both' 'repl-diskless-sync-delay 0' "${3:-}" |
     install -Dm 666 /dev/stdin /srv/$1/redis.conf && chown 999 /srv/$1 &&
     docker run -d --name $1 --network shop --dns-opt timeout:1 --dns-opt attempts:1 -p 127.0.0.1:$2:6379 \
-      -v /srv/$1:/etc/redis redis /etc/redis/redis.conf
+      -v /srv/$1:/etc/redis:$mode redis /etc/redis/redis.conf
 }
 cli() { REDISCLI_AUTH=of-both redis-cli -p "$@"; }
 copies() { cli $1 role | xargs | grep -q "^slave $2 6379 connected" && [ "$(cli $1 dbsize)" = 500 ]; }
 
+# pair HOST: what the replica calls its primary.
+pair() {
+  docker network create --subnet 172.30.0.0/24 shop && start first 7001 && start second 7002 "replicaof $1 6379" &&
+    within 30 cli 7001 ping && seq -f 'SET order:%g paid' 500 | cli 7001 >/dev/null && within 30 copies 7002 $1 ||
+    broken "no pair"
+  dev "echo REDIS_URL=redis://:of-both@localhost:$port >.env"
+}
+promote() { dev 'rediscue run promote-replica --yes' || wrong "no failover"; }
+
 "row_$(tr - _ </opt/hosts/row)"
-docker network create shop && start first 7001 && start second 7002 'replicaof first 6379' && within 30 cli 7001 ping &&
-  seq -f 'SET order:%g paid' 500 | cli 7001 >/dev/null && within 30 copies 7002 first || broken "no pair"
+pair first
 [ -z "$third" ] || {
   start third 7003 'replicaof first 6379' && within 30 copies 7003 first && docker network create other &&
     docker network connect other first && docker network connect other second
 } || broken "no third server"
-dev "echo REDIS_URL=redis://:of-both@localhost:$port >.env"
 if [ -n "$user" ]; then
   cli 7001 acl setuser $user on '>of-the-app' allkeys allchannels +@all
   ! dev "rediscue failover $successor --target redis://$user:of-the-app@localhost:7001 --yes" &&

@@ -62,7 +62,7 @@ export function runDocument(record: RunRecord, isActive: boolean): RunDocument {
     ...leftToDo(record, outcome, confirmBy !== null),
     ...(outcome === 'undone' && { undoResult }),
     ...{ startedAt, outcome, why, confirmBy, doing: null, can: choices(outcome, steps), steps },
-    ...{ notes: [...lossNotes(gone, record), ...record.notes], remaining: [...remaining] },
+    ...{ notes: [...lossNotes(gone, record), ...record.notes, ...keptKeysNotes(record)], remaining: [...remaining] },
     ...{ checked: [...checked], gone, copies: [...copies] },
   };
   return aboutTarget(document, record);
@@ -85,14 +85,26 @@ const isDemotion = ({ kind, input }: Operation): boolean =>
 
 const lossNotes = (gone: readonly string[], { copies, operations }: RunRecord): string[] => [
   ...(gone.length === 0 ? [] : [`Can't come back: ${gone.join('; ')}.`]),
-  ...copies.map(
-    ({ server, keys, restore, needsPassword }, index) =>
-      `Saved first: ${keys === 0 ? 'the data' : plural(keys, 'key')} of ${server}. ` +
-      (index === 0 && operations.some(isDemotion)
-        ? `To make it a primary with this data again, ${backToPrimary({ server, restore })}`
-        : `To add the missing ones${needsPassword ? ', with the password in REDISCLI_AUTH' : ''}: ${restore}`),
-  ),
+  ...copies.flatMap(({ server, keys, restore, needsPassword }, index) => {
+    const saved = `Saved first: ${keys === 0 ? 'the data' : plural(keys, 'key')} of ${server}.`;
+    return index === 0 && operations.some(isDemotion)
+      ? [`${saved} To make it a primary with this data again:`, ...backToPrimary({ server, restore })]
+      : `${saved} To add the missing ones${needsPassword ? ', with the password in REDISCLI_AUTH' : ''}: ${restore}`;
+  }),
 ];
+
+/** The way back for a stopped server that may have been promoted. */
+function keptKeysNotes({ operations, steps }: RunRecord): string[] {
+  const copy = steps[operations.findIndex(({ kind }) => kind === 'keep-keys')]?.data as
+    | { server: string; restore: string }
+    | null
+    | undefined;
+  if (!copy) return [];
+  return [
+    `${copy.server} starts as a replica, so its primary's keys replace its own. If it was a primary when it stopped:`,
+    ...backToPrimary(copy),
+  ];
+}
 
 /** The same with what its present step is doing. */
 export function presentRun(record: RunRecord, runs: string): RunDocument {

@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { startReplicated, startServer, World } from '../../../../testbed/index.ts';
+import { startReplicated, startSentinels, startServer, World } from '../../../../testbed/index.ts';
 import { runCommand } from '../run.ts';
 
 let world: World;
@@ -67,4 +67,13 @@ test('the result of acl apply names a replica that keeps the old rights', async 
   expect(await run('acl apply reports on +get --observe 0s', 1)).toContain(
     `not changed: 127.0.0.1:${replicas[0]?.port}`,
   );
+});
+
+test('acl apply has a way on if a Sentinel remembers a dead replica', async () => {
+  const { replicas, sentinels, target } = await startSentinels(world, { sentinels: 1, quorum: 1 });
+  await replicas[0]?.stop();
+  write('.env', `REDIS_URL=${target()}\n`);
+  expect(await run('acl apply reports on +get --observe 0s', 1)).toContain('SENTINEL RESET mymaster');
+  await (await sentinels[0]?.client())?.call('SENTINEL', 'RESET', 'mymaster');
+  await run('acl apply reports +set --observe 0s', 0);
 });

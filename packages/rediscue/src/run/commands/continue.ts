@@ -1,6 +1,5 @@
 import { join } from 'node:path';
 import { hasConsent } from '../../common/consent.ts';
-import { isRediscueError } from '../../common/errors.ts';
 import { similarWords } from '../../common/nearest-word.ts';
 import { printable } from '../../common/printable.ts';
 import { dropRebuilt } from '../backup-source.ts';
@@ -54,8 +53,8 @@ export async function undoRun(request: UndoRequest, context: RunContext): Promis
   const target = await targetOf(record, again, context);
   using _restore = await lockForRestore(record.operations, target, context);
   using _ = lockProject(runs, record.id);
+  await renewStarts(record, again, context);
   using journal = reopen(record, runs, 'undo');
-  await renewStarts(journal, again, context);
   const ended = await withWarnings(warnings, request, () => undoJournal(journal, target, request, context));
   if (!isInEffect(ended.record)) await tidy(journal);
   else if (record.outcome === 'undone') ended.document.notes.push(...wayPast(record, runs));
@@ -63,17 +62,13 @@ export async function undoRun(request: UndoRequest, context: RunContext): Promis
 }
 
 /** A server that has restarted since has another `run_id`. Only a diagnosis shows the files of its container. */
-async function renewStarts({ record, folder }: Journal, again: string | undefined, context: RunContext): Promise<void> {
+async function renewStarts(record: RunRecord, again: string | undefined, context: RunContext): Promise<void> {
+  const folder = join(runsOf(context.folder), record.id);
   const kept = keptStarts(folder);
   const changesRoles = record.operations.some(({ kind }) => kind === 'fail-over' || kind === 'replicate');
   if (!changesRoles || !Object.values(kept).some(({ roleFile }) => roleFile)) return;
-  try {
-    const { all } = await survey(meantAgain(again, record.named), context);
-    keepStarts(folder, Object.assign({}, ...all.targets.map((view) => seenStarts(view, context.folder)), kept));
-  } catch (error) {
-    // The steps then say what they can't save.
-    if (!isRediscueError(error)) throw error;
-  }
+  const { all } = await survey(meantAgain(again, record.named), context);
+  keepStarts(folder, Object.assign({}, ...all.targets.map((view) => seenStarts(view, context.folder)), kept));
 }
 
 /** An undo that fails again may never work, as after a change by hand. Without an ID, each one means this run. */
@@ -128,8 +123,8 @@ export async function resumeRun(request: UndoRequest, context: RunContext): Prom
   const target = await targetOf(record, again, context);
   using _restore = await lockForRestore(record.operations, target, context);
   using _ = lockProject(runs, id);
+  await renewStarts(record, again, context);
   using journal = reopen(record, runs);
-  await renewStarts(journal, again, context);
   if (record.confirmWithinMs !== undefined && !record.isConfirmed && !hasGuard(runs, id))
     await startGuard(id, again, context);
   const ended = await performRun(journal, target, { ...request, target: again }, context);

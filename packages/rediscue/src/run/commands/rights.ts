@@ -78,6 +78,9 @@ export async function changeRights(request: RightsRequest, context: RunContext):
   // A server that only earlier runs know may be gone for good.
   const caveats = forgotten.filter((name) => !change.absent.includes(name)).map(notReached);
   const unsaved = change.absent.map(notReached);
+  const { primaryName } = target.fact;
+  if (unsaved.length > 0 && primaryName)
+    caveats.push(`If a replica is gone for good, send \`SENTINEL RESET ${primaryName}\` to each Sentinel, 30 s apart.`);
   const starts = view ? seenStarts(view, context.folder) : {};
   const run = { runbook, plan: { title, operations, caveats, unsaved }, target, before, starts, causes: [] };
   const acceptsErrors = breaksClients || (disconnect && change.servers.every(({ effect }) => !effect.to.isOn));

@@ -16,7 +16,7 @@ import type { EndpointView, TargetView } from '../../diagnose/causes/view.ts';
 import { hashOf, writePrivately } from '../passwords.ts';
 import type { RunServer } from '../server.ts';
 import { replicaOption } from './left-to-do.ts';
-import { roleFileOf } from './mounted-role.ts';
+import { containerAddresses, roleFileOf } from './mounted-role.ts';
 import { aclFileOf, filesOf, otherReaders } from './readers.ts';
 import { type RunningStart, runningStartOf } from './running-start.ts';
 
@@ -44,6 +44,7 @@ interface SeenStart {
   mounted?: string | undefined;
   /** The same, if we may write its role there. */
   roleFile?: string | undefined;
+  containerAddresses?: string[];
   /** Its command is in a compose file of the project. */
   isService?: boolean;
   replicaOption?: ReturnType<typeof replicaOption>;
@@ -61,6 +62,7 @@ function seenStart(at: EndpointView, project: string): SeenStart {
     mounted:
       start?.isPlain && start.lines?.length && start.options.every(({ name }) => name !== 'user') ? file : undefined,
     roleFile: roleFileOf(at, project),
+    containerAddresses: containerAddresses(at),
     isService: answeringService(at) !== null,
     command: commandOf(at),
     whyNoRewrite: whyNotRewritten(at),

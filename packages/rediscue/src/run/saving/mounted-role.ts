@@ -1,8 +1,11 @@
+import { existsSync } from 'node:fs';
+import { basename, join } from 'node:path';
 import { bytesOf } from '../../common/bytes-of.ts';
 import { changeFile } from '../../common/change-file.ts';
 import { isWatched, runningContainer } from '../../diagnose/causes/live/index.ts';
 import type { EndpointView } from '../../diagnose/causes/view.ts';
-import { isWritable, linesSaying, withLines } from './edit-lines.ts';
+import { hashOf, writePrivately } from '../passwords.ts';
+import { isWritable, linesNaming, linesSaying, withLines } from './edit-lines.ts';
 import { filesOf, otherReaders } from './readers.ts';
 
 // A container can seldom rewrite a file that it gets from this machine, so we write its role there.
@@ -26,9 +29,48 @@ function editableFile(at: EndpointView, project: string): string | undefined {
   return !isElsewhere && isWritable(file) && otherReaders(at, file, [at], project).length === 0 ? file : undefined;
 }
 
-/** `primary`: `host port`, or empty for a primary. False if the file can't be written. */
-export function writeRole(file: string, primary: string): boolean {
-  const before = bytesOf(file);
-  const lines = new Map([['replicaof', linesSaying('replicaof', primary, false)]]);
-  return before !== null && changeFile(file, before, withLines(before, lines)) === null;
+/** `primary`: `host port`, or empty for a primary. The run's folder gets the old file. False if it can't be written. */
+export function writeRole(file: string, primary: string, folder: string): boolean {
+  const [before, copy] = [bytesOf(file), `before-role-${hashOf(file).slice(0, 8)}-${basename(file)}`];
+  if (before !== null && !existsSync(join(folder, copy))) writePrivately(folder, copy, before);
+  return writeLines(file, linesSaying('replicaof', primary, false));
 }
+
+function writeLines(file: string, lines: readonly string[]): boolean {
+  const before = bytesOf(file);
+  if (before === null) return false;
+  const after = withLines(before, new Map([['replicaof', lines]]));
+  return after.equals(before) || changeFile(file, before, after) === null;
+}
+
+const roleLines = (file: string): string[] => linesNaming(bytesOf(file)?.toString() ?? '', 'replicaof');
+
+/** Two servers that have exchanged their roles, and their files where we may edit them. */
+interface Pair {
+  primaryFile: string | undefined;
+  replicaFile: string | undefined;
+  /** `host port` of the new primary. */
+  primary: string;
+}
+
+/** If `save` saves only one of the two roles, that file gets its old one back. Returns the files that did. */
+export async function bothOrNeither(
+  { primaryFile, replicaFile, primary }: Pair,
+  folder: string,
+  save: () => Promise<boolean>,
+): Promise<string[]> {
+  const before = [primaryFile, replicaFile].flatMap((file) => (file ? { file, lines: roleLines(file) } : []));
+  const changed = () => before.filter(({ file, lines }) => String(roleLines(file)) !== String(lines));
+  try {
+    if (await save()) return [];
+  } catch (error) {
+    // The old primary may have died. Its data gets stale then, so the old roles must not come back.
+    if (replicaFile && changed().length > 0) writeRole(replicaFile, primary, folder);
+    throw error;
+  }
+  return changed().flatMap(({ file, lines }) => (writeLines(file, lines) ? file : []));
+}
+
+/** The addresses that the engine has given to the containers of this server's group. */
+export const containerAddresses = (at: EndpointView): string[] =>
+  at.target.endpoints.flatMap((each) => runningContainer(each)?.networks.flatMap(({ address }) => address || []) ?? []);

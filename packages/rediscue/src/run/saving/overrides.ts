@@ -72,3 +72,9 @@ export const byOtherReaders = (server: string, file: string, name: string, reade
   why: `${server} shares ${file} with ${readers.join(', ')}`,
   todo: `Give it its own file, and change \`${name}\` there`,
 });
+
+export const byAddress = (file: string, host: string): Unsaved => ({
+  ...{ name: 'replicaof', by: 'include', file, isSure: false },
+  why: `${file} names its primary as ${host}, and a container may get another address at its next start`,
+  todo: 'Unless that address is fixed, replace it with a host name',
+});

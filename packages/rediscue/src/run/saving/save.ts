@@ -17,7 +17,15 @@ import { saveAclFile } from '../users/save.ts';
 import { digestOf, type NotedStart, noteStart } from './arguments.ts';
 import { canEdit, editLines, linesSaying } from './edit-lines.ts';
 import { writeRole } from './mounted-role.ts';
-import { byArgument, byInclude, byOtherReaders, bySharedFile, sentenceOf, type Unsaved } from './overrides.ts';
+import {
+  byAddress,
+  byArgument,
+  byInclude,
+  byOtherReaders,
+  bySharedFile,
+  sentenceOf,
+  type Unsaved,
+} from './overrides.ts';
 import { runningStartOf } from './running-start.ts';
 
 export interface Saving {
@@ -41,7 +49,7 @@ export async function save(at: RunServer, names: readonly string[], folder: stri
   const isManaged = await isInGroup(at);
   const unsaved = [
     ...(users.length === 0 ? [] : await saveInAclFile(at, users, noted, folder)),
-    ...(others.length === 0 ? [] : await saveInConf(at, others, noted)),
+    ...(others.length === 0 ? [] : await saveInConf(at, others, noted, folder)),
   ];
   if (noted.replicaOption && names.includes('replicaof') && values.get('replicaof') === '') {
     const role: Unsaved = {
@@ -64,7 +72,7 @@ async function saveInAclFile(at: RunServer, users: string[], noted: NotedStart, 
   return why === null ? [] : users.map((name) => failed(name, file, why));
 }
 
-async function saveInConf(at: RunServer, names: string[], noted: NotedStart): Promise<Unsaved[]> {
+async function saveInConf(at: RunServer, names: string[], noted: NotedStart, folder: string): Promise<Unsaved[]> {
   const { start } = noted;
   const valueFor = (name: string) => start.values.get(name) ?? '';
   const argument = (name: string) => byArgument(at.name, noted, name, valueFor(name));
@@ -76,12 +84,17 @@ async function saveInConf(at: RunServer, names: string[], noted: NotedStart): Pr
   const own = names.filter((name) => !elsewhere.some((each) => each.name === name));
   const why = own.length === 0 ? null : await failureOf(() => write(at, own, noted));
   const hasRole =
-    why !== null && own.includes('replicaof') && noted.roleFile && writeRole(noted.roleFile, valueFor('replicaof'));
+    why !== null &&
+    own.includes('replicaof') &&
+    noted.roleFile &&
+    writeRole(noted.roleFile, valueFor('replicaof'), folder);
+  const [host = ''] = valueFor('replicaof').split(' ');
   const after = start.lines === null ? start : await runningStartOf(at, start.command);
   const left = own.flatMap((name) => {
     const override = argument(name);
     if (override?.isSure) return override;
-    if (hasRole && name === 'replicaof') return [];
+    if (hasRole && name === 'replicaof')
+      return noted.containerAddresses?.includes(host) ? byAddress(noted.roleFile ?? start.file, host) : [];
     if (why !== null) return failed(name, noted.onHost || start.file || 'its file', why);
     if (isExplained(after, name) !== false) return override ?? [];
     if (needsNoLine(noted, name)) return override ?? (name in noted.given ? null : byInclude(after, name, '')) ?? [];

@@ -13,6 +13,7 @@ import { failOver } from '../../operations/replication/fail-over.ts';
 import { replicate } from '../../operations/replication/replicate.ts';
 import { startAsReplica } from '../../operations/replication/start-as-replica.ts';
 import type { Situation } from '../../runbook.ts';
+import { roleFileOf } from '../../saving/mounted-role.ts';
 import { textsOf } from '../../server.ts';
 import { type Promotion, refuseClosed } from './compare.ts';
 import { lastingNames, listedAddress, namesOf, twinsOf } from './names.ts';
@@ -101,6 +102,11 @@ export async function withoutSentinel(situation: Situation, options: PromotionOp
   }
   const name = old?.subject ?? addressText(source);
   if (!isFenced && best.between === 0) refuseRunning(name, old, best.at);
+  if (isFenced && roleFileOf(best.at, situation.project) !== undefined)
+    caveats.push(
+      `${name} didn't answer, so its role isn't changed. If it starts again, it is a second primary. ` +
+        'Add `replicaof` to its configuration first.',
+    );
   const loss = lossBy(best.at, name, options);
   return {
     ...about,

@@ -10,7 +10,6 @@ import { letExpire, newCopyFolder } from '../../restart/copies.ts';
 import { copyLog, copySnapshot } from '../../restart/files.ts';
 import { placeOf } from '../../restart/keep.ts';
 import type { Tools } from '../../tools.ts';
-import { backToPrimary } from './back-to-primary.ts';
 import { NamedContainer } from './volume.ts';
 
 const Input = z.object({
@@ -58,12 +57,7 @@ export const keepKeys = defineOperation('keep-keys', Input, {
     if (wasReplica) return text;
     const { named } = readRun(dirname(folder), basename(folder));
     const { restore } = await restoreCommand(relative(project, copy), { server, by: 'stopping' }, null, named, tools);
-    return {
-      text,
-      warning:
-        `${container.name} starts as a replica, so its primary's keys replace its own. ` +
-        `If it was a primary when it stopped, ${backToPrimary({ server, restore })}`,
-    };
+    return { text, data: { server, restore } };
   },
   undo: async (_, { folder, project }) =>
     `Its earlier keys aren't put back. Copies stay in ${relative(project, folder)}`,

@@ -8,6 +8,7 @@ import { runErrors } from '../../errors.ts';
 import { clientsLeftOn } from '../../guard/readonly.ts';
 import { defineOperation, losesNothing, type Result } from '../../operation.ts';
 import { noteStart } from '../../saving/arguments.ts';
+import { bothOrNeither } from '../../saving/mounted-role.ts';
 import type { RunServer } from '../../server.ts';
 import { steadily } from '../../steadily.ts';
 import { openTools, type Tools } from '../../tools.ts';
@@ -75,7 +76,9 @@ export const failOver = defineOperation('fail-over', Input, {
 /** Makes a primary and its replica exchange their roles, and saves them. `called`: what `from` calls `to` then. */
 export async function exchange(from: string, to: string, tools: Tools, called?: string): Promise<Result> {
   const [old, next] = [await tools.server(from), await tools.server(to)];
-  for (const server of [old, next]) await noteStart(server, tools.folder);
+  const { roleFile: replicaFile } = await noteStart(old, tools.folder);
+  const { roleFile: primaryFile } = await noteStart(next, tools.folder);
+  let address: string | null;
   let connected: string;
   try {
     if ((await primaryOf(next)) !== null) {
@@ -93,7 +96,8 @@ export async function exchange(from: string, to: string, tools: Tools, called?: 
         why: `${to} didn't receive all writes within ${pauseMs / 1000} s, so ${from} is still the primary`,
         instead: null,
       });
-    if ((await steadily(from, tools, primaryOf)) === null)
+    address = await steadily(from, tools, primaryOf);
+    if (address === null)
       throw runErrors.notPossible({ why: `${from} and ${to} are both primaries now`, instead: null });
     connected = await steadily(from, tools, disconnectClients);
   } catch (error) {
@@ -105,12 +109,25 @@ export async function exchange(from: string, to: string, tools: Tools, called?: 
   }
   const done = `${to} is the primary now, and ${from} copies it`;
   const keep = (name: string) => steadily(name, tools, (server) => keepRole(server, tools));
-  const kept = [await keep(to), await keep(from)];
+  const kept: Result[] = [];
+  const pair = { primaryFile, replicaFile, primary: hostAndPort(address).join(' ') };
+  const [putBack] = await bothOrNeither(pair, tools.folder, async () => {
+    kept.push(await keep(to), await keep(from));
+    return kept.every(({ unsaved }) => !unsaved);
+  });
   // An address may be another container's by now.
   const isName = called !== undefined && isIP(hostAndPort(called)[0] ?? '') === 0;
   if (isName && (await leadsTo(called, await tools.server(to), tools))) {
     await callPrimary(from, called, tools);
-    kept[1] = await keep(from);
+    if (putBack === undefined) kept[1] = await keep(from);
+  }
+  if (putBack !== undefined) {
+    const primary = hostAndPort((await steadily(from, tools, primaryOf)) ?? address).join(' ');
+    const unsaved =
+      `A restart undoes this: only one of the two roles could be saved, so ${putBack} keeps its old one too. ` +
+      `Remove \`replicaof\` from ${primaryFile ?? `the configuration of ${to}`}, ` +
+      `and add \`replicaof ${primary}\` to ${replicaFile ?? `the configuration of ${from}`}.`;
+    return { text: `${done}${connected}`, unsaved };
   }
   const joined = (part: 'unsaved' | 'warning') => kept.flatMap((each) => each[part] ?? []).join(' ') || null;
   return {
