@@ -24,7 +24,7 @@ import {
 } from './differences.ts';
 import type { Items } from './items.ts';
 import { falseAlarmIn, overrideIn, warnsOf } from './lasting.ts';
-import { areLinked, type Observation, savesData, settled } from './observe.ts';
+import { areLinked, isAboutToLink, type Observation, savesData, settled } from './observe.ts';
 import { type Change, hasNothingToDo } from './operator.ts';
 import type { Outcome, Verdict } from './outcome.ts';
 import { replicaDifferences } from './replicas.ts';
@@ -202,7 +202,11 @@ export class Judge {
     await this.#stage.restart(crashes ? 'SIGKILL' : 'SIGTERM');
     // After an undo, a replica that had no link loses it again when it reconnects.
     const expected = this.#outcome.events.includes('undone') ? [...this.#before, ...before.servers] : before.servers;
-    const after = await settled(this.#stage, this.#app.deleted, areLinked(expected));
+    const first = await settled(this.#stage, this.#app.deleted, areLinked(expected));
+    // What the replica loses by its sync belongs to this restart, and not to the next step.
+    const after = isAboutToLink(before.servers, first.servers)
+      ? await settled(this.#stage, this.#app.deleted, true)
+      : first;
     const data = dataDifferences(before.items, after.items);
     const settings = serverDifferences(before.servers, after.servers);
     // A restart also undoes what others have left unsaved, and empties a server that never saved.

@@ -42,6 +42,15 @@ async function observe(stage: Stage, deleted: ReadonlySet<string>): Promise<Obse
 export const areLinked = (servers: readonly ServerState[]): boolean =>
   servers.every(({ isLinked }) => isLinked !== false);
 
+/** A restart has given a replica without a link the right password again, as an argument does. */
+export const isAboutToLink = (before: readonly ServerState[], after: readonly ServerState[]): boolean =>
+  after.some(
+    ({ port, isLinked, settings: { masterauth } }) =>
+      isLinked === false &&
+      before.some((old) => old.port === port && old.settings.masterauth !== masterauth) &&
+      after.some((primary) => primary.isLinked === null && primary.settings.requirepass === masterauth),
+  );
+
 /** The same, once all servers can be read. It waits for the replicas' links for as long as there is hope. */
 export async function settled(
   stage: Stage,

@@ -23,6 +23,8 @@ export async function controlOf(trial: Trial): Promise<Control> {
   const after = await read();
   const changed = new Set(serverDifferences(before, after).map(({ name }) => name));
   if (changed.has('replicaof') && !startsDifferently) throw new Error('a restart changes the roles');
+  if (changed.has('masterauth') && trial.scene.situation === 'only copy')
+    throw new Error('a restart lets the replica log in, and destroys the only copy');
   const changesData = dataDifferences(dataBefore, await readData()).length > 0;
   const reply = await stage.sendAsApp('SET', 'order:1', 'paid').catch(() => null);
   return { changed, locksAppOut: reply === null, changesData };

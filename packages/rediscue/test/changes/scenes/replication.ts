@@ -1,4 +1,4 @@
-import { rmSync } from 'node:fs';
+import { appendFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { eventually, type Server } from '../../../../../testbed/index.ts';
 import { dataFolderOf } from '../runners/installed.ts';
@@ -16,9 +16,11 @@ async function untilRefused({ stage }: Props): Promise<void> {
 async function lockReplicaOut(props: Props): Promise<void> {
   const { stage } = props;
   const replica = stage.servers.at(-1) as Server;
-  await stage.send([replica], 'CONFIG', 'SET', 'masterauth', stage.world.secret());
+  const wrong = stage.world.secret();
+  await stage.send([replica], 'CONFIG', 'SET', 'masterauth', wrong);
   // With the image's module in its file, it wouldn't start again.
   if (hostOf(stage.options.runner) !== 'docker') await stage.send([replica], 'CONFIG', 'REWRITE');
+  else if (!stage.options.setup?.hasNoFile) appendFileSync(replica.configFile, `masterauth ${wrong}\n`);
   await stage.send([replica], 'CLIENT', 'KILL', 'TYPE', 'master');
   await untilRefused(props);
 }
