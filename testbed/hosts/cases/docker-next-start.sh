@@ -249,6 +249,7 @@ row_role_in_last_line() {
 row_demotion_undone() {
   promoted; dev 'rediscue run recreate-container --set accept-data-loss=yes --yes'
   within 30 replies stale get order:1; ! dev 'rediscue undo --yes' || wrong "the undo claims success"
+  says 'still a replica' && ! says 'is as it was|Remove its replicaof' || wrong "the undo contradicts its steps"
   way_back
 }
 row_module_twice() {

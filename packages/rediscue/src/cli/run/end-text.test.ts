@@ -52,3 +52,13 @@ test('a repair ends with the start of the app that has exited', () => {
   expect(text).toContain('Start it:     docker start worker\n');
   expect(text).not.toContain('What helps');
 });
+
+test.each([
+  ['it refuses your app. See what is missing: rediscue diagnose redis://app@127.0.0.1:6379', ''],
+  ['it exited. Its container has the log: podman logs cache', ''],
+  ['docker compose failed. Start the engine', '.'],
+  ['it was interrupted', '.'],
+])('no full stop follows a command: %s', (why, stop) => {
+  const text = endText({ ...run, outcome: 'stopped', sentence: `Stopped: ${why}` }, terminal);
+  expect(text.split('\n')[0]).toBe(`✖ Stopped: ${why}${stop}`);
+});

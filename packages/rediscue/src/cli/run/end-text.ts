@@ -2,6 +2,7 @@ import { clockTime } from '../../common/local-time.ts';
 import { clean } from '../../common/text/layout.ts';
 import { commandsFor } from '../../run/commands/own-commands.ts';
 import type { RunDocument } from '../../run/contract.ts';
+import { withFullStop } from '../../run/full-stop.ts';
 import { hasUndo } from '../../run/operation.ts';
 import type { RunRecord } from '../../run/records.ts';
 import type { Terminal } from '../command.ts';
@@ -90,7 +91,7 @@ function outcomeText(
         ...(why !== null && canUndo ? [`  Try again:    ${commands.undo}`] : []),
       );
     default:
-      return lines(`${mark}${clean(sentence)}.`, `  ${lead}`, '', ...again);
+      return lines(`${mark}${withFullStop(clean(sentence))}`, `  ${lead}`, '', ...again);
   }
 }
 

@@ -5,6 +5,7 @@ import type { Target } from '../../redis/target/index.ts';
 import { describe } from '../bind.ts';
 import { isHarm, runDocument } from '../document.ts';
 import { type Ending, type OnStep, perform, type Undone, undo } from '../engine.ts';
+import { withFullStop } from '../full-stop.ts';
 import type { Journal } from '../journal.ts';
 import type { RunRecord } from '../records.ts';
 import { openTools, type Tools } from '../tools.ts';
@@ -185,7 +186,7 @@ async function harm(
   { target, acceptsErrors }: PerformOptions,
   context: RunContext,
 ): Promise<string | null> {
-  if (ending.outcome !== 'done') return `${clean(ending.why ?? 'A step failed').replace(/\.$/, '')}.`;
+  if (ending.outcome !== 'done') return withFullStop(clean(ending.why ?? 'A step failed'));
   const harms = ending.verdict.harms.filter(isHarm);
   if (harms.length > 0) return harms.map(({ summary }) => summary).join(' ');
   const accepted = acceptsErrors ? [...ofFiles, ...ofRefusals] : ofFiles;

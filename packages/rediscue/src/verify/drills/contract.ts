@@ -90,7 +90,7 @@ export const RotationDrillDocument = z.object({
   warnings: z
     .array(z.string())
     .exactOptional()
-    .meta({ description: 'What a restart would undo, and files not to commit.' }),
+    .meta({ description: 'What a restart would undo, files not to commit, and harm after an undo.' }),
   durationMs: z.number().nonnegative(),
   writes: count.meta({ description: 'Writes of the test client that succeeded.' }),
   failedWrites: count.meta({ description: 'Writes that failed twice.' }),

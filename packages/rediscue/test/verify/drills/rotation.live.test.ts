@@ -1,18 +1,20 @@
-import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { linkUp, type Server, startReplicated, World } from '../../../../../testbed/index.ts';
 import { runCommand } from '../../run.ts';
 
 const world = new World();
 const folder = join(world.folder, 'project');
+const aclFolder = join(world.folder, 'acl');
 const [admin, old] = [world.secret(), world.secret()];
 let servers: Server[] = [];
 beforeAll(async () => {
   mkdirSync(folder);
+  mkdirSync(aclFolder);
   const rights = '~* &* +@all -@dangerous +info';
   const server = () => {
-    const aclfile = join(world.folder, `users-${Math.random()}.acl`);
+    const aclfile = join(aclFolder, `users-${Math.random()}.acl`);
     writeFileSync(aclfile, `user default on >${admin} ~* &* +@all\nuser app on >${old} ${rights}\n`);
     return { config: { aclfile, masterauth: admin }, login: { password: admin } };
   };
@@ -23,12 +25,13 @@ beforeAll(async () => {
 });
 afterAll(() => world.end());
 
-async function drill(...args: string[]) {
+const drill = (...args: string[]) => rediscue('drill', 'rotation', ...args);
+async function rediscue(...args: string[]) {
   const environment = {
     DOCKER_HOST: 'unix:///nonexistent',
     REDIS_ADMIN_URL: `redis://:${admin}@127.0.0.1:${servers[0]?.port}`,
   };
-  const done = await runCommand(world, ['drill', 'rotation', '--yes', ...args], { folder, environment });
+  const done = await runCommand(world, [...args, '--yes'], { folder, environment });
   expect(`${done.stdout}${done.stderr}`).not.toContain(old);
   return done;
 }
@@ -76,6 +79,30 @@ test('a client that keeps the old password is found, and the app has a valid one
   await work;
   expect(done).toMatchObject({ status: 1, stderr: '' });
   expect(done.stdout).toContain('127.0.0.1 was refused');
+  expect(done.stdout).toContain('is as before: 127.0.0.1 kept using the old password.\n');
+  expect(written()).toBe(old);
+  expect(await accepts(old)).toEqual([true, true]);
+});
+
+test('after its undo, the drill asks nobody to save the new password', async () => {
+  renameSync(aclFolder, `${aclFolder}-away`);
+  onTestFinished(() => renameSync(`${aclFolder}-away`, aclFolder));
+  const done = await drill('--reconnect');
+  expect(done).toMatchObject({ status: 1, stderr: '' });
+  expect(done.stdout).toMatch(/is as before: \S+ can't save a new password in/);
+  expect(done.stdout).not.toMatch(/password-app|replace|\.\./);
+  expect(written()).toBe(old);
+  expect(await accepts(old)).toEqual([true, true]);
+});
+
+test('an undo that fails is reported, with the command that finishes it', async () => {
+  writeFileSync(join(folder, 'rediscue.yaml'), 'app:\n  restart: test -e fixed\n');
+  onTestFinished(() => rmSync(join(folder, 'rediscue.yaml')));
+  const done = await drill();
+  expect(done).toMatchObject({ status: 3, stdout: '', stderr: expect.stringContaining("isn't fully undone") });
+  writeFileSync(join(folder, 'fixed'), '');
+  const [, id = ''] = /rediscue undo (\S+)$/m.exec(done.stderr) ?? [];
+  expect(await rediscue('undo', id)).toMatchObject({ status: 0 });
   expect(written()).toBe(old);
   expect(await accepts(old)).toEqual([true, true]);
 });

@@ -1,9 +1,11 @@
+import { basename, dirname } from 'node:path';
 import { z } from 'zod';
 import { isRediscueError } from '../../../common/errors.ts';
 import { quoted } from '../../../common/quoted.ts';
 import { EngineClient, type Inspected } from '../../engine-client.ts';
 import { runErrors } from '../../errors.ts';
 import { defineOperation, type Way } from '../../operation.ts';
+import { readRun } from '../../records.ts';
 import { withServersReason } from '../../restart/failed-start.ts';
 import { harmsOfFile } from '../../restart/harms.ts';
 import { whenBack } from '../../restart/login.ts';
@@ -139,9 +141,11 @@ async function leftByUndo({ name, server, canLogIn, carried, next }: Input, tool
   if (carried?.isInMemory) return `${name} is empty, because its data was on a tmpfs. Restore the copy`;
   if (next?.demotedTo === undefined || server === null || !canLogIn) return null;
   const at = await whenBack(server, tools);
-  return at !== null && (await at.info()).get('role') === 'master'
-    ? `${name} has the keys of ${next.demotedTo}. Restore the copy`
-    : `${name} is still a replica, and refuses writes. Remove its replicaof, create it again, and restore the copy`;
+  if (at !== null && (await at.info()).get('role') === 'master') return `${name} has the keys of ${next.demotedTo}`;
+  // With a copy, the run's notes have the steps back.
+  const hasCopy = readRun(dirname(tools.folder), basename(tools.folder)).copies.length > 0;
+  const advice = hasCopy ? '' : '. Remove its replicaof, and create it again';
+  return `${name} is still a replica, and refuses writes${advice}`;
 }
 
 async function leftByFiles({ id, name, server, next }: Input, tools: Tools): Promise<string | null> {

@@ -2,7 +2,6 @@ import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Credentials, Target } from '../../../redis/target/index.ts';
 import { beginRun, type PlannedRun } from '../../../run/commands/begin.ts';
-import { undoRun } from '../../../run/commands/continue.ts';
 import { targetOf } from '../../../run/commands/target-of-run.ts';
 import { isHarm } from '../../../run/document.ts';
 import { afterRestart } from '../../../run/guard/saving.ts';
@@ -16,6 +15,7 @@ import { drillErrors } from '../errors.ts';
 import { groupOfTarget } from '../target-group.ts';
 import { acceptsLogin } from './accepts-login.ts';
 import { createDrillUser, deleteDrillUser } from './drill-user.ts';
+import { undoRotation, whyStopped } from './give-up.ts';
 import { Refusals } from './refusals.ts';
 import { RotationWriter } from './writer.ts';
 
@@ -37,7 +37,7 @@ export type RotationMeasurement = Omit<RotationDrillDocument, 'summary' | 'targe
 /** Clients connect again after this time at most. */
 const reconnectMs = 20_000;
 
-/** Changes a password while a client writes. Whatever happens, the app has a valid one afterwards. */
+/** Changes a password while a client writes. A change that fails is undone. */
 export async function measureRotation(rotation: Rotation, context: DrillContext): Promise<RotationMeasurement> {
   const { target, named, servers, user, isOwnUser } = rotation;
   const { environment, folder: project } = context;
@@ -72,18 +72,18 @@ export async function measureRotation(rotation: Rotation, context: DrillContext)
     const { ending, record } = await beginRun(await rotation.plan(), { named, by: 'person' }, { onStep }, quiet);
     const harm = ending.verdict.harms.find(isHarm)?.summary ?? null;
     const isRotated = harm === null && (ending.outcome === 'done' || ending.outcome === 'not-verified');
+    const warnings = isRotated && !isOwnUser ? restartWarnings(record, user) : [];
     // Both passwords are valid then, and the files get the old one again.
     if (!isRotated && !isOwnUser && state.run !== null) {
-      await undoRun({ run: state.run.id, target: named ?? undefined, yes: true }, { ...quiet, signal });
+      warnings.push(...(await undoRotation(record, named, { ...quiet, signal })));
       state.hasNew = false;
     }
     if (!isRotated && context.signal.aborted)
       throw drillErrors.interrupted({ now: "Your app's password is as before." });
     const isWriting = await client.nextWrite(signal, reconnectMs);
-    const warnings = isRotated && !isOwnUser ? restartWarnings(record, user) : [];
     return {
       ...(warnings.length > 0 && { warnings }),
-      ...{ schema: 1, outcome: 'done', user, isOwnUser, isRotated, why: ending.why ?? harm },
+      ...{ schema: 1, outcome: 'done', user, isOwnUser, isRotated, why: whyStopped(record) ?? harm },
       ...(await acceptance(state.run, rotation, { ...context, signal })),
       durationMs: performance.now() - began,
       ...{

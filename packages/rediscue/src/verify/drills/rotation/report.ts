@@ -1,5 +1,6 @@
 import { milliseconds, plural } from '../../../common/text/layout.ts';
 import { type Check, fail, failuresOf, judge } from '../../../redis/checks/check.ts';
+import { withFullStop } from '../../../run/full-stop.ts';
 import { together, usersText } from '../../../run/rotation/words.ts';
 import type { RotationDrillDocument } from '../contract.ts';
 import type { DrillReport } from '../drill.ts';
@@ -24,7 +25,7 @@ const checks: readonly Check<RotationMeasurement & { longestMs: number; limitMs:
     run: async ({ isRotated, user, why, durationMs }) =>
       isRotated
         ? `The password of ${usersText([user])} was changed on all servers in ${milliseconds(durationMs)}.`
-        : fail(`The password of ${usersText([user])} is as before: ${why ?? 'the change was not done'}.`),
+        : fail(`The password of ${usersText([user])} is as before: ${withFullStop(why ?? 'the change was not done')}`),
   },
   {
     name: 'writes',
