@@ -104,10 +104,7 @@ export function modelWith(
   return {
     ...model,
     targets,
-    programs: model.programs.filter(
-      ({ subject, program }) =>
-        concerned.has(subject) || targets.some(({ surveyed, server }) => surveyed && server === program),
-    ),
+    programs: model.programs.filter(({ subject }) => concerned.has(subject)),
     dangling: [],
     objects: [],
   };

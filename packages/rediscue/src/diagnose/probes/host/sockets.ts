@@ -7,8 +7,6 @@ export interface Listener {
   address: string;
   port: number;
   inode: number;
-  /** The user who opened it. */
-  uid: number;
 }
 
 const listening = '0A';
@@ -49,12 +47,7 @@ export function parseListeners(text: string): Listener[] {
     const fields = line.trim().split(/\s+/);
     const [address, port] = fields[1]?.split(':') ?? [];
     if (fields[3] !== listening || !address || !port) continue;
-    found.push({
-      address: parseAddress(address),
-      port: Number.parseInt(port, 16),
-      inode: Number(fields[9]),
-      uid: Number(fields[7]),
-    });
+    found.push({ address: parseAddress(address), port: Number.parseInt(port, 16), inode: Number(fields[9]) });
   }
   return found;
 }

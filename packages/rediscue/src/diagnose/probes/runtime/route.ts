@@ -79,10 +79,6 @@ export async function findRoute(
   // The project may run a second time under another name.
   const container = named.find((each) => each.entry.project === declared.project?.name) ?? named[0];
   const doubt = container && doubtAbout(container, candidates, declared, found?.engines ?? []);
-  if (container && declared.isOnLoopback) {
-    const via = await forwarded(container, endpoint.port, found?.engines ?? [], context, '127.0.0.1');
-    if (via !== null) return { via, doubt };
-  }
   const address = container?.entry.networks.find(
     (network) => network.address !== null && isAttachedTo(network.address),
   )?.address;
@@ -108,9 +104,9 @@ async function forwarded(
   inside: number,
   engines: readonly Engine[],
   context: ProbeContext,
-  host = networks.find(({ address }) => address !== null)?.address,
 ): Promise<NonNullable<Endpoint['via']> | null> {
   const engine = engines.find(({ listed }) => listed.some((each) => each.id === id));
+  const host = networks.find(({ address }) => address !== null)?.address;
   if (engine === undefined || !host) return null;
   const signal = signalWithin(engineLimit(context, engineMs), context.signal);
   const port = await forwardTo({ address: engine.address, id }, host, inside, signal);
