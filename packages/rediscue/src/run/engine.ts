@@ -280,7 +280,7 @@ function wayOn(error: unknown): string {
 }
 
 /** A sentence for the person; a fault of ours is thrown on. */
-function whyOf(error: unknown): string {
+export function whyOf(error: unknown): string {
   if (error instanceof StepFailed || error instanceof NotCopied || isRediscueError(error)) return error.message;
   if (error instanceof Error && ('code' in error || error.name === 'ConnectionLost')) return error.message;
   throw error;

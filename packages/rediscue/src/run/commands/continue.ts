@@ -15,13 +15,12 @@ import { lockProject } from '../lock.ts';
 import type { Description } from '../operation.ts';
 import { askToStop, type RunRecord, readRuns, runsOf } from '../records.ts';
 import { lockForRestore } from '../restore-lock.ts';
-import { keepStarts, keptStarts, seenStarts } from '../saving/arguments.ts';
 import { openTools } from '../tools.ts';
 import { startGuard } from './confirm/start-guard.ts';
 import type { ChangeRequest, RunContext, RunResult } from './contract.ts';
 import { performRun, undoJournal } from './perform.ts';
 import { declined } from './plan-document.ts';
-import { meantAgain, survey } from './survey.ts';
+import { renewStarts } from './renew-starts.ts';
 import { namedAgain, targetOf } from './target-of-run.ts';
 import { withWarnings } from './warnings.ts';
 
@@ -53,22 +52,13 @@ export async function undoRun(request: UndoRequest, context: RunContext): Promis
   const target = await targetOf(record, again, context);
   using _restore = await lockForRestore(record.operations, target, context);
   using _ = lockProject(runs, record.id);
-  await renewStarts(record, again, context);
+  const notes = await renewStarts(record, again, context);
   using journal = reopen(record, runs, 'undo');
   const ended = await withWarnings(warnings, request, () => undoJournal(journal, target, request, context));
+  ended.document.notes.push(...notes);
   if (!isInEffect(ended.record)) await tidy(journal);
   else if (record.outcome === 'undone') ended.document.notes.push(...wayPast(record, runs));
   return ended;
-}
-
-/** A server that has restarted since has another `run_id`. Only a diagnosis shows the files of its container. */
-async function renewStarts(record: RunRecord, again: string | undefined, context: RunContext): Promise<void> {
-  const folder = join(runsOf(context.folder), record.id);
-  const kept = keptStarts(folder);
-  const changesRoles = record.operations.some(({ kind }) => kind === 'fail-over' || kind === 'replicate');
-  if (!changesRoles || !Object.values(kept).some(({ roleFile }) => roleFile)) return;
-  const { all } = await survey(meantAgain(again, record.named), context);
-  keepStarts(folder, Object.assign({}, ...all.targets.map((view) => seenStarts(view, context.folder)), kept));
 }
 
 /** An undo that fails again may never work, as after a change by hand. Without an ID, each one means this run. */
@@ -123,11 +113,12 @@ export async function resumeRun(request: UndoRequest, context: RunContext): Prom
   const target = await targetOf(record, again, context);
   using _restore = await lockForRestore(record.operations, target, context);
   using _ = lockProject(runs, id);
-  await renewStarts(record, again, context);
+  const notes = await renewStarts(record, again, context);
   using journal = reopen(record, runs);
   if (record.confirmWithinMs !== undefined && !record.isConfirmed && !hasGuard(runs, id))
     await startGuard(id, again, context);
   const ended = await performRun(journal, target, { ...request, target: again }, context);
+  ended.document.notes.push(...notes);
   if (ended.ending.outcome === 'done') await tidy(journal);
   return ended;
 }
