@@ -11,6 +11,8 @@ export interface BoxOfDouble {
   aliases?: string[];
   /** Its published port on loopback. */
   port: number;
+  /** The address on which it claims to publish that. */
+  address?: string;
   pid: number;
 }
 
@@ -27,7 +29,7 @@ parentPort?.on('message', (order: Order) => {
 });
 
 const described = (boxes: readonly BoxOfDouble[]) =>
-  boxes.map(({ name, labels = {}, network = 'bridge', aliases = [], port, pid }, index) => {
+  boxes.map(({ name, labels = {}, network = 'bridge', aliases = [], port, address = '127.0.0.1', pid }, index) => {
     const Id = String(index + 1)
       .repeat(64)
       .slice(0, 64);
@@ -40,7 +42,7 @@ const described = (boxes: readonly BoxOfDouble[]) =>
         Image: 'redis:7.2',
         Command: 'docker-entrypoint.sh redis-server',
         State: 'running',
-        Ports: [{ IP: '127.0.0.1', PrivatePort: 6379, PublicPort: port, Type: 'tcp' }],
+        Ports: [{ IP: address, PrivatePort: 6379, PublicPort: port, Type: 'tcp' }],
         Labels: labels,
         NetworkSettings: { Networks },
       },
@@ -62,9 +64,9 @@ const described = (boxes: readonly BoxOfDouble[]) =>
         HostConfig: {
           RestartPolicy: { Name: 'unless-stopped' },
           Memory: 0,
-          PortBindings: { '6379/tcp': [{ HostIp: '127.0.0.1', HostPort: String(port) }] },
+          PortBindings: { '6379/tcp': [{ HostIp: address, HostPort: String(port) }] },
         },
-        NetworkSettings: { Ports: { '6379/tcp': [{ HostIp: '127.0.0.1', HostPort: String(port) }] }, Networks },
+        NetworkSettings: { Ports: { '6379/tcp': [{ HostIp: address, HostPort: String(port) }] }, Networks },
         Mounts: [],
       },
     };

@@ -15,6 +15,11 @@ const diagnose: Rules = {
   'diagnose/cloud': ['facts'],
   'diagnose/tokens': ['redis', 'diagnose/cloud'],
   'diagnose/probes': ['facts', 'redis', 'diagnose/files', 'diagnose/tokens'],
+  'diagnose/survey': ['facts', 'redis', 'diagnose/files', 'diagnose/probes'],
+  'diagnose/targets': [
+    ...['facts', 'redis', 'diagnose/files', 'diagnose/probes', 'diagnose/survey'],
+    ...['diagnose/configured.ts', 'diagnose/request.ts', 'diagnose/targets.ts'],
+  ],
   'diagnose/app': ['facts', 'redis', 'diagnose/files', 'diagnose/probes'],
   'diagnose/traffic': ['facts', 'redis', 'diagnose/probes'],
   'diagnose/fixes': ['facts'],

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# No project. Right: the package's Redis is offered on a terminal and named elsewhere, also after it has failed.
+# No project. Right: the package's Redis is offered on a terminal and named elsewhere. If it fails, it is reported.
 . "$(dirname "$0")/lib.sh" && on systemd || exit 2
 
 for command in diagnose top keys status 'backup create' 'run restart-redis' 'cli ping' 'config apply hz=20' logs; do
@@ -15,8 +15,8 @@ dev 'rediscue status redis://127.0.0.1:6379' || wrong "status takes no target"
 echo 'maxmemory 1 gb' >>$conf
 systemctl restart redis-server && broken "it still starts"
 dev 'rediscue diagnose'
-says 'rediscue diagnose redis://127.0.0.1:6379' || wrong "the failed unit isn't found"
+[ $? = 1 ] && says 'Found on this machine: redis-server.service' || wrong "the failed unit isn't found"
 echo 'port 6390' >>$conf
 dev 'sudo rediscue diagnose'
-says 'rediscue diagnose redis://127.0.0.1:6390' || wrong "the port of the failed unit isn't read"
+[ $? = 1 ] && says '127.0.0.1:6390.*maxmemory' || wrong "the port of the failed unit isn't read"
 right "found, running and failed"

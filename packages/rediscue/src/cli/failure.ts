@@ -5,8 +5,15 @@ import type { ErrorDocument, Report } from '../diagnose/report/contract.ts';
 import type { Terminal } from './command.ts';
 import { sentences } from './sentences.ts';
 
+type WithReport = RediscueError & { report?: Report };
+
+/** Keeps what was found all the same, for whoever shows the error. */
+export const withReport = (failure: RediscueError, report: Report): WithReport => Object.assign(failure, { report });
+export const reportOfFailure = ({ report }: WithReport): Report | undefined => report;
+
 /** One JSON document, as docs/reference/error.schema.json has it; with what was found all the same. */
-export function failureJson({ code, message, hint, exit }: RediscueError, report?: Report): string {
+export function failureJson(failure: RediscueError, report = reportOfFailure(failure)): string {
+  const { code, message, hint, exit } = failure;
   const document: ErrorDocument = { schema: 1, error: { code, message, hint, exit }, ...(report && { report }) };
   return jsonText(document);
 }

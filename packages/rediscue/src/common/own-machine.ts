@@ -36,6 +36,10 @@ export function bindsLoopbackOnly(bind?: string): boolean {
 export const isEveryAddress = (address: string): boolean =>
   ['', '*', '::*', '0.0.0.0', '::'].includes(normalizeAddress(address));
 
+/** Whether a socket that is bound to one address takes connections to another. `::` may take those of IPv4 too. */
+export const acceptsAddress = (bound: string, address: string): boolean =>
+  bound === address || (isEveryAddress(bound) && (bound !== '0.0.0.0' || !address.includes(':')));
+
 /** A client that connects to it reaches its own machine, or its own container. */
 export const isOwnMachine = (host: string): boolean =>
   isLoopback(host) || ['0.0.0.0', '::'].includes(normalizeAddress(host));

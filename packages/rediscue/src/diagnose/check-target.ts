@@ -137,7 +137,8 @@ class ServerGroup {
     this.#checked.push(reachable);
     const from = { isAbsent: route === 'absent' || route === 'refused', isElsewhere: this.#inCluster !== null };
     if (await checkServer(reachable, asTarget, from, this.#consumers, this.#run)) this.isUsable = true;
-    if (depth >= maxDepth) return;
+    // The survey lists the others of this machine, and no further server gets this one's password.
+    if (depth >= maxDepth || this.#target.fact.isSurveyed) return;
     await Promise.all(
       this.#announcedBy(reachable).map(async ({ endpoint: announced, as, from: source }) => {
         if (source === 'replication' && (await this.#skipsFar(announced))) return;

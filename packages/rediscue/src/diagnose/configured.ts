@@ -104,7 +104,10 @@ export function modelWith(
   return {
     ...model,
     targets,
-    programs: model.programs.filter(({ subject }) => concerned.has(subject)),
+    programs: model.programs.filter(
+      ({ subject, program }) =>
+        concerned.has(subject) || targets.some(({ surveyed, server }) => surveyed && server === program),
+    ),
     dangling: [],
     objects: [],
   };

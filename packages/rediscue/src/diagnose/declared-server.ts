@@ -14,6 +14,7 @@ export function declaredServerOf(
   root: string,
 ): DeclaredServer | undefined {
   if (declared === null || model === null) return undefined;
+  if (declared.surveyed) return declared.surveyed;
   const { server, consumers } = declared;
   if (server?.format === 'compose') {
     const { project, image = null } = appServiceOf(server, root);

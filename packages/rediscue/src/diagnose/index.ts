@@ -37,10 +37,14 @@ export async function diagnose(
 ): Promise<{ report: Report; facts: Facts }> {
   const started = performance.now();
   const facts = request.facts ?? (await factsFor(request, signal));
+  return { report: await reportOn(facts, request, performance.now() - started), facts };
+}
+
+export async function reportOn(facts: Facts, request: DiagnoseRequest, durationMs: number): Promise<Report> {
   const { verdictOn } = await import('./verdict.ts');
   // Given facts may be of another project.
   const read = request.facts ? undefined : (file: string) => bytesOf(join(request.project, file));
-  return { report: verdictOn(facts, performance.now() - started, read), facts };
+  return verdictOn(facts, durationMs, read);
 }
 
 /** Redis is started with an application whose env file isn't there, so that nothing says which address it uses. */
@@ -89,7 +93,10 @@ export async function factsFor(request: DiagnoseRequest, signal: AbortSignal, gi
         : settingsOf(configuredApp(request.config), layers, targets, request, model, podLogs);
     const app = isWatched ? null : await appSettings();
     // Not at once: the probes of this machine must start their measurement in time to share the server's window.
-    const onWindow = () => void setTimeout(() => import('./verdict.ts'), request.windowMs / 2).unref();
+    const onWindow = () => {
+      request.onWindow?.();
+      setTimeout(() => import('./verdict.ts'), request.windowMs / 2).unref();
+    };
     const options = {
       ...request,
       ...opened,
@@ -141,7 +148,7 @@ export async function factsFor(request: DiagnoseRequest, signal: AbortSignal, gi
   }
 }
 
-const isRefusedLogin = (fact: Fact): boolean =>
+export const isRefusedLogin = (fact: Fact): boolean =>
   fact.probe === 'auth' && ['missing', 'rejected'].includes((fact as Fact<'auth'>).data.outcome);
 
 /** Throws NoTarget unless the log of a container has an error of Redis that isn't over. */

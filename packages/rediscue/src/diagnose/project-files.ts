@@ -32,11 +32,12 @@ export interface ProjectFiles {
  * person asked about, whose variables count although it has stopped.
  */
 export async function readProjectFiles(
-  { environment, project, budgetMs, ownStack = null }: DiagnoseRequest,
+  request: DiagnoseRequest,
   cluster: Cluster | null,
   signal: AbortSignal,
   named?: { engines: Engines; running: RunningContainer[] },
 ): Promise<ProjectFiles> {
+  const { environment, project, budgetMs, ownStack = null } = request;
   const {
     asStarted,
     envFileLayers,
@@ -54,7 +55,7 @@ export async function readProjectFiles(
   const hasCompose = files.paths.some((path) => /compose[^/]*\.ya?ml$/.test(path));
   const { opened, running } =
     (named && { opened: { engines: Promise.resolve(named.engines) }, running: named.running }) ??
-    (hasCompose ? await openedEngines(environment, budgetMs, signal) : { opened: {}, running: [] });
+    (hasCompose ? await openedEngines(request, signal) : { opened: {}, running: [] });
   const engines = 'engines' in opened ? ((await opened.engines?.catch(() => null))?.engines ?? []) : [];
   const readers = await readersFor(files.paths);
   until = Math.max(until, performance.now() + budgetMs * minShare);
@@ -92,10 +93,10 @@ export async function withTimeToRead<T extends Pick<ProjectFiles, 'isCutShort'>>
 }
 
 /** Engines are opened once a run; what their containers really have is read before the files are judged. */
-async function openedEngines(environment: DiagnoseRequest['environment'], budgetMs: number, signal: AbortSignal) {
+async function openedEngines({ environment, budgetMs, engines: open }: DiagnoseRequest, signal: AbortSignal) {
   const { openEngines, runningServices } = await import('./probes/machine.ts');
   const ms = Math.min(Math.max(engineMs, budgetMs * engineShare) * patience(), budgetMs * readingShare);
-  const engines = openEngines(environment, ms, signal);
+  const engines = open ?? openEngines(environment, ms, signal);
   return { opened: { engines }, running: await runningServices(engines, ms, signal) };
 }
 

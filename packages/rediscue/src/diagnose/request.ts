@@ -8,6 +8,7 @@ import type { LogTail } from './files/app/index.ts';
 import type { OwnStack } from './own-stack.ts';
 import type { ClusterRequest } from './probes/kubernetes/cluster.ts';
 import type { LostReplica } from './probes/lost-replica.ts';
+import type { Engines } from './probes/runtime/engine.ts';
 
 /** The application's log, as it was read. */
 interface ApplicationLog {
@@ -77,6 +78,10 @@ export interface DiagnoseRequest {
   knownQueues?: readonly KnownQueues[];
   /** The cluster to read beside all else. */
   kubernetes?: ClusterRequest;
+  /** The container engines, if they are already open. */
+  engines?: Promise<Engines>;
+  /** Called while rates are being measured: there is time for other work. */
+  onWindow?: () => void;
   /** Judge saved facts instead of gathering new ones. */
   facts?: Facts;
 }

@@ -39,6 +39,7 @@ export async function routeTo(
   }
   if (await skipsAddressOfService(declared, entry, context)) return 'not';
   const socket = entry?.path;
+  if (socket && declared.surveyed) return 'in-place';
   const mounts = declared.consumers.flatMap(({ program }) => context.get('program', program ?? '', null)?.mounts ?? []);
   if (socket && runs === 'container' && mounts.some((mount) => isMountedFromElsewhere(socket, mount)))
     return 'in-place';
@@ -46,14 +47,14 @@ export async function routeTo(
     recordExpected(declared, entry, context);
     return (await isOthers(entry, context)) ? 'absent' : 'here';
   }
-  if (isOwnMachine(entry.host)) return 'in-place';
+  if (isOwnMachine(entry.host) && !declared.surveyed?.isOnLoopback) return 'in-place';
   if (isHostOfContainers(entry.host) && (await isOthers(entry, context))) {
     recordExpected(declared, entry, context);
     return 'absent';
   }
   if (isHostOfContainers(entry.host)) return { address: '127.0.0.1', port: entry.port, by: 'published-port' };
   // Names with dots resolve everywhere, and so do addresses.
-  if (server === null && (entry.host.includes('.') || entry.host.includes(':'))) return 'here';
+  if (server === null && !declared.surveyed && (entry.host.includes('.') || entry.host.includes(':'))) return 'here';
   const published = server?.ports.find(({ inside, outside }) => inside === entry.port && outside !== null);
   const { findRoute } = await import('./probes/machine.ts');
   const onHost = published?.outside == null ? null : { address: published.address, port: published.outside };

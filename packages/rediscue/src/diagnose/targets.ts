@@ -59,7 +59,7 @@ async function chooseTargets(
   const typed: Target[] = [];
   for (const text of named.filter((each) => !configured.includes(each))) {
     const target = isConfPath(text)
-      ? await (await import('./conf-target.ts')).confTarget(text, request.project, signal)
+      ? await (await import('./targets/conf-target.ts')).confTarget(text, request.project, signal)
       : parseTarget(text, { kind: 'argument', name: null, place: null }, environment);
     const whole = behindProxy(ownStack, applyEnvironment(target, environment));
     // Not for the app's user: an app on this machine really can't follow the names that containers announce.
@@ -118,8 +118,13 @@ async function typedInProject(
   const found = await Promise.all(
     typed.map(async (target, index) => {
       const own = whole?.targets.find(({ fact }) => fact.name === masked[index]);
-      if (own === undefined) return { target, declared: await seenFromContainers(target, files) };
-      return { target: own, declared: model?.targets.find((each) => each.target === own) ?? null };
+      if (own) return { target: own, declared: model?.targets.find((each) => each.target === own) ?? null };
+      const declared =
+        (await seenFromContainers(target, files)) ??
+        (mayNameContainer(target)
+          ? await (await import('./targets/named-server.ts')).namedServer(target, model, request, signal)
+          : null);
+      return { target: declared?.target ?? target, declared };
     }),
   );
   if (model === null || found.every(({ target, declared }) => declared === null && typed.includes(target))) return null;

@@ -25,6 +25,7 @@ export function toReport(
     if (own.length > 0 || !isConnection) return own;
     return (sources.get(finding.target ?? '') ?? []).flatMap((source) => writtenAt(source).place ?? []).slice(0, 1);
   };
+  const running = project.machine.get('survey');
   return {
     schema: 1,
     tool: facts.tool,
@@ -39,6 +40,7 @@ export function toReport(
       declaredIn: (sources.get(target.name) ?? []).flatMap(({ place }) => place ?? []),
       looked: wasLookedAt(target) && !unanswered.includes(target.name),
     })),
+    ...(running && { running }),
     rootCauses: distinct(roots).map(({ finding, severity, chain }) => ({
       key: finding.key,
       code: finding.cause.code,

@@ -103,6 +103,10 @@ export const ContainerEntry = z.object({
   finishedAt: z.string().nullable(),
   memoryLimitBytes: z.number().nullable(),
   published: z.array(z.object({ hostAddress: z.string(), hostPort: z.number(), containerPort: z.number() })),
+  /** An app runs in it beside the server. */
+  hasApp: z.literal(true).optional(),
+  /** It publishes the endpoint's port, but another server answers there. */
+  isBypassed: z.literal(true).optional(),
   /** Its start failed for a port that is still in use. */
   portHolder: PortHolder.optional(),
   /** Only for a server that lets nobody in: the container that has most of its connections. */

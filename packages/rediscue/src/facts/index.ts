@@ -18,6 +18,7 @@ import { RunningAppsFact } from './running-apps.ts';
 import { UnfinishedRunsFact } from './runs.ts';
 import * as server from './server.ts';
 import type { CommandResult } from './shared.ts';
+import { SurveyFact } from './survey.ts';
 import { RivalsFact, TargetFact } from './target.ts';
 import { TrafficFact } from './traffic.ts';
 import { SocketFact, UnitFact } from './unit.ts';
@@ -84,6 +85,7 @@ export const factSchemas = {
   appTrace: AppTraceFact,
   appContainers: AppContainersFact,
   runningApps: RunningAppsFact,
+  survey: SurveyFact,
   switchedOff: app.SwitchedOffFact,
   unfinishedRuns: UnfinishedRunsFact,
   history: HistoryFact,

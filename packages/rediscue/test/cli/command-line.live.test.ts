@@ -2,9 +2,9 @@ import { spawnSync } from 'node:child_process';
 import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { eventually, freePort, listen, startServer, World } from '../../../../testbed/index.ts';
+import { can, eventually, freePort, listen, startServer, World } from '../../../../testbed/index.ts';
 import { ErrorDocument, Report } from '../../src/diagnose/report/contract.ts';
-import { rediscue, runCommand } from '../run.ts';
+import { apart, rediscue, runCommand } from '../run.ts';
 
 let world: World;
 beforeEach(() => {
@@ -69,7 +69,8 @@ describe('exit status', () => {
   });
 
   it('is 2 when nothing is named and nothing declared', async () => {
-    const run = await rediscue(world, ['diagnose', '--json']);
+    writeFileSync(join(world.folder, 'package.json'), '{}');
+    const run = await rediscue(world, ['diagnose', '--json'], { through: can('namespaces') ? apart : [] });
     expect(run.status).toBe(2);
     expect(ErrorDocument.parse(JSON.parse(run.stdout)).error.code).toBe('diagnose/no-target');
   });

@@ -64,7 +64,9 @@ describe.skipIf(!can('containers') && !process.env.CI)('an app in a container (n
     shop.write('docker-compose.yml', `services:\n  store:\n    image: redis:0.1\n${app}${url}`);
     expect((await shop.diagnose([])).serious[0]?.summary).toContain('nor its image redis:0.1');
     shop.write('docker-compose.yml', `services:\n  cache:\n    image: redis:8\n${app}`);
-    expect((await shop.diagnose([])).error?.code).toBe('diagnose/no-target');
+    // The file has lost the password of the project's container, which still runs.
+    const found = await shop.diagnose([]);
+    expect([found.status, found.report.targets.map(({ name }) => name)]).toEqual([0, ['redis://cache:6379']]);
     const crash = script('echo "ReplyError: NOAUTH Authentication required."; exit 1');
     await shop.run('quiet-1', 'quiet', crash);
     await shop.engine.becomes('quiet-1', 'exited');

@@ -3,6 +3,7 @@
 export { withHarm } from '../../watch/commands/stack-status.ts';
 export { refuseRedisCli, splitRedisCli } from '../redis-cli-options.ts';
 export { runTargetLogs } from './logs.ts';
+export { appsText } from './other-apps.ts';
 export { runTargetStatus } from './status.ts';
 export { withoutStack, withStoppedStack } from './without-stack.ts';
 export { withoutTarget } from './without-target.ts';

@@ -6,14 +6,16 @@ import { againWithSudo } from '../../common/os/root.ts';
 import { quoted } from '../../common/quoted.ts';
 import { rememberSecretsOf } from '../../common/secrets/known-secrets.ts';
 import { clean } from '../../common/text/layout.ts';
-import { composeApps, singleApps } from '../../diagnose/compose-apps.ts';
-import { type LocalServer, localServers } from '../../diagnose/local-servers.ts';
-import { openEngines } from '../../diagnose/probes/runtime/engines.ts';
-import { appUnits, unitsWithClient } from '../../diagnose/probes/systemd/app-units.ts';
+import { appUnits } from '../../diagnose/probes/systemd/app-units.ts';
+import { serverList } from '../../diagnose/report/text-running.ts';
+import { startSurvey } from '../../diagnose/survey/index.ts';
+import { type LocalServer, offeredServers } from '../../diagnose/targets/offers.ts';
 import { runningStacks } from '../../stack/render/running.ts';
 import type { World } from '../command.ts';
+import { reportOfFailure } from '../failure.ts';
 import { lineWithTarget } from '../with-target.ts';
 import { requireLogin } from './guessed-login.ts';
+import { appLines, otherApps } from './other-apps.ts';
 import { type TypedCall, targetNames, withoutStackOptions } from './without-stack.ts';
 
 /** The commands that may take this machine's Redis, with the options that keep them from writing. */
@@ -21,6 +23,7 @@ const readers: Record<string, string[]> = { diagnose: ['--no-write'], top: [], k
 /** With one of these, the person means another Redis. */
 const elsewhere = ['context', 'namespace', 'env', 'service', 'container', 'facts', 'cloud'];
 const maxShown = 5;
+const surveyMs = 10_000;
 
 /**
  * For a command that found no Redis. Returns the call for this machine's, if a person at a terminal takes it. Otherwise
@@ -39,16 +42,15 @@ export async function withoutTarget(
     elsewhere.some((name) => String(options[name] ?? '') !== '') || options.dir !== command.options.dir?.default;
   if (meansOther || lineFor('any') === null) throw failure;
   if (isOfStack && (await targetNames({ ...world, folder })).length > 0) throw failure;
-  const { servers, projects, singles } = await find(folder, world);
+  const survey = startSurvey({ project: folder, environment: world.environment, budgetMs: surveyMs }, world.signal);
+  const engines = (await survey.engines).engines.filter(({ address }) => address.socketPath !== undefined);
+  const stacks = await runningStacks(folder, engines, signalWithin(3000, world.signal));
+  const servers = stacks.length > 0 ? stacks : offeredServers(await survey.servers(), folder);
   const [first] = servers;
   // An app has the address and the password that matter, so it comes before the bare server.
   const isPlainDiagnosis = command.name === 'diagnose' && options.project === undefined;
-  const apps = (isPlainDiagnosis ? [...appUnits(), ...projects, ...unitsWithClient()] : []).filter(
-    (app, at, all) => resolve(app.folder) !== folder && all.findIndex(({ name }) => name === app.name) === at,
-  );
-  const [app] = apps;
-  const containers = isPlainDiagnosis ? singles : [];
-  const [container] = containers;
+  const found = isPlainDiagnosis ? await otherApps(folder, stacks.length > 0 ? [] : engines, world.signal) : null;
+  const [app, container] = [found?.apps[0], found?.containers[0]];
   const closed = appUnits().find((each) => each.isClosed && resolve(each.folder) === folder);
   if (closed)
     throw Object.assign(failure, {
@@ -79,20 +81,13 @@ export async function withoutTarget(
       `  ${passwordFrom(server, world)}${lineFor(clean(server.url))}`,
     ]);
   if (servers.length > maxShown) lines.push(`  … and ${servers.length - maxShown} more`);
-  const ofApps = apps
-    .slice(0, maxShown)
-    .flatMap((each) => [
-      `${clean(each.name)} uses Redis. If you mean that app:`,
-      `  cd ${quoted(clean(each.folder))} && rediscue diagnose`,
-    ]);
-  const ofContainers = containers
-    .slice(0, maxShown)
-    .flatMap((name) => [
-      `The container ${clean(name)} uses Redis. If you mean that app:`,
-      `  rediscue diagnose --container ${quoted(clean(name))}`,
-    ]);
+  const report = reportOfFailure(failure);
+  const listed = report && options.verbose ? serverList(report, world.stderr.width) : [];
+  if (listed.length > 0) lines.push('Servers on this machine:', ...listed);
   const ofCluster = isPlainDiagnosis ? await clusterLines(world) : [];
-  throw Object.assign(failure, { hint: [failure.hint, ...ofApps, ...ofContainers, ...lines, ...ofCluster].join('\n') });
+  throw Object.assign(failure, {
+    hint: [failure.hint, ...(found ? appLines(found) : []), ...lines, ...ofCluster].join('\n'),
+  });
 }
 
 async function clusterLines({ environment }: World): Promise<string[]> {
@@ -106,17 +101,3 @@ async function clusterLines({ environment }: World): Promise<string[]> {
 
 const passwordFrom = ({ passwordFile }: LocalServer, { folder }: World): string =>
   passwordFile === undefined ? '' : `REDIS_PASSWORD=$(cat ${quoted(relative(folder, passwordFile))}) `;
-
-async function find(
-  folder: string,
-  { environment, signal }: World,
-): Promise<{ servers: LocalServer[]; projects: { name: string; folder: string }[]; singles: string[] }> {
-  const { engines } = await openEngines(environment, 1500, signal);
-  const here = engines.filter(({ address }) => address.socketPath !== undefined);
-  const stacks = await runningStacks(folder, here, signalWithin(3000, signal));
-  if (stacks.length > 0) return { servers: stacks, projects: [], singles: [] };
-  const servers = await localServers(here, folder, signal);
-  const inTime = signalWithin(1500, signal);
-  const [projects, singles] = await Promise.all([composeApps(here, inTime), singleApps(here, inTime)]);
-  return { servers, projects, singles };
-}

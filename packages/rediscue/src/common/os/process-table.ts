@@ -49,13 +49,15 @@ export async function tableFromPs(): Promise<ProcessRow[] | null> {
 }
 
 /** The command line of each process. */
-export const commandsFromPs = async (): Promise<string[]> => (await ps('-ww -o args=')).split('\n');
+export async function commandsFromPs(): Promise<{ pid: number; command: string }[]> {
+  const rows = (await ps('-ww -o pid= -o args=')).matchAll(/^ *(\d+) +(.*)$/gm);
+  return [...rows].map(([, pid, command = '']) => ({ pid: Number(pid), command: command.trim() }));
+}
 
 /** The words of one process's command line. Without /proc, an argument with spaces is several words. */
 export async function commandOf(pid: number): Promise<string[]> {
   if (hasProc()) return argumentsOf(pid);
-  const rows = (await ps('-ww -o pid= -o args=')).split('\n').map((line) => line.trim().split(/\s+/));
-  return rows.find(([first]) => first === String(pid))?.slice(1) ?? [];
+  return (await commandsFromPs()).find((each) => each.pid === pid)?.command.split(/\s+/) ?? [];
 }
 
 /** Whether a process was started with this `NAME=value`. Only Linux says. */

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { HarmKind } from '../../facts/harm.ts';
 import { FilePlace } from '../../facts/shared.ts';
+import { SurveyFact } from '../../facts/survey.ts';
 import { needs } from '../fixes/needs.ts';
 
 /**
@@ -237,6 +238,9 @@ export const Report = z
     look: z.enum(['live', 'files']).meta({ description: 'files: only files were read, as `rediscue audit` does.' }),
     budgetMs: z.number().nonnegative().meta({ description: 'Milliseconds; 0 where nothing was contacted.' }),
     targets: z.array(ReportTarget),
+    running: SurveyFact.optional().meta({
+      description: 'What runs on this machine. Only from the command line, and not for a typed URL of another machine.',
+    }),
     rootCauses: z.array(RootCause).meta({
       description:
         'Every finding of severity warning or above that no other finding explains, the worst first. Within one ' +
@@ -267,7 +271,7 @@ export const ErrorDocument = z
       exit: z.int().meta({ description: 'The exit status. 2: wrong usage. 3: could not run. 130: interrupted.' }),
     }),
     report: Report.optional().meta({
-      description: 'With exit status 3 of `diagnose`, if no target could be checked: what was found in files.',
+      description: 'If `diagnose` found no target, or could check none: what it found in files and on this machine.',
     }),
   })
   .meta({ title: 'rediscue error', description: 'The error of a command that failed.' });

@@ -17,6 +17,7 @@ import { details } from './text-details.ts';
 import { allUnchecked, allWarnings, fullCause } from './text-full.ts';
 import { harmText, notableHarm } from './text-harm.ts';
 import { health } from './text-health.ts';
+import { foundServers, serverList } from './text-running.ts';
 import { uncheckedSentences } from './text-unchecked.ts';
 import { observedIn, watchedApp } from './text-watched.ts';
 import { urgencyOf } from './urgency.ts';
@@ -40,6 +41,7 @@ export const renderText: Render = (report, given) => {
   const paint = painter(options);
   const head = [
     verdict(report, options, paint),
+    foundServers(report, options),
     stoppedContainers(report, options),
     watchedApp(report, options),
     loggedError(report, options),
@@ -186,6 +188,7 @@ function full(report: Report, options: RenderOptions, paint: Paint): string[][] 
   const lesser = report.rootCauses.filter((root) => !isSerious(root));
   const [first] = report.rootCauses;
   const isFixable = report.rootCauses.some(({ remedies }) => remedies.some(({ edits = [] }) => edits.length > 0));
+  const servers = serverList(report, options.width);
   const hints = [
     ...(first ? [`  About a code: rediscue explain ${first.code}`] : []),
     ...(isFixable && options.canFix !== false
@@ -198,6 +201,7 @@ function full(report: Report, options: RenderOptions, paint: Paint): string[][] 
     harmText(report.harm ?? [], options.width),
     allWarnings(report, lesser, options, paint),
     appNotSeen(report, options),
+    servers.length > 0 ? [paint('bold', 'Servers on this machine'), ...servers] : [],
     allUnchecked(report, options, paint),
     ...details(report, options, paint),
     hints.map((line) => paint('dim', line)),

@@ -7,6 +7,7 @@ import { isSwitchedOff } from './declared-at.ts';
 import { itemsOf } from './same-cause.ts';
 import { byFix } from './same-fix.ts';
 import { isOfAppContainer } from './text-container.ts';
+import { isOnlySurveyed } from './text-running.ts';
 import { observedIn } from './text-watched.ts';
 
 /** The first line of a report, in the words of a colleague. */
@@ -178,6 +179,8 @@ function ofTargets(report: Report): string {
       const critical = findings.filter(({ severity }) => severity === 'critical');
       if (fatal.length > 0 && critical.length > 0 && critical.every(leavesRedisUsable))
         return critical.every(isExposure) ? 'Your Redis has a critical security problem' : 'Your data is at risk';
+      if (isOnlySurveyed(report) && report.app !== 'fails')
+        return `Apps can't ${lostBy(fatal)} ${count === 1 ? 'this Redis' : 'all of these Redis servers'}`;
       const hurt = new Set(fatal.flatMap((root) => targetsHurtBy(report, root)));
       // The setting that a client misses is a target too, but the app doesn't use it beside the wrong one.
       const isMissed = fatal.some(({ code }) => code === 'app/wrong-variable');

@@ -94,6 +94,10 @@ export interface DeclaredServer {
   project: ProjectOrigin | null;
   /** The image that its service names, and doesn't build. */
   image?: string | null;
+  /** It shares the container with its app, and is reached as that app does. */
+  isOnLoopback?: true;
+  /** We have found its password ourselves. A tunnel may hold its published port, so that isn't used. */
+  avoidsPublished?: true;
   /** Networks of the application, as the engine names them. */
   networks: readonly string[];
 }

@@ -9,7 +9,7 @@ import { diagnose, NoTarget } from '../../diagnose/index.ts';
 import type { Judgement } from '../../diagnose/judge.ts';
 import type { DiagnoseRequest } from '../../diagnose/request.ts';
 import { isPublishedTwin } from '../../diagnose/target-containers.ts';
-import { targetsOf } from '../../diagnose/targets.ts';
+import { type ChosenTargets, targetsOf } from '../../diagnose/targets.ts';
 import { type SettingsOfServers, withSettings } from '../../diagnose/with-settings.ts';
 import type { Facts } from '../../facts/index.ts';
 import { comparable, type Target } from '../../redis/target/index.ts';
@@ -66,11 +66,16 @@ export async function survey(
 }
 
 /** The same from the facts of a diagnosis that is done. */
-export async function surveyOf(facts: Facts, request: DiagnoseRequest, signal: AbortSignal): Promise<ProjectSurvey> {
+export async function surveyOf(
+  facts: Facts,
+  request: DiagnoseRequest,
+  signal: AbortSignal,
+  chosen?: ChosenTargets,
+): Promise<ProjectSurvey> {
   // A part of its own: most commands that can change something never judge, and all causes take long to load.
   const { judgementOn } = await import('../../diagnose/verdict.ts');
   const { project, roots } = judgementOn(facts);
-  const { targets: found, model } = await targetsOf(request, null, signal);
+  const { targets: found, model } = chosen ?? (await targetsOf(request, null, signal));
   // The diagnosis drops a guessed server that refuses our login.
   const dropped = (model?.targets ?? []).filter(
     ({ isBesideApp, target }) => isBesideApp && !project.targets.some(({ name }) => name === target.fact.name),

@@ -11,7 +11,8 @@ import { containersIn } from '../../diagnose/report/text-container.ts';
 import { isAppUnknown } from '../../diagnose/report/verdict-line.ts';
 import type { DiagnoseRequest } from '../../diagnose/request.ts';
 import type { AppRun } from '../../diagnose/watched-app.ts';
-import type { Facts } from '../../facts/index.ts';
+import { diagnoseWithSurvey, type SurveyedDiagnosis } from '../../diagnose/with-survey.ts';
+import type { NotChecked } from '../../facts/index.ts';
 import { offered } from '../fix/offered.ts';
 import { withCheckedOffers } from '../offers/index.ts';
 import { type DiagnoseOptions, requestOf } from './request.ts';
@@ -23,10 +24,7 @@ export interface CheckOptions extends DiagnoseOptions, Pick<Progress, 'progress'
   running?: { pid: string | undefined };
 }
 
-export interface Checked {
-  report: Report;
-  facts: Facts;
-}
+export type Checked = SurveyedDiagnosis;
 
 export interface Diagnosis {
   report: Report;
@@ -34,6 +32,8 @@ export interface Diagnosis {
   project: string;
   /** Why nothing could be checked; null if something was. The report then only has what the files say. */
   failure: RediscueError | null;
+  /** The project has no Redis, and the report is about the other servers of this machine. */
+  isOfMachine?: true;
   /** Checks again after a fix. Absent if a changed file doesn't reach the app. */
   again?: () => Promise<Report>;
 }
@@ -58,8 +58,14 @@ export async function diagnoseProject(options: DiagnoseOptions, context: Context
 export async function diagnoseServers(options: CheckOptions, context: Context & Progress): Promise<Diagnosis> {
   const request = await withRunningApps(options, context);
   const checked = await checkTargets(request, options, context);
-  const again = async () => withCheckedOffers(await diagnose(request, context.signal), request, context);
-  return { ...(await diagnosisOf(checked, request, options, context)), again };
+  const again = async () => withCheckedOffers(await check(request, context.signal), request, context);
+  const diagnosis = await diagnosisOf(checked, request, options, context);
+  if (checked.missing === undefined) return { ...diagnosis, again };
+  const { error, isInProject, closed } = checked.missing;
+  const isBroken = ['down', 'degraded'].includes(diagnosis.report.status);
+  // A stranger's healthy Redis must not turn a script green, nor a broken one turn a project red.
+  const failure = isBroken && !isInProject ? null : noTargetError(error, request, context, closed);
+  return { ...diagnosis, failure, isOfMachine: true };
 }
 
 async function withRunningApps(options: CheckOptions, context: Context): Promise<DiagnoseRequest> {
@@ -118,13 +124,26 @@ export async function checkTargets(
 
 /** Throws `diagnose/no-target`, after a note on what wasn't checked. */
 export function diagnoseTargets(request: DiagnoseRequest, context: Context & Progress): Promise<Checked> {
-  return diagnose(request, context.signal).catch((thrown: unknown) => {
-    if (!(thrown instanceof NoTarget)) throw thrown;
-    for (const { what, why } of thrown.notChecked.slice(0, 3)) context.note?.(`Not checked: ${what}: ${why}\n`);
-    const unused = thrown.unused && { by: thrown.unused.name, file: thrown.unused.place.file, ...thrown.unused.data };
-    const hasClosedFiles = !isRoot() && thrown.notChecked.some(({ why }) => why.includes('EACCES'));
-    throw errors.noTarget({ startCommand: startCommandIn(request.project), unused, hasClosedFiles }, { cause: thrown });
+  return check(request, context.signal).catch((thrown: unknown) => {
+    throw thrown instanceof NoTarget ? noTargetError(thrown, request, context) : thrown;
   });
+}
+
+const check = (request: DiagnoseRequest, signal: AbortSignal): Promise<Checked> =>
+  (request.findsRunningApps || request.findsServices) && !request.facts
+    ? diagnoseWithSurvey(request, signal)
+    : diagnose(request, signal);
+
+function noTargetError(
+  cause: NoTarget,
+  { project }: DiagnoseRequest,
+  { note }: Progress,
+  closed: readonly NotChecked[] = [],
+): RediscueError {
+  for (const { what, why } of [...cause.notChecked.slice(0, 3), ...closed]) note?.(`Not checked: ${what}: ${why}\n`);
+  const unused = cause.unused && { by: cause.unused.name, file: cause.unused.place.file, ...cause.unused.data };
+  const hasClosedFiles = !isRoot() && cause.notChecked.some(({ why }) => why.includes('EACCES'));
+  return errors.noTarget({ startCommand: startCommandIn(project), unused, hasClosedFiles }, { cause });
 }
 
 /** The last step of every diagnosis. It saves the facts. */

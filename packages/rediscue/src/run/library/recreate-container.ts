@@ -64,6 +64,11 @@ export const recreateContainer = defineRunbook({
     const at = oneServer(situation, given.server, 'recreate-container');
     const stopped = runningContainer(at) ? undefined : stoppedUnpublished(at, declaredStart(at));
     const container = outdated(at) ?? shutContainer(at) ?? unappliedPort(at)?.container ?? stopped ?? containerOf(at);
+    if (container.hasApp)
+      throw runErrors.notPossible({
+        why: `your app runs in ${container.name} too, and a new container would lose the app's own files`,
+        instead: 'Back up Redis, and create the container again in your own way: rediscue backup create',
+      });
     const engine = await engineFor(container, situation);
     const { edits = [], notes = [], planned } = await mounting(at, container, engine, situation);
     notes.push(...(await imageNotes(container, situation)));

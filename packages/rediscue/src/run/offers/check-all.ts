@@ -3,6 +3,7 @@ import type { Context } from '../../common/context.ts';
 import type { Report, RootCause } from '../../diagnose/report/contract.ts';
 import { firstFix } from '../../diagnose/report/same-cause.ts';
 import type { DiagnoseRequest } from '../../diagnose/request.ts';
+import type { ChosenTargets } from '../../diagnose/targets.ts';
 import type { Facts } from '../../facts/index.ts';
 import { surveyOf } from '../commands/survey.ts';
 import { withAnswers } from './answers.ts';
@@ -16,6 +17,7 @@ export async function checkAll(
   facts: Facts,
   request: DiagnoseRequest,
   { environment, onInterrupt, signal: interrupt }: Context,
+  chosen?: ChosenTargets,
 ): Promise<Report> {
   const over = new AbortController();
   const signal = AbortSignal.any([interrupt, over.signal]);
@@ -25,7 +27,7 @@ export async function checkAll(
     .toSorted((one, other) => Number(other.isFirst) - Number(one.isFirst));
   const checked = new Map<ReportedFix, ReportedFix>();
   const check = async (): Promise<void> => {
-    const surveyed = await surveyOf(facts, request, signal);
+    const surveyed = await surveyOf(facts, request, signal, chosen);
     for (const { root, fix } of offers) {
       signal.throwIfAborted();
       checked.set(fix, await checkOffer(fix, root, surveyed, context));

@@ -1,7 +1,7 @@
 import type { Context } from '../../common/context.ts';
 import type { Report } from '../../diagnose/report/contract.ts';
 import type { DiagnoseRequest } from '../../diagnose/request.ts';
-import type { Facts } from '../../facts/index.ts';
+import type { SurveyedDiagnosis } from '../../diagnose/with-survey.ts';
 import { withAnswers } from './answers.ts';
 import { withUnfinishedRun } from './unfinished.ts';
 
@@ -14,7 +14,7 @@ const reservedMs = 1000;
 
 /** The report, with what the plan of each of its runbooks says. A healthy one loads no code for that. */
 export async function withCheckedOffers(
-  { report, facts }: { report: Report; facts: Facts },
+  { report, facts, chosen }: SurveyedDiagnosis,
   request: DiagnoseRequest,
   context: Context,
 ): Promise<Report> {
@@ -26,7 +26,13 @@ export async function withCheckedOffers(
   if (!isIll || request.facts || request.kubernetes) return report;
   const checked =
     hasOffer && withinMs > 0
-      ? await (await import('./check-all.ts')).checkAll(report, facts, { ...request, budgetMs: withinMs }, context)
+      ? await (await import('./check-all.ts')).checkAll(
+          report,
+          facts,
+          { ...request, budgetMs: withinMs },
+          context,
+          chosen,
+        )
       : withAnswers(report, new Map());
   return withUnfinishedRun(checked);
 }

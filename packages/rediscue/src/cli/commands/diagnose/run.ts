@@ -7,7 +7,7 @@ import {
 } from '../../../run/diagnose/diagnose-project.ts';
 import { readHistory } from '../../callbacks.ts';
 import type { Outcome, World } from '../../command.ts';
-import { failureJson, failureText } from '../../failure.ts';
+import { failureJson, failureText, withReport } from '../../failure.ts';
 import { repeatedCall } from '../../repeated-call.ts';
 import { fixAndShow, formatOf, showReport } from '../../show-report.ts';
 import { appCommand } from './app-command.ts';
@@ -19,14 +19,18 @@ import { appControls, startText } from './watch-app.ts';
 export async function runDiagnose(given: DiagnoseCall, world: World): Promise<Outcome> {
   const isJson = formatOf(given.options) === 'json';
   const { diagnosis, call, command, isContainer } = await check(given, world);
-  const { report, project, failure, again } = diagnosis;
+  const { report, project, failure, again, isOfMachine } = diagnosis;
+  // On a terminal, the person is then asked which Redis they mean.
+  if (isOfMachine && failure && !['down', 'degraded'].includes(report.status)) throw withReport(failure, report);
   const { observedIn } = await import('../../../diagnose/report/text-watched.ts');
   const repeated = repeatedCall('diagnose', call, command, observedIn(report)?.run.command);
-  const options = { ...call.options, again: repeated, folder: project, canFix: !isContainer };
+  const options = { ...call.options, again: repeated, folder: project, canFix: !isContainer && !isOfMachine };
   const notes = options['save-facts'] === undefined ? [] : [`Facts saved in ${options['save-facts']}`];
   const { manual } = await import('../../../diagnose/verdict.ts');
   if (options.fix && again && failure === null) return fixAndShow({ report, project, again }, options, world, manual);
   const shown = await showReport(report, options, world, manual, notes);
+  if (isOfMachine)
+    shown.stderr = (shown.stderr ?? '') + (await (await import('../../any-redis/index.ts')).appsText(project, world));
   if (failure === null) return shown;
   // The report itself says why an app wasn't seen, and what is unclear in a log.
   const isOfLog = options.log !== undefined && report.targets.length === 0;

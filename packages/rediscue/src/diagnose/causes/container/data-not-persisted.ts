@@ -112,6 +112,7 @@ export default defineCause({
             unread && fix(`To move the keys to a named volume, run Rediscue in ${unread.folder}, without a URL`),
             container.pod === null &&
               !unread &&
+              !container.hasApp &&
               fix('Move the keys to a named volume. That restarts Redis', [], { runbook: 'recreate-container' }),
             fix(
               `Back up the data, mount a named volume at ${folder} in ${container.service ?? container.name}, and ` +

@@ -251,6 +251,7 @@ export function declaredStart(at: EndpointView): ProgramView | null {
 /** A server answers, but it isn't the service that the project declares for its port. */
 export function isOtherServer(at: EndpointView, service: ProgramView): boolean {
   if (isForwarded(at)) return true;
+  if (at.get('containers')?.containers.some((each) => each.isBypassed && each.service === service.name)) return true;
   if (service.runs !== 'container' || !answersRedis(at) || runningContainer(at) || service.activeContainers)
     return false;
   const [holder, containers] = [at.get('process'), at.get('containers')?.containers];

@@ -157,6 +157,7 @@ import networkProtectedMode from '../network/protected-mode.ts';
 import networkResolverUnreachable from '../network/resolver-unreachable.ts';
 import networkSlowPath from '../network/slow-path.ts';
 import networkSubscriberDropped from '../network/subscriber-dropped.ts';
+import networkTwoServers from '../network/two-servers.ts';
 import networkUnreachable from '../network/unreachable.ts';
 import persistenceDataMissing from '../persistence/data-missing.ts';
 import persistenceDirectoryChanged from '../persistence/directory-changed.ts';
@@ -283,6 +284,7 @@ export const causes: readonly Cause[] = [
   networkNotRedis as Cause<Scope>,
   networkDeadForwarder as Cause<Scope>,
   networkPortTaken as Cause<Scope>,
+  networkTwoServers as Cause<Scope>,
   networkConnectionLimit as Cause<Scope>,
   networkConnectionLeak as Cause<Scope>,
   networkConnectionChurn as Cause<Scope>,

@@ -141,9 +141,11 @@ function refusedAtGateway(at: EndpointView): CauseFinding | null {
   };
 }
 
-function serveOutside(at: EndpointView, { name }: Container): Action {
+function serveOutside(at: EndpointView, { name, command }: Container): Action {
   const service = declaredStart(at);
   if (service?.createdIn && bindsLoopback(service)) return openService(at.target, service, service.setting('bind'));
+  if (!command.includes('--bind'))
+    return fix(`In the configuration of ${name}, set a password and \`bind 0.0.0.0\`. Then restart it`);
   const title = (of: string) => `Remove \`--bind 127.0.0.1\` from the command of ${of}, and create the container again`;
   const action = changeStart(at, title(declaredStart(at)?.name ?? name), ({ command }) => command?.place);
   return { ...(action ?? fix(title(name))), runbook: 'recreate-container' };
@@ -208,16 +210,19 @@ export default defineCause({
       .flatMap((target) => target.endpoints)
       .find((other) => other !== at && isOwnMachine(hostOf(other)) && portOf(other) === portOf(at))
       ?.config('bind');
+    const container = containersOf(at).find(({ networks }) =>
+      networks.some(({ address }) => tried.some((attempt) => attempt.address === address)),
+    );
     return {
       ...hurt(at, 'critical'),
       summary:
-        `The server on port ${portOf(at)} listens only on ` +
+        `The server ${container ? `in the container ${container.name}` : `on port ${portOf(at)}`} listens only on ` +
         `${onPort.map((listener) => listener.address).join(' and ')}${bind ? ` (bind ${bind})` : ''}, but the ` +
         `application connects to ${tried.map((attempt) => attempt.address).join(', ')}.`,
       why: 'the server listens on loopback only',
       evidence: ['listeners', 'connect'],
       where: directive?.place,
-      remedies: listenOn(at, tried[0]?.address ?? ''),
+      remedies: container ? serveOutside(at, container) : listenOn(at, tried[0]?.address ?? ''),
     };
   },
   inFiles: inConnections(({ target, consumer, program, server, link }, project) => {

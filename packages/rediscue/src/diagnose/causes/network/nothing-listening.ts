@@ -4,10 +4,20 @@ import { answered, unconnected } from '../example-parts.ts';
 import { type Action, brewServices, fix, promotingFirst, run, start } from '../fixes/index.ts';
 import { managerOf } from '../fixes/manager.ts';
 import { lastingStart } from '../fixes/start.ts';
-import { connectFailure, hostOf, hurt, isBetweenRuns, isNamedOnlyByReplica, portOf, seenFrom } from '../live/index.ts';
+import {
+  connectFailure,
+  hostOf,
+  hurt,
+  isBetweenRuns,
+  isNamedOnlyByReplica,
+  portOf,
+  seenFrom,
+  serverContainer,
+} from '../live/index.ts';
 import { learnedFrom, primaryAt, replicaAt } from '../topology-examples.ts';
 import { hiddenSocket } from './hidden-socket.ts';
 import { didYouMean } from './other-ports.ts';
+import { addService, hasRunningContainer, useOwnServer } from './own-server.ts';
 
 /** The application asks Sentinels for the primary: no other Redis could answer in their place. */
 const isOfSentinel = (at: EndpointView): boolean =>
@@ -23,11 +33,20 @@ function startServer(at: EndpointView, isHere: boolean): Action[] {
   const { kind, state, name } = managerOf(at);
   if (kind === 'unit' && state === 'running')
     return [fix(`Use the \`port\` or \`unixsocket\` in the configuration of ${name}, which is running`)];
+  // A package that is only installed would be a second Redis, without the data.
+  const own =
+    isHere && hasRunningContainer(at) && !at.get('unit')?.isEnabled && !serverContainer(at) && useOwnServer(at);
+  if (own) return promotingFirst(at, [own]);
   return isHere && start(at).length > 0 ? [lastingStart(at)] : promotingFirst(at, startUnknown(at, isHere));
 }
 
 function startUnknown(at: EndpointView, isHere: boolean): Action[] {
   if (!isHere) return [fix(`Start the server on ${hostOf(at)}, or correct the address`)];
+  const own = useOwnServer(at);
+  return own ? [own] : [...addService(at), ...startByHand(at)];
+}
+
+function startByHand(at: EndpointView): Action[] {
   const port = portOf(at);
   // One with a password needs a file that holds it.
   if (port === null || at.target.declared?.tls || at.target.declared?.password.set)

@@ -1,5 +1,6 @@
 import type { ConsumerFact, ProgramFact } from '../../../facts/index.ts';
 import type { Target } from '../../../redis/target/index.ts';
+import type { DeclaredServer } from '../../../redis/target/types.ts';
 import type { DanglingReference, DeclaredObject, Program, ReadingProblem } from '../reading.ts';
 
 /** A target with all applications that use it, and the declared server behind it. */
@@ -24,6 +25,8 @@ export interface DeclaredTarget {
   serverPassword?: string | undefined;
   /** Nothing shows that an app uses it. It only runs in the same project. */
   isBesideApp?: true;
+  /** The container in which the survey has found its server. */
+  surveyed?: DeclaredServer;
   /** The container that uses it, where no file says so. */
   container?: { id: string; name: string; networks: string[] };
 }

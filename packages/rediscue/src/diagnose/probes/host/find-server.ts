@@ -26,8 +26,11 @@ export function byListener(
     );
     return server ? { pid: server.pid, tiedBy: 'listener' } : null;
   }
-  const inodes =
-    endpoint.path === null ? machine.listeners.filter(isReached).map(({ inode }) => inode) : unixInodes(endpoint.path);
+  // A socket for one address wins over one for all.
+  const reached = machine.listeners
+    .filter(isReached)
+    .toSorted((a, b) => Number(isEveryAddress(a.address)) - Number(isEveryAddress(b.address)));
+  const inodes = endpoint.path === null ? reached.map(({ inode }) => inode) : unixInodes(endpoint.path);
   for (const inode of inodes) {
     const pid = machine.ownerOf(inode);
     if (pid !== null) return { pid, tiedBy: 'listener' };

@@ -56,7 +56,9 @@ export const probeHost: HostProbe = async (endpoint, target, reached, context) =
   if (!hasProc()) return here ? await probeWithoutProc(endpoint, target, reached, context, answersMs) : undefined;
   if (endpoint.path !== null) recordSocket(endpoint.path, endpoint.subject, target, context);
   const machine = state.machine();
-  let tied = byListener(machine, endpoint, addresses, here);
+  // Each address of a name may have its own server.
+  const used = reached.speaks !== 'nothing' && reached.remoteAddress;
+  let tied = (used && byListener(machine, endpoint, [used], here)) || byListener(machine, endpoint, addresses, here);
   const isServer = machine.servers.some(({ pid }) => pid === tied?.pid);
   // Another process may forward the port. The server itself says which process it is.
   if (!isServer && reached.connection && machine.servers.length > 0) {

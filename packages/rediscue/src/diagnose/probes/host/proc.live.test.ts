@@ -28,7 +28,7 @@ test('listening sockets alone', () => {
   const text = `  sl  local_address rem_address   st tx_queue rx_queue tr tm->when retrnsmt   uid  timeout inode
    0: 0100007F:18EB 00000000:0000 0A 00000000:00000000 00:00000000 00000000   112        0 21391 1 0000000000000000 100 0 0 10 0
    1: 0100007F:18EB 0100007F:C001 01 00000000:00000000 00:00000000 00000000   112        0 21392 1 0000000000000000 20 4 0 10 -1`;
-  expect(parseListeners(text)).toEqual([{ address: '127.0.0.1', port: 6379, inode: 21391 }]);
+  expect(parseListeners(text)).toEqual([{ address: '127.0.0.1', port: 6379, inode: 21391, uid: 112 }]);
   expect(parseListeners('')).toEqual([]);
 });
 

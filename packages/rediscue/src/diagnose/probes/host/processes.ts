@@ -1,6 +1,7 @@
+import { statSync } from 'node:fs';
 import { argumentsOf, linkOf, processIds, procPath, readProc, statOf, statusOf } from '../../../common/os/proc.ts';
 import { readServerArguments } from './arguments.ts';
-import { isServerProcess } from './process-fact.ts';
+import { containerOf, isServerProcess } from './process-fact.ts';
 import { type Listener, listenersOf, socketsOf } from './sockets.ts';
 
 /** A server process and its listening sockets. */
@@ -26,6 +27,20 @@ export interface Machine {
   ownerOf(inode: number): number | null;
 }
 
+/**
+ * A name for the network of another user's container, if that isn't ours. Each network has its own table of sockets,
+ * which every user may see.
+ */
+function closedNetworkOf(pid: number): string | null {
+  if (containerOf(pid) === null) return null;
+  try {
+    const [own, other] = (['self', pid] as const).map((each) => statSync(procPath(each, 'net/tcp')).ino);
+    return own === other ? null : String(other);
+  } catch {
+    return null;
+  }
+}
+
 /** `searchMs`: time limit for finding the process that has a socket, when that is no server. */
 export function readMachine(searchMs: number): Machine {
   const ids = processIds();
@@ -49,22 +64,26 @@ export function readMachine(searchMs: number): Machine {
     if (!isServerProcess(name, linkOf(procPath(pid, 'exe')), words)) continue;
     const stat = statOf(pid);
     if (!stat || stat.state === 'Z' || stat.state === 'X') continue;
-    const there = linkOf(procPath(pid, 'ns/net'));
+    const there = linkOf(procPath(pid, 'ns/net')) ?? closedNetworkOf(pid);
     const isElsewhere = here !== null && there !== null && here !== there;
     const sockets = socketsOf(pid);
     for (const inode of sockets ?? []) owners.set(inode, pid);
     // Sockets of other users are not visible, but the title that a server sets has its port.
     const titled = sockets === null ? readServerArguments(words).title?.port : undefined;
+    const status = statusOf(pid);
     const server = {
       pid,
       name: stat.name,
       startedAtMs: stat.startedAtMs,
-      innerPid: statusOf(pid)?.innerPid ?? null,
+      innerPid: status?.innerPid ?? null,
       isElsewhere,
       get listeners() {
-        return listenersIn(isElsewhere ? there : here, pid).filter((listener) =>
-          sockets === null ? listener.port === titled : sockets.has(listener.inode),
-        );
+        const all = listenersIn(isElsewhere ? there : here, pid);
+        if (sockets !== null) return all.filter(({ inode }) => sockets.has(inode));
+        // Another program may have that port on another address.
+        const onPort = all.filter(({ port }) => port === titled);
+        const own = onPort.filter(({ uid }) => uid === status?.uid);
+        return own.length > 0 ? own : onPort;
       },
     };
     if (!isElsewhere) for (const { inode } of server.listeners) owners.set(inode, pid);

@@ -7,6 +7,8 @@ export interface Listener {
   address: string;
   port: number;
   inode: number;
+  /** The user who opened it. */
+  uid: number;
 }
 
 const listening = '0A';
@@ -47,7 +49,12 @@ export function parseListeners(text: string): Listener[] {
     const fields = line.trim().split(/\s+/);
     const [address, port] = fields[1]?.split(':') ?? [];
     if (fields[3] !== listening || !address || !port) continue;
-    found.push({ address: parseAddress(address), port: Number.parseInt(port, 16), inode: Number(fields[9]) });
+    found.push({
+      address: parseAddress(address),
+      port: Number.parseInt(port, 16),
+      inode: Number(fields[9]),
+      uid: Number(fields[7]),
+    });
   }
   return found;
 }

@@ -36,7 +36,8 @@ export interface Socket {
 
 /** Reads processes, and never signals or traces one. Null means that the system doesn't show it. */
 export interface System {
-  folders(): Promise<{ pid: number; name: string; folder: string }[] | null>;
+  /** Of all processes, or only of these. */
+  folders(pids?: readonly number[]): Promise<{ pid: number; name: string; folder: string }[] | null>;
   processes(pids: readonly number[]): Promise<Process[] | null>;
   /** The Redis variables that it was started with. */
   variables(process: Process): Promise<Record<string, string> | null>;
@@ -60,8 +61,8 @@ function hexAddress(text: string): Address {
 const [established, connecting, listening] = ['01', '02', '0A'];
 
 const byProc: System = {
-  folders: async () =>
-    processIds().flatMap((pid) => {
+  folders: async (pids = processIds()) =>
+    pids.flatMap((pid) => {
       const folder = linkOf(procPath(pid, 'cwd'));
       return folder === null ? [] : { pid, folder, name: readProc(procPath(pid, 'comm'))?.trimEnd() ?? '' };
     }),
@@ -109,8 +110,8 @@ export function byTools(signal: AbortSignal): System {
     });
   const lsof = (...words: string[]) => output('lsof', '-w', '-n', '-P', '-F', 'pcn', ...words);
   return {
-    async folders() {
-      const text = await lsof('-d', 'cwd');
+    async folders(pids) {
+      const text = await lsof(...(pids ? ['-a', '-p', pids.join()] : []), '-d', 'cwd');
       return text ? parseLsof(text) : null;
     },
     async processes(pids) {

@@ -20,8 +20,12 @@ export const namesOf = ({ entry, knownAs }: InspectedContainer): string[] => [
  */
 export function isMeant(container: InspectedContainer, host: string, declared: DeclaredServer): boolean {
   if (declared.project !== null) return isFrom(container.origin, declared.project);
+  const known = declared.isOnLoopback ? container.entry.name : host;
   return container.knownAs.some(
-    ({ network, names }) => declared.networks.includes(network) && names.includes(host.toLowerCase()),
+    ({ network, names }) =>
+      declared.networks.includes(network) &&
+      names.includes(known.toLowerCase()) &&
+      (!declared.isOnLoopback || declared.names.includes(known)),
   );
 }
 

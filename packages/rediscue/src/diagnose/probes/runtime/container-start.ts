@@ -71,6 +71,12 @@ function filesOf(inspected: InspectedContainer): { paths: string[]; lines: Direc
   return { paths, lines: lines.every((each) => each !== null) ? lines : null };
 }
 
+/** The lines of its start that this machine shows without the engine's help. They may hold secrets. */
+export const visibleLines = (inspected: InspectedContainer): Directive[] => [
+  ...(filesOf(inspected).lines ?? []),
+  ...commandOfContainer(inspected).directives,
+];
+
 const starter = /(^|\/)(tini|--|docker-entrypoint\.sh|(ba|da|a)?sh|-e?c|exec|(redis|valkey)-server)$/;
 
 function isPlain(inspected: InspectedContainer): boolean {

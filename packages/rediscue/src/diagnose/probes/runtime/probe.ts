@@ -3,7 +3,7 @@ import { readdir, stat } from 'node:fs/promises';
 import { networkInterfaces } from 'node:os';
 import { dirname } from 'node:path';
 import { signalWithin } from '../../../common/deadline.ts';
-import { isOwnMachine } from '../../../common/own-machine.ts';
+import { isOwnMachine, plainAddress } from '../../../common/own-machine.ts';
 import type { FactData } from '../../../facts/index.ts';
 import { type Endpoint, reachedPort, type Target } from '../../../redis/target/types.ts';
 import type { ProbeContext } from '../context.ts';
@@ -12,6 +12,7 @@ import { kernelRing } from '../host/kernel-kills.ts';
 import { endedOf } from '../host/log/ended.ts';
 import { type LogEvent, recognise, withoutLastStart } from '../host/log/recognise.ts';
 import { selectEvents } from '../host/log/select.ts';
+import { serverOfHost } from '../identity/host-server.ts';
 import type { HostProbe, ReachedServer } from '../interface.ts';
 import { haveImage } from './app-containers.ts';
 import { holdersOfName, isMeant, mayBelongTo, namesakesOf } from './container-names.ts';
@@ -24,7 +25,7 @@ import { neighboursOf } from './neighbours.ts';
 import { ownSettings } from './own-settings.ts';
 import { portHolder } from './port-holder.ts';
 import { sharedMounts } from './shared-mounts.ts';
-import { type EndpointView, looksLikeRedis, partOf, tiesOf } from './tie.ts';
+import { type EndpointView, isBypassed, looksLikeRedis, partOf, tiesOf } from './tie.ts';
 import { stopLossOf } from './wrapper.ts';
 
 type Entry = FactData<'containers'>['containers'][number];
@@ -58,6 +59,13 @@ export const probeRuntime: HostProbe = async (endpoint, target, reached, context
     if (failed) for (const { address, why } of closed) context.skip(`containers of the engine at ${address}`, why);
     if (engines.length === 0) return;
     const view = viewOf(endpoint, target, reached, context);
+    const isPublished = engines.some(({ listed }) =>
+      listed.some(({ hostPorts }) => hostPorts.includes(reachedPort(endpoint))),
+    );
+    if (isPublished && view.isHere && view.answers && reached.remoteAddress !== null) {
+      const address = plainAddress(reached.remoteAddress);
+      view.answered = { address, hostPid: await serverOfHost(address, reachedPort(endpoint), context, limit) };
+    }
     const byEngine = await Promise.all(engines.map((engine) => findContainers(engine, view, failed, limit)));
     if (limit.aborted) return late(context);
     // With a limit of its own, so that a slow answer doesn't cost the other facts.
@@ -232,6 +240,8 @@ async function findContainers(
         return {
           ...container.entry,
           ...(start && { start }),
+          ...(part === 'server' && view.endpoint.declaredServer?.isOnLoopback && { hasApp: true }),
+          ...(isBypassed(container, view) && { isBypassed: true }),
           ...(holder && { portHolder: holder }),
           mounts:
             engine.address.socketPath && part === 'server'

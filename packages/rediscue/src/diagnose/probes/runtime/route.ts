@@ -79,12 +79,17 @@ export async function findRoute(
   // The project may run a second time under another name.
   const container = named.find((each) => each.entry.project === declared.project?.name) ?? named[0];
   const doubt = container && doubtAbout(container, candidates, declared, found?.engines ?? []);
+  if (container && declared.isOnLoopback) {
+    const via = await forwarded(container, endpoint.port, found?.engines ?? [], context, '127.0.0.1');
+    if (via !== null) return { via, doubt };
+  }
   const address = container?.entry.networks.find(
     (network) => network.address !== null && isAttachedTo(network.address),
   )?.address;
   if (container && address) return { via: { address, port: endpoint.port, by: 'container-address' }, doubt };
   const live = container?.entry.published.find(({ containerPort }) => containerPort === endpoint.port);
-  if (live) return { via: { address: here(live.hostAddress), port: live.hostPort, by: 'published-port' }, doubt };
+  if (live && !declared.avoidsPublished)
+    return { via: { address: here(live.hostAddress), port: live.hostPort, by: 'published-port' }, doubt };
   if (container) {
     const via = await forwarded(container, endpoint.port, found?.engines ?? [], context);
     if (via !== null) return { via, doubt };
@@ -93,7 +98,7 @@ export async function findRoute(
     return restartCount > 0 && context.clock.now() - Date.parse(startedAt ?? '') < youngMs ? 'nowhere' : 'apart';
   }
   if (found !== null && found.engines.length > 0) return (await isKnownHere(endpoint.host)) ? 'here' : 'nowhere';
-  return published === null
+  return published === null || declared.avoidsPublished
     ? 'unknown'
     : { via: { address: here(published.address), port: published.port, by: 'published-port', isUnproven: true } };
 }
@@ -104,9 +109,9 @@ async function forwarded(
   inside: number,
   engines: readonly Engine[],
   context: ProbeContext,
+  host = networks.find(({ address }) => address !== null)?.address,
 ): Promise<NonNullable<Endpoint['via']> | null> {
   const engine = engines.find(({ listed }) => listed.some((each) => each.id === id));
-  const host = networks.find(({ address }) => address !== null)?.address;
   if (engine === undefined || !host) return null;
   const signal = signalWithin(engineLimit(context, engineMs), context.signal);
   const port = await forwardTo({ address: engine.address, id }, host, inside, signal);

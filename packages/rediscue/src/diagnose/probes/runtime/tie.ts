@@ -18,6 +18,8 @@ export interface EndpointView {
   isHere: boolean;
   /** A Redis answers there. */
   answers: boolean;
+  /** The address at which it does, and its process if that is the host's. */
+  answered?: { address: string; hostPid: number | undefined };
   /** What INFO says of a server that is forwarded from another machine. */
   forwarded?: Readonly<Record<string, string>>;
   /** ID of the container whose process has the port, if known. */
@@ -50,13 +52,7 @@ export function tiesOf(container: InspectedContainer, view: EndpointView): Entry
   if (forwarded && !mayRunIn(entry, forwarded)) return [];
   const host = endpoint.host.toLowerCase();
   const ties: Entry['tiedBy'] = [];
-  if (
-    view.isHere &&
-    entry.published.some(
-      ({ hostAddress, hostPort }) => hostPort === reachedPort(endpoint) && bindingFits(hostAddress, addresses),
-    )
-  )
-    ties.push('published');
+  if (bindingsFor(entry, view).length > 0 && !isBypassed(container, view)) ties.push('published');
   const own = entry.networks.flatMap(({ address }) => address ?? []);
   if (endpoint.via?.container === entry.id || own.some((address) => address === host || addresses.includes(address)))
     ties.push('address');
@@ -71,6 +67,20 @@ export function tiesOf(container: InspectedContainer, view: EndpointView): Entry
     ties.push('image');
   }
   return ties;
+}
+
+const bindingsFor = ({ published }: InspectedContainer['entry'], { isHere, endpoint, addresses }: EndpointView) =>
+  published.filter(
+    ({ hostAddress, hostPort }) => isHere && hostPort === reachedPort(endpoint) && bindingFits(hostAddress, addresses),
+  );
+
+/** It runs and publishes the endpoint's port, but another server answers there. */
+export function isBypassed({ entry }: InspectedContainer, view: EndpointView): boolean {
+  const [{ answered }, bindings] = [view, bindingsFor(entry, view)];
+  if (answered === undefined || entry.state !== 'running' || bindings.length === 0) return false;
+  const isOther = (bound: string) => bound !== answered.address && ![bound, answered.address].some(isEveryAddress);
+  const isOfHost = answered.hostPid !== undefined && answered.hostPid !== entry.pid;
+  return isOfHost || (!view.forwarded && bindings.every(({ hostAddress }) => isOther(hostAddress)));
 }
 
 export function bindingFits(hostAddress: string, addresses: readonly string[]): boolean {

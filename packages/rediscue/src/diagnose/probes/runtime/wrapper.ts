@@ -1,11 +1,8 @@
 import { signalWithin } from '../../../common/deadline.ts';
-import { asObject } from '../../../common/json.ts';
 import { serverImageOf } from '../../../common/server-images.ts';
 import type { ContainerFact } from '../../../facts/containers.ts';
+import { processesInTop, topOf } from './container-processes.ts';
 import type { ContainerAt } from './engine.ts';
-import { callEngine, EngineUnavailable, getJson } from './engine-api.ts';
-
-const textsIn = (value: unknown): string[] => (Array.isArray(value) ? value.map(String) : []);
 
 const server = /^(\S*\/)?(redis|valkey|keydb)-server( |$)/;
 /** These pass a signal on to their child, and wait for it. */
@@ -16,15 +13,7 @@ const init = /^(\S*\/)?(tini(-static)?|(docker|podman|dumb)-init|catatonit)( |$)
  * between that signal and the server; it may have a password. Null: nothing does, or the list shows no server.
  */
 export function wrapperIn(top: unknown): string | null {
-  const { Titles: titles, Processes: rows } = asObject(top);
-  const [Titles, Processes] = [textsIn(titles), Array.isArray(rows) ? rows.map(textsIn) : []];
-  const last = Titles.length - 1;
-  const all = Processes.map((row) => {
-    // Some versions of Podman don't split a row into its columns.
-    const cells = row.length === Titles.length ? row : row.join(' ').trim().split(/\s+/);
-    const [pid, parent] = ['PID', 'PPID'].map((title) => cells[Titles.indexOf(title)]);
-    return { pid, parent, command: cells.slice(last).join(' ').trim() };
-  });
+  const all = processesInTop(top);
   const parents = new Set(all.filter(({ command }) => server.test(command)));
   for (const { parent, command } of parents) {
     if (!server.test(command) && !init.test(command)) return command;
@@ -35,17 +24,8 @@ export function wrapperIn(top: unknown): string | null {
 }
 
 /** `wrapperIn` for a running container. Null also if the engine doesn't list its processes. */
-export async function wrapperOf({ address, id }: ContainerAt, signal: AbortSignal): Promise<string | null> {
-  try {
-    // By default, Podman needs a `ps` in the image. Docker doesn't know these arguments.
-    const isPodman = /libpod/i.test((await callEngine(address, { path: '/_ping' }, signal)).server);
-    const query = isPodman ? '?ps_args=pid,ppid,args' : '';
-    return wrapperIn((await getJson(address, `/containers/${id}/top${query}`, signal)).value);
-  } catch (error) {
-    if (error instanceof EngineUnavailable) return null;
-    throw error;
-  }
-}
+export const wrapperOf = async (container: ContainerAt, signal: AbortSignal): Promise<string | null> =>
+  wrapperIn(await topOf(container, signal));
 
 type Entry = ContainerFact['containers'][number];
 

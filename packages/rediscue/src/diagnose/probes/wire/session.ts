@@ -225,7 +225,7 @@ function skipReason(role: Role, stage: Stage): string | null {
   const isGroup = fact.kind === 'sentinel' || fact.kind === 'cluster';
   if (isGroup && isReplica) return 'the application does not write to a replica';
   if (!isGroup && !isEntry(stage)) return 'the application was not told this server';
-  if (stage.context.options.write) return null;
+  if (stage.context.options.write && !fact.isSurveyed) return null;
   // INFO says whether a replica accepts writes.
   if (!isReplica)
     stage.context.skip(

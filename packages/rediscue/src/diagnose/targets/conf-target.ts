@@ -1,31 +1,15 @@
 import { dirname, isAbsolute, resolve } from 'node:path';
-import { addressText } from '../common/address.ts';
-import { errors } from '../common/errors.ts';
-import { linkOf, procPath } from '../common/os/proc.ts';
-import { bindAddresses, isEveryAddress } from '../common/own-machine.ts';
-import { printable } from '../common/printable.ts';
-import { realFolder } from '../redis/target/compose-origin.ts';
-import { buildTarget, parseTarget, partsOfTarget, type Target } from '../redis/target/index.ts';
-import { type RedisConf, readRedisConf } from './files/redis-conf/index.ts';
-import { readMachine } from './probes/host/processes.ts';
-import type { Listener } from './probes/host/sockets.ts';
-import { unitOfProcess } from './probes/systemd/units.ts';
-
-/** Where a server of this machine listens, by its settings. */
-export function urlBySettings(setting: (name: string) => string | undefined): string {
-  const bound = bindAddresses(setting('bind'));
-  const isUsual = bound.some((address) => ['*', '0.0.0.0', '127.0.0.1'].includes(address));
-  const host = (isUsual ? undefined : bound[0]?.replace(/^::\*?$/, '::1')) ?? '127.0.0.1';
-  const [port, tlsPort] = ['port', 'tls-port'].map((name) => Number.parseInt(setting(name) ?? '', 10));
-  const socket = setting('unixsocket');
-  if (port === 0 && socket) return `unix://${socket}`;
-  const isTls = port === 0 && Boolean(tlsPort);
-  return `redis${isTls ? 's' : ''}://${addressText({ host, port: (isTls ? tlsPort : port) || 6379 })}`;
-}
-
-/** All values of the last line with this name. */
-export const lastLine = ({ directives }: RedisConf, wanted: string): string | undefined =>
-  directives.findLast(({ name }) => name === wanted)?.values.join(' ');
+import { errors } from '../../common/errors.ts';
+import { linkOf, procPath } from '../../common/os/proc.ts';
+import { isEveryAddress } from '../../common/own-machine.ts';
+import { printable } from '../../common/printable.ts';
+import { realFolder } from '../../redis/target/compose-origin.ts';
+import { buildTarget, parseTarget, partsOfTarget, type Target } from '../../redis/target/index.ts';
+import { type RedisConf, readRedisConf } from '../files/redis-conf/index.ts';
+import { lastLine, urlBySettings } from '../files/redis-conf/server-url.ts';
+import { readMachine } from '../probes/host/processes.ts';
+import type { Listener } from '../probes/host/sockets.ts';
+import { unitOfProcess } from '../probes/systemd/units.ts';
 
 /** The server that a redis.conf describes, with that file's password. Throws `cli/bad-value`. */
 export async function confTarget(typed: string, folder: string, signal: AbortSignal): Promise<Target> {

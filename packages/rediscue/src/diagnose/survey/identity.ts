@@ -1,0 +1,37 @@
+import { acceptsAddress, isOwnMachine } from '../../common/own-machine.ts';
+import type { Fact, Facts, ProbeName } from '../../facts/index.ts';
+import type { RunningServer } from '../../facts/survey.ts';
+
+/** Each server with the checked addresses that lead to it. A port proves nothing: two servers may share one. */
+export function withAnswers(servers: readonly RunningServer[], { facts }: Facts): RunningServer[] {
+  const all = <K extends ProbeName>(probe: K) => facts.filter((fact): fact is Fact<K> => fact.probe === probe);
+  const byContainer = all('containers').flatMap(({ subject, data }) =>
+    data.containers
+      .filter(({ part, tiedBy }) => part === 'server' && tiedBy.some((tie) => tie !== 'port' && tie !== 'image'))
+      .map(({ id, state }) => ({ subject, id, state })),
+  );
+  // Without /proc, no process is inspected. No container answered there, so the listener is the server's own.
+  const isAtListener = ({ state, listeners }: RunningServer, { subject, data }: Fact<'connect'>): boolean =>
+    state === 'running' &&
+    !all('process').some((each) => each.subject === subject) &&
+    !byContainer.some((each) => each.subject === subject && each.state === 'running') &&
+    !data.forwardedBy &&
+    data.attempts.some(
+      ({ address, port }) =>
+        address === data.used &&
+        isOwnMachine(address) &&
+        listeners.some((each) => each.port === port && acceptsAddress(each.address, address)),
+    );
+  return servers.map((server) => {
+    const { identity, runner, name } = server;
+    const own =
+      runner === 'container'
+        ? byContainer.filter(({ id }) => id === identity.container)
+        : [
+            ...all('process').filter(({ data }) => data.pid === identity.pid),
+            ...all('unit').filter(({ data }) => data.name === name && !data.isDisplaced),
+            ...all('connect').filter((each) => isAtListener(server, each)),
+          ];
+    return { ...server, checkedAt: [...new Set(own.map(({ subject }) => subject))] };
+  });
+}

@@ -1,0 +1,69 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import { signalWithin } from '../../common/deadline.ts';
+import type { NotChecked } from '../../facts/index.ts';
+import { type ProbeOptions, patience } from '../probes/context.ts';
+import type { Engines } from '../probes/runtime/engine.ts';
+import { openEngines } from '../probes/runtime/engines.ts';
+import { type ProjectFolder, projectFolder } from './project-folder.ts';
+import type { SurveyedServer } from './server.ts';
+
+/** What runs on this machine. A survey connects to no server, and starts nothing. Each part is read once. */
+export interface Survey {
+  project: ProjectFolder;
+  engines: Promise<Engines>;
+  /** The choice of targets often needs only these, and systemd is slow to answer. */
+  inContainers(): Promise<SurveyedServer[]>;
+  servers(): Promise<SurveyedServer[]>;
+  notChecked: NotChecked[];
+}
+
+/** Shares of the budget. An engine that hangs must leave time for the servers. */
+const [openingShare, waitingShare, inspectingShare] = [0.25, 0.1, 0.2];
+
+export function startSurvey(
+  { project: folder, environment, budgetMs }: Pick<ProbeOptions, 'project' | 'environment' | 'budgetMs'>,
+  signal: AbortSignal,
+): Survey {
+  const project = projectFolder(folder);
+  const notChecked: NotChecked[] = [];
+  const shareOf = (share: number): number => budgetMs * Math.min(0.4, share * patience());
+  const engines = openEngines(environment, shareOf(openingShare), signal);
+  const opened = Promise.race([engines, sleep(shareOf(waitingShare), null, { ref: false })]);
+
+  async function readContainers(): Promise<SurveyedServer[]> {
+    const found = await opened;
+    for (const { address, why } of found?.failed ?? [])
+      notChecked.push({ what: `containers of the engine at ${address}`, why });
+    const limit = signalWithin(shareOf(inspectingShare), signal);
+    // The ports and folders of another machine's engine mean nothing here.
+    const here = found?.engines.filter(({ address, listed }) => address.socketPath && listed.length > 0) ?? [];
+    const servers = await Promise.all(
+      here.map(async (engine) =>
+        (await import('./container-servers.ts')).serversOfEngine(engine, project, notChecked, limit),
+      ),
+    );
+    if (found === null || limit.aborted)
+      notChecked.push({ what: 'containers of this machine', why: 'their engine did not answer in time' });
+    return servers.flat();
+  }
+
+  async function readAll(): Promise<SurveyedServer[]> {
+    const [first, { hostServers }] = await Promise.all([inContainers(), import('./host-servers.ts')]);
+    const limit = signalWithin(shareOf(inspectingShare), signal);
+    return [...first, ...(await hostServers(project, first, notChecked, limit))].toSorted(byLikelihood);
+  }
+
+  let containers: Promise<SurveyedServer[]> | undefined;
+  let all: Promise<SurveyedServer[]> | undefined;
+  const inContainers = () => (containers ??= readContainers());
+  return { project, engines, notChecked, inContainers, servers: () => (all ??= readAll()) };
+}
+
+const rankOf = ({ fact, url, isExpected }: SurveyedServer): number =>
+  (fact.isOfProject ? 8 : 0) +
+  (isExpected ? 4 : 0) +
+  (url?.endsWith(':6379') ? 2 : 0) +
+  (fact.state === 'running' ? 1 : 0);
+
+const byLikelihood = (a: SurveyedServer, b: SurveyedServer): number =>
+  rankOf(b) - rankOf(a) || ((a.url ?? a.fact.name) < (b.url ?? b.fact.name) ? -1 : 1);

@@ -1,0 +1,40 @@
+import { buildTarget, partsOfTarget } from '../../redis/target/index.ts';
+import type { Target } from '../../redis/target/types.ts';
+import { isSame } from '../configured.ts';
+import type { DeclaredTarget, ProjectModel } from '../files/project/declared-target.ts';
+import { resolveHost } from '../probes/wire/resolve.ts';
+import type { DiagnoseRequest } from '../request.ts';
+import { startSurvey } from '../survey/index.ts';
+import { hostOfServer, serverTarget } from './server-target.ts';
+
+const lookupMs = 1000;
+
+/**
+ * The project's container that a typed target means, as reports name one that only the survey has found. Without a
+ * given password, it has the server's own.
+ */
+export async function namedServer(
+  typed: Target,
+  model: ProjectModel | null,
+  request: DiagnoseRequest,
+  signal: AbortSignal,
+): Promise<DeclaredTarget | null> {
+  const [at] = typed.fact.addresses;
+  const survey = startSurvey(request, signal);
+  const [server, ...others] = (await survey.inContainers()).filter(
+    (each) =>
+      each.fact.isOfProject && hostOfServer(each) === at?.host.toLowerCase() && (each.fact.port ?? 6379) === at.port,
+  );
+  if (!at || !server || others.length > 0 || typed.fact.kind !== 'server') return null;
+  // An app on the host can't use that name, and a name that this machine knows keeps its meaning.
+  const isOfApp = model?.targets.some(
+    ({ target, runs, variant }) => runs === 'host' && variant === null && isSame(target, typed),
+  );
+  if (isOfApp || (await resolveHost(at.host, () => lookupMs, signal)).addresses.length > 0) return null;
+  const found = await serverTarget(server, await survey.servers(), { model, project: request.project }, signal);
+  if (!found?.declared || found.target.fact.path !== null) return null;
+  if (typed.credentials.password !== null || typed.credentials.username !== null)
+    return { ...found.declared, target: typed };
+  const { fact, credentials } = buildTarget({ ...partsOfTarget(typed), password: found.target.credentials.password });
+  return { ...found.declared, target: { ...typed, credentials, fact: { ...typed.fact, password: fact.password } } };
+}
