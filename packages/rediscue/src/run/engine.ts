@@ -188,6 +188,7 @@ export async function undo(journal: Journal, tools: Tools, onStep: OnStep): Prom
   const judge = await watchSteps(operations, 'undo', tools);
   const left: Undone['left'] = [];
   const seen: Verdict[] = [{ harms: [], notes: unchecked }];
+  const warnings = new Set<string>();
   let notCopied: NotCopied | null = null;
   for (const [index, operation] of open.toReversed()) {
     const record = journal.record.steps[index] as StepRecord;
@@ -212,7 +213,8 @@ export async function undo(journal: Journal, tools: Tools, onStep: OnStep): Prom
         const back = step.undo.bind(null, record.saved);
         const { result, verdict } = await undoingStart({ journal, index, way: 'undo', tools }, back);
         seen.push(verdict);
-        const { text, failure = null, unsaved = null, evictedKeys = 0 } = result;
+        const { text, failure = null, unsaved = null, warning = null, evictedKeys = 0 } = result;
+        if (warning !== null) warnings.add(warning);
         // An interrupted step has not said what it took away.
         const gone = record.state === 'begun' ? goneBy(operation, 'do', 'undo') : goneBy(operation, 'undo');
         journal.write({ event: 'undone', step: index, result: text, ...(evictedKeys > 0 && { evictedKeys }), ...gone });
@@ -230,7 +232,7 @@ export async function undo(journal: Journal, tools: Tools, onStep: OnStep): Prom
       if (record.state === 'undone') onStep(index);
     }
   }
-  seen.push({ harms: [], notes: await ownCopies(journal.folder) });
+  seen.push({ harms: [], notes: [...warnings, ...(await ownCopies(journal.folder))] });
   if (tools.signal.aborted) return { left, isRefused: false, verdict: noVerdict };
   const verdict = allOf(...seen, await judge(), verdictAfter(notCopied));
   return {
