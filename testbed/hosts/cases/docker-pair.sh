@@ -18,7 +18,36 @@ row_file_fails() {
 row_by_address() {
   mode=ro; pair 172.30.0.2; promote
   says 'may get another' || wrong "nothing warns of the address"
+  dev 'rediscue undo --yes' && says 'may get another' || wrong "the undo doesn't warn of the address"
   right "it warns of the address"
+}
+# killed COMMAND: it gets SIGKILL when it has written the first of the two files. Then both servers restart.
+killed() {
+  cat >/tmp/kill.cjs <<'END'
+const fs = require('node:fs'), { fsyncSync } = fs;
+fs.fsyncSync = (file) => {
+  fsyncSync(file);
+  if (fs.readlinkSync(`/proc/self/fd/${file}`).startsWith('/srv/')) process.kill(process.pid, 'SIGKILL');
+};
+require('node:module').syncBuiltinESMExports();
+END
+  ! dev "NODE_OPTIONS='-r /tmp/kill.cjs' rediscue $* --yes" || broken "it isn't killed"
+  docker restart first second && within 30 cli 7001 ping && within 30 cli 7002 ping || broken "no restart"
+  [ "$( (cli 7001 role; cli 7002 role) | grep -c ^master)" != 2 ] || wrong "a restart leaves two primaries"
+}
+# repairs COMMAND PORT HOST: the server on that port copies that host, also after a restart.
+repairs() {
+  dev "rediscue $1 --yes" && within 30 copies $2 $3 || wrong "$1 doesn't repair the roles"
+  docker restart first second; within 30 copies $2 $3 || wrong "the roles of $1 don't last"
+}
+row_killed() {
+  mode=ro; pair first; killed run promote-replica; repairs 'run resume promote-replica-1' 7001 second
+  killed undo; repairs undo 7002 first
+  right "a kill between the two files is repaired"
+}
+row_killed_and_undone() {
+  mode=ro; pair first; killed run promote-replica; repairs undo 7002 first
+  right "a kill between the two files is undone"
 }
 third="" user="" mode=rw port=7001
 

@@ -12,7 +12,7 @@ test.each([
     const [primaryFile, replicaFile] = [join(folder, 'second.conf'), join(folder, 'first.conf')];
     writeFileSync(primaryFile, 'hz 10\nslaveof first 6379\n');
     writeFileSync(replicaFile, 'hz 10\n');
-    const save = async () => writeRole(primaryFile, '', folder) && saveSecond();
+    const save = async () => writeRole(replicaFile, 'second 6379', folder) && saveSecond();
     await bothOrNeither({ primaryFile, replicaFile, primary: 'second 6379' }, folder, save).catch(() => undefined);
     expect([primaryFile, replicaFile].map((file) => readFileSync(file, 'utf8'))).toEqual(expected);
   }),

@@ -65,7 +65,7 @@ export async function bothOrNeither(
     if (await save()) return [];
   } catch (error) {
     // The old primary may have died. Its data gets stale then, so the old roles must not come back.
-    if (replicaFile && changed().length > 0) writeRole(replicaFile, primary, folder);
+    if (replicaFile && writeRole(replicaFile, primary, folder) && primaryFile) writeRole(primaryFile, '', folder);
     throw error;
   }
   return changed().flatMap(({ file, lines }) => (writeLines(file, lines) ? file : []));

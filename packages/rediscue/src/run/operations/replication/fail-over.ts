@@ -14,7 +14,8 @@ import { steadily } from '../../steadily.ts';
 import { openTools, type Tools } from '../../tools.ts';
 import { lockOutByUndo } from './app-login.ts';
 import { demote, disconnectByHand, disconnectClients } from './clients.ts';
-import { hasHistoryOf, hostAndPort, keepRole, primaryOf } from './role.ts';
+import { isHalfSaved, repairHalfSaved, savingRoles } from './half-saved.ts';
+import { hasHistoryOf, hostAndPort, keepRole, leadsTo, primaryOf } from './role.ts';
 
 const Input = z.object({
   from: z.string(),
@@ -59,6 +60,8 @@ export const failOver = defineOperation('fail-over', Input, {
       const isElsewhere = next !== from && isLinked && !(await hasHistoryOf(replica, await tools.server(from)));
       return isElsewhere ? { is: 'changed', what: `${to} copies ${next} now` } : { is: 'before' };
     }
+    // Nobody else has changed this, and the step repairs it in both directions.
+    if (await isHalfSaved(from, to, tools)) return { is: 'before' };
     return {
       is: 'changed',
       what: old === null ? `${from} and ${to} are both primaries now` : `neither ${from} nor ${to} is the primary now`,
@@ -78,6 +81,7 @@ export async function exchange(from: string, to: string, tools: Tools, called?: 
   const [old, next] = [await tools.server(from), await tools.server(to)];
   const { roleFile: replicaFile } = await noteStart(old, tools.folder);
   const { roleFile: primaryFile } = await noteStart(next, tools.folder);
+  const repaired = await repairHalfSaved(from, to, tools);
   let address: string | null;
   let connected: string;
   try {
@@ -111,10 +115,16 @@ export async function exchange(from: string, to: string, tools: Tools, called?: 
   const keep = (name: string) => steadily(name, tools, (server) => keepRole(server, tools));
   const kept: Result[] = [];
   const pair = { primaryFile, replicaFile, primary: hostAndPort(address).join(' ') };
-  const [putBack] = await bothOrNeither(pair, tools.folder, async () => {
-    kept.push(await keep(to), await keep(from));
+  const saveBoth = async () => {
+    const ofOld = await keep(from).catch(async (error: unknown) => {
+      // The old primary may have died. A restart must not make the new one copy its stale data.
+      await keep(to);
+      throw error;
+    });
+    kept.push(await keep(to), ofOld);
     return kept.every(({ unsaved }) => !unsaved);
-  });
+  };
+  const [putBack] = await savingRoles(to, tools.folder, () => bothOrNeither(pair, tools.folder, saveBoth));
   // An address may be another container's by now.
   const isName = called !== undefined && isIP(hostAndPort(called)[0] ?? '') === 0;
   if (isName && (await leadsTo(called, await tools.server(to), tools))) {
@@ -127,13 +137,13 @@ export async function exchange(from: string, to: string, tools: Tools, called?: 
       `A restart undoes this: only one of the two roles could be saved, so ${putBack} keeps its old one too. ` +
       `Remove \`replicaof\` from ${primaryFile ?? `the configuration of ${to}`}, ` +
       `and add \`replicaof ${primary}\` to ${replicaFile ?? `the configuration of ${from}`}.`;
-    return { text: `${done}${connected}`, unsaved };
+    return { text: `${done}${connected}`, unsaved, warning: repaired };
   }
   const joined = (part: 'unsaved' | 'warning') => kept.flatMap((each) => each[part] ?? []).join(' ') || null;
   return {
     text: `${done}${kept.find(({ text }) => text !== '')?.text ?? ''}${connected}`,
     unsaved: joined('unsaved'),
-    warning: joined('warning'),
+    warning: [repaired, joined('warning')].filter(Boolean).join(' ') || null,
   };
 }
 
@@ -143,11 +153,6 @@ async function listedAs(primary: RunServer, replica: RunServer, tools: Tools): P
   if (listed.includes(replica.name)) return replica.name;
   for (const address of listed) if (await leadsTo(address, replica, tools)) return address;
   return replica.name;
-}
-
-async function leadsTo(name: string, server: RunServer, tools: Tools): Promise<boolean> {
-  const [id, other] = [(await server.info()).get('run_id'), await tools.server(name).catch(() => null)];
-  return id !== undefined && (await other?.info())?.get('run_id') === id;
 }
 
 /** Gives a replica another name for the same primary. It keeps the address if that name doesn't work. */

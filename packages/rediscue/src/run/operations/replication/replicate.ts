@@ -9,6 +9,7 @@ import { runs } from '../processes/answers.ts';
 import { lockOutByUndo } from './app-login.ts';
 import { demote } from './clients.ts';
 import { exchange } from './fail-over.ts';
+import { isHalfSaved } from './half-saved.ts';
 import { hostAndPort, keepRole, onlyOn, primaryOf, refuseReturned } from './role.ts';
 
 const Input = z.object({
@@ -69,7 +70,8 @@ export const replicate = defineOperation('replicate', Input, {
     // If the former primary is back as a replica, each would copy the other, and none would take writes.
     const isReplica =
       stopped !== null && (await runs(stopped, tools)) && (await primaryOf(await tools.server(stopped))) !== null;
-    if (isReplica && (await primaryOf(await tools.server(server))) !== null)
+    const hasNoPrimary = isReplica && (await primaryOf(await tools.server(server))) !== null;
+    if (hasNoPrimary && !(await isHalfSaved(server, stopped, tools)))
       throw runErrors.notPossible({ why: `neither ${stopped} nor ${server} is the primary now`, instead: null });
     if (isReplica) return exchange(server, stopped, tools);
     const kept = await change(server, from, tools);

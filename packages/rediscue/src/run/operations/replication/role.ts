@@ -29,6 +29,12 @@ export async function hasHistoryOf(replica: RunServer, primary: RunServer): Prom
   return id !== undefined && [info.get('master_replid'), info.get('master_replid2')].includes(id);
 }
 
+/** Whether this name is one of that server. */
+export async function leadsTo(name: string, server: RunServer, tools: Tools): Promise<boolean> {
+  const [id, other] = [(await server.info()).get('run_id'), await tools.server(name).catch(() => null)];
+  return id !== undefined && (await other?.info())?.get('run_id') === id;
+}
+
 /** What a failover loses if the primary is down. */
 export const onlyOn = (primary: string): string => `writes that only ${primary} had`;
 
