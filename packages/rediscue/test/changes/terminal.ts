@@ -70,7 +70,8 @@ export class Terminal {
     }
     // It has asked for the password of a URL that it didn't store.
     const isAsked = stderr.includes('run/no-password') && this.#password.REDIS_PASSWORD === undefined;
-    if (isAsked || stderr.includes('Set REDIS_PASSWORD')) this.#password = { REDIS_PASSWORD: stage.password ?? '' };
+    if (isAsked || `${stdout}${stderr}`.includes('Set REDIS_PASSWORD'))
+      this.#password = { REDIS_PASSWORD: stage.password ?? '' };
     if (isAsked) return await this.rediscue(line, interruption);
     return { text: `${stdout}${stderr}`, status: signal ? null : status };
   }

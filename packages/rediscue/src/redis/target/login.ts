@@ -19,7 +19,12 @@ export interface Login {
 }
 
 /** Reads what is before `@`. `reservedAt` is where an unescaped character cut the URL short. */
-export function readLogin(userinfo: Piece | null, reservedAt: number | null, environment: Environment): Login {
+export function readLogin(
+  userinfo: Piece | null,
+  reservedAt: number | null,
+  environment: Environment,
+  isTyped = false,
+): Login {
   const none: Login = { username: null, password: null, hideUsername: false, problems: [], escape: false };
   if (userinfo === null || userinfo.text === '') return none;
   const colon = userinfo.text.indexOf(':');
@@ -74,7 +79,10 @@ export function readLogin(userinfo: Piece | null, reservedAt: number | null, env
     if (left) problems.push(left);
   }
   if (username !== null && colon === -1 && variableIn(username) === null) {
-    const reason = 'there is a name without a password before `@`; if it is the password, it needs a colon in front';
+    const reason =
+      'there is a name without a password before `@`; ' +
+      (isTyped ? 'if it is a user, set REDIS_PASSWORD; ' : '') +
+      'if it is the password, it needs a colon in front';
     problems.push(problem('invalid-url', 'password', reason, { position: namePiece.at, tolerated: true }));
   }
   problems.push(...secretLeftover('password', password.text, passwordPiece.at, environment));

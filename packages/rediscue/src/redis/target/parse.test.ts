@@ -144,7 +144,7 @@ describe('what is wrong is said with its position, and what was meant is kept', 
   });
 
   test('a name that may be a password is not shown', () => {
-    const { fact, credentials } = read('redis://mysterious@host');
+    const { fact, credentials } = read('redis://mysterious@host', { ...argument, kind: 'environment' });
     expect(credentials.username).toBe('mysterious');
     expect(JSON.stringify(fact)).not.toContain('mysterious');
     expect(fact.problems).toMatchObject([{ corrected: 'redis://:***@host:6379', tolerated: true }]);
@@ -322,4 +322,11 @@ test('a private key in place of its file is not kept', () => {
   const pem = '-----BEGIN PRIVATE KEY-----\nabc';
   for (const key of [pem, btoa(pem)])
     expect(read(`rediss://cache?keyfile=${encodeURIComponent(key)}`).tls?.keyFile).toBe('***');
+});
+
+test('a typed user without a password is not corrected to a URL without the user', () => {
+  expect(JSON.stringify(read('redis://mysterious@cache').fact)).not.toContain('mysterious');
+  expect(problems('redis://app@cache')).toMatchObject([
+    { reason: expect.stringContaining('if it is a user, set REDIS_PASSWORD'), corrected: null },
+  ]);
 });

@@ -49,7 +49,8 @@ export function readParts(raw: string, source: Source, environment: Environment)
   }
   const { scheme, rest, at } = readScheme(text, offset, source, problems);
   const cut = split(rest, at, scheme.kind === 'unix');
-  const login = readLogin(cut.userinfo, cut.reservedAt, environment);
+  const isTyped = source.kind === 'argument';
+  const login = readLogin(cut.userinfo, cut.reservedAt, environment, isTyped);
   const options = readOptions(cut.query?.text ?? null);
   problems.push(...login.problems);
   const where = scheme.kind === 'unix' ? readSocket(cut, problems) : readHosts(cut, scheme, environment, problems);
@@ -82,7 +83,8 @@ export function readParts(raw: string, source: Source, environment: Environment)
       ),
     );
   judgeTlsOptions(parts, options, problems);
-  correct(parts, login, problems);
+  // Our own commands name a user without its password. A corrected URL would drop that name, which may be a secret.
+  if (!(isTyped && login.hideUsername)) correct(parts, login, problems);
   return parts;
 }
 
