@@ -235,10 +235,47 @@ row_role_unknown() {
   says 'overwrite --project' || wrong "the way back is for another project"
   way_back
 }
+row_role_unknown_tls_user() {
+  openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=localhost -addext subjectAltName=DNS:localhost,IP:127.0.0.1 \
+    -keyout key.pem -out cert.pem 2>/dev/null && chmod 644 key.pem || broken "no certificate"
+  printf '%s\n' 'port 0' 'tls-port 6379' 'tls-cert-file /shop/cert.pem' 'tls-key-file /shop/key.pem' 'tls-auth-clients no' \
+    'logfile redis.log' 'user default off' 'user app on >of-the-app ~* &* +@all' >redis.conf
+  printf '%s\n' REDIS_URL=rediss://app:of-the-app@localhost:6379 REDIS_TLS_CA_FILE=cert.pem >.env
+  export REDISCLI_AUTH=of-the-app; local login=(--tls --insecure --user app)
+  replies() { [[ $(timeout 5 redis-cli "${login[@]}" "${@:2}" 2>&1) == *"$1"* ]]; }
+  up 'volumes: ["one:/data", ".:/shop:ro"]' 'command: redis-server /shop/redis.conf --replicaof 127.0.0.1 6380'
+  replies OK replicaof no one && replies OK set order:1 1 && docker compose stop redis || broken "no Redis"
+  dev 'rediscue run recreate-container --yes' || wrong "it stays down"
+  dev "$(grep -oE 'redis-cli .*' $out)"; replies role:master info replication || wrong "the printed command fails"
+}
 row_role_unknown_aof() { row_role_unknown --appendonly yes; }
 row_role_unknown_disk_full() {
   promoted --logfile redis.log; docker compose stop redis
   mkdir .rediscue && mount -t tmpfs -o size=8m,mode=700,uid=$(id -u dev) none .rediscue || broken "no small disk"
+  ! dev 'rediscue run recreate-container --yes' && ! replies PONG ping || wrong "it starts without a copy"
+  dev "$(grep -om1 'rediscue run resume [^ ]* --accept-data-loss' $out) --yes" && replies PONG ping || wrong "no way on"
+}
+# The log ends with the lines of a replica.
+silently_promoted() {
+  more='  main: { image: redis:8, command: --repl-diskless-sync-delay 0 }'
+  up "$data" 'command: redis-server --replicaof main 6379'
+  within 30 docker compose exec main redis-cli set order:1 stale && within 30 replies stale get order:1 &&
+    replies OK config set loglevel warning && replies OK replicaof no one && write && replies OK save || broken "no pair"
+}
+row_role_in_old_line() {
+  silently_promoted; replies OK config set requirepass forgotten
+  ! dev 'rediscue run recreate-container --yes' && says 'nobody can log in' || wrong "it trusts the log of a running server"
+  docker compose kill redis
+  dev 'rediscue run recreate-container --yes' || wrong "it stays down"
+  [ ! -e .rediscue/runs/*/kept/own-keys/expires ] || wrong "the only copy expires"
+  way_back
+}
+row_role_unknown_files_hidden() {
+  printf '%s\n' '#!/bin/sh' 'exec "$@" --dbfilename own.rdb --logfile redis.log' >start.sh; chmod 755 start.sh
+  more='  main: { image: redis:8, command: --repl-diskless-sync-delay 0 }'
+  up 'volumes: ["one:/data", "./start.sh:/usr/local/bin/docker-entrypoint.sh"]' \
+    'command: redis-server --replicaof main 6379'
+  replies OK replicaof no one && write && docker compose stop redis || broken "no pair"
   ! dev 'rediscue run recreate-container --yes' && ! replies PONG ping || wrong "it starts without a copy"
   dev "$(grep -om1 'rediscue run resume [^ ]* --accept-data-loss' $out) --yes" && replies PONG ping || wrong "no way on"
 }

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { typedTarget } from './by-hand.ts';
+import { loginOptions, typedTarget } from './by-hand.ts';
+import { targetAt } from './crashes.fixture.ts';
 
 test.each([
   ['redis://app:secret@127.0.0.1:6379/0', 'redis://127.0.0.1:6379/0'],
@@ -8,4 +9,13 @@ test.each([
   ['staging', 'staging'],
 ])('%s is named without credentials', (name, expected) => {
   expect(typedTarget(name)).toBe(expected);
+});
+
+test.each([
+  ['redis://default:secret@cache', null, ''],
+  ['redis://secret@cache', null, ''],
+  ['rediss://app:secret@cache', null, '--tls --sni cache --user app'],
+  ['redis://app:secret@cache', { username: 'admin', password: 'other' }, '--user admin --askpass'],
+])('redis-cli logs in to %s as the run does', (url, admin, expected) => {
+  expect(loginOptions('cache:6379', { ...targetAt(url), admin }).join(' ')).toBe(expected);
 });

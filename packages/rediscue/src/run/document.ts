@@ -6,7 +6,7 @@ import type { Check, RunDocument } from './contract.ts';
 import { holderOf, isHolder } from './lock.ts';
 import { aboutTarget } from './next-steps.ts';
 import { type Description, hasUndo, type Operation } from './operation.ts';
-import { backToPrimary } from './operations/containers/back-to-primary.ts';
+import { backToPrimary, type WayBack } from './operations/containers/back-to-primary.ts';
 import { doingFileOf, type RunRecord, readRun, type StepRecord } from './records.ts';
 
 type Step = RunDocument['steps'][number];
@@ -63,7 +63,7 @@ export function runDocument(record: RunRecord, isActive: boolean): RunDocument {
     ...(outcome === 'undone' && { undoResult }),
     ...{ startedAt, outcome, why, confirmBy, doing: null, can: choices(outcome, steps), steps },
     ...{ notes: [...lossNotes(gone, record), ...record.notes, ...keptKeysNotes(record)], remaining: [...remaining] },
-    ...{ checked: [...checked], gone, copies: [...copies] },
+    ...{ checked: [...checked], gone, copies: copies.map(({ login: _, ...copy }) => copy) },
   };
   return aboutTarget(document, record);
 }
@@ -85,20 +85,18 @@ const isDemotion = ({ kind, input }: Operation): boolean =>
 
 const lossNotes = (gone: readonly string[], { copies, operations }: RunRecord): string[] => [
   ...(gone.length === 0 ? [] : [`Can't come back: ${gone.join('; ')}.`]),
-  ...copies.flatMap(({ server, keys, restore, needsPassword }, index) => {
+  ...copies.flatMap((copy, index) => {
+    const { server, keys, restore, needsPassword } = copy;
     const saved = `Saved first: ${keys === 0 ? 'the data' : plural(keys, 'key')} of ${server}.`;
     return index === 0 && operations.some(isDemotion)
-      ? [`${saved} To make it a primary with this data again:`, ...backToPrimary({ server, restore })]
+      ? [`${saved} To make it a primary with this data again:`, ...backToPrimary(copy)]
       : `${saved} To add the missing ones${needsPassword ? ', with the password in REDISCLI_AUTH' : ''}: ${restore}`;
   }),
 ];
 
 /** The way back for a stopped server that may have been promoted. */
 function keptKeysNotes({ operations, steps }: RunRecord): string[] {
-  const copy = steps[operations.findIndex(({ kind }) => kind === 'keep-keys')]?.data as
-    | { server: string; restore: string }
-    | null
-    | undefined;
+  const copy = steps[operations.findIndex(({ kind }) => kind === 'keep-keys')]?.data as WayBack | null | undefined;
   if (!copy) return [];
   return [
     `${copy.server} starts as a replica, so its primary's keys replace its own. If it was a primary when it stopped:`,

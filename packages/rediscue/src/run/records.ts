@@ -66,6 +66,8 @@ export interface KeysCopy {
   restore: string;
   /** That command has to be given the server's password. */
   needsPassword: boolean;
+  /** The options of redis-cli for this server. Earlier releases didn't write them. */
+  login?: readonly string[];
 }
 
 export type Entry =
@@ -235,8 +237,8 @@ export function apply(record: RunRecord, entry: Entry & { at: string }): void {
   }
   if (entry.event === 'begun') return;
   if (entry.event === 'copied') {
-    const { server, keys, file, restore, needsPassword } = entry;
-    record.copies.push({ server, keys, file, restore, needsPassword });
+    const { server, keys, file, restore, needsPassword, login } = entry;
+    record.copies.push({ server, keys, file, restore, needsPassword, ...(login && { login }) });
     return;
   }
   if (entry.event === 'lost') {

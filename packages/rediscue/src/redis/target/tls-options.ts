@@ -1,7 +1,7 @@
 import type { Endpoint, Target } from './types.ts';
 
 /** The options with which redis-cli reaches a server over TLS. */
-export function tlsOptions({ tls }: Target, { host }: Endpoint): string[] {
+export function tlsOptions({ tls }: Target, { host }: Pick<Endpoint, 'host'>): string[] {
   if (tls === null) return [];
   // TLS has no server name for an IP address.
   const isAddress = /^[\d.]+$|:/.test(host);

@@ -2,6 +2,7 @@ import { existsSync, rmSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { namedFields, text } from '../../redis/index.ts';
 import { lossOf } from '../bind.ts';
+import { loginOptions } from '../by-hand.ts';
 import type { Journal } from '../journal.ts';
 import type { AtRisk, Operation, Way } from '../operation.ts';
 import { isListening } from '../operations/processes/answers.ts';
@@ -91,7 +92,7 @@ export async function saveFirst(
         // A replica may know its primary by a name that only containers resolve.
         const writable = 'isUp' in risk ? (start?.server ?? primary) : primary;
         const restore = await restoreCommand(copy.file, risk, writable, journal.record.named, tools);
-        journal.write({ event: 'copied', server, ...copy, ...restore });
+        journal.write({ event: 'copied', server, ...copy, ...restore, login: loginOptions(server, own.target) });
         if (pause === null) lost.push(`writes to ${server} after its copy`);
       } catch (error) {
         if (tools.signal.aborted || !isOfServer(error)) throw error;

@@ -183,10 +183,7 @@ export async function replacement(
   });
   if (stopped === undefined) return [replacing];
   const mayDelete = given['accept-data-loss'] === 'yes';
-  return [
-    keepKeys({ server: at.subject, container: { engine: engine.name, id, name }, mayDelete, ...stopped }),
-    replacing,
-  ];
+  return [keepKeys({ server: at.subject, container: { engine: engine.name, id, name }, mayDelete }), replacing];
 }
 
 /**

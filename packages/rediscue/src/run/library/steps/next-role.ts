@@ -18,8 +18,8 @@ export interface NextRole {
   isPromoted: boolean;
   keepsRole: boolean;
   demotedTo?: string;
-  /** It is stopped, and starts as a replica. Only its log hints at its last role, so its files are copied first. */
-  stopped?: { wasReplica: boolean };
+  /** It is stopped, and starts as a replica. It may have been a primary, so its files are copied first. */
+  stopped?: true;
 }
 
 /**
@@ -41,9 +41,9 @@ export async function nextRole(
     : (former ?? (hasOption ? 'its old primary' : undefined));
   const asPlanned = { isPromoted: false, keepsRole: source === former };
   if (source === undefined || source.toLowerCase() === 'no one') return asPlanned;
-  const role = at.info('role') ?? (await loggedRole(engine, container.id, signal));
+  const role = at.info('role') ?? ((await logsAsPrimary(engine, container.id, signal)) ? 'master' : undefined);
   const isStopped = !/^(running|paused)$/.test(container.state);
-  const copied = isStopped && { stopped: { wasReplica: role === 'slave' } };
+  const copied = isStopped && { stopped: true as const };
   // Nobody can ever log in to a stopped server, so a doubt doesn't keep it down.
   if (role === 'slave' || (role === undefined && isStopped)) return { ...asPlanned, ...copied };
   const line = lastLine(lines, 'replicaof', 'slaveof');
@@ -69,10 +69,13 @@ export async function nextRole(
   });
 }
 
-/** Each line of a server's log has its role: `1:M` or `1:S`. A log that can't be read leaves the role unknown. */
-async function loggedRole(engine: EngineClient, id: string, signal: AbortSignal): Promise<string | undefined> {
+/**
+ * Each line of a server's log has its role: `1:M` or `1:S`. A log never shows that a server is still a replica: with
+ * `loglevel warning`, a promotion leaves no line.
+ */
+async function logsAsPrimary(engine: EngineClient, id: string, signal: AbortSignal): Promise<boolean> {
   const log = await getLogs(engine.container(id).address, id, logLines, signal).catch(() => '');
-  // With `loglevel warning`, a promotion leaves no line, but a clean stop does.
+  // A clean stop leaves a line at any level.
   const letter = [...log.matchAll(/^\d+:([MS]) [\w :.]+ (?:\* |# \w+ is now ready to exit)/gm)].at(-1)?.[1];
-  return letter && (letter === 'M' ? 'master' : 'slave');
+  return letter === 'M';
 }

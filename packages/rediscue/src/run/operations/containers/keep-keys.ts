@@ -1,12 +1,13 @@
 import { rm } from 'node:fs/promises';
 import { basename, dirname, relative } from 'node:path';
 import { z } from 'zod';
+import { loginOptions } from '../../by-hand.ts';
 import { runErrors } from '../../errors.ts';
 import { isOfServer } from '../../guard/reading.ts';
 import { restoreCommand } from '../../guard/restore-command.ts';
 import { defineOperation, losesNothing } from '../../operation.ts';
 import { readRun } from '../../records.ts';
-import { letExpire, newCopyFolder } from '../../restart/copies.ts';
+import { newCopyFolder } from '../../restart/copies.ts';
 import { copyLog, copySnapshot } from '../../restart/files.ts';
 import { placeOf } from '../../restart/keep.ts';
 import type { Tools } from '../../tools.ts';
@@ -15,8 +16,6 @@ import { NamedContainer } from './volume.ts';
 const Input = z.object({
   server: z.string(),
   container: NamedContainer,
-  /** Its log says so. */
-  wasReplica: z.boolean(),
   mayDelete: z.boolean(),
 });
 type Input = z.infer<typeof Input>;
@@ -33,17 +32,17 @@ export const keepKeys = defineOperation('keep-keys', Input, {
   }),
   loses: losesNothing,
   do: async (input, tools) => {
-    const { server, container, wasReplica, mayDelete } = input;
+    const { server, container, mayDelete } = input;
     const { folder, project } = tools;
     const to = newCopyFolder(folder, 'own-keys');
-    let copy: string | null;
+    let copy: string;
     try {
       copy = await copyFiles(input, to, tools);
     } catch (error) {
       await rm(to, { recursive: true, force: true });
       if (tools.signal.aborted || !isOfServer(error)) throw error;
       const why = `its data can't be copied: ${(error as Error).message.replace(/\.$/, '')}`;
-      if (wasReplica || mayDelete || tools.acceptsDataLoss) return `There is no copy, because ${why}`;
+      if (mayDelete || tools.acceptsDataLoss) return `There is no copy, because ${why}`;
       throw runErrors.notPossible({
         why:
           `${container.name} may have been a primary, and ${why}. ` +
@@ -51,22 +50,22 @@ export const keepKeys = defineOperation('keep-keys', Input, {
         instead: null,
       });
     }
-    if (copy === null || wasReplica) letExpire(to);
-    if (copy === null) return 'No data files were found';
     const text = `The copy is in ${relative(project, to)}`;
-    if (wasReplica) return text;
     const { named } = readRun(dirname(folder), basename(folder));
     const { restore } = await restoreCommand(relative(project, copy), { server, by: 'stopping' }, null, named, tools);
-    return { text, data: { server, restore } };
+    return { text, data: { server, restore, login: loginOptions(server, tools.target) } };
   },
   undo: async (_, { folder, project }) =>
     `Its earlier keys aren't put back. Copies stay in ${relative(project, folder)}`,
 });
 
-/** Returns the copy of the file that its start loads; null if it has none. */
-async function copyFiles({ server, container }: Input, to: string, tools: Tools): Promise<string | null> {
+/** Returns the copy of the file that its start loads. */
+async function copyFiles({ server, container }: Input, to: string, tools: Tools): Promise<string> {
   const place = await placeOf({ server, container }, tools);
   if (place === null) throw runErrors.notPossible({ why: "its data folder isn't known", instead: null });
   const [snapshot, log] = [await copySnapshot(place, to), await copyLog(place, to)];
-  return place.names.usesLog === false ? (snapshot ?? log) : (log ?? snapshot);
+  const copy = place.names.usesLog === false ? (snapshot ?? log) : (log ?? snapshot);
+  // A start script may keep them elsewhere.
+  if (copy === null) throw runErrors.notPossible({ why: `no data files were found in ${place.folder}`, instead: null });
+  return copy;
 }
