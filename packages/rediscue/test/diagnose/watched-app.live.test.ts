@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import {
   Authority,
+  can,
   freePort,
   nodeProject,
   projectFolder,
@@ -12,7 +13,7 @@ import {
 } from '../../../../testbed/index.ts';
 import type { Report } from '../../src/diagnose/report/contract.ts';
 import { onTerminal } from '../on-terminal.ts';
-import { rediscue, runCommand } from '../run.ts';
+import { apart, rediscue, runCommand } from '../run.ts';
 
 let world: World;
 beforeEach(() => {
@@ -235,7 +236,7 @@ test('nothing is started for a container, beside a log, by a program, or for the
 
 test("plain diagnose leads to the project's own start command", async () => {
   const folder = projectFolder(world, { Procfile: 'web: gunicorn shop:app\n' });
-  const lost = await runCommand(world, ['diagnose'], { folder });
+  const lost = await rediscue(world, ['diagnose'], { folder, through: can('namespaces') ? apart : [] });
   expect(lost.stderr.replace(/\s+/g, ' ')).toContain('rediscue diagnose -- gunicorn shop:app');
   const server = await startServer(world);
   const environment = { REDIS_URL: `redis://127.0.0.1:${server.port}` };
