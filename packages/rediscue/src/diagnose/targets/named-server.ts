@@ -2,12 +2,10 @@ import { buildTarget, partsOfTarget } from '../../redis/target/index.ts';
 import type { Target } from '../../redis/target/types.ts';
 import { isSame } from '../configured.ts';
 import type { DeclaredTarget, ProjectModel } from '../files/project/declared-target.ts';
-import { resolveHost } from '../probes/wire/resolve.ts';
 import type { DiagnoseRequest } from '../request.ts';
 import { startSurvey } from '../survey/index.ts';
-import { hostOfServer, serverTarget } from './server-target.ts';
-
-const lookupMs = 1000;
+import { hostsOfServer, isKnownHost } from './server-host.ts';
+import { serverTarget } from './server-target.ts';
 
 /**
  * The project's container that a typed target means, as reports name one that only the survey has found. Without a
@@ -21,16 +19,15 @@ export async function namedServer(
 ): Promise<DeclaredTarget | null> {
   const [at] = typed.fact.addresses;
   const survey = startSurvey(request, signal);
-  const [server, ...others] = (await survey.inContainers()).filter(
-    (each) =>
-      each.fact.isOfProject && hostOfServer(each) === at?.host.toLowerCase() && (each.fact.port ?? 6379) === at.port,
+  const server = (await survey.inContainers()).find(
+    (each, _, all) => each.fact.isOfProject && hostsOfServer(each, all).includes(at?.host.toLowerCase() ?? ''),
   );
-  if (!at || !server || others.length > 0 || typed.fact.kind !== 'server') return null;
-  // An app on the host can't use that name, and a name that this machine knows keeps its meaning.
+  if (!at || !server || (server.fact.port ?? 6379) !== at.port || typed.fact.kind !== 'server') return null;
+  // An app on the host can't use that name.
   const isOfApp = model?.targets.some(
     ({ target, runs, variant }) => runs === 'host' && variant === null && isSame(target, typed),
   );
-  if (isOfApp || (await resolveHost(at.host, () => lookupMs, signal)).addresses.length > 0) return null;
+  if (isOfApp || (await isKnownHost(at.host, signal))) return null;
   const found = await serverTarget(server, await survey.servers(), { model, project: request.project }, signal);
   if (!found?.declared || found.target.fact.path !== null) return null;
   if (typed.credentials.password !== null || typed.credentials.username !== null)

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { serverStateText } from '../../facts/server-name.ts';
 import type { SurveyedServer } from '../survey/server.ts';
-import { hostOfServer } from './server-target.ts';
+import { hostsOfServer } from './server-host.ts';
 
 /** A Redis of this machine that a command without a target offers. */
 export interface LocalServer {
@@ -17,7 +17,9 @@ export function offeredServers(servers: readonly SurveyedServer[], folder: strin
   const urlOf = (server: SurveyedServer): string | null => {
     const { runner, isOfProject, mode, port } = server.fact;
     const hasName = runner === 'container' && isOfProject && mode === 'server' && port !== null;
-    return server.url ?? (hasName ? `redis://${hostOfServer(server)}:${port}` : null);
+    // This machine is less likely to know a container's name than its service's.
+    const host = hostsOfServer(server, servers).find((each) => each !== server.container?.inspected.entry.service);
+    return server.url ?? (hasName && host ? `redis://${host}:${port}` : null);
   };
   const named = servers.filter(urlOf);
   // Beside another server, a disabled unit is only an installed package.

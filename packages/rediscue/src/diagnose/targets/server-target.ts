@@ -1,3 +1,4 @@
+import { addressText } from '../../common/address.ts';
 import { signalWithin } from '../../common/deadline.ts';
 import { isFrom, originOf } from '../../redis/target/compose-origin.ts';
 import { buildTarget, parseTarget, partsOfTarget } from '../../redis/target/index.ts';
@@ -6,8 +7,10 @@ import type { DeclaredTarget, ProjectModel } from '../files/project/declared-tar
 import { containerOf } from '../probes/host/process-fact.ts';
 import { commandOfContainer } from '../probes/runtime/container-start.ts';
 import { type OwnSettings, ownSettings } from '../probes/runtime/own-settings.ts';
+import { isAttachedTo } from '../probes/runtime/route.ts';
 import type { SurveyedServer } from '../survey/server.ts';
 import { confTarget } from './conf-target.ts';
+import { hostOfServer } from './server-host.ts';
 
 export interface ServerTarget {
   server: SurveyedServer;
@@ -22,10 +25,6 @@ const packagedConfs = ['/etc/redis/redis.conf', '/etc/redis.conf', '/etc/valkey/
 
 /** Its source is an argument, so that each printed command names it. */
 const named = (url: string): Target => parseTarget(url, { kind: 'argument', name: null, place: null });
-
-/** The host by which commands in the project's folder name one of its containers. */
-export const hostOfServer = ({ fact, container }: SurveyedServer): string =>
-  ((fact.isOfProject && container?.inspected.entry.service) || fact.name).toLowerCase();
 
 /** A server as a target, with no password but the one that it was started with. Null: it has no address. */
 export async function serverTarget(
@@ -55,7 +54,15 @@ export async function serverTarget(
   if (url !== null && (!fact.isOfProject || networkMode === 'host'))
     // With an engine in a virtual machine, as on a Mac, a tunnel may hold the port without the engine knowing.
     return { server, target: isOnThisKernel ? withLogin(named(url)) : named(url), declared: null };
-  const host = hostOfServer(server);
+  const address = entry.networks.find((each) => each.address && isAttachedTo(each.address))?.address;
+  // Other commands only know the names of the project's containers.
+  if (!fact.isOfProject && isOnThisKernel && fact.state === 'running' && address && fact.port !== null)
+    return {
+      server,
+      target: withLogin(named(`redis://${addressText({ host: address, port: fact.port })}`)),
+      declared: null,
+    };
+  const host = await hostOfServer(server, all, signal);
   const isOnSocket = fact.port === null && fact.socket !== null && fact.state === 'running';
   const scheme = fact.mode === 'cluster' ? 'cluster' : 'redis';
   const bare = named(isOnSocket ? `unix://${fact.socket}` : `${scheme}://${host}:${fact.port ?? 6379}`);

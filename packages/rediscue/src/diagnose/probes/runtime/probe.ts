@@ -15,7 +15,7 @@ import { selectEvents } from '../host/log/select.ts';
 import { serverOfHost } from '../identity/host-server.ts';
 import type { HostProbe, ReachedServer } from '../interface.ts';
 import { haveImage } from './app-containers.ts';
-import { holdersOfName, isMeant, mayBelongTo, namesakesOf } from './container-names.ts';
+import { holdersOfName, mayBelongTo, namesakesOf } from './container-names.ts';
 import type { Engine, ListedContainer } from './engine.ts';
 import { EngineUnavailable, getLogs } from './engine-api.ts';
 import { engineLimit, enginesFor } from './engines.ts';
@@ -25,7 +25,7 @@ import { neighboursOf } from './neighbours.ts';
 import { ownSettings } from './own-settings.ts';
 import { portHolder } from './port-holder.ts';
 import { sharedMounts } from './shared-mounts.ts';
-import { type EndpointView, isBypassed, looksLikeRedis, partOf, tiesOf } from './tie.ts';
+import { type EndpointView, isBypassed, isMeantBy, looksLikeRedis, partOf, tiesOf } from './tie.ts';
 import { stopLossOf } from './wrapper.ts';
 
 type Entry = FactData<'containers'>['containers'][number];
@@ -143,7 +143,7 @@ function viewOf(endpoint: Endpoint, target: Target, reached: ReachedServer, cont
     processContainer: context.get('process', endpoint.subject, name)?.containerId ?? null,
     isOwn: (container) =>
       endpoint.declaredServer
-        ? isMeant(container, endpoint.host, endpoint.declaredServer) || isBesideApp(container, endpoint)
+        ? isMeantBy(container, endpoint.host, endpoint.declaredServer) || isBesideApp(container, endpoint)
         : mayBelongTo(container, context.options.project),
   };
 }
@@ -284,7 +284,7 @@ function choose(
       one.id === endpoint.via?.container ||
       one.hostPorts.includes(reachedPort(endpoint)) ||
       one.addresses.some((address) => addresses.includes(address)) ||
-      one.names.includes(endpoint.host)
+      [...one.names, one.id.slice(0, 12)].includes(endpoint.host)
     )
       return 3;
     if (/redis|valkey|keydb/i.test(`${one.image} ${one.command} ${one.names.join(' ')}`)) return 2;

@@ -8,13 +8,14 @@ import { isEveryAddress, isOwnMachine } from '../../../common/own-machine.ts';
 import { isFrom } from '../../../redis/target/compose-origin.ts';
 import type { DeclaredServer, Endpoint } from '../../../redis/target/index.ts';
 import type { ProbeContext } from '../context.ts';
-import { isMeant, namesOf } from './container-names.ts';
+import { namesOf } from './container-names.ts';
 import type { Engine } from './engine.ts';
 import { engineLimit, enginesFor } from './engines.ts';
 import { forwardTo } from './forward.ts';
 import type { InspectedContainer } from './inspect.ts';
 import { youngMs } from './probe.ts';
 import { settled } from './settled.ts';
+import { isMeantBy } from './tie.ts';
 
 /** Port of this machine where the files publish a server. */
 export interface PublishedAddress {
@@ -57,7 +58,7 @@ export async function findRoute(
   ]);
   const wanted = new Set([endpoint.host, ...declared.names].map((name) => name.toLowerCase()));
   const isWanted = (each: InspectedContainer) =>
-    namesOf(each).some((name) => wanted.has(name)) && isMeant(each, endpoint.host, declared);
+    namesOf(each).some((name) => wanted.has(name)) && isMeantBy(each, endpoint.host, declared);
   const meant = (
     await Promise.all(
       (found?.engines ?? []).map(async (engine) => {

@@ -1,9 +1,9 @@
 import { isRedisTool, repositoryOf } from '../../../common/image-name.ts';
 import { isEveryAddress, isLoopback, isOwnMachine } from '../../../common/own-machine.ts';
 import type { FactData } from '../../../facts/index.ts';
-import { type Endpoint, reachedPort, type Target } from '../../../redis/target/types.ts';
+import { type DeclaredServer, type Endpoint, reachedPort, type Target } from '../../../redis/target/types.ts';
 import { mayRunIn } from '../identity/forwarded.ts';
-import { namesOf } from './container-names.ts';
+import { isMeant, namesOf } from './container-names.ts';
 import type { InspectedContainer } from './inspect.ts';
 
 type Entry = FactData<'containers'>['containers'][number];
@@ -44,6 +44,10 @@ export function looksLikeRedis({ entry }: Pick<InspectedContainer, 'entry'>): bo
     return true;
   return isServerByImage(entry.image);
 }
+
+/** `isMeant`, also if the host is the ID of a container that the survey has found. */
+export const isMeantBy = (container: InspectedContainer, host: string, declared: DeclaredServer): boolean =>
+  (host === container.entry.id.slice(0, 12) && declared.names.includes(host)) || isMeant(container, host, declared);
 
 /** How a container is related to the endpoint. The first four prove it. */
 export function tiesOf(container: InspectedContainer, view: EndpointView): Entry['tiedBy'] {
