@@ -89,6 +89,11 @@ row_inside_the_app() {
     docker run -d --name store -v "$PWD:/var/www" vendor/all-in-one && within 20 docker exec store redis-cli ping ||
     broken "no container"
   reports 0 "Redis is working.*app's container store"
+  echo 'REDIS_URL=rediss://127.0.0.1:6379' >.env
+  dev 'rediscue diagnose' && wrong "the app's TLS isn't tried"
+  echo 'REDIS_URL=redis://127.0.0.1:6379/20' >.env
+  dev 'rediscue diagnose' && wrong "the app's database isn't tried"
+  echo 'REDIS_URL=redis://127.0.0.1:6379' >.env
   seq 600 | sed 's/.*/SETRANGE cache:page:& 10000 x/' | docker exec -i store redis-cli | grep -c OOM || broken "not full"
   docker exec store redis-cli config set maxmemory 3mb
   reports 1 "container store.*(full|maxmemory)"
@@ -157,6 +162,43 @@ row_of_a_stranger() {
   echo {} >package.json
   needs_host=yes reports 2 'container cache.*maxmemory'
   redis-cli -p 6390 -a $secret info everything | grep -E 'cmdstat_set:|WRONGPASS' && wrong "it got a write or a password"
+}
+
+row_name_of_another() {
+  echo {} >package.json && mkdir data && echo '127.0.0.1 redis' >>/etc/hosts && systemctl start redis-server &&
+    docker run -d --name redis -v "$PWD/data:/data" redis --maxmemory 1 && within 20 docker exec redis redis-cli ping ||
+    broken "no servers"
+  needs_host=yes reports 1 'container redis.*memory is full'
+  paste_fix
+  [ "$(docker exec redis redis-cli set order:1 paid)" = OK ] || wrong "it is still full"
+  ! replies 'cmdstat_config|set' info commandstats || wrong "the fix went to the machine's Redis"
+  docker stop redis
+  needs_host=yes reports 1 'container redis.*is not running'
+}
+
+row_one_service_twice() {
+  docker create --name draft redis && docker commit draft vendor/store && docker rm draft && mkdir .git a b ||
+    broken "no image"
+  for part in a b; do
+    echo 'services: { store: { image: vendor/store, volumes: ["./data:/data"] } }' >$part/compose.yaml
+    (cd $part && up) || exit
+  done
+  within 20 docker exec b-store-1 redis-cli config set maxmemory 1 || broken "no Redis"
+  reports 1 'b-store-1:6379.*memory is full'
+  paste_fix
+  needs_host=yes reports 0 'All 2 Redis targets are working'
+}
+
+row_unpublished_strangers() {
+  docker run -d --name cache redis --maxmemory 1 && within 20 docker exec cache redis-cli ping || broken "no container"
+  reports 1 'container cache.*memory is full'
+  paste_fix
+  [ "$(docker exec cache redis-cli set order:1 paid)" = OK ] || wrong "it is still full"
+  docker commit cache vendor/all-in-one && docker rm -f cache &&
+    docker run -d --name store --entrypoint sh vendor/all-in-one \
+      -c 'redis-server --protected-mode yes --daemonize yes; mkfifo /tmp/requests; cat /tmp/requests' &&
+    within 20 docker exec store redis-cli ping || broken "no app"
+  reports 2 'container store: it only accepts local clients'
 }
 
 row_without_redis() {

@@ -63,8 +63,9 @@ export async function serversOfEngine(
     const all = [...commands, ...top.map(({ command }) => command)];
     const title = all.map(readTitle).find((each) => each !== null);
     const isServer = title !== undefined || (await isServerWithoutProcess(engine, inspected, signal));
-    const isInApp = isOfProject && title !== undefined && all.some(isAppCommand);
-    return isServer ? serverIn(engine, inspected, title, { isOfProject, isInApp }) : [];
+    const hasApp = title !== undefined && all.some(isAppCommand);
+    const known = { isOfProject, isInApp: isOfProject && hasApp };
+    return isServer ? { ...serverIn(engine, inspected, title, known), hasApp } : [];
   });
   return (await Promise.all(found)).flat();
 }

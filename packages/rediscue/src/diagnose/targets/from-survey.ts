@@ -53,14 +53,22 @@ export async function withProjectServers(
         fact.state === 'running' && fact.listeners.some(({ port }) => port === server.fact.port);
       // The app may also run on the host, if a Redis answers there.
       if (user.runs === 'host' && (await survey.servers()).some(isOnHostToo)) continue;
-      const { username, password } = user.target.credentials;
-      const isSameLogin = (username ?? 'default') === 'default' && password === target.credentials.password;
-      // Only a try shows whether the app's own credentials work there.
-      if (isSameLogin || !found?.surveyed) chosen.targets = chosen.targets.filter((each) => each !== user.target);
+      // Only a try shows whether the app's own settings work there.
+      if (connectsAlike(user.target, target) || !found?.surveyed)
+        chosen.targets = chosen.targets.filter((each) => each !== user.target);
       else Object.assign(user, { surveyed: found.surveyed, runs: 'container', hostNetwork: false });
     }
   return chosen;
 }
+
+const defaultDatabases = 16;
+
+const connectsAlike = ({ fact, credentials: { username, password } }: Target, own: Target): boolean =>
+  (username ?? 'default') === 'default' &&
+  password === own.credentials.password &&
+  fact.kind === own.fact.kind &&
+  fact.tls === own.fact.tls &&
+  (fact.database ?? 0) < defaultDatabases;
 
 export const isOnThisMachine = ({ fact }: Target): boolean =>
   fact.path !== null || fact.addresses.some(({ host }) => isOwnMachine(host));

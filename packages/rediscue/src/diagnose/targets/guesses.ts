@@ -12,7 +12,8 @@ export function closedNote({ server, target }: ServerTarget, { facts }: Facts): 
   if (['missing', 'rejected', 'withheld'].includes(get('auth')?.outcome ?? '')) return note('it needs a password');
   if (get('auth')?.outcome === 'server-has-none') return note('it runs without the password of its configuration');
   const [speak, tls] = [get('speak'), get('tls')];
-  if (speak?.error === 'DENIED' && server.fact.socket !== null) return note('it only accepts local clients');
+  const hasLocalClients = server.fact.socket !== null || (server.hasApp && server.fact.listeners.length === 0);
+  if (speak?.error === 'DENIED' && hasLocalClients) return note('it only accepts local clients');
   if (speak?.state === 'resp') return null;
   if (tls?.certificate || tls?.alert) return note('it needs TLS');
   // It hangs, or has stopped since the survey.
