@@ -32,11 +32,19 @@ export function appServices(
     list.some(({ consumers }) => consumers.some(({ program, variant }) => program === subject && variant === null));
   const isBesideRedis = ({ group }: Program) =>
     all.some(({ program, fact }) => fact.kind === 'redis' && program.group === group);
+  const dependsOnRedis = ({ group, dependsOn }: Program) =>
+    all.some(
+      ({ program, fact }) =>
+        fact.kind === 'redis' && program.group === group && dependsOn.some(({ name }) => name === program.name),
+    );
   return all
     .filter(
       ({ subject, program, fact }) =>
         uses(subject, targets) ||
         (isWhole && fact.kind === 'application' && isBesideRedis(program) && !uses(subject, model.targets)),
     )
-    .map(({ program }) => appServiceOf(program, root));
+    .map(({ subject, program }) => ({
+      ...appServiceOf(program, root),
+      usesRedis: uses(subject, targets) || dependsOnRedis(program),
+    }));
 }

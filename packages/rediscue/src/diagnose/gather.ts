@@ -1,6 +1,6 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { addressText } from '../common/address.ts';
 import { usesSudo } from '../common/os/root.ts';
-import { isOwnMachine } from '../common/own-machine.ts';
 import { stopwatch, wasLate } from '../common/own-time.ts';
 import { version } from '../common/version.ts';
 import type { Facts } from '../facts/index.ts';
@@ -14,9 +14,12 @@ import type { Cluster } from './probes/kubernetes/cluster.ts';
 import { endpointsOf } from './probes/open-server.ts';
 import type { Run } from './run.ts';
 import { thisMachine } from './subjects.ts';
+import type { AppSearch } from './survey/apps.ts';
 
 /** A time limit that the budget has shortened ends with the budget, and proves nothing. The cut comes before it. */
 const cutAheadMs = 10;
+/** A server that is silent never gets to the measurement of its rates. */
+const windowStartMs = 200;
 
 /**
  * Checks every target and every server that those announce, all in parallel, inside the budget. Unfinished probes are
@@ -24,7 +27,7 @@ const cutAheadMs = 10;
  */
 export async function gather(
   targets: readonly Target[],
-  options: ProbeOptions,
+  options: ProbeOptions & AppSearch,
   signal: AbortSignal,
   model: ProjectModel | null = null,
   cluster: Cluster | null = null,
@@ -49,8 +52,8 @@ export async function gather(
     ...targets.map((target) => checkWithRivals(target, declared.get(target) ?? null, run)),
     checkApplication(targets, run),
   ]);
-  const all = Promise.all([checked, findServices(targets, checked, window, run)]).then(() =>
-    Promise.all([followLog(run), findLogs(targets, run)]),
+  const all = Promise.all([checked, checkApps(targets, checked, window, options, run)]).then(() =>
+    followLogs(options, run),
   );
   const isInTime = await endsWithin(all, context.remaining() - cutAheadMs, signal);
   // Facts that come in after the cut would make the verdict depend on luck: the list is closed here.
@@ -143,39 +146,35 @@ async function checkApplication(targets: readonly Target[], { context, unfinishe
   unfinished.delete(theApp);
 }
 
-/** Runs while the rates are being measured, so it adds no time. */
-async function findServices(
+/** Begins while the rates are being measured, so it adds little time. */
+async function checkApps(
   targets: readonly Target[],
   checked: Promise<unknown>,
   window: Promise<void>,
-  { context }: Run,
+  where: AppSearch,
+  { context, unfinished }: Run,
 ): Promise<void> {
-  const { findsServices, app } = context.options;
-  const local = targets.filter(
-    ({ fact }) => fact.path !== null || fact.addresses.some(({ host }) => isOwnMachine(host)),
-  );
-  if (!findsServices || app?.log || local.length === 0) return;
-  await Promise.race([checked, window]);
-  await (await import('./probes/machine.ts')).probeServiceJournals(local, checked, context);
-}
-
-/** Comes after the servers: an error that was logged during their check isn't over. */
-async function findLogs(targets: readonly Target[], { context, unfinished }: Run): Promise<void> {
-  if (!context.options.findsLogs || context.get('appLog', thisMachine, null) !== undefined) return;
+  if (!where.survey && !context.options.app?.services.length) return;
   const what = "the application's logs";
   unfinished.add(what);
-  await (await import('./probes/machine.ts')).probeFoundLogs(targets, context);
+  await Promise.race([checked, window, sleep(windowStartMs, null, { ref: false })]);
+  await (await import('./survey/read-apps.ts')).readApps(targets, checked, where, context);
   unfinished.delete(what);
 }
 
 /**
  * Comes last: only then is it known which addresses the targets have, and searching files would delay their answers.
  */
-async function followLog({ context, unfinished }: Run): Promise<void> {
-  const log = context.get('appLog', thisMachine, null);
-  if (log === undefined || log.events.length === 0) return;
-  if (context.options.logPlatform) log.platform = context.options.logPlatform;
-  if (context.options.targets?.length) log.isBesideNamed = true;
+async function followLogs({ scope }: AppSearch, { context, unfinished }: Run): Promise<void> {
+  const main = context.get('appLog', thisMachine, null);
+  const { logs = [], isOfMachine } = context.get('foundLogs', thisMachine, null) ?? {};
+  const found = isOfMachine || scope === 'machine' ? [] : logs.map(({ log }) => log);
+  const all = [...(main ? [main] : []), ...found].filter(({ events }) => events.length > 0);
+  const [first] = all;
+  if (first === undefined) return;
+  if (main && context.options.logPlatform) main.platform = context.options.logPlatform;
+  if (context.options.targets?.length) for (const each of all) each.isBesideNamed = true;
+  const log = { ...first, events: all.flatMap(({ events }) => events) };
   const what = "the addresses in the application's log";
   unfinished.add(what);
   await (await import('./probes/machine.ts')).probeLoggedAddresses(log, context);

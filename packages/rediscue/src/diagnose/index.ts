@@ -82,8 +82,8 @@ export async function factsFor(request: DiagnoseRequest, signal: AbortSignal, gi
     const hasMore = request.cloud !== undefined || request.log !== undefined || isWatched;
     const hasNothing = targets.length === 0 && !hasMore && !isStopped && !chosen.isCutShort;
     // The log of an app beside a Redis may name what no file does.
-    if (hasNothing && (model === null || appServices(model, [], request.project, true).length === 0))
-      throw new NoTarget([...(joined?.notChecked ?? []), ...chosen.notChecked], model);
+    const mayHaveApp = request.survey || (model !== null && appServices(model, [], request.project, true).length > 0);
+    if (hasNothing && !mayHaveApp) throw new NoTarget([...(joined?.notChecked ?? []), ...chosen.notChecked], model);
     const cloud =
       typeof request.cloud === 'function' ? request.cloud(hostsOf(targets)) : { fact: request.cloud, logs: [] };
     const podLogs = cluster && model && (() => cluster.appLogs(model.targets));
@@ -103,7 +103,8 @@ export async function factsFor(request: DiagnoseRequest, signal: AbortSignal, gi
       budgetMs: left(),
       onWindow,
       app,
-      findsLogs: request.findsRunningApps === true && !isWatched && !isElsewhere && !cluster && !app?.log,
+      ...(request.findsRunningApps && !(isElsewhere && targets.length > 0) && { scope: 'project' as const }),
+      ...(running && { processes: running.candidates }),
       ...(piped && { logPlatform: piped.platform }),
     };
     const facts = await gather(targets, options, signal, model, cluster);
@@ -111,7 +112,7 @@ export async function factsFor(request: DiagnoseRequest, signal: AbortSignal, gi
     const isGuess = !given && request.targets.length === 0 && model?.targets.some(({ isBesideApp }) => isBesideApp);
     if (isGuess && facts.facts.some(isRefusedLogin))
       return await factsFor({ ...request, budgetMs: left(), needsAppsTarget: true }, signal);
-    if (hasNothing) requireLoggedError(facts, chosen);
+    if (hasNothing) await requireFailingApp(facts, chosen);
     addFact(facts, 'runningApps', thisMachine, await running?.finish(chosen, facts));
     const backups = await request.backups;
     const { fact: hosting, logs } = await cloud;
@@ -151,10 +152,12 @@ export async function factsFor(request: DiagnoseRequest, signal: AbortSignal, gi
 export const isRefusedLogin = (fact: Fact): boolean =>
   fact.probe === 'auth' && ['missing', 'rejected'].includes((fact as Fact<'auth'>).data.outcome);
 
-/** Throws NoTarget unless the log of a container has an error of Redis that isn't over. */
-function requireLoggedError({ facts }: Facts, { notChecked, model }: ChosenTargets): void {
-  const dataOf = <K extends ProbeName>(probe: K) => facts.find((fact): fact is Fact<K> => fact.probe === probe)?.data;
+/** Throws NoTarget unless an app has an error of Redis that isn't over, or keeps crashing. */
+async function requireFailingApp(all: Facts, { notChecked, model }: ChosenTargets): Promise<void> {
+  const dataOf = <K extends ProbeName>(probe: K) =>
+    all.facts.find((fact): fact is Fact<K> => fact.probe === probe)?.data;
   if (dataOf('appLog')?.events.some(({ isRedis, isOver }) => isRedis && !isOver)) return;
+  if (dataOf('apps') && (await import('./verdict.ts')).judgementOn(all).status !== 'unknown') return;
   const unknown = (dataOf('appContainers')?.containers ?? []).flatMap(({ name, service }) =>
     name === null ? [] : { what: name, why: `to see which Redis it uses, run: rediscue diagnose --service ${service}` },
   );

@@ -9,6 +9,7 @@ import type { OwnStack } from './own-stack.ts';
 import type { ClusterRequest } from './probes/kubernetes/cluster.ts';
 import type { LostReplica } from './probes/lost-replica.ts';
 import type { Engines } from './probes/runtime/engine.ts';
+import type { Survey } from './survey/index.ts';
 
 /** The application's log, as it was read. */
 interface ApplicationLog {
@@ -52,7 +53,7 @@ export interface DiagnoseRequest {
   isAppKnown?: boolean;
   /** Whether the user's own processes in the project are compared with its files. */
   findsRunningApps?: boolean;
-  /** Whether the journals of all services are read, for a named Redis of this machine. */
+  /** Whether a named Redis of this machine gets a survey, with the journals of all services. */
   findsServices?: boolean;
   /** One process to compare in their place. Its window is added to the budget. */
   process?: { pid: number; windowMs: number };
@@ -80,6 +81,10 @@ export interface DiagnoseRequest {
   kubernetes?: ClusterRequest;
   /** The container engines, if they are already open. */
   engines?: Promise<Engines>;
+  /** What runs on this machine. */
+  survey?: Survey;
+  /** Outside a project, the errors of every app count. */
+  scope?: 'machine';
   /** Called while rates are being measured: there is time for other work. */
   onWindow?: () => void;
   /** Judge saved facts instead of gathering new ones. */

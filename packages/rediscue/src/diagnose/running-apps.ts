@@ -16,6 +16,7 @@ export async function findRunningApps(request: DiagnoseRequest, signal: AbortSig
   const found = candidates.find(named?.pid);
   if (named) await found.then(() => candidates.follow(named.windowMs, signal));
   return {
+    candidates: found.then(() => candidates),
     /** A named process may get its Redis from a service or a shell, and from no file. */
     withOwnTargets(chosen: ChosenTargets): ChosenTargets {
       if (!named || request.targets.length > 0 || request.config?.settings.targets) return chosen;

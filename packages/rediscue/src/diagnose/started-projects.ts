@@ -1,5 +1,6 @@
 import { existsSync, statSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
+import { hasCrashed } from '../facts/app-container-state.ts';
 import type { ProgramFact } from '../facts/index.ts';
 import { isFrom, originOf, realFolder } from '../redis/target/compose-origin.ts';
 import { composeName } from './files/compose/names.ts';
@@ -64,9 +65,6 @@ export function asStarted(
     ...(created.length > 0 && { createdIn: runtime, activeContainers }),
   };
 }
-
-/** 130, 137 and 143 come from the signals that stop a container. */
-export const hasCrashed = (status: string): boolean => /^Exited \((?!(?:0|130|137|143)\))/.test(status);
 
 /** The labels lack only the default override, and that is newer than the container: nobody left it out on purpose. */
 function gotOverride(

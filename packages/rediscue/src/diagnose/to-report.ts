@@ -40,7 +40,7 @@ export function toReport(
       declaredIn: (sources.get(target.name) ?? []).flatMap(({ place }) => place ?? []),
       looked: wasLookedAt(target) && !unanswered.includes(target.name),
     })),
-    ...(running && { running }),
+    ...(running && { running: { ...running, apps: project.machine.get('apps')?.apps ?? [] } }),
     rootCauses: distinct(roots).map(({ finding, severity, chain }) => ({
       key: finding.key,
       code: finding.cause.code,

@@ -30,7 +30,7 @@ export async function diagnoseWithSurvey(given: DiagnoseRequest, signal: AbortSi
   const onWindow = () => void setTimeout(() => opened?.servers().catch(() => undefined), given.windowMs / 4);
   const request = (more: Partial<DiagnoseRequest> = {}): DiagnoseRequest => ({
     ...given,
-    ...(opened && { engines: opened.engines }),
+    ...(opened && { engines: opened.engines, survey: opened }),
     budgetMs: Math.max(given.budgetMs / 2, given.budgetMs - (performance.now() - started)),
     onWindow,
     ...more,
@@ -87,12 +87,13 @@ export async function diagnoseWithSurvey(given: DiagnoseRequest, signal: AbortSi
   const result = await checkProject().catch(asNoTarget);
   if (!(result instanceof NoTarget)) return result;
   const hasOwn = (await survey().servers()).some(({ fact }) => fact.isOfProject);
-  const others = hasOwn ? null : await machineServers(survey(), given.project, signal);
-  const ofMachine = others && (await check(others, { findsRunningApps: false, findsServices: true }).catch(asNoTarget));
   const missing = { error: result, isInProject: hasOwn || survey().project.isProject, closed };
+  const others = hasOwn ? null : await machineServers(survey(), given.project, signal);
+  const outside = { findsRunningApps: false, ...(!missing.isInProject && { scope: 'machine' as const }) };
+  const ofMachine = others && (await check(others, outside).catch(asNoTarget));
   if (ofMachine !== null && !(ofMachine instanceof NoTarget)) return { ...ofMachine, missing };
   closed.push(...survey().notChecked);
-  return { ...(await finish(await gather([], request({ findsServices: false }), signal))), missing };
+  return { ...(await finish(await gather([], request(), signal))), missing };
 }
 
 function asNoTarget(thrown: unknown): NoTarget {

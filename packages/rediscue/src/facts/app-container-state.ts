@@ -4,10 +4,10 @@ import type { AppContainer } from './app-containers.ts';
 type Restarts = Pick<AppContainer, 'state' | 'restartCount' | 'startedAt' | 'finishedAt'>;
 
 /** A container in a restart loop is `running` between its crashes. After this time, it may have recovered. */
-const recoveredMs = 10_000;
+export const recoveredMs = 10_000;
 /** Until this time it may still crash again: clients take a while to give up. */
 const settledMs = 60_000;
-const repeatedRestarts = 3;
+export const repeatedRestarts = 3;
 
 const msSince = (instant: string | null, nowMs: number): number =>
   instant === null ? Number.POSITIVE_INFINITY : nowMs - Date.parse(instant);
@@ -22,6 +22,9 @@ export function keepsRestarting({ state, restartCount, startedAt, finishedAt }: 
 /** It finished, or somebody stopped it with SIGINT, SIGKILL or SIGTERM. */
 export const exitedCleanly = ({ exitCode, oomKilled }: Pick<AppContainer, 'exitCode' | 'oomKilled'>): boolean =>
   !oomKilled && exitCode !== null && [0, 130, 137, 143].includes(exitCode);
+
+/** 130, 137 and 143 come from the signals that stop a container. */
+export const hasCrashed = (status: string): boolean => /^Exited \((?!(?:0|130|137|143)\))/.test(status);
 
 export type AppContainerState =
   | 'running'

@@ -157,6 +157,10 @@ export const AppLogFact = z.object({
   lastEntry: z.number().int().optional(),
   /** Lines that look like errors of Redis, and that the table of errors doesn't have. */
   unknown: z.array(z.string()).optional(),
+  /** In a log that we found: the last error that the table doesn't have. One that names Redis comes first. */
+  lastUnknown: z
+    .object({ text: z.string(), at: z.string().nullable(), line: z.number().nullable(), namesRedis: z.boolean() })
+    .optional(),
   /** The first exception that the table doesn't have, and that doesn't name Redis. */
   otherException: z.string().optional(),
   format: z.enum(['text', 'json']),
@@ -211,14 +215,16 @@ const FailedService = z.object({
 });
 export type FailedService = z.infer<typeof FailedService>;
 
-/** Recent errors of Redis in the journals and log files of an app, which nobody has named. Subject: this machine. */
+/** Recent errors of Redis in the logs that nobody has named, beside `appLog`. Subject: this machine. */
 export const FoundLogsFact = z.object({
   logs: z.array(
     z.object({
-      /** Only its errors since the last change of the files that set an address. Each has a time. */
+      /** Of a journal or a file, only the errors since the last change of the files that set an address. */
       log: AppLogFact,
       /** When it was last written, in ms since 1970. */
       untilMs: z.number(),
+      /** The name of the app that wrote it, among `apps`. */
+      app: z.string().optional(),
       /** The systemd unit whose journal it is. */
       unit: z.object({ name: z.string(), hasFailed: z.boolean() }).optional(),
       /** A socket that the unit has failed to open, and still may not. */

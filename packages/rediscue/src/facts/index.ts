@@ -19,6 +19,7 @@ import { UnfinishedRunsFact } from './runs.ts';
 import * as server from './server.ts';
 import type { CommandResult } from './shared.ts';
 import { SurveyFact } from './survey.ts';
+import { AppsFact } from './surveyed-app.ts';
 import { RivalsFact, TargetFact } from './target.ts';
 import { TrafficFact } from './traffic.ts';
 import { SocketFact, UnitFact } from './unit.ts';
@@ -86,6 +87,7 @@ export const factSchemas = {
   appContainers: AppContainersFact,
   runningApps: RunningAppsFact,
   survey: SurveyFact,
+  apps: AppsFact,
   switchedOff: app.SwitchedOffFact,
   unfinishedRuns: UnfinishedRunsFact,
   history: HistoryFact,

@@ -39,8 +39,9 @@ describe.skipIf(!can('containers') && !process.env.CI)('an app in a container (n
     const named = await shop.diagnose(['--service', 'web']);
     expect([named.status, named.codes, named.report.app]).toEqual([1, ['container/restart-loop'], 'not-seen']);
     const plain = await shop.diagnose([]);
-    expect([plain.status, plain.codes]).toEqual([0, []]);
-    expect(plain.report.rootCauses.map(({ code }) => code)).toContain('container/restart-loop');
+    expect([plain.status, plain.codes]).toEqual([1, ['app/not-connected']]);
+    expect(plain.serious[0]?.summary).toContain('may have nothing to do with Redis');
+    expect(plain.report.findings.map(({ code }) => code)).toContain('container/restart-loop');
     await shop.engine.remove('web-1');
   });
 

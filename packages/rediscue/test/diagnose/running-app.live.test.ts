@@ -121,10 +121,10 @@ test('tools, Rediscue and apps that use the file after all are no finding', asyn
   expect([status, found]).toEqual([0, []]);
 });
 
-test.runIf(process.getuid?.() === 0)("another user's process is no finding", async () => {
+test.runIf(process.getuid?.() === 0)("root sees another user's process", async () => {
   const REDIS_URL = `redis://127.0.0.1:${(await startServer(world)).port}`;
   await start({ REDIS_URL }, [process.execPath, '-e', `process.setuid(65534);${app}`]);
-  expect((await diagnose()).found).toEqual([]);
+  expect((await diagnose()).found).toMatchObject([{ code: 'app/running-with-other-settings' }]);
 });
 
 test("--pid checks the process's own Redis if no env file names one", async () => {

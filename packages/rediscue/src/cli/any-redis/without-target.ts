@@ -7,15 +7,16 @@ import { quoted } from '../../common/quoted.ts';
 import { rememberSecretsOf } from '../../common/secrets/known-secrets.ts';
 import { clean } from '../../common/text/layout.ts';
 import { appUnits } from '../../diagnose/probes/systemd/app-units.ts';
-import { serverList } from '../../diagnose/report/text-running.ts';
+import { appList, serverList } from '../../diagnose/report/text-running.ts';
 import { startSurvey } from '../../diagnose/survey/index.ts';
+import { otherApps } from '../../diagnose/survey/other-apps.ts';
 import { type LocalServer, offeredServers } from '../../diagnose/targets/offers.ts';
 import { runningStacks } from '../../stack/render/running.ts';
 import type { World } from '../command.ts';
 import { reportOfFailure } from '../failure.ts';
 import { lineWithTarget } from '../with-target.ts';
 import { requireLogin } from './guessed-login.ts';
-import { appLines, otherApps } from './other-apps.ts';
+import { appLines, surveyMs } from './other-apps.ts';
 import { type TypedCall, targetNames, withoutStackOptions } from './without-stack.ts';
 
 /** The commands that may take this machine's Redis, with the options that keep them from writing. */
@@ -23,7 +24,6 @@ const readers: Record<string, string[]> = { diagnose: ['--no-write'], top: [], k
 /** With one of these, the person means another Redis. */
 const elsewhere = ['context', 'namespace', 'env', 'service', 'container', 'facts', 'cloud'];
 const maxShown = 5;
-const surveyMs = 10_000;
 
 /**
  * For a command that found no Redis. Returns the call for this machine's, if a person at a terminal takes it. Otherwise
@@ -49,7 +49,7 @@ export async function withoutTarget(
   const [first] = servers;
   // An app has the address and the password that matter, so it comes before the bare server.
   const isPlainDiagnosis = command.name === 'diagnose' && options.project === undefined;
-  const found = isPlainDiagnosis ? await otherApps(folder, stacks.length > 0 ? [] : engines, world.signal) : null;
+  const found = isPlainDiagnosis && stacks.length === 0 ? await otherApps(folder, survey, world.signal) : null;
   const [app, container] = [found?.apps[0], found?.containers[0]];
   const closed = appUnits().find((each) => each.isClosed && resolve(each.folder) === folder);
   if (closed)
@@ -82,8 +82,13 @@ export async function withoutTarget(
     ]);
   if (servers.length > maxShown) lines.push(`  … and ${servers.length - maxShown} more`);
   const report = reportOfFailure(failure);
-  const listed = report && options.verbose ? serverList(report, world.stderr.width) : [];
-  if (listed.length > 0) lines.push('Servers on this machine:', ...listed);
+  for (const [title, list] of [
+    ['Servers', serverList],
+    ['Apps', appList],
+  ] as const) {
+    const listed = report && options.verbose ? list(report, world.stderr.width) : [];
+    if (listed.length > 0) lines.push(`${title} on this machine:`, ...listed);
+  }
   const ofCluster = isPlainDiagnosis ? await clusterLines(world) : [];
   throw Object.assign(failure, {
     hint: [failure.hint, ...(found ? appLines(found) : []), ...lines, ...ofCluster].join('\n'),

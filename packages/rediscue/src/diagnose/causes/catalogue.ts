@@ -785,6 +785,7 @@ const rows = {
   'app/running-with-other-settings': { severity: 'warning', urgency: 'now', effect: 'other' },
   'app/started-before-redis': { severity: 'error', urgency: 'now', effect: 'in-app', failsProbe: false },
   'app/service-failed': { severity: 'error', urgency: 'now', effect: 'in-app', failsProbe: false },
+  'app/not-connected': { severity: 'error', urgency: 'now', effect: 'in-app', failsProbe: false },
   'app/left-without-redis': { severity: 'error', urgency: 'now', effect: 'in-app', failsProbe: false },
 
   'cloud/instance-missing': { severity: 'critical', urgency: 'now', effect: 'fails', failsProbe: true },

@@ -53,10 +53,6 @@ export interface ProbeOptions {
   targets?: readonly string[];
   /** Whether an address that only a log names may get a PING. */
   mayPingLogged?: boolean;
-  /** Whether the app's journal and log files are read, if no other log is. */
-  findsLogs?: boolean;
-  /** Whether the journals of all services are read, for a named Redis of this machine. */
-  findsServices?: boolean;
   /** The container engines, if they are already open: one connection per run is enough. */
   engines?: Promise<Engines>;
   /** Replicas to check although nothing names them any more. */

@@ -1,9 +1,7 @@
 // The probes of this machine and its containers. They are loaded while a server's rates are being measured: see
 // decision 5.
-export { probeFoundLogs } from './app/found-logs.ts';
 export { probeApp } from './app/index.ts';
 export { probeLoggedAddresses } from './app/logged-addresses.ts';
-export { probeServiceJournals } from './app/service-journals.ts';
 export { probeElsewhere } from './elsewhere/index.ts';
 export { probeLocalReplicas } from './elsewhere/replicas.ts';
 export { type Consumers, probeFromContainers, type SeenFrom } from './from-container/index.ts';

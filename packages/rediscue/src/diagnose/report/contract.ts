@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { HarmKind } from '../../facts/harm.ts';
 import { FilePlace } from '../../facts/shared.ts';
 import { SurveyFact } from '../../facts/survey.ts';
+import { AppsFact } from '../../facts/surveyed-app.ts';
 import { needs } from '../fixes/needs.ts';
 
 /**
@@ -238,7 +239,7 @@ export const Report = z
     look: z.enum(['live', 'files']).meta({ description: 'files: only files were read, as `rediscue audit` does.' }),
     budgetMs: z.number().nonnegative().meta({ description: 'Milliseconds; 0 where nothing was contacted.' }),
     targets: z.array(ReportTarget),
-    running: SurveyFact.optional().meta({
+    running: SurveyFact.extend(AppsFact.shape).optional().meta({
       description: 'What runs on this machine. Only from the command line, and not for a typed URL of another machine.',
     }),
     rootCauses: z.array(RootCause).meta({

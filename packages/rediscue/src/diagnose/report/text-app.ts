@@ -1,6 +1,8 @@
+import { minuteMs } from '../../common/duration.ts';
 import { numberText } from '../../common/number-text.ts';
 import { clean, wrap } from '../../common/text/layout.ts';
 import type { FoundLogsFact } from '../../facts/app.ts';
+import { errorsIn } from '../../facts/app-entry.ts';
 import type { AppLogFact, HostedLogsFact } from '../../facts/index.ts';
 import { isAboutLog, runningAppPart } from '../../facts/not-checked.ts';
 import type { RunningAppsFact } from '../../facts/running-apps.ts';
@@ -51,6 +53,19 @@ export function closedJournal({ status, app, evidence }: Report, { again, width 
     : wrap(`${text}: add sudo.`, width - 2, '  ');
 }
 
+const strangeMs = 10 * minuteMs;
+
+/** An error that names Redis, and that the table of errors doesn't have. In a log that we found, only a recent one. */
+function strangeError({ running, takenAt }: Report, log: AppLogFact | undefined) {
+  const [given] = log?.unknown ?? [];
+  if (log && given !== undefined) return { name: log.file === '-' ? 'The log' : log.file, text: given };
+  const error = [...(log ? errorsIn(log) : []), ...(running?.apps ?? []).flatMap(({ errors }) => errors)].find(
+    ({ error, namesRedis, at }) =>
+      error === null && namesRedis && Date.parse(takenAt) - Date.parse(at ?? '') < strangeMs,
+  );
+  return error && { name: error.log.replace(/^the /, 'The '), text: error.text };
+}
+
 /** A green tick is about Redis. This says what it covers of the app. */
 export function appNotSeen(report: Report, options: RenderOptions): string[] {
   const { width, startCommand } = options;
@@ -80,6 +95,14 @@ export function appNotSeen(report: Report, options: RenderOptions): string[] {
     );
   }
   const closer = containerCommand(report);
+  if (report.rootCauses.some(({ code }) => code === 'app/not-connected'))
+    return closer === null ? [] : [...text('To see what your app does:'), `    ${closer}`];
+  const strange = strangeError(report, log);
+  if (strange !== undefined)
+    return [
+      ...text(`Your app may fail all the same. ${strange.name} has an error that Rediscue doesn't know:`),
+      ...wrap(clean(strange.text), width - 4, '    '),
+    ];
   if (log === undefined && containersIn(report)?.isNamed) return text('Your app itself was not checked.');
   const running = runningApp(report);
   const byLog = '    rediscue diagnose --log app.log';
@@ -94,12 +117,6 @@ export function appNotSeen(report: Report, options: RenderOptions): string[] {
       command ? `    ${command}` : byLog,
     ];
   const name = log.file === '-' ? 'The log' : log.file;
-  const [unknown] = log.unknown ?? [];
-  if (unknown !== undefined)
-    return [
-      ...text(`Your app may fail all the same. ${name} has an error that Rediscue doesn't know:`),
-      ...wrap(clean(unknown), width - 4, '    '),
-    ];
   const other = log.from === 'argument' ? log.events.findLast(({ isRedis, isOver }) => !isRedis && !isOver) : undefined;
   if (other !== undefined)
     return [

@@ -1,5 +1,6 @@
 import { addressText } from '../../common/address.ts';
 import { clean, place, wrap } from '../../common/text/layout.ts';
+import { appName } from '../../facts/app-entry.ts';
 import { runnerName } from '../../facts/server-name.ts';
 import type { TargetFact } from '../../facts/target.ts';
 import type { Report } from './contract.ts';
@@ -43,5 +44,24 @@ export function serverList({ running }: Report, width: number): string[] {
       checkedAt.length > 0 && `checked as ${checkedAt.join(', ')}`,
     ];
     return wrap(clean(`${runnerName(server)}: ${parts.filter(Boolean).join('; ')}`), width - 4, '    ', '  - ');
+  });
+}
+
+/** For `-v`. */
+export function appList({ running }: Report, width: number): string[] {
+  return (running?.apps ?? []).flatMap((app) => {
+    const { state, isOfProject, folder, connections, uses, errors } = app;
+    const by = (source: string) => uses.filter(({ seenBy }) => seenBy === source);
+    const connected = by('connection').map(({ address, server }) => (server ? `${server} (${address})` : address));
+    const last = errors.toSorted((a, b) => (a.at ?? '').localeCompare(b.at ?? '')).at(-1);
+    const parts = [
+      state === 'declared' ? 'no container' : state,
+      isOfProject ? 'in this project' : folder && `in ${folder}`,
+      ...by('variable').map(({ address, setAt }) => `set to ${address} by ${setAt.join(', ')}`),
+      connected.length > 0 && `connected to ${connected.join(', ')}`,
+      state === 'running' && connected.length === 0 && (connections ? 'not connected' : 'connections not visible'),
+      last && `last logged "${last.text}"`,
+    ];
+    return wrap(clean(`${appName(app)}: ${parts.filter(Boolean).join('; ')}`), width - 4, '    ', '  - ');
   });
 }

@@ -17,11 +17,11 @@ import { details } from './text-details.ts';
 import { allUnchecked, allWarnings, fullCause } from './text-full.ts';
 import { harmText, notableHarm } from './text-harm.ts';
 import { health } from './text-health.ts';
-import { foundServers, serverList } from './text-running.ts';
+import { appList, foundServers, serverList } from './text-running.ts';
 import { uncheckedSentences } from './text-unchecked.ts';
 import { observedIn, watchedApp } from './text-watched.ts';
 import { urgencyOf } from './urgency.ts';
-import { isAppUnknown, isSerious, verdictLine } from './verdict-line.ts';
+import { hasDoubtfulApp, isAppUnknown, isSerious, verdictLine } from './verdict-line.ts';
 
 /** Marks of the verdicts, with and without UTF-8. */
 const marks = {
@@ -55,7 +55,7 @@ export const renderText: Render = (report, given) => {
 };
 
 function verdict(report: Report, options: RenderOptions, paint: Paint): string[] {
-  const [symbol, plainSymbol, colour] = marks[report.status];
+  const [symbol, plainSymbol, colour] = marks[hasDoubtfulApp(report) ? 'unknown' : report.status];
   const took = options.verbose ? ` (${milliseconds(report.durationMs)})` : '';
   const line = `${options.unicode ? symbol : plainSymbol} ${clean(verdictLine(report))}${took}`;
   return wrap(line, options.width, '  ', '').map((part) => paint([colour, 'bold'], part));
@@ -188,7 +188,7 @@ function full(report: Report, options: RenderOptions, paint: Paint): string[][] 
   const lesser = report.rootCauses.filter((root) => !isSerious(root));
   const [first] = report.rootCauses;
   const isFixable = report.rootCauses.some(({ remedies }) => remedies.some(({ edits = [] }) => edits.length > 0));
-  const servers = serverList(report, options.width);
+  const [servers, apps] = [serverList(report, options.width), appList(report, options.width)];
   const hints = [
     ...(first ? [`  About a code: rediscue explain ${first.code}`] : []),
     ...(isFixable && options.canFix !== false
@@ -202,6 +202,7 @@ function full(report: Report, options: RenderOptions, paint: Paint): string[][] 
     allWarnings(report, lesser, options, paint),
     appNotSeen(report, options),
     servers.length > 0 ? [paint('bold', 'Servers on this machine'), ...servers] : [],
+    apps.length > 0 ? [paint('bold', 'Apps on this machine'), ...apps] : [],
     allUnchecked(report, options, paint),
     ...details(report, options, paint),
     hints.map((line) => paint('dim', line)),

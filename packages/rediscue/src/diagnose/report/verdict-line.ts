@@ -17,6 +17,7 @@ export function verdictLine(report: Report): string {
     ofContainer(report) ??
     ofLog(report) ??
     ofRunningApp(report) ??
+    ofUnconnectedApp(report) ??
     (report.look === 'files' || isOnlyRead(report) ? ofFiles(report) : ofTargets(report))
   );
 }
@@ -55,6 +56,16 @@ const ofRunningApp = ({ status, rootCauses: [worst] }: Report): string | null =>
   status === 'degraded' && worst?.code === 'app/running-with-other-settings'
     ? "Your running app can't log in to Redis"
     : null;
+
+/** Redis works, but an app that logs errors has no connection to it. That earns no tick. */
+export const hasDoubtfulApp = ({ status, rootCauses }: Report): boolean =>
+  status === 'healthy' && rootCauses.some(({ code }) => code === 'app/not-connected');
+
+function ofUnconnectedApp(report: Report): string | null {
+  if (hasDoubtfulApp(report)) return "Redis is working, but your app isn't connected to it";
+  const isWorst = report.status === 'degraded' && report.rootCauses[0]?.code === 'app/not-connected';
+  return isWorst ? 'Your app keeps crashing' : null;
+}
 
 function ofContainer(report: Report): string | null {
   const [worst] = report.rootCauses;

@@ -11,7 +11,8 @@ import type { CauseFinding, ProjectView } from '../define.ts';
 import { type Action, composeUp, fix, run } from '../fixes/steps.ts';
 import { stopsApplications } from '../symptoms.ts';
 import { logOf } from './health-checks.ts';
-import { isFailure, loggedErrors } from './logged-errors.ts';
+import { errorsOfAllLogs, isFailure } from './logged-errors.ts';
+import { unconnectedApps } from './not-connected.ts';
 import { appFindings } from './watched/index.ts';
 
 const codes: Readonly<Record<Exclude<AppContainerState, 'running'>, CauseCode>> = {
@@ -63,9 +64,10 @@ function isFault(container: AppContainer, state: AppContainerState, { isNamed }:
 /** A fault of Redis explains an exit only if the app was seen to run into one. */
 function causesOfExit({ name }: AppContainer, project: ProjectView): string[] {
   const seen = appFindings(project).map(({ code }) => code);
-  const isLogged = logOf(project)?.container?.name === name && loggedErrors(project).some(isFailure);
+  const isLogged = errorsOfAllLogs(project).some((error) => isFailure(error) && error.log.container?.name === name);
   const gaveUp = logOf(project)?.events.some(({ kind, isRedis }) => kind === 'readiness-timeout' && isRedis);
-  if (!isLogged && !gaveUp && seen.length === 0) return [];
+  if (!isLogged && !gaveUp && seen.length === 0)
+    return unconnectedApps(project).some((app) => app.name === name && app.keepsCrashing) ? ['app/not-connected'] : [];
   const ofApp = (Object.keys(catalogue) as CauseCode[]).filter(
     (code) => code.startsWith('app/') && stopsApplications(code),
   );

@@ -1,5 +1,6 @@
 import type { RecentLog } from '../../../facts/app.ts';
 import type { AppLogEvent, AppLogFact, LoggedAddress } from '../../../facts/index.ts';
+import type { SurveyedApp } from '../../../facts/surveyed-app.ts';
 import type { ErrorRow } from '../../../redis/errors/row.ts';
 import { type CauseCode, catalogue } from '../catalogue.ts';
 import type { Severity, TargetView } from '../define.ts';
@@ -11,6 +12,8 @@ export interface LoggedError {
   log: AppLogFact;
   /** Set if nobody has named the log. */
   found?: RecentLog;
+  /** The app that wrote the log, if that is known. */
+  writer?: SurveyedApp | undefined;
   event: AppLogEvent;
   row: ErrorRow;
   severity: Severity;
@@ -24,7 +27,11 @@ export interface LoggedError {
   isOtherAddress: boolean;
   /** Why it may be over although no line says so. */
   doubt: 'server-came-later' | 'not-recent' | null;
+  /** It counts only because it is recent: nothing shows whether it would happen again. */
+  isUnconfirmed?: true;
 }
+
+export type ReadError = Omit<LoggedError, 'severity' | 'doubt'>;
 
 /** The connection failed. Other errors need a connection, or never try one. */
 export const isOfConnection = ({ origin, level }: ErrorRow): boolean =>

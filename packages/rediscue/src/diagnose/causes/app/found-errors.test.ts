@@ -14,7 +14,7 @@ test.each([
   ['Redis needs none any more', { isOpen: true }, ['warning']],
   ['the code was edited since', { edited: 5 }, ['warning']],
   ['Redis has started since', { uptime: 5 }, []],
-  ["the server's password may have changed", { error: 'reply/wrongpass' }, ['warning']],
+  ['WRONGPASS, and nothing has changed since', { error: 'reply/wrongpass' }, ['critical']],
   ['it happens during the check', { error: 'reply/wrongpass', age: -0.2 }, ['critical']],
   ['the service failed on it', { error: 'reply/wrongpass', hasFailed: true }, ['critical']],
 ])('an error in a journal: %s', (_, over, severities) => {

@@ -1,3 +1,4 @@
+import { duration } from '../../../common/duration.ts';
 import { isOwnMachine } from '../../../common/own-machine.ts';
 import { placeholderIn } from '../../../common/secrets/placeholder.ts';
 import { askSentinel } from '../../../redis/errors/table/server-log.ts';
@@ -18,6 +19,7 @@ import { eventPlaces, eventText, follow, lineText, stateOf, usedEndpoints } from
 import { hostedErrors, hostedFinding } from './hosted-errors.ts';
 import { isFailure, loggedErrors, namesOf, wentToDefaultBroker } from './logged-errors.ts';
 import { difference, isClientDefault, pingText, sentences } from './logged-words.ts';
+import { checkInItsFolder } from './not-connected.ts';
 import { isStillDenied } from './service-errors.ts';
 import { startedAt, startedTooEarly } from './started-too-early.ts';
 import { unaskedPassword } from './unasked-password.ts';
@@ -42,13 +44,22 @@ const doubts = {
   'not-recent': 'It may be over, although no later line says so.',
 } as const;
 
+/** A client that still fails logs it again within seconds, or with the next request. */
+const shownAgeMs = 10_000;
+
+function ageOf({ event }: LoggedError, { nowMs }: ProjectView): string | null {
+  const ageMs = nowMs - Date.parse(event.at ?? '');
+  return ageMs > shownAgeMs ? `It last happened ${duration(ageMs)} ago.` : null;
+}
+
 const warningOf = ({ log, event, row, doubt }: LoggedError): string =>
   doubt === null
     ? `${row.title} (${lineText(log, event)}). ${row.meaning}`
     : `The log has ${eventText(log, event)}. ${doubts[doubt]}`;
 
 /** The next step. It never suggests checking a server that was just checked. */
-function nextStep({ row, log, event, address, targets, found }: LoggedError): Action {
+function nextStep({ row, log, event, address, targets, found, writer: app }: LoggedError): Action {
+  if (app?.isOfProject === false) return checkInItsFolder(app);
   const named = hostAndPort(address ?? '');
   const scheme = event.usesTls ? 'rediss' : 'redis';
   const url = named === null ? `unix://${address}` : `${scheme}://${address}${named.port === null ? ':6379' : ''}`;
@@ -144,6 +155,7 @@ function findingOf(error: LoggedError, project: ProjectView): CauseFinding {
   const isLogin = row.class === 'login';
   const setAt = isPlain && declared && placeOf(declared, isLogin ? 'password' : 'host');
   const title = `${row.title}${address === null ? '' : ` (${address})`}`;
+  const age = ageOf(error, project);
   const { evidence, likely, step } = explainError({ ...error, attempts: attemptsFor(error, project) });
   return {
     which: namesOf(error),
@@ -156,8 +168,9 @@ function findingOf(error: LoggedError, project: ProjectView): CauseFinding {
           !event.isRedis && !wentToDefaultBroker(error, project) && "The log doesn't say whether this is about Redis.",
           evidence ?? (isPlain && (targets.length === 0 ? pingText(error) : working && difference(error, working))),
           isPlain && targets.length === 0 && written[0] && `The address is in ${placeText(written[0])}.`,
+          error.isUnconfirmed && age && `${age} To confirm it, repeat the request.`,
         )
-      : sentences(warningOf(error), evidence),
+      : sentences(warningOf(error), doubt === 'not-recent' && age, evidence),
     why: `the ${isServer ? 'server' : 'application'} logged ${eventText(log, event)}`,
     evidence: [error.found ? 'foundLogs' : 'appLog', looked && 'loggedAddresses'],
     where: isFailure(error)
@@ -172,7 +185,7 @@ function findingOf(error: LoggedError, project: ProjectView): CauseFinding {
       : fix(
           doubt === null
             ? (likely.find((each) => row.causes.includes(each)) ?? row.title)
-            : 'If your app still fails, restart it and check its new log',
+            : 'Repeat the request. If your app still fails, restart it and check its new log',
         ),
     ...(isFailure(error) &&
       (localhostAtPlatform(error) ??
@@ -202,12 +215,12 @@ export default defineCause({
     'something else: it runs in another place, or has other settings.',
   detection:
     'The log has an error from the table of errors, and no later line says that Redis works again. A log given with ' +
-    '`--log` counts whatever its dates. APP_LOG and the log of a container or pod count since the application last ' +
-    'started. There, an error that can pass by itself is only a warning once it has stopped. With `--cloud`, the ' +
-    'log of the current revision counts, at Cloud Run and Railway. Errors of other ' +
-    'services do not count. Without any of these logs, the last ten minutes of the journal and the log files of the ' +
-    'project count, since Redis started and its address was last edited. ' +
-    'If another finding explains the error, that one is the root cause.',
+    '`--log` counts whatever its dates. The logs of containers, pods, units and processes count since the app last ' +
+    'started, and all by one rule. An error counts if the app died of it, or if it recurs during the check. It is ' +
+    'over once the app has got past the same stage. Otherwise it counts while it is recent, and is a warning once ' +
+    'the app or the server has changed. With `--cloud`, the log of the current revision counts, at Cloud Run and ' +
+    'Railway. Errors of other services do not count. If another finding explains the error, that one is the root ' +
+    'cause.',
   advice: 'Go through the likely causes in the report. Then restart the application, and check its new log.',
   explains: ['app/endpoint-failing', 'app/readiness-timeout'],
   detect: (project) => [

@@ -1,58 +1,55 @@
 import { isIpAddress } from '../../../common/address.ts';
 import { isOwnMachine, plainAddress } from '../../../common/own-machine.ts';
+import type { RecentLog } from '../../../facts/app.ts';
 import type { AppLogEvent, AppLogFact } from '../../../facts/index.ts';
+import type { SurveyedApp } from '../../../facts/surveyed-app.ts';
 import { errorRow } from '../../../redis/errors/table/index.ts';
 import { hostAndPort, usedAddress } from '../../../redis/errors/used-address.ts';
 import { problemsOf } from '../declared/places.ts';
 import type { EndpointView, ProjectView, Severity, TargetView } from '../define.ts';
-import { isOfConnection, type LoggedError, mayPass, severityOf } from './error-kinds.ts';
-import { isGiven, logOf, reportsRedisWorks, stateOf } from './health-checks.ts';
-import {
-  cameWhileWritten,
-  gotReplySince,
-  hasRestartedSince,
-  hasSavedSince,
-  hasStopped,
-  isCurrent,
-  isOverForPod,
-  seemsFixed,
-  stillHolds,
-} from './past-errors.ts';
-import { isOfCheckedServer, isStillDenied, withOwnSocket } from './service-errors.ts';
+import { writerOf } from './apps.ts';
+import { courseOf, hasChanged } from './error-course.ts';
+import { isOfConnection, type LoggedError, type ReadError, severityOf } from './error-kinds.ts';
+import { isGiven, logOf, stateOf } from './health-checks.ts';
+import { cameWhileWritten, hasRestartedSince } from './server-since.ts';
+import { isOfCheckedServer, withOwnSocket } from './service-errors.ts';
 import { startedEarly } from './started-before-redis.ts';
 
 const maxErrors = 3;
 const ranks: readonly Severity[] = ['critical', 'error', 'warning', 'info'];
 
 /** The errors that a report is about, the worst first. */
-export function loggedErrors(project: ProjectView): LoggedError[] {
+export const loggedErrors = (project: ProjectView): LoggedError[] => mostRelevant(errorsOfAllLogs(project));
+
+/** Several apps may have the same error. */
+export function errorsOfAllLogs(project: ProjectView): LoggedError[] {
   const log = logOf(project);
-  if (log === undefined) return foundErrors(project);
-  const all = log.events.filter(({ isOver }) => !isOver).flatMap((event) => judged(event, log, project) ?? []);
+  const all = log ? errorsOf(log, undefined, project) : [];
   const ofRedis = all.filter((each) => isOfRedis(each, project));
   const meant = ofRedis.some(isFailure) ? ofRedis : [...all.filter((each) => isMeant(each, project)), ...ofRedis];
-  return mostRelevant([...new Set(meant)]);
+  const found = (project.machine.get('foundLogs')?.logs ?? []).flatMap((each) => errorsOf(each.log, each, project));
+  return [...new Set(meant), ...found.filter((each) => isOfRedis(each, project) && needsFinding(each, project))];
 }
 
-/** The errors in logs that nobody has named. They count only where the check from here finds no fault. */
-function foundErrors(project: ProjectView): LoggedError[] {
-  const { logs = [], isOfMachine } = project.machine.get('foundLogs') ?? {};
-  const errors = logs.flatMap((found) =>
-    found.log.events.flatMap((event): LoggedError | [] => {
-      const read = judged(event, found.log, project);
-      const error = read && withOwnSocket(read, project);
-      if (error === null || hasRestartedSince(error, project)) return [];
-      // app/started-before-redis has the fix that lasts.
-      const early = error.targets.flatMap(({ entries }) => entries.flatMap(startedEarly));
-      if (error.row.kind === 'loading' && early.includes(found.unit?.name ?? '')) return [];
-      if (isOfMachine && !isOfCheckedServer(error, found)) return [];
-      if (!error.isOtherAddress && error.targets.some((target) => stateOf(target) === 'failing')) return [];
-      const holds = !reportsRedisWorks(project) && (isStillDenied(error, found) || stillHolds(error, found, project));
-      const severity = holds ? severityOf(error.row, event, found.log) : 'warning';
-      return { ...error, found, severity, doubt: holds ? null : 'not-recent' };
-    }),
-  );
-  return mostRelevant(errors);
+const errorsOf = (log: AppLogFact, found: RecentLog | undefined, project: ProjectView): LoggedError[] =>
+  log.events.flatMap((event) => {
+    const error = event.isOver ? null : read(event, log, found, project);
+    return (error && judged(error, project)) ?? [];
+  });
+
+/** False if another finding has a better fix, or if nothing ties the log to this Redis. */
+function needsFinding(error: LoggedError, project: ProjectView): boolean {
+  const { found, row, targets, isOtherAddress } = error;
+  const early = targets.flatMap(({ entries }) => entries.flatMap(startedEarly));
+  // app/started-before-redis has the fix that lasts.
+  if (row.kind === 'loading' && early.includes(found?.unit?.name ?? '')) return false;
+  // After a repair, app/service-failed starts the unit again.
+  const isRepaired = () => hasRestartedSince(error, project) || (row.kind !== 'loading' && hasChanged(error, project));
+  if (found?.unit?.hasFailed && isRepaired()) return false;
+  if (found === undefined || found.app !== undefined) return true;
+  if (project.machine.get('foundLogs')?.isOfMachine && !isOfCheckedServer(error, found)) return false;
+  const isFailing = targets.some((target) => stateOf(target) === 'failing');
+  return !hasRestartedSince(error, project) && (isOtherAddress || !isFailing);
 }
 
 /** The worst first, without those that only repeat another. */
@@ -60,7 +57,9 @@ export function mostRelevant<T extends LoggedError>(errors: readonly T[]): T[] {
   const relevant = errors
     .toSorted(
       (a, b) =>
-        ranks.indexOf(a.severity) - ranks.indexOf(b.severity) || (b.event.lastLine ?? 0) - (a.event.lastLine ?? 0),
+        ranks.indexOf(a.severity) - ranks.indexOf(b.severity) ||
+        Number(a.found !== undefined) - Number(b.found !== undefined) ||
+        (b.event.lastLine ?? 0) - (a.event.lastLine ?? 0),
     )
     .filter((each, _, others) => !others.some((other) => follows(each, other)));
   return relevant
@@ -71,7 +70,12 @@ export function mostRelevant<T extends LoggedError>(errors: readonly T[]): T[] {
 export const isFailure = ({ severity }: { severity: Severity }): boolean =>
   severity === 'critical' || severity === 'error';
 
-function judged(event: AppLogEvent, log: AppLogFact, project: ProjectView): LoggedError | null {
+function read(
+  event: AppLogEvent,
+  log: AppLogFact,
+  found: RecentLog | undefined,
+  project: ProjectView,
+): ReadError | null {
   const row = errorRow(event.error ?? '');
   // A start that gave up has a cause of its own.
   if (row === undefined || row.kind === 'readiness-timeout') return null;
@@ -86,19 +90,41 @@ function judged(event: AppLogEvent, log: AppLogFact, project: ProjectView): Logg
   );
   const isOtherAddress = address !== null && hasOther && !own.some(isSet);
   const looked = project.machine.get('loggedAddresses')?.addresses.find((each) => each.address === address);
-  const error = { log, event, row, address, looked, targets: own, isOtherAddress };
+  const app = writerOf(log, found, project);
+  const error = {
+    log,
+    event,
+    row,
+    address,
+    looked,
+    targets: own,
+    isOtherAddress,
+    writer: app,
+    ...(found && { found }),
+  };
+  if (app?.isOfProject === false)
+    return { ...error, targets: own.filter((each) => isUsedBy(app, each)), isOtherAddress: false };
+  return found ? withOwnSocket(error, project) : error;
+}
+
+/** Seen from another folder, an app may use any Redis. */
+const isUsedBy = ({ uses, network }: SurveyedApp, { entries }: TargetView): boolean =>
+  network.length === 0 && uses.some(({ address }) => entries.some((at) => hasAddress(at, address)));
+
+function judged(error: ReadError, project: ProjectView): LoggedError | null {
+  const { log, row, event, targets, isOtherAddress } = error;
   const severity = severityOf(row, event, log);
   if (isGiven(log)) {
     const isOver = cameWhileWritten(error);
     return { ...error, severity: isOver ? 'warning' : severity, doubt: isOver ? 'server-came-later' : null };
   }
   if (isOtherAddress && log.isBesideNamed) return null;
-  if (isOverForPod(error, project) || hasSavedSince(error) || gotReplySince(error, project)) return null;
-  if (own.length > 0 && own.every((target) => problemsOf(target, 'disabled').length > 0)) return null;
-  // Nobody has asked about this log, so a warning in it is not worth a line, and nor is an outage that is over.
-  if (severity === 'warning' || (mayPass(row) && !hasStopped(log) && hasRestartedSince(error, project))) return null;
-  const isRecent = isCurrent(error, project) && !seemsFixed(error, project);
-  return { ...error, severity: isRecent ? severity : 'warning', doubt: isRecent ? null : 'not-recent' };
+  if (targets.length > 0 && targets.every((target) => problemsOf(target, 'disabled').length > 0)) return null;
+  const course = courseOf(error, project);
+  // Nobody has asked about this log, so a warning in it is not worth a line.
+  if (severity === 'warning' || course === 'over') return null;
+  if (course === 'doubtful') return { ...error, severity: 'warning', doubt: 'not-recent' };
+  return { ...error, severity, doubt: null, ...(course === 'recent' && { isUnconfirmed: true }) };
 }
 
 export const isDefault = ({ declared }: TargetView): boolean => declared?.sources[0]?.implicit === 'address';

@@ -1,16 +1,16 @@
 import type { RecentLog } from '../../../facts/app.ts';
 import type { EndpointView, ProjectView } from '../define.ts';
 import { isSocketOf } from '../network/closed-socket.ts';
-import type { LoggedError } from './error-kinds.ts';
+import type { ReadError } from './error-kinds.ts';
 
 /** A server that was checked at its port also has a socket. */
-export function withOwnSocket(error: LoggedError, project: ProjectView): LoggedError {
+export function withOwnSocket(error: ReadError, project: ProjectView): ReadError {
   const targets = project.targets.filter(({ entries }) => entries.some((at) => isSocketOf(at, error.address)));
   return targets.length === 0 ? error : { ...error, targets, isOtherAddress: false };
 }
 
 /** The socket that the error names is still closed to the service. */
-export const isStillDenied = ({ row, address }: LoggedError, { socket }: RecentLog): boolean =>
+export const isStillDenied = ({ row, address }: ReadError, { socket }: RecentLog): boolean =>
   row.id === 'connection/socket-denied' && socket?.path === address;
 
 /** Without the PINGs that lacked a login: each diagnosis sends one, and so do many health checks. */
@@ -23,7 +23,7 @@ function counted(at: EndpointView, code: string): number {
  * Any service of the machine may use another Redis. Its error has to name this one, or be a refusal that this one has
  * counted. A single error of a service that goes on is no fault of Redis.
  */
-export function isOfCheckedServer(error: LoggedError, found: RecentLog): boolean {
+export function isOfCheckedServer(error: ReadError, found: RecentLog): boolean {
   const { row, event, address, targets } = error;
   if (row.level === 'warning') return false;
   if (event.count < 2 && !found.unit?.hasFailed && !isStillDenied(error, found)) return false;

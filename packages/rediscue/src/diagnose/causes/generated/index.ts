@@ -9,6 +9,7 @@ import appLeftWithoutRedis from '../app/left-without-redis.ts';
 import appLoggedError from '../app/logged-error.ts';
 import appMetricsMissing from '../app/metrics-missing.ts';
 import appNeverConnected from '../app/never-connected.ts';
+import appNotConnected from '../app/not-connected.ts';
 import appOtherAddress from '../app/other-address.ts';
 import appPoolExhausted from '../app/pool-exhausted.ts';
 import appReadinessBlind from '../app/readiness-blind.ts';
@@ -470,6 +471,7 @@ export const causes: readonly Cause[] = [
   appRunningWithOtherSettings as Cause<Scope>,
   appStartedBeforeRedis as Cause<Scope>,
   appServiceFailed as Cause<Scope>,
+  appNotConnected as Cause<Scope>,
   appLeftWithoutRedis as Cause<Scope>,
   cloudInstanceMissing as Cause<Scope>,
   cloudInstanceNotReady as Cause<Scope>,

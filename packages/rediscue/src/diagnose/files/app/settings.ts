@@ -28,6 +28,8 @@ export interface AppService {
   place?: FilePlace;
   /** Null if compose builds it. */
   image?: string | null;
+  /** Its settings name a Redis, or it depends on one. */
+  usesRedis?: boolean;
 }
 
 /** The settings for checking the application itself. They hold secrets, so they stay in memory. */

@@ -5,7 +5,6 @@ import { masker } from '../../../common/secrets/mask-log.ts';
 import type { AppLogFact, AppLook } from '../../../facts/app.ts';
 import type { AppSettings, AppUrl, FoundLog } from '../../files/app/index.ts';
 import type { ProbeContext } from '../context.ts';
-import { checkContainerLogs } from './container-logs.ts';
 import { healthOf } from './health-body.ts';
 import { get } from './http.ts';
 import { readAppLog } from './log/index.ts';
@@ -174,12 +173,12 @@ function checkPodLogs(
 }
 
 async function checkLog(
-  { log, podLogs, services, secrets }: AppSettings,
+  { log, podLogs, secrets }: AppSettings,
   redisAddresses: readonly string[],
   context: ProbeContext,
 ): Promise<void> {
   if (podLogs) return checkPodLogs(podLogs, secrets, redisAddresses, context);
-  if (log === null) return checkContainerLogs(services, secrets, redisAddresses, context);
+  if (log === null) return;
   const tick = context.clock.tick();
   try {
     const tail = log.read ?? (await tailOf(resolve(context.options.project, log.file)));

@@ -10,7 +10,7 @@ import type { ProbeContext } from '../context.ts';
 import { mayBeApp } from '../host/service-processes.ts';
 import { isJournalClosed, readServiceOutput, type ServiceOutput } from '../systemd/journal.ts';
 import { hasSystemd, showUnits } from '../systemd/units.ts';
-import { errorsInJournal, errorsOfUnit, maxUnits, type Search, startMs } from './found-logs.ts';
+import { errorsInJournal, errorsOfUnit, hasErrors, maxUnits, type Search, startMs } from './found-logs.ts';
 
 const recentMs = 120_000;
 /** A slow journal must not hold up the report. */
@@ -21,16 +21,16 @@ const repeatMs = 2000;
 const mayBeOfRedis = /redis|valkey|keydb|ReplyError|NOAUTH|WRONGPASS|NOPERM|MISCONF|READONLY|OOM |ECONN|\.sock/i;
 
 /**
- * For a named Redis of this machine, whose apps are unknown: records the errors of Redis in the journals of all
+ * For a named Redis of this machine, whose apps are unknown: the errors of Redis in the journals of all
  * services. The journal is read while the servers are being `checked`.
  */
-export async function probeServiceJournals(
+export async function serviceJournals(
   targets: readonly Target[],
   checked: Promise<unknown>,
   context: ProbeContext,
-): Promise<void> {
-  if (!hasSystemd()) return;
-  const [tick, beganMs, { signal }] = [context.clock.tick(), Date.now(), context];
+): Promise<{ logs: RecentLog[]; isClosed: boolean }> {
+  if (!hasSystemd()) return { logs: [], isClosed: false };
+  const [beganMs, { signal }] = [Date.now(), context];
   const search: Search = {
     project: context.options.project,
     sinceMs: beganMs - recentMs,
@@ -66,8 +66,7 @@ export async function probeServiceJournals(
   const logs = hasErrorSince(first, beganMs - repeatMs)
     ? await poll(readAgain, (read) => hasErrorSince(read, beganMs), waitMs, { signal, everyMs: 400 })
     : first;
-  const fact = { logs, editedMs: 0, isOfMachine: true as const, ...(isClosed && { hasClosedJournal: isClosed }) };
-  if (logs.length > 0 || isClosed) context.record('foundLogs', 'this machine', null, fact, tick);
+  return { logs, isClosed };
 }
 
 /** The services that have logged an error of Redis lately, and since their last start. */
@@ -86,7 +85,7 @@ async function errorsIn(
 ): Promise<RecentLog[]> {
   const names = [...output]
     .filter(([name, entries]) => mayBeApp(name) && entries.some(({ text }) => mayBeOfRedis.test(text)))
-    .filter(([name, entries]) => errorsInJournal(name, entries, search).length > 0)
+    .filter(([name, entries]) => errorsInJournal(name, entries, search).some(hasErrors))
     .map(([name]) => name);
   const units = names.length === 0 ? null : await showUnits(names, false, signal);
   return (units ?? [])
@@ -95,7 +94,7 @@ async function errorsIn(
       // systemd shows whole seconds, and the run before may have ended in the same one.
       const fromMs = Math.min(beganMs, startMs(unit) + (unit.state === 'running' ? 1000 : 0));
       const entries = (output.get(unit.name) ?? []).filter(({ atMs, pid }) => atMs >= fromMs || pid === unit.pid);
-      return errorsOfUnit(unit, entries, search);
+      return errorsOfUnit(unit, entries, search).filter(hasErrors);
     })
     .slice(0, maxUnits);
 }

@@ -14,7 +14,7 @@ const others = anyPattern(
   /^(?:redis|valkey)-(?:server|sentinel)/,
 );
 
-const serviceAround = (pid: number): string | undefined =>
+export const serviceAround = (pid: number): string | undefined =>
   /^\d+:(?:name=systemd)?:\/system\.slice\/(?:[^/\n]+\.slice\/)*([^/\n]+\.service)$/m.exec(
     readProc(procPath(pid, 'cgroup')) ?? '',
   )?.[1];

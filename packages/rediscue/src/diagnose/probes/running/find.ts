@@ -2,6 +2,7 @@ import { existsSync, realpathSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { addressText } from '../../../common/address.ts';
 import { errors } from '../../../common/errors.ts';
+import { isRoot } from '../../../common/os/root.ts';
 import type { NotChecked } from '../../../facts/index.ts';
 import { runningAppPart as what } from '../../../facts/not-checked.ts';
 import { isRediscue, isTool, isWithin } from './programs.ts';
@@ -18,21 +19,21 @@ export class Candidates {
   readonly notChecked: NotChecked[] = [];
   /** The real path of the project's folder. */
   readonly project: string;
-  readonly #system: System;
+  readonly system: System;
   readonly #sockets = new Map<string, Socket & { samples: number }>();
   #servers: number[] = [];
   #samples = 0;
 
   constructor(project: string, system: System) {
     this.project = realpathSync(project);
-    this.#system = system;
+    this.system = system;
   }
 
-  /** Finds the user's own processes in the project, or the named one. */
-  async find(pid?: number): Promise<void> {
-    const all = await this.#system.folders();
-    const wanted = all?.filter((each) => (pid === undefined ? isWithin(each.folder, this.project) : each.pid === pid));
-    const found = wanted && (await this.#system.processes(wanted.map((each) => each.pid)));
+  /** Finds the named process, or else those in these folders. Only root sees those of other users. */
+  async find(pid?: number, isWanted = (folder: string) => isWithin(folder, this.project)): Promise<void> {
+    const all = await this.system.folders();
+    const wanted = all?.filter((each) => (pid === undefined ? isWanted(each.folder) : each.pid === pid));
+    const found = wanted && (await this.system.processes(wanted.map((each) => each.pid)));
     if (!all || !found) {
       this.notChecked.push({ what, why: 'this system has no /proc, and `ps` or `lsof` gave no answer' });
       return;
@@ -41,10 +42,10 @@ export class Candidates {
     const isOurs = (each?: Process): boolean =>
       each !== undefined &&
       (each.pid === process.pid || isRediscue(each) || isOurs(found.find((other) => other.pid === each.parent)));
-    const mayBeApp = (each: Process) => each.uid === process.getuid?.() && !isTool(each) && !isOurs(each);
+    const mayBeApp = (each: Process) => (isRoot() || each.uid === process.getuid?.()) && !isTool(each) && !isOurs(each);
     for (const each of found.filter((one) => !one.isElsewhere && (pid !== undefined || mayBeApp(one)))) {
       const folder = all.find((other) => other.pid === each.pid)?.folder ?? this.project;
-      this.processes.push({ ...each, folder, variables: await this.#system.variables(each) });
+      this.processes.push({ ...each, folder, variables: await this.system.variables(each) });
     }
     if (pid !== undefined && this.processes.length === 0) {
       const inContainer = 'it has a network of its own. For a container, use --container';
@@ -56,7 +57,7 @@ export class Candidates {
 
   async sample(): Promise<void> {
     if (this.processes.length === 0) return;
-    const sockets = await this.#system.sockets([
+    const sockets = await this.system.sockets([
       ...new Set([...this.processes.map(({ pid }) => pid), ...this.#servers]),
     ]);
     if (sockets === null) {

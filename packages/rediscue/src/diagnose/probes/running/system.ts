@@ -5,6 +5,7 @@ import {
   argumentsOf,
   hasProc,
   linkOf,
+  namesIn,
   processIds,
   procPath,
   readProc,
@@ -32,6 +33,8 @@ export interface Socket {
   local: Address;
   /** Null: it listens. */
   peer: Address | null;
+  /** The peer hasn't answered yet. */
+  isOpening?: true;
 }
 
 /** Reads processes, and never signals or traces one. Null means that the system doesn't show it. */
@@ -42,6 +45,8 @@ export interface System {
   /** The Redis variables that it was started with. */
   variables(process: Process): Promise<Record<string, string> | null>;
   sockets(pids: readonly number[]): Promise<Socket[] | null>;
+  /** The files that have its output. `path` opens the very file that the process has open. */
+  logFiles(pid: number): Promise<{ file: string; path: string }[]>;
 }
 
 export const thisSystem = (signal: AbortSignal): System => (hasProc() ? byProc : byTools(signal));
@@ -84,19 +89,40 @@ const byProc: System = {
   variables: async ({ pid }) => redisVariables(readProc(procPath(pid, 'environ'))?.split('\0') ?? []),
   async sockets(pids) {
     const held = pids.map((pid) => ({ pid, inodes: socketsOf(pid) }));
-    const tables = ['net/tcp', 'net/tcp6'].flatMap((table) => readProc(procPath(table)) ?? []);
-    if (tables.length === 0) return null;
-    return tables
-      .flatMap((table) => table.split('\n'))
-      .flatMap((line) => {
-        const [, local = '', peer = '', state, , , , , , inode] = line.trim().split(/\s+/);
-        if (state !== established && state !== connecting && state !== listening) return [];
-        return held
-          .filter(({ inodes }) => inodes?.has(Number(inode)))
-          .map(({ pid }) => ({ pid, local: hexAddress(local), peer: state === listening ? null : hexAddress(peer) }));
-      });
+    const all = socketsInNetworkOf('self');
+    return (
+      all?.flatMap(({ inode, ...socket }) =>
+        held.filter(({ inodes }) => inodes?.has(inode)).map(({ pid }) => ({ pid, ...socket })),
+      ) ?? null
+    );
   },
+  logFiles: async (pid) =>
+    (namesIn(procPath(pid, 'fd')) ?? []).slice(0, maxDescriptors).flatMap((descriptor) => {
+      const path = procPath(pid, `fd/${descriptor}`);
+      const file = linkOf(path) ?? '';
+      return isLog(descriptor, file) ? { file, path } : [];
+    }),
 };
+
+/** A log is opened early, and so has a low number. */
+const maxDescriptors = 64;
+const isLog = (descriptor: string, file: string): boolean =>
+  /^\/(?!dev\/)/.test(file) && (['1', '2'].includes(descriptor) || file.endsWith('.log'));
+
+/** The TCP sockets of all processes that share its network. Every user may see these. */
+export function socketsInNetworkOf(pid: number | 'self'): (Omit<Socket, 'pid'> & { inode: number })[] | null {
+  const tables = ['net/tcp', 'net/tcp6'].flatMap((table) => readProc(procPath(pid, table)) ?? []);
+  if (tables.length === 0) return null;
+  return tables
+    .flatMap((table) => table.split('\n'))
+    .flatMap((line) => {
+      const [, local = '', peer = '', state, , , , , , inode] = line.trim().split(/\s+/);
+      if (state !== established && state !== connecting && state !== listening) return [];
+      const opening = state === connecting && { isOpening: true as const };
+      const other = state === listening ? null : hexAddress(peer);
+      return { inode: Number(inode), local: hexAddress(local), peer: other, ...opening };
+    });
+}
 
 /** For macOS. Sources: ps(1), and lsof(8), "Output for other programs". */
 export function byTools(signal: AbortSignal): System {
@@ -141,13 +167,19 @@ export function byTools(signal: AbortSignal): System {
       return Object.values(variables ?? {}).some((value) => /M[-^].M[-^]|\\\d{3}|\?\?/.test(value)) ? null : variables;
     },
     async sockets(pids) {
-      const text = await lsof('-a', '-p', pids.join(), '-iTCP', '-sTCP:LISTEN,ESTABLISHED,SYN_SENT');
+      const text = await lsof('-a', '-p', pids.join(), '-iTCP', '-sTCP:LISTEN,ESTABLISHED,SYN_SENT', '-F', 'T');
       if (text === null) return null;
       return text.split(/^p/m).flatMap((block) =>
-        [...block.matchAll(/^n(.*)$/gm)].flatMap(([, name = '']) => {
+        [...block.matchAll(/^n(.*)(\nTST=SYN_SENT)?/gm)].flatMap(([, name = '', isOpening]) => {
           const [local, peer = null] = name.replace('*', '0.0.0.0').split('->').map(lsofAddress);
-          return local ? { pid: Number.parseInt(block, 10), local, peer } : [];
+          return local ? { pid: Number.parseInt(block, 10), local, peer, ...(isOpening && { isOpening: true }) } : [];
         }),
+      );
+    },
+    async logFiles(pid) {
+      const text = await lsof('-a', '-p', `${pid}`, '-d', `1-${maxDescriptors}`, '-F', 'f');
+      return [...(text ?? '').matchAll(/^f(\d+)\nn(.*)$/gm)].flatMap(([, descriptor = '', file = '']) =>
+        isLog(descriptor, file) ? { file, path: file } : [],
       );
     },
   };

@@ -3,4 +3,3 @@ export { openEngines } from './engines.ts';
 export { probeRuntime } from './probe.ts';
 export { findRoute, isHeldByOthers } from './route.ts';
 export { publishedServers, runningServices } from './running.ts';
-export { type ServiceLog, serviceLogs } from './service-logs.ts';

@@ -1,7 +1,12 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { can, type Engine, eventually, startEngine, World } from '../../../../../../testbed/index.ts';
 import { ProbeContext } from '../context.ts';
-import { serviceLogs } from './index.ts';
+import { logIfReadable, serviceContainers } from './service-logs.ts';
+
+async function serviceLogs(...[services, context]: Parameters<typeof serviceContainers>) {
+  const logs = (await serviceContainers(services, context)).map((found) => logIfReadable(found, context));
+  return (await Promise.all(logs)).filter((log) => log !== null);
+}
 
 const project = { name: 'shop', folder: '/srv/shop' };
 const shop = [{ service: 'app', project }];

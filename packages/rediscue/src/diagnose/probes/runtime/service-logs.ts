@@ -26,17 +26,16 @@ export interface ServiceLog {
 
 const logMs = 1200;
 const maxLines = 1000;
-const maxContainers = 16;
 /** When a container was restarted this recently, its previous run explains why. */
 const settledMs = 60_000;
 /** The engine records a start only after the first lines, on a busy machine seconds later. */
 const lateStartMs = 3000;
 
-/**
- * The newest log lines of the services' containers. Their states are recorded, and so is a log of a stopped container
- * that cannot be read.
- */
-export async function serviceLogs(services: readonly AppService[], context: ProbeContext): Promise<ServiceLog[]> {
+/** The containers of the services. Their states are recorded. */
+export async function serviceContainers(
+  services: readonly AppService[],
+  context: ProbeContext,
+): Promise<FoundContainer[]> {
   const tick = context.clock.tick();
   const signal = signalWithin(engineLimit(context, logMs), context.signal);
   const over = new Promise<null>((resolve) => signal.addEventListener('abort', () => resolve(null), { once: true }));
@@ -44,7 +43,6 @@ export async function serviceLogs(services: readonly AppService[], context: Prob
   const names = services.map(({ service }) => service);
   const all = await containersOfServices(engines, names, signal);
   const own = (all ?? []).filter(({ container }) => services.some((service) => isOfService(container, service)));
-  const logs = Promise.all(own.slice(0, maxContainers).map((each) => logOf(each, context, signal)));
   const runtime = (own[0]?.engine ?? engines[0])?.runtime;
   const isComplete = all !== null && failed.length === 0 && !signal.aborted;
   const containers = await Promise.all(
@@ -58,10 +56,12 @@ export async function serviceLogs(services: readonly AppService[], context: Prob
     const fact = { runtime, isNamed: false, containers: containers.filter((each) => each !== null) };
     context.record('appContainers', 'this machine', null, fact, tick);
   }
-  return (await logs).filter((log) => log !== null);
+  return own;
 }
 
-async function logOf(found: FoundContainer, context: ProbeContext, signal: AbortSignal): Promise<ServiceLog | null> {
+/** Null if it can't be read. For a stopped container, that is recorded. */
+export async function logIfReadable(found: FoundContainer, context: ProbeContext): Promise<ServiceLog | null> {
+  const signal = signalWithin(engineLimit(context, logMs), context.signal);
   try {
     return await containerLog(found, context.clock.now(), signal);
   } catch (error) {

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { appUnitsIn, targetsOfUnits, unitsWithClient } from './app-units.ts';
+import { appUnitsIn, installedServices, targetsOfUnits } from './app-units.ts';
 import { earlyAppsIn } from './early-apps.ts';
 
 test('a folder has the Redis of the service that runs in it', () => {
@@ -23,10 +23,12 @@ test('a folder has the Redis of the service that runs in it', () => {
   write('mail.service', `ExecStart=/usr/bin/node ${folder}/main.js`, 'Environment=REDIS_URL=redis://localhost:4');
   expect(appUnitsIn(folder).find(({ name }) => name === 'mail.service')?.folder).toBe(folder);
 
+  write('mail.service', `ExecStart=/usr/bin/node ${folder}/main.js`);
   write('requirements.txt', 'flask');
-  expect(unitsWithClient(folder)).toEqual([]);
+  const mail = () => installedServices('/', folder).find(({ name }) => name === 'mail.service');
+  expect(mail()?.isSetToUseRedis).toBe(false);
   write('requirements.txt', 'celery[redis]');
-  expect(unitsWithClient(folder)).toContainEqual({ name: 'mail.service', folder });
+  expect(mail()).toMatchObject({ folder, isSetToUseRedis: true, place: 'elsewhere' });
 });
 
 test("an app is early if it failed before Redis was ready, and doesn't wait for it", () => {

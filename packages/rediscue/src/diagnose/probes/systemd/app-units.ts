@@ -79,41 +79,62 @@ function servicesIn(unitFolder: string) {
   });
 }
 
-/** The services that run in this folder, or below it as in `releases/12`, wherever they get their settings. */
-export const unitsOf = (project: string): { name: string; isBelow: boolean }[] =>
-  servicesIn(installed).flatMap(({ unit, folder }) => {
+/** A service that the administrator has installed. It holds secrets. */
+export interface InstalledService extends Pick<AppUnit, 'name' | 'folder' | 'targets'> {
+  /** Where it runs. `below`: up to two folders below the project, as in `releases/12`. */
+  place: 'here' | 'below' | 'elsewhere';
+  /** By its variables, or by a client among its dependencies. Its address may then be in any file of its folder. */
+  isSetToUseRedis: boolean;
+  /** `NAME=value` */
+  variables: string[];
+}
+
+export function installedServices(project: string, unitFolder = hasSystemd() ? installed : null): InstalledService[] {
+  return (unitFolder === null ? [] : servicesIn(unitFolder)).map((service) => {
+    const { unit, folder, layers } = service;
     const way = relative(realFolder(project), realFolder(folder)).split('/');
     const isInside = way[0] !== '..' && way.length <= 2 && project !== '/';
-    return isInside ? { name: `${unit.name}.service`, isBelow: way[0] !== '' } : [];
-  });
-
-export function appUnitsIn(unitFolder: string): AppUnit[] {
-  return servicesIn(unitFolder).flatMap(({ unit, working, layers, folder }) => {
-    const file = join(folder, '.env');
-    const dotenv: VariableLayer = {
-      origin: { kind: 'env-file', file, setting: 'EnvironmentFile' },
-      variables: readEnvironmentFile(file, machine.text(file) ?? ''),
+    const inside = way[0] === '' ? 'here' : 'below';
+    const [app] = appUnitOf(service);
+    return {
+      name: `${unit.name}.service`,
+      folder,
+      targets: app?.targets ?? [],
+      place: isInside ? inside : 'elsewhere',
+      isSetToUseRedis: app !== undefined || (!unit.name.startsWith('rediscue') && hasClient(folder)),
+      variables: [...layers, dotenvOf(folder)].flatMap(({ variables }) =>
+        variables.map(({ name, value }) => `${name}=${value ?? ''}`),
+      ),
     };
-    const targets = targetsFromLayers([...layers, ...(working ? [dotenv] : [])].map(layerOf));
-    const named = unit.entries.flatMap(({ key, value }) =>
-      key === 'EnvironmentFile' ? value.replace(/^-|["']/g, '') : [],
-    );
-    const isClosed = [...named, ...(working ? [file] : [])].some(isForbidden);
-    return targets.length === 0
-      ? []
-      : { name: `${unit.name}.service`, folder, targets: isClosed ? [] : targets, isClosed };
   });
+}
+
+function dotenvOf(folder: string): VariableLayer {
+  const file = join(folder, '.env');
+  return {
+    origin: { kind: 'env-file', file, setting: 'EnvironmentFile' },
+    variables: readEnvironmentFile(file, machine.text(file) ?? ''),
+  };
+}
+
+export const appUnitsIn = (unitFolder: string): AppUnit[] => servicesIn(unitFolder).flatMap(appUnitOf);
+
+function appUnitOf({ unit, working, layers, folder }: ReturnType<typeof servicesIn>[number]): AppUnit[] {
+  const targets = targetsFromLayers([...layers, ...(working ? [dotenvOf(folder)] : [])].map(layerOf));
+  const named = unit.entries.flatMap(({ key, value }) =>
+    key === 'EnvironmentFile' ? value.replace(/^-|["']/g, '') : [],
+  );
+  const isClosed = [...named, ...(working ? [join(folder, '.env')] : [])].some(isForbidden);
+  return targets.length === 0
+    ? []
+    : [{ name: `${unit.name}.service`, folder, targets: isClosed ? [] : targets, isClosed }];
 }
 
 const manifests = ['package.json', 'requirements.txt', 'pyproject.toml', 'Gemfile', 'composer.json', 'go.mod'];
 const clientName = /\b(?:(?:io|p|aio)?redis|(?:io)?valkey|bull(?:mq)?|sidekiq|resque)\b/i;
 
-/** The services whose code depends on a client of Redis. Their address may be in any file of their folder. */
-export const unitsWithClient = (unitFolder = hasSystemd() ? installed : null): { name: string; folder: string }[] =>
-  (unitFolder === null ? [] : servicesIn(unitFolder))
-    .filter(({ unit }) => !unit.name.startsWith('rediscue'))
-    .filter(({ folder }) => manifests.some((name) => clientName.test(machine.text(join(folder, name)) ?? '')))
-    .map(({ unit, folder }) => ({ name: `${unit.name}.service`, folder }));
+const hasClient = (folder: string): boolean =>
+  manifests.some((name) => clientName.test(machine.text(join(folder, name)) ?? ''));
 
 /** The targets of the services that run in this folder, each once. */
 export const targetsOfUnits = (project: string, units = appUnits()): Target[] =>

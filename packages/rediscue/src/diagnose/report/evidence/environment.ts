@@ -147,6 +147,7 @@ export const environment = {
   history: ({ incidents }) => `incidents of \`rediscue watch\`: ${incidents.map(({ id }) => id).join(', ') || 'none'}`,
   unfinishedRuns: ({ runs }) => `runs without an end: ${runs.map(({ id }) => id).join(', ')}`,
   switchedOff: ({ since }) => `Redis is switched off in the application since ${since}`,
+  apps: ({ apps }) => plural(apps.length, 'app'),
   survey: ({ servers }) => plural(servers.length, 'server'),
   otherStores: ({ stores }) =>
     list(

@@ -14,6 +14,7 @@ import { Election } from './election.ts';
 import { EntrySplitter } from './entries.ts';
 import { type Entry, fullMessage } from './entry.ts';
 import { InfoCounters, isCounter } from './info-counters.ts';
+import { LastUnknown, type UnknownError } from './last-unknown.ts';
 import { overlap } from './lines.ts';
 import { LogOrder } from './order.ts';
 import { withoutRandomWords } from './random-words.ts';
@@ -69,6 +70,7 @@ export interface LogErrors {
   leftOut: number;
   /** A few entries that fit no row, without secrets: errors about Redis, or else any errors, or else the first ones. */
   unknown: string[];
+  lastUnknown: UnknownError | null;
 }
 
 export interface ReadOptions {
@@ -116,6 +118,7 @@ export class ErrorReader {
   /** The one that was seen last comes last. */
   readonly #groups = new Map<string, Group>();
   readonly #unknown = { redis: [] as string[], errors: [] as string[], first: [] as string[] };
+  readonly #lastUnknown = new LastUnknown();
   readonly #order = new LogOrder();
   /** The first entries that say that something works. In a log with the newest entry first, they end later errors. */
   readonly #firstRecoveries = new Map<string, { entry: Entry; logKind: LogKind | null }>();
@@ -142,6 +145,7 @@ export class ErrorReader {
     const groups = [...this.#groups.values()].sort((a, b) => a.entry.index - b.entry.index);
     if (this.#order.isNewestFirst) for (const group of groups) this.#turnRound(group);
     const { redis, errors, first } = this.#unknown;
+    const last = this.#lastUnknown.found;
     const unknown = [redis, errors, groups.length === 0 ? first : []].find(({ length }) => length > 0) ?? [];
     return {
       lines: this.#entries.lines,
@@ -149,6 +153,12 @@ export class ErrorReader {
       matches: groups.map((group) => this.#withElection(this.#finish(group, mask), group)),
       leftOut: this.#leftOut,
       unknown: unknown.map((text) => mask(text, shownLength)),
+      lastUnknown: last && {
+        text: withoutRandomWords(mask(last.text, shownLength)),
+        at: isoTime(last.time),
+        line: this.#lineOf(last.index),
+        namesRedis: namesRedis(last.text),
+      },
     };
   }
 
@@ -255,8 +265,10 @@ export class ErrorReader {
   #keepUnknown(entry: Entry): void {
     const { format, isCut } = entry;
     const { redis, errors, first } = this.#unknown;
-    if (isCut || redis.length === maxUnknown) return;
+    if (isCut) return;
     const text = unknownText(entry).slice(0, 2000);
+    this.#lastUnknown.take(entry, text, this.#time);
+    if (redis.length === maxUnknown) return;
     const keep = (list: string[]) => list.length < maxUnknown && text !== '' && !list.includes(text) && list.push(text);
     keep(first);
     if (looksLikeError.test(text) && !isCounter(text)) keep(format === 'server' || namesRedis(text) ? redis : errors);

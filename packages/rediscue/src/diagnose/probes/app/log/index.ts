@@ -6,6 +6,7 @@ import {
   type ReadOptions,
   readErrors,
 } from '../../../../redis/errors/read/index.ts';
+import { errorWords, type UnknownError } from '../../../../redis/errors/read/last-unknown.ts';
 import { namesRedis } from '../../../../redis/errors/read/service.ts';
 import type { LogTail } from '../../../files/app/index.ts';
 
@@ -18,13 +19,20 @@ export function readAppLog(
   { from, ...options }: LogOptions,
 ): AppLogFact {
   const firstLine = skippedLines === null ? null : skippedLines + 1;
-  const { format, lines, matches, unknown } = readErrors(text, { ...options, firstLine, times });
+  const {
+    format,
+    lines,
+    matches,
+    unknown,
+    lastUnknown: strangest,
+  } = readErrors(text, { ...options, firstLine, times });
   const isGiven = from === 'argument';
   // A platform starts instances all the time, so a start says nothing there either.
   const startEnds = !isGiven && from !== 'platform';
   const events = matches.flatMap((match) => eventOf(match, isGiven, isOver(match, matches, startEnds)) ?? []);
   const strange = unknown.filter((line) => namesRedis(line) && errorWords.test(line));
   const otherException = unknown.find((line) => !namesRedis(line) && exceptionName.test(line));
+  const lastUnknown = strangest?.namesRedis ? strangest : (lastOfNobody(matches, strangest) ?? strangest);
   return {
     file,
     ...(from && { from }),
@@ -32,6 +40,7 @@ export function readAppLog(
     ...(isGiven && firstLine !== null && { lastEntry: firstLine + lastEntryOf(text) }),
     ...(isGiven && strange.length > 0 && { unknown: strange }),
     ...(isGiven && otherException !== undefined && { otherException }),
+    ...(!isGiven && lastUnknown && { lastUnknown }),
     format,
     lines,
     skippedBytes,
@@ -39,8 +48,15 @@ export function readAppLog(
   };
 }
 
-/** `failover` and `errors=0` are no errors. */
-const errorWords = /(?:error|exception)\b|\b(?:fatal|panic|failed|ERR|cannot|can't|unable)\b/i;
+/** A failed connection that names no service is no more telling than an unknown error. */
+function lastOfNobody(matches: readonly ErrorMatch[], other: UnknownError | null): UnknownError | undefined {
+  const last = matches
+    .filter(({ service, row, recovery }) => service === null && row.origin === 'connection' && recovery === null)
+    .toSorted((a, b) => (a.lastLine ?? 0) - (b.lastLine ?? 0))
+    .at(-1);
+  const isLater = last && (last.lastLine ?? 0) >= (other?.line ?? 0);
+  return isLater ? { text: last.text, at: last.at, line: last.lastLine, namesRedis: false } : undefined;
+}
 
 const exceptionName = /(?:Error|Exception)\]?: |\bpanic: /;
 

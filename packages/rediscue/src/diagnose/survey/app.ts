@@ -1,0 +1,50 @@
+import { addressText } from '../../common/address.ts';
+import type { RecentLog } from '../../facts/app.ts';
+import type { AppUse, SurveyedApp } from '../../facts/surveyed-app.ts';
+import type { Target } from '../../redis/target/types.ts';
+import { processLayer, targetsFromLayers } from '../files/environment/index.ts';
+import type { Search } from '../probes/app/found-logs.ts';
+import type { ProbeContext } from '../probes/context.ts';
+import type { Socket } from '../probes/running/system.ts';
+
+/** Something that runs, and may be an app. Only `fact` leaves memory. */
+export interface FoundApp {
+  fact: SurveyedApp;
+  /** Only the errors of its present run count, or of the runs that crashed. */
+  readLogs(search: Search, context: ProbeContext): Promise<RecentLog[]>;
+  /** Null: they can't be seen. */
+  sockets(): Promise<Omit<Socket, 'pid'>[] | null>;
+}
+
+/** The address of an invalid URL may be a part of its password. */
+export const usesOf = (targets: readonly Target[]): AppUse[] =>
+  targets
+    .filter(({ fact }) => fact.problems.length === 0)
+    .flatMap(({ fact, credentials }) =>
+      (fact.path === null ? fact.addresses.map(addressText) : [fact.path]).map((address) => ({
+        address,
+        seenBy: 'variable',
+        server: null,
+        login: credentials.password === null ? 'none' : 'password',
+        setAt: fact.sources.flatMap(({ name }) => name ?? []),
+      })),
+    );
+
+const ofRedis =
+  /^\w*(?:REDIS|VALKEY)\w*(?:HOST|HOSTNAME|URL|URI|ADDR|ADDRESS|DSN)=.|^\w+=(?:redis|valkey)s?:\/\/|[=:]6379\b/i;
+
+/** What its variables say, as `NAME=value`. Its `passwords` must not be quoted from its log. */
+export function byVariables(lines: readonly string[]): Pick<SurveyedApp, 'uses' | 'isSetToUseRedis'> & {
+  passwords: string[];
+} {
+  const isSetToUseRedis = lines.some((line) => ofRedis.test(line));
+  const values = Object.fromEntries(lines.map((line) => line.split(/=(.*)/s, 2)));
+  const targets = isSetToUseRedis ? targetsFromLayers([processLayer(values)]) : [];
+  const passwords = targets.flatMap(({ credentials }) => credentials.password ?? []);
+  return { isSetToUseRedis, uses: usesOf(targets), passwords };
+}
+
+export const withSecrets = (search: Search, ...more: (readonly string[])[]): Search => ({
+  ...search,
+  secrets: [...search.secrets, ...more.flat()],
+});

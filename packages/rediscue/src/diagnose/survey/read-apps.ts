@@ -1,0 +1,160 @@
+import { resolve } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { addressText } from '../../common/address.ts';
+import { dayMs, minuteMs } from '../../common/duration.ts';
+import { isOwnMachine } from '../../common/own-machine.ts';
+import { plural } from '../../common/plural.ts';
+import type { RecentLog } from '../../facts/app.ts';
+import { errorsIn, plainApp } from '../../facts/app-entry.ts';
+import type { AppUse, SurveyedApp } from '../../facts/surveyed-app.ts';
+import { usedAddress } from '../../redis/errors/used-address.ts';
+import { passwordsOf } from '../../redis/target/passwords-of.ts';
+import type { Target } from '../../redis/target/types.ts';
+import { mainLog } from '../probes/app/container-logs.ts';
+import { errorsInFiles, type Search } from '../probes/app/found-logs.ts';
+import { changedMs, lastEditMs } from '../probes/app/last-edit.ts';
+import { serviceJournals } from '../probes/app/service-journals.ts';
+import type { ProbeContext } from '../probes/context.ts';
+import { describeContainer } from '../probes/runtime/app-containers.ts';
+import type { FoundApp } from './app.ts';
+import { connectionsOf, usesByConnections } from './app-connections.ts';
+import { type AppSearch, type FoundApps, findApps } from './apps.ts';
+import type { SurveyedServer } from './server.ts';
+
+const thisMachine = 'this machine';
+const maxRead = 24;
+/** A server that hangs must not cost us the logs. */
+const serversMs = 600;
+/** A file that no running app has open also has earlier runs. */
+const fileMs = 10 * minuteMs;
+
+/** Finds the apps while the servers are being `checked`. Then it records their errors and their connections. */
+export async function readApps(
+  targets: readonly Target[],
+  checked: Promise<unknown>,
+  where: AppSearch,
+  context: ProbeContext,
+): Promise<void> {
+  const [{ app: settings, windowMs }, { scope, survey }] = [context.options, where];
+  const tick = context.clock.tick();
+  const hasLog = Boolean(settings?.log || settings?.podLogs);
+  const local = targets.filter(
+    ({ fact }) => fact.path !== null || fact.addresses.some(({ host }) => isOwnMachine(host)),
+  );
+  const isOfAny = scope !== 'project' && survey && !hasLog && local.length > 0;
+  const [found, ofAny] = await Promise.all([
+    findApps(hasLog ? [] : (settings?.services ?? []), where, context),
+    isOfAny ? serviceJournals(local, checked, context) : null,
+  ]);
+  // An error that is logged during the check isn't over, so the logs come after it.
+  await Promise.race([checked, sleep(windowMs + serversMs, null, { ref: false })]);
+  const all = [...found.declared, ...found.containers, ...found.units, ...found.processes];
+  const counts = (app: FoundApp): boolean =>
+    found.declared.some((each) => each === app) ||
+    (!hasLog && app.fact.state !== 'stopped' && (scope === 'machine' || (scope === 'project' && app.fact.isOfProject)));
+  const counted = all
+    .filter(counts)
+    .toSorted((a, b) => Number(b.fact.isSetToUseRedis) - Number(a.fact.isSetToUseRedis));
+  if (counted.length > maxRead)
+    context.skip(`the logs of ${plural(counted.length - maxRead, 'more app')}`, `at most ${maxRead} are read`);
+  const search = searchFor(targets, context);
+  const logs = (await Promise.all(counted.slice(0, maxRead).map((app) => logsOf(app, search, context)))).flat();
+  const main = recordContainers(found, logs, context, tick);
+  const others = logs.filter(({ log }) => log.file !== main && log.events.some(({ isRedis }) => isRedis));
+  await recordOthers(found, others, ofAny, hasLog || scope !== 'project' ? null : search, context, tick);
+  await checked;
+  await recordApps(all, (all.length > 0 && (await survey?.servers())) || [], context, tick);
+}
+
+function searchFor(targets: readonly Target[], { options: { project } }: ProbeContext): Search {
+  const edits = targets
+    .flatMap(({ fact }) => fact.sources)
+    .flatMap((source) => [source, source.urlVariable, ...(source.parts ?? [])])
+    .flatMap((each) => (each?.place ? changedMs(resolve(project, each.place.file)) : []));
+  return {
+    project,
+    sinceMs: Math.max(Date.now() - dayMs, ...edits),
+    secrets: passwordsOf(targets),
+    redisAddresses: targets.flatMap(({ fact }) => fact.addresses.map(addressText)),
+  };
+}
+
+async function logsOf({ fact, readLogs }: FoundApp, search: Search, context: ProbeContext): Promise<RecentLog[]> {
+  const redisAddresses = [...search.redisAddresses, ...fact.uses.map(({ address }) => address)];
+  const logs = await readLogs({ ...search, redisAddresses }, context);
+  fact.errors = logs.flatMap(({ log }) => errorsIn(log));
+  const logged = logs.flatMap(({ log }) => log.events.flatMap((event) => (event.isRedis && usedAddress(event)) || []));
+  const byError = (address: string): AppUse => ({ address, seenBy: 'error', server: null, login: null, setAt: [] });
+  fact.uses.unshift(...[...new Set(logged)].map(byError));
+  return logs.map((each) => ({ ...each, app: fact.name }));
+}
+
+const isApp = ({ isSetToUseRedis, uses, errors }: SurveyedApp): boolean =>
+  isSetToUseRedis || uses.length > 0 || errors.some(({ namesRedis }) => namesRedis);
+
+/** The state of the project's containers, and the log that says most. Returns the name of that log. */
+function recordContainers(found: FoundApps, logs: readonly RecentLog[], context: ProbeContext, tick: number) {
+  const isRead = ({ name }: SurveyedApp) => logs.some(({ app }) => app === name);
+  const undeclared = found.containers.filter(({ fact }) => fact.isOfProject && isApp(fact) && isRead(fact));
+  const containers = undeclared.map((each) => describeContainer(each.found.container, undefined));
+  const [recorded, runtime] = [context.get('appContainers', thisMachine, null), undeclared[0]?.found.engine.runtime];
+  if (recorded) recorded.containers.push(...containers);
+  else if (runtime) context.record('appContainers', thisMachine, null, { runtime, isNamed: false, containers }, tick);
+  const own = [...found.declared, ...undeclared].map(({ fact }) => fact.name);
+  const main = mainLog(logs.filter(({ app }) => own.includes(app ?? '')).map(({ log }) => log));
+  if (main) context.record('appLog', thisMachine, null, main, tick);
+  return main?.file;
+}
+
+/** The logs of the other apps and of any service. With `search`, also the project's log files. */
+async function recordOthers(
+  { units }: FoundApps,
+  ofApps: readonly RecentLog[],
+  ofAny: Awaited<ReturnType<typeof serviceJournals>> | null,
+  search: Search | null,
+  context: ProbeContext,
+  tick: number,
+): Promise<void> {
+  const own = units.filter(({ fact, journal }) => fact.isOfProject && journal);
+  // A unit's last start ends the errors of its files too.
+  const starts = own.map(({ fact }) => Date.parse(fact.startedAt ?? '') + (fact.state === 'running' ? 1000 : 0));
+  const isExplained =
+    ofApps.length > 0 || context.get('appLog', thisMachine, null)?.events.some(({ isRedis }) => isRedis);
+  const files =
+    search && !isExplained
+      ? await errorsInFiles({ ...search, sinceMs: Math.max(search.sinceMs, Date.now() - fileMs, ...starts) })
+      : [];
+  const ofServices = ofAny?.logs.filter(({ unit }) => !ofApps.some(({ app }) => app === unit?.name)) ?? [];
+  const logs = [...ofApps, ...ofServices, ...files];
+  const failedServices = own.flatMap(({ journal }) => journal?.failed ?? []);
+  const hasClosedJournal = ofAny?.isClosed || own.some(({ journal }) => journal?.isClosed);
+  const hasErrors = logs.length > 0 || context.get('appLog', thisMachine, null)?.events.length;
+  if (!(logs.length + failedServices.length > 0 || hasClosedJournal || (hasErrors && search))) return;
+  const fact = {
+    ...{ logs, failedServices, editedMs: search ? lastEditMs(search.project) : 0 },
+    ...(ofAny && { isOfMachine: true as const }),
+    ...(hasClosedJournal && { hasClosedJournal }),
+  };
+  context.record('foundLogs', thisMachine, null, fact, tick);
+}
+
+async function recordApps(
+  found: readonly FoundApp[],
+  servers: readonly SurveyedServer[],
+  context: ProbeContext,
+  tick: number,
+): Promise<void> {
+  for (const { fact, connections } of await Promise.all(
+    found.map(async (app) => ({ fact: app.fact, connections: await connectionsOf(app, context.facts, servers) })),
+  )) {
+    fact.connections = connections;
+    fact.uses.unshift(...usesByConnections(fact, servers));
+  }
+  const missing = (context.get('appContainers', thisMachine, null)?.containers ?? []).flatMap(({ name, service }) =>
+    name === null && context.options.app?.services.some((each) => each.service === service && each.usesRedis)
+      ? plainApp('container', service ?? '', { state: 'declared', isSetToUseRedis: true, connections: [] })
+      : [],
+  );
+  const apps = [...found.map(({ fact }) => fact).filter(isApp), ...missing];
+  if (apps.length > 0) context.record('apps', thisMachine, null, { apps }, tick);
+}

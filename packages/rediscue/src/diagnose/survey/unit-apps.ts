@@ -1,0 +1,85 @@
+import { dayMs } from '../../common/duration.ts';
+import { processIds, procPath, readProc } from '../../common/os/proc.ts';
+import { isRoot } from '../../common/os/root.ts';
+import type { FailedService } from '../../facts/app.ts';
+import { recoveredMs, repeatedRestarts } from '../../facts/app-container-state.ts';
+import { appStateOf, plainApp } from '../../facts/app-entry.ts';
+import type { Unit } from '../../facts/unit.ts';
+import { passwordsOf } from '../../redis/target/passwords-of.ts';
+import { failedService } from '../probes/app/failed-service.ts';
+import { errorsOfUnit, hasFailed, startMs } from '../probes/app/found-logs.ts';
+import { mayBeApp, serviceAround } from '../probes/host/service-processes.ts';
+import { socketsOf } from '../probes/host/sockets.ts';
+import { thisSystem } from '../probes/running/system.ts';
+import { secretsOf } from '../probes/runtime/service-logs.ts';
+import { type InstalledService, installedServices } from '../probes/systemd/app-units.ts';
+import { readJournal, sinceLastRun, sinceStart } from '../probes/systemd/journal.ts';
+import { showUnits } from '../probes/systemd/units.ts';
+import { type FoundApp, usesOf, withSecrets } from './app.ts';
+
+export interface UnitApp extends FoundApp {
+  /** Known once its journal has been read. */
+  journal?: { isClosed: boolean; failed: FailedService | null };
+}
+
+/** The services that run in the project, and those of others that are set to use Redis. */
+export async function unitApps(project: string, signal: AbortSignal): Promise<UnitApp[]> {
+  const services = installedServices(project).filter(
+    ({ name, place, isSetToUseRedis }) => place !== 'elsewhere' || (isSetToUseRedis && mayBeApp(name)),
+  );
+  const names = services.map(({ name }) => name);
+  const units = names.length === 0 ? null : await showUnits(names, false, signal);
+  return (units ?? []).flatMap((unit) => {
+    const service = services.find(({ name }) => name === unit.name);
+    return service ? unitApp(unit, service, signal) : [];
+  });
+}
+
+function unitApp(unit: Unit, service: InstalledService, signal: AbortSignal): UnitApp {
+  const { name, state, restarts, lastStop, startedAt } = unit;
+  const isLooping = restarts >= repeatedRestarts && (hasFailed(unit) || Date.now() - startMs(unit) < recoveredMs);
+  // Many apps exit with 143 when somebody stops them.
+  const hasCrashed =
+    hasFailed(unit) &&
+    lastStop !== null &&
+    lastStop.result !== 'success' &&
+    lastStop.exitCode !== 143 &&
+    !(Date.now() - Date.parse(lastStop.at ?? '') > dayMs);
+  const isUp = state !== 'stopped' && !hasFailed(unit);
+  const fact = plainApp('unit', name, {
+    state: appStateOf(hasCrashed || (isLooping && isUp), isUp || state === 'waiting'),
+    restarts,
+    keepsCrashing: isLooping && hasCrashed,
+    // A service in a folder below may be another app, with its own Redis. It only counts while it is down.
+    isOfProject: service.place === 'here' || (service.place === 'below' && hasFailed(unit)),
+    isSetToUseRedis: service.isSetToUseRedis,
+    folder: service.folder,
+    startedAt,
+    uses: usesOf(service.targets),
+  });
+  const app: UnitApp = {
+    fact,
+    async readLogs(given, context) {
+      if (startedAt === null || state === 'stopped') return [];
+      const variables = unit.pid === null ? [] : (readProc(procPath(unit.pid, 'environ'))?.split('\0') ?? []);
+      const search = withSecrets(given, passwordsOf(service.targets), secretsOf([...service.variables, ...variables]));
+      const entries = await readJournal(unit, context.signal);
+      if (entries === null) context.skip(`the journal of ${name}`, 'this user sees no entries in it');
+      app.journal = { isClosed: entries === null && !isRoot(), failed: failedService(unit, entries, search) };
+      // Only the run before says why this one is so young.
+      const own = isLooping
+        ? sinceLastRun(entries ?? []).filter(({ isManagers }) => !isManagers)
+        : sinceStart(entries ?? [], startMs(unit));
+      const logs = errorsOfUnit(unit, own, search);
+      if (isLooping && isUp && logs.some(({ log }) => log.lastUnknown)) fact.keepsCrashing = true;
+      return logs;
+    },
+    async sockets() {
+      if (!isUp) return [];
+      const pids = processIds().filter((pid) => serviceAround(pid) === name);
+      const isSeen = pids.length > 0 && !unit.hasOwnNetwork && pids.every((pid) => socketsOf(pid) !== null);
+      return isSeen ? thisSystem(signal).sockets(pids) : null;
+    },
+  };
+  return app;
+}

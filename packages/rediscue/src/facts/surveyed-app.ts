@@ -1,0 +1,51 @@
+import { z } from 'zod';
+
+const AppUse = z.object({
+  address: z.string(),
+  seenBy: z.enum(['connection', 'error', 'variable']),
+  server: z
+    .string()
+    .nullable()
+    .meta({ description: 'The name of the server of this machine that it is connected to.' }),
+  login: z.enum(['password', 'none']).nullable().meta({ description: 'By its variables. Null: not seen.' }),
+  setAt: z.array(z.string()).meta({ description: 'The variables that have the address.' }),
+});
+export type AppUse = z.infer<typeof AppUse>;
+
+const AppError = z.object({
+  error: z.string().nullable().meta({ description: "Its ID in the table of errors. Null: Rediscue doesn't know it." }),
+  namesRedis: z.boolean(),
+  text: z.string(),
+  at: z.string().nullable(),
+  log: z.string().meta({ description: 'A file, a journal, or the command that shows the log.' }),
+});
+export type AppError = z.infer<typeof AppError>;
+
+/** An app has a setting, a client, a connection or an error of Redis, whatever runs it. */
+export const SurveyedApp = z.object({
+  runner: z.enum(['container', 'unit', 'process', 'pod']),
+  name: z.string().meta({ description: 'Of its container, unit or pod, or its program with the process ID.' }),
+  state: z.enum(['running', 'crashed', 'stopped', 'declared']).meta({
+    description: 'crashed: it keeps restarting, or has failed in the last 24 hours. declared: it has no container.',
+  }),
+  restarts: z.number().meta({ description: 'Automatic ones.' }),
+  keepsCrashing: z.boolean(),
+  isOfProject: z.boolean().meta({ description: 'By its compose labels, its mounts or its working folder.' }),
+  isSetToUseRedis: z.boolean().meta({ description: 'By its variables, its client or its compose service.' }),
+  folder: z.string().nullable(),
+  readsFolder: z.boolean().meta({ description: "An edit of that folder's files may reach it while it runs." }),
+  network: z.array(z.string()).meta({ description: 'Its own IP addresses. None: it has those of this machine.' }),
+  startedAt: z.string().nullable(),
+  connections: z
+    .array(z.object({ from: z.string(), to: z.string() }))
+    .nullable()
+    .meta({
+      description: "At most 20 of those to Redis. Null: they can't be seen.",
+    }),
+  uses: z.array(AppUse),
+  errors: z.array(AppError).meta({ description: "The latest of each kind. Other projects' logs aren't read." }),
+});
+export type SurveyedApp = z.infer<typeof SurveyedApp>;
+
+/** Subject: this machine. */
+export const AppsFact = z.object({ apps: z.array(SurveyedApp) });
