@@ -109,6 +109,8 @@ row_inside_the_app() {
   reports 1 'needs a password.*\.env'
   echo "REDIS_URL=redis://:$secret@127.0.0.1:6379" >.env
   reports 0 "Redis is working.*app's container store"
+  docker exec store sh -c 'echo "bind 127.0.0.1" >/etc/redis.conf' && echo 'REDIS_URL=redis://127.0.0.1:6379' >.env
+  reports 1 'needs a password.*\.env'
 }
 
 row_beside_a_job() {
@@ -187,6 +189,16 @@ row_one_service_twice() {
   reports 1 'b-store-1:6379.*memory is full'
   paste_fix
   needs_host=yes reports 0 'All 2 Redis targets are working'
+}
+
+row_one_known_service_twice() {
+  mkdir .git a b
+  for part in a b; do
+    echo 'services: { app: { image: node, command: sleep 999 }, redis: { image: redis, volumes: ["./data:/data"] } }' >$part/compose.yaml
+    (cd $part && up) || exit
+  done
+  within 20 docker exec b-redis-1 redis-cli config set maxmemory 1 || broken "no Redis"
+  reports 1 'b-redis-1:6379.*memory is full'
 }
 
 row_unpublished_strangers() {

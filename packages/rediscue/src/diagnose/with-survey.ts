@@ -1,5 +1,4 @@
 import type { Facts, NotChecked } from '../facts/index.ts';
-import type { Target } from '../redis/target/types.ts';
 import { gather } from './gather.ts';
 import { addFact, factsFor, isRefusedLogin, NoTarget, reportOn } from './index.ts';
 import type { Report } from './report/contract.ts';
@@ -8,7 +7,13 @@ import { thisMachine } from './subjects.ts';
 import { withAnswers } from './survey/identity.ts';
 import { type Survey, startSurvey } from './survey/index.ts';
 import { markContainers } from './target-containers.ts';
-import { isOnThisMachine, machineServers, type SurveyedTargets, withProjectServers } from './targets/from-survey.ts';
+import {
+  isOnThisMachine,
+  machineServers,
+  type SurveyedTargets,
+  withoutServers,
+  withProjectServers,
+} from './targets/from-survey.ts';
 import { closedNote, withReplicasReadOnly } from './targets/guesses.ts';
 import { type ChosenTargets, targetsOf } from './targets.ts';
 
@@ -58,16 +63,10 @@ export async function diagnoseWithSurvey(given: DiagnoseRequest, signal: AbortSi
     if (isGuess && !more?.needsAppsTarget && facts.facts.some(isRefusedLogin))
       return checkProject({ needsAppsTarget: true });
     const notes = chosen.found.map((each) => closedNote(each, facts));
-    const dropped = chosen.found.filter((_, at) => notes[at]).map(({ target }) => target);
+    const dropped = chosen.found.filter((_, at) => notes[at]);
     if (dropped.length === 0) return finish(withReplicasReadOnly(facts), chosen);
     closed.push(...notes.filter((note) => note !== null));
-    const stays = ({ target }: { target: Target }) => !dropped.includes(target);
-    const targets = chosen.targets.filter((target) => stays({ target }));
-    const model = chosen.model && {
-      ...chosen.model,
-      targets: chosen.model.targets.filter(({ target }) => targets.includes(target)),
-    };
-    return check({ ...chosen, targets, model, found: chosen.found.filter(stays) }, more);
+    return check(withoutServers(chosen, dropped), more);
   };
   const checkProject = async (more?: Partial<DiagnoseRequest>): Promise<SurveyedDiagnosis> => {
     const declared = await targetsOf(request(more), null, signal);

@@ -33,6 +33,11 @@ export async function withProjectServers(
   }
   const isGuess = model?.targets.some(({ isBesideApp }) => isBesideApp);
   const own = isGuess || targets.some(isOnThisMachine) ? (await survey.inContainers()).filter(isOwn) : [];
+  const expected = own.filter(({ isExpected }) => isExpected);
+  const services = expected.flatMap(({ container }) => container?.inspected.entry.service ?? []);
+  // The files give one name to several servers, and so lead to only one of them.
+  if (model && isGuess && new Set(services).size < services.length)
+    return adding({ ...declared, targets: [], model: { ...model, targets: [] } }, expected, survey, project, signal);
   const hasSocket = targets.some(({ fact }) => fact.path !== null);
   const isTarget = ({ fact }: SurveyedServer) =>
     model?.targets.some(
@@ -47,18 +52,34 @@ export async function withProjectServers(
     [];
   const inApps = own.filter((each) => usersOf(each).length > 0);
   const chosen = await adding(declared, [...crashed, ...inApps], survey, project, signal);
-  for (const { server, target, declared: found } of chosen.found)
-    for (const user of usersOf(server)) {
+  for (const found of chosen.found)
+    for (const user of usersOf(found.server)) {
       const isOnHostToo = ({ fact }: SurveyedServer) =>
-        fact.state === 'running' && fact.listeners.some(({ port }) => port === server.fact.port);
+        fact.state === 'running' && fact.listeners.some(({ port }) => port === found.server.fact.port);
       // The app may also run on the host, if a Redis answers there.
       if (user.runs === 'host' && (await survey.servers()).some(isOnHostToo)) continue;
       // Only a try shows whether the app's own settings work there.
-      if (connectsAlike(user.target, target) || !found?.surveyed)
+      if (connectsAlike(user.target, found.target) || !found.declared?.surveyed) {
         chosen.targets = chosen.targets.filter((each) => each !== user.target);
-      else Object.assign(user, { surveyed: found.surveyed, runs: 'container', hostNetwork: false });
+        found.standsFor = [...(found.standsFor ?? []), user];
+      } else leadInto(found, user);
     }
   return chosen;
+}
+
+/** The app's `localhost` then leads into the container of this server. */
+const leadInto = ({ declared }: ServerTarget, user: DeclaredTarget): DeclaredTarget =>
+  Object.assign(user, { surveyed: declared?.surveyed, runs: 'container', hostNetwork: false });
+
+/** The app's own targets take the place of those that we couldn't get into. */
+export function withoutServers(chosen: SurveyedTargets, dropped: readonly ServerTarget[]): SurveyedTargets {
+  const ofApps = dropped.flatMap((each) => (each.standsFor ?? []).map((user) => leadInto(each, user).target));
+  const targets = [...chosen.targets.filter((target) => !dropped.some((each) => each.target === target)), ...ofApps];
+  const model = chosen.model && {
+    ...chosen.model,
+    targets: chosen.model.targets.filter(({ target }) => targets.includes(target)),
+  };
+  return { ...chosen, targets, model, found: chosen.found.filter((each) => !dropped.includes(each)) };
 }
 
 const defaultDatabases = 16;

@@ -17,6 +17,8 @@ export interface ServerTarget {
   target: Target;
   /** Only for a container that is reached by its name. */
   declared: DeclaredTarget | null;
+  /** The app's own targets that aren't checked, because this one connects in the same way. */
+  standsFor?: DeclaredTarget[];
 }
 
 const settingsMs = 2000;
