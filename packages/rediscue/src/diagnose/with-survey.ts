@@ -92,7 +92,7 @@ export async function diagnoseWithSurvey(given: DiagnoseRequest, signal: AbortSi
   const ofMachine = others && (await check(others, outside).catch(asNoTarget));
   if (ofMachine !== null && !(ofMachine instanceof NoTarget)) return { ...ofMachine, missing };
   closed.push(...survey().notChecked);
-  return { ...(await finish(await gather([], request(), signal))), missing };
+  return { ...(await finish(await gather([], request(outside), signal))), missing };
 }
 
 function asNoTarget(thrown: unknown): NoTarget {

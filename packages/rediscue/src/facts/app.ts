@@ -219,7 +219,7 @@ export type FailedService = z.infer<typeof FailedService>;
 export const FoundLogsFact = z.object({
   logs: z.array(
     z.object({
-      /** Of a journal or a file, only the errors since the last change of the files that set an address. */
+      /** Of a journal or a file, only the errors that have a time. */
       log: AppLogFact,
       /** When it was last written, in ms since 1970. */
       untilMs: z.number(),

@@ -50,6 +50,10 @@ export async function withoutTarget(
   // An app has the address and the password that matter, so it comes before the bare server.
   const isPlainDiagnosis = command.name === 'diagnose' && options.project === undefined;
   const found = isPlainDiagnosis && stacks.length === 0 ? await otherApps(folder, survey, world.signal) : null;
+  const report = reportOfFailure(failure);
+  // Only the diagnosis has searched the processes.
+  for (const { runner, name, folder: own, isOfProject } of report?.running?.apps ?? [])
+    if (runner === 'process' && own !== null && !isOfProject) found?.apps.push({ name, folder: own });
   const [app, container] = [found?.apps[0], found?.containers[0]];
   const closed = appUnits().find((each) => each.isClosed && resolve(each.folder) === folder);
   if (closed)
@@ -81,7 +85,6 @@ export async function withoutTarget(
       `  ${passwordFrom(server, world)}${lineFor(clean(server.url))}`,
     ]);
   if (servers.length > maxShown) lines.push(`  … and ${servers.length - maxShown} more`);
-  const report = reportOfFailure(failure);
   for (const [title, list] of [
     ['Servers', serverList],
     ['Apps', appList],

@@ -58,7 +58,7 @@ export async function findApps(
     declared,
     containers: listed.filter(({ fact }) => !declared.some((each) => each.fact.name === fact.name)),
     units,
-    processes: candidates ? processApps(candidates, names) : [],
+    processes: candidates ? await processApps(candidates, names) : [],
   };
 }
 

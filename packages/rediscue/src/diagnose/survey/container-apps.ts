@@ -13,7 +13,7 @@ import type { Engine, ListedContainer } from '../probes/runtime/engine.ts';
 import { logIfReadable } from '../probes/runtime/service-logs.ts';
 import { byVariables, type FoundApp } from './app.ts';
 import type { Survey } from './index.ts';
-import type { ProjectFolder } from './project-folder.ts';
+import { type ProjectFolder, projectFolder } from './project-folder.ts';
 import { isServerByCommand } from './server-command.ts';
 
 export interface ContainerApp extends FoundApp {
@@ -22,10 +22,12 @@ export interface ContainerApp extends FoundApp {
 
 const maxInspected = 100;
 
-const isOfProject = (project: ProjectFolder, { call, readsFrom = [] }: ListedContainer): boolean =>
-  [call?.origin.folder, ...(call?.origin.fileFolders ?? []), ...(call?.origin.folder ? [] : readsFrom)].some(
-    project.has,
-  );
+function isOfProject(project: ProjectFolder, { call, readsFrom = [] }: ListedContainer): boolean {
+  if (call?.origin.folder) return [call.origin.folder, ...call.origin.fileFolders].some(project.has);
+  // An app may mount a part of another project, such as its public files. Its own is the one that it mounts whole.
+  const whole = readsFrom.some(project.has) ? readsFrom.filter((path) => projectFolder(path).isProject) : [];
+  return (whole.length > 0 ? whole : readsFrom).some(project.has);
+}
 
 /** A database, a proxy, a server or a tool for Redis is no app. Nor is a container of `compose run`. */
 const mayBeApp = ({ image, command, call }: ListedContainer): boolean =>

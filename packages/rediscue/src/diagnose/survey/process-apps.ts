@@ -1,5 +1,5 @@
-import { statSync } from 'node:fs';
-import { basename, relative } from 'node:path';
+import { existsSync, statSync } from 'node:fs';
+import { basename, dirname, join, relative } from 'node:path';
 import { procPath, readProc } from '../../common/os/proc.ts';
 import { plainApp } from '../../facts/app-entry.ts';
 import { errorsInFile } from '../probes/app/found-logs.ts';
@@ -7,44 +7,65 @@ import { ifThere } from '../probes/app/usual-logs.ts';
 import { serviceAround } from '../probes/host/service-processes.ts';
 import type { Candidate, Candidates } from '../probes/running/find.ts';
 import { isWithin, programOf } from '../probes/running/programs.ts';
-import { secretsOf } from '../probes/runtime/service-logs.ts';
+import { hasClient } from '../probes/systemd/app-units.ts';
 import { byVariables, type FoundApp, withSecrets } from './app.ts';
+import { envFileLines, secretsIn } from './env-files.ts';
 import { projectFolder } from './project-folder.ts';
 
 const maxApps = 20;
 const maxFiles = 3;
 
-/** A process and its workers are one app. `units` are apps already. */
-export function processApps(candidates: Candidates, units: readonly string[]): FoundApp[] {
-  const { project } = candidates;
-  const all = candidates.processes.filter(({ pid }) => !units.includes(serviceAround(pid) ?? ''));
-  const parentOf = (child: Candidate) => all.find(({ pid }) => pid === child.parent && pid !== child.pid);
-  const topOf = (each: Candidate): Candidate => {
-    const parent = parentOf(each);
-    return parent ? topOf(parent) : each;
-  };
-  const here = projectFolder(project);
-  return all
-    .filter((each) => parentOf(each) === undefined)
-    .slice(0, maxApps)
-    .map((top) => {
-      const family = all.filter((each) => topOf(each) === top);
-      return processApp(top, family, top.folder === project || here.has(top.folder), candidates);
-    });
+interface Family {
+  members: [Candidate, ...Candidate[]];
+  /** The path that opens each of their log files. */
+  files: Map<string, string>;
 }
 
-function processApp(
-  top: Candidate,
-  family: Candidate[],
-  isOfProject: boolean,
-  { project, system }: Candidates,
-): FoundApp {
-  const { pid, folder, executable, startedAtMs } = top;
-  const lines = family.flatMap(({ variables }) => Object.entries(variables ?? {}).map((pair) => pair.join('=')));
+/** A process, its workers and those that write to the same log are one app. `units` are apps already. */
+export async function processApps(candidates: Candidates, units: readonly string[]): Promise<FoundApp[]> {
+  const { processes, parents, system } = candidates;
+  const all = processes.filter(({ pid }) => !units.includes(serviceAround(pid) ?? ''));
+  const topOf = (each: Candidate): Candidate => {
+    let top = each;
+    for (let pid = parents.get(each.pid); pid; pid = parents.get(pid)) top = all.find((one) => one.pid === pid) ?? top;
+    return top;
+  };
+  const families = [...new Set(all.map(topOf))].slice(0, maxApps).map(async (top): Promise<Family> => {
+    const below = all.filter((each) => each !== top && topOf(each) === top);
+    const open = await Promise.all([top, ...below.slice(-maxFiles)].map(({ pid }) => system.logFiles(pid)));
+    return { members: [top, ...below], files: new Map(open.flat().map(({ file, path }) => [file, path])) };
+  });
+  const joined: Family[] = [];
+  for (const family of await Promise.all(families)) {
+    const other = joined.find(({ files }) => [...files.keys()].some((file) => family.files.has(file)));
+    if (other === undefined) joined.push(family);
+    else other.members.push(...family.members);
+    for (const [file, path] of family.files) other?.files.set(file, path);
+  }
+  return joined.map((family) => processApp(family, candidates));
+}
+
+/** A clone inside the project, such as an example, is a project of its own. */
+const isInOtherClone = (folder: string, project: string): boolean =>
+  folder !== project &&
+  isWithin(folder, project) &&
+  (existsSync(join(folder, '.git')) || isInOtherClone(dirname(folder), project));
+
+function processApp({ members, files }: Family, { project, system }: Candidates): FoundApp {
+  const [top] = members;
+  const isOfProject =
+    top.folder === project || (projectFolder(project).has(top.folder) && !isInOtherClone(top.folder, project));
+  const programs = members.map((each) => ({
+    ...each,
+    ...programOf(each, each.folder, isOfProject ? project : top.folder),
+  }));
+  // npm and a reloader only start the app.
+  const { pid, folder, executable, startedAtMs } = programs.find((each) => each.usesRedis || each.isOfProject) ?? top;
+  const lines = members.flatMap(({ variables }) => Object.entries(variables ?? {}).map((pair) => pair.join('=')));
   const { passwords, uses, isSetToUseRedis } = byVariables(lines);
-  // Every program of a shell has its exported variables.
-  const programs = family.map((each) => programOf(each, each.folder, isOfProject ? project : folder));
-  const isApp = programs.some(({ usesRedis, isOfProject }) => usesRedis || (isOfProject && isSetToUseRedis));
+  // Every program of a shell has its exported variables, and only the project's own load its files.
+  const isSet = () => isSetToUseRedis || byVariables(envFileLines(folder)).isSetToUseRedis || hasClient(folder);
+  const isApp = programs.some(({ usesRedis }) => usesRedis) || (programs.some((each) => each.isOfProject) && isSet());
   return {
     fact: plainApp('process', `${basename(executable)} (PID ${pid})`, {
       ...{ isOfProject, folder, isSetToUseRedis: isApp, uses: isApp ? uses : [] },
@@ -52,20 +73,19 @@ function processApp(
     }),
     async readLogs(given) {
       const variables = readProc(procPath(pid, 'environ'))?.split('\0') ?? [];
-      const search = withSecrets(given, passwords, secretsOf([...lines, ...variables]));
+      const search = withSecrets(given, passwords, secretsIn([...lines, ...variables]));
       // A file may have earlier runs too.
       search.sinceMs = Math.max(search.sinceMs, startedAtMs ?? 0);
-      const open = await Promise.all(family.slice(0, maxFiles).map((each) => system.logFiles(each.pid)));
-      const files = [...new Map(open.flat().map(({ file, path }) => [file, path]))].flatMap(([file, path]) =>
-        ifThere(() => [statSync(path)]).flatMap((status) => (status.isFile() ? { file, path, ...status } : [])),
-      );
-      const logs = files
+      const logs = [...files]
+        .flatMap(([file, path]) =>
+          ifThere(() => [statSync(path)]).flatMap((status) => (status.isFile() ? { file, path, ...status } : [])),
+        )
         .slice(0, maxFiles)
         .map(({ file, path, mtimeMs }) =>
           errorsInFile(isWithin(file, project) ? relative(project, file) : file, mtimeMs, search, path),
         );
       return (await Promise.all(logs)).flat();
     },
-    sockets: () => system.sockets(family.map((each) => each.pid)),
+    sockets: () => system.sockets(members.map((each) => each.pid)),
   };
 }

@@ -19,14 +19,13 @@ import { describeContainer } from '../probes/runtime/app-containers.ts';
 import type { FoundApp } from './app.ts';
 import { connectionsOf, usesByConnections } from './app-connections.ts';
 import { type AppSearch, type FoundApps, findApps } from './apps.ts';
+import { envFileLines, secretsIn } from './env-files.ts';
 import type { SurveyedServer } from './server.ts';
 
 const thisMachine = 'this machine';
 const maxRead = 24;
 /** A server that hangs must not cost us the logs. */
 const serversMs = 600;
-/** A file that no running app has open also has earlier runs. */
-const fileMs = 10 * minuteMs;
 
 /** Finds the apps while the servers are being `checked`. Then it records their errors and their connections. */
 export async function readApps(
@@ -61,27 +60,38 @@ export async function readApps(
   const logs = (await Promise.all(counted.slice(0, maxRead).map((app) => logsOf(app, search, context)))).flat();
   const main = recordContainers(found, logs, context, tick);
   const others = logs.filter(({ log }) => log.file !== main && log.events.some(({ isRedis }) => isRedis));
-  await recordOthers(found, others, ofAny, hasLog || scope !== 'project' ? null : search, context, tick);
+  await recordOthers(
+    found,
+    others,
+    ofAny,
+    hasLog || scope !== 'project' ? null : searchInFiles(search, targets),
+    context,
+    tick,
+  );
   await checked;
   await recordApps(all, (all.length > 0 && (await survey?.servers())) || [], context, tick);
 }
 
-function searchFor(targets: readonly Target[], { options: { project } }: ProbeContext): Search {
+const searchFor = (targets: readonly Target[], { options: { project } }: ProbeContext): Search => ({
+  project,
+  sinceMs: Date.now() - dayMs,
+  secrets: passwordsOf(targets),
+  redisAddresses: targets.flatMap(({ fact }) => fact.addresses.map(addressText)),
+});
+
+/** A file that no known app writes also has earlier runs. So only what is newer than the settings counts. */
+function searchInFiles(search: Search, targets: readonly Target[]): Search {
   const edits = targets
     .flatMap(({ fact }) => fact.sources)
     .flatMap((source) => [source, source.urlVariable, ...(source.parts ?? [])])
-    .flatMap((each) => (each?.place ? changedMs(resolve(project, each.place.file)) : []));
-  return {
-    project,
-    sinceMs: Math.max(Date.now() - dayMs, ...edits),
-    secrets: passwordsOf(targets),
-    redisAddresses: targets.flatMap(({ fact }) => fact.addresses.map(addressText)),
-  };
+    .flatMap((each) => (each?.place ? changedMs(resolve(search.project, each.place.file)) : []));
+  return { ...search, sinceMs: Math.max(Date.now() - 10 * minuteMs, ...edits) };
 }
 
 async function logsOf({ fact, readLogs }: FoundApp, search: Search, context: ProbeContext): Promise<RecentLog[]> {
   const redisAddresses = [...search.redisAddresses, ...fact.uses.map(({ address }) => address)];
-  const logs = await readLogs({ ...search, redisAddresses }, context);
+  const secrets = [...search.secrets, ...secretsIn(envFileLines(fact.folder))];
+  const logs = await readLogs({ ...search, secrets, redisAddresses }, context);
   fact.errors = logs.flatMap(({ log }) => errorsIn(log));
   const logged = logs.flatMap(({ log }) => log.events.flatMap((event) => (event.isRedis && usedAddress(event)) || []));
   const byError = (address: string): AppUse => ({ address, seenBy: 'error', server: null, login: null, setAt: [] });
@@ -121,9 +131,7 @@ async function recordOthers(
   const isExplained =
     ofApps.length > 0 || context.get('appLog', thisMachine, null)?.events.some(({ isRedis }) => isRedis);
   const files =
-    search && !isExplained
-      ? await errorsInFiles({ ...search, sinceMs: Math.max(search.sinceMs, Date.now() - fileMs, ...starts) })
-      : [];
+    search && !isExplained ? await errorsInFiles({ ...search, sinceMs: Math.max(search.sinceMs, ...starts) }) : [];
   const ofServices = ofAny?.logs.filter(({ unit }) => !ofApps.some(({ app }) => app === unit?.name)) ?? [];
   const logs = [...ofApps, ...ofServices, ...files];
   const failedServices = own.flatMap(({ journal }) => journal?.failed ?? []);

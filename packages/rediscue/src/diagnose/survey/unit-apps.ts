@@ -13,7 +13,7 @@ import { socketsOf } from '../probes/host/sockets.ts';
 import { thisSystem } from '../probes/running/system.ts';
 import { secretsOf } from '../probes/runtime/service-logs.ts';
 import { type InstalledService, installedServices } from '../probes/systemd/app-units.ts';
-import { readJournal, sinceLastRun, sinceStart } from '../probes/systemd/journal.ts';
+import { readJournal, sinceLastRun, sinceStart, stopsIn } from '../probes/systemd/journal.ts';
 import { showUnits } from '../probes/systemd/units.ts';
 import { type FoundApp, usesOf, withSecrets } from './app.ts';
 
@@ -71,7 +71,7 @@ function unitApp(unit: Unit, service: InstalledService, signal: AbortSignal): Un
         ? sinceLastRun(entries ?? []).filter(({ isManagers }) => !isManagers)
         : sinceStart(entries ?? [], startMs(unit));
       const logs = errorsOfUnit(unit, own, search);
-      if (isLooping && isUp && logs.some(({ log }) => log.lastUnknown)) fact.keepsCrashing = true;
+      if (isLooping && isUp) fact.keepsCrashing = (stopsIn(entries ?? []).at(-1)?.result ?? 'success') !== 'success';
       return logs;
     },
     async sockets() {

@@ -23,20 +23,26 @@ interface Scene {
   uptime?: number;
   connected?: number;
   command?: string;
+  isLooping?: boolean;
 }
 
 const ago = (seconds: number): string => new Date(Date.parse(exampleNow) - seconds * 1000).toISOString();
 
-function machineOf(runner: (typeof runners)[number], log: AppLogFact, { age, uptime = 900, connected }: Scene) {
+function machineOf(
+  runner: (typeof runners)[number],
+  log: AppLogFact,
+  { age, uptime = 900, connected, isLooping }: Scene,
+) {
   const [startedAt, network] = [ago(uptime), ['10.0.0.7']];
   if (runner === 'pod') {
     const pod = { context: 'test', namespace: 'shop', name: 'web', container: 'web', addresses: network, startedAt };
-    return { appLog: { ...log, from: 'pod', pod } };
+    return { appLog: { ...log, from: isLooping ? 'failing-pod' : 'pod', pod } };
   }
   // Behind the Mac's router, the server sees another address than the app's socket has.
   const from = runner === 'Mac with a remote Redis' ? '192.168.1.5:41000' : '10.0.0.7:41000';
   const connections = connected === undefined ? [] : [{ from, to: '192.0.2.10:6379' }];
-  const known = { startedAt, connections, isSetToUseRedis: true, errors: errorsIn(log) };
+  const loop = isLooping && { state: 'crashed' as const, restarts: 4 };
+  const known = { ...loop, startedAt, connections, isSetToUseRedis: true, errors: errorsIn(log) };
   const container = { name: 'web', runtime: 'docker', state: 'running' };
   const isContainer = runner === 'compose service' || runner === 'single container';
   const ofHost = runner === 'unit' ? 'unit' : 'process';
@@ -92,6 +98,11 @@ describe.each(runners)('%s', (runner) => {
     // Nothing there shows that the new connection has logged in.
     const isUnconfirmed = fault === 'wrong password' && runner.startsWith('Mac');
     expect(repaired).toBe(isUnconfirmed ? 'warning' : 'none');
+  });
+
+  test('a restart loop ends when the new run is connected', () => {
+    expect(verdict(runner, 'refused', { age: 15, uptime: 3, isLooping: true })).toBe('critical');
+    expect(verdict(runner, 'refused', { age: 15, uptime: 3, connected: 3, isLooping: true })).toBe('none');
   });
 
   test('a connection proves no login', () => {

@@ -20,7 +20,9 @@ export type Course = 'ongoing' | 'over' | 'recent' | 'doubtful';
 
 export function courseOf(error: ReadError, project: ProjectView): Course {
   const hasDied = diedOfIt(error, project);
-  if (!hasDied && hasGotPast(error, project)) return 'over';
+  // In a restart loop, only a new connection shows a repair. Other errors come after the app has connected.
+  const mayBeBack = !hasDied || isOfConnection(error.row) || error.row.class === 'login';
+  if ((!hasDied && isServerBack(error, project)) || (mayBeBack && hasGotPast(error, project))) return 'over';
   if (reportsRedisWorks(project)) return 'doubtful';
   if (hasDied || recurs(error, project)) return 'ongoing';
   return isRecent(error, project) && !hasChanged(error, project) ? 'recent' : 'doubtful';
@@ -50,15 +52,16 @@ function recurs(error: ReadError, { nowMs }: ProjectView): boolean {
 /** A second client that still fails would have logged that again within this time. */
 const retryMs = 10_000;
 
-/** The app has since got past the stage at which it failed, or the server that failed is gone. */
+const isServerBack = (error: ReadError, project: ProjectView): boolean =>
+  hasSavedSince(error) || gotReplySince(error, project) || (mayPass(error.row) && hasRestartedSince(error, project));
+
+/** Its connections show that the app has since got past the stage at which it failed. */
 function hasGotPast(error: ReadError, project: ProjectView): boolean {
   const { writer: app, row, targets, isOtherAddress } = error;
-  if (hasSavedSince(error) || gotReplySince(error, project)) return true;
-  if (mayPass(row) && hasRestartedSince(error, project)) return true;
   const ageMs = project.nowMs - timeOf(error);
-  if (app?.state !== 'running' || isOtherAddress || !(ageMs >= 0)) return false;
+  if (app === undefined || isOtherAddress || !(ageMs >= 0)) return false;
   if (targets.some((target) => stateOf(target) !== 'healthy') || !isConnectedTo(app, targets)) return false;
-  if (isOfEarlierRun(error) && row.class !== 'login') return mayPass(row);
+  if (app.state === 'running' && isOfEarlierRun(error) && row.class !== 'login') return mayPass(row);
   // Redis counts whole seconds.
   const newer = clientsOf(app, targets).filter(({ ageSeconds }) => ageSeconds * 1000 < ageMs + 1000);
   if (isOfConnection(row)) return ageMs > retryMs || (newer.length > 0 && /refused|not-found|unreach/.test(row.id));

@@ -16,8 +16,8 @@ import { sentences } from './logged-words.ts';
 const recentMs = 10 * minuteMs;
 
 /** Of its present run, or of the runs that crashed. */
-function unknownError({ errors, state, startedAt }: SurveyedApp, nowMs: number): AppError | undefined {
-  const sinceMs = Math.max(nowMs - recentMs, (state === 'running' && Date.parse(startedAt ?? '') - 1000) || 0);
+function unknownError({ errors, restarts, startedAt }: SurveyedApp, nowMs: number): AppError | undefined {
+  const sinceMs = Math.max(nowMs - recentMs, (restarts === 0 && Date.parse(startedAt ?? '') - 1000) || 0);
   return errors.findLast(({ error, at }) => error === null && Date.parse(at ?? '') > sinceMs);
 }
 

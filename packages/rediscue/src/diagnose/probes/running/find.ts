@@ -16,6 +16,8 @@ export interface Candidate extends Process {
 /** The processes that may be the app. Their variables stay in memory. */
 export class Candidates {
   readonly processes: Candidate[] = [];
+  /** Also of the shells and tools between them. */
+  readonly parents = new Map<number, number>();
   readonly notChecked: NotChecked[] = [];
   /** The real path of the project's folder. */
   readonly project: string;
@@ -38,6 +40,7 @@ export class Candidates {
       this.notChecked.push({ what, why: 'this system has no /proc, and `ps` or `lsof` gave no answer' });
       return;
     }
+    for (const each of found) this.parents.set(each.pid, each.parent);
     // `rediscue exec` gives an app other settings than the files on purpose.
     const isOurs = (each?: Process): boolean =>
       each !== undefined &&

@@ -7,7 +7,7 @@ import type { Process } from './system.ts';
 export const isWithin = (path: string, folder: string): boolean => `${path}/`.startsWith(`${folder}/`);
 
 const tools = anyPattern(
-  /^-?(?:(?:ba|da|z|k|t?c|fi|a)?sh|nu|pwsh|busybox|tmux.*|screen|sudo|sleep|tail|less|git|make)$/,
+  /^-?(?:(?:ba|da|z|k|t?c|fi|a)?sh|nu|pwsh|busybox|tmux.*|screen|sudo|sleep|tail|tee|less|git|make)$/,
   /^(?:[gn]?vim?(?:\..*)?|nano|emacs.*|hx|zed|code|cursor|idea|electron)$/,
   /^(?:(?:redis|valkey|keydb)-(?:cli|server|sentinel|benchmark|check-.*|commander)|iredis|redis_exporter)$/,
   /^(?:ssh|socat|nc(?:\..*)?|ncat|telnet|stunnel\d?|haproxy|kubectl|docker.*|podman)$/,

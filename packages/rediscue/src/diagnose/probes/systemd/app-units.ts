@@ -133,7 +133,8 @@ function appUnitOf({ unit, working, layers, folder }: ReturnType<typeof services
 const manifests = ['package.json', 'requirements.txt', 'pyproject.toml', 'Gemfile', 'composer.json', 'go.mod'];
 const clientName = /\b(?:(?:io|p|aio)?redis|(?:io)?valkey|bull(?:mq)?|sidekiq|resque)\b/i;
 
-const hasClient = (folder: string): boolean =>
+/** Whether the code in this folder depends on a client of Redis. */
+export const hasClient = (folder: string): boolean =>
   manifests.some((name) => clientName.test(machine.text(join(folder, name)) ?? ''));
 
 /** The targets of the services that run in this folder, each once. */

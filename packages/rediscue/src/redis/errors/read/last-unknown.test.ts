@@ -11,6 +11,7 @@ test.each([
   [['ERROR the mail was not sent'], 'ERROR the mail was not sent'],
   [['ERROR the mail was not sent', 'order 7 is paid'], undefined],
   [['redis: cannot frobnicate', 'Connected to Redis'], undefined],
+  [['INFO session cleanup: 12 ok, 1 failed', 'queue drained: 3 done, 0 failed'], undefined],
   [['GET /error 200', 'failover finished, errors=0'], undefined],
 ])('the last unknown error of %j', (lines, text) => {
   expect(lastOf(...lines)?.text).toBe(text);

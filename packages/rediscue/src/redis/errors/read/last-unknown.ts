@@ -14,7 +14,16 @@ export interface UnknownError {
 export const errorWords = /(?:error|exception)\b|\b(?:fatal|panic|failed|ERR|cannot|can't|unable)\b/i;
 /** Apps that hide their client's error still say what they use Redis for. */
 const ofDependency = /cache|queue|session|broker|backend|store|connect/i;
-const request = /\b(?:GET|POST|PUT|PATCH|DELETE|HEAD) \/\S*/;
+/** The path of a request, and a count of none. */
+const harmless = new RegExp(
+  /\b(?:GET|POST|PUT|PATCH|DELETE|HEAD) \/\S*|/.source +
+    /\b(?:0|no|without) (?:error|failed)|(?:error|failed)"?[=:] ?(?:0|null|nil|false)\b/.source,
+  'gi',
+);
+const ofLowLevel = /^.{0,60}?(?:\b(?:INFO|DEBUG|TRACE|NOTICE)\b|\[(?:info|debug)\]|level=(?:info|debug))/;
+
+const isError = (text: string): boolean =>
+  errorWords.test(text) && !isCounter(text) && !ofLowLevel.test(text) && errorWords.test(text.replace(harmless, ''));
 
 type Kept = { text: string; time: Entry['time']; index: number };
 
@@ -25,7 +34,7 @@ export class LastUnknown {
 
   take(entry: Entry, text: string, time: Entry['time']): void {
     if (entry.format === 'server' || text === '') return;
-    if (errorWords.test(text) && !isCounter(text) && errorWords.test(text.replace(request, ''))) {
+    if (isError(text)) {
       const kept = { text, time, index: entry.index };
       if (namesRedis(text)) this.#ofRedis = kept;
       else this.#other = kept;
