@@ -65,7 +65,7 @@ first_fix() {
       lines+="$line --yes"$'\n'
     elif is_command "$line"; then lines+=$line$'\n'
     fi
-  done <$out
+  done < <(sed '/^  Your app logged/,/^$/d' $out) # a quoted error is indented too
   printf %s "$lines"
 }
 paste_fix() {
