@@ -1,3 +1,5 @@
+import { setMaxListeners } from 'node:events';
+
 /** A limit of time that has not passed yet. */
 export interface Deadline {
   /** Cancels the deadline, once the work has finished in time. */
@@ -59,5 +61,8 @@ export function signalWithin(ms: number, signal: AbortSignal): AbortSignal {
   const over = new AbortController();
   const limit = deadline(ms, () => over.abort(new DOMException(`not within ${Math.round(ms)} ms`, 'TimeoutError')));
   limit.unref();
-  return AbortSignal.any([signal, over.signal]);
+  const within = AbortSignal.any([signal, over.signal]);
+  // One limit often covers many requests. Node.js 20 and 22 would warn about a leak.
+  setMaxListeners(0, within);
+  return within;
 }
