@@ -126,12 +126,14 @@ services:
 END
   (cd ../blog && docker compose up -d) && sleep 3 || broken "the other project doesn't start"
   start() { docker run -d --name web --env-file .env -v "$PWD:/code" -v /srv/app:/srv/app node node /srv/app/main.js /srv/app/url; }
+  for _ in $(seq 12); do docker run -d -e REDIS_HOST=cache node sleep 999; done >/dev/null
   runner=container && use $good
   for diagnose in "$diagnose" "sudo $diagnose"; do
     fault="another project's" && repaired
     lists '.name == "blog-web-1" and (.isOfProject | not) and .errors == []'
     dev "$diagnose -v"
     says 'container web: running; in this project.*connected to redis-server.service' || wrong "-v doesn't list the app"
+    ! says MaxListeners || wrong "Node.js warns beside many containers"
     ! says "$secret|$foreign" || wrong "the text has a password"
     fault='from another folder' diagnose="cd /tmp && $diagnose" verdict 1 fails reply/wrongpass
   done

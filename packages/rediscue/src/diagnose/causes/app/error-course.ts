@@ -81,11 +81,17 @@ function hasGotPast(error: ReadError, project: ProjectView): boolean {
 const serversOfApp = ({ entries, endpoints }: TargetView): readonly EndpointView[] =>
   entries.every((at) => at.info('cluster_enabled') === '0') ? entries : endpoints;
 
+/** From another folder, the checked servers aren't the app's. */
+const hasOneServer = ({ writer }: ReadError, { targets }: ProjectView): boolean =>
+  writer?.isOfProject === false
+    ? writer.uses.filter(({ seenBy }) => seenBy === 'variable').length <= 1
+    : targets.flatMap(serversOfApp).length === 1;
+
 /** Even a refusal shows that the app reaches its only Redis again. But one that loads may fail at each start. */
-const gotReplySince = (error: ReadError, { targets }: ProjectView): boolean =>
+const gotReplySince = (error: ReadError, project: ProjectView): boolean =>
   isOfConnection(error.row) &&
   !error.isOtherAddress &&
-  targets.flatMap(serversOfApp).length === 1 &&
+  hasOneServer(error, project) &&
   error.log.events.some(
     ({ error: id, kind, at }) =>
       kind !== 'loading' && errorRow(id ?? '')?.origin === 'reply' && Date.parse(at ?? '') > timeOf(error),
