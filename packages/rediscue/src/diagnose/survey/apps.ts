@@ -35,6 +35,7 @@ const engineMs = 1200;
 
 export async function findApps(
   services: readonly AppService[],
+  redisPorts: readonly number[],
   { survey, scope, processes }: AppSearch,
   context: ProbeContext,
 ): Promise<FoundApps> {
@@ -58,7 +59,7 @@ export async function findApps(
     declared,
     containers: listed.filter(({ fact }) => !declared.some((each) => each.fact.name === fact.name)),
     units,
-    processes: candidates ? await processApps(candidates, names) : [],
+    processes: candidates ? await processApps(candidates, names, redisPorts) : [],
   };
 }
 

@@ -22,9 +22,16 @@ interface Family {
 }
 
 /** A process, its workers and those that write to the same log are one app. `units` are apps already. */
-export async function processApps(candidates: Candidates, units: readonly string[]): Promise<FoundApp[]> {
+export async function processApps(
+  candidates: Candidates,
+  units: readonly string[],
+  redisPorts: readonly number[],
+): Promise<FoundApp[]> {
   const { processes, parents, system } = candidates;
-  const all = processes.filter(({ pid }) => !units.includes(serviceAround(pid) ?? ''));
+  // What listens on a port of Redis is a proxy or a server, whatever it is called.
+  const serves = (pid: number) =>
+    candidates.socketsOf(pid).some(({ local, peer }) => peer === null && redisPorts.includes(local.port));
+  const all = processes.filter(({ pid }) => !units.includes(serviceAround(pid) ?? '') && !serves(pid));
   const topOf = (each: Candidate): Candidate => {
     let top = each;
     for (let pid = parents.get(each.pid); pid; pid = parents.get(pid)) top = all.find((one) => one.pid === pid) ?? top;

@@ -40,9 +40,10 @@ export async function readApps(
   const local = targets.filter(
     ({ fact }) => fact.path !== null || fact.addresses.some(({ host }) => isOwnMachine(host)),
   );
+  const ports = local.flatMap(({ fact }) => fact.addresses.map(({ port }) => port));
   const isOfAny = scope !== 'project' && survey && !hasLog && local.length > 0;
   const [found, ofAny] = await Promise.all([
-    findApps(hasLog ? [] : (settings?.services ?? []), where, context),
+    findApps(hasLog ? [] : (settings?.services ?? []), ports, where, context),
     isOfAny ? serviceJournals(local, checked, context) : null,
   ]);
   // An error that is logged during the check isn't over, so the logs come after it.

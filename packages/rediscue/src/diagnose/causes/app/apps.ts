@@ -19,10 +19,12 @@ export function writerOf(log: AppLogFact, found: RecentLog | undefined, project:
   const listed = machine.get('apps')?.apps.find(({ name }) => name === (found?.app ?? container?.name));
   if (listed) return listed;
   const errors = errorsIn(log);
-  if (pod) {
+  if (pod || log.from === 'failing-pod') {
+    const { name = log.file, addresses: network = [], startedAt = null } = pod ?? {};
     const state = log.from === 'failing-pod' ? 'crashed' : 'running';
-    const known = { network: pod.addresses, startedAt: pod.startedAt, errors, isSetToUseRedis: true };
-    return plainApp('pod', pod.name, { ...known, state, keepsCrashing: state === 'crashed' });
+    // A failing pod may only be unready, and one that logs no error has causes of its own.
+    const keepsCrashing = state === 'crashed' && startedAt === null && log.lastUnknown !== undefined;
+    return plainApp('pod', name, { state, keepsCrashing, network, startedAt, errors, isSetToUseRedis: true });
   }
   if (found?.unit)
     return plainApp('unit', found.unit.name, { state: found.unit.hasFailed ? 'crashed' : 'running', errors });
