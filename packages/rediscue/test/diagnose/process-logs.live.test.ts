@@ -76,7 +76,9 @@ test.runIf(can('namespaces'))(
       join(folder, 'main.cjs'),
       lasting(logsOnce(`ERROR redis login failed for ${password}, db winterflower`)),
     );
-    const script = `cd "$0"; "$NODE" main.cjs >app.log & until [ -s app.log ]; do sleep 0.05; done; mkdir ../empty; cd ../empty; "$@"`;
+    const script =
+      'cd "$0"; "$NODE" main.cjs >app.log & until [ -s app.log ]; do sleep 0.05; done; ' +
+      'mkdir ../empty; cd ../empty; "$@"';
     const { stdout } = await rediscue(world, ['diagnose', '--budget', '60s', '--json'], {
       through: [...apart, 'sh', '-c', script, folder],
       environment: { DOCKER_HOST: 'unix:///nonexistent', NODE: process.execPath },

@@ -10,6 +10,8 @@ import type { Socket } from '../probes/running/system.ts';
 /** Something that runs, and may be an app. Only `fact` leaves memory. */
 export interface FoundApp {
   fact: SurveyedApp;
+  /** With its secrets. */
+  command: readonly string[];
   /** Only the errors of its present run count, or of the runs that crashed. */
   readLogs(search: Search, context: ProbeContext): Promise<RecentLog[]>;
   /** Null: they can't be seen. */

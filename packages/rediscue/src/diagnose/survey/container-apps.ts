@@ -12,6 +12,7 @@ import type { FoundContainer } from '../probes/runtime/app-containers.ts';
 import type { Engine, ListedContainer } from '../probes/runtime/engine.ts';
 import { logIfReadable } from '../probes/runtime/service-logs.ts';
 import { byVariables, type FoundApp } from './app.ts';
+import { secretsIn } from './app-files.ts';
 import type { Survey } from './index.ts';
 import { type ProjectFolder, projectFolder } from './project-folder.ts';
 import { isServerByCommand } from './server-command.ts';
@@ -97,10 +98,11 @@ export function containerApp(found: FoundContainer, project: ProjectFolder, isOw
   return {
     fact,
     found,
+    command: found.container.command,
     async readLogs({ secrets, redisAddresses }, context) {
       const read = startedAt === null ? null : await logIfReadable(found, context);
       if (read === null) return [];
-      const log = readContainerLog(read, [...secrets, ...passwords], redisAddresses);
+      const log = readContainerLog(read, [...secrets, ...passwords, ...secretsIn(environment)], redisAddresses);
       if (isRepeated && isUp && log.lastUnknown) fact.keepsCrashing = true;
       return [{ log, untilMs: Date.parse(read.times.findLast(Boolean) ?? '') || 0 }];
     },

@@ -1,6 +1,5 @@
 import { existsSync, statSync } from 'node:fs';
 import { basename, dirname, join, relative } from 'node:path';
-import { procPath, readProc } from '../../common/os/proc.ts';
 import { plainApp } from '../../facts/app-entry.ts';
 import { errorsInFile } from '../probes/app/found-logs.ts';
 import { ifThere } from '../probes/app/usual-logs.ts';
@@ -9,7 +8,7 @@ import type { Candidate, Candidates } from '../probes/running/find.ts';
 import { isWithin, programOf } from '../probes/running/programs.ts';
 import { hasClient } from '../probes/systemd/app-units.ts';
 import { byVariables, type FoundApp, withSecrets } from './app.ts';
-import { envFileLines, secretsIn } from './env-files.ts';
+import { envFileLines, secretsIn } from './app-files.ts';
 import { projectFolder } from './project-folder.ts';
 
 const maxApps = 20;
@@ -67,7 +66,8 @@ function processApp({ members, files }: Family, { project, system }: Candidates)
     ...programOf(each, each.folder, isOfProject ? project : top.folder),
   }));
   // npm and a reloader only start the app.
-  const { pid, folder, executable, startedAtMs } = programs.find((each) => each.usesRedis || each.isOfProject) ?? top;
+  const main = programs.find((each) => each.usesRedis || each.isOfProject) ?? top;
+  const { pid, folder, executable, startedAtMs } = main;
   const lines = members.flatMap(({ variables }) => Object.entries(variables ?? {}).map((pair) => pair.join('=')));
   const { passwords, uses, isSetToUseRedis } = byVariables(lines);
   // Every program of a shell has its exported variables, and only the project's own load its files.
@@ -78,8 +78,9 @@ function processApp({ members, files }: Family, { project, system }: Candidates)
       ...{ isOfProject, folder, isSetToUseRedis: isApp, uses: isApp ? uses : [] },
       startedAt: startedAtMs === null ? null : new Date(startedAtMs).toISOString(),
     }),
+    command: members.flatMap(({ words }) => words),
     async readLogs(given) {
-      const variables = readProc(procPath(pid, 'environ'))?.split('\0') ?? [];
+      const variables = files.size === 0 ? [] : await system.environment(main);
       const search = withSecrets(given, passwords, secretsIn([...lines, ...variables]));
       // A file may have earlier runs too.
       search.sinceMs = Math.max(search.sinceMs, startedAtMs ?? 0);

@@ -4,6 +4,7 @@ import { addressText } from '../../common/address.ts';
 import { dayMs, minuteMs } from '../../common/duration.ts';
 import { isOwnMachine } from '../../common/own-machine.ts';
 import { plural } from '../../common/plural.ts';
+import { masker } from '../../common/secrets/mask-log.ts';
 import type { RecentLog } from '../../facts/app.ts';
 import { errorsIn, plainApp } from '../../facts/app-entry.ts';
 import type { AppUse, SurveyedApp } from '../../facts/surveyed-app.ts';
@@ -18,8 +19,8 @@ import type { ProbeContext } from '../probes/context.ts';
 import { describeContainer } from '../probes/runtime/app-containers.ts';
 import type { FoundApp } from './app.ts';
 import { connectionsOf, usesByConnections } from './app-connections.ts';
+import { secretsOfEnvFiles, secretsOfSettings } from './app-files.ts';
 import { type AppSearch, type FoundApps, findApps } from './apps.ts';
-import { envFileLines, secretsIn } from './env-files.ts';
 import type { SurveyedServer } from './server.ts';
 
 const thisMachine = 'this machine';
@@ -89,10 +90,17 @@ function searchInFiles(search: Search, targets: readonly Target[]): Search {
   return { ...search, sinceMs: Math.max(Date.now() - 10 * minuteMs, ...edits) };
 }
 
-async function logsOf({ fact, readLogs }: FoundApp, search: Search, context: ProbeContext): Promise<RecentLog[]> {
+async function logsOf(
+  { fact, command, readLogs }: FoundApp,
+  search: Search,
+  context: ProbeContext,
+): Promise<RecentLog[]> {
   const redisAddresses = [...search.redisAddresses, ...fact.uses.map(({ address }) => address)];
-  const secrets = [...search.secrets, ...secretsIn(envFileLines(fact.folder))];
+  const secrets = [...search.secrets, ...secretsOfEnvFiles(fact.folder)];
   const logs = await readLogs({ ...search, secrets, redisAddresses }, context);
+  // A line that we don't understand may have any of the app's secrets.
+  for (const unknown of logs.flatMap(({ log }) => log.lastUnknown ?? []))
+    unknown.text = masker(secretsOfSettings(fact.folder, command))(unknown.text, unknown.text.length);
   fact.errors = logs.flatMap(({ log }) => errorsIn(log));
   const logged = logs.flatMap(({ log }) => log.events.flatMap((event) => (event.isRedis && usedAddress(event)) || []));
   const byError = (address: string): AppUse => ({ address, seenBy: 'error', server: null, login: null, setAt: [] });

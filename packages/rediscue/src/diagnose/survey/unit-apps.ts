@@ -11,11 +11,11 @@ import { errorsOfUnit, hasFailed, startMs } from '../probes/app/found-logs.ts';
 import { mayBeApp, serviceAround } from '../probes/host/service-processes.ts';
 import { socketsOf } from '../probes/host/sockets.ts';
 import { thisSystem } from '../probes/running/system.ts';
-import { secretsOf } from '../probes/runtime/service-logs.ts';
 import { type InstalledService, installedServices } from '../probes/systemd/app-units.ts';
 import { readJournal, sinceLastRun, sinceStart, stopsIn } from '../probes/systemd/journal.ts';
 import { showUnits } from '../probes/systemd/units.ts';
 import { type FoundApp, usesOf, withSecrets } from './app.ts';
+import { secretsIn } from './app-files.ts';
 
 export interface UnitApp extends FoundApp {
   /** Known once its journal has been read. */
@@ -59,10 +59,11 @@ function unitApp(unit: Unit, service: InstalledService, signal: AbortSignal): Un
   });
   const app: UnitApp = {
     fact,
+    command: service.command,
     async readLogs(given, context) {
       if (startedAt === null || state === 'stopped') return [];
       const variables = unit.pid === null ? [] : (readProc(procPath(unit.pid, 'environ'))?.split('\0') ?? []);
-      const search = withSecrets(given, passwordsOf(service.targets), secretsOf([...service.variables, ...variables]));
+      const search = withSecrets(given, passwordsOf(service.targets), secretsIn([...service.variables, ...variables]));
       const entries = await readJournal(unit, context.signal);
       if (entries === null) context.skip(`the journal of ${name}`, 'this user sees no entries in it');
       app.journal = { isClosed: entries === null && !isRoot(), failed: failedService(unit, entries, search) };

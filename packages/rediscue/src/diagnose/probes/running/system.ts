@@ -42,6 +42,8 @@ export interface System {
   /** Of all processes, or only of these. */
   folders(pids?: readonly number[]): Promise<{ pid: number; name: string; folder: string }[] | null>;
   processes(pids: readonly number[]): Promise<Process[] | null>;
+  /** All variables that it was started with, as `NAME=value`. */
+  environment(process: Process): Promise<string[]>;
   /** The Redis variables that it was started with. */
   variables(process: Process): Promise<Record<string, string> | null>;
   sockets(pids: readonly number[]): Promise<Socket[] | null>;
@@ -86,7 +88,8 @@ const byProc: System = {
         isElsewhere: network !== null && network !== linkOf(procPath('self', 'ns/net')),
       };
     }),
-  variables: async ({ pid }) => redisVariables(readProc(procPath(pid, 'environ'))?.split('\0') ?? []),
+  environment: async ({ pid }) => readProc(procPath(pid, 'environ'))?.split('\0') ?? [],
+  variables: async (each) => redisVariables(await byProc.environment(each)),
   async sockets(pids) {
     const held = pids.map((pid) => ({ pid, inodes: socketsOf(pid) }));
     const all = socketsInNetworkOf('self');
@@ -156,14 +159,16 @@ export function byTools(signal: AbortSignal): System {
         isElsewhere: false,
       }));
     },
-    async variables({ pid, words }) {
+    async environment({ pid, words }) {
       const text = await output('ps', process.platform === 'darwin' ? '-Eww' : 'eww', '-o', 'command=', '-p', `${pid}`);
-      const entries = (text ?? '')
+      return (text ?? '')
         .slice(words.join(' ').length)
         .trim()
         .split(/ (?=[^\s=]+=)/);
+    },
+    async variables(each) {
       // ps escapes bytes beyond ASCII, so such a value can't be compared.
-      const variables = redisVariables(entries);
+      const variables = redisVariables(await this.environment(each));
       return Object.values(variables ?? {}).some((value) => /M[-^].M[-^]|\\\d{3}|\?\?/.test(value)) ? null : variables;
     },
     async sockets(pids) {

@@ -75,7 +75,7 @@ function servicesIn(unitFolder: string) {
     if (!/^\/[^%]+$/.test(folder) || unit.name.includes('@')) return [];
     // The addresses of a container mean nothing on its host.
     if (command?.value.some((word) => startsServer(word) || /\b(docker|podman)\b/.test(word))) return [];
-    return { unit, working, layers, folder };
+    return { unit, working, layers, folder, command: command?.value ?? [] };
   });
 }
 
@@ -87,11 +87,12 @@ export interface InstalledService extends Pick<AppUnit, 'name' | 'folder' | 'tar
   isSetToUseRedis: boolean;
   /** `NAME=value` */
   variables: string[];
+  command: readonly string[];
 }
 
 export function installedServices(project: string, unitFolder = hasSystemd() ? installed : null): InstalledService[] {
   return (unitFolder === null ? [] : servicesIn(unitFolder)).map((service) => {
-    const { unit, folder, layers } = service;
+    const { unit, folder, layers, command } = service;
     const way = relative(realFolder(project), realFolder(folder)).split('/');
     const isInside = way[0] !== '..' && way.length <= 2 && project !== '/';
     const inside = way[0] === '' ? 'here' : 'below';
@@ -99,6 +100,7 @@ export function installedServices(project: string, unitFolder = hasSystemd() ? i
     return {
       name: `${unit.name}.service`,
       folder,
+      command,
       targets: app?.targets ?? [],
       place: isInside ? inside : 'elsewhere',
       isSetToUseRedis: app !== undefined || (!unit.name.startsWith('rediscue') && hasClient(folder)),
