@@ -23,6 +23,15 @@ describe('an edge', () => {
     expect(explains(crashed({ subjects: ['h:2', 'h:1'] }))).toBe(true);
   });
 
+  test('a guess from code hides a measured fault only if it names the target or the server', () => {
+    const read = finding('app/wrong-variable', { explains: ['network/nothing-listening', 'app/*'], target: null });
+    const guess: JudgedFinding = { ...read, isRead: true, basis: 'inferred' };
+    expect(explains(guess)).toBe(false);
+    expect(explains(guess, finding('app/logged-error'))).toBe(true);
+    expect(explains({ ...guess, target: 't' })).toBe(true);
+    expect(explains({ ...guess, found: { ...guess.found, concerns: ['h:1'] } })).toBe(true);
+  });
+
   test('a declaration without an endpoint concerns its whole target, and no other', () => {
     expect(explains(crashed({ subjects: [] }))).toBe(true);
     expect(explains(crashed({ subjects: [], target: 'other' }))).toBe(false);

@@ -17,7 +17,7 @@ export function explanations(findings: readonly JudgedFinding[]): Explanations {
           deep !== shallow &&
           shallow.found.isAppsOwn !== true &&
           (isRepeatedMistake(deep, shallow) ||
-            (declares(deep, shallow) && connected(deep, shallow)) ||
+            (declares(deep, shallow) && connected(deep, shallow) && !isMereGuess(deep, shallow)) ||
             isNamedBy(shallow, deep) ||
             isOfItsFile(deep, shallow)),
       ),
@@ -57,6 +57,18 @@ function declares(deep: JudgedFinding, shallow: JudgedFinding): boolean {
   const code = shallow.cause.code;
   return deep.cause.code !== code && deep.found.explainsNothing !== true && isExplainedBy(code, deep.cause);
 }
+
+/**
+ * A guess from source code that names neither a target nor a server may be about another client. It may explain what
+ * the app shows, but it must not hide what a server answered to our check.
+ */
+const isMereGuess = (deep: JudgedFinding, shallow: JudgedFinding): boolean =>
+  deep.isRead &&
+  deep.basis === 'inferred' &&
+  deep.target === null &&
+  deep.found.concerns === undefined &&
+  !shallow.isRead &&
+  !ofApp(shallow);
 
 function connected(deep: JudgedFinding, shallow: JudgedFinding): boolean {
   for (const subject of deep.subjects) if (shallow.subjects.has(subject)) return true;

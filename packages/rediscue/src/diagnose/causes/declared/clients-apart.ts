@@ -3,6 +3,7 @@ import type { ObjectOf } from '../../../facts/index.ts';
 import { urlFrom } from '../../clients/advice.ts';
 import type { CauseFinding, ProjectView } from '../define.ts';
 import { type Action, change } from '../fixes/steps.ts';
+import { hostOf } from '../live/index.ts';
 import { placeText } from './places.ts';
 import { listed } from './server.ts';
 
@@ -23,6 +24,7 @@ export const clientsApart =
       const { addon, address, beside, elsewhere, isDeployed, others, variable } = data;
       const at = placeText(beside);
       const rest = elsewhere === null ? `read ${listed(others)} (${at})` : `connect to ${elsewhere} (${at})`;
+      const reached = elsewhere === null ? [] : serversAt(address, project);
       return {
         // On one machine, all of them may mean the same server.
         severity: elsewhere === null && !isDeployed && 'warning',
@@ -34,10 +36,18 @@ export const clientsApart =
         why: variable === null ? `one client connects to ${address}` : `nothing sets ${variable}`,
         evidence: { probe: 'objects', subject: place.file },
         where: alike.map((each) => each.place),
+        // Its default address is only known to be wrong if the others have another one.
+        concerns: reached.length > 0 && reached,
         remedies: correction(first),
       };
     });
   };
+
+const serversAt = (host: string, { targets }: ProjectView): string[] =>
+  targets
+    .flatMap(({ entries }) => entries)
+    .filter((at) => (isOwnMachine(host) ? isOwnMachine(hostOf(at)) : hostOf(at) === host))
+    .map(({ subject }) => subject);
 
 function describeClient({ isWritten, others, variable }: SeparateClient['data']): string {
   if (isWritten) return 'always connects to';
