@@ -40,6 +40,10 @@ const options = {
   profile: option('--profile'),
 };
 const command = /\b(?:docker|podman|nerdctl)[ -]compose\b/;
+/** Instructions also name the tool as a requirement, and its files. A call goes on with an option or a command. */
+const callInText = new RegExp(
+  `${command.source}\\s+(?:-(?!v\\b|-version)|(?:up|run|start|create|watch|build|exec)\\b)`,
+);
 
 /** Files that may call compose. */
 export const callersIn = (files: Files): string[] =>
@@ -52,9 +56,10 @@ export function composeCalls(files: Files): ComposeCall[] {
     const text = files.text(path);
     if (text === null || text.length > maxBytes || !command.test(text)) continue;
     const names = namesIn(text);
+    const call = /^(?:README|CONTRIBUTING)/.test(basename(path)) ? callInText : command;
     for (const line of text.replace(/[\\`]\r?\n\s*/g, ' ').split('\n')) {
-      if (!command.test(line) || /^\s*#/.test(line)) continue;
-      for (const call of callsIn(withNames(line, names), path, files)) found.set(JSON.stringify(call), call);
+      if (!call.test(line) || /^\s*#/.test(line)) continue;
+      for (const each of callsIn(withNames(line, names), path, files)) found.set(JSON.stringify(each), each);
     }
   }
   return [...found.values()];

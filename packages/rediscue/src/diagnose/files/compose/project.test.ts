@@ -242,6 +242,17 @@ describe('a project is read as the repository calls compose', () => {
     expect(api({ '.env': 'P=given\n', Makefile: up + prod })).toEqual(['deploy@deploy', '', 'beside']);
   });
 
+  test('a README that only names compose is no call without --env-file', () => {
+    const called = { '.env': 'P=given\n', 'deploy/up.sh': 'docker compose --env-file ../.env up\n' };
+    const readme = 'You need `docker compose` 2.17: see `docker compose version` and docker-compose.yml.\n';
+    expect(api({ ...called, 'deploy/README.md': readme })).toEqual(['deploy@deploy', 'given', '']);
+    expect(api({ ...called, 'deploy/README.md': 'Run `docker compose up`.\n' })).toEqual([
+      'deploy@deploy',
+      '',
+      'beside',
+    ]);
+  });
+
   test('COMPOSE_FILE in the .env of another folder: that .env counts first, then the one beside the file', () => {
     const env = { '.env': 'COMPOSE_FILE=deploy/docker-compose.yml\nP=given\n' };
     expect(api(env)).toEqual(['deploy@deploy', 'given', 'beside']);
