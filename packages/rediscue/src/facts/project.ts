@@ -202,6 +202,15 @@ export const ConsumerFact = z.object({
     .default([]),
   /** The variable from which it would take a password. Nothing sets it. */
   passwordVariable: z.string().optional(),
+  /** Its address is `host:port`, which has no room for a password. */
+  plainAddress: z
+    .object({
+      /** The setting for the password. Its place is null if no file has it yet. */
+      password: z.object({ name: z.string(), place: FilePlace.nullable() }).nullable(),
+      /** The client, if its code is known to pass no password. */
+      passesNone: FilePlace.nullable(),
+    })
+    .optional(),
   /** No code was found that reads the target's separate password: only its name says that it belongs to it. */
   isPasswordAssumed: z.literal(true).optional(),
   /** The platform that signs this target's certificate itself, and the clients that check it. */

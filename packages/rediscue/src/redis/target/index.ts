@@ -14,7 +14,7 @@ export { secretLeftover } from './login.ts';
 export { hasOptions, meantOption, passwordOptionIn } from './options-text.ts';
 export { isTorn, parseTarget, readParts } from './parse.ts';
 export { announcedAt, comparable, endpointAt, endpointOfSocket, originOf, render } from './render.ts';
-export { schemeOf } from './schemes.ts';
+export { schemeNamed, schemeOf } from './schemes.ts';
 export {
   type Credentials,
   type DeclaredServer,

@@ -1,3 +1,4 @@
+import type { ConsumerFact } from '../../../facts/index.ts';
 import type { Cause } from '../define.ts';
 import { consumer, loginRefused, problem, takenApart } from '../example-parts.ts';
 import { filesThatAgree } from './auth-examples.ts';
@@ -39,6 +40,11 @@ const besideUrl = (calls: number) => ({
   },
 });
 
+const besideAddress = (plainAddress: ConsumerFact['plainAddress']) => ({
+  ...loginRefused('missing'),
+  consumers: { consumers: [consumer({ plainAddress })] },
+});
+
 export const examples: Cause['examples'] = {
   bad: [
     {
@@ -50,6 +56,16 @@ export const examples: Cause['examples'] = {
       },
       says: 'uses the password in the address only for Redis',
       recordedFrom: 'Celery 5.0.5 with Redis 7.0.15',
+    },
+    {
+      name: 'the address is a host and a port, and the password has its own setting',
+      facts: besideAddress({ password: { name: 'Password', place: { file: 'app.ini', line: 3 } }, passesNone: null }),
+      says: 'Password in app.ini:3 gives none',
+    },
+    {
+      name: 'the address is a host and a port, and the code passes no password',
+      facts: besideAddress({ password: null, passesNone: { file: 'main.go', line: 9 } }),
+      says: 'the client in main.go:9 passes none',
     },
     {
       name: 'node-redis has the password of a cluster at one node',

@@ -5,6 +5,7 @@ import { lostPart } from '../declared/lost-parts.ts';
 import { inSettings, placeOf, placeText, problemsOf, sourceOfPart, sourceText } from '../declared/places.ts';
 import { type CauseFinding, defineCause, type ProgramView, type ProjectView, type TargetView } from '../define.ts';
 import { andRestartApp, change, correct, ownStackOf } from '../fixes/index.ts';
+import { passwordBesideAddress } from './password-beside-address.ts';
 import { assumedPassword, unreadPassword } from './password-beside-url.ts';
 import { examples } from './password-missing-examples.ts';
 import { sentinelNeedsPassword, withoutSentinelLogin } from './sentinel-login.ts';
@@ -112,24 +113,27 @@ export default defineCause({
         }),
       };
     const apart = unreadPassword(at.target);
+    const plain = passwordBesideAddress(at.target);
+    const lack = plain?.lack ?? `${sourceText(at.target)} has none`;
     const from = sourceText(at.target, 'password');
-    // A variable such as REDIS_HOST has no room for a password.
-    const isHostAlone = sourceOfPart(at.target, 'password')?.part === 'host';
+    // A variable such as REDIS_HOST or REDIS_PORT has no room for a password.
+    const isOtherPart = (sourceOfPart(at.target, 'password')?.part ?? 'password') !== 'password';
     const variable = at.target.consumers[0]?.passwordVariable;
     const beside = variable ? `Set ${variable} to the server's password, beside` : "Set the server's password beside";
     return {
       ...inSettings(at),
       summary:
-        `${at.subject} needs a password${user ? ` for user ${user}` : ''}, but ${sourceText(at.target)} has ` +
-        `none.${apart ? ` ${apart.sentence}` : ''}` +
+        `${at.subject} needs a password${user ? ` for user ${user}` : ''}, but ${lack}.` +
+        `${apart ? ` ${apart.sentence}` : ''}` +
         `${stack === null ? '' : ` ${stack.credentials} has the credentials of your stack.`}`,
       why: `${at.subject} answers -NOAUTH`,
       evidence: ['auth', 'speak', 'target'],
       remedies: [
-        apart?.fix ??
+        plain?.fix ??
+          apart?.fix ??
           correct(
             at.target,
-            `${isHostAlone ? beside : "Add the server's password to"} ${from}${andRestartApp(at, 'password')}`,
+            `${isOtherPart ? beside : "Add the server's password to"} ${from}${andRestartApp(at, 'password')}`,
             {
               part: 'password',
               runbook: 'set-app-password',

@@ -223,6 +223,33 @@ describe('the form of an address', () => {
     ]);
   });
 
+  test.each([
+    ['localhost', []],
+    ['localhost:6380', []],
+    ['redis://localhost:6380', ['url']],
+  ])('%s in the settings of one environment of .NET is judged as it is written', async (value, parts) => {
+    const targets = await targetsOf({
+      'Program.cs':
+        'using StackExchange.Redis;\nConnectionMultiplexer.Connect(web.Configuration.GetConnectionString("Redis"));\n',
+      'appsettings.Development.json': JSON.stringify({ ConnectionStrings: { Redis: value } }),
+    });
+    expect(targets.map(({ fact }) => fact.problems.map(({ part }) => part))).toEqual([parts]);
+  });
+
+  test.each([
+    ['http', 'HOST = urlparse(REDIS_URL).hostname', []],
+    ['http', 'at = urlparse(REDIS_URL)\nredis.Redis(host=at.hostname, port=at.port)', []],
+    ['https', 'HOST = urlparse(REDIS_URL).hostname', ['scheme']],
+    ['http', 'HOST = urlparse(REDIS_URL).hostname\nredis.from_url(REDIS_URL)', ['scheme']],
+    ['http', '', ['scheme']],
+  ])('a scheme is wrong only if the code may read it: %s, %j', async (scheme, code, parts) => {
+    const targets = await targetsOf({
+      '.env': `REDIS_URL=${scheme}://cache.example:6379\n`,
+      'config.py': `import os, redis\nfrom urllib.parse import urlparse\nREDIS_URL = os.getenv("REDIS_URL")\n${code}\n`,
+    });
+    expect(targets.map(({ fact }) => fact.problems.map(({ part }) => part))).toEqual([parts]);
+  });
+
   test('a web page that is called after Redis is none', async () => {
     expect(await targetsOf({ 'app.py': 'import redis\nREDIS_INSIGHT_URL = "http://localhost:8001"\n' })).toEqual([]);
   });

@@ -2,10 +2,11 @@ import type { ConsumerFact } from '../../../facts/index.ts';
 import { problem, type Source, type Target } from '../../../redis/target/index.ts';
 import { takesConnectionString } from '../../clients/dotnet.ts';
 import type { Layer } from '../environment/layers.ts';
-import type { IgnoredSetting, Misfit, Use } from '../reading.ts';
+import type { Files, IgnoredSetting, Misfit, Use } from '../reading.ts';
 import { misfitOf } from '../settings/form.ts';
 import { aboutOf } from './beside-variables.ts';
 import { markIgnoredOptions } from './ignored-options.ts';
+import { acceptUnreadScheme } from './unread-scheme.ts';
 
 /** The uses that read what a target was declared by, or fix it. */
 export const readersOf = ({ fact }: Target, uses: readonly Use[]): Use[] =>
@@ -48,12 +49,13 @@ const ignoredFact = ({ name, place, instead, by, variables, edits = [] }: Ignore
 });
 
 /** Adds what only the code shows: whether it checks the certificate, and takes the address in the form that it has. */
-export function markClientBehaviour(target: Target, uses: readonly Use[], stack: readonly Layer[]): void {
+export function markClientBehaviour(target: Target, uses: readonly Use[], stack: readonly Layer[], files: Files): void {
   const readers = readersOf(target, uses).filter((use) => aboutOf(use).isAddress);
   const clients = readers.filter(({ library }) => library !== null);
   if (target.tls && readers.length > 0 && uses.some(isInsecure) && checkingCertificate(target, uses).length === 0)
     target.tls.insecure = true;
   if (clients.length > 0) markAddressForm(target, readers, stack);
+  acceptUnreadScheme(target, readers, files);
   markIgnoredOptions(target, clients);
 }
 
@@ -125,9 +127,14 @@ function markAddressForm({ fact }: Target, readers: readonly Use[], stack: reado
   });
   // Others may be given the same address by another setting, in its own form.
   const own = clients.filter((use) => isRead(source, use) || use.misfitAt);
+  // Readers write a fixed address as a URL, so only they know the form that it has in its file.
+  const fixed = readers.filter((use) => isAt(source.place, use));
+  const misfitFor = (use: Use) => {
+    if (use.misfitAt || isAt(source.place, use)) return use.misfit;
+    return fixed.length > 0 ? fixed.find(({ form }) => form === use.form)?.misfit : misfitOf(text ?? '', use.form);
+  };
   const misfits = own.flatMap((use) => {
-    const isFixed = isAt(source.place, use);
-    const misfit = isFixed || use.misfitAt ? use.misfit : misfitOf(text ?? '', use.form);
+    const misfit = misfitFor(use);
     return misfit ? [{ use, misfit }] : [];
   });
   // A client that takes a host and a port needs no scheme, and accepts none.

@@ -30,6 +30,7 @@ import { literalSecrets } from './literal-secrets.ts';
 import { luaClients } from './lua-clients.ts';
 import { missingVariables, unsetInImages } from './missing-variables.ts';
 import { oldContainerNames } from './old-container-names.ts';
+import { plainAddressOf } from './plain-address.ts';
 import { programFact, subjectOf } from './program-fact.ts';
 import { readProject } from './read-project.ts';
 import { refusedFiles } from './refused-files.ts';
@@ -109,7 +110,7 @@ function modelOf(files: Files, readers: readonly Reader[], running: readonly Run
         if (invented.has(target)) continue;
         markLeftOut(target, leftOut);
         markAltered(target, altered);
-        markClientBehaviour(target, consumer.uses, stack);
+        markClientBehaviour(target, consumer.uses, stack, files);
         markEmptyPassword(target, stack);
         markRestAddress(target, consumer);
         markAddressParts(target, stack);
@@ -222,6 +223,7 @@ function declared(
     ...(authorityAt && { authorityAt }),
     unset: unsetOf(target, consumer),
     ...(passwordVariable && { passwordVariable }),
+    ...plainAddressOf(target, consumer.uses, files),
     ...(isPasswordAssumed(target, consumer) && { isPasswordAssumed: true }),
     ...(selfSigned && { selfSigned }),
     envFiles: consumer.envFiles,

@@ -211,8 +211,8 @@ function addressIn(
   { library, isTls }: Context,
 ): { meaning: Meaning; text: string } | null {
   if (hasOptions(text)) return { meaning, text };
-  // A web page may also be named after Redis. Given to a client, it is an address that the client refuses.
-  if (library === null && /^https?:/i.test(text)) return null;
+  // A web page may also be named after Redis, but isn't on its port. A client that is given one refuses it.
+  if (library === null && /^https?:/i.test(text) && !/:6379(?:\/\d*)?$/.test(text)) return null;
   // `host:port:rack` belongs to others.
   if (/\s/.test(text) || /^[^:@/[\],]+:\d+:[^@/,]*$/.test(text)) return null;
   // Clients take `redis://` and `redis:///1` for this machine, and their manuals use that as the default.
