@@ -1,21 +1,28 @@
-import { startServer } from '../../../testbed/index.ts';
+import { namespace, startServer } from '../../../testbed/index.ts';
 import { scenario } from '../../harness/scenario.ts';
 
 export default scenario({
-  name: 'the password is the one of every tutorial',
+  name: 'the password is the one of every tutorial, on a server that other machines can reach',
+  needs: ['namespaces'],
   arrange: async (world) => {
-    const server = await startServer(world, { config: { requirepass: 'foobared' }, login: { password: 'foobared' } });
+    const there = namespace(world);
+    const server = await startServer(world, {
+      through: there.exec,
+      host: there.inside,
+      config: { bind: '0.0.0.0', requirepass: 'foobared' },
+      login: { password: 'foobared' },
+    });
     const better = world.secret();
     return {
-      targets: [`redis://:foobared@127.0.0.1:${server.port}/0`],
+      targets: [`redis://:foobared@${there.inside}:${server.port}/0`],
       byHand: 'the application has to be given the new password',
       expect: {
         root: 'security/weak-password',
-        says: [`127.0.0.1:${server.port}`, /default|common|short/],
+        says: [`${there.inside}:${server.port}`, /default|common|short/],
         never: ['auth/password-wrong', 'config/placeholder-value'],
       },
       heal: () => server.call('CONFIG', 'SET', 'requirepass', better),
-      healed: { targets: [`redis://:${better}@127.0.0.1:${server.port}/0`] },
+      healed: { targets: [`redis://:${better}@${there.inside}:${server.port}/0`] },
     };
   },
 });

@@ -1,4 +1,10 @@
-import { bindAddresses, isEveryAddress, isLoopback, isOwnMachine } from '../../../common/own-machine.ts';
+import {
+  bindAddresses,
+  bindsLoopbackOnly,
+  isEveryAddress,
+  isLoopback,
+  isOwnMachine,
+} from '../../../common/own-machine.ts';
 import type { EndpointView } from '../define.ts';
 import {
   atLeast,
@@ -32,6 +38,14 @@ export const ignoresProtectedMode = (at: EndpointView): boolean =>
 export function isolatedContainer(at: EndpointView): Container | undefined {
   const container = runningContainer(at);
   return container?.networks.some(({ name }) => name === 'host') ? undefined : container;
+}
+
+/** No other machine can connect, with or without a password. A tunnel's port on loopback doesn't show that. */
+export function listensOnLoopbackOnly(at: EndpointView): boolean {
+  const published = isolatedContainer(at)?.published ?? [];
+  if (published.length > 0) return published.every(({ hostAddress }) => isLoopback(hostAddress));
+  // A proxy may pass other machines on to a server that is bound to loopback.
+  return crossesHosts(at) !== true && bindsLoopbackOnly(at.config('bind'));
 }
 
 /**

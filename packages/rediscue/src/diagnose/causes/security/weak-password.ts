@@ -6,6 +6,7 @@ import { earnestServers, isEarnest, isForTrial, isOwn } from '../declared/purpos
 import { passwordOf } from '../declared/server.ts';
 import { cite, defineCause, type FilePlace, type ProgramView, type ProjectView } from '../define.ts';
 import { addPassword, changeUser, fix, newPassword } from '../fixes/index.ts';
+import { listensOnLoopbackOnly } from './exposure.ts';
 
 const reasons = {
   short: 'it is short',
@@ -22,7 +23,8 @@ export default defineCause({
     'Redis answers hundreds of thousands of guesses a second, so a short or common password does not protect it.',
   detection:
     "The declared password is short, common, a known default, a placeholder from a template, or the user's " +
-    'name; and the server accepts it but refuses others. Rediscue keeps only this result, never the password.',
+    'name; and the server accepts it but refuses others. Rediscue keeps only this result, never the password. ' +
+    'If the server only listens on loopback, this is a warning.',
   advice:
     'Use at least 32 random characters that need no escaping in a URL. With ACL, a second password can be ' +
     'valid beside the old one while clients change over.',
@@ -38,6 +40,7 @@ export default defineCause({
     if (!at) return null;
     const user = target.declared?.username ?? 'default';
     return {
+      severity: target.endpoints.every(listensOnLoopbackOnly) && 'warning',
       summary:
         `${user === 'default' ? 'The default user' : `The user "${user}"`} of ${at.subject} has a weak password: ` +
         `${password.weak ? reasons[password.weak] : 'it is a placeholder from a template'}.`,
