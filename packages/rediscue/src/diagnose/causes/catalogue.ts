@@ -200,7 +200,7 @@ const rows = {
     harm: ['NOAUTH', 'logins-refused'],
     failsProbe: true,
   },
-  'auth/health-check-blind': { severity: 'warning', urgency: 'standing-risk', effect: 'other' },
+  'auth/health-check-blind': { severity: 'warning', urgency: 'standing-risk', effect: 'other', isHousekeeping: true },
   'auth/connections-outlive-change': { severity: 'error', urgency: 'now', effect: 'fails', failsProbe: false },
 
   'process/not-running': {
@@ -287,7 +287,12 @@ const rows = {
   },
   'container/image-missing': { severity: 'critical', urgency: 'now', effect: 'fails', failsProbe: true },
   'container/unhealthy': { severity: 'error', urgency: 'now', effect: 'other', failsProbe: true },
-  'container/no-restart-policy': { severity: 'warning', urgency: 'good-practice', effect: 'other' },
+  'container/no-restart-policy': {
+    severity: 'warning',
+    urgency: 'good-practice',
+    effect: 'other',
+    isHousekeeping: true,
+  },
   'container/stop-signal-lost': { severity: 'warning', urgency: 'standing-risk', effect: 'other' },
   'container/duplicate': { severity: 'warning', urgency: 'now', effect: 'other' },
   'container/data-not-persisted': { severity: 'error', urgency: 'standing-risk', effect: 'other', failsProbe: false },
@@ -299,10 +304,10 @@ const rows = {
   },
   'container/mount-source-missing': { severity: 'critical', urgency: 'now', effect: 'fails', failsProbe: true },
   'container/reference-undeclared': { severity: 'critical', urgency: 'now', effect: 'fails', failsProbe: true },
-  'container/no-health-check': { severity: 'warning', urgency: 'good-practice', effect: 'other' },
-  'container/mutable-image': { severity: 'warning', urgency: 'good-practice', effect: 'other' },
+  'container/no-health-check': { severity: 'warning', urgency: 'good-practice', effect: 'other', isHousekeeping: true },
+  'container/mutable-image': { severity: 'warning', urgency: 'good-practice', effect: 'other', isHousekeeping: true },
   'container/image-withdrawn': { severity: 'warning', urgency: 'standing-risk', effect: 'other' },
-  'container/runs-as-root': { severity: 'warning', urgency: 'good-practice', effect: 'other' },
+  'container/runs-as-root': { severity: 'warning', urgency: 'good-practice', effect: 'other', isHousekeeping: true },
 
   'persistence/data-missing': {
     severity: 'error',
@@ -736,7 +741,7 @@ const rows = {
     effect: 'exposed',
     failsProbe: false,
   },
-  'security/end-of-life': { severity: 'warning', urgency: 'standing-risk', effect: 'exposed' },
+  'security/end-of-life': { severity: 'warning', urgency: 'standing-risk', effect: 'exposed', isHousekeeping: true },
 
   'app/endpoint-failing': {
     severity: 'error',
@@ -771,8 +776,8 @@ const rows = {
   },
   'app/client-leak': { severity: 'critical', urgency: 'now', effect: 'in-app', failsProbe: false },
   'app/readiness-timeout': { severity: 'critical', urgency: 'now', effect: 'in-app', failsProbe: false },
-  'app/metrics-missing': { severity: 'warning', urgency: 'standing-risk', effect: 'other' },
-  'app/readiness-blind': { severity: 'warning', urgency: 'standing-risk', effect: 'other' },
+  'app/metrics-missing': { severity: 'warning', urgency: 'standing-risk', effect: 'other', isHousekeeping: true },
+  'app/readiness-blind': { severity: 'warning', urgency: 'standing-risk', effect: 'other', isHousekeeping: true },
   'app/pool-exhausted': {
     severity: 'error',
     urgency: 'now',

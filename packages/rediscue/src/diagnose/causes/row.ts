@@ -47,6 +47,8 @@ interface Traits extends SharedTraits {
   /** Among findings of one severity, reports show the urgent ones first. */
   urgency: Urgency;
   effect: Effect;
+  /** By itself it loses no data, lets nobody in and breaks no app. A healthy report only counts it. */
+  isHousekeeping?: true;
   /** The lines of the account of harm that it explains: all of a kind, or those with an error code or a setting. */
   harm?: readonly (HarmKind | Uppercase<string> | 'client-output-buffer-limit')[];
   /** It explains a failed probe of the agent: a server doesn't answer, or isn't the primary. */

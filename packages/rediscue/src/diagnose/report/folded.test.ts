@@ -22,6 +22,10 @@ const audited = () =>
       '  redis:\n    image: redis:5.0.7\n    volumes: [data:/data]\nvolumes:\n  data:\n',
   });
 
+const root = (code: string, severity: RootCause['severity'], summary: string): RootCause => ({
+  ...{ key: code, code, severity, summary, target: null, where: [], chain: [], evidence: [], remedies: [] },
+});
+
 test('other checks come last, and take one line of the text together with good practice', async () => {
   const report = await audited();
   const codes = report.rootCauses.map(({ code }) => code);
@@ -46,13 +50,32 @@ test('what fails the run is not folded', async () => {
 
 test('a warning about what happens now stands above serious advice', async () => {
   const report = await audited();
-  const root = (code: string, severity: RootCause['severity'], summary: string): RootCause => ({
-    ...{ key: code, code, severity, summary, target: null, where: [], chain: [], evidence: [], remedies: [] },
-  });
   const rootCauses = [
     root('persistence/off', 'error', 'Nothing is saved.'),
     root('memory/near-limit', 'warning', 'Memory is nearly full.'),
   ];
   const live: Report = { ...report, look: 'live', status: 'degraded', rootCauses };
   expect(renderers.text(live, plain)).toMatch(/Memory is nearly full\.\n\n {2}Nothing is saved/);
+});
+
+const working = async (...rootCauses: RootCause[]): Promise<Report> => ({
+  ...(await audited()),
+  ...{ look: 'live', status: 'healthy', notChecked: [], rootCauses },
+});
+const noRestart = root('container/no-restart-policy', 'warning', 'It has no restart policy.');
+const old = root('security/end-of-life', 'warning', 'It is old.');
+
+test('a healthy report shows risks, and counts housekeeping in one line', async () => {
+  const report = await working(noRestart, old, root('security/open-to-the-world', 'warning', 'It is open.'));
+  const text = renderers.text(report, plain);
+  expect(text).toMatch(/! It is open\..*\n\n {2}2 more notes: rediscue diagnose -v\n$/s);
+  expect(text).not.toMatch(/restart policy|is old/);
+  for (const options of [{ verbose: true }, { failsOnWarnings: true }])
+    expect(renderers.text(report, { ...plain, ...options })).toMatch(/restart policy.*is old/s);
+});
+
+test('housekeeping stays if it explains something, or if Redis is not known to work', async () => {
+  const chain = [{ code: 'container/exited' }, { code: noRestart.code }] as RootCause['chain'];
+  expect(renderers.text(await working({ ...noRestart, chain }), plain)).toContain('no restart policy');
+  expect(renderers.text({ ...(await working(noRestart)), status: 'unknown' }, plain)).toContain('no restart policy');
 });

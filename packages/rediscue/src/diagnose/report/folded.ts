@@ -1,11 +1,19 @@
 import { plural } from '../../common/text/layout.ts';
+import { traitsOf } from '../causes/traits.ts';
 import type { Report, RootCause } from './contract.ts';
 import { urgencyOf } from './urgency.ts';
 
-/** A warning that the short text only counts. Good practice stays where a running server was checked. */
-export function isFolded({ look }: Pick<Report, 'look'>, { code, severity }: RootCause): boolean {
-  const urgency = urgencyOf(code);
-  return severity === 'warning' && (urgency === 'not-about-redis' || (urgency === 'good-practice' && look === 'files'));
+type Verdict = Pick<Report, 'look' | 'status'>;
+
+/** A running Redis was checked, and it works. */
+export const isWorking = ({ look, status }: Verdict): boolean => look === 'live' && status === 'healthy';
+
+/** A warning that the short text only counts. Housekeeping stays if it explains another finding. */
+export function isFolded(report: Verdict, { code, severity, chain }: RootCause): boolean {
+  if (severity !== 'warning') return false;
+  if (urgencyOf(code) === 'not-about-redis') return true;
+  if (report.look === 'files') return urgencyOf(code) === 'good-practice';
+  return isWorking(report) && [{ code }, ...chain].every((link) => traitsOf(link.code).isHousekeeping);
 }
 
 /** `Not shown: 3 tips on good practice, 6 warnings that aren't about Redis itself.` Null if nothing is folded. */

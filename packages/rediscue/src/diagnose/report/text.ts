@@ -3,8 +3,8 @@ import { ascii, clean, milliseconds, place, plural, wrap } from '../../common/te
 import { upperFirst } from '../../common/text/letter-case.ts';
 import { type Paint, painter } from '../../common/text/paint.ts';
 import { isAboutApp } from '../../facts/not-checked.ts';
-import type { Report } from './contract.ts';
-import { foldedLine, isFolded } from './folded.ts';
+import type { Report, RootCause } from './contract.ts';
+import { foldedLine, isFolded, isWorking } from './folded.ts';
 import { type Render, type RenderOptions, withOption } from './options.ts';
 import { firstQueueTable } from './queue-table.ts';
 import { type CauseItem, firstFix, itemsOf } from './same-cause.ts';
@@ -88,7 +88,7 @@ function brief(report: Report, options: RenderOptions, paint: Paint): string[][]
   const journal = closedJournal(report, options);
   const hidden = {
     warnings: lesser.length - warnings.length - current.length,
-    folded: foldedLine(folded),
+    folded,
     // A server that the app can't use explains what could not be checked.
     notChecked:
       report.status === 'down' && serious.length > 0 ? [] : report.notChecked.filter((note) => !reasons.includes(note)),
@@ -112,7 +112,7 @@ function brief(report: Report, options: RenderOptions, paint: Paint): string[][]
     appNotSeen(report, options),
     observedIn(report) === undefined ? copyHint(report, options) : [],
     journal.length > 0 ? journal : rootHint(report, options, paint),
-    footer(hidden, warnings.length + current.length > 0, options, paint),
+    footer(report, hidden, warnings.length + current.length > 0, options, paint),
   ];
 }
 
@@ -138,7 +138,7 @@ function reasonsOf(report: Report): Report['notChecked'] {
   return own.length > 0 ? own : notChecked;
 }
 
-/** `! Redis 7.0 is no longer maintained. Plan an upgrade.` */
+/** The problem and its first fix, after a `!`. */
 function warning(report: Report, item: FixItem, options: RenderOptions, paint: Paint): string[] {
   const title = clean(firstFix(item.root)?.title ?? '');
   const fix = title === '' ? '' : ` ${title}${/[.?!]$/.test(title) ? '' : '.'}`;
@@ -163,12 +163,13 @@ function problemOf({ root, others }: CauseItem): string {
 
 /** Counts what the screen leaves out, and names the command that shows it. */
 function footer(
+  report: Report,
   {
     warnings,
     folded,
     notChecked,
     isMore,
-  }: { warnings: number; folded: string | null; notChecked: Report['notChecked']; isMore: boolean },
+  }: { warnings: number; folded: RootCause[]; notChecked: Report['notChecked']; isMore: boolean },
   hasShown: boolean,
   { width, again }: RenderOptions,
   paint: Paint,
@@ -177,9 +178,18 @@ function footer(
     ...(warnings > 0 ? [`${plural(warnings, `${hasShown ? 'more ' : ''}warning`)}.`] : []),
     ...uncheckedSentences(notChecked),
   ];
-  const lines = [counts.join(' '), folded].flatMap((line) => (line ? wrap(line, width - 2, '  ') : []));
-  if (lines.length === 0 && !isMore) return [];
   const command = again ? withOption(again, '-v') : 'add -v';
+  const wrapped = (line: string | null) => (line ? wrap(line, width - 2, '  ') : []);
+  if (isWorking(report) && folded.length > 0) {
+    const notes = `${plural(folded.length, hasShown ? 'more note' : 'note')}: ${command}`;
+    const all = `  ${[...counts, notes].join(' ')}`;
+    // The command stays on one line, so that it can be pasted.
+    return (all.length <= width ? [all] : [...wrapped(counts.join(' ')), `  ${notes}`]).map((line) =>
+      paint('dim', line),
+    );
+  }
+  const lines = [counts.join(' '), foldedLine(folded)].flatMap(wrapped);
+  if (lines.length === 0 && !isMore) return [];
   return [...lines, `  Details: ${command}`].map((line) => paint('dim', line));
 }
 

@@ -41,7 +41,8 @@ export function exampleReport(cause: Cause, terminal: Pick<Terminal, 'colour' | 
   const rootCauses = report.rootCauses.filter(
     (root) => isSerious(root) || [root, ...root.chain].some(({ code }) => code === cause.code),
   );
-  return renderText({ ...report, rootCauses }, { ...terminal, verbose: false }).trimEnd();
+  // As with `--fail-on warning`, housekeeping is shown too.
+  return renderText({ ...report, rootCauses }, { ...terminal, verbose: false, failsOnWarnings: true }).trimEnd();
 }
 
 function list(entries: readonly CodeEntry[], terminal: Terminal): string {
