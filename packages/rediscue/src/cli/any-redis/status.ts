@@ -71,7 +71,7 @@ function textOf({ document, report }: RedisStatus, terminal: Terminal): string {
     harmText(harm, terminal.width, 3),
     [
       ...(serious.length > 0 || unchecked.length > 0 ? ['Causes and fixes: rediscue diagnose'] : []),
-      ...(serious.length === 0 && warnings > 0 ? [`See ${plural(warnings, 'warning')}: rediscue diagnose`] : []),
+      ...(serious.length === 0 && warnings > 0 ? [`See ${plural(warnings, 'warning')}: rediscue diagnose -v`] : []),
       ...(incidents.length > 0 ? ['Open incidents: rediscue alerts'] : []),
     ],
   ].filter((lines) => lines.length > 0);
