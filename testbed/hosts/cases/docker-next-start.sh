@@ -225,7 +225,7 @@ promoted() {
 way_back() {
   within 30 replies stale get order:1 || wrong "it doesn't start as a replica"
   grep -oE '(redis-cli|rediscue (backup|run)) .*' $out | sed '/^rediscue/s/$/ --yes/' >/tmp/pasted
-  sed -i 's/ --replicaof main 6379//' compose.yaml
+  sed -i 's/ --replicaof main 6379//' compose.yaml $(ls start.sh 2>/dev/null)
   dev 'bash -ev /tmp/pasted' && replies 1 get order:1 || wrong "no way back"
   lasts replicaof ''
 }
@@ -278,6 +278,31 @@ row_role_unknown_files_hidden() {
   replies OK replicaof no one && write && docker compose stop redis || broken "no pair"
   ! dev 'rediscue run recreate-container --yes' && ! replies PONG ping || wrong "it starts without a copy"
   dev "$(grep -om1 'rediscue run resume [^ ]* --accept-data-loss' $out) --yes" && replies PONG ping || wrong "no way on"
+}
+# scripted OPTIONS LINE …: only its start script has these options.
+scripted() {
+  printf '%s\n' '#!/bin/sh' "exec redis-server $1" >start.sh; chmod 755 start.sh
+  more='  main: { image: redis:8, command: --repl-diskless-sync-delay 0 }'
+  up "${@:2}"
+  within 30 docker compose exec main redis-cli set order:1 stale && replies OK replicaof no one && write &&
+    docker compose stop redis || broken "no pair"
+  dev 'rediscue run recreate-container --yes' || wrong "it stays down"
+}
+own_script=('volumes: ["one:/data", "./start.sh:/start.sh"]' 'entrypoint: /start.sh')
+row_role_in_script() { scripted '--replicaof main 6379' "${own_script[@]}"; way_back; }
+row_role_in_script_of_image() {
+  scripted '--replicaof main 6379 --appendonly yes' \
+    'volumes: ["one:/data", "./start.sh:/usr/local/bin/docker-entrypoint.sh"]' 'command: redis-server --appendonly yes'
+  way_back
+}
+row_script_of_primary() {
+  scripted '' "${own_script[@]}"; whole "by a new container"
+  ! says 'as a replica' || wrong "false alarm"
+  [ -e .rediscue/runs/*/kept/own-keys/expires ] || wrong "the copy never expires"
+}
+row_stopped_without_files() {
+  up "$data" 'command: redis-server --save ""'; docker compose stop redis
+  dev 'rediscue run recreate-container --yes' && replies PONG ping || wrong "a cache stays down"
 }
 row_role_in_last_line() {
   promoted --loglevel warning; docker compose stop redis

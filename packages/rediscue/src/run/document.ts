@@ -96,8 +96,13 @@ const lossNotes = (gone: readonly string[], { copies, operations }: RunRecord): 
 
 /** The way back for a stopped server that may have been promoted. */
 function keptKeysNotes({ operations, steps }: RunRecord): string[] {
-  const copy = steps[operations.findIndex(({ kind }) => kind === 'keep-keys')]?.data as WayBack | null | undefined;
-  if (!copy) return [];
+  const stepOf = (name: string) => steps[operations.findIndex(({ kind }) => kind === name)];
+  const copy = stepOf('keep-keys')?.data as WayBack | null | undefined;
+  const check = stepOf('check-role');
+  const role = check ? (check.data as { role: string } | null)?.role : 'replica';
+  if (!copy || role === 'primary') return [];
+  const restore = `If it has started as a replica, and lacks its keys: ${copy.restore}`;
+  if (role !== 'replica') return [`The role of ${copy.server} wasn't checked. ${restore}`];
   return [
     `${copy.server} starts as a replica, so its primary's keys replace its own. If it was a primary when it stopped:`,
     ...backToPrimary(copy),

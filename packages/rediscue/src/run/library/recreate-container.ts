@@ -20,7 +20,7 @@ import { oldFileName } from '../old-files.ts';
 import type { Operation } from '../operation.ts';
 import { type Carried, mountOf } from '../operations/containers/carry-data.ts';
 import { hasSameKeys } from '../operations/containers/has-same-keys.ts';
-import { keepKeys } from '../operations/containers/keep-keys.ts';
+import { checkRole, type ExpectedRole, keepKeys } from '../operations/containers/keep-keys.ts';
 import { replaceContainer } from '../operations/containers/replace-container.ts';
 import { refuseUnloaded, serverOrVolume } from '../operations/containers/stored-data.ts';
 import { namesIn } from '../operations/containers/volume.ts';
@@ -42,7 +42,7 @@ import {
   refuseLockout,
   refuseSystemFolder,
 } from './steps/new-container.ts';
-import { type NextRole, nextRole } from './steps/next-role.ts';
+import { expectedRole, isStopped, nextRole } from './steps/next-role.ts';
 import { newSettings, onlyInMemory } from './steps/next-settings.ts';
 import { storedInNext } from './steps/next-volume.ts';
 
@@ -183,7 +183,11 @@ export async function replacement(
   });
   if (stopped === undefined) return [replacing];
   const mayDelete = given['accept-data-loss'] === 'yes';
-  return [keepKeys({ server: at.subject, container: { engine: engine.name, id, name }, mayDelete }), replacing];
+  return [
+    keepKeys({ server: at.subject, container: { engine: engine.name, id, name }, mayDelete, role: stopped }),
+    replacing,
+    ...(stopped === 'replica' ? [] : [checkRole({ server: at.subject })]),
+  ];
 }
 
 /**
@@ -217,7 +221,7 @@ async function forServer(
   { causes, tools }: Situation,
   planned: string | undefined,
 ): Promise<
-  Partial<Pick<Replacement, 'volume' | 'loadsLog' | 'carried' | 'next' | 'isPromoted'>> & Pick<NextRole, 'stopped'>
+  Partial<Pick<Replacement, 'volume' | 'loadsLog' | 'carried' | 'next' | 'isPromoted'>> & { stopped?: ExpectedRole }
 > {
   const { signal } = tools;
   const [mayDelete, mayLockOut] = [given['accept-data-loss'] === 'yes', given['break-clients'] === 'yes'];
@@ -231,13 +235,15 @@ async function forServer(
   const by = { kind: 'container', engine: engine.name, id: container.id, startedAt } as const;
   const lines = await linesAtStart(at, by, signal);
   const kept = onlyInMemory(at, Boolean(container.start?.files.length) && (await isConfEdited(at, lines, by, signal)));
-  const { isPromoted, keepsRole, demotedTo, stopped } = await nextRole(
+  const { isPromoted, keepsRole, demotedTo } = await nextRole(
     at,
     { container, service, lines },
     mayDelete || keyCounts(at)?.keys === 0,
     engine,
     signal,
   );
+  const stopped =
+    isStopped(container) && (isPromoted ? 'primary' : await expectedRole(at, { container, service, lines }, engine));
   const next = {
     file,
     startedAt,

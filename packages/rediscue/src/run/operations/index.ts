@@ -3,7 +3,7 @@ import { callServer } from './call-server.ts';
 import { checkSaving } from './check-saving.ts';
 import { closeConnections } from './close-connections.ts';
 import { copyToVolume } from './containers/copy-to-volume.ts';
-import { keepKeys } from './containers/keep-keys.ts';
+import { checkRole, keepKeys } from './containers/keep-keys.ts';
 import { keepLog } from './containers/keep-log.ts';
 import { removeContainer } from './containers/remove-container.ts';
 import { repairVolume } from './containers/repair-volume.ts';
@@ -76,6 +76,7 @@ export const operationKinds: readonly OperationKind[] = [
   failOver,
   flushScriptsStep,
   keepKeys,
+  checkRole,
   keepLog,
   killClientsStep,
   killScriptStep,

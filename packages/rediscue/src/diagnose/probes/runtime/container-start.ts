@@ -79,7 +79,7 @@ export const visibleLines = (inspected: InspectedContainer): Directive[] => [
 
 const starter = /(^|\/)(tini|--|docker-entrypoint\.sh|(ba|da|a)?sh|-e?c|exec|(redis|valkey)-server)$/;
 
-function isPlain(inspected: InspectedContainer): boolean {
+export function isPlain(inspected: InspectedContainer): boolean {
   const [{ command, image }, { file, directives }] = [inspected.entry, commandOfContainer(inspected)];
   const words = command.flatMap((word) => word.match(/[^\s="'<>;&]+/g) ?? []);
   const script = serverImageOf(image)?.script;

@@ -1,11 +1,14 @@
 import { atRestart } from '../../../diagnose/causes/config/next-starts.ts';
 import { placeText } from '../../../diagnose/causes/declared/places.ts';
-import { placeOfSetting } from '../../../diagnose/causes/declared/server.ts';
+import { isWhole, placeOfSetting } from '../../../diagnose/causes/declared/server.ts';
 import type { Container } from '../../../diagnose/causes/live/containers.ts';
 import type { EndpointView, ProgramView } from '../../../diagnose/causes/view.ts';
+import { isPlain } from '../../../diagnose/probes/runtime/container-start.ts';
 import { getLogs } from '../../../diagnose/probes/runtime/engine-api.ts';
+import { readInspect } from '../../../diagnose/probes/runtime/inspect.ts';
 import type { EngineClient } from '../../engine-client.ts';
 import { runErrors } from '../../errors.ts';
+import type { ExpectedRole } from '../../operations/containers/keep-keys.ts';
 import { hasRoleOption } from '../../operations/containers/without-options.ts';
 import { type Lines, lastLine } from '../../restart/lines.ts';
 import { primaryAtStart, refuseOldRole } from '../../restart/refusals.ts';
@@ -13,14 +16,38 @@ import { primaryAtStart, refuseOldRole } from '../../restart/refusals.ts';
 const logLines = 50;
 const waiver = 'If you can lose its keys, add --set accept-data-loss=yes';
 
-export interface NextRole {
+interface Start {
+  container: Container;
+  service: ProgramView | undefined;
+  lines: Lines | null;
+}
+
+interface NextRole {
   /** Its new container loses the option. */
   isPromoted: boolean;
   keepsRole: boolean;
   demotedTo?: string;
-  /** It is stopped, and starts as a replica. It may have been a primary, so its files are copied first. */
-  stopped?: true;
 }
+
+export const isStopped = ({ state }: Container): boolean => !/^(running|paused)$/.test(state);
+
+/** The role that a stopped server is expected to start with. */
+export async function expectedRole(
+  at: EndpointView,
+  { container, service, lines }: Start,
+  engine: EngineClient,
+): Promise<ExpectedRole> {
+  const source = service ? replicaOf(service) : formerPrimary(at, lines);
+  if (source !== undefined && source.toLowerCase() !== 'no one') return 'replica';
+  const old = readInspect(await engine.inspect(container.id));
+  const isRead = old && isPlain(old) && lines !== null && (!service || (isWhole(service) && !service.isBuilt));
+  return isRead ? 'primary' : 'unknown';
+}
+
+const replicaOf = (service: ProgramView) => service.setting('replicaof') ?? service.setting('slaveof');
+
+const formerPrimary = (at: EndpointView, lines: Lines | null) =>
+  primaryAtStart(at, lines) ?? (atRestart(at)('replicaof')?.value || undefined);
 
 /**
  * Keeps a promoted server from starting as a replica, which would replace its keys. `mayLose`: it has no keys, or the
@@ -28,31 +55,27 @@ export interface NextRole {
  */
 export async function nextRole(
   at: EndpointView,
-  { container, service, lines }: { container: Container; service: ProgramView | undefined; lines: Lines | null },
+  { container, service, lines }: Start,
   mayLose: boolean,
   engine: EngineClient,
   signal: AbortSignal,
 ): Promise<NextRole> {
-  const former = primaryAtStart(at, lines) ?? (atRestart(at)('replicaof')?.value || undefined);
+  const former = formerPrimary(at, lines);
   const config = service ? undefined : (await engine.inspect(container.id))?.Config;
   const hasOption = config !== undefined && hasRoleOption(config);
-  const source = service
-    ? (service.setting('replicaof') ?? service.setting('slaveof'))
-    : (former ?? (hasOption ? 'its old primary' : undefined));
+  const source = service ? replicaOf(service) : (former ?? (hasOption ? 'its old primary' : undefined));
   const asPlanned = { isPromoted: false, keepsRole: source === former };
   if (source === undefined || source.toLowerCase() === 'no one') return asPlanned;
   const role = at.info('role') ?? ((await logsAsPrimary(engine, container.id, signal)) ? 'master' : undefined);
-  const isStopped = !/^(running|paused)$/.test(container.state);
-  const copied = isStopped && { stopped: true as const };
   // Nobody can ever log in to a stopped server, so a doubt doesn't keep it down.
-  if (role === 'slave' || (role === undefined && isStopped)) return { ...asPlanned, ...copied };
+  if (role === 'slave' || (role === undefined && isStopped(container))) return asPlanned;
   const line = lastLine(lines, 'replicaof', 'slaveof');
   if (service === undefined) {
     if (role && !line && hasOption) return { isPromoted: true, keepsRole: true };
     if (line) refuseOldRole(at, lines);
   }
   const primary = source.replace(/ (?=\d+$)/, ':');
-  if (mayLose) return { isPromoted: false, keepsRole: false, ...copied, ...(role && { demotedTo: primary }) };
+  if (mayLose) return { isPromoted: false, keepsRole: false, ...(role && { demotedTo: primary }) };
   const starts = `\`${service?.name ?? container.name}\` starts as a replica of ${primary}`;
   if (role === undefined)
     throw runErrors.notPossible({

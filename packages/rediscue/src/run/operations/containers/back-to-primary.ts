@@ -9,7 +9,7 @@ export type WayBack = Pick<KeysCopy, 'server' | 'restore' | 'login'>;
  * ends its own note, so that it gets the run's `--target` and `--project`.
  */
 export const backToPrimary = ({ server, restore, login = [] }: WayBack): string[] => [
-  '1. If its compose file or redis.conf has `replicaof`, remove that. If it has a password, set REDISCLI_AUTH.',
+  '1. If its compose file, script or redis.conf has `replicaof`, remove that. If it has a password, set REDISCLI_AUTH.',
   `2. Make it a primary: ${redisCli(server, ...login, 'REPLICAOF', 'NO', 'ONE')}`,
   `3. Restore its keys: ${restore} --overwrite`,
   `4. Make the role last: rediscue run recreate-container --set ${quoted(`server=${server}`)}`,

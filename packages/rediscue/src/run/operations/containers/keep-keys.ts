@@ -1,5 +1,5 @@
 import { rm } from 'node:fs/promises';
-import { basename, dirname, relative } from 'node:path';
+import { basename, dirname, join, relative } from 'node:path';
 import { z } from 'zod';
 import { loginOptions } from '../../by-hand.ts';
 import { runErrors } from '../../errors.ts';
@@ -7,23 +7,31 @@ import { isOfServer } from '../../guard/reading.ts';
 import { restoreCommand } from '../../guard/restore-command.ts';
 import { defineOperation, losesNothing } from '../../operation.ts';
 import { readRun } from '../../records.ts';
-import { newCopyFolder } from '../../restart/copies.ts';
+import { letExpire, newCopyFolder } from '../../restart/copies.ts';
 import { copyLog, copySnapshot } from '../../restart/files.ts';
 import { placeOf } from '../../restart/keep.ts';
 import type { Tools } from '../../tools.ts';
+import { heldBy } from '../processes/held.ts';
 import { NamedContainer } from './volume.ts';
+
+const ExpectedRole = z.enum(['primary', 'replica', 'unknown']);
+export type ExpectedRole = z.infer<typeof ExpectedRole>;
 
 const Input = z.object({
   server: z.string(),
   container: NamedContainer,
   mayDelete: z.boolean(),
+  role: ExpectedRole.default('replica'),
 });
 type Input = z.infer<typeof Input>;
 
-/** A stopped server may have been promoted. If it starts as a replica, its primary's keys replace its own. */
+/**
+ * A stopped server may have been promoted. If it starts as a replica, its primary's keys replace its own. Any script
+ * can make it one, so the expected role only decides whether it may start without a copy.
+ */
 export const keepKeys = defineOperation('keep-keys', Input, {
-  describe: ({ container }) => ({
-    title: `Copy the data of ${container.name}, which starts as a replica`,
+  describe: ({ container, role }) => ({
+    title: `Copy the data of ${container.name}${role === 'replica' ? ', which starts as a replica' : ''}`,
     changes: [],
     effect: 'safe',
     undo: 'Nothing: the copy stays',
@@ -32,7 +40,7 @@ export const keepKeys = defineOperation('keep-keys', Input, {
   }),
   loses: losesNothing,
   do: async (input, tools) => {
-    const { server, container, mayDelete } = input;
+    const { server, container, mayDelete, role } = input;
     const { folder, project } = tools;
     const to = newCopyFolder(folder, 'own-keys');
     let copy: string;
@@ -42,10 +50,11 @@ export const keepKeys = defineOperation('keep-keys', Input, {
       await rm(to, { recursive: true, force: true });
       if (tools.signal.aborted || !isOfServer(error)) throw error;
       const why = `its data can't be copied: ${(error as Error).message.replace(/\.$/, '')}`;
-      if (mayDelete || tools.acceptsDataLoss) return `There is no copy, because ${why}`;
+      if (role === 'primary' || mayDelete || tools.acceptsDataLoss) return `There is no copy, because ${why}`;
+      const doubt = role === 'replica' ? 'may have been a primary' : 'may start as a replica';
       throw runErrors.notPossible({
         why:
-          `${container.name} may have been a primary, and ${why}. ` +
+          `${container.name} ${doubt}, and ${why}. ` +
           `To start it without a copy: rediscue run resume ${basename(folder)} --accept-data-loss`,
         instead: null,
       });
@@ -53,11 +62,45 @@ export const keepKeys = defineOperation('keep-keys', Input, {
     const text = `The copy is in ${relative(project, to)}`;
     const { named } = readRun(dirname(folder), basename(folder));
     const { restore } = await restoreCommand(relative(project, copy), { server, by: 'stopping' }, null, named, tools);
-    return { text, data: { server, restore, login: loginOptions(server, tools.target) } };
+    const login = loginOptions(server, tools.target);
+    return { text, data: { server, restore, login, copy: relative(folder, to) } };
   },
   undo: async (_, { folder, project }) =>
     `Its earlier keys aren't put back. Copies stay in ${relative(project, folder)}`,
 });
+
+/** Compares after the start: a primary that has loaded its keys doesn't need their copy for long. */
+export const checkRole = defineOperation('check-role', z.object({ server: z.string() }), {
+  describe: ({ server }) => ({
+    title: `Check the role of ${server}`,
+    changes: [],
+    effect: 'safe',
+    undo: 'Nothing',
+    commands: [],
+    seconds: 1,
+  }),
+  loses: losesNothing,
+  do: async ({ server }, tools) => {
+    const { role, keys } = await stateOf(server, tools);
+    const { operations, steps } = readRun(dirname(tools.folder), basename(tools.folder));
+    const kept = steps[operations.findIndex(({ kind }) => kind === 'keep-keys')]?.data as { copy: string } | null;
+    if (kept && role === 'primary' && keys) letExpire(join(tools.folder, kept.copy));
+    return { text: role === 'unknown' ? "Its role can't be read" : `It is a ${role}`, data: { role } };
+  },
+  undo: async () => 'Nothing to undo',
+});
+
+async function stateOf(server: string, tools: Tools): Promise<{ role: ExpectedRole; keys: number | null }> {
+  try {
+    const at = await tools.server(server);
+    const role = (await at.info()).get('role');
+    if (role === 'master') return { role: 'primary', keys: (await heldBy(at)).keys };
+    return { role: role === 'slave' ? 'replica' : 'unknown', keys: null };
+  } catch (error) {
+    if (tools.signal.aborted || !isOfServer(error)) throw error;
+    return { role: 'unknown', keys: null };
+  }
+}
 
 /** Returns the copy of the file that its start loads. */
 async function copyFiles({ server, container }: Input, to: string, tools: Tools): Promise<string> {
