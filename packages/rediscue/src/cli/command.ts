@@ -98,6 +98,8 @@ export interface World extends Context {
   redis?(): WhichRedis;
   /** Names the Redis of this call where the command line doesn't: a journal has it, without a password. */
   aboutTarget?(target: string | null): void;
+  /** The Redis that `--env` has led to, by its name in a report. */
+  aboutEnvironment?(target: string): void;
   /** Every command, for help and completion. */
   commands(): Promise<readonly Command[]>;
 }

@@ -9,6 +9,9 @@ import { withOwnSudo, withSudoCall } from './sudo.ts';
 
 const passwordNote = "Set REDIS_PASSWORD first: commands are printed without the URL's password.";
 
+const hasPassword = (environment: World['environment']): boolean =>
+  Boolean(environment.REDIS_PASSWORD || environment.REDISCLI_AUTH);
+
 /** The Redis of a call, and whether its commands need a password that the environment doesn't have. */
 interface Named {
   redis: WhichRedis;
@@ -51,6 +54,15 @@ export class Printer {
       ...world,
       aboutTarget: (target) => {
         this.#named.redis.target ??= target;
+      },
+      aboutEnvironment: (name) => {
+        const { redis } = this.#named;
+        if (redis.target !== null) return;
+        const env = text('env');
+        // Every command means development, unless it is given another Redis.
+        const target = /^(?:dev|development|local)$/.test(env ?? '') ? null : withoutPassword(name);
+        const lacksPassword = target !== null && target !== name && !hasPassword(world.environment);
+        this.#named = { redis: { ...redis, target, env }, lacksPassword };
       },
       redis: () => this.#named.redis,
       print: (printed) => world.print(this.#stdout(printed)),
@@ -115,7 +127,7 @@ async function withTarget(redis: WhichRedis, typed: string, environment: World['
   const { parseTarget } = await import('../redis/target/index.ts');
   try {
     const { fact, credentials } = parseTarget(typed, { kind: 'argument', name: null, place: null });
-    const lacksPassword = credentials.password !== null && !environment.REDIS_PASSWORD && !environment.REDISCLI_AUTH;
+    const lacksPassword = credentials.password !== null && !hasPassword(environment);
     return { redis: { ...redis, target: clean(withoutPassword(fact.name)) }, lacksPassword };
   } catch {
     // The command says what is wrong with it.

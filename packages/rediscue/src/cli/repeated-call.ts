@@ -4,6 +4,7 @@ import { maskArguments } from '../common/secrets/index.ts';
 /** Options that decide what a report is about. */
 const kept = [
   'project',
+  'env',
   'service',
   'container',
   'pid',

@@ -6,6 +6,8 @@ import { quoted } from './quoted.ts';
 export interface WhichRedis {
   /** As it was typed, but without a password. Null: the project's own. */
   target: string | null;
+  /** The environment that has led to `target`. A command with `--env` gets this instead. */
+  env?: string | null;
   /** Of Kubernetes. */
   context: string | null;
   namespace: string | null;
@@ -46,11 +48,15 @@ export function commandFor(line: string, redis: WhichRedis): string {
   const has = (option: string) => given.some((each) => each === option || each.startsWith(`${option}=`));
   const added: string[] = [];
   const isChosen = shape.choosers?.some(has) || aboutOthers.test(line);
+  const env = shape.valued?.includes('--env') ? redis.env : null;
+  // A log goes with an environment, but a container or a process has its own.
+  const hasOwn = has('--env') || shape.choosers?.some((each) => each !== '--log' && has(each));
+  if (env && !hasOwn && !aboutOthers.test(line) && targetIn(given, shape) === null) added.push('--env', quoted(env));
   if (shape.target !== undefined && !isChosen) {
     const named = targetIn(given, shape);
     // `diagnose` has no use for a name with a hidden password: it checks all targets of the project anyway.
     const target = redis.target === null || (name === 'diagnose' && redis.target.includes('***')) ? null : redis.target;
-    if (named === null && target !== null) added.push(...targetWords(quoted(target), given, shape));
+    if (named === null && target !== null && !env) added.push(...targetWords(quoted(target), given, shape));
     if (redis.context !== null && !has('--context') && !onThisMachine.test(named ?? target ?? '')) {
       if (!shape.context) return `echo "'${name}' has no --context, so it can't reach this Redis"`;
       added.push('--context', quoted(redis.context));

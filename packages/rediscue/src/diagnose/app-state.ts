@@ -50,7 +50,8 @@ export function appState(
   if (log === undefined || event?.error === undefined) return { app };
   const by = errors[0]?.row.origin === 'server-log' ? 'server' : 'app';
   const { error, text, lastLine: line, count } = event;
-  return { app, loggedError: { by, error, text, log: event.file ?? log.file, line, count } };
+  const origin = log.environments && { environments: log.environments };
+  return { app, loggedError: { by, error, text, log: event.file ?? log.file, line, count, ...origin } };
 }
 
 export function hasOtherFailure(project: ProjectView): boolean {

@@ -173,6 +173,7 @@ async function followLogs({ scope }: AppSearch, { context, unfinished }: Run): P
   const [first] = all;
   if (first === undefined) return;
   if (main && context.options.logPlatform) main.platform = context.options.logPlatform;
+  if (main && context.options.logEnvironments) main.environments = context.options.logEnvironments;
   if (context.options.targets?.length) for (const each of all) each.isBesideNamed = true;
   const log = { ...first, events: all.flatMap(({ events }) => events) };
   const what = "the addresses in the application's log";

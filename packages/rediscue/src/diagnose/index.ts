@@ -69,14 +69,21 @@ export async function factsFor(request: DiagnoseRequest, signal: AbortSignal, gi
   const cluster = joined?.cluster ?? activeTunnel()?.cluster ?? null;
   try {
     const found = given ?? (await targetsOf({ ...request, budgetMs: left() }, cluster, signal));
-    const chosen = running?.withOwnTargets(found) ?? found;
+    const chosen =
+      request.named && request.isOnlyNamed
+        ? await (await import('./named-environment.ts')).inEnvironment(request.named, found, request, signal)
+        : (running?.withOwnTargets(found) ?? found);
     const isWatched = request.said !== undefined || request.isAppKnown === true;
     const { model, layers, opened } = chosen;
     // Targets that are declared for other machines can't be checked from here, but their files can be judged.
     const isElsewhere = chosen.targets.length === 0 && model !== null && !isWatched;
     const declared = isElsewhere ? model.targets.map(({ target }) => target) : chosen.targets;
     const piped = request.log && !cluster ? (await import('./platform-log.ts')).platformLog(request, declared) : null;
-    const targets = piped?.targets ?? declared;
+    const here = piped?.targets ?? declared;
+    const hasApp = async () => !piped && ((await running?.candidates)?.processes.length ?? 0) > 0;
+    const origin = cluster || isWatched ? null : await originOf(request, model, here, hasApp, signal);
+    const targets = origin?.targets ?? here;
+    const isOfOthers = origin?.targets !== undefined;
     // Cloud facts are judged even if no server can be contacted.
     const isStopped = model !== null && (model.objects.some(stopsProject) || lacksEnvFile(model));
     const hasMore = request.cloud !== undefined || request.log !== undefined || isWatched;
@@ -88,7 +95,7 @@ export async function factsFor(request: DiagnoseRequest, signal: AbortSignal, gi
       typeof request.cloud === 'function' ? request.cloud(hostsOf(targets)) : { fact: request.cloud, logs: [] };
     const podLogs = cluster && model && (() => cluster.appLogs(model.targets));
     const appSettings = () =>
-      piped || (isElsewhere && targets.length > 0)
+      piped || isOfOthers || (isElsewhere && targets.length > 0)
         ? logAlone(targets, request)
         : settingsOf(configuredApp(request.config), layers, targets, request, model, podLogs);
     const app = isWatched ? null : await appSettings();
@@ -106,14 +113,15 @@ export async function factsFor(request: DiagnoseRequest, signal: AbortSignal, gi
       ...(request.findsRunningApps && !(isElsewhere && targets.length > 0) && { scope: 'project' as const }),
       ...(running && { processes: running.candidates }),
       ...(piped && { logPlatform: piped.platform }),
+      ...(origin && { logEnvironments: origin.environments, mayPingLogged: false }),
     };
-    const facts = await gather(targets, options, signal, model, cluster);
+    const facts = await gather(targets, isOfOthers ? withoutMachine(options) : options, signal, model, cluster);
     // The app may have a password that no file shows, so a refusal of our guess says nothing about it.
     const isGuess = !given && request.targets.length === 0 && model?.targets.some(({ isBesideApp }) => isBesideApp);
     if (isGuess && facts.facts.some(isRefusedLogin))
       return await factsFor({ ...request, budgetMs: left(), needsAppsTarget: true }, signal);
     if (hasNothing) await requireFailingApp(facts, chosen);
-    addFact(facts, 'runningApps', thisMachine, await running?.finish(chosen, facts));
+    addFact(facts, 'runningApps', thisMachine, isOfOthers ? undefined : await running?.finish(chosen, facts));
     const backups = await request.backups;
     const { fact: hosting, logs } = await cloud;
     addFact(facts, 'cloud', theCloud, hosting);
@@ -138,6 +146,7 @@ export async function factsFor(request: DiagnoseRequest, signal: AbortSignal, gi
       notChecked: [
         ...chosen.notChecked,
         ...(piped?.notChecked ?? []),
+        ...here.flatMap((each) => (targets.includes(each) ? [] : { what: each.fact.name, why: notOfLog })),
         ...(joined?.notChecked ?? []),
         ...facts.notChecked,
         ...unread,
@@ -147,6 +156,33 @@ export async function factsFor(request: DiagnoseRequest, signal: AbortSignal, gi
   } finally {
     await joined?.cluster?.close();
   }
+}
+
+const notOfLog = 'the log seems to be from another environment';
+
+/** No app and no log of this machine is searched for. */
+function withoutMachine<Options extends { survey?: unknown; scope?: unknown }>({ survey, scope, ...rest }: Options) {
+  return rest;
+}
+
+/** The environment that a given log is from, unless the user has chosen what to check. */
+async function originOf(
+  request: DiagnoseRequest,
+  model: ProjectModel | null,
+  targets: readonly Target[],
+  hasProcess: () => Promise<boolean>,
+  signal: AbortSignal,
+) {
+  const isChosen = request.named || request.targets.length > 0 || request.process || request.config?.settings.targets;
+  if (isChosen || request.log === undefined || !model?.targets.some(({ variant }) => variant !== null)) return null;
+  const options = { ...withoutMachine(request), budgetMs: request.budgetMs / 4, write: false, mayPingLogged: false };
+  const hasContainer = model.programs.some(({ fact }) => fact.kind === 'application' && fact.createdIn !== undefined);
+  return (await import('./log-environment.ts')).originOfLog(request, model, {
+    targets,
+    hasApp: hasContainer || (await hasProcess()),
+    read: async (others) => gather(others, { ...options, app: await logAlone(others, request) }, signal, model),
+    refusesLogin: async () => (await gather(targets, options, signal, model)).facts.some(isRefusedLogin),
+  });
 }
 
 export const isRefusedLogin = (fact: Fact): boolean =>

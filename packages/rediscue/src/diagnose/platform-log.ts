@@ -13,7 +13,7 @@ interface PlatformLog {
   notChecked: NotChecked[];
 }
 
-const isLocal = ({ fact }: Target): boolean =>
+export const isLocal = ({ fact }: Target): boolean =>
   fact.path !== null || fact.addresses.every(({ host }) => isOwnMachine(host) || !/[.:]/.test(host));
 
 /** A plain log is of a deployed service if its errors name a host that only that service is given. */

@@ -36,6 +36,8 @@ export interface DiagnoseRequest {
   environment: Readonly<Record<string, string | undefined>>;
   /** The chosen environment, such as `staging`. The values of its own env file are intended. */
   named?: string;
+  /** Only the Redis of that environment is checked, and it has to have one. */
+  isOnlyNamed?: boolean;
   /** The stack that `rediscue up` keeps for the project. */
   ownStack?: OwnStack | null;
   /** The caller has a stack to fall back on, which wins over the settings of a systemd unit. */

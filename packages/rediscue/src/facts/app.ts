@@ -113,6 +113,18 @@ const appLogKinds = [
   'other',
 ] as const;
 
+export const LogEnvironments = z
+  .object({
+    names: z.array(z.string()),
+    by: z.enum(['address', 'settings', 'unknown']).meta({
+      description:
+        'address: the log names their Redis. settings: their files fit its error. With these two, only their files ' +
+        'were checked. unknown: it may be from one of them, and this machine was checked.',
+    }),
+  })
+  .meta({ description: "The project's other environments that a given log may be from." });
+export type LogEnvironments = z.infer<typeof LogEnvironments>;
+
 /** Failures in the application's log or stack trace. Texts are masked. Subject: this machine. */
 export const AppLogFact = z.object({
   /** Path, `-` for standard input, or the command that shows the log of a container. */
@@ -147,6 +159,7 @@ export const AppLogFact = z.object({
   platform: z
     .object({ name: z.string(), variable: z.object({ name: z.string(), place: FilePlace.nullable() }).nullable() })
     .optional(),
+  environments: LogEnvironments.optional(),
   /** The app's running containers whose logs were read, and have no unresolved error. */
   cleanContainers: z.array(z.string()).optional(),
   /** Targets were named, so the application may use servers that were not checked. */

@@ -1,40 +1,29 @@
 import type { Context } from '../common/context.ts';
 import { errors } from '../common/errors.ts';
-import { printable } from '../common/printable.ts';
-import { loadConfig } from '../config/load.ts';
 import type { Config } from '../config/read.ts';
 import { settingsOf } from '../diagnose/app.ts';
 import { configuredApp, variablesOf } from '../diagnose/configured.ts';
-import { environmentNamed } from '../diagnose/files/project/index.ts';
 import { diagnose, NoTarget } from '../diagnose/index.ts';
+import { requireEnvironment } from '../diagnose/named-environment.ts';
 import { whyOtherServer } from '../diagnose/other-server.ts';
 import { reachTargets } from '../diagnose/reach.ts';
 import { type DiagnoseOptions, requestOf } from '../run/diagnose/request.ts';
 import { channelContextOf, channelsOf } from '../watch/notices/channels.ts';
 import separation from './checks/foundation/separation.ts';
-import { requireEnvironment } from './known-environment.ts';
 import { sharedWithProduction, sharesKeys } from './shared-redis.ts';
 import type { AppAddresses, Subject } from './subject.ts';
 import { UsedRedis } from './used-redis.ts';
 
-export interface SubjectRequest extends Pick<DiagnoseOptions, 'targets' | 'cloud' | 'cloudFacts' | 'noWrite'> {
-  /** Such as `staging`. */
-  env?: string | undefined;
-}
+export type SubjectRequest = Pick<DiagnoseOptions, 'targets' | 'cloud' | 'cloudFacts' | 'noWrite' | 'env'>;
 
 /** Finds the app's Redis in the named environment, and diagnoses it. Throws `diagnose/no-target`. */
 export async function findSubject(
-  { env, targets: named = [], cloud = [], cloudFacts = [], noWrite = false }: SubjectRequest,
+  { env, targets = [], cloud = [], cloudFacts = [], noWrite = false }: SubjectRequest,
   context: Context,
 ): Promise<{ subject: Subject; config: Config | null }> {
   const environment = env ?? null;
-  const variables = { ...context.environment, ...(environment !== null && environmentNamed(environment)) };
-  const config = await loadConfig(context.folder);
-  const targets = named.length > 0 ? named : targetsFor(environment, config);
-  const request = {
-    ...(await requestOf({ targets, cloud, cloudFacts, noWrite }, { ...context, environment: variables })),
-    ...(environment !== null && { named: environment }),
-  };
+  const request = await requestOf({ targets, env, cloud, cloudFacts, noWrite }, context);
+  const { environment: variables, config = null } = request;
   const { signal } = context;
   try {
     const { reached, layers, model } = await reachTargets(request, signal);
@@ -57,7 +46,8 @@ export async function findSubject(
     const isCompared = environment !== null && config?.settings.verify?.without?.[separation.name] === undefined;
     const own = reached.map(({ target }) => target);
     const shared = isCompared ? await sharedWithProduction(environment, own, request, context) : [];
-    if (environment !== null && !sharesKeys(shared)) requireEnvironment(environment, { targets: own, layers }, request);
+    if (environment !== null && !sharesKeys(shared))
+      requireEnvironment(environment, { targets: own, layers, model }, request);
     const { report, facts } = await diagnose({ ...request, write: request.write && !sharesKeys(shared) }, signal);
     const channelContext = channelContextOf(context.folder, { environment: variables });
     const ofProject = variablesOf(variables, layers);
@@ -79,25 +69,6 @@ export async function findSubject(
   } catch (thrown) {
     throw thrown instanceof NoTarget ? errors.noTarget({}, { cause: thrown }) : thrown;
   }
-}
-
-/**
- * Targets of rediscue.yaml for that environment, and those for all. Empty if none says which it is for. Throws
- * `cli/bad-value` if all are for another one: they must not be taken for it.
- */
-function targetsFor(environment: string | null, config: Config | null): string[] {
-  const all = Object.entries(config?.settings.targets ?? {});
-  const of = (settings: (typeof all)[number][1]) =>
-    (typeof settings === 'string' ? undefined : settings.environment) ?? null;
-  const others = [...new Set(all.flatMap(([, settings]) => of(settings) ?? []))];
-  if (environment === null || others.length === 0) return [];
-  const names = all.filter(([, settings]) => [null, environment].includes(of(settings))).map(([name]) => name);
-  if (names.length > 0) return names;
-  throw errors.badValue({
-    option: '--env',
-    value: printable(environment),
-    right: `The targets in rediscue.yaml are for ${others.join(' and ')}.`,
-  });
 }
 
 function addressesOf(urls: readonly { role: string; url: string }[]): AppAddresses {

@@ -2,7 +2,7 @@
 import type { CommandShape } from '../command-shape.ts';
 
 export const commandShapes: Readonly<Record<string, CommandShape>> = {
-  'diagnose': {"target":0,"choosers":["--service","--container","--pid","--log","--facts","--cloud-facts"],"valued":["--project","--service","--container","--pid","--budget","--window","--format","--output","-o","--save-facts","--context","--namespace","--log","--facts","--cloud-facts","--cloud","--fail-on","--target"],"context":true,"project":true},
+  'diagnose': {"target":0,"choosers":["--env","--service","--container","--pid","--log","--facts","--cloud-facts"],"valued":["--project","--env","--service","--container","--pid","--budget","--window","--format","--output","-o","--save-facts","--context","--namespace","--log","--facts","--cloud-facts","--cloud","--fail-on","--target"],"context":true,"project":true},
   'top': {"target":0,"valued":["--window","--sort","--context","--namespace","--target","--project"],"context":true,"project":true},
   'audit': {"project":true},
   'up': {"project":true},

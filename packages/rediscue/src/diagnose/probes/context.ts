@@ -49,6 +49,8 @@ export interface ProbeOptions {
   channels?: readonly string[];
   /** The platform that the given log is from. */
   logPlatform?: AppLogFact['platform'];
+  /** The project's other environments that it may be from. */
+  logEnvironments?: AppLogFact['environments'];
   /** The targets that were named, as they were typed. */
   targets?: readonly string[];
   /** Whether an address that only a log names may get a PING. */

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { LogEnvironments } from '../../facts/app.ts';
 import { HarmKind } from '../../facts/harm.ts';
 import { FilePlace } from '../../facts/shared.ts';
 import { SurveyFact } from '../../facts/survey.ts';
@@ -194,6 +195,7 @@ const LoggedError = z
     log: z.string().meta({ description: 'A path, `-` for standard input, or the command that shows the log.' }),
     line: z.number().int().nullable().meta({ description: 'Of the last one; null if it is unknown.' }),
     count: z.number().int(),
+    environments: LogEnvironments.optional(),
   })
   .meta({ description: 'The current error of a log that the report begins with.' });
 

@@ -14,6 +14,7 @@ import { appNotSeen, closedJournal, loggedError } from './text-app.ts';
 import { cause, onlyRun, otherwise } from './text-cause.ts';
 import { copyHint, stoppedContainers } from './text-container.ts';
 import { details } from './text-details.ts';
+import { logEnvironment } from './text-environment.ts';
 import { allUnchecked, allWarnings, fullCause } from './text-full.ts';
 import { harmText, notableHarm } from './text-harm.ts';
 import { health } from './text-health.ts';
@@ -45,6 +46,7 @@ export const renderText: Render = (report, given) => {
     stoppedContainers(report, options),
     watchedApp(report, options),
     loggedError(report, options),
+    logEnvironment(report, options),
   ];
   const blocks = [...head, ...(options.verbose ? full : brief)(report, options, paint)];
   const text = blocks

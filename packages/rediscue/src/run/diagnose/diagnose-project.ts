@@ -73,6 +73,9 @@ async function withRunningApps(options: CheckOptions, context: Context): Promise
   if (running?.pid === undefined) {
     const request = await requestOf(options, context);
     if (!running || request.kubernetes || process.platform === 'win32') return request;
+    // What runs on this machine isn't part of another environment.
+    if (request.named && !(await import('../../diagnose/named-environment.ts')).runsHere(request.named))
+      return { ...request, isOnlyNamed: true };
     return request.targets.length === 0 ? { ...request, findsRunningApps: true } : { ...request, findsServices: true };
   }
   const windowMs = durationOf('--window', options.window ?? '10s', 10, 600_000);

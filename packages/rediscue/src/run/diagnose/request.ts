@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import type { Context } from '../../common/context.ts';
 import { durationOf } from '../../common/duration-option.ts';
 import { errors } from '../../common/errors.ts';
+import { printable } from '../../common/printable.ts';
 import { projectOf } from '../../common/project-folder.ts';
 import { inUserState } from '../../common/user-state.ts';
 import { loadConfig } from '../../config/load.ts';
@@ -24,6 +25,8 @@ import { type HistorySource, historyOf } from './history.ts';
 export interface DiagnoseOptions extends CloudSources, ClusterNames, HistorySource {
   /** URLs, or names of rediscue.yaml. Default: those of the project. */
   targets?: readonly string[];
+  /** The environment, such as `staging`. Its env file and its targets in rediscue.yaml count. */
+  env?: string | undefined;
   /** The app's folder. */
   project?: string | undefined;
   /** Durations, such as `10s`. */
@@ -46,6 +49,17 @@ export interface DiagnoseOptions extends CloudSources, ClusterNames, HistorySour
 
 /** Completes the options from rediscue.yaml, the local stack, backups and runs. Reads the files that they name. */
 export async function requestOf(options: DiagnoseOptions, context: Context): Promise<DiagnoseRequest> {
+  const { env: named, targets = [] } = options;
+  if (named === undefined || options.facts !== undefined) return requestWith(options, context);
+  if (!/^\w[\w.-]*$/.test(named))
+    throw errors.badValue({ option: '--env', value: printable(named), right: 'Give a name, such as staging.' });
+  const { environmentNamed, targetsFor } = await import('./environment.ts');
+  const environment = { ...context.environment, ...environmentNamed(named) };
+  const request = await requestWith(options, { ...context, environment });
+  return { ...request, targets: targets.length > 0 ? targets : targetsFor(named, request.config ?? null), named };
+}
+
+async function requestWith(options: DiagnoseOptions, context: Context): Promise<DiagnoseRequest> {
   const { targets = [], pasted, lostReplicas, knownQueues } = options;
   const project = await projectOf(options.project, context);
   const write = !options.noWrite && !context.isReadOnly;
@@ -104,6 +118,7 @@ function refuseBesideFacts(targets: readonly string[], options: DiagnoseOptions)
   if (targets.length > 0) refuse('TARGET', '--facts contacts nothing.');
   if (options.log !== undefined) refuse('--log', 'Saved facts include the log of that time.');
   if (options.cloudFacts?.length) refuse('--cloud-facts', 'Saved facts include the cloud facts of that time.');
+  if (options.env !== undefined) refuse('--env', 'Saved facts are those of one environment.');
   if (options.sample) refuse('--sample', '--facts contacts nothing.');
   if (options.cloud?.length) refuse('--cloud', '--facts contacts nothing.');
   if (options.context !== undefined || options.namespace !== undefined)

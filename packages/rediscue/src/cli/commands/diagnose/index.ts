@@ -23,6 +23,7 @@ export default defineCommand({
   examples: [
     { command: 'rediscue diagnose -- npm start', what: 'Run your app, and see what it does with Redis.' },
     { command: 'rediscue diagnose --service worker', what: 'Check an app that Docker Compose runs.' },
+    { command: 'rediscue diagnose --env staging --log app.log', what: 'Check staging, with a log from there.' },
     { command: 'rediscue diagnose redis://cache.internal:6379/0', what: 'Check one server.' },
     {
       command: 'REDIS_PASSWORD=… rediscue diagnose rediss://app@cache.internal:6380 --json',

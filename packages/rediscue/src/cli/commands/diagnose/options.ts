@@ -10,6 +10,13 @@ export const options = {
     complete: 'folder',
     what: "Your app's folder. Default: the current one.",
   },
+  env: {
+    choosesRedis: true,
+    type: 'string',
+    value: 'NAME',
+    example: 'staging',
+    what: 'Check this environment, such as staging. Its env file and its targets in rediscue.yaml count.',
+  },
   service: {
     choosesRedis: true,
     type: 'string',

@@ -20,6 +20,8 @@ export async function runDiagnose(given: DiagnoseCall, world: World): Promise<Ou
   const isJson = formatOf(given.options) === 'json';
   const { diagnosis, call, command, isContainer } = await check(given, world);
   const { report, project, failure, again, isOfMachine } = diagnosis;
+  // Most commands have no --env, and would mean the Redis of this machine.
+  if (call.options.env !== undefined && report.targets[0]) world.aboutEnvironment?.(report.targets[0].name);
   // On a terminal, the person is then asked which Redis they mean.
   if (isOfMachine && failure && !['down', 'degraded'].includes(report.status)) throw withReport(failure, report);
   const { observedIn } = await import('../../../diagnose/report/text-watched.ts');
@@ -50,10 +52,13 @@ async function check(
 ): Promise<{ diagnosis: Diagnosis; call: DiagnoseCall; command?: string[]; isContainer?: boolean }> {
   refuseBesidePid(given);
   const container = containerCall(given);
-  if (container !== null)
+  if (container !== null) {
+    refuseEnv(given, 'a container');
     return (await import('./in-container.ts')).checkInContainer(container, given, optionsOf(given, world), world);
+  }
   const command = await appCommand(given, world);
   if (command !== null) {
+    refuseEnv(given, 'a command');
     const call = { ...given, arguments: [] };
     const onStart = (isAgain: boolean) => {
       world.note(startText(command, call.options.keep, isAgain));
@@ -62,8 +67,17 @@ async function check(
     return { diagnosis: await diagnoseCommand({ ...optionsOf(call, world), command, onStart }, world), call, command };
   }
   const { call, pasted } = await withErrorText(given);
+  if (call.options.pid !== undefined) refuseEnv(call, '--pid');
   const running = { pid: call.options.pid };
   return { diagnosis: await diagnoseServers({ ...optionsOf(call, world), pasted, running }, world), call };
+}
+
+function refuseEnv({ options }: DiagnoseCall, other: string): void {
+  if (options.env !== undefined)
+    throw errors.conflictingOptions({
+      options: `--env and ${other}`,
+      why: "The app's own variables choose its Redis.",
+    });
 }
 
 function refuseBesidePid({ options, arguments: words, dashesAt = words.length }: DiagnoseCall): void {

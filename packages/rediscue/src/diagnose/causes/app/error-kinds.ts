@@ -37,10 +37,12 @@ export type ReadError = Omit<LoggedError, 'severity' | 'doubt'>;
 export const isOfConnection = ({ origin, level }: ErrorRow): boolean =>
   origin === 'connection' || (origin === 'client' && level === 'vague');
 
+export const stoppingCodes = (): CauseCode[] => (Object.keys(catalogue) as CauseCode[]).filter(stopsApplications);
+
 /** The causes that may be behind an error, if they are found for the same server. */
 export function explainingCodes(row: ErrorRow): string[] {
   const own = [...(row.code === undefined ? [] : [row.code]), ...(row.related ?? [])];
-  const stopping = (Object.keys(catalogue) as CauseCode[]).filter(stopsApplications);
+  const stopping = stoppingCodes();
   if (row.level === 'vague' && row.origin !== 'server-log')
     return [...own, ...stopping.filter((code) => !/^app\/(?:logged-error|readiness-timeout)/.test(code))];
   if (row.kind === 'tls') return [...own, ...stopping.filter((code) => code.startsWith('tls/'))];

@@ -20,6 +20,7 @@ import { hostedErrors, hostedFinding } from './hosted-errors.ts';
 import { isFailure, loggedErrors, namesOf, wentToDefaultBroker } from './logged-errors.ts';
 import { difference, isClientDefault, pingText, sentences } from './logged-words.ts';
 import { checkInItsFolder } from './not-connected.ts';
+import { inOtherEnvironment } from './other-environment.ts';
 import { isStillDenied } from './service-errors.ts';
 import { startedAt, startedTooEarly } from './started-too-early.ts';
 import { unaskedPassword } from './unasked-password.ts';
@@ -189,6 +190,7 @@ function findingOf(error: LoggedError, project: ProjectView): CauseFinding {
         ),
     ...(isFailure(error) &&
       (localhostAtPlatform(error) ??
+        inOtherEnvironment(error) ??
         localhostInService(error, project) ??
         deniedSocket(error) ??
         (evidence ? null : ownReadTimeout(error, project)) ??

@@ -1,6 +1,7 @@
 import { hourMs } from '../../../common/duration.ts';
 import { defineCause } from '../define.ts';
 import { fix } from '../fixes/index.ts';
+import { stoppingCodes } from './error-kinds.ts';
 import { event, look, refused, withApp } from './example-looks.ts';
 import {
   answers,
@@ -14,6 +15,7 @@ import {
   stateOf,
   usedEndpoints,
 } from './health-checks.ts';
+import { serverChecks } from './other-environment.ts';
 
 const gaveUp = event({
   kind: 'readiness-timeout',
@@ -62,7 +64,9 @@ export default defineCause({
       evidence: 'appLog',
       where: eventPlaces(log, last),
       concerns: usedEndpoints(failing.length > 0 ? failing : project.targets),
-      remedies: fix('Start the application again when Redis answers'),
+      // No server of that environment is asked, so no failed connection leads from its files to this.
+      ...(log.environments && { causedBy: stoppingCodes().filter((code) => /^(?:config|auth|tls)\//.test(code)) }),
+      remedies: [...serverChecks(log), fix('Start the application again when Redis answers')],
     };
   },
   examples: {

@@ -64,6 +64,10 @@ const canonical = (word: string): string | null =>
 /** Some word of the name is that of a usual environment: `shop-prod`. */
 export const isEnvironment = (name: string): boolean => name.split(/[._-]/).some((word) => canonical(word) !== null);
 
+/** A usual environment that doesn't run on a developer's machine: `staging`, `shop-prod`. */
+export const isDeployment = (name: string): boolean =>
+  isEnvironment(name) && !['development', 'test', 'docker'].some((local) => namesEnvironment(name, local));
+
 /** A path or a word names that environment, in any spelling: `settings/prod.py` names `production`. */
 export function namesEnvironment(text: string, environment: string): boolean {
   const spelled = (name: string) => name.split(/[/._-]/).map((word) => canonical(word) ?? word.toLowerCase());

@@ -1,0 +1,23 @@
+import { quoted } from '../../common/quoted.ts';
+import { clean, wrap } from '../../common/text/layout.ts';
+import type { LogEnvironments } from '../../facts/app.ts';
+import type { Report } from './contract.ts';
+import type { RenderOptions } from './options.ts';
+
+function sentenceOf({ names, by }: LogEnvironments): string {
+  const option = `--env ${quoted(names.find((name) => !name.startsWith('prod')) ?? names[0] ?? '')}`;
+  const unknown = "The log doesn't say where it is from.";
+  if (by === 'unknown') return `${unknown} If it is from ${names.join(' or ')}, add an option such as \`${option}\`.`;
+  const whose = names.length === 1 ? 'its' : 'their';
+  const files = `Only ${whose} files were checked. To check the server, add \`${option}\`.`;
+  if (by === 'address') return `That is the Redis of ${names.join(' and ')}. ${files}`;
+  return (
+    `${unknown} The error fits ${names.join(' and ')}. ${files} ` +
+    'For a log from this machine, add `--env development`.'
+  );
+}
+
+/** The environment that a given log was held against. */
+export function logEnvironment({ loggedError }: Report, { width }: RenderOptions): string[] {
+  return loggedError?.environments ? wrap(clean(sentenceOf(loggedError.environments)), width - 2, '  ') : [];
+}

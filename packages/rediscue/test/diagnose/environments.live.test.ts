@@ -1,0 +1,147 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { freePort, projectFolder, startServer, World } from '../../../../testbed/index.ts';
+import type { Report } from '../../src/diagnose/report/contract.ts';
+import { runCommand } from '../run.ts';
+
+const vague = 'MaxRetriesPerRequestError: Reached the max retries per request limit (which is 20).';
+const noAuth = 'ReplyError: NOAUTH Authentication required.';
+const refused = (address: string) =>
+  `Error: connect ECONNREFUSED ${address}\n    at node_modules/ioredis/built/Redis.js`;
+const healthy = 'redis://:kq83nd02mx@cache.production.invalid:6379';
+const placeholder = 'redis://your-redis-host:6379';
+
+/** Nothing runs at the address in `.env`, unless `port` is that of a server. */
+async function shop(world: World, staging: string, log: string, port?: number) {
+  const local = `127.0.0.1:${port ?? (await freePort())}`;
+  const folder = projectFolder(world, {
+    '.env': `REDIS_URL=redis://${local}\n`,
+    '.env.staging': `REDIS_URL=${staging}\n`,
+    '.env.production': `REDIS_URL=${healthy}\n`,
+    'given.txt': `${log.replace('LOCAL', local)}\n`,
+  });
+  const run = (...words: string[]) => runCommand(world, ['diagnose', ...words], { folder });
+  const report = async (...words: string[]) =>
+    JSON.parse((await run('--log', 'given.txt', '--json', ...words)).stdout) as Report;
+  return { folder, local, run, report };
+}
+
+test.each([
+  ['a placeholder', placeholder, vague, /\.env\.staging:1 is still a placeholder/],
+  [
+    'a placeholder that kept the app from starting',
+    placeholder,
+    'CRITICAL startup failed: redis readiness timeout after 60s',
+    /\.env\.staging:1 is still a placeholder/,
+  ],
+  ['an empty password', 'redis://:@cache.staging.invalid', noAuth, /\(\.env\.staging:1\) has none/],
+  [
+    'TLS to a plain port',
+    'rediss://:kq83nd02mx@cache.staging.invalid',
+    'redis.exceptions.ConnectionError: [SSL: WRONG_VERSION_NUMBER] wrong version number (_ssl.c:1006)',
+    /\(\.env\.staging:1\) uses TLS/,
+  ],
+])('a log without an address leads to the environment with %s', async (_, staging, log, summary) => {
+  await using world = new World();
+  const { loggedError, rootCauses } = await (await shop(world, staging, log)).report();
+  expect(loggedError?.environments).toEqual({ names: ['staging'], by: 'settings' });
+  expect(rootCauses.filter(({ severity }) => severity !== 'warning').map((each) => each.summary)).toEqual([
+    expect.stringMatching(summary),
+  ]);
+});
+
+test.each([
+  ['its host', 'cache.production.invalid:6379', 'address'],
+  ['an IP address that its host may have', '192.0.2.7:6379', 'settings'],
+])('a log with %s is from production, whatever is wrong in staging', async (_, address, by) => {
+  await using world = new World();
+  const { loggedError, targets } = await (await shop(world, placeholder, refused(address))).report();
+  expect(loggedError?.environments).toEqual({ names: ['production'], by });
+  expect(targets.map(({ name }) => name)).toEqual([expect.stringContaining('cache.production.invalid')]);
+});
+
+test("a client's default isn't blamed for a log without an address", async () => {
+  await using world = new World();
+  const folder = projectFolder(world, {
+    '.env.staging': 'REDIS_HOST=cache.staging.invalid\n',
+    'app.py': 'import os, redis\nclient = redis.Redis(host=os.environ["REDIS_HOST"], port=1)\n',
+  });
+  const { stdout } = await runCommand(world, ['diagnose', vague, '--json'], { folder });
+  const { targets, rootCauses } = JSON.parse(stdout) as Report;
+  expect(targets.map(({ name }) => name)).toEqual([expect.stringContaining('cache.staging.invalid')]);
+  expect(rootCauses[0]?.remedies[0]?.commands).toEqual(['rediscue diagnose --env staging']);
+});
+
+test('a log that names the Redis of this machine is about that one', async () => {
+  await using world = new World();
+  const { report, local } = await shop(world, placeholder, refused('LOCAL'));
+  const { loggedError, rootCauses } = await report();
+  expect(loggedError).not.toHaveProperty('environments');
+  expect(rootCauses[0]?.summary).toContain(local);
+});
+
+test('a login that is refused here wins over the files of another environment', async () => {
+  await using world = new World();
+  const server = await startServer(world);
+  await server.call('CONFIG', 'SET', 'requirepass', 'kq83nd02mx');
+  const { loggedError, rootCauses } = await (
+    await shop(world, 'redis://cache.staging.invalid', noAuth, server.port)
+  ).report();
+  expect(loggedError?.environments?.by).toBe('unknown');
+  expect(rootCauses[0]?.code).toBe('auth/password-missing');
+});
+
+test("only --env contacts another environment's server, and printed commands keep it", async () => {
+  await using world = new World();
+  const server = await startServer(world);
+  const connections = async () => /total_connections_received:(\d+)/.exec(String(await server.call('INFO')))?.[1];
+  const { run } = await shop(world, `redis://127.0.0.1:${server.port}`, noAuth, (await startServer(world)).port);
+  const [first, before] = [Number(await connections()), Number(await connections())];
+  expect((await run('--log', 'given.txt')).stdout).toContain('--env staging');
+  expect(Number(await connections()) - before).toBe(before - first);
+
+  await server.call('CONFIG', 'SET', 'maxmemory', '1');
+  const { stdout, status } = await run('--env', 'staging');
+  expect(status).toBe(1);
+  const commands = stdout.match(/(?<!`)rediscue [a-z].*/g) ?? [];
+  expect(commands).toContain('rediscue diagnose --env staging -v');
+  expect(commands.filter((line) => !line.includes('--env staging') && !line.includes(`:${server.port}`))).toEqual([]);
+});
+
+test.each([
+  ['an app that only reads .env', '.env.production', { 'requirements.txt': 'python-dotenv\nredis\n' }],
+  ['another spelling', '.env.prod', {}],
+])('--env finds the file of %s', async (_, file, more) => {
+  await using world = new World();
+  const { port } = await startServer(world);
+  const folder = projectFolder(world, {
+    '.env': `REDIS_URL=redis://127.0.0.1:${await freePort()}\n`,
+    [file]: `REDIS_URL=redis://127.0.0.1:${port}\n`,
+    'app.py': 'import os, redis\nclient = redis.from_url(os.environ["REDIS_URL"])\n',
+    ...more,
+  });
+  const { stdout } = await runCommand(world, ['diagnose', '--env', 'production', '--json'], { folder });
+  const { status, targets, findings } = JSON.parse(stdout) as Report;
+  expect([status, targets.map(({ name }) => name)]).toEqual(['healthy', [`redis://127.0.0.1:${port}`]]);
+  expect(findings.map(({ code }) => code).filter((code) => code.startsWith('config/'))).toEqual([]);
+});
+
+test('--fix edits the file of the chosen environment', async () => {
+  await using world = new World();
+  const server = await startServer(world);
+  const { run, folder, local } = await shop(world, `rediss://127.0.0.1:${server.port}`, '');
+  expect((await run('--env', 'staging')).stdout).toContain('rediscue diagnose --env staging --fix');
+  expect((await run('--env', 'staging', '--fix', '--yes')).status).toBe(0);
+  expect(readFileSync(join(folder, '.env.staging'), 'utf8')).toBe(`REDIS_URL=redis://127.0.0.1:${server.port}\n`);
+  expect(readFileSync(join(folder, '.env'), 'utf8')).toBe(`REDIS_URL=redis://${local}\n`);
+});
+
+test.each([
+  [['--env', 'stagin'], 'This project has production, staging.'],
+  [['--env', 'staging', '--service', 'web'], '--env and a container'],
+])('%j is refused', async (words, why) => {
+  await using world = new World();
+  const { status, stderr } = await (await shop(world, placeholder, '')).run(...words);
+  expect([status, stderr.replace(/\s+/g, ' ')]).toEqual([2, expect.stringContaining(why)]);
+});
