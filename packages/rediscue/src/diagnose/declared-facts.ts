@@ -1,10 +1,12 @@
 import type { ConsumerFact } from '../facts/index.ts';
 import type { ProjectModel } from './files/project/index.ts';
 import type { ProbeContext } from './probes/context.ts';
+import { thisMachine } from './subjects.ts';
 
 /** Keeps what the project's files declare, without secrets: programs, names that lead nowhere, other objects. */
 export function recordDeclared(model: ProjectModel, context: ProbeContext): void {
   const tick = context.clock.tick();
+  if (model.setUp) context.record('setUp', thisMachine, null, model.setUp, tick);
   for (const { subject, fact } of model.programs) context.record('program', subject, null, fact, tick);
   for (const [file, names] of byFile(model.dangling)) context.record('dangling', file, null, { names }, tick);
   for (const [file, objects] of byFile(model.objects)) context.record('objects', file, null, { objects }, tick);

@@ -9,8 +9,9 @@ import { families, familyOf } from './causes/families.ts';
 import type { ProjectView } from './causes/view.ts';
 import { chainTo, type Explanations, explained, explanations, isOfItsFile, nearest, severityRank } from './explain.ts';
 import { isHarm, type JudgedHarm, judgeHarm } from './explained-harm.ts';
-import { detectAll, type JudgedFinding } from './findings.ts';
+import type { JudgedFinding } from './findings.ts';
 import { isJudged, nothingDeclared } from './judged.ts';
+import { detectInSetUps } from './other-set-ups.ts';
 import { outsiders, uncheckedServices } from './outsiders.ts';
 import type { Report } from './report/contract.ts';
 import { urgencyOf, urgencyRank } from './report/urgency.ts';
@@ -59,7 +60,7 @@ function usersLeftOut({ targets }: ProjectView): NotChecked[] {
 /** Same facts, same verdict: finds, explains, and chooses the root causes. Pure. */
 export function judge(facts: Facts, causes: readonly Cause[]): Judgement {
   const project = projectView(facts);
-  const { findings: detected, undecided } = detectAll(facts, project, causes);
+  const { findings: detected, undecided } = detectInSetUps(facts, project, causes);
   const harm = judgeHarm(project, detected);
   const stated = detected.filter((each) => !isHarm(each) || harm.some(({ finding }) => finding === each));
   const findings = withoutContradicted(stated, project);

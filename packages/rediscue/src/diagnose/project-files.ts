@@ -2,6 +2,7 @@ import type { NotChecked } from '../facts/index.ts';
 import type { SettingsLayer } from './files/app/index.ts';
 import type { RunningContainer } from './files/project/consumers.ts';
 import type { ProjectModel } from './files/project/index.ts';
+import type { SetUp } from './files/project/set-up.ts';
 import type { Files, Reader } from './files/reading.ts';
 import { withStackOf } from './own-stack.ts';
 import { type ProbeOptions, patience } from './probes/context.ts';
@@ -19,6 +20,9 @@ const engineShare = 0.1;
 
 export interface ProjectFiles {
   model: ProjectModel;
+  /** The same with only the apps of one set-up. */
+  modelOf(setUp: SetUp): ProjectModel;
+  paths: readonly string[];
   /** The application's settings in the project's env files. */
   layers: SettingsLayer[];
   notChecked: NotChecked[];
@@ -64,10 +68,18 @@ export async function readProjectFiles(
     cluster === null
       ? withStackOf(ownStack, projectModel(files, readers, running))
       : projectModel(...(await besideCluster(cluster, files, readers)), running);
-  for (const each of model.programs) each.fact = asStarted(each.fact, engines, project);
+  const finished = (one: ProjectModel): ProjectModel => {
+    for (const each of one.programs) each.fact = asStarted(each.fact, engines, project);
+    return cluster === null ? withDevelopment(withoutTemplates(one), files) : withoutTemplates(one);
+  };
   cluster?.takeFiles(model.targets);
   return {
-    model: cluster === null ? withDevelopment(withoutTemplates(model), files) : withoutTemplates(model),
+    model: finished(model),
+    modelOf(setUp) {
+      if (!files.isCutShort) until = Math.max(until, performance.now() + budgetMs * minShare);
+      return finished(model.of?.(setUp) ?? { ...model, targets: [] });
+    },
+    paths: files.paths,
     layers: envFileLayers(files),
     notChecked: withLeftOut(unreadable(model), files),
     opened,

@@ -44,6 +44,10 @@ export interface DiagnoseRequest {
   skipsUnits?: boolean;
   /** A Redis that only runs beside the app isn't enough: the app's data may be elsewhere. */
   needsAppsTarget?: boolean;
+  /** What runs decides which of the project's set-ups counts. Not for changes: they must always mean one server. */
+  followsSetUp?: boolean;
+  /** A target as a report has named it. It may be one that only the set-up in use has. */
+  reported?: string;
   /** The project's rediscue.yaml. */
   config?: Config | null;
   log?: ApplicationLog;

@@ -1,8 +1,7 @@
 import { signalWithin } from '../common/deadline.ts';
 import type { Facts } from '../facts/index.ts';
 import type { RunningAppsFact } from '../facts/running-apps.ts';
-import { Candidates } from './probes/running/find.ts';
-import { thisSystem } from './probes/running/system.ts';
+import { candidatesIn } from './probes/running/find.ts';
 import type { DiagnoseRequest } from './request.ts';
 import { compare, targetsIn } from './running-compare.ts';
 import type { ChosenTargets } from './targets.ts';
@@ -11,23 +10,23 @@ import type { ChosenTargets } from './targets.ts';
 export async function findRunningApps(request: DiagnoseRequest, signal: AbortSignal) {
   const { project, budgetMs, process: named } = request;
   const deadline = signalWithin(budgetMs + (named?.windowMs ?? 0), signal);
-  const candidates = new Candidates(project, thisSystem(deadline));
-  // `lsof` is slow, so it runs while the servers are checked.
-  const found = candidates.find(named?.pid);
-  if (named) await found.then(() => candidates.follow(named.windowMs, signal));
+  // `lsof` is slow, so it runs while the files are read.
+  const found = request.survey?.processes() ?? candidatesIn(project, deadline, named?.pid);
+  const followed = named && (await found);
+  await followed?.follow(named?.windowMs ?? 0, signal);
   return {
-    candidates: found.then(() => candidates),
+    candidates: found,
     /** A named process may get its Redis from a service or a shell, and from no file. */
     withOwnTargets(chosen: ChosenTargets): ChosenTargets {
       if (!named || request.targets.length > 0 || request.config?.settings.targets) return chosen;
-      const targets = targetsIn(candidates.processes[0]?.variables ?? {});
+      const targets = targetsIn(followed?.processes[0]?.variables ?? {});
       const names = targets.flatMap(({ fact }) => fact.sources.map(({ name }) => name));
       const isInFile = chosen.layers.some(({ variables }) => variables.some(({ name }) => names.includes(name)));
       return targets.length === 0 || isInFile ? chosen : { ...chosen, targets, model: null };
     },
     /** Adds to `notChecked` what the system doesn't show. */
     async finish(chosen: ChosenTargets, { facts, notChecked }: Facts): Promise<RunningAppsFact | undefined> {
-      await found;
+      const candidates = await found;
       await candidates.sample();
       notChecked.push(...candidates.notChecked);
       const compared = candidates.processes.map((each) => ({ ...each, ...compare(each, candidates, chosen, facts) }));

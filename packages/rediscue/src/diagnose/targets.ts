@@ -16,10 +16,14 @@ import { markContainers, mayNameContainer, seenFromContainers } from './target-c
 import { withToken } from './with-token.ts';
 
 /** The targets to check, and the other facts from the project's files. */
-export interface ChosenTargets extends Omit<ProjectFiles, 'model' | 'opened'>, Partial<Pick<ProjectFiles, 'opened'>> {
+export interface ChosenTargets
+  extends Pick<ProjectFiles, 'layers' | 'notChecked' | 'isCutShort'>,
+    Partial<Pick<ProjectFiles, 'opened'>> {
   targets: Target[];
   /** Null: no file was read. */
   model: ProjectFiles['model'] | null;
+  /** The names of the targets that a change chooses from, if the set-up in use has others. */
+  ofChanges?: string[];
 }
 
 /**
@@ -73,20 +77,53 @@ async function chooseTargets(
   }
   const files = await readProjectFiles(request, cluster, signal);
   if (!config || configured.length === 0) {
-    const hasApp = files.model.targets.some(({ consumers }) => consumers.some(({ program }) => cluster?.has(program)));
-    // Other commands change data, so they need a target that was set explicitly.
-    const servers = cluster && !hasApp && activeTunnel() === null ? await cluster.serverTargets(signal) : [];
-    if (servers.length > 0) return { ...files, targets: servers };
-    const declared = declaredIn(files, cluster, ownStack);
-    if (cluster !== null || files.isCutShort || declared.targets.length > 0) return declared;
-    // On a server, the app's settings are often in its unit.
-    const mayHaveUnit = files.model.targets.length === 0 && !request.skipsUnits;
-    const targets = mayHaveUnit ? (await import('./probes/systemd/app-units.ts')).targetsOfUnits(request.project) : [];
-    if (targets.length > 0) return { ...declared, targets, model: null };
-    return request.needsAppsTarget ? declared : declaredIn(withOwnServers(files), null, null);
+    const written = await asWritten(files, request, cluster, signal);
+    return (cluster === null && (await inSetUp(files, written, request, signal))) || written;
   }
   const chosen = named.length === 0 ? configured : named.filter((text) => configured.includes(text));
   return configuredIn(files, config, chosen, typed, request, signal);
+}
+
+/** The targets by the files alone. A change always chooses from these. */
+async function asWritten(
+  files: ProjectFiles,
+  request: DiagnoseRequest,
+  cluster: Cluster | null,
+  signal: AbortSignal,
+): Promise<ChosenTargets> {
+  const { ownStack = null } = request;
+  const hasApp = files.model.targets.some(({ consumers }) => consumers.some(({ program }) => cluster?.has(program)));
+  // Other commands change data, so they need a target that was set explicitly.
+  const servers = cluster && !hasApp && activeTunnel() === null ? await cluster.serverTargets(signal) : [];
+  if (servers.length > 0) return { ...files, targets: servers };
+  const declared = declaredIn(files, cluster, ownStack);
+  if (cluster !== null || files.isCutShort || declared.targets.length > 0) return declared;
+  // On a server, the app's settings are often in its unit.
+  const mayHaveUnit = files.model.targets.length === 0 && !request.skipsUnits;
+  const targets = mayHaveUnit ? (await import('./probes/systemd/app-units.ts')).targetsOfUnits(request.project) : [];
+  if (targets.length > 0) return { ...declared, targets, model: null };
+  return request.needsAppsTarget ? declared : declaredIn(withOwnServers(files), null, null);
+}
+
+/** The targets of the set-up that is in use. Null if the files alone decide. */
+async function inSetUp(
+  files: ProjectFiles,
+  { targets }: ChosenTargets,
+  request: DiagnoseRequest,
+  signal: AbortSignal,
+): Promise<ChosenTargets | null> {
+  const { followsSetUp, reported, ownStack, named, skipsUnits } = request;
+  const names = targets.map(({ fact }) => fact.name);
+  const isAsked = followsSetUp || (reported !== undefined && !names.includes(reported));
+  if (!isAsked || ownStack || skipsUnits || named !== undefined || process.platform === 'win32') return null;
+  const survey =
+    request.survey ?? (await import('./survey/index.ts')).startSurvey({ ...request, ...files.opened }, signal);
+  const model = await (await import('./set-up.ts')).setUpInUse(files, request, survey, signal);
+  if (model === files.model) return null;
+  const chosen = declaredIn({ ...files, model }, null, null);
+  if (chosen.targets.length === 0) return null;
+  const isSame = String(chosen.targets.map(({ fact }) => fact.name).toSorted()) === String(names.toSorted());
+  return { ...chosen, opened: { engines: survey.engines }, ...(!isSame && { ofChanges: names }) };
 }
 
 /** Many apps keep their settings where no file shows them. The Redis that was started beside them is checked then. */
@@ -110,7 +147,11 @@ async function typedInProject(
 ): Promise<Pick<ChosenTargets, 'targets' | 'model' | 'opened'> | null> {
   const masked = request.targets.map((text) => (text.includes('***') ? text : null));
   const whole = masked.some(Boolean)
-    ? await chooseTargets({ ...request, targets: [], needsAppsTarget: false }, null, signal)
+    ? await chooseTargets(
+        { ...request, targets: [], needsAppsTarget: false, followsSetUp: false, reported: masked.find(Boolean) ?? '' },
+        null,
+        signal,
+      )
     : null;
   if (whole === null && !typed.some(mayNameContainer)) return null;
   const files = whole ?? withOwnServers(await readProjectFiles(request, null, signal));

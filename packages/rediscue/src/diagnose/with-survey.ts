@@ -38,6 +38,7 @@ export async function diagnoseWithSurvey(given: DiagnoseRequest, signal: AbortSi
     ...(opened && { engines: opened.engines, survey: opened }),
     budgetMs: Math.max(given.budgetMs / 2, given.budgetMs - (performance.now() - started)),
     onWindow,
+    followsSetUp: given.targets.length === 0,
     ...more,
   });
   const closed: NotChecked[] = [];
@@ -51,7 +52,7 @@ export async function diagnoseWithSurvey(given: DiagnoseRequest, signal: AbortSi
     );
     facts.budgetMs = given.budgetMs;
     const report = await reportOn(facts, given, performance.now() - started);
-    if (!chosen?.found.length) return { report, facts };
+    if (!chosen?.found.length) return { report, facts, ...(chosen?.model?.setUp && { chosen }) };
     await markContainers(chosen, given);
     return { report, facts, chosen };
   };
@@ -82,7 +83,11 @@ export async function diagnoseWithSurvey(given: DiagnoseRequest, signal: AbortSi
     );
   };
 
-  if (given.targets.length === 0) survey();
+  // A failure is thrown where the processes are awaited.
+  if (given.targets.length === 0)
+    survey()
+      .processes()
+      .catch(() => undefined);
   const result = await checkProject().catch(asNoTarget);
   if (!(result instanceof NoTarget)) return result;
   const hasOwn = (await survey().servers()).some(({ fact }) => fact.isOfProject);

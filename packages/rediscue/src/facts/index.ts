@@ -17,6 +17,7 @@ import { QueuesFact } from './queues.ts';
 import { RunningAppsFact } from './running-apps.ts';
 import { UnfinishedRunsFact } from './runs.ts';
 import * as server from './server.ts';
+import { SetUpFact } from './set-up.ts';
 import type { CommandResult } from './shared.ts';
 import { SurveyFact } from './survey.ts';
 import { AppsFact } from './surveyed-app.ts';
@@ -88,6 +89,7 @@ export const factSchemas = {
   runningApps: RunningAppsFact,
   survey: SurveyFact,
   apps: AppsFact,
+  setUp: SetUpFact,
   switchedOff: app.SwitchedOffFact,
   unfinishedRuns: UnfinishedRunsFact,
   history: HistoryFact,

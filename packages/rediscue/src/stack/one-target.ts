@@ -9,6 +9,7 @@ import { whyOtherServer } from '../diagnose/other-server.ts';
 import { probeErrors } from '../diagnose/probes/errors.ts';
 import { activeTunnel } from '../diagnose/probes/tunnel.ts';
 import { withTimeToRead } from '../diagnose/project-files.ts';
+import type { DiagnoseRequest } from '../diagnose/request.ts';
 import { isPublishedTwin } from '../diagnose/target-containers.ts';
 import { targetsOf } from '../diagnose/targets.ts';
 import { comparable, type Target } from '../redis/target/index.ts';
@@ -21,11 +22,11 @@ const readingMs = 10_000;
  * the project declares, where that is one place. The address of a stack of ours, or nothing at all, means the stack.
  * Throws `diagnose/no-target`, `cli/several-targets`, `config/unknown-target`, `stack/stopped` and `server/unusable`.
  */
-export async function oneTarget(text: string | undefined, context: Context): Promise<Target> {
+export async function oneTarget(text: string | undefined, context: Context, followsSetUp = false): Promise<Target> {
   if (text?.includes('://') || activeTunnel() !== null) return declaredTarget(text, context);
   const { proxyAddress, refuseStopped, stackTarget } = await import('./stack-target.ts');
   const stack = await stackTarget(text ?? '.rediscue', context);
-  if (stack === null) return declaredTarget(text, context);
+  if (stack === null) return declaredTarget(text, context, null, followsSetUp);
   const declared =
     text !== undefined
       ? stack
@@ -40,6 +41,10 @@ export async function oneTarget(text: string | undefined, context: Context): Pro
   return stack;
 }
 
+/** The same for a command that only reads. Without a text, it means the server of the set-up that is in use. */
+export const targetInUse = (text: string | undefined, context: Context): Promise<Target> =>
+  oneTarget(text, context, true);
+
 export type ProjectContext = Pick<Context, 'folder' | 'environment' | 'signal' | 'budgetMs'>;
 
 /** All that the project declares. */
@@ -49,7 +54,7 @@ export const projectTargets = async (context: ProjectContext): Promise<readonly 
 async function readTargets(
   text: string | undefined,
   { folder, environment, signal, budgetMs = readingMs }: ProjectContext,
-  skipsUnits = false,
+  choice: Pick<DiagnoseRequest, 'skipsUnits' | 'followsSetUp'> = {},
 ) {
   const config = await loadConfig(folder);
   if (text !== undefined) refuseNearMiss(text, Object.keys(config?.settings.targets ?? {}));
@@ -63,7 +68,8 @@ async function readTargets(
     write: false,
     environment,
     config,
-    skipsUnits,
+    ...choice,
+    ...(reported !== null && { reported }),
     needsAppsTarget: reported === null,
   };
   const found = await withTimeToRead(request.budgetMs, (ms) => targetsOf({ ...request, budgetMs: ms }, null, signal));
@@ -75,8 +81,10 @@ async function declaredTarget(
   text: string | undefined,
   context: Context,
   stack: { target: Target; proxy: Address | null } | null = null,
+  followsSetUp = false,
 ): Promise<Target> {
-  const { found, request, reported } = await readTargets(text, context, stack !== null && text === undefined);
+  const skipsUnits = stack !== null && text === undefined;
+  const { found, request, reported } = await readTargets(text, context, { skipsUnits, followsSetUp });
   const meant = async (target: Target): Promise<Target> => {
     const isOfStack = stack !== null && isSame(target, stack.target);
     const why = isOfStack ? null : await whyOtherServer(target, found.model, request, context.signal);

@@ -2,7 +2,7 @@ import { bytes } from '../../common/bytes.ts';
 import { hasConsent, type Questions } from '../../common/consent.ts';
 import type { Context, Progress } from '../../common/context.ts';
 import { milliseconds } from '../../common/text/layout.ts';
-import { oneTarget } from '../../stack/one-target.ts';
+import { backupTarget } from '../../stack/backup-target.ts';
 import { chosenStore } from '../backup/chosen-store.ts';
 import { conditionOf, recordFailure } from '../backup/condition.ts';
 import { total } from '../backup/contents.ts';
@@ -45,7 +45,7 @@ interface CreatedBackup {
 /** `rediscue backup create` */
 export async function backUp(request: CreateRequest, context: Context): Promise<CreatedBackup> {
   const { incident = false, maxPerSecond } = request;
-  const target = await oneTarget(request.target, context);
+  const target = await backupTarget(request.target, context);
   const store = await chosenStore(request.store, context);
   // Backups also work for a user without a home folder.
   const gone = await goneFolder(store.address, context).catch(() => null);

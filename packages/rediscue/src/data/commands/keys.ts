@@ -3,7 +3,7 @@ import { resolve } from 'node:path';
 import type { Context, Progress } from '../../common/context.ts';
 import { isConfPath } from '../../facts/source-name.ts';
 import type { Target } from '../../redis/target/index.ts';
-import { oneTarget } from '../../stack/one-target.ts';
+import { targetInUse } from '../../stack/one-target.ts';
 import type { DecryptionKeys } from '../backup/encryption/index.ts';
 import { readableStore } from '../backup/readable-store.ts';
 import { shardContent } from '../backup/shard-content.ts';
@@ -79,7 +79,7 @@ export async function keysReport(request: KeysRequest, context: Context): Promis
       durationMs: ended(),
     });
   }
-  const target = await oneTarget(text, context);
+  const target = await targetInUse(text, context);
   if (request.viaReplication)
     return await viaReplication(target, serverWords(text, target), request, ended, signal, count);
   const live = { text, target, pace, match, sample, onlyPrimary };

@@ -2,6 +2,7 @@ import { addressText } from '../../common/address.ts';
 import { clean, place, wrap } from '../../common/text/layout.ts';
 import { appName } from '../../facts/app-entry.ts';
 import { runnerName } from '../../facts/server-name.ts';
+import type { SetUpFact } from '../../facts/set-up.ts';
 import type { TargetFact } from '../../facts/target.ts';
 import type { Report } from './contract.ts';
 import type { RenderOptions } from './options.ts';
@@ -23,6 +24,24 @@ export function foundServers(report: Report, { width }: RenderOptions): string[]
     return server.isInApp ? `Redis in your app's container ${server.name}` : runnerName(server);
   });
   return names.length === 0 ? [] : wrap(clean(`Found on this machine: ${names.join(', ')}.`), width - 2, '  ');
+}
+
+const maxApps = 3;
+const places = { container: 'in containers', unit: 'under systemd', process: 'on the host' } as const;
+
+/** Says which set-up was checked, if the project has several. */
+export function checkedSetUp({ evidence }: Report, { width }: RenderOptions): string[] {
+  const setUp = evidence.find(({ probe }) => probe === 'setUp')?.data as SetUpFact | undefined;
+  if (setUp === undefined || (setUp.others.length === 0 && !setUp.whyNoEngine)) return [];
+  const apps = [...new Set(setUp.apps.map(({ name }) => name))];
+  const more = apps.length > maxApps ? ` and ${apps.length - maxApps} more` : '';
+  const where = [...new Set(setUp.apps.map(({ runner }) => places[runner]))].join(' and ');
+  const how = apps.length === 0 ? places.process : `${where} (${apps.slice(0, maxApps).join(', ')}${more})`;
+  const others = [...new Set(setUp.others.map((each) => each.setUp))].slice(0, maxApps).join(' or ');
+  const line = setUp.whyNoEngine
+    ? `Checked what the files describe, because ${setUp.whyNoEngine}.`
+    : `Checked your app ${how}, not ${others}.`;
+  return wrap(clean(line), width - 2, '  ');
 }
 
 /** For `-v`. */

@@ -18,7 +18,7 @@ import { logEnvironment } from './text-environment.ts';
 import { allUnchecked, allWarnings, fullCause } from './text-full.ts';
 import { harmText, notableHarm } from './text-harm.ts';
 import { health } from './text-health.ts';
-import { appList, foundServers, serverList } from './text-running.ts';
+import { appList, checkedSetUp, foundServers, serverList } from './text-running.ts';
 import { uncheckedSentences } from './text-unchecked.ts';
 import { observedIn, watchedApp } from './text-watched.ts';
 import { urgencyOf } from './urgency.ts';
@@ -41,7 +41,7 @@ export const renderText: Render = (report, given) => {
   const options = { again: `rediscue ${report.look === 'files' ? 'audit' : 'diagnose'}`, ...given };
   const paint = painter(options);
   const head = [
-    verdict(report, options, paint),
+    [...verdict(report, options, paint), ...checkedSetUp(report, options)],
     foundServers(report, options),
     stoppedContainers(report, options),
     watchedApp(report, options),

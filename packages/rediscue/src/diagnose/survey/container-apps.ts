@@ -43,12 +43,16 @@ export async function containerApps(
   { project, inContainers }: Survey,
   notChecked: NotChecked[],
   signal: AbortSignal,
+  onlyOwn = false,
 ): Promise<ContainerApp[]> {
   const candidates = engine.listed
     .filter(mayBeApp)
     .map((listed) => ({ listed, isOwn: isOfProject(project, listed) }))
-    .filter(({ listed: { state, status = '' }, isOwn }) => isOwn || state !== 'exited' || hasCrashed(status))
+    .filter(
+      ({ listed: { state, status = '' }, isOwn }) => isOwn || (!onlyOwn && (state !== 'exited' || hasCrashed(status))),
+    )
     .toSorted((a, b) => Number(b.isOwn) - Number(a.isOwn));
+  if (candidates.length === 0) return [];
   if (candidates.length > maxInspected)
     notChecked.push({ what: 'further containers', why: `at most ${maxInspected} are searched for an app` });
   const apps = candidates.slice(0, maxInspected).map(async ({ listed, isOwn }) => {

@@ -2,6 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { signalWithin } from '../../common/deadline.ts';
 import type { NotChecked } from '../../facts/index.ts';
 import { type ProbeOptions, patience } from '../probes/context.ts';
+import type { Candidates } from '../probes/running/find.ts';
 import type { Engines } from '../probes/runtime/engine.ts';
 import { openEngines } from '../probes/runtime/engines.ts';
 import { type ProjectFolder, projectFolder } from './project-folder.ts';
@@ -14,6 +15,8 @@ export interface Survey {
   /** The choice of targets often needs only these, and systemd is slow to answer. */
   inContainers(): Promise<SurveyedServer[]>;
   servers(): Promise<SurveyedServer[]>;
+  /** The processes in the project. */
+  processes(): Promise<Candidates>;
   notChecked: NotChecked[];
 }
 
@@ -21,13 +24,18 @@ export interface Survey {
 const [openingShare, waitingShare, inspectingShare] = [0.25, 0.1, 0.2];
 
 export function startSurvey(
-  { project: folder, environment, budgetMs }: Pick<ProbeOptions, 'project' | 'environment' | 'budgetMs'>,
+  {
+    project: folder,
+    environment,
+    budgetMs,
+    engines: open,
+  }: Pick<ProbeOptions, 'project' | 'environment' | 'budgetMs' | 'engines'>,
   signal: AbortSignal,
 ): Survey {
   const project = projectFolder(folder);
   const notChecked: NotChecked[] = [];
   const shareOf = (share: number): number => budgetMs * Math.min(0.4, share * patience());
-  const engines = openEngines(environment, shareOf(openingShare), signal);
+  const engines = open ?? openEngines(environment, shareOf(openingShare), signal);
   const opened = Promise.race([engines, sleep(shareOf(waitingShare), null, { ref: false })]);
 
   async function readContainers(): Promise<SurveyedServer[]> {
@@ -53,10 +61,17 @@ export function startSurvey(
     return [...first, ...(await hostServers(project, first, notChecked, limit))].toSorted(byLikelihood);
   }
 
+  async function readProcesses(): Promise<Candidates> {
+    const { candidatesIn } = await import('../probes/running/find.ts');
+    return candidatesIn(folder, signalWithin(budgetMs * 2, signal));
+  }
+
+  let running: Promise<Candidates> | undefined;
+  const processes = () => (running ??= readProcesses());
   let containers: Promise<SurveyedServer[]> | undefined;
   let all: Promise<SurveyedServer[]> | undefined;
   const inContainers = () => (containers ??= readContainers());
-  return { project, engines, notChecked, inContainers, servers: () => (all ??= readAll()) };
+  return { project, engines, notChecked, inContainers, processes, servers: () => (all ??= readAll()) };
 }
 
 const rankOf = ({ fact, url, isExpected }: SurveyedServer): number =>

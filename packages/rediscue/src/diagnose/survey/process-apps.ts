@@ -57,10 +57,12 @@ const isInOtherClone = (folder: string, project: string): boolean =>
   isWithin(folder, project) &&
   (existsSync(join(folder, '.git')) || isInOtherClone(dirname(folder), project));
 
+export const runsInProject = (folder: string, project: string): boolean =>
+  folder === project || (projectFolder(project).has(folder) && !isInOtherClone(folder, project));
+
 function processApp({ members, files }: Family, { project, system }: Candidates): FoundApp {
   const [top] = members;
-  const isOfProject =
-    top.folder === project || (projectFolder(project).has(top.folder) && !isInOtherClone(top.folder, project));
+  const isOfProject = runsInProject(top.folder, project);
   const programs = members.map((each) => ({
     ...each,
     ...programOf(each, each.folder, isOfProject ? project : top.folder),

@@ -50,9 +50,14 @@ export async function readApps(
   // An error that is logged during the check isn't over, so the logs come after it.
   await Promise.race([checked, sleep(windowMs + serversMs, null, { ref: false })]);
   const all = [...found.declared, ...found.containers, ...found.units, ...found.processes];
+  const inUse = context.get('setUp', thisMachine, null)?.apps ?? [];
+  // What has crashed in one set-up is no fault of another one that runs.
+  const isInUse = ({ isOfProject, state, runner, keepsCrashing }: SurveyedApp): boolean =>
+    isOfProject &&
+    (state !== 'crashed' || keepsCrashing || inUse.length === 0 || inUse.some((each) => each.runner === runner));
   const counts = (app: FoundApp): boolean =>
     found.declared.some((each) => each === app) ||
-    (!hasLog && app.fact.state !== 'stopped' && (scope === 'machine' || (scope === 'project' && app.fact.isOfProject)));
+    (!hasLog && app.fact.state !== 'stopped' && (scope === 'machine' || (scope === 'project' && isInUse(app.fact))));
   const counted = all
     .filter(counts)
     .toSorted((a, b) => Number(b.fact.isSetToUseRedis) - Number(a.fact.isSetToUseRedis));

@@ -18,14 +18,15 @@ import { type FoundApp, usesOf, withSecrets } from './app.ts';
 import { secretsIn } from './app-files.ts';
 
 export interface UnitApp extends FoundApp {
+  service: InstalledService;
   /** Known once its journal has been read. */
   journal?: { isClosed: boolean; failed: FailedService | null };
 }
 
 /** The services that run in the project, and those of others that are set to use Redis. */
-export async function unitApps(project: string, signal: AbortSignal): Promise<UnitApp[]> {
+export async function unitApps(project: string, signal: AbortSignal, onlyOwn = false): Promise<UnitApp[]> {
   const services = installedServices(project).filter(
-    ({ name, place, isSetToUseRedis }) => place !== 'elsewhere' || (isSetToUseRedis && mayBeApp(name)),
+    ({ name, place, isSetToUseRedis }) => place !== 'elsewhere' || (!onlyOwn && isSetToUseRedis && mayBeApp(name)),
   );
   const names = services.map(({ name }) => name);
   const units = names.length === 0 ? null : await showUnits(names, false, signal);
@@ -59,6 +60,7 @@ function unitApp(unit: Unit, service: InstalledService, signal: AbortSignal): Un
   });
   const app: UnitApp = {
     fact,
+    service,
     command: service.command,
     async readLogs(given, context) {
       if (startedAt === null || state === 'stopped') return [];

@@ -88,7 +88,7 @@ export async function planAnyRun(
     const isRefusal = isRediscueError(error) && error.code === runErrors.table.notPossible.code;
     if (!isRefusal || !all.targets.some(({ endpoints }) => endpoints.some(isHalfChecked))) throw error;
   }
-  return plan(await survey(request.targets[0] ?? null, context, { budgetMs: patientMs }));
+  return plan(await survey(request.targets[0] ?? request.reported ?? null, context, { budgetMs: patientMs }));
 }
 
 const patientMs = 60_000;
@@ -134,7 +134,7 @@ async function planFor<Made extends Plan>(
     ...{ project: context.folder, all, causes, causesFor: ofTarget, foresee, tools },
     viewAsAdmin: async () => {
       const { progress: _, ...quiet } = context;
-      const again = await survey(named, quiet, { fallsBackToAdmin: true });
+      const again = await survey(named ?? surveyed.request.reported ?? null, quiet, { fallsBackToAdmin: true });
       return again.all.targets.find(({ name }) => name === view?.name) ?? missing();
     },
     get target() {

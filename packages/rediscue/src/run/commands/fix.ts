@@ -61,7 +61,7 @@ export async function runSavedFix(saved: SavedPlan, options: StartRequest, conte
 
 /** Throws `run/not-possible` where no file has to change, or nobody knows exactly how. */
 async function planFix(context: RunContext): Promise<Planned> {
-  const request = await requestFor(null, context);
+  const request = { ...(await requestFor(null, context)), followsSetUp: true };
   const again = async () => {
     const { report } = await diagnose(request, context.signal);
     // An interrupted diagnosis is no verdict.

@@ -34,9 +34,9 @@ export async function listRunbooks(
   context: RunContext,
 ): Promise<RunbookList> {
   const { runbooks } = await prepareRunbooks(true, context);
-  const { named, reported } = meantBy(target);
+  const { reported } = meantBy(target);
   // The list is there without a Redis, too.
-  const { causes, all } = await survey(named, context).catch((error: unknown) => {
+  const { causes, all } = await survey(target ?? null, context).catch((error: unknown) => {
     if (target !== undefined || !isRediscueError(error) || error.code !== 'diagnose/no-target') throw error;
     return { causes: [], all: { targets: [] } };
   });

@@ -11,7 +11,7 @@ import type { RunRecord } from '../records.ts';
 import { openTools, type Tools } from '../tools.ts';
 import type { EndedRun, RunCallbacks, RunContext } from './contract.ts';
 import { guessesOf, type LeftOver, leftOver } from './left-over.ts';
-import { meantAgain, type ProjectSurvey, survey } from './survey.ts';
+import { type ProjectSurvey, survey } from './survey.ts';
 
 const recheckDelayMs = 1500;
 
@@ -213,7 +213,7 @@ async function presentCauses(
   context: RunContext,
 ): Promise<ProjectSurvey['causes']> {
   try {
-    return (await survey(meantAgain(target, named), context)).causes;
+    return (await survey(target ?? named, context)).causes;
   } catch (error) {
     // A hosted service may be changed from a folder without a Redis.
     const isAway = about === null && isRediscueError(error) && error.code === errors.table.noTarget.code;

@@ -3,7 +3,7 @@ import { whyOf } from '../engine.ts';
 import { type RunRecord, runsOf } from '../records.ts';
 import { keepStarts, keptStarts, seenStarts } from '../saving/arguments.ts';
 import type { RunContext } from './contract.ts';
-import { meantAgain, survey } from './survey.ts';
+import { survey } from './survey.ts';
 
 /**
  * A server that has restarted since the run has another `run_id`. Only a diagnosis shows the files of its container.
@@ -20,7 +20,7 @@ export async function renewStarts(
   const files = new Set(Object.values(kept).flatMap(({ roleFile }) => roleFile ?? []));
   if (!changesRoles || files.size === 0) return [];
   try {
-    const { all } = await survey(meantAgain(again, named), context);
+    const { all } = await survey(again ?? named, context);
     keepStarts(folder, Object.assign({}, ...all.targets.map((view) => seenStarts(view, context.folder)), kept));
     return [];
   } catch (error) {

@@ -52,7 +52,7 @@ export async function changeRights(request: RightsRequest, context: RunContext):
   const { named } = meantBy(request.target);
   await prepareChange(dryRun, context);
   // Before clients are watched: a diagnosis logs in as the application, too.
-  const { causes, all } = dryRun ? { causes: [], all: null } : await survey(named, context);
+  const { causes, all } = dryRun ? { causes: [], all: null } : await survey(request.target ?? null, context);
   const found = await planned(request, context);
   const { change, target } = found;
   const operations = stepsFor(change, { disconnect, watchSeconds: breaksClients ? 0 : watchSeconds });

@@ -55,7 +55,13 @@ async function runOne(
 ): Promise<RunResult> {
   const { named, reported } = meantBy(request.target);
   for (;;) {
-    const run = await planAnyRun(runbook, await surveyFor(runbook, named, context), given, context, reported);
+    const run = await planAnyRun(
+      runbook,
+      await surveyFor(runbook, request.target ?? null, context),
+      given,
+      context,
+      reported,
+    );
     if (request.savePlan) return planOnly(run, keepPlan(run, given, named ?? undefined, context));
     if (request.dryRun) return planOnly(run);
     const refusal = runErrors.noConsent({ runbook: runbook.name });

@@ -61,9 +61,13 @@ async function presentPlan(
   const { runbook: name, causes, given, target, named } = saved;
   const outdated = (why: string) => runErrors.planOutdated({ why, runbook: name });
   const text = meantAgain(again, named);
-  const surveyed = await surveyFor(findRunbook(name, runbooks), text, context);
   // One of several, which was chosen when the plan was made.
   const reported = text === null ? (again ?? target) : null;
+  const surveyed = await surveyFor(
+    findRunbook(name, runbooks),
+    text ?? (reported?.includes('***') ? reported : null),
+    context,
+  );
   const run = await planAnyRun(findRunbook(name, runbooks), surveyed, given, context, reported).catch(
     (error: unknown) => {
       const isRefusal = isRediscueError(error) && error.code.startsWith('run/');

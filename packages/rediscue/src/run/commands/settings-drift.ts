@@ -26,7 +26,7 @@ export async function compareSettings(
 ): Promise<SettingsDrift> {
   await settleAll(context);
   const { named, reported } = meantBy(target);
-  const { all, targets } = await survey(named, context);
+  const { all, targets } = await survey(target ?? null, context);
   const views = all.targets.filter(({ name }) => reported === null || name === reported);
   if (views.length === 0) throw errors.noTarget({});
   const found = await findDrift(views, context.folder, context.signal);

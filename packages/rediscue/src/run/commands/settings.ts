@@ -11,7 +11,7 @@ import { isInEffect, recordOf, type UndoRequest, undoRun } from './continue.ts';
 import type { EndedRun, RunContext, RunResult, StartRequest } from './contract.ts';
 import { planDocument } from './plan-document.ts';
 import { prepareChange } from './prepare.ts';
-import { meantAgain, meantBy, type ProjectSurvey, survey } from './survey.ts';
+import { meantBy, type ProjectSurvey, survey } from './survey.ts';
 import { namedAgain } from './target-of-run.ts';
 
 export interface SettingsRequest extends StartRequest {
@@ -87,7 +87,7 @@ export async function rollBackSettings(
   const result = await undoRun({ ...request, run: record.id }, context);
   if (result.status !== 0 || recordOf(record.id, runs).outcome !== 'undone' || !request.checks) return result;
   const again = await namedAgain(record, request.target, context);
-  const { causes } = await survey(meantAgain(again, record.named), context);
+  const { causes } = await survey(again ?? record.named, context);
   const problems = causes.filter(({ isCritical, target }) => isCritical && [null, record.target].includes(target));
   return { ...result, problems: problems.map(({ summary }) => summary) };
 }
@@ -113,8 +113,8 @@ async function planned(
   mayDelete: boolean,
   context: RunContext,
 ): Promise<PlannedRun<SettingsPlan>> {
-  const { named, reported } = meantBy(target);
-  const surveyed = await survey(named, context);
+  const { reported } = meantBy(target);
+  const surveyed = await survey(target ?? null, context);
   const given = { settings: settings.join('\n'), ...(mayDelete && { 'accept-data-loss': 'yes' }) };
   return planRun(config, surveyed, given, context, reported ?? onlyServer(surveyed));
 }

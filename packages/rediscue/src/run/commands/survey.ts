@@ -20,6 +20,8 @@ import type { PresentCause, Runbook } from '../runbook.ts';
 
 /** What `diagnose` knows of the project now. */
 export interface ProjectSurvey {
+  /** A command without `--target` would choose from other targets. */
+  needsName?: true;
   request: DiagnoseRequest;
   all: ProjectView;
   targets: readonly Target[];
@@ -47,8 +49,11 @@ interface SeenCause extends PresentCause {
 }
 
 /** What `diagnose` would do with one target, or with the project. */
-export const requestFor = (named: string | null, context: Context): Promise<DiagnoseRequest> =>
-  requestOf({ targets: named === null ? [] : [named], isOfRun: true }, context);
+export async function requestFor(text: string | null, context: Context): Promise<DiagnoseRequest> {
+  const { named, reported } = meantBy(text ?? undefined);
+  const request = await requestOf({ targets: named === null ? [] : [named], isOfRun: true }, context);
+  return reported === null ? request : { ...request, reported };
+}
 
 /** Diagnoses the project, or one target of it. Throws `diagnose/no-target`. */
 export async function survey(
@@ -85,6 +90,7 @@ export async function surveyOf(
     request,
     all: project,
     targets,
+    ...(chosen?.ofChanges && { needsName: true }),
     declared: model?.targets,
     causes: roots.map(seen),
     foresee: (settings) => judgementOn(withSettings(facts, settings)).roots.map(seen),

@@ -31,7 +31,7 @@ export async function namedAgain(
 ): Promise<string | undefined> {
   if (again !== undefined || named === null || !name?.includes('***')) return again;
   if (hasPassword(await oneTarget(named, context))) return undefined;
-  const { targets } = await targetsOf(await requestFor(null, context), null, context.signal);
+  const { targets } = await targetsOf(await requestFor(name, context), null, context.signal);
   return targets.some(({ fact }) => fact.name === name) ? name : undefined;
 }
 
@@ -61,7 +61,7 @@ export async function targetOf(
   const text = meantAgain(again, named);
   const targets =
     text === null
-      ? (await targetsOf(await requestFor(null, context), null, context.signal)).targets
+      ? (await targetsOf({ ...(await requestFor(null, context)), reported: name }, null, context.signal)).targets
       : [await oneTarget(text, context)];
   const found =
     targets.find(({ fact }) => fact.name === name) ??

@@ -16,6 +16,8 @@ import { requestOf } from './request.ts';
 export interface InspectRequest extends Progress, HistorySource {
   /** Default: all targets of the project. */
   target?: string | undefined;
+  /** Only those of the set-up that is in use. */
+  followsSetUp?: boolean;
 }
 
 export interface InspectedServer {
@@ -26,14 +28,17 @@ export interface InspectedServer {
 
 /** A diagnosis that writes nothing, and the servers that it contacted. */
 export async function inspect(
-  { target, progress, readHistory }: InspectRequest,
+  { target, progress, readHistory, followsSetUp = false }: InspectRequest,
   context: Context,
 ): Promise<{ report: Report; servers: InspectedServer[] }> {
   using _ = progress?.(() => 'Checking Redis');
   const targets = target === undefined ? [] : [target];
   const { report, facts } = await (target?.includes('***')
     ? diagnoseMasked(target, { readHistory }, context)
-    : diagnoseTargets(await requestOf({ targets, noWrite: true, readHistory }, context), context));
+    : diagnoseTargets(
+        { ...(await requestOf({ targets, noWrite: true, readHistory }, context)), followsSetUp },
+        context,
+      ));
   if (context.signal.aborted) throw errors.interrupted({});
   const names = new Set(report.targets.map(({ name }) => name));
   const servers = projectView(facts)
@@ -66,7 +71,7 @@ async function diagnoseMasked(
   context: Context,
 ): Promise<{ report: Report; facts: Facts }> {
   const request = await requestOf({ ...source, noWrite: true }, context);
-  const chosen = await targetsOf(request, null, context.signal);
+  const chosen = await targetsOf({ ...request, reported: name }, null, context.signal);
   const targets = chosen.targets.filter(({ fact }) => fact.name === name);
   if (targets.length === 0) throw errors.noTarget({ masked: printable(name) });
   const facts = await factsFor(request, context.signal, { ...chosen, targets });

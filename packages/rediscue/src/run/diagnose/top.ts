@@ -3,7 +3,7 @@ import type { Context, Progress } from '../../common/context.ts';
 import { durationOf } from '../../common/duration-option.ts';
 import { type ClusterNames, kubernetesOf } from '../../diagnose/cluster-request.ts';
 import { TargetMeter, type TopDocument } from '../../diagnose/top.ts';
-import { oneTarget } from '../../stack/one-target.ts';
+import { targetInUse } from '../../stack/one-target.ts';
 import { type HistorySource, historyOf } from './history.ts';
 
 export interface TopRequest extends ClusterNames, Progress, HistorySource {
@@ -51,7 +51,7 @@ async function optionsOf(request: TopRequest, context: Context) {
   return {
     windowMs: durationOf('--window', request.window, 500, 600_000),
     kubernetes: kubernetesOf(request, undefined, context),
-    target: await oneTarget(request.target, context),
+    target: await targetInUse(request.target, context),
     sample: request.sample,
     environment: context.environment,
   };

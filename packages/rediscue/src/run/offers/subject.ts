@@ -25,7 +25,10 @@ export function subjectOf(runbook: Runbook, root: RootCause, surveyed: ProjectSu
   const [server] = servers.length === 1 && runbook.parameters.server?.isServer ? servers : [];
   return {
     servers,
-    target: fact === undefined || hasOneTarget(runbook, surveyed) ? null : (configuredName(fact) ?? fact.name),
+    target:
+      fact === undefined || (!surveyed.needsName && hasOneTarget(runbook, surveyed))
+        ? null
+        : (configuredName(fact) ?? fact.name),
     given: server !== undefined && causes.length > 1 ? { server: server.subject } : {},
   };
 }

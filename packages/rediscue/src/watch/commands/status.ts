@@ -35,7 +35,7 @@ export interface RedisStatus {
 
 /** `rediscue status` for a Redis that `rediscue up` didn't start. */
 export async function redisStatus(request: InspectRequest, context: Context): Promise<RedisStatus> {
-  const { report, servers: inspected } = await inspect({ ...request, readHistory }, context);
+  const { report, servers: inspected } = await inspect({ ...request, readHistory, followsSetUp: true }, context);
   const servers = inspected.map(rowOf).toSorted((a, b) => roleOrder.indexOf(a.role) - roleOrder.indexOf(b.role));
   const open = await openIncidents(request, context);
   const incidents = request.target === undefined ? open : incidentsAbout(open, request.target, servers);

@@ -1,4 +1,4 @@
-import { dirname } from 'node:path/posix';
+import { basename, dirname } from 'node:path/posix';
 import type { Files } from '../reading.ts';
 
 /**
@@ -12,6 +12,10 @@ const manifest = new RegExp(
 /** Folders with these names are parts of an application, whatever they contain. */
 const parts =
   /(^|\/)(src|app|config|configs|settings|lib|packages|env|envs|docker|deploy|deployment|infra|ops|k8s|scripts|bin)$/;
+
+/** The file belongs to a program, and not only to its container or its settings. */
+export const isManifest = (path: string): boolean =>
+  manifest.test(basename(path)) && !/^(?:\.env|Dockerfile)/.test(basename(path));
 
 /** Returns a function that gives the root folder of the application that a file belongs to; `.` is the project. */
 export function appRoots(files: Files): (path: string) => string {

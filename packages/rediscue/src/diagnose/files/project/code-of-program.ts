@@ -10,6 +10,7 @@ import { mayContain } from './code-in-image.ts';
 import { type DeployedTemplate, isCopiedFor, isStronger } from './deployed-templates.ts';
 import type { RawLayer } from './effective-layers.ts';
 import { envFiles } from './env-files.ts';
+import { hostIn } from './given-servers.ts';
 import { isIgnoredBy } from './ignore-file.ts';
 import { folderOfImage } from './image-folders.ts';
 
@@ -32,6 +33,7 @@ interface ProjectContext {
   templates: readonly DeployedTemplate[];
   files: Files;
   rootOf(path: string): string;
+  isService(host: string | undefined): boolean;
 }
 
 /**
@@ -113,10 +115,13 @@ const starters =
   'node|npm|npx|yarn|pnpm|bun|deno|tsx|nodemon|python[\\d.]*|poetry|uv|uvicorn|gunicorn|celery|flask|php' +
   '|ruby|rails|bundle|rake|go|air|java|mvn|gradle|dotnet|mix|cargo';
 const starter = new RegExp(`^(?:${starters})$`);
+/** A container for development idles until somebody starts the app in it. */
+const waitsForShell = /\btail -f \/dev\/null|\bsleep infinity/i;
 
 /** Other images that get a project's folder, such as those of scanners and writers of manuals, only read the code. */
 const mayRunCode = ({ folder, image, command }: Program): boolean =>
   folder !== null ||
+  waitsForShell.test(command?.value.join(' ') ?? '') ||
   runtime.test(image?.value ?? '') ||
   (command?.value ?? []).some((word) => word.split(/\s+/).some((each) => starter.test(each)));
 
@@ -163,8 +168,11 @@ function envFilesIn(program: Program, folder: string | null, projectContext: Pro
     return isPassed || (isLoaded && dirname(file) === folder && (isMounted(file) || isInImage(file)));
   };
   const copied = templates.filter((each) => isCopiedFor(program, each, files) && isGiven(each));
-  const isRead = ({ file, readBy }: FolderVariables) =>
-    readBy !== anyProgram &&
+  // No library shows that the app loads the file, but the name of a service only means something in a container.
+  const isForContainers = (own: FolderVariables['variables']) =>
+    own.some(({ name, value }) => /REDIS|VALKEY/.test(name) && projectContext.isService(hostIn(value ?? '')));
+  const isRead = ({ file, readBy, variables: own }: FolderVariables) =>
+    (readBy !== anyProgram || (isMounted(file) && isForContainers(own))) &&
     (isMounted(file) || isInImage(file)) &&
     !copied.some(({ target }) => basename(target) === basename(file));
   const found = folder === null ? [] : envFiles(folder, program.variant, variables.filter(isRead));

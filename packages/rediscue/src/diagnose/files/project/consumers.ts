@@ -1,5 +1,7 @@
 import { dirname } from 'node:path/posix';
 import { type ContainerOrigin, isFrom, originOf } from '../../../redis/target/compose-origin.ts';
+import type { Target } from '../../../redis/target/types.ts';
+import { targetsFromLayers } from '../environment/index.ts';
 import type { Layer } from '../environment/layers.ts';
 import { hasOwnSettings, isKnownImage, readingOfImage } from '../images/index.ts';
 import type { Files, Program, Use } from '../reading.ts';
@@ -12,7 +14,7 @@ import { connectionsOf } from './connections.ts';
 import type { DeployedTemplate } from './deployed-templates.ts';
 import { environmentOfDotnet } from './dotnet-rules.ts';
 import { type Effective, effectiveLayers, matters, type RawLayer, type Unread } from './effective-layers.ts';
-import { envFiles, filesFor, modeIn, ofApplication, readsMode } from './env-files.ts';
+import { developmentOf, envFiles, filesFor, modeIn, ofApplication, readsMode } from './env-files.ts';
 import { environmentIn, isForContainers, usesFor, variantsOf } from './environments.ts';
 import { asFrameworkReads } from './framework-rules.ts';
 import { withHostList } from './host-list.ts';
@@ -23,9 +25,16 @@ import { usesOfRedis } from './other-servers.ts';
 import { withProfiles } from './profiles.ts';
 import type { ProjectReading } from './read-project.ts';
 import { linkedVariables } from './service-links.ts';
+import type { HostApp } from './set-up.ts';
 import { ofLoadedSettings, settingsModule } from './settings-module.ts';
 import { startedApart } from './started-apart.ts';
-import { isDeployed, isFoundInContainer, isGivenByCompose, isStartedElsewhere } from './started-elsewhere.ts';
+import {
+  isDeployed,
+  isFoundInContainer,
+  isGivenByCompose,
+  isService,
+  isStartedElsewhere,
+} from './started-elsewhere.ts';
 
 /** An application that connects to a Redis: a service, a workload, a unit, or what runs from a folder. */
 export interface Consumer {
@@ -63,12 +72,13 @@ export interface RunningContainer {
   variables: ReadonlyMap<string, string>;
 }
 
-/** Every application of the project that may connect to a Redis. */
+/** Every application of the project that may connect to a Redis. `hostApps`: those on the host, if that is known. */
 export function consumersOf(
   reading: ProjectReading,
   files: Files,
   running: readonly RunningContainer[],
   templates: readonly DeployedTemplate[],
+  hostApps?: readonly HostApp[],
 ): Consumer[] {
   const rootOf = appRoots(files);
   const applications = reading.programs.filter(
@@ -78,13 +88,23 @@ export function consumersOf(
   const mounted = new Map(reading.uses.map((use) => [use, readerOf(use)]));
   const others = reading.uses.filter((use) => mounted.get(use) === undefined);
   const images = reading.programs.filter(({ format }) => format === 'dockerfile');
-  const around = { uses: others, variables: reading.variables, images, applications, templates, files, rootOf };
+  const around = {
+    uses: others,
+    variables: reading.variables,
+    images,
+    applications,
+    templates,
+    files,
+    rootOf,
+    isService: (host?: string) => isService(host, reading.programs),
+  };
   const codes = new Map(applications.map((program) => [program, codeOf(program, around)]));
   const programs = [...codes].map(([program, code]) => {
     const settings = reading.uses.filter((use) => mounted.get(use) === program);
     return ofProgram(program, { ...code, uses: [...code.uses, ...settings] }, reading, files, running);
   });
-  return [...programs, ...ofFolders({ ...reading, uses: others }, files, codes, rootOf)];
+  const onHost = (app?: HostApp) => ofFolders({ ...reading, uses: others }, files, codes, rootOf, app);
+  return [...programs, ...(hostApps?.flatMap(onHost) ?? onHost())];
 }
 
 function mayUseRedis(program: Program, uses: readonly Use[]): boolean {
@@ -230,13 +250,14 @@ function runningLayer(
 
 /**
  * An application that no file starts, such as one that is started by hand from its folder: with its env files, its
- * code, and the process's environment.
+ * code, and the process's environment. Without `app`, the files decide whether there is one.
  */
 function ofFolders(
   reading: ProjectReading,
   files: Files,
   codes: ReadonlyMap<Program, Code>,
   rootOf: (path: string) => string,
+  app?: HostApp,
 ): Consumer[] {
   const applications = [...codes.keys()];
   const folders = new Set([
@@ -247,8 +268,10 @@ function ofFolders(
       variables.some(({ name }) => matters(name)) ? [folder] : [],
     ),
   ]);
-  const isApart = startedApart(reading.programs, files).length > 0;
-  return [...folders].flatMap((folder) => {
+  const isApart = app !== undefined || startedApart(reading.programs, files).length > 0;
+  const isOfApp = (folder: string) => !app || isWithin(folder, app.folder) || folder === rootOf(`${app.folder}/file`);
+  const environment = app?.layers ? valuesOf(app.layers) : files.environment;
+  return [...folders].filter(isOfApp).flatMap((folder) => {
     const uses = reading.uses.filter((use) => rootOf(use.place.file) === folder && !isForContainers(use));
     const own = reading.variables.filter((each) => each.folder === folder);
     const isElsewhere =
@@ -259,7 +282,7 @@ function ofFolders(
     const name = folder === '.' ? 'the application' : `the application in ${folder}`;
     const consumer = (variant: string | null, ofFiles: string | null = variant): Consumer => {
       const layers = withFiles(
-        [environmentLayer(files), ...envFiles(folder, ofFiles, reading.variables)],
+        [...(app?.layers ?? []), environmentLayer(files), ...envFiles(folder, ofFiles, reading.variables)],
         folder,
         null,
         files,
@@ -283,7 +306,7 @@ function ofFolders(
         ...effective(isRunHere ? withCachedSettings(layers, chosen, files, folder) : layers, chosen, files, folder),
       };
     };
-    const mode = modeIn(own, files.environment);
+    const mode = modeIn(own, environment) ?? (app && !app.layers ? developmentOf(own) : null);
     if (isElsewhere) return [{ ...consumer(null), isOnlyPossible: true as const }];
     const variants = variantsOf(own, uses);
     // An env file that compose gives to a container says nothing of what runs on the host.
@@ -296,18 +319,33 @@ function ofFolders(
     };
     const named = mode !== null && variants.includes(mode) ? mode : null;
     const only = named === null ? ofApplication(own) : null;
-    const started = only === null || isOfContainer(only) ? null : only;
+    const started = only === null || (isOfContainer(only) && !app?.layers) ? null : only;
     // Frameworks don't read `.env.local` for tests, whether there are files for these or not.
     const ofFiles = started ?? (mode === 'test' && own[0]?.readBy.mode ? mode : null);
     const base = named === null ? consumer(null, ofFiles) : consumer(named, readsMode(own) ? named : null);
-    return [
-      { ...base, variant: null },
-      ...variants
-        .filter((variant) => variant !== mode && variant !== started && !isOfContainer(variant))
-        .map((variant) => consumer(variant)),
-    ];
+    const others = variants
+      .filter((variant) => variant !== mode && variant !== started && (app?.layers || !isOfContainer(variant)))
+      .map((variant) => consumer(variant));
+    const ofMode = app && named !== null ? [consumer(named)] : [];
+    const used =
+      (app?.layers && [base, ...ofMode, consumer(null), ...others].find((each) => isConnected(each, app))) ||
+      // Somebody has to pass the file of the mode, if nothing else has an address.
+      ofMode.find(() => targetsOf(base).length === 0) ||
+      base;
+    return [{ ...used, variant: null }, ...others.filter((each) => each !== used)];
   });
 }
+
+const targetsOf = ({ stacks }: Consumer): Target[] => stacks.flatMap((stack) => targetsFromLayers(stack));
+
+/** The connections of an app show which of its settings it has loaded. */
+const isConnected = (consumer: Consumer, { isConnectedTo }: HostApp): boolean =>
+  targetsOf(consumer).some(({ fact }) => fact.addresses.some(isConnectedTo));
+
+const valuesOf = (layers: readonly RawLayer[]): Files['environment'] =>
+  Object.fromEntries(
+    layers.toReversed().flatMap(({ variables }) => variables.map(({ name, value }) => [name, value ?? undefined])),
+  );
 
 const hasDefaultPassword = ({ means, fallback }: Use): boolean =>
   !!fallback && (means.endsWith('_PASSWORD') || /:\/\/[^/]*:[^/]+@/.test(fallback));

@@ -1,7 +1,9 @@
 import type { ConsumerFact, ProgramFact } from '../../../facts/index.ts';
+import type { SetUpFact } from '../../../facts/set-up.ts';
 import type { Target } from '../../../redis/target/index.ts';
 import type { DeclaredServer } from '../../../redis/target/types.ts';
 import type { DanglingReference, DeclaredObject, Program, ReadingProblem } from '../reading.ts';
+import type { SetUp } from './set-up.ts';
 
 /** A target with all applications that use it, and the declared server behind it. */
 export interface DeclaredTarget {
@@ -42,4 +44,8 @@ export interface ProjectModel {
   dangling: (DanglingReference & { madeFrom: string | null; isOfFreshClone: boolean })[];
   objects: DeclaredObject[];
   problems: ReadingProblem[];
+  /** The same with only the apps of one set-up. */
+  of?(setUp: SetUp): ProjectModel;
+  /** Which set-up this is, if one was chosen. */
+  setUp?: SetUpFact;
 }

@@ -65,6 +65,15 @@ export function modeIn(own: readonly FolderVariables[], environment: Files['envi
   return (variable !== undefined && environment[variable]) || (isWritten && written) || usual || null;
 }
 
+/** The variant of the env file for development, if no file for all modes names a Redis. */
+export function developmentOf(own: readonly FolderVariables[]): string | null {
+  const named = own
+    .filter(({ variables }) => variables.some((each) => hostOf(each) !== ''))
+    .map(({ variant }) => variant);
+  if (named.some((variant) => variant === null || variant === 'local')) return null;
+  return named.find((variant) => /^dev(?:el|elop|elopment)?$/i.test(variant ?? '')) ?? null;
+}
+
 /** Host of a variable for the address of a Redis. */
 const hostOf = ({ name, value }: Variable): string =>
   /^(?:URL|HOST)$/.test(partsOfName(name)?.setting ?? '') || /^(?:redis|valkey)s?:\/\//.test(value ?? '')

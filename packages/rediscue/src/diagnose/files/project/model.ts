@@ -32,7 +32,7 @@ import { missingVariables, unsetInImages } from './missing-variables.ts';
 import { oldContainerNames } from './old-container-names.ts';
 import { plainAddressOf } from './plain-address.ts';
 import { programFact, subjectOf } from './program-fact.ts';
-import { readProject } from './read-project.ts';
+import { type ProjectReading, readProject } from './read-project.ts';
 import { refusedFiles } from './refused-files.ts';
 import { markRestAddress } from './rest-address.ts';
 import { scriptAddresses } from './script-addresses.ts';
@@ -41,6 +41,7 @@ import { compareLogins, serverBehind, serviceWithAddress } from './server-behind
 import { type ServerSettings, serverSettings } from './server-settings.ts';
 import { serverTargets } from './server-targets.ts';
 import { takenPorts } from './service-links.ts';
+import type { SetUp } from './set-up.ts';
 import { startScripts } from './start-scripts.ts';
 import { startedApart } from './started-apart.ts';
 import { hideStraySecrets, secretsIn } from './stray-secrets.ts';
@@ -67,14 +68,20 @@ export function projectModel(
   readers: readonly Reader[],
   running: readonly RunningContainer[] = [],
 ): ProjectModel {
-  const model = modelOf(files, readers, running);
-  if (model.targets.length > 0) return model;
-  const filled = readers.flatMap((reader) => reader.fill?.(files) ?? []);
-  return filled.reduce((all, each) => withFilled(all, each, modelOf(each.files, readers, running)), model);
+  const read = readProject(files, readers);
+  const model = modelOf(files, read, running);
+  const filled = model.targets.length > 0 ? [] : readers.flatMap((reader) => reader.fill?.(files) ?? []);
+  const ofFilled = (each: Files) => modelOf(each, readProject(each, readers), running);
+  const whole = filled.reduce((all, each) => withFilled(all, each, ofFilled(each.files)), model);
+  return { ...whole, of: (setUp) => modelOf(files, read, running, setUp) };
 }
 
-function modelOf(files: Files, readers: readonly Reader[], running: readonly RunningContainer[]): ProjectModel {
-  const read = readProject(files, readers);
+function modelOf(
+  files: Files,
+  read: ProjectReading,
+  running: readonly RunningContainer[],
+  setUp?: SetUp,
+): ProjectModel {
   const reading = { ...read, programs: withBuiltServers(read.programs) };
   const servers = new Map<Program, ServerSettings>();
   for (const program of reading.programs) {
@@ -91,7 +98,9 @@ function modelOf(files: Files, readers: readonly Reader[], running: readonly Run
   );
   const switches: DeclaredObject[] = [];
   const templates = deployedTemplates(files);
-  const possible = consumersOf(reading, files, running, templates);
+  const possible = consumersOf(reading, files, running, templates, setUp?.hostApps).filter(
+    ({ program }) => !setUp || program === null || setUp.has(program),
+  );
   const consumers = possible.filter(({ isOnlyPossible }) => !isOnlyPossible);
   const hostDefaults = possible
     .filter(({ isOnlyPossible }) => isOnlyPossible)

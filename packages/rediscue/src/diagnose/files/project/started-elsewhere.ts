@@ -42,7 +42,7 @@ export function isStartedElsewhere(
   return own.length > 0 ? isInterpolated || isBetweenContainers || isEnvFile : inContainers.length > 0;
 }
 
-const isService = (host: string | undefined, programs: readonly Program[]): boolean =>
+export const isService = (host: string | undefined, programs: readonly Program[]): boolean =>
   host !== undefined &&
   programs.some(
     ({ format, reachedAs }) => format === 'compose' && reachedAs.some((name) => name.toLowerCase() === host),

@@ -97,6 +97,12 @@ export class Candidates {
   }
 }
 
+export async function candidatesIn(project: string, signal: AbortSignal, pid?: number): Promise<Candidates> {
+  const candidates = new Candidates(project, thisSystem(signal));
+  await candidates.find(pid);
+  return candidates;
+}
+
 /** The process of `--pid`, and the folder of its project. Throws `cli/bad-value` if it doesn't exist. */
 export async function namedProcess(value: string, here: string, signal: AbortSignal) {
   const refusal = (right: string) => errors.badValue({ option: '--pid', value, right });

@@ -88,6 +88,8 @@ export interface InstalledService extends Pick<AppUnit, 'name' | 'folder' | 'tar
   /** `NAME=value` */
   variables: string[];
   command: readonly string[];
+  /** The unit's own variables, the stronger first. Null: this user may not read them all. */
+  layers: VariableLayer[] | null;
 }
 
 export function installedServices(project: string, unitFolder = hasSystemd() ? installed : null): InstalledService[] {
@@ -101,6 +103,7 @@ export function installedServices(project: string, unitFolder = hasSystemd() ? i
       name: `${unit.name}.service`,
       folder,
       command,
+      layers: isClosed(service) ? null : layers,
       targets: app?.targets ?? [],
       place: isInside ? inside : 'elsewhere',
       isSetToUseRedis: app !== undefined || (!unit.name.startsWith('rediscue') && hasClient(folder)),
@@ -121,15 +124,21 @@ function dotenvOf(folder: string): VariableLayer {
 
 export const appUnitsIn = (unitFolder: string): AppUnit[] => servicesIn(unitFolder).flatMap(appUnitOf);
 
-function appUnitOf({ unit, working, layers, folder }: ReturnType<typeof servicesIn>[number]): AppUnit[] {
-  const targets = targetsFromLayers([...layers, ...(working ? [dotenvOf(folder)] : [])].map(layerOf));
+type Service = ReturnType<typeof servicesIn>[number];
+
+function isClosed({ unit, working, folder }: Service): boolean {
   const named = unit.entries.flatMap(({ key, value }) =>
     key === 'EnvironmentFile' ? value.replace(/^-|["']/g, '') : [],
   );
-  const isClosed = [...named, ...(working ? [join(folder, '.env')] : [])].some(isForbidden);
-  return targets.length === 0
-    ? []
-    : [{ name: `${unit.name}.service`, folder, targets: isClosed ? [] : targets, isClosed }];
+  return [...named, ...(working ? [join(folder, '.env')] : [])].some(isForbidden);
+}
+
+function appUnitOf(service: Service): AppUnit[] {
+  const { unit, working, layers, folder } = service;
+  const targets = targetsFromLayers([...layers, ...(working ? [dotenvOf(folder)] : [])].map(layerOf));
+  if (targets.length === 0) return [];
+  const app = { name: `${unit.name}.service`, folder, isClosed: isClosed(service) };
+  return [{ ...app, targets: app.isClosed ? [] : targets }];
 }
 
 const manifests = ['package.json', 'requirements.txt', 'pyproject.toml', 'Gemfile', 'composer.json', 'go.mod'];

@@ -148,6 +148,7 @@ export const environment = {
   unfinishedRuns: ({ runs }) => `runs without an end: ${runs.map(({ id }) => id).join(', ')}`,
   switchedOff: ({ since }) => `Redis is switched off in the application since ${since}`,
   apps: ({ apps }) => plural(apps.length, 'app'),
+  setUp: ({ others }) => `${plural(others.length, 'target')} of other set-ups`,
   survey: ({ servers }) => plural(servers.length, 'server'),
   otherStores: ({ stores }) =>
     list(

@@ -1,0 +1,225 @@
+// Chooses which of a project's ways to run its app is judged. docs/what-runs.md has the table.
+
+import { isSourceCode } from '../common/source-code.ts';
+import type { SetUpFact } from '../facts/set-up.ts';
+import { realFolder } from '../redis/target/compose-origin.ts';
+import { targetsInEnvironment, usedIn } from './app/container/targets.ts';
+import { appServiceOf } from './app-services.ts';
+import { isManifest, isWithin } from './files/project/app-root.ts';
+import { modeOf } from './files/project/environments.ts';
+import type { DeclaredTarget, ProjectModel } from './files/project/index.ts';
+import type { HostApp } from './files/project/set-up.ts';
+import type { Program } from './files/reading.ts';
+import { isLive } from './is-live.ts';
+import { isOfService } from './probes/runtime/app-containers.ts';
+import type { ProjectFiles } from './project-files.ts';
+import type { DiagnoseRequest } from './request.ts';
+import { pathIn } from './started-projects.ts';
+import type { Survey } from './survey/index.ts';
+import { projectApps, type SeenApp, type SeenContainer, type SeenOnHost } from './survey/project-apps.ts';
+import { answersHere, isServiceName, isSetUpByFiles } from './targets/host-set-up.ts';
+
+/** The share of the budget in which engines and systemd have to describe the project's apps. */
+const appsShare = 0.2;
+
+const live = ({ targets }: ProjectModel): DeclaredTarget[] => targets.filter(isLive);
+const isOnHost = ({ runs }: Pick<Program, 'runs'>): boolean => runs === 'host';
+/** `docker compose --env-file .env.production up` in a script starts containers, and no app on the host. */
+const startsOnHost = (program: Program): boolean =>
+  isOnHost(program) && !/(?:^|[\s/])(?:docker|podman)(?:-compose)?\s/.test(program.command?.value.join(' ') ?? '');
+const isOfShell = ({ target }: DeclaredTarget): boolean =>
+  target.fact.sources.some(({ kind, part = 'host' }) => kind === 'environment' && part === 'host');
+const keeping = (model: ProjectModel, isKept: (each: DeclaredTarget) => boolean): ProjectModel => ({
+  ...model,
+  targets: model.targets.filter((each) => !isLive(each) || isKept(each)),
+});
+
+const byHand: HostApp = { folder: '.', layers: null, isConnectedTo: () => false };
+
+/** The project as it is in use. `files.model` has all that its files describe. */
+export async function setUpInUse(
+  files: ProjectFiles,
+  request: DiagnoseRequest,
+  survey: Survey,
+  signal: AbortSignal,
+): Promise<ProjectModel> {
+  const { model } = files;
+  if (live(model).some((each) => isOnHost(each) && isOfShell(each))) return model;
+  const ports = model.targets.flatMap(({ target }) => target.fact.addresses.map(({ port }) => port));
+  const seen = await projectApps(survey, request.project, ports, request.budgetMs * appsShare, signal);
+  const project = new Project(files, request);
+  for (const apps of byState(seen)) {
+    const used = project.runBy(apps);
+    if (used) return used;
+  }
+  const hasContainers = model.programs.some(({ fact }) => fact.runs === 'container' && fact.kind === 'application');
+  if (!hasContainers || (live(model).length > 0 && live(model).every(isOnHost))) return model;
+  const [failed] = (await survey.engines).failed;
+  if (failed) return project.asWritten(`the container engine can't be asked: ${failed.why}`);
+  return (await project.hasHostSetUp()) ? project.onHost() : project.asWritten(null);
+}
+
+/** Those that run, with the crashed ones of their kind; else those that have crashed; else the stopped units. */
+function byState(seen: readonly SeenApp[]): SeenApp[][] {
+  const running = seen.filter(({ state }) => state === 'running');
+  const crashed = seen.filter(({ state }) => state === 'crashed');
+  return [
+    [...running, ...crashed.filter((each) => running.some(({ runner }) => runner === each.runner))],
+    crashed,
+    seen.filter(({ runner, state }) => runner === 'unit' && state === 'stopped'),
+  ].filter(({ length }) => length > 0);
+}
+
+class Project {
+  readonly #files: ProjectFiles;
+  readonly #request: DiagnoseRequest;
+  #host: ProjectModel | undefined;
+
+  constructor(files: ProjectFiles, request: DiagnoseRequest) {
+    this.#files = files;
+    this.#request = request;
+  }
+
+  /** Null if none of them is an app. */
+  runBy(seen: readonly SeenApp[]): ProjectModel | null {
+    const { model } = this.#files;
+    const containers = seen.filter((each) => each.runner === 'container').filter((each) => this.#isApp(each));
+    // A script that only shares the folder of containers has their env file, but doesn't connect with it.
+    const isSure = (app: SeenOnHost) => app.isClient || (containers.length === 0 && app.state !== 'stopped');
+    const started = seen.filter((each) => each.runner !== 'container').map((each) => this.#withFilesFirst(each));
+    const onHost = distinct(started).filter((app) =>
+      live(this.#files.modelOf({ hostApps: [app], has: () => false })).some(
+        (one) => isSure(app) || !isServiceName(one, model),
+      ),
+    );
+    if (containers.length + onHost.length === 0) return null;
+    // A given log may be of a start by hand that has failed.
+    const hasLog = this.#request.log !== undefined && onHost.length === 0 && live(model).some(isOnHost);
+    const hasScripts = hasLog || onHost.some(({ runner }) => runner === 'process');
+    const has = (program: Program): boolean =>
+      isOnHost(program) ? hasScripts && startsOnHost(program) : containers.some((each) => this.#isOf(each, program));
+    const used = this.#files.modelOf({ hostApps: hasLog ? [byHand] : onHost, has });
+    const undeclared = containers.filter((each) => !this.#isDeclared(each)).flatMap((each) => this.#ownTargets(each));
+    const isNew = (one: DeclaredTarget, at: number) =>
+      ![...live(used), ...undeclared.slice(0, at)].some(({ target }) => target.fact.name === one.target.fact.name);
+    const whole = { ...used, targets: [...used.targets, ...undeclared.filter(isNew)] };
+    const isOther = ({ consumers }: DeclaredTarget) =>
+      !model.programs.some(
+        ({ subject, program }) => consumers.some((each) => each.program === subject) && has(program),
+      );
+    const hasContainers = live(model).some((each) => !isOnHost(each));
+    const others = [
+      ...live(model).filter((each) => !isOnHost(each) && isOther(each)),
+      ...(onHost.length === 0 && !hasLog && hasContainers ? this.#hostTargets() : []),
+    ];
+    return this.#described(whole, others, {
+      by: 'apps',
+      apps: [...containers, ...onHost].map(({ runner, name }) => ({ runner, name })),
+      composeFiles: containers.flatMap(({ container: { origin, composeFiles } }) =>
+        composeFiles.map((file) => pathIn(realFolder(this.#request.project), origin.folder ?? '.', file)),
+      ),
+    });
+  }
+
+  async hasHostSetUp(): Promise<boolean> {
+    if (this.#hostTargets().length > 0) return true;
+    const answers = live(this.#hostModel()).map((each) => answersHere(each, this.#files.model));
+    return (await Promise.all(answers)).includes(true);
+  }
+
+  onHost(): ProjectModel {
+    const { model } = this.#files;
+    const used = keeping(this.#hostModel(), (each) => !isServiceName(each, model));
+    const others = live(model).filter((each) => !isOnHost(each));
+    return this.#described(used, others, { by: 'files', apps: [], composeFiles: [] });
+  }
+
+  asWritten(whyNoEngine: string | null): ProjectModel {
+    const used = keeping(this.#files.model, (each) => !isOnHost(each) || this.#hasProgram(each));
+    if (whyNoEngine === null) return used;
+    return { ...used, setUp: { by: 'no-engine', whyNoEngine, apps: [], composeFiles: [], others: [] } };
+  }
+
+  #described(used: ProjectModel, others: readonly DeclaredTarget[], fact: Omit<SetUpFact, 'others'>): ProjectModel {
+    const hasContainers = fact.apps.some(({ runner }) => runner === 'container');
+    const described = others.map((each) => ({
+      setUp: nameOfSetUp(each, hasContainers),
+      target: each.target.fact,
+      consumers: each.consumers.map((consumer) => ({ ...consumer, looked: 'not' as const })),
+    }));
+    return { ...used, setUp: { ...fact, others: described } };
+  }
+
+  /** The app as it would run by hand, with its development settings. */
+  #hostModel(): ProjectModel {
+    this.#host ??= keeping(this.#files.modelOf({ hostApps: [byHand], has: startsOnHost }), (each) =>
+      this.#hasProgram(each),
+    );
+    return this.#host;
+  }
+
+  #hostTargets(): DeclaredTarget[] {
+    return live(this.#hostModel()).filter((each) => isSetUpByFiles(each, this.#files.model));
+  }
+
+  /** An env file alone is no app. */
+  #hasProgram({ consumers }: DeclaredTarget): boolean {
+    const isCode = (path: string) => isSourceCode(path) || isManifest(path);
+    return consumers.some(
+      ({ program, folder }) =>
+        program !== null || this.#files.paths.some((path) => isWithin(path, folder) && isCode(path)),
+    );
+  }
+
+  /** A process may have its variables from an env file. If that differs now, `running-compare.ts` says so. */
+  #withFilesFirst(app: SeenOnHost): SeenOnHost {
+    if (app.runner !== 'process' || app.layers === null) return app;
+    const inFiles = this.#files.layers
+      .filter(({ folder }) => isWithin(app.folder, folder ?? '.') || isWithin(folder ?? '.', app.folder))
+      .flatMap(({ variables }) => variables.map(({ name }) => name));
+    const isOwn = ({ name }: { name: string }) => modeOf({ [name]: 'any' }) !== null || !inFiles.includes(name);
+    return { ...app, layers: app.layers.map((layer) => ({ ...layer, variables: layer.variables.filter(isOwn) })) };
+  }
+
+  #isOf({ container }: SeenContainer, program: Program): boolean {
+    if (program.format === 'compose') return isOfService(container, appServiceOf(program, this.#request.project));
+    return program.format === 'docker-run' && program.name === container.entry.name;
+  }
+
+  #isDeclared(app: SeenContainer): boolean {
+    const { model } = this.#files;
+    const own = model.programs.filter(({ program }) => this.#isOf(app, program)).map(({ subject }) => subject);
+    return live(model).some(({ consumers }) => consumers.some(({ program }) => own.includes(program ?? '')));
+  }
+
+  #ownTargets({ container }: SeenContainer): DeclaredTarget[] {
+    const services = this.#files.model.programs
+      .map(({ program }) => program)
+      .filter(({ format, variant }) => format === 'compose' && variant === null && container.entry.service !== null);
+    return targetsInEnvironment(container)
+      .filter(({ fact }) => fact.sources.some(({ part = 'host' }) => part === 'host'))
+      .map((target) => usedIn(container, target, services));
+  }
+
+  #isApp(app: SeenContainer): boolean {
+    return this.#isDeclared(app) || this.#ownTargets(app).length > 0;
+  }
+}
+
+const keyOf = ({ folder, layers }: HostApp): string =>
+  JSON.stringify([folder, layers?.map(({ variables }) => variables)]);
+
+/** Workers have the settings of their parent, and perhaps the only connections. */
+const distinct = (apps: readonly SeenOnHost[]): SeenOnHost[] =>
+  [...Map.groupBy(apps, keyOf).values()].map((same) =>
+    same.reduce((first, other) => ({
+      ...(first.isClient || !other.isClient ? first : other),
+      isConnectedTo: (address) => first.isConnectedTo(address) || other.isConnectedTo(address),
+    })),
+  );
+
+function nameOfSetUp({ runs, format }: DeclaredTarget, hasContainers: boolean): string {
+  if (runs === 'host') return 'on the host';
+  if (hasContainers) return "in services that don't run";
+  return format === 'compose' ? 'with Compose' : 'in a container';
+}

@@ -1,0 +1,143 @@
+import { isIP } from 'node:net';
+import { basename, isAbsolute, relative } from 'node:path';
+import type { Address } from '../../common/address.ts';
+import { signalWithin } from '../../common/deadline.ts';
+import { isOwnMachine, plainAddress } from '../../common/own-machine.ts';
+import type { SurveyedApp } from '../../facts/surveyed-app.ts';
+import { realFolder } from '../../redis/target/compose-origin.ts';
+import type { RawLayer } from '../files/project/effective-layers.ts';
+import { environmentNamed } from '../files/project/environments.ts';
+import type { HostApp } from '../files/project/set-up.ts';
+import { serviceAround } from '../probes/host/service-processes.ts';
+import type { Candidate, Candidates } from '../probes/running/find.ts';
+import { isWithin, programOf } from '../probes/running/programs.ts';
+import type { InspectedContainer } from '../probes/runtime/inspect.ts';
+import { containerApps } from './container-apps.ts';
+import type { Survey } from './index.ts';
+import { runsInProject } from './process-apps.ts';
+import { type UnitApp, unitApps } from './unit-apps.ts';
+
+interface Seen {
+  name: string;
+  state: SurveyedApp['state'];
+}
+
+export interface SeenContainer extends Seen {
+  runner: 'container';
+  container: InspectedContainer;
+}
+
+export interface SeenOnHost extends Seen, HostApp {
+  runner: 'unit' | 'process';
+  /** Its connections or its own code show it. Other programs may only share the app's folder. */
+  isClient: boolean;
+}
+
+/** Something of the project that runs or has run. It is an app if its settings lead to a Redis. */
+export type SeenApp = SeenContainer | SeenOnHost;
+
+/** The choice of targets needs these before any log is read. `redisPorts`: those that the files name. */
+export async function projectApps(
+  survey: Survey,
+  project: string,
+  redisPorts: readonly number[],
+  ms: number,
+  signal: AbortSignal,
+): Promise<SeenApp[]> {
+  const limit = signalWithin(ms, signal);
+  const [containers, units, candidates] = await Promise.all([
+    containersOf(survey, limit),
+    unitApps(project, limit, true),
+    survey.processes(),
+  ]);
+  const own = units.filter(({ fact }) => fact.isOfProject);
+  const unitOf = ({ pid }: Candidate) => units.find(({ fact }) => fact.name === serviceAround(pid));
+  const processes = await Promise.all(
+    candidates.processes
+      .filter((each) => runsInProject(each.folder, candidates.project))
+      .map(async (each) => ({ unit: unitOf(each), app: await ofProcess(each, candidates, redisPorts) })),
+  );
+  const within = (unit?: UnitApp) => processes.flatMap((each) => (each.unit === unit && each.app) || []);
+  return [...containers, ...own.map((unit) => ofUnit(unit, within(unit), candidates.project)), ...within()];
+}
+
+async function containersOf(survey: Survey, signal: AbortSignal): Promise<SeenContainer[]> {
+  const engines = (await survey.engines).engines.filter(({ address }) => address.socketPath);
+  const found = await Promise.all(engines.map((engine) => containerApps(engine, survey, [], signal, true)));
+  return found.flat().map(({ fact, found: { container } }) => {
+    const { state, service } = container.entry;
+    const tries = fact.keepsCrashing || state === 'restarting' ? 'running' : fact.state;
+    // Compose has created it, and then couldn't start what it depends on.
+    return {
+      runner: 'container',
+      name: service ?? fact.name,
+      state: state === 'created' ? 'crashed' : tries,
+      container,
+    };
+  });
+}
+
+const inProject = (path: string, project: string): string =>
+  isAbsolute(path) && isWithin(realFolder(path), project) ? relative(project, realFolder(path)) || '.' : path;
+
+const folderIn = (path: string, project: string): string =>
+  isAbsolute(inProject(path, project)) ? '.' : inProject(path, project);
+
+function ofUnit({ fact, service }: UnitApp, processes: readonly SeenOnHost[], project: string): SeenOnHost {
+  const layers = service.layers?.map(({ origin, variables }) => ({
+    origin: origin.kind === 'env-file' ? { ...origin, file: inProject(origin.file, project) } : origin,
+    variables: variables.map((each) => ({
+      ...each,
+      place: { ...each.place, file: inProject(each.place.file, project) },
+    })),
+  }));
+  return {
+    runner: 'unit',
+    name: fact.name,
+    state: fact.keepsCrashing ? 'running' : fact.state,
+    folder: folderIn(service.folder, project),
+    layers: layers ?? null,
+    isClient: processes.some(({ isClient }) => isClient),
+    isConnectedTo: (address) => processes.some((each) => each.isConnectedTo(address)),
+  };
+}
+
+async function ofProcess(each: Candidate, all: Candidates, ports: readonly number[]): Promise<SeenOnHost | null> {
+  const sockets = all.socketsOf(each.pid);
+  const redisPorts = [6379, ...ports, ...all.serverPorts()];
+  // What listens on a port of Redis is a proxy or a server, whatever it is called.
+  if (sockets.some(({ local, peer }) => peer === null && redisPorts.includes(local.port))) return null;
+  const peers = sockets.flatMap(({ peer }) => (peer && redisPorts.includes(peer.port) ? peer : []));
+  const program = programOf(each, each.folder, all.project);
+  const isClient = peers.length > 0 || program.usesRedis;
+  if (!isClient && !(program.isOfProject && sockets.some(({ peer }) => peer === null))) return null;
+  const name = `${basename(each.executable)} (PID ${each.pid})`;
+  return {
+    ...{ runner: 'process', name, state: 'running', isClient },
+    folder: folderIn(each.folder, all.project),
+    layers: each.variables && [await variablesOf(each, name, all)],
+    isConnectedTo: (address) => peers.some((peer) => mayBe(address, peer)),
+  };
+}
+
+/** Those for Redis, and those that choose its environment. */
+async function variablesOf(each: Candidate, name: string, { system }: Candidates): Promise<RawLayer> {
+  const modes = environmentNamed('');
+  const ofMode = (await system.environment(each))
+    .map((line) => line.split(/=(.*)/s, 2))
+    .filter(([variable = '']) => Object.hasOwn(modes, variable));
+  return {
+    origin: { kind: 'running', what: 'process', name },
+    variables: [...ofMode, ...Object.entries(each.variables ?? {})].map(([variable = '', value = '']) => ({
+      name: variable,
+      value,
+      place: null,
+    })),
+  };
+}
+
+/** A name may have had any address when the process connected. */
+function mayBe({ host, port }: Address, peer: Address): boolean {
+  if (port !== peer.port || isOwnMachine(host) !== isOwnMachine(peer.host)) return false;
+  return isOwnMachine(host) || !isIP(host) || plainAddress(host) === plainAddress(peer.host);
+}

@@ -1,0 +1,153 @@
+import { randomUUID } from 'node:crypto';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import fc from 'fast-check';
+import { afterEach, beforeEach, expect, test } from 'vitest';
+import { eventually, projectFolder, startServer, World } from '../../../../testbed/index.ts';
+import { Report } from '../../src/diagnose/report/contract.ts';
+import { rediscue } from '../run.ts';
+
+type Files = Record<string, string>;
+
+let world: World;
+let password: string;
+/** The app's server, and one that only unused files name. */
+let port: number;
+let otherPort: number;
+beforeEach(async () => {
+  world = new World();
+  password = world.secret();
+  const options = { config: { requirepass: password }, login: { password } };
+  [{ port }, { port: otherPort }] = await Promise.all([startServer(world, options), startServer(world, options)]);
+});
+afterEach(() => world.end());
+
+const urlOf = (at: number, secret = password): string => `redis://:${secret}@127.0.0.1:${at}`;
+const code = "require('dotenv').config();\nconst Redis = require('ioredis');\nnew Redis(process.env.REDIS_URL);\n";
+const program: Files = { 'package.json': '{"dependencies":{"dotenv":"16","ioredis":"5"}}', 'redis.js': code };
+const compose = (app: string, redis = ''): string =>
+  `services:\n  app:\n    build: .\n    ${app}\n  cache:\n    image: redis:7.4\n${redis}`;
+const inCompose = compose('environment: [REDIS_URL=redis://cache:6379]');
+
+const run = (folder: string, ...args: string[]) =>
+  rediscue(world, args, { folder, environment: { DOCKER_HOST: 'unix:///nonexistent' } });
+
+async function diagnose(folder: string) {
+  const { status, stdout } = await run(folder, 'diagnose', '--budget', '60s', '--json');
+  const report = Report.parse(JSON.parse(stdout));
+  const ports = report.targets.map(({ name }) => Number(/:(\d+)(?:\/\d+)?(?: |$)/.exec(name)?.[1]));
+  return { status, ports, causes: report.rootCauses };
+}
+
+async function keysOf(folder: string): Promise<string> {
+  const { stdout, stderr } = await run(folder, 'keys', '--json');
+  return stdout.match(/127\.0\.0\.1:\d+/)?.[0] ?? stderr;
+}
+
+/** It only keeps a connection, and exits when its folder is removed. */
+async function startApp(folder: string, variables: Files): Promise<void> {
+  const ready = join(folder, 'ready.txt');
+  writeFileSync(
+    join(folder, 'main.cjs'),
+    `require('net').connect(${port}, '127.0.0.1', () => require('fs').writeFileSync(${JSON.stringify(ready)}, '1'));\n` +
+      "setInterval(() => require('fs').existsSync(__filename) || process.exit(), 100);",
+  );
+  writeFileSync(ready, '');
+  const given = Object.entries(variables).map((pair) => pair.join('='));
+  world.spawn('env', ['-i', ...given, 'LANG=C', process.execPath, 'main.cjs'], { cwd: folder });
+  await eventually('it connects', () => readFileSync(ready, 'utf8') !== '');
+}
+
+test('while an app runs, unused files change neither the verdict nor the server', { timeout: 300_000 }, async () => {
+  const settings = fc.constantFrom<(url: string) => { files: Files; variables: Files }>(
+    (url) => ({ files: { '.env': `REDIS_URL=${url}\n` }, variables: {} }),
+    (url) => ({ files: {}, variables: { REDIS_URL: url } }),
+    (url) => ({ files: { '.env.staging': `REDIS_URL=${url}\n` }, variables: { NODE_ENV: 'staging' } }),
+    (url) => ({ files: { '.env.qa': `REDIS_URL=${url}\n` }, variables: {} }),
+  );
+  const composeFile = fc.record({
+    name: fc.constantFrom('compose.yaml', 'docker-compose.yml', 'deploy/compose.yaml'),
+    app: fc.constantFrom(
+      'env_file: .env',
+      'env_file: .env.docker',
+      'environment: [REDIS_URL=redis://cache:6379]',
+      'environment: [REDIS_URL=redis://localhost:6379]',
+      'depends_on: [missing]',
+    ),
+    redis: fc.constantFrom('', `    ports: ["${port}:6379"]\n`, '    command: --requirepass another-one\n'),
+  });
+  const envFiles = fc.dictionary(
+    fc.constantFrom('.env.docker', '.env.production', '.env.development', 'worker.env'),
+    fc.constantFrom(
+      `REDIS_URL=${urlOf(otherPort)}\n`,
+      'REDIS_URL=redis://cache:6379\n',
+      'REDIS_URL=redis://127.0.0.1:1',
+    ),
+    { noNullPrototype: true },
+  );
+  const property = fc.asyncProperty(settings, fc.boolean(), composeFile, envFiles, async (set, isWrong, file, more) => {
+    const { files, variables } = set(urlOf(port, isWrong ? 'not-the-password' : password));
+    const name = randomUUID();
+    const folder = projectFolder(world, { ...program, ...files }, name);
+    await startApp(folder, variables);
+    const expected = { status: isWrong ? 1 : 0, ports: [port] };
+    const before = await diagnose(folder);
+    expect(before, before.causes[0]?.summary).toMatchObject(expected);
+    projectFolder(world, { ...more, [file.name]: compose(file.app, file.redis) }, name);
+    const after = await diagnose(folder);
+    expect(after, after.causes[0]?.summary).toMatchObject(expected);
+    expect(await keysOf(folder)).toContain(`127.0.0.1:${port}`);
+  });
+  const numRuns = Number(process.env.SET_UP_RUNS ?? 8);
+  await fc.assert(property, { numRuns, seed: 125, endOnFailure: true });
+});
+
+test('without a running app, the host is judged, and a fault of Compose is a warning that names it', async () => {
+  const files = { '.env': `REDIS_URL=${urlOf(port)}\n`, 'compose.yaml': compose('env_file: .env') };
+  const folder = projectFolder(world, { ...program, ...files });
+  const { status, ports, causes } = await diagnose(folder);
+  expect([status, ports]).toEqual([0, [port]]);
+  expect(causes.find(({ code: each }) => each === 'config/localhost-in-container')).toMatchObject({
+    severity: 'warning',
+    summary: expect.stringMatching(/^With Compose: /),
+  });
+  expect((await run(folder, 'diagnose', '--budget', '60s')).stdout).toContain('on the host, not with Compose.');
+  expect((await run(folder, 'audit')).status).toBe(1);
+});
+
+test('a fault in the compose file itself stays an error while nothing runs', async () => {
+  const own = compose('environment: [REDIS_URL=redis://localhost:6379]');
+  const folder = projectFolder(world, { ...program, '.env': `REDIS_URL=${urlOf(port)}\n`, 'compose.yaml': own });
+  const { status, causes } = await diagnose(folder);
+  expect([status, causes[0]?.code]).toEqual([1, 'config/localhost-in-container']);
+});
+
+test('commands that read follow the set-up, and a change still refuses to choose', async () => {
+  const folder = projectFolder(world, { ...program, '.env': `REDIS_URL=${urlOf(port)}\n`, 'compose.yaml': inCompose });
+  expect(await keysOf(folder)).toBe(`127.0.0.1:${port}`);
+  expect((await run(folder, 'status')).stdout).toContain('✔ Redis is working\n');
+  expect((await run(folder, 'backup', 'create')).status).toBe(0);
+  const deleted = await run(folder, 'keys', 'delete', 'cache:*', '--yes');
+  expect([deleted.status, deleted.stderr]).toEqual([2, expect.stringContaining('cli/several-targets')]);
+});
+
+test('a backup follows no set-up to another machine', async () => {
+  const files = { '.env': 'REDIS_URL=redis://redis.shop.invalid:6379\n', 'compose.yaml': inCompose };
+  const folder = projectFolder(world, { ...program, ...files });
+  for (const command of [
+    ['backup', 'create'],
+    ['keys', 'delete', 'cache:*', '--yes'],
+  ])
+    expect((await run(folder, ...command)).stderr).toContain('cli/several-targets');
+});
+
+test('a command finds the password of a target that only the set-up in use has', async () => {
+  const files = { '.env': `REDIS_URL=${urlOf(port)}\n`, '.env.docker': 'REDIS_URL=redis://cache:6379\n' };
+  const reads = compose('env_file: [.env, .env.docker]');
+  const folder = projectFolder(world, { ...program, ...files, 'compose.yaml': reads });
+  const target = ['--target', urlOf(port, '***')];
+  expect(await run(folder, 'config', 'apply', 'maxmemory-samples=7', ...target, '--dry-run')).toMatchObject({
+    status: 0,
+  });
+  expect(await run(folder, 'diagnose', urlOf(port, '***'), '--budget', '60s')).toMatchObject({ status: 0 });
+});
