@@ -35,6 +35,11 @@ export const isSentinelImage = (image: string): boolean => sentinel.test(imageNa
 /** A tool that talks to a Redis for people: no application, and no server, whatever its name begins with. */
 export const isRedisTool = (image: string): boolean => tool.test(imageName(image));
 
+const bystander = /^(?:twemproxy|nutcracker|predixy|bull-?board|flower|rq-dashboard|asynqmon)(?:\.service)?$/;
+
+/** An image or a program that is a proxy or a queue's dashboard. It has settings of Redis, but isn't the app. */
+export const isBystander = (name: string): boolean => bystander.test(imageName(name));
+
 /** On a container that Rediscue has created like another one: the image that the first of them had. */
 export const imageLabel = 'rediscue.image';
 

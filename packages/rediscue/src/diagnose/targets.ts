@@ -22,8 +22,8 @@ export interface ChosenTargets
   targets: Target[];
   /** Null: no file was read. */
   model: ProjectFiles['model'] | null;
-  /** The names of the targets that a change chooses from, if the set-up in use has others. */
-  ofChanges?: string[];
+  /** A change would choose from other targets. */
+  differsFromFiles?: true;
 }
 
 /**
@@ -123,7 +123,7 @@ async function inSetUp(
   const chosen = declaredIn({ ...files, model }, null, null);
   if (chosen.targets.length === 0) return null;
   const isSame = String(chosen.targets.map(({ fact }) => fact.name).toSorted()) === String(names.toSorted());
-  return { ...chosen, opened: { engines: survey.engines }, ...(!isSame && { ofChanges: names }) };
+  return { ...chosen, opened: { engines: survey.engines }, ...(!isSame && { differsFromFiles: true }) };
 }
 
 /** Many apps keep their settings where no file shows them. The Redis that was started beside them is checked then. */

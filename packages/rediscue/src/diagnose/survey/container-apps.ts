@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { dayMs, minuteMs } from '../../common/duration.ts';
-import { imageName, isRedisTool, isSentinelImage, isServerImage } from '../../common/image-name.ts';
+import { imageName, isBystander, isRedisTool, isSentinelImage, isServerImage } from '../../common/image-name.ts';
 import { exitedCleanly, hasCrashed, keepsRestarting, repeatedRestarts } from '../../facts/app-container-state.ts';
 import { appStateOf, plainApp } from '../../facts/app-entry.ts';
 import type { NotChecked } from '../../facts/index.ts';
@@ -33,7 +33,7 @@ function isOfProject(project: ProjectFolder, { call, readsFrom = [] }: ListedCon
 /** A database, a proxy, a server or a tool for Redis is no app. Nor is a container of `compose run`. */
 const mayBeApp = ({ image, command, call }: ListedContainer): boolean =>
   call !== undefined &&
-  ![isServerImage, isSentinelImage, isRedisTool].some((is) => is(image)) &&
+  ![isServerImage, isSentinelImage, isRedisTool, isBystander].some((is) => is(image)) &&
   !isNeighbour(imageName(image)) &&
   !isServerByCommand({ image, command: [command] });
 

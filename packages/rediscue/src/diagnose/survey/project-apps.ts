@@ -123,12 +123,16 @@ async function ofProcess(each: Candidate, all: Candidates, ports: readonly numbe
 /** Those for Redis, and those that choose its environment. */
 async function variablesOf(each: Candidate, name: string, { system }: Candidates): Promise<RawLayer> {
   const modes = environmentNamed('');
+  // Root must not read a file that another user names, and send it to that user's server.
+  const given = Object.entries(each.variables ?? {}).filter(
+    ([variable]) => each.uid === process.getuid?.() || !variable.endsWith('_FILE'),
+  );
   const ofMode = (await system.environment(each))
     .map((line) => line.split(/=(.*)/s, 2))
     .filter(([variable = '']) => Object.hasOwn(modes, variable));
   return {
     origin: { kind: 'running', what: 'process', name },
-    variables: [...ofMode, ...Object.entries(each.variables ?? {})].map(([variable = '', value = '']) => ({
+    variables: [...ofMode, ...given].map(([variable = '', value = '']) => ({
       name: variable,
       value,
       place: null,

@@ -90,7 +90,7 @@ export async function surveyOf(
     request,
     all: project,
     targets,
-    ...(chosen?.ofChanges && { needsName: true }),
+    ...(chosen?.differsFromFiles && { needsName: true }),
     declared: model?.targets,
     causes: roots.map(seen),
     foresee: (settings) => judgementOn(withSettings(facts, settings)).roots.map(seen),

@@ -57,7 +57,7 @@ function nextStep(app: SurveyedApp, error: AppError | undefined, { machine }: Pr
 function findingOf(app: SurveyedApp, project: ProjectView): CauseFinding {
   const error = unknownError(app, project.nowMs);
   const set = app.uses.find(({ seenBy }) => seenBy === 'variable');
-  const uses = set ? `is set to use Redis at ${set.address} (${set.setAt[0]})` : 'is meant to use Redis';
+  const uses = set ? `is set to use Redis at ${set.address} (${set.setAt[0]})` : 'should use Redis';
   return {
     which: app.runner === 'process' ? app.name.replace(/ \(PID \d+\)$/, '') : app.name,
     basis: 'seen',

@@ -54,7 +54,8 @@ export function codeOf(program: Program, projectContext: ProjectContext): Code {
   const built = [dockerfile && dirname(dockerfile), context, ...bases.map((base) => base.folder)].flatMap(
     (folder) => folder ?? [],
   );
-  const mounted = runs === 'host' || !mayRunCode(program) ? [] : [...startFolders(program), ...mountedPaths(program)];
+  const hasCode = mayRunCode(program) || isForDevelopment(program, projectContext);
+  const mounted = runs === 'host' || !hasCode ? [] : [...startFolders(program), ...mountedPaths(program)];
   const places = [
     ...built.map((folder) => ({ folder, within: folder })),
     ...mounted.map((source) => ({ folder: rootOf(join(source, 'file')), within: source })),
@@ -115,15 +116,23 @@ const starters =
   'node|npm|npx|yarn|pnpm|bun|deno|tsx|nodemon|python[\\d.]*|poetry|uv|uvicorn|gunicorn|celery|flask|php' +
   '|ruby|rails|bundle|rake|go|air|java|mvn|gradle|dotnet|mix|cargo';
 const starter = new RegExp(`^(?:${starters})$`);
-/** A container for development idles until somebody starts the app in it. */
-const waitsForShell = /\btail -f \/dev\/null|\bsleep infinity/i;
 
 /** Other images that get a project's folder, such as those of scanners and writers of manuals, only read the code. */
 const mayRunCode = ({ folder, image, command }: Program): boolean =>
   folder !== null ||
-  waitsForShell.test(command?.value.join(' ') ?? '') ||
   runtime.test(image?.value ?? '') ||
   (command?.value ?? []).some((word) => word.split(/\s+/).some((each) => starter.test(each)));
+
+/** The name of a service only means something in a container. */
+const isForContainers = ({ variables }: FolderVariables, { isService }: ProjectContext): boolean =>
+  variables.some(({ name, value }) => /REDIS|VALKEY/.test(name) && isService(hostIn(value ?? '')));
+
+/** It mounts an env file for containers, and idles until somebody starts the app in it. */
+const isForDevelopment = (program: Program, projectContext: ProjectContext): boolean =>
+  /\btail -f \/dev\/null|\bsleep infinity/i.test(program.command?.value.join(' ') ?? '') &&
+  projectContext.variables.some(
+    (each) => isForContainers(each, projectContext) && mountedPaths(program).some((path) => isWithin(each.file, path)),
+  );
 
 /** The mounted folders in which the command starts, such as one application of a monorepo. */
 const startFolders = ({ mounts, workingFolder }: Program): string[] =>
@@ -168,13 +177,10 @@ function envFilesIn(program: Program, folder: string | null, projectContext: Pro
     return isPassed || (isLoaded && dirname(file) === folder && (isMounted(file) || isInImage(file)));
   };
   const copied = templates.filter((each) => isCopiedFor(program, each, files) && isGiven(each));
-  // No library shows that the app loads the file, but the name of a service only means something in a container.
-  const isForContainers = (own: FolderVariables['variables']) =>
-    own.some(({ name, value }) => /REDIS|VALKEY/.test(name) && projectContext.isService(hostIn(value ?? '')));
-  const isRead = ({ file, readBy, variables: own }: FolderVariables) =>
-    (readBy !== anyProgram || (isMounted(file) && isForContainers(own))) &&
-    (isMounted(file) || isInImage(file)) &&
-    !copied.some(({ target }) => basename(target) === basename(file));
+  const isRead = (own: FolderVariables) =>
+    (own.readBy !== anyProgram || (isMounted(own.file) && isForContainers(own, projectContext))) &&
+    (isMounted(own.file) || isInImage(own.file)) &&
+    !copied.some(({ target }) => basename(target) === basename(own.file));
   const found = folder === null ? [] : envFiles(folder, program.variant, variables.filter(isRead));
   const stronger = found.filter(
     ({ origin }) => origin.kind === 'env-file' && copied.some(({ target }) => isStronger(origin.file, target)),

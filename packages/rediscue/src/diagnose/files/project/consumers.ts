@@ -282,7 +282,7 @@ function ofFolders(
     const name = folder === '.' ? 'the application' : `the application in ${folder}`;
     const consumer = (variant: string | null, ofFiles: string | null = variant): Consumer => {
       const layers = withFiles(
-        [...(app?.layers ?? []), environmentLayer(files), ...envFiles(folder, ofFiles, reading.variables)],
+        [...(app?.layers ? [...app.layers, forChecks(files)] : [environmentLayer(files)]), ...envFiles(folder, ofFiles, reading.variables)],
         folder,
         null,
         files,
@@ -356,6 +356,12 @@ const environmentLayer = ({ environment }: Files): RawLayer => ({
     value === undefined ? [] : [{ name, value, place: null }],
   ),
 });
+
+/** The shell's variables that are for Rediscue. Its password wasn't given for the address of another process. */
+function forChecks(files: Files): RawLayer {
+  const { origin, variables } = environmentLayer(files);
+  return { origin, variables: variables.filter(({ name }) => /_ADMIN_URL$|_TLS_|^NODE_EXTRA_CA_CERTS$/.test(name)) };
+}
 
 /** The readers find variables by name. If the sources mention a name that the readers missed, it counts as read. */
 function effective(

@@ -1,4 +1,5 @@
 import { anyPattern } from '../../../common/any-pattern.ts';
+import { isBystander } from '../../../common/image-name.ts';
 import { linkOf, processIds, procPath, readProc, statusOf } from '../../../common/os/proc.ts';
 import type { Identity } from './access.ts';
 
@@ -24,7 +25,7 @@ const bystanders =
   /^(?:rediscue|user@|systemd-|kubelet|k3s|podman|netdata|telegraf|datadog|zabbix)|exporter|^(?:redis|valkey)[.@]/;
 
 export const mayBeApp = (service: string): boolean =>
-  !others.test(service) && !bystanders.test(service) && service !== serviceAround(process.pid);
+  !others.test(service) && !bystanders.test(service) && !isBystander(service) && service !== serviceAround(process.pid);
 
 /** The users and groups of a service's processes, without root's: a master often leaves the work to another user. */
 export const identitiesIn = (service: string): Identity[] =>
