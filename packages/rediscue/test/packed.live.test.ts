@@ -16,7 +16,9 @@ test('the packed release has at most 6 MB, with its README and the list of what 
     execFileSync('npm', args, { cwd: join(root, 'packages/rediscue'), encoding: 'utf8' }),
   );
   expect(size).toBeLessThanOrEqual(6_000_000);
-  expect(files.map(({ path }) => path)).toEqual(expect.arrayContaining(['README.md', 'dist/sbom.cdx.json']));
+  expect(files.map(({ path }) => path)).toEqual(
+    expect.arrayContaining(['README.md', 'dist/sbom.cdx.json', 'skills/rediscue/SKILL.md']),
+  );
 });
 
 test.each(['rediscue', 'client'])('packages/%s has the version, and its README has no relative link', (name) => {

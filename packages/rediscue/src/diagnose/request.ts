@@ -89,6 +89,8 @@ export interface DiagnoseRequest {
   engines?: Promise<Engines>;
   /** What runs on this machine. */
   survey?: Survey;
+  /** The report has no server or app of another project, as an assistant's must not. */
+  staysInProject?: boolean;
   /** Outside a project, the errors of every app count. */
   scope?: 'machine';
   /** Called while rates are being measured: there is time for other work. */

@@ -28,7 +28,9 @@ const isOnHost = ({ runs }: Pick<Program, 'runs'>): boolean => runs === 'host';
 const startsOnHost = (program: Program): boolean =>
   isOnHost(program) && !/(?:^|[\s/])(?:docker|podman)(?:-compose)?\s/.test(program.command?.value.join(' ') ?? '');
 const isOfShell = ({ target }: DeclaredTarget): boolean =>
-  target.fact.sources.some(({ kind, part }) => kind === 'environment' && part !== 'authority' && part !== 'certificate');
+  target.fact.sources.some(
+    ({ kind, part }) => kind === 'environment' && part !== 'authority' && part !== 'certificate',
+  );
 const keeping = (model: ProjectModel, isKept: (each: DeclaredTarget) => boolean): ProjectModel => ({
   ...model,
   targets: model.targets.filter((each) => !isLive(each) || isKept(each)),

@@ -1,4 +1,4 @@
-import type { Facts, NotChecked } from '../facts/index.ts';
+import type { Fact, Facts, NotChecked } from '../facts/index.ts';
 import { gather } from './gather.ts';
 import { addFact, factsFor, isRefusedLogin, NoTarget, reportOn } from './index.ts';
 import type { Report } from './report/contract.ts';
@@ -26,7 +26,7 @@ export interface SurveyedDiagnosis {
   missing?: { error: NoTarget; isInProject: boolean; closed: readonly NotChecked[] };
 }
 
-/** `diagnose` for a person at the command line: it also sees what runs on this machine. */
+/** `diagnose` for a person or their assistant: it also sees what runs on this machine. */
 export async function diagnoseWithSurvey(given: DiagnoseRequest, signal: AbortSignal): Promise<SurveyedDiagnosis> {
   const started = performance.now();
   let opened: Survey | undefined;
@@ -45,6 +45,7 @@ export async function diagnoseWithSurvey(given: DiagnoseRequest, signal: AbortSi
   const finish = async (facts: Facts, chosen?: SurveyedTargets): Promise<SurveyedDiagnosis> => {
     const servers = (await opened?.servers())?.map(({ fact }) => fact);
     if (servers) addFact(facts, 'survey', thisMachine, { servers: withAnswers(servers, facts) });
+    if (given.staysInProject) dropOtherProjects(facts);
     // Beside a Redis that the project names, the gaps of the survey would only be noise.
     const gaps = chosen?.targets.length === chosen?.found.length && chosen ? survey().notChecked : [];
     facts.notChecked.push(
@@ -90,6 +91,7 @@ export async function diagnoseWithSurvey(given: DiagnoseRequest, signal: AbortSi
       .catch(() => undefined);
   const result = await checkProject().catch(asNoTarget);
   if (!(result instanceof NoTarget)) return result;
+  if (given.staysInProject) throw result;
   const hasOwn = (await survey().servers()).some(({ fact }) => fact.isOfProject);
   const missing = { error: result, isInProject: hasOwn || survey().project.isProject, closed };
   const others = hasOwn ? null : await machineServers(survey(), given.project, signal);
@@ -98,6 +100,14 @@ export async function diagnoseWithSurvey(given: DiagnoseRequest, signal: AbortSi
   if (ofMachine !== null && !(ofMachine instanceof NoTarget)) return { ...ofMachine, missing };
   closed.push(...survey().notChecked);
   return { ...(await finish(await gather([], request(outside), signal))), missing };
+}
+
+/** A server that the project uses stays, whoever has started it. */
+function dropOtherProjects({ facts }: Facts): void {
+  for (const { data } of facts.filter((fact): fact is Fact<'survey'> => fact.probe === 'survey'))
+    data.servers = data.servers.filter(({ isOfProject, checkedAt }) => isOfProject || checkedAt.length > 0);
+  for (const { data } of facts.filter((fact): fact is Fact<'apps'> => fact.probe === 'apps'))
+    data.apps = data.apps.filter(({ isOfProject }) => isOfProject);
 }
 
 function asNoTarget(thrown: unknown): NoTarget {

@@ -242,7 +242,7 @@ export const Report = z
     budgetMs: z.number().nonnegative().meta({ description: 'Milliseconds; 0 where nothing was contacted.' }),
     targets: z.array(ReportTarget),
     running: SurveyFact.extend(AppsFact.shape).optional().meta({
-      description: 'What runs on this machine. Only from the command line, and not for a typed URL of another machine.',
+      description: 'What runs on this machine. Not from the agent, and not for a typed URL of another machine.',
     }),
     rootCauses: z.array(RootCause).meta({
       description:

@@ -30,7 +30,7 @@ const maxApps = 3;
 const places = { container: 'in containers', unit: 'under systemd', process: 'on the host' } as const;
 
 /** Says which set-up was checked, if the project has several. */
-export function checkedSetUp({ evidence }: Report, { width }: RenderOptions): string[] {
+export function checkedSetUp({ evidence }: Report, { width }: Pick<RenderOptions, 'width'>): string[] {
   const setUp = evidence.find(({ probe }) => probe === 'setUp')?.data as SetUpFact | undefined;
   if (setUp === undefined || (setUp.others.length === 0 && !setUp.whyNoEngine)) return [];
   const apps = [...new Set(setUp.apps.map(({ name }) => name))];

@@ -20,8 +20,8 @@ import { type DiagnoseOptions, requestOf } from './request.ts';
 export interface CheckOptions extends DiagnoseOptions, Pick<Progress, 'progress'> {
   /** The file to save the facts in. */
   saveFacts?: string | undefined;
-  /** Also checks the apps that already run, or only the one with this ID. Only the command line asks for that. */
-  running?: { pid: string | undefined };
+  /** Also checks the apps that already run, or only the one with this ID. The agent doesn't ask for that. */
+  running?: { pid: string | undefined; staysInProject?: boolean };
 }
 
 export type Checked = SurveyedDiagnosis;
@@ -49,7 +49,10 @@ export interface AppOptions extends CheckOptions {
 }
 
 /** `rediscue diagnose --json` for the agent and assistants. If no server could be checked, the status is `unknown`. */
-export async function diagnoseProject(options: DiagnoseOptions, context: Context): Promise<Report> {
+export async function diagnoseProject(
+  options: DiagnoseOptions & Pick<CheckOptions, 'running'>,
+  context: Context,
+): Promise<Report> {
   const { report, project } = await diagnoseServers(options, context);
   return report.status === 'unknown' ? report : offered(report, project, context.environment);
 }
@@ -76,7 +79,9 @@ async function withRunningApps(options: CheckOptions, context: Context): Promise
     // What runs on this machine isn't part of another environment.
     if (request.named && !(await import('../../diagnose/named-environment.ts')).runsHere(request.named))
       return { ...request, isOnlyNamed: true };
-    return request.targets.length === 0 ? { ...request, findsRunningApps: true } : { ...request, findsServices: true };
+    return request.targets.length === 0
+      ? { ...request, findsRunningApps: true, staysInProject: running.staysInProject === true }
+      : { ...request, findsServices: true };
   }
   const windowMs = durationOf('--window', options.window ?? '10s', 10, 600_000);
   const { namedProcess } = await import('../../diagnose/probes/running/find.ts');

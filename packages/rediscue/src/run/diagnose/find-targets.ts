@@ -18,7 +18,7 @@ const budgetMs = 10_000;
 /** The servers that `diagnose` checks in this folder, or those that are named. */
 export async function findTargets(
   { folder, environment, targets: names }: Pick<Context, 'folder' | 'environment'> & { targets: readonly string[] },
-  options: Pick<DiagnoseRequest, 'mayLackToken'> = {},
+  options: Pick<DiagnoseRequest, 'mayLackToken' | 'followsSetUp'> = {},
 ): Promise<ProjectTarget[]> {
   const config = await loadConfig(folder);
   const probing = { environment, project: folder, windowMs: 0, write: false, ...options };

@@ -88,3 +88,15 @@ test.each(Object.entries(faults))('an assistant finds it, and what proves it: %s
     }),
   );
 });
+
+test("an assistant gets the project's part of what runs, and no other server", async () => {
+  const [own, other] = await Promise.all([startServer(world), startServer(world)]);
+  writeFileSync(join(folder, '.env'), `REDIS_URL=redis://127.0.0.1:${own.port}/0\n`);
+  const [asking] = assistants;
+  const { content } =
+    (await asking?.call<{ evidence: string; running: { data: { servers: string[] } } }>('diagnose')) ?? {};
+  expect(content?.running.data.servers).toEqual([expect.stringContaining(`checked as 127.0.0.1:${own.port}`)]);
+  const whole = await asking?.call<{ data: string }>('explain', { id: `${content?.evidence}.running` });
+  expect(whole?.content.data).toContain(String(own.port));
+  expect(whole?.content.data).not.toContain(String(other.port));
+});

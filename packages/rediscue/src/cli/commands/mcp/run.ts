@@ -19,12 +19,10 @@ export async function runMcp({ options }: Call<typeof known>, world: World): Pro
     ...{ project, environment, mayChange, signal: ending },
     targets: async () => {
       const { findTargets } = await import('../../../run/diagnose/find-targets.ts');
-      const found = await findTargets({
-        folder: project,
-        environment: { ...environment } as Record<string, string>,
-        targets: [],
-      });
-      return found.map(({ target, argument }) => ({ name: target.fact.name, argument }));
+      const where = { folder: project, environment: { ...environment } as Record<string, string>, targets: [] };
+      const found = [...(await findTargets(where)), ...(await findTargets(where, { followsSetUp: true }))];
+      const named = found.map(({ target, argument }) => ({ name: target.fact.name, argument }));
+      return [...new Map(named.map((each) => [each.name, each])).values()];
     },
     failure: asFailure,
     hide: hideSecrets,

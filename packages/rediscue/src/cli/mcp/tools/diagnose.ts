@@ -10,6 +10,7 @@ export default defineTool({
   output: ReportAnswer,
   run: async (_, { kept, context }) => {
     const { diagnoseProject } = await import('../../../run/diagnose/diagnose-project.ts');
-    return answerOf(kept(await diagnoseProject({ readHistory }, context)));
+    const running = { pid: undefined, staysInProject: true };
+    return answerOf(kept(await diagnoseProject({ readHistory, running }, context)));
   },
 });

@@ -4,6 +4,7 @@ import { type Evidence, Report, RootCause } from '../../../diagnose/report/contr
 import { evidenceLine } from '../../../diagnose/report/evidence-line.ts';
 import { offeredRunbook, refusalOf, runsWithSudo, usableCommands } from '../../../diagnose/report/offer.ts';
 import { runbookCommand } from '../../../diagnose/report/run-command.ts';
+import { appList, checkedSetUp, serverList } from '../../../diagnose/report/text-running.ts';
 import type { Kept } from '../tool.ts';
 import { data, evidence, more } from './parts.ts';
 
@@ -20,6 +21,8 @@ export const ReportAnswer = z.object({
     }),
   ),
   harm: z.object({ data }).optional(),
+  /** The project's servers and apps, and which set-up was checked. */
+  running: z.object({ data }).optional(),
   proof: z.array(z.object({ id: evidence, data })),
   notChecked: z.object({ data }).optional(),
   evidence,
@@ -39,6 +42,18 @@ function fixOf(fix: RootCause['remedies'][number]) {
   if (runsWithSudo(fix) && !isRoot())
     return { ...shown, runAsRoot: `sudo ${runbookCommand(runbook, values, offer?.target ?? null)}` };
   return { ...shown, plan: { runbook, values, ...(offer?.target && { target: offer.target }) } };
+}
+
+function runningIn(report: Report): Pick<ReportAnswer, 'running'> {
+  const lines = {
+    setUp: checkedSetUp(report, { width: Infinity }),
+    servers: serverList(report, Infinity),
+    apps: appList(report, Infinity),
+  };
+  const said = Object.entries(lines)
+    .filter(([, all]) => all.length > 0)
+    .map(([name, all]) => [name, all.map((line) => line.replace(/^[ -]+/, ''))]);
+  return said.length === 0 ? {} : { running: { data: Object.fromEntries(said) } };
 }
 
 /** What an assistant needs of a report: the root causes, how to fix them, and what proves them. */
@@ -71,6 +86,7 @@ export async function answerOf({ id, document }: Kept<Report>): Promise<ReportAn
     ...(app && { app }),
     causes,
     ...(harm && { harm: { data: harm.map(({ summary, next }) => ({ summary, next })) } }),
+    ...runningIn(document),
     proof: [...cited].map(([entry, code]) => ({
       id: `${id}.${entry.id}`,
       data: `${entry.probe} ${entry.subject}: ${evidenceLine(entry, code) ?? ''}`,

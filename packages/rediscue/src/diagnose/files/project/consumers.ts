@@ -282,7 +282,10 @@ function ofFolders(
     const name = folder === '.' ? 'the application' : `the application in ${folder}`;
     const consumer = (variant: string | null, ofFiles: string | null = variant): Consumer => {
       const layers = withFiles(
-        [...(app?.layers ? [...app.layers, forChecks(files)] : [environmentLayer(files)]), ...envFiles(folder, ofFiles, reading.variables)],
+        [
+          ...(app?.layers ? [...app.layers, forChecks(files)] : [environmentLayer(files)]),
+          ...envFiles(folder, ofFiles, reading.variables),
+        ],
         folder,
         null,
         files,
