@@ -17,7 +17,7 @@ services:
 END
 mkdir data && printf '%s\n' 'requirepass kq83hvTz01mmXa7p' 'maxmemory 50mb' >data/redis.conf
 echo REDIS_PASSWORD=kq83hvTz01mmXa7p >.env
-chown -R dev . && cp -a . ../other
+chown -R dev . && chown 999 data && cp -a . ../other
 compose() { docker compose --progress quiet "$@"; }
 inside() { compose exec -T -e REDISCLI_AUTH=kq83hvTz01mmXa7p redis redis-cli "$@"; }
 (cd ../other && compose up -d redis) && compose up -d && within 10 inside set order:1 paid || broken "no containers"

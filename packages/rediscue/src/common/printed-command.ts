@@ -6,6 +6,8 @@ import { quoted } from './quoted.ts';
 export interface WhichRedis {
   /** As it was typed, but without a password. Null: the project's own. */
   target: string | null;
+  /** Only the set-up in use has led to `target`. Commands that only read find it by themselves. */
+  isInUse?: true;
   /** The environment that has led to `target`. A command with `--env` gets this instead. */
   env?: string | null;
   /** Of Kubernetes. */
@@ -47,7 +49,8 @@ export function commandFor(line: string, redis: WhichRedis): string {
   const given = words.slice(name.split(' ').length);
   const has = (option: string) => given.some((each) => each === option || each.startsWith(`${option}=`));
   const added: string[] = [];
-  const isChosen = shape.choosers?.some(has) || aboutOthers.test(line);
+  const findsIt = redis.isInUse === true && ['diagnose', 'keys', 'top', 'status'].includes(name);
+  const isChosen = findsIt || shape.choosers?.some(has) || aboutOthers.test(line);
   const env = shape.valued?.includes('--env') ? redis.env : null;
   // A log goes with an environment, but a container or a process has its own.
   const hasOwn = has('--env') || shape.choosers?.some((each) => each !== '--log' && has(each));
@@ -141,3 +144,7 @@ export function documentFor<Document>(document: Document, redis: WhichRedis): Do
   };
   return visit(document, '') as Document;
 }
+
+/** The same for the Redis of the set-up in use. `target` is null if a change would choose it too. */
+export const documentInUse = <Document>(document: Document, target: string | null | undefined): Document =>
+  target ? documentFor(document, { ...projectsRedis, target, isInUse: true }) : document;

@@ -181,7 +181,11 @@ async function originOf(
     targets,
     hasApp: hasContainer || (await hasProcess()),
     read: async (others) => gather(others, { ...options, app: await logAlone(others, request) }, signal, model),
-    refusesLogin: async () => (await gather(targets, options, signal, model)).facts.some(isRefusedLogin),
+    async check() {
+      const { facts } = await gather(targets, options, signal, model);
+      const isDown = facts.some((fact) => fact.probe === 'connect' && (fact as Fact<'connect'>).data.used === null);
+      return { refusesLogin: facts.some(isRefusedLogin), isDown };
+    },
   });
 }
 

@@ -4,6 +4,7 @@ import { isIpAddress } from '../common/address.ts';
 import { isOwnMachine } from '../common/own-machine.ts';
 import type { LogEnvironments } from '../facts/app.ts';
 import type { Facts } from '../facts/index.ts';
+import type { ErrorRow } from '../redis/errors/row.ts';
 import { errorRow } from '../redis/errors/table/index.ts';
 import { hostAndPort, usedAddress } from '../redis/errors/used-address.ts';
 import type { Target } from '../redis/target/index.ts';
@@ -28,15 +29,16 @@ interface ThisMachine {
   hasApp: boolean;
   /** Gathers the log's errors, and what the files say about targets of other environments. */
   read(targets: readonly Target[]): Promise<Facts>;
-  refusesLogin(): Promise<boolean>;
+  /** Checks the targets of this machine. */
+  check(): Promise<{ refusesLogin: boolean; isDown: boolean }>;
 }
 
 const namesOf = (declared: readonly DeclaredTarget[]): string[] => [
   ...new Set(declared.flatMap(({ variant }) => variant ?? [])),
 ];
 
-const from = (declared: readonly DeclaredTarget[], by: LogEnvironments['by']): LogOrigin => ({
-  environments: { names: namesOf(declared), by },
+const from = (declared: readonly DeclaredTarget[], by: LogEnvironments['by'], isDownHere = false): LogOrigin => ({
+  environments: { names: namesOf(declared), by, ...(isDownHere && { isDownHere }) },
   targets: declared.map(({ target }) => target),
 });
 
@@ -78,12 +80,18 @@ export async function originOfLog(
   const isSeenHere = async () =>
     rows.some(({ kind }) => kind === 'tls')
       ? own.some(({ fact }) => fact.tls)
-      : rows.some((row) => row.class === 'login') && (await here.refusesLogin());
-  if (fitting.length > 0 && !(await isSeenHere())) return from(fitting, 'settings');
+      : rows.some((row) => row.class === 'login') && (await here.check()).refusesLogin;
+  if (fitting.length > 0 && !(await isSeenHere())) {
+    const isDownHere = own.some(isSet) && rows.some(isOfReaching) && (await here.check()).isDown;
+    return from(fitting, 'settings', isDownHere);
+  }
   // Nobody has set a Redis for this machine, so the client's default says nothing about the log.
   if (!own.some(isSet)) return from(others, 'settings');
   return { environments: { names: namesOf(others), by: 'unknown' } };
 }
+
+/** A server that is down gives this error too. */
+const isOfReaching = (row: ErrorRow): boolean => row.class !== 'login' && row.kind !== 'tls';
 
 const isSet = ({ fact }: Target): boolean =>
   fact.sources.some(({ part = 'host', implicit }) => part === 'host' && implicit !== 'address');

@@ -4,6 +4,7 @@ import { errors } from '../common/errors.ts';
 import { isOwnMachine } from '../common/own-machine.ts';
 import { printable } from '../common/printable.ts';
 import type { Target } from '../redis/target/index.ts';
+import { isSame } from './configured.ts';
 import { environmentNamed, namesEnvironment } from './files/project/environments.ts';
 import { isLocal } from './platform-log.ts';
 import { readProjectFiles } from './project-files.ts';
@@ -28,12 +29,31 @@ export async function inEnvironment(
   const isInItsFile = ({ fact }: Target) =>
     fact.sources.some(({ place }) => namesEnvironment(place?.file ?? '', environment));
   // The containers for development are declared whatever the environment is.
-  if (chosen.targets.some(isInItsFile))
+  if (chosen.targets.some(isInItsFile)) {
+    withholdOthersLogins(environment, chosen);
     return { ...chosen, targets: chosen.targets.filter((each) => isInItsFile(each) || !isLocal(each)) };
+  }
   const isInShell = chosen.targets.some(({ fact }) => fact.sources[0]?.kind === 'environment');
   const variant = isInShell ? null : await ofVariant(environment, request, signal);
   if (variant === null) requireEnvironment(environment, chosen, request);
   return variant ?? chosen;
+}
+
+/** The password in `.env` was given for the server in `.env`, unless the app is known to load both files. */
+function withholdOthersLogins(environment: string, { model, modelOf }: ChosenTargets): void {
+  const variables = Object.entries(environmentNamed(environment)).map(([name, value]) => ({
+    name,
+    value,
+    place: null,
+  }));
+  const layers = [{ origin: { kind: 'environment' } as const, variables }];
+  const hostApps = [{ folder: '.', layers, envFiles: [], isConnectedTo: () => false }];
+  const unknown =
+    modelOf?.({ hostApps, has: () => false }).targets.filter(({ isLoginUnknown }) => isLoginUnknown) ?? [];
+  for (const each of model?.targets ?? []) {
+    const isFromFile = each.target.fact.sources.some(({ part, kind }) => part === 'password' && kind === 'file');
+    if (isFromFile && unknown.some(({ target }) => isSame(target, each.target))) each.isLoginUnknown = true;
+  }
 }
 
 /** No variable selects a compose file, a file that is spelled otherwise, or one that a deployment copies to `.env`. */

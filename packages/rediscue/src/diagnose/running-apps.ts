@@ -1,7 +1,7 @@
 import { signalWithin } from '../common/deadline.ts';
-import type { Facts } from '../facts/index.ts';
+import type { Fact, Facts } from '../facts/index.ts';
 import type { RunningAppsFact } from '../facts/running-apps.ts';
-import { candidatesIn } from './probes/running/find.ts';
+import { type Candidate, type Candidates, candidatesIn } from './probes/running/find.ts';
 import type { DiagnoseRequest } from './request.ts';
 import { compare, targetsIn } from './running-compare.ts';
 import type { ChosenTargets } from './targets.ts';
@@ -29,7 +29,10 @@ export async function findRunningApps(request: DiagnoseRequest, signal: AbortSig
       const candidates = await found;
       await candidates.sample();
       notChecked.push(...candidates.notChecked);
-      const compared = candidates.processes.map((each) => ({ ...each, ...compare(each, candidates, chosen, facts) }));
+      const compared = candidates.processes.map((each) => ({
+        ...each,
+        ...compareBoth(each, candidates, chosen, facts),
+      }));
       // A reloader has the variables of its child, but only the child's connections show what is used.
       const isStarter = ({ pid, app }: (typeof compared)[number]) =>
         app.connections.length === 0 && compared.some(({ parent, isClient }) => parent === pid && isClient);
@@ -44,4 +47,12 @@ export async function findRunningApps(request: DiagnoseRequest, signal: AbortSig
       return named || apps.length > 0 ? { windowMs: named?.windowMs ?? null, apps } : undefined;
     },
   };
+}
+
+/** Where a process's own variable has chosen the target, the files may still say something else. */
+function compareBoth(each: Candidate, candidates: Candidates, chosen: ChosenTargets, facts: readonly Fact[]) {
+  const own = compare(each, candidates, chosen, facts);
+  if (chosen.written === undefined || own.app.differences.length > 0) return own;
+  const { differences } = compare(each, candidates, chosen.written, facts).app;
+  return { ...own, app: { ...own.app, differences: differences.filter(({ variable }) => variable !== null) } };
 }

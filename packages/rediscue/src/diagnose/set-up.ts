@@ -36,7 +36,7 @@ const keeping = (model: ProjectModel, isKept: (each: DeclaredTarget) => boolean)
   targets: model.targets.filter((each) => !isLive(each) || isKept(each)),
 });
 
-const byHand: HostApp = { folder: '.', layers: null, isConnectedTo: () => false };
+const byHand: HostApp = { folder: '.', layers: null, envFiles: [], isConnectedTo: () => false };
 
 /** The project as it is in use. `files.model` has all that its files describe. */
 export async function setUpInUse(
@@ -47,8 +47,8 @@ export async function setUpInUse(
 ): Promise<ProjectModel> {
   const { model } = files;
   if (live(model).some((each) => isOnHost(each) && isOfShell(each))) return model;
-  const ports = model.targets.flatMap(({ target }) => target.fact.addresses.map(({ port }) => port));
-  const seen = await projectApps(survey, request.project, ports, request.budgetMs * appsShare, signal);
+  const named = model.targets.flatMap(({ target }) => target.fact.addresses);
+  const seen = await projectApps(survey, request.project, named, request.budgetMs * appsShare, signal);
   const project = new Project(files, request);
   for (const apps of byState(seen)) {
     const used = project.runBy(apps);
@@ -101,7 +101,10 @@ class Project {
     const has = (program: Program): boolean =>
       isOnHost(program) ? hasScripts && startsOnHost(program) : containers.some((each) => this.#isOf(each, program));
     const used = this.#files.modelOf({ hostApps: hasLog ? [byHand] : onHost, has });
-    const undeclared = containers.filter((each) => !this.#isDeclared(each)).flatMap((each) => this.#ownTargets(each));
+    const undeclared = [
+      ...containers.filter((each) => !this.#isDeclared(each)).flatMap((each) => this.#ownTargets(each)),
+      ...(hasScripts ? this.#unseenBeside(used) : []),
+    ];
     const isNew = (one: DeclaredTarget, at: number) =>
       ![...live(used), ...undeclared.slice(0, at)].some(({ target }) => target.fact.name === one.target.fact.name);
     const whole = { ...used, targets: [...used.targets, ...undeclared.filter(isNew)] };
@@ -175,12 +178,29 @@ class Project {
 
   /** A process may have its variables from an env file. If that differs now, `running-compare.ts` says so. */
   #withFilesFirst(app: SeenOnHost): SeenOnHost {
-    if (app.runner !== 'process' || app.layers === null) return app;
+    if (app.runner !== 'process' || app.layers === null || this.#prefersVariables(app)) return app;
     const inFiles = this.#files.layers
       .filter(({ folder }) => isWithin(app.folder, folder ?? '.') || isWithin(folder ?? '.', app.folder))
       .flatMap(({ variables }) => variables.map(({ name }) => name));
     const isOwn = ({ name }: { name: string }) => modeOf({ [name]: 'any' }) !== null || !inFiles.includes(name);
     return { ...app, layers: app.layers.map((layer) => ({ ...layer, variables: layer.variables.filter(isOwn) })) };
+  }
+
+  /** Its connection shows that it uses its own variables, and not those of a file. */
+  #prefersVariables({ usesOwnVariables = false, isConnectedTo }: SeenOnHost): boolean {
+    const written = live(this.#files.model).filter(isOnHost);
+    return usesOwnVariables && !written.some(({ target }) => target.fact.addresses.some(isConnectedTo));
+  }
+
+  /** A process that has crashed leaves no trace, so the apps of other folders still count. */
+  #unseenBeside(used: ProjectModel): DeclaredTarget[] {
+    const { model } = this.#files;
+    const seen = live(used).flatMap(({ consumers }) => consumers.map(({ folder }) => folder));
+    const isUnseen = ({ consumers }: DeclaredTarget) =>
+      consumers.every(({ folder, client }) => !seen.includes(folder) && (folder !== '.' || client));
+    return live(model).filter(
+      (each) => isOnHost(each) && isUnseen(each) && this.#hasProgram(each) && !isServiceName(each, model),
+    );
   }
 
   #isOf({ container }: SeenContainer, program: Program): boolean {
@@ -208,8 +228,8 @@ class Project {
   }
 }
 
-const keyOf = ({ folder, layers }: HostApp): string =>
-  JSON.stringify([folder, layers?.map(({ variables }) => variables)]);
+const keyOf = ({ folder, envFiles, layers }: HostApp): string =>
+  JSON.stringify([folder, envFiles, layers?.map(({ variables }) => variables)]);
 
 /** Workers have the settings of their parent, and perhaps the only connections. */
 const distinct = (apps: readonly SeenOnHost[]): SeenOnHost[] =>

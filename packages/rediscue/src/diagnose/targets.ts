@@ -18,12 +18,12 @@ import { withToken } from './with-token.ts';
 /** The targets to check, and the other facts from the project's files. */
 export interface ChosenTargets
   extends Pick<ProjectFiles, 'layers' | 'notChecked' | 'isCutShort'>,
-    Partial<Pick<ProjectFiles, 'opened'>> {
+    Partial<Pick<ProjectFiles, 'opened' | 'modelOf'>> {
   targets: Target[];
   /** Null: no file was read. */
   model: ProjectFiles['model'] | null;
-  /** A change would choose from other targets. */
-  differsFromFiles?: true;
+  /** What a change would choose from, if that is something else. */
+  written?: ChosenTargets;
 }
 
 /**
@@ -108,12 +108,12 @@ async function asWritten(
 /** The targets of the set-up that is in use. Null if the files alone decide. */
 async function inSetUp(
   files: ProjectFiles,
-  { targets }: ChosenTargets,
+  written: ChosenTargets,
   request: DiagnoseRequest,
   signal: AbortSignal,
 ): Promise<ChosenTargets | null> {
   const { followsSetUp, reported, ownStack, named, skipsUnits } = request;
-  const names = targets.map(({ fact }) => fact.name);
+  const names = written.targets.map(({ fact }) => fact.name);
   const isAsked = followsSetUp || (reported !== undefined && !names.includes(reported));
   if (!isAsked || ownStack || skipsUnits || named !== undefined || process.platform === 'win32') return null;
   const survey =
@@ -123,7 +123,8 @@ async function inSetUp(
   const chosen = declaredIn({ ...files, model }, null, null);
   if (chosen.targets.length === 0) return null;
   const isSame = String(chosen.targets.map(({ fact }) => fact.name).toSorted()) === String(names.toSorted());
-  return { ...chosen, opened: { engines: survey.engines }, ...(!isSame && { differsFromFiles: true }) };
+  if (!isSame) for (const target of chosen.targets) target.nameInUse = target.fact.name;
+  return { ...chosen, opened: { engines: survey.engines }, ...(!isSame && { written }) };
 }
 
 /** Many apps keep their settings where no file shows them. The Redis that was started beside them is checked then. */

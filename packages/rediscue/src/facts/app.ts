@@ -121,6 +121,10 @@ export const LogEnvironments = z
         'address: the log names their Redis. settings: their files fit its error. With these two, only their files ' +
         'were checked. unknown: it may be from one of them, and this machine was checked.',
     }),
+    isDownHere: z
+      .literal(true)
+      .exactOptional()
+      .meta({ description: "This machine's Redis would give that error too." }),
   })
   .meta({ description: "The project's other environments that a given log may be from." });
 export type LogEnvironments = z.infer<typeof LogEnvironments>;

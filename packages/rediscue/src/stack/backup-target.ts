@@ -2,6 +2,7 @@ import { lookup } from 'node:dns/promises';
 import type { Context } from '../common/context.ts';
 import { isRediscueError } from '../common/errors.ts';
 import { isHostOfContainers, isOwnMachine } from '../common/own-machine.ts';
+import { isSourceCode } from '../common/source-code.ts';
 import { openEngines } from '../diagnose/probes/runtime/engines.ts';
 import { isFrom } from '../redis/target/compose-origin.ts';
 import type { Target } from '../redis/target/index.ts';
@@ -13,7 +14,11 @@ const engineMs = 5000;
  * A backup means the same server whatever runs, or a store would mix the data of several. Only where the files lead to
  * no server does it follow the set-up in use, and only to this machine.
  */
-export async function backupTarget(text: string | undefined, context: Context): Promise<Target> {
+export async function backupTarget(
+  text: string | undefined,
+  context: Context,
+  hasOtherBackups: (target: Target) => Promise<boolean>,
+): Promise<Target> {
   if (text !== undefined) return oneTarget(text, context);
   const written = oneTarget(undefined, context);
   const found = await written.catch((thrown: unknown) => {
@@ -22,13 +27,17 @@ export async function backupTarget(text: string | undefined, context: Context): 
   });
   if (found !== null && !(await leadsNowhere(found, context))) return found;
   const used = await targetInUse(undefined, context).catch(() => null);
-  if (used === null || !isLocal(used)) return written;
+  // The containers of an engine that is stopped can't be seen, and a default of the code may lead to any server.
+  if (used === null || !isLocal(used) || isOnlyInCode(used) || (await hasOtherBackups(used))) return written;
   const others = found === null ? (await projectTargets(context)).filter((each) => !isSame(each, used)) : [];
   return (await Promise.all(others.map((each) => leadsNowhere(each, context)))).every(Boolean) ? used : written;
 }
 
 const isLocal = ({ fact }: Target): boolean =>
   fact.path !== null || fact.addresses.every(({ host }) => isOwnMachine(host));
+
+const isOnlyInCode = ({ fact }: Target): boolean =>
+  fact.sources.every(({ place }) => place && isSourceCode(place.file));
 
 /** Only containers know its name, and no container has it. */
 async function leadsNowhere(target: Target, { environment, signal }: Context): Promise<boolean> {

@@ -45,7 +45,9 @@ test.each([
 ])('a log without an address leads to the environment with %s', async (_, staging, log, summary) => {
   await using world = new World();
   const { loggedError, rootCauses } = await (await shop(world, staging, log)).report();
-  expect(loggedError?.environments).toEqual({ names: ['staging'], by: 'settings' });
+  // Only an error of connecting may also come from the stopped Redis of this machine.
+  const here = staging === placeholder ? { isDownHere: true } : {};
+  expect(loggedError?.environments).toEqual({ names: ['staging'], by: 'settings', ...here });
   expect(rootCauses.filter(({ severity }) => severity !== 'warning').map((each) => each.summary)).toEqual([
     expect.stringMatching(summary),
   ]);

@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { eventually, projectFolder, startServer, World } from '../../../../testbed/index.ts';
+import { eventually, projectFolder, type Server, startServer, World } from '../../../../testbed/index.ts';
 import { Report } from '../../src/diagnose/report/contract.ts';
 import { rediscue } from '../run.ts';
 
@@ -12,13 +12,15 @@ type Files = Record<string, string>;
 let world: World;
 let password: string;
 /** The app's server, and one that only unused files name. */
+let server: Server;
 let port: number;
 let otherPort: number;
 beforeEach(async () => {
   world = new World();
   password = world.secret();
   const options = { config: { requirepass: password }, login: { password } };
-  [{ port }, { port: otherPort }] = await Promise.all([startServer(world, options), startServer(world, options)]);
+  [server, { port: otherPort }] = await Promise.all([startServer(world, options), startServer(world, options)]);
+  ({ port } = server);
 });
 afterEach(() => world.end());
 
@@ -45,7 +47,7 @@ async function keysOf(folder: string): Promise<string> {
 }
 
 /** It only keeps a connection, and exits when its folder is removed. */
-async function startApp(folder: string, variables: Files): Promise<void> {
+async function startApp(folder: string, variables: Files, ...options: string[]): Promise<void> {
   const ready = join(folder, 'ready.txt');
   writeFileSync(
     join(folder, 'main.cjs'),
@@ -54,7 +56,7 @@ async function startApp(folder: string, variables: Files): Promise<void> {
   );
   writeFileSync(ready, '');
   const given = Object.entries(variables).map((pair) => pair.join('='));
-  world.spawn('env', ['-i', ...given, 'LANG=C', process.execPath, 'main.cjs'], { cwd: folder });
+  world.spawn('env', ['-i', ...given, 'LANG=C', process.execPath, ...options, 'main.cjs'], { cwd: folder });
   await eventually('it connects', () => readFileSync(ready, 'utf8') !== '');
 }
 
@@ -150,4 +152,67 @@ test('a command finds the password of a target that only the set-up in use has',
     status: 0,
   });
   expect(await run(folder, 'diagnose', urlOf(port, '***'), '--budget', '60s')).toMatchObject({ status: 0 });
+});
+
+test('a printed change names the server in use, if it would choose another one', async () => {
+  const files = { '.env': `REDIS_URL=${urlOf(otherPort)}\n`, '.env.qa': `REDIS_URL=${urlOf(port)}\n` };
+  const folder = projectFolder(world, { ...program, ...files });
+  await startApp(folder, {}, '--env-file=.env.qa');
+  const client = await server.client();
+  await client.call('EVAL', "for n = 1, 3000 do redis.call('SET', 'cache:' .. n, ARGV[1]) end", '0', 'x'.repeat(900));
+  await client.call('CONFIG', 'SET', 'maxmemory', '3mb');
+  client.close();
+  for (const command of [['diagnose', '--budget', '60s', '-v'], ['keys']]) {
+    const { stdout } = await run(folder, ...command);
+    const changes = stdout.match(/rediscue (?:run|keys expire) .*/g) ?? [];
+    expect(changes.length, stdout).toBeGreaterThan(0);
+    for (const line of changes) expect(line).toContain(`127.0.0.1:${port}`);
+  }
+  expect((await run(folder, 'status')).stderr).toContain(`127.0.0.1:${port}`);
+});
+
+test('a test run is not the app', async () => {
+  const files = { '.env': 'REDIS_URL=redis://127.0.0.1:1\n', '.env.test': `REDIS_URL=${urlOf(port)}\n` };
+  const folder = projectFolder(world, { ...program, ...files });
+  await startApp(folder, { NODE_ENV: 'test' }, '--env-file=.env.test');
+  expect(await diagnose(folder)).toMatchObject({ status: 1, ports: [1] });
+});
+
+test('beside a running app, that of another folder is still checked', async () => {
+  const inFolder = (name: string, url: string) =>
+    Object.entries({ ...program, '.env': `REDIS_URL=${url}\n` }).map(([file, text]) => [`${name}/${file}`, text]);
+  const files = [...inFolder('api', urlOf(port)), ...inFolder('worker', 'redis://127.0.0.1:1')];
+  const folder = projectFolder(world, Object.fromEntries(files));
+  await startApp(join(folder, 'api'), {});
+  expect(await diagnose(folder)).toMatchObject({ status: 1, ports: [port, 1] });
+});
+
+test("a connection shows that the app's own variable counts, and the file gets a warning", async () => {
+  const folder = projectFolder(world, { ...program, '.env': 'REDIS_URL=redis://127.0.0.1:1\n' });
+  await startApp(folder, { REDIS_URL: urlOf(port) });
+  const { status, ports, causes } = await diagnose(folder);
+  expect([status, ports]).toEqual([0, [port]]);
+  expect(causes.map((each) => each.code)).toContain('app/running-with-other-settings');
+});
+
+test("the password in .env doesn't go to the server of another file", async () => {
+  const folder = projectFolder(world, {
+    'package.json': program['package.json'] ?? '',
+    'redis.js':
+      "require('dotenv').config({ path: '.env.' + process.env.NODE_ENV });\nconst { env } = process;\n" +
+      "new (require('ioredis'))({ host: env.REDIS_HOST, port: env.REDIS_PORT, password: env.REDIS_PASSWORD });",
+    '.env': `REDIS_HOST=127.0.0.1\nREDIS_PORT=${otherPort}\nREDIS_PASSWORD=only-for-development\n`,
+    '.env.staging': `REDIS_HOST=127.0.0.1\nREDIS_PORT=${port}\n`,
+  });
+  await startApp(folder, { NODE_ENV: 'staging' });
+  for (const more of [[], ['--env', 'staging']]) await run(folder, 'diagnose', '--budget', '60s', ...more);
+  const client = await server.client();
+  expect(await client.call('ACL', 'LOG')).toEqual([]);
+  client.close();
+});
+
+test('a backup follows no set-up into a store of another server', async () => {
+  const folder = projectFolder(world, { ...program, '.env': `REDIS_URL=${urlOf(port)}\n`, 'compose.yaml': inCompose });
+  expect((await run(folder, 'backup', 'create', urlOf(otherPort))).status).toBe(0);
+  expect((await run(folder, 'backup', 'create')).stderr).toContain('cli/several-targets');
 });

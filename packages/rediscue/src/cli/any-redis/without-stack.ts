@@ -24,7 +24,7 @@ export async function withoutStack(failure: RediscueError, typed: TypedCall, wor
   const { command, call } = typed;
   // With `--dir`, a command that only works on stacks was meant for that folder, whatever else the project has.
   if (command.options.target === undefined && call.options.dir !== command.options.dir?.default) throw failure;
-  const targets = await targetNames(world);
+  const targets = await targetNames(world, () => true, command.name === 'status');
   const [only] = targets;
   if (only === undefined) throw failure;
   const isShell = command.name === 'cli' && call.arguments.length === 0 && world.stdin?.() === null;
@@ -49,9 +49,13 @@ export async function withStoppedStack(failure: RediscueError, typed: TypedCall,
 }
 
 /** What a person types to mean each Redis of the project. */
-export async function targetNames({ folder, environment }: World, isWanted = (_: Target) => true): Promise<string[]> {
+export async function targetNames(
+  { folder, environment }: World,
+  isWanted = (_: Target) => true,
+  followsSetUp = false,
+): Promise<string[]> {
   try {
-    const found = await findTargets({ folder, environment, targets: [] }, { mayLackToken: true });
+    const found = await findTargets({ folder, environment, targets: [] }, { mayLackToken: true, followsSetUp });
     const wanted = found.filter(({ target }) => isWanted(target));
     return [...new Set(wanted.map(({ argument, target }) => argument ?? target.fact.name))];
   } catch (error) {

@@ -3,6 +3,7 @@ import { hasConsent, type Questions } from '../../common/consent.ts';
 import type { Context, Progress } from '../../common/context.ts';
 import { milliseconds } from '../../common/text/layout.ts';
 import { backupTarget } from '../../stack/backup-target.ts';
+import { listBackups } from '../backup/catalogue.ts';
 import { chosenStore } from '../backup/chosen-store.ts';
 import { conditionOf, recordFailure } from '../backup/condition.ts';
 import { total } from '../backup/contents.ts';
@@ -45,7 +46,10 @@ interface CreatedBackup {
 /** `rediscue backup create` */
 export async function backUp(request: CreateRequest, context: Context): Promise<CreatedBackup> {
   const { incident = false, maxPerSecond } = request;
-  const target = await backupTarget(request.target, context);
+  const target = await backupTarget(request.target, context, async (found) => {
+    const { backups } = await listBackups(await chosenStore(request.store, context), context.signal);
+    return backups.length > 0 && backups.every(({ manifest }) => manifest.target !== originOf(found));
+  });
   const store = await chosenStore(request.store, context);
   // Backups also work for a user without a home folder.
   const gone = await goneFolder(store.address, context).catch(() => null);

@@ -6,10 +6,10 @@ import { render, type Target } from '../../redis/target/index.ts';
  * REDIS_PASSWORD.
  */
 export const serverWords =
-  (text: string | undefined, { fact }: Target) =>
+  (text: string | undefined, { fact, nameInUse }: Target) =>
   (database: number): string => {
     if (database === (fact.database ?? 0) && !/[@?]|password=/i.test(text ?? ''))
-      return text === undefined ? '' : quoted(text);
+      return (text ?? nameInUse) === undefined ? '' : quoted(text ?? nameInUse ?? '');
     const scheme = fact.name.slice(0, fact.name.indexOf('://'));
     return quoted(render({ ...fact, scheme, password: null, database: database === 0 ? null : database }));
   };

@@ -4,17 +4,17 @@ import type { LogEnvironments } from '../../facts/app.ts';
 import type { Report } from './contract.ts';
 import type { RenderOptions } from './options.ts';
 
-function sentenceOf({ names, by }: LogEnvironments): string {
+function sentenceOf({ names, by, isDownHere }: LogEnvironments): string {
   const option = `--env ${quoted(names.find((name) => !name.startsWith('prod')) ?? names[0] ?? '')}`;
   const unknown = "The log doesn't say where it is from.";
   if (by === 'unknown') return `${unknown} If it is from ${names.join(' or ')}, add an option such as \`${option}\`.`;
   const whose = names.length === 1 ? 'its' : 'their';
   const files = `Only ${whose} files were checked. To check the server, add \`${option}\`.`;
   if (by === 'address') return `That is the Redis of ${names.join(' and ')}. ${files}`;
-  return (
-    `${unknown} The error fits ${names.join(' and ')}. ${files} ` +
-    'For a log from this machine, add `--env development`.'
-  );
+  const here = isDownHere
+    ? "This machine's Redis can't be reached either, which gives the same error. For a log from here"
+    : 'For a log from this machine';
+  return `${unknown} The error fits ${names.join(' and ')}. ${files} ${here}, add \`--env development\`.`;
 }
 
 /** The environment that a given log was held against. */

@@ -1,21 +1,24 @@
 import { isIP } from 'node:net';
-import { basename, isAbsolute, relative } from 'node:path';
+import { basename, isAbsolute, relative, resolve } from 'node:path';
 import type { Address } from '../../common/address.ts';
 import { signalWithin } from '../../common/deadline.ts';
 import { isOwnMachine, plainAddress } from '../../common/own-machine.ts';
 import type { SurveyedApp } from '../../facts/surveyed-app.ts';
 import { realFolder } from '../../redis/target/compose-origin.ts';
-import type { RawLayer } from '../files/project/effective-layers.ts';
-import { environmentNamed } from '../files/project/environments.ts';
+import { processLayer, targetsFromLayers } from '../files/environment/index.ts';
+import { environmentNamed, modeOf, namesEnvironment } from '../files/project/environments.ts';
 import type { HostApp } from '../files/project/set-up.ts';
 import { serviceAround } from '../probes/host/service-processes.ts';
 import type { Candidate, Candidates } from '../probes/running/find.ts';
 import { isWithin, programOf } from '../probes/running/programs.ts';
 import type { InspectedContainer } from '../probes/runtime/inspect.ts';
+import { resolveHost } from '../probes/wire/resolve.ts';
 import { containerApps } from './container-apps.ts';
 import type { Survey } from './index.ts';
 import { runsInProject } from './process-apps.ts';
 import { type UnitApp, unitApps } from './unit-apps.ts';
+
+const lookupMs = 500;
 
 interface Seen {
   name: string;
@@ -31,16 +34,18 @@ export interface SeenOnHost extends Seen, HostApp {
   runner: 'unit' | 'process';
   /** Its connections or its own code show it. Other programs may only share the app's folder. */
   isClient: boolean;
+  /** It is connected to the address in its own variables. */
+  usesOwnVariables?: boolean;
 }
 
 /** Something of the project that runs or has run. It is an app if its settings lead to a Redis. */
 export type SeenApp = SeenContainer | SeenOnHost;
 
-/** The choice of targets needs these before any log is read. `redisPorts`: those that the files name. */
+/** The choice of targets needs these before any log is read. `named`: the addresses that the files name. */
 export async function projectApps(
   survey: Survey,
   project: string,
-  redisPorts: readonly number[],
+  named: readonly Address[],
   ms: number,
   signal: AbortSignal,
 ): Promise<SeenApp[]> {
@@ -55,7 +60,7 @@ export async function projectApps(
   const processes = await Promise.all(
     candidates.processes
       .filter((each) => runsInProject(each.folder, candidates.project))
-      .map(async (each) => ({ unit: unitOf(each), app: await ofProcess(each, candidates, redisPorts) })),
+      .map(async (each) => ({ unit: unitOf(each), app: await ofProcess(each, candidates, named, limit) })),
   );
   const within = (unit?: UnitApp) => processes.flatMap((each) => (each.unit === unit && each.app) || []);
   return [...containers, ...own.map((unit) => ofUnit(unit, within(unit), candidates.project)), ...within()];
@@ -97,51 +102,72 @@ function ofUnit({ fact, service }: UnitApp, processes: readonly SeenOnHost[], pr
     state: fact.keepsCrashing ? 'running' : fact.state,
     folder: folderIn(service.folder, project),
     layers: layers ?? null,
+    envFiles: envFilesIn(service.command, service.folder, project),
     isClient: processes.some(({ isClient }) => isClient),
     isConnectedTo: (address) => processes.some((each) => each.isConnectedTo(address)),
   };
 }
 
-async function ofProcess(each: Candidate, all: Candidates, ports: readonly number[]): Promise<SeenOnHost | null> {
+async function ofProcess(
+  each: Candidate,
+  all: Candidates,
+  named: readonly Address[],
+  signal: AbortSignal,
+): Promise<SeenOnHost | null> {
   const sockets = all.socketsOf(each.pid);
-  const redisPorts = [6379, ...ports, ...all.serverPorts()];
+  const ofVariables = targetsFromLayers([processLayer(each.variables ?? {})]).flatMap(({ fact }) => fact.addresses);
+  const addresses = [...named, ...ofVariables];
+  const redisPorts = [6379, ...addresses.map(({ port }) => port), ...all.serverPorts()];
   // What listens on a port of Redis is a proxy or a server, whatever it is called.
   if (sockets.some(({ local, peer }) => peer === null && redisPorts.includes(local.port))) return null;
   const peers = sockets.flatMap(({ peer }) => (peer && redisPorts.includes(peer.port) ? peer : []));
   const program = programOf(each, each.folder, all.project);
   const isClient = peers.length > 0 || program.usesRedis;
   if (!isClient && !(program.isOfProject && sockets.some(({ peer }) => peer === null))) return null;
+  const modes = await modesOf(each, all);
+  if (each.words.includes('--test') || namesEnvironment(modeOf(modes) ?? '', 'test')) return null;
   const name = `${basename(each.executable)} (PID ${each.pid})`;
-  return {
-    ...{ runner: 'process', name, state: 'running', isClient },
-    folder: folderIn(each.folder, all.project),
-    layers: each.variables && [await variablesOf(each, name, all)],
-    isConnectedTo: (address) => peers.some((peer) => mayBe(address, peer)),
-  };
-}
-
-/** Those for Redis, and those that choose its environment. */
-async function variablesOf(each: Candidate, name: string, { system }: Candidates): Promise<RawLayer> {
-  const modes = environmentNamed('');
   // Root must not read a file that another user names, and send it to that user's server.
-  const given = Object.entries(each.variables ?? {}).filter(
-    ([variable]) => each.uid === process.getuid?.() || !variable.endsWith('_FILE'),
-  );
-  const ofMode = (await system.environment(each))
-    .map((line) => line.split(/=(.*)/s, 2))
-    .filter(([variable = '']) => Object.hasOwn(modes, variable));
+  const variables = Object.entries({ ...modes, ...each.variables })
+    .filter(([variable]) => each.uid === process.getuid?.() || !variable.endsWith('_FILE'))
+    .map(([variable, value]) => ({ name: variable, value, place: null }));
+  const isConnectedTo = await connectedAmong(addresses, peers, signal);
   return {
-    origin: { kind: 'running', what: 'process', name },
-    variables: [...ofMode, ...given].map(([variable = '', value = '']) => ({
-      name: variable,
-      value,
-      place: null,
-    })),
+    ...{ runner: 'process', name, state: 'running', isClient, isConnectedTo },
+    folder: folderIn(each.folder, all.project),
+    layers: each.variables && [{ origin: { kind: 'running', what: 'process', name }, variables }],
+    envFiles: envFilesIn(each.words, each.folder, all.project),
+    usesOwnVariables: ofVariables.some(isConnectedTo),
   };
 }
 
-/** A name may have had any address when the process connected. */
-function mayBe({ host, port }: Address, peer: Address): boolean {
-  if (port !== peer.port || isOwnMachine(host) !== isOwnMachine(peer.host)) return false;
-  return isOwnMachine(host) || !isIP(host) || plainAddress(host) === plainAddress(peer.host);
+/** The variables that choose its environment. */
+async function modesOf(each: Candidate, { system }: Candidates): Promise<Record<string, string>> {
+  const names = environmentNamed('');
+  const all = (await system.environment(each)).map((line) => line.split(/=(.*)/s, 2));
+  return Object.fromEntries(all.filter(([name = '']) => Object.hasOwn(names, name)));
+}
+
+const envFilesIn = (words: readonly string[], folder: string, project: string): string[] =>
+  [...words.join(' ').matchAll(/(?:--env-file(?:-if-exists)?[= ]|dotenv_config_path=)(\S+)/g)].map(([, file = '']) =>
+    inProject(resolve(folder, file), project),
+  );
+
+/** A name only counts if it leads to a peer now: the files may name several servers on one port. */
+async function connectedAmong(
+  addresses: readonly Address[],
+  peers: readonly Address[],
+  signal: AbortSignal,
+): Promise<HostApp['isConnectedTo']> {
+  const names = addresses.filter(
+    ({ host, port }) => !isIP(host) && !isOwnMachine(host) && peers.some((peer) => peer.port === port),
+  );
+  const lookups = [...new Set(names.map(({ host }) => host))].map((host) =>
+    resolveHost(host, (ms) => Math.min(ms, lookupMs), signal),
+  );
+  const resolved = await Promise.all(lookups);
+  const ipsOf = (host: string) => resolved.find((each) => each.host === host)?.addresses.map(({ address }) => address);
+  const isSame = (a: string, b: string) => plainAddress(a) === plainAddress(b) || [a, b].every(isOwnMachine);
+  return ({ host, port }) =>
+    peers.some((peer) => peer.port === port && (ipsOf(host) ?? [host]).some((ip) => isSame(ip, peer.host)));
 }

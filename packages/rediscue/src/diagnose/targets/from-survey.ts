@@ -61,7 +61,7 @@ export async function withProjectServers(
       // Only a try shows whether the app's own settings work there.
       if (connectsAlike(user.target, found.target) || !found.declared?.surveyed) {
         chosen.targets = chosen.targets.filter((each) => each !== user.target);
-        chosen.differsFromFiles = true;
+        chosen.written ??= declared;
         found.standsFor = [...(found.standsFor ?? []), user];
       } else leadInto(found, user);
     }

@@ -22,6 +22,8 @@ export interface Target {
   isOfStoppedStack?: boolean;
   /** Why the server at its address is not the one that is meant, as a clause. */
   otherServer?: string;
+  /** Only the set-up in use has it, so a printed change has to use this name. */
+  nameInUse?: string;
   /** Set if the project's files show that containers serve it, or use it. */
   containers?: TargetContainers;
 }

@@ -90,7 +90,7 @@ export async function surveyOf(
     request,
     all: project,
     targets,
-    ...(chosen?.differsFromFiles && { needsName: true }),
+    ...(chosen?.written && { needsName: true }),
     declared: model?.targets,
     causes: roots.map(seen),
     foresee: (settings) => judgementOn(withSettings(facts, settings)).roots.map(seen),

@@ -2,6 +2,7 @@ import type { Context, Progress } from '../../common/context.ts';
 import { durationOf } from '../../common/duration-option.ts';
 import { errors, type RediscueError } from '../../common/errors.ts';
 import { isRoot } from '../../common/os/root.ts';
+import { documentInUse } from '../../common/printed-command.ts';
 import { milliseconds, plural } from '../../common/text/layout.ts';
 import { saveFacts } from '../../diagnose/facts-file.ts';
 import { startCommandIn } from '../../diagnose/files/start-command.ts';
@@ -61,7 +62,7 @@ export async function diagnoseProject(
 export async function diagnoseServers(options: CheckOptions, context: Context & Progress): Promise<Diagnosis> {
   const request = await withRunningApps(options, context);
   const checked = await checkTargets(request, options, context);
-  const again = async () => withCheckedOffers(await check(request, context.signal), request, context);
+  const again = async () => finished(await check(request, context.signal), request, context);
   const diagnosis = await diagnosisOf(checked, request, options, context);
   if (checked.missing === undefined) return { ...diagnosis, again };
   const { error, isInProject, closed } = checked.missing;
@@ -154,6 +155,12 @@ function noTargetError(
   return errors.noTarget({ startCommand: startCommandIn(project), unused, hasClosedFiles }, { cause });
 }
 
+async function finished(checked: Checked, request: DiagnoseRequest, context: Context): Promise<Report> {
+  const [only, ...more] = checked.chosen?.written ? checked.chosen.targets : [];
+  // Of several targets, each command names its own already.
+  return documentInUse(await withCheckedOffers(checked, request, context), more.length === 0 ? only?.fact.name : null);
+}
+
 /** The last step of every diagnosis. It saves the facts. */
 export async function diagnosisOf(
   checked: Checked,
@@ -161,7 +168,7 @@ export async function diagnosisOf(
   options: CheckOptions,
   context: Context,
 ): Promise<Diagnosis> {
-  const report = await withCheckedOffers(checked, request, context);
+  const report = await finished(checked, request, context);
   // An interrupted diagnosis is no verdict.
   if (context.signal.aborted) throw errors.interrupted({});
   if (options.saveFacts !== undefined) await saveFacts(options.saveFacts, checked.facts);

@@ -1,6 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Context, Progress } from '../../common/context.ts';
 import { durationOf } from '../../common/duration-option.ts';
+import { documentInUse } from '../../common/printed-command.ts';
 import { type ClusterNames, kubernetesOf } from '../../diagnose/cluster-request.ts';
 import { TargetMeter, type TopDocument } from '../../diagnose/top.ts';
 import { targetInUse } from '../../stack/one-target.ts';
@@ -26,7 +27,8 @@ export async function top(request: TopRequest, context: Context): Promise<TopDoc
   const { windowMs, ...options } = await optionsOf(request, context);
   using _ = request.progress?.(() => `Measuring for ${request.window}`);
   using meter = await TargetMeter.open(options, context.signal);
-  return await meter.measure(windowMs, await historyOf(context.folder, request));
+  const document = await meter.measure(windowMs, await historyOf(context.folder, request));
+  return documentInUse(document, options.target.nameInUse);
 }
 
 /** `rediscue top`: one window after the other, until the context's signal aborts. Then it throws. */
@@ -39,10 +41,11 @@ export async function* topWindows(request: TopRequest, context: Context): AsyncG
   };
   using meter = await withProgress(TargetMeter.open(options, signal));
   let history = await historyOf(context.folder, request);
-  yield await withProgress(meter.measure(Math.min(firstWindowMs, windowMs), history));
+  const { nameInUse } = options.target;
+  yield documentInUse(await withProgress(meter.measure(Math.min(firstWindowMs, windowMs), history)), nameInUse);
   for (let count = 1; ; count++) {
     const [document] = await Promise.all([meter.measure(windowMs, history), sleep(minPauseMs, undefined, { signal })]);
-    yield document;
+    yield documentInUse(document, nameInUse);
     if (count % windowsPerHistory === 0) history = await historyOf(context.folder, request);
   }
 }

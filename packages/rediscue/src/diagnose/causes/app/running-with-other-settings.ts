@@ -43,7 +43,7 @@ function findingOf(app: RunningApp, difference: Difference, project: ProjectView
   const has = variable === null ? `connects to ${address}` : `has ${address ?? 'an invalid address'} in ${variable}`;
   return {
     which: [app.program, variable ?? 'connection'],
-    target: difference.target,
+    target: project.targets.some(({ name }) => name === difference.target) && difference.target,
     basis: 'seen',
     severity: refusing ? 'error' : 'warning',
     summary: sentences(

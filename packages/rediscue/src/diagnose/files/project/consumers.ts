@@ -14,7 +14,7 @@ import { connectionsOf } from './connections.ts';
 import type { DeployedTemplate } from './deployed-templates.ts';
 import { environmentOfDotnet } from './dotnet-rules.ts';
 import { type Effective, effectiveLayers, matters, type RawLayer, type Unread } from './effective-layers.ts';
-import { developmentOf, envFiles, filesFor, modeIn, ofApplication, readsMode } from './env-files.ts';
+import { developmentOf, envFiles, envFilesOf, filesFor, modeIn, ofApplication, readsMode } from './env-files.ts';
 import { environmentIn, isForContainers, usesFor, variantsOf } from './environments.ts';
 import { asFrameworkReads } from './framework-rules.ts';
 import { withHostList } from './host-list.ts';
@@ -281,11 +281,11 @@ function ofFolders(
     if (isElsewhere && (own.length > 0 || !uses.some(hasDefaultPassword))) return [];
     const name = folder === '.' ? 'the application' : `the application in ${folder}`;
     const consumer = (variant: string | null, ofFiles: string | null = variant): Consumer => {
+      const inFiles = app
+        ? envFilesOf(app, folder, ofFiles, reading.variables)
+        : envFiles(folder, ofFiles, reading.variables);
       const layers = withFiles(
-        [
-          ...(app?.layers ? [...app.layers, forChecks(files)] : [environmentLayer(files)]),
-          ...envFiles(folder, ofFiles, reading.variables),
-        ],
+        [...(app?.layers ? [...app.layers, forChecks(files)] : [environmentLayer(files)]), ...inFiles],
         folder,
         null,
         files,

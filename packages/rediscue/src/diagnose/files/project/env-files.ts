@@ -5,6 +5,7 @@ import { partsOfName } from '../settings/name-parts.ts';
 import type { RawLayer } from './effective-layers.ts';
 import { isEnvironment, modeOf } from './environments.ts';
 import { hostIn } from './given-servers.ts';
+import type { HostApp } from './set-up.ts';
 
 function kindOf({ file, variant }: FolderVariables): EnvFileKind {
   if (file.endsWith('.local')) return variant === 'local' ? 'local' : 'mode-local';
@@ -46,6 +47,39 @@ export function envFiles(folder: string, variant: string | null, all: readonly F
   return folder === '.' ? here : [...here, ...envFiles(join(folder, '..'), variant, all)];
 }
 
+/** The same for an app whose set-up is known. Its command may name its files. */
+export function envFilesOf(
+  app: HostApp,
+  folder: string,
+  variant: string | null,
+  all: readonly FolderVariables[],
+): RawLayer[] {
+  const passed = app.envFiles.toReversed().flatMap((file) => all.filter((each) => each.file === file));
+  const given = passed.map(
+    ({ file, variables }): RawLayer => ({ origin: { kind: 'env-file', file, setting: null }, variables }),
+  );
+  const [first, ...weaker] = [...given, ...envFiles(folder, passed.length > 0 ? null : variant, all)];
+  const hostsIn = ({ variables }: RawLayer) => variables.map((each) => hostOf(each)).filter(Boolean);
+  const isLayered =
+    passed.length === 0 &&
+    (variant === null || all.some((each) => each.folder === folder && each.readBy.mode !== undefined));
+  if (first === undefined || isLayered || hostsIn(first).length === 0) return first ? [first, ...weaker] : [];
+  // Nothing shows that the app loads both files, and the password of one was given for its own server.
+  const addressIn = (layer: RawLayer) => {
+    const port = layer.variables.find(({ name }) => partsOfName(name)?.setting === 'PORT')?.value ?? '6379';
+    return String([hostsIn(layer), port]);
+  };
+  const isForOther = (layer: RawLayer) => hostsIn(layer).length > 0 && addressIn(layer) !== addressIn(first);
+  const withheld = (each: RawLayer['variables'][number]) =>
+    each.value && /^(?:PASSWORD|USERNAME)$/.test(partsOfName(each.name)?.setting ?? '')
+      ? { ...each, value: null }
+      : each;
+  return [
+    first,
+    ...weaker.map((layer) => (isForOther(layer) ? { ...layer, variables: layer.variables.map(withheld) } : layer)),
+  ];
+}
+
 /** Whether the program of a folder reads the files of its mode by itself. */
 export const readsMode = ([first]: readonly FolderVariables[]): boolean =>
   first === undefined || first.readBy.order.includes('mode');
@@ -75,7 +109,7 @@ export function developmentOf(own: readonly FolderVariables[]): string | null {
 }
 
 /** Host of a variable for the address of a Redis. */
-const hostOf = ({ name, value }: Variable): string =>
+const hostOf = ({ name, value }: Pick<Variable, 'name' | 'value'>): string =>
   /^(?:URL|HOST)$/.test(partsOfName(name)?.setting ?? '') || /^(?:redis|valkey)s?:\/\//.test(value ?? '')
     ? (hostIn(value ?? '') ?? '')
     : '';

@@ -8,6 +8,8 @@ export interface HostApp {
   folder: string;
   /** The variables that it was started with, the stronger first. Null: they aren't known. */
   layers: readonly RawLayer[] | null;
+  /** Those that its command names, by their paths in the project. */
+  envFiles: readonly string[];
   isConnectedTo(address: Address): boolean;
 }
 
