@@ -25,7 +25,7 @@ export default scenario({
     restart: unless-stopped
 `,
       }),
-      expect: { root: null, finds: ['container/never-created'] },
+      expect: { root: null },
     };
   },
 });

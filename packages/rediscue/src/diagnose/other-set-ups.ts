@@ -30,7 +30,8 @@ export function detectInSetUps(facts: Facts, project: ProjectView, causes: reado
     )
     .map(({ finding, name }): JudgedFinding => {
       // While nothing runs, the reader may be about to start that file.
-      const stays = setUp.by === 'files' && isComposeFile(finding.found.where?.[0]?.file);
+      const isCertain = finding.cause.isProvedByFiles === true || !finding.isRead;
+      const stays = setUp.by === 'files' && isCertain && isComposeFile(finding.found.where?.[0]?.file);
       const { found, ...rest } = stays ? finding : named(finding, name, 'warning');
       const remedies = (found.remedies ?? [])
         .filter((action) => suitsBoth(action, finding, project))

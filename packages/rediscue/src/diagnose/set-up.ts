@@ -5,6 +5,7 @@ import type { SetUpFact } from '../facts/set-up.ts';
 import { realFolder } from '../redis/target/compose-origin.ts';
 import { targetsInEnvironment, usedIn } from './app/container/targets.ts';
 import { appServiceOf } from './app-services.ts';
+import { isSame } from './configured.ts';
 import { isManifest, isWithin } from './files/project/app-root.ts';
 import { modeOf } from './files/project/environments.ts';
 import type { DeclaredTarget, ProjectModel } from './files/project/index.ts';
@@ -115,7 +116,9 @@ class Project {
     const hasContainers = live(model).some((each) => !isOnHost(each));
     const others = [
       ...live(model).filter((each) => !isOnHost(each) && isOther(each)),
-      ...(onHost.length === 0 && !hasLog && hasContainers ? this.#hostTargets() : []),
+      ...(onHost.length === 0 && !hasLog && hasContainers
+        ? this.#hostTargets().filter((each) => this.#hasProgram(each))
+        : []),
     ];
     return this.#described(whole, others, {
       by: 'apps',
@@ -140,7 +143,7 @@ class Project {
   }
 
   asWritten(whyNoEngine: string | null): ProjectModel {
-    const used = keeping(this.#files.model, (each) => !isOnHost(each) || this.#hasProgram(each));
+    const used = keeping(this.#files.model, (each) => !isOnHost(each) || this.#mayRunOnHost(each));
     if (whyNoEngine === null) return used;
     return { ...used, setUp: { by: 'no-engine', whyNoEngine, apps: [], composeFiles: [], others: [] } };
   }
@@ -158,7 +161,7 @@ class Project {
   /** The app as it would run by hand, with its development settings. */
   #hostModel(): ProjectModel {
     this.#host ??= keeping(this.#files.modelOf({ hostApps: [byHand], has: startsOnHost }), (each) =>
-      this.#hasProgram(each),
+      this.#mayRunOnHost(each),
     );
     return this.#host;
   }
@@ -167,7 +170,14 @@ class Project {
     return live(this.#hostModel()).filter((each) => isSetUpByFiles(each, this.#files.model));
   }
 
-  /** An env file alone is no app. */
+  /** While no container is an app, the code of an env file that is only for the host may be anywhere. */
+  #mayRunOnHost(each: DeclaredTarget): boolean {
+    const { model } = this.#files;
+    const isWritten = live(model).some((one) => isOnHost(one) && isSame(one.target, each.target));
+    return this.#hasProgram(each) || (isWritten && !isServiceName(each, model));
+  }
+
+  /** Beside containers, an env file alone is no app. */
   #hasProgram({ consumers }: DeclaredTarget): boolean {
     const isCode = (path: string) => isSourceCode(path) || isManifest(path);
     return consumers.some(
