@@ -51,7 +51,8 @@ async function startApp(folder: string, variables: Files, ...options: string[]):
   const ready = join(folder, 'ready.txt');
   writeFileSync(
     join(folder, 'main.cjs'),
-    `require('net').connect(${port}, '127.0.0.1', () => require('fs').writeFileSync(${JSON.stringify(ready)}, '1'));\n` +
+    `const ready = () => require('fs').writeFileSync(${JSON.stringify(ready)}, '1');\n` +
+      `require('net').connect(${port}, '127.0.0.1', ready);\n` +
       "setInterval(() => require('fs').existsSync(__filename) || process.exit(), 100);",
   );
   writeFileSync(ready, '');
