@@ -27,6 +27,8 @@ export interface ReportOptions {
   folder: string;
   /** The file of saved facts that the report is made from. */
   facts?: string | undefined;
+  /** The environment that `--env` names. */
+  env?: string | undefined;
   /** False if `--fix` doesn't go with this call. */
   canFix?: boolean;
 }
@@ -78,6 +80,7 @@ export async function showReport(
     verbose: options.verbose,
     failsOnWarnings: ['warning', 'info'].includes(options['fail-on']),
     ...(options.canFix === false && { canFix: false }),
+    ...(options.env !== undefined && { environment: options.env }),
     ...(options.again !== undefined && { again: options.again }),
     ...(resolve(options.folder) !== resolve(world.folder) && { elsewhere: options.folder }),
   };

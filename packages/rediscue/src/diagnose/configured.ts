@@ -179,10 +179,11 @@ function completedBy(twin: Target, target: Target, hasTls: boolean): Target {
     database,
     sentinelCredentials: parts.sentinelCredentials ?? twin.sentinelCredentials,
   });
-  const { credentialsProvider } = twin.fact;
+  const { credentialsProvider, withheldPassword } = twin.fact;
   const fact = {
     ...built.fact,
     ...(credentialsProvider && { credentialsProvider }),
+    ...(withheldPassword && !hasLogin(target) && { withheldPassword }),
   };
   return withAdminOf(target, { ...built, fact });
 }

@@ -54,6 +54,13 @@ const lacksEnvFile = ({ programs, dangling }: ProjectModel): boolean =>
 /** Share of the budget that the servers get in any case. */
 const serversShare = 0.5;
 
+/** The targets of the environment that the request names, if it does. */
+async function amongFound(found: ChosenTargets, request: DiagnoseRequest, signal: AbortSignal): Promise<ChosenTargets> {
+  if (!request.named) return found;
+  const { inEnvironment, withItsEnvFile } = await import('./named-environment.ts');
+  return (request.isOnlyNamed ? inEnvironment : withItsEnvFile)(request.named, found, request, signal);
+}
+
 /** `given`: the targets, if they are chosen already. */
 export async function factsFor(request: DiagnoseRequest, signal: AbortSignal, given?: ChosenTargets): Promise<Facts> {
   const running =
@@ -69,10 +76,8 @@ export async function factsFor(request: DiagnoseRequest, signal: AbortSignal, gi
   const cluster = joined?.cluster ?? activeTunnel()?.cluster ?? null;
   try {
     const found = given ?? (await targetsOf({ ...request, budgetMs: left() }, cluster, signal));
-    const chosen =
-      request.named && request.isOnlyNamed
-        ? await (await import('./named-environment.ts')).inEnvironment(request.named, found, request, signal)
-        : (running?.withOwnTargets(found) ?? found);
+    const named = await amongFound(found, request, signal);
+    const chosen = running?.withOwnTargets(named) ?? named;
     const isWatched = request.said !== undefined || request.isAppKnown === true;
     const { model, layers, opened } = chosen;
     // Targets that are declared for other machines can't be checked from here, but their files can be judged.

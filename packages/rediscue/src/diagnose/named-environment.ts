@@ -4,10 +4,13 @@ import { errors } from '../common/errors.ts';
 import { isOwnMachine } from '../common/own-machine.ts';
 import { printable } from '../common/printable.ts';
 import type { Target } from '../redis/target/index.ts';
-import { isSame } from './configured.ts';
+import { adminVariables } from './files/environment/complete.ts';
+import { processLayer, targetsFromLayers } from './files/environment/index.ts';
+import { isSameServer } from './files/environment/same-server.ts';
 import { environmentNamed, namesEnvironment } from './files/project/environments.ts';
+import { partsOfName } from './files/settings/name-parts.ts';
 import { isLocal } from './platform-log.ts';
-import { readProjectFiles } from './project-files.ts';
+import { type ProjectFiles, readProjectFiles } from './project-files.ts';
 import type { DiagnoseRequest } from './request.ts';
 import type { ChosenTargets } from './targets.ts';
 
@@ -18,6 +21,42 @@ const environmentLine =
 export const runsHere = (environment: string): boolean =>
   ['development', 'test'].some((name) => namesEnvironment(environment, name));
 
+const settingOf = (name: string, value = ''): string =>
+  partsOfName(name)?.setting ?? (/^(?:redis|valkey)s?:\/\//.test(value) && !adminVariables.includes(name) ? 'URL' : '');
+
+/**
+ * The request without the Redis that the shell exports, if a file of that environment names another server. A
+ * developer's shell has the one for development, whichever environment is asked about.
+ */
+export async function withoutShellsRedis(
+  name: string,
+  request: DiagnoseRequest,
+  signal: AbortSignal,
+): Promise<DiagnoseRequest> {
+  const shell = Object.entries(request.environment);
+  const hasAddress = shell.some((each) => /^(?:URL|HOST|SENTINELS|CLUSTER_NODES)$/.test(settingOf(...each)));
+  if (!hasAddress || request.targets.length > 0 || request.config?.settings.targets) return request;
+  // Certificate files suit any server.
+  const environment = Object.fromEntries(shell.filter((each) => /^$|^TLS_.*_FILE$/.test(settingOf(...each))));
+  const without = { ...request, environment };
+  const { model } = await withAllVariants(without, signal);
+  const own = model.targets
+    .map(({ target }) => target.fact)
+    .filter(({ sources }) => namesEnvironment(sources[0]?.place?.file ?? '', name))
+    .filter(({ problems }) => problems.every(({ tolerated }) => tolerated));
+  // For the same server, the shell may have the password that a committed file leaves out.
+  const isExported = targetsFromLayers([processLayer(request.environment)]).some(({ fact }) =>
+    own.some((each) => isSameServer(each, fact)),
+  );
+  return own.length === 0 || isExported ? request : without;
+}
+
+const isInFileOf = (environment: string, { fact }: Target): boolean =>
+  fact.sources.some(({ place }) => namesEnvironment(place?.file ?? '', environment));
+
+const isInShell = ({ targets }: ChosenTargets): boolean =>
+  targets.some(({ fact }) => fact.sources[0]?.kind === 'environment');
+
 /** What `diagnose --env` checks. Throws `cli/bad-value`. */
 export async function inEnvironment(
   environment: string,
@@ -26,41 +65,39 @@ export async function inEnvironment(
   signal: AbortSignal,
 ): Promise<ChosenTargets> {
   if (request.targets.length > 0 || request.config?.settings.targets) return chosen;
-  const isInItsFile = ({ fact }: Target) =>
-    fact.sources.some(({ place }) => namesEnvironment(place?.file ?? '', environment));
+  const isInItsFile = (target: Target) => isInFileOf(environment, target);
   // The containers for development are declared whatever the environment is.
-  if (chosen.targets.some(isInItsFile)) {
-    withholdOthersLogins(environment, chosen);
+  if (chosen.targets.some(isInItsFile))
     return { ...chosen, targets: chosen.targets.filter((each) => isInItsFile(each) || !isLocal(each)) };
-  }
-  const isInShell = chosen.targets.some(({ fact }) => fact.sources[0]?.kind === 'environment');
-  const variant = isInShell ? null : await ofVariant(environment, request, signal);
+  const variant = isInShell(chosen) ? null : await ofVariant(environment, request, signal);
   if (variant === null) requireEnvironment(environment, chosen, request);
   return variant ?? chosen;
 }
 
-/** The password in `.env` was given for the server in `.env`, unless the app is known to load both files. */
-function withholdOthersLogins(environment: string, { model, modelOf }: ChosenTargets): void {
-  const variables = Object.entries(environmentNamed(environment)).map(([name, value]) => ({
-    name,
-    value,
-    place: null,
-  }));
-  const layers = [{ origin: { kind: 'environment' } as const, variables }];
-  const hostApps = [{ folder: '.', layers, envFiles: [], isConnectedTo: () => false }];
-  const unknown =
-    modelOf?.({ hostApps, has: () => false }).targets.filter(({ isLoginUnknown }) => isLoginUnknown) ?? [];
-  for (const each of model?.targets ?? []) {
-    const isFromFile = each.target.fact.sources.some(({ part, kind }) => part === 'password' && kind === 'file');
-    if (isFromFile && unknown.some(({ target }) => isSame(target, each.target))) each.isLoginUnknown = true;
-  }
+/** The targets in an env file such as `.env.staging`, if an app that only reads `.env` has hidden them. */
+export async function withItsEnvFile(
+  environment: string,
+  chosen: ChosenTargets,
+  request: DiagnoseRequest,
+  signal: AbortSignal,
+): Promise<ChosenTargets> {
+  const isChosen = request.targets.length > 0 || request.config?.settings.targets || request.ownStack;
+  if (isChosen || isInShell(chosen) || chosen.targets.some((each) => isInFileOf(environment, each))) return chosen;
+  const variant = await ofVariant(environment, request, signal);
+  const isOwn = variant?.model?.targets.every(({ runs, target }) => runs === 'host' && isInFileOf(environment, target));
+  return variant && isOwn ? variant : chosen;
+}
+
+/** Without the variables that select an environment, the files of each one are read as a variant. */
+function withAllVariants(request: DiagnoseRequest, signal: AbortSignal): Promise<ProjectFiles> {
+  const selecting = environmentNamed('');
+  const environment = Object.fromEntries(Object.entries(request.environment).filter(([key]) => !(key in selecting)));
+  return readProjectFiles({ ...request, environment }, null, signal);
 }
 
 /** No variable selects a compose file, a file that is spelled otherwise, or one that a deployment copies to `.env`. */
 async function ofVariant(name: string, request: DiagnoseRequest, signal: AbortSignal): Promise<ChosenTargets | null> {
-  const selecting = environmentNamed(name);
-  const environment = Object.fromEntries(Object.entries(request.environment).filter(([key]) => !(key in selecting)));
-  const files = await readProjectFiles({ ...request, environment }, null, signal);
+  const files = await withAllVariants(request, signal);
   const targets = files.model.targets
     .filter(({ variant }) => variant !== null && namesEnvironment(variant, name))
     // From here, the name of its container would lead to the one for development.

@@ -15,7 +15,10 @@ export async function reachTargets(
   request: DiagnoseRequest,
   signal: AbortSignal,
 ): Promise<Omit<ChosenTargets, 'targets'> & { reached: ReachedTarget[] }> {
-  const { targets: found, ...files } = await targetsOf({ ...request, needsAppsTarget: true }, null, signal);
+  const usual = await targetsOf({ ...request, needsAppsTarget: true }, null, signal);
+  const { targets: found, ...files } = request.named
+    ? await (await import('./named-environment.ts')).withItsEnvFile(request.named, usual, request, signal)
+    : usual;
   const { model, opened } = files;
   // The stack itself is there, too. Its proxy leads to another server after each failover.
   const proxy = request.targets.length === 0 && request.ownStack?.fact.isWanted ? request.ownStack.proxy : null;

@@ -4,7 +4,7 @@ import type { Config } from '../config/read.ts';
 import { settingsOf } from '../diagnose/app.ts';
 import { configuredApp, variablesOf } from '../diagnose/configured.ts';
 import { diagnose, NoTarget } from '../diagnose/index.ts';
-import { requireEnvironment } from '../diagnose/named-environment.ts';
+import { requireEnvironment, withoutShellsRedis } from '../diagnose/named-environment.ts';
 import { whyOtherServer } from '../diagnose/other-server.ts';
 import { reachTargets } from '../diagnose/reach.ts';
 import { type DiagnoseOptions, requestOf } from '../run/diagnose/request.ts';
@@ -22,7 +22,8 @@ export async function findSubject(
   context: Context,
 ): Promise<{ subject: Subject; config: Config | null }> {
   const environment = env ?? null;
-  const request = await requestOf({ targets, env, cloud, cloudFacts, noWrite }, context);
+  const given = await requestOf({ targets, env, cloud, cloudFacts, noWrite }, context);
+  const request = env === undefined ? given : await withoutShellsRedis(env, given, context.signal);
   const { environment: variables, config = null } = request;
   const { signal } = context;
   try {

@@ -1,7 +1,8 @@
 import { readFileSync } from 'node:fs';
+import { connect } from 'node:net';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { freePort, projectFolder, startServer, World } from '../../../../testbed/index.ts';
+import { freePort, listen, projectFolder, startServer, World } from '../../../../testbed/index.ts';
 import type { Report } from '../../src/diagnose/report/contract.ts';
 import { runCommand } from '../run.ts';
 
@@ -146,4 +147,103 @@ test.each([
   await using world = new World();
   const { status, stderr } = await (await shop(world, placeholder, '')).run(...words);
   expect([status, stderr.replace(/\s+/g, ' ')]).toEqual([2, expect.stringContaining(why)]);
+});
+
+const secret = 'only-for-development';
+
+/** `.env` has a password for its own server. Staging's server has a listener in front that records what it is sent. */
+async function twoFiles(world: World, more: Record<string, string> = {}, prefix = 'REDIS') {
+  const server = await startServer(world);
+  let sent = '';
+  const { port } = await listen(world, (socket) => {
+    const onward = connect(server.port, '127.0.0.1').on('error', () => socket.destroy());
+    socket.on('data', (bytes) => (sent += bytes)).on('error', () => onward.destroy());
+    socket.pipe(onward).pipe(socket);
+  });
+  const folder = projectFolder(world, {
+    '.env': `${prefix}_HOST=127.0.0.1\n${prefix}_PORT=${await freePort()}\n${prefix}_PASSWORD=${secret}\n`,
+    '.env.staging': `${prefix}_HOST=127.0.0.1\n${prefix}_PORT=${port}\n`,
+    ...more,
+  });
+  const run = async (line: string) => {
+    const environment = line.includes('--env') ? {} : { NODE_ENV: 'staging' };
+    const { status, stdout, stderr } = await runCommand(world, line.split(' '), { folder, environment });
+    return { status, text: `${stdout}${stderr}`.replace(/\s+/g, ' ') };
+  };
+  return { server, run, sent: () => sent };
+}
+
+test.each([
+  'diagnose --env staging',
+  'diagnose',
+  'verify --env staging --no-write --category foundation',
+  'keys',
+  'config apply maxmemory-samples=7 --dry-run',
+])("`%s` doesn't send the password in .env to the server in .env.staging, and says so", async (line) => {
+  await using world = new World();
+  const { server, run, sent } = await twoFiles(world);
+  await server.call('CONFIG', 'SET', 'requirepass', 'kq83nd02mx');
+  const { status, text } = await run(line);
+  expect(sent()).not.toBe('');
+  expect(sent()).not.toContain(secret);
+  expect(status).not.toBe(0);
+  expect(text).toContain('REDIS_PASSWORD in .env:3 was not sent');
+  expect(text).toContain('Set REDIS_PASSWORD in .env.staging');
+});
+
+const readsStore =
+  "const Redis = require('ioredis');\nnew Redis({ host: process.env.STORE_HOST, port: process.env.STORE_PORT, " +
+  'password: process.env.STORE_PASSWORD });';
+
+test.each([
+  ['usual names', {}, 'REDIS'],
+  ['names that only the code explains', { 'redis.js': readsStore }, 'STORE'],
+  ['a stronger file without an address', { '.env.staging.local': 'REDIS_DB=1\n' }, 'REDIS'],
+])('a server that needs no password is checked without the one in .env, with %s', async (_, more, prefix) => {
+  await using world = new World();
+  const { run, sent } = await twoFiles(world, more, prefix);
+  const { status, text } = await run('diagnose --env staging');
+  expect(status, text).toBe(0);
+  expect(sent()).not.toContain(secret);
+});
+
+test.each([
+  ['Next.js loads both files', { 'package.json': '{"dependencies":{"next":"15","ioredis":"5"}}' }],
+  ["staging's file has it", { '.env.staging.local': `REDIS_PASSWORD=${secret}\n` }],
+])('the password is sent if %s', async (_, more) => {
+  await using world = new World();
+  const { server, run } = await twoFiles(world, more);
+  await server.call('CONFIG', 'SET', 'requirepass', secret);
+  const { status, text } = await run('keys');
+  expect(status, text).toBe(0);
+});
+
+const withDotenv = { 'package.json': '{"dependencies":{"dotenv":"16","ioredis":"5"}}' };
+
+test.each([
+  ['diagnose', 'staging', {}],
+  ['diagnose', 'staging', withDotenv],
+  ['diagnose', 'development', withDotenv],
+  ['verify --no-write --category foundation', 'staging', withDotenv],
+])("%s --env %s checks the server of its file, and not the shell's: %j", async (line, name, more) => {
+  await using world = new World();
+  const environment = { REDIS_URL: `redis://127.0.0.1:${(await startServer(world)).port}` };
+  const address = `127.0.0.1:${await freePort()}`;
+  const folder = projectFolder(world, {
+    '.env': `REDIS_URL=${environment.REDIS_URL}\n`,
+    [`.env.${name}`]: `REDIS_URL=redis://${address}\n`,
+    ...more,
+  });
+  const { stdout, status } = await runCommand(world, [...line.split(' '), '--env', name], { folder, environment });
+  expect([status, stdout]).toEqual([1, expect.stringContaining(address)]);
+});
+
+test("--env says when it takes the shell's server, and offers no command that it refuses", async () => {
+  await using world = new World();
+  const environment = { REDIS_URL: `redis://127.0.0.1:${(await startServer(world)).port}` };
+  const folder = projectFolder(world, { 'package.json': '{"scripts":{"start":"node app.js"}}' });
+  const { stdout } = await runCommand(world, ['diagnose', '--env', 'staging'], { folder, environment });
+  expect(stdout.replace(/\s+/g, ' ')).toContain('REDIS_URL is from your shell, because no file here names another');
+  expect(stdout).toContain('rediscue diagnose --log app.log --env staging');
+  expect(stdout).not.toContain(' -- ');
 });

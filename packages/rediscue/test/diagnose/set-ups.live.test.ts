@@ -206,7 +206,10 @@ test("the password in .env doesn't go to the server of another file", async () =
     '.env.staging': `REDIS_HOST=127.0.0.1\nREDIS_PORT=${port}\n`,
   });
   await startApp(folder, { NODE_ENV: 'staging' });
-  for (const more of [[], ['--env', 'staging']]) await run(folder, 'diagnose', '--budget', '60s', ...more);
+  for (const more of [[], ['--env', 'staging']]) {
+    const { stdout } = await run(folder, 'diagnose', '--budget', '60s', ...more);
+    expect(stdout).toContain('REDIS_PASSWORD in .env:3 was not sent');
+  }
   const client = await server.client();
   expect(await client.call('ACL', 'LOG')).toEqual([]);
   client.close();

@@ -1,3 +1,4 @@
+import { withheldPasswordText } from '../../facts/withheld-password.ts';
 import { isErrorOf } from '../../redis/errors/reply.ts';
 import type { Connection } from '../../redis/index.ts';
 import { type Endpoint, endpointAt, endpointOfSocket, type Target } from '../../redis/target/index.ts';
@@ -48,11 +49,14 @@ export async function openDirectly(
   usable?.close();
   signal.throwIfAborted();
   const auth = context.get('auth', endpoint.subject, target.fact.name)?.outcome;
+  const withheld = auth === 'missing' && target.fact.withheldPassword;
+  const text = withheld ? withheldPasswordText(withheld) : null;
   throw probeErrors.unusable({
     needsCredentials: auth === 'missing' || auth === 'rejected',
     server: endpoint.subject,
     target: target.fact.name,
-    why: whyNot(endpoint, target, context),
+    why: text ? `it needs a password. ${text.why}` : whyNot(endpoint, target, context),
+    ...(text && { instead: `${text.fix}.` }),
   });
 }
 

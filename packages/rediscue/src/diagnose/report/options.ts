@@ -16,6 +16,8 @@ export interface RenderOptions {
   again?: string | null;
   /** The command that probably starts the project's app. */
   startCommand?: string | null;
+  /** The environment that `--env` names. */
+  environment?: string;
   /** Warnings fail the run, so none is folded away. */
   failsOnWarnings?: boolean;
   /** False: no command of ours makes the changes, so a person does. */

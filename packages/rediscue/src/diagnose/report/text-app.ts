@@ -108,6 +108,9 @@ export function appNotSeen(report: Report, options: RenderOptions): string[] {
   const byLog = '    rediscue diagnose --log app.log';
   // A second copy of an app that runs would find its port taken.
   if (log === undefined && running !== null) return [...text(`${running} If it fails, add its log, such as:`), byLog];
+  // `--env` goes with a log, but not with a command.
+  if (log === undefined && options.environment !== undefined)
+    return [...text('Your app itself was not checked. If it fails, add its log, such as:'), byLog];
   const command = closer ?? (startCommand && `rediscue diagnose -- ${startCommand}`);
   const how = command ? 'run it like this' : 'add `--` and its start command, or its log, such as';
   if (log === undefined)

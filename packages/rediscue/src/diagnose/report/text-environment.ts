@@ -1,6 +1,7 @@
 import { quoted } from '../../common/quoted.ts';
 import { clean, wrap } from '../../common/text/layout.ts';
 import type { LogEnvironments } from '../../facts/app.ts';
+import type { TargetFact } from '../../facts/index.ts';
 import type { Report } from './contract.ts';
 import type { RenderOptions } from './options.ts';
 
@@ -20,4 +21,15 @@ function sentenceOf({ names, by, isDownHere }: LogEnvironments): string {
 /** The environment that a given log was held against. */
 export function logEnvironment({ loggedError }: Report, { width }: RenderOptions): string[] {
   return loggedError?.environments ? wrap(clean(sentenceOf(loggedError.environments)), width - 2, '  ') : [];
+}
+
+/** With `--env`, says if the address is the shell's: nothing then shows which environment that server belongs to. */
+export function addressFromShell({ evidence }: Report, { environment, width }: RenderOptions): string[] {
+  if (environment === undefined) return [];
+  const variable = evidence
+    .flatMap(({ probe, data }) => (probe === 'target' ? ((data as TargetFact).sources[0] ?? []) : []))
+    .find(({ kind }) => kind === 'environment')?.name;
+  if (!variable) return [];
+  const text = `${variable} is from your shell, because no file here names another Redis for ${environment}.`;
+  return wrap(clean(text), width - 2, '  ');
 }

@@ -14,7 +14,7 @@ import { appNotSeen, closedJournal, loggedError } from './text-app.ts';
 import { cause, onlyRun, otherwise } from './text-cause.ts';
 import { copyHint, stoppedContainers } from './text-container.ts';
 import { details } from './text-details.ts';
-import { logEnvironment } from './text-environment.ts';
+import { addressFromShell, logEnvironment } from './text-environment.ts';
 import { allUnchecked, allWarnings, fullCause } from './text-full.ts';
 import { harmText, notableHarm } from './text-harm.ts';
 import { health } from './text-health.ts';
@@ -111,6 +111,7 @@ function brief(report: Report, options: RenderOptions, paint: Paint): string[][]
       : [reasons.flatMap(({ what, why }) => wrap(`${clean(what)}: ${clean(why)}`, options.width - 4, '    ', '  '))]),
     warnings.flatMap((item) => warning(report, item, options, paint)),
     firstQueueTable(report, warnings, options),
+    addressFromShell(report, options),
     appNotSeen(report, options),
     observedIn(report) === undefined ? copyHint(report, options) : [],
     journal.length > 0 ? journal : rootHint(report, options, paint),
@@ -212,6 +213,7 @@ function full(report: Report, options: RenderOptions, paint: Paint): string[][] 
     ...serious.map((root, index) => fullCause(report, root, serious.length > 1 ? index + 1 : null, options, paint)),
     harmText(report.harm ?? [], options.width),
     allWarnings(report, lesser, options, paint),
+    addressFromShell(report, options),
     appNotSeen(report, options),
     servers.length > 0 ? [paint('bold', 'Servers on this machine'), ...servers] : [],
     apps.length > 0 ? [paint('bold', 'Apps on this machine'), ...apps] : [],

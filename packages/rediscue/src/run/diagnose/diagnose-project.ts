@@ -75,11 +75,16 @@ export async function diagnoseServers(options: CheckOptions, context: Context & 
 async function withRunningApps(options: CheckOptions, context: Context): Promise<DiagnoseRequest> {
   const { running } = options;
   if (running?.pid === undefined) {
-    const request = await requestOf(options, context);
-    if (!running || request.kubernetes || process.platform === 'win32') return request;
-    // What runs on this machine isn't part of another environment.
-    if (request.named && !(await import('../../diagnose/named-environment.ts')).runsHere(request.named))
-      return { ...request, isOnlyNamed: true };
+    let request = await requestOf(options, context);
+    if (!running || request.kubernetes) return request;
+    const { named } = request;
+    if (named !== undefined) {
+      const { runsHere, withoutShellsRedis } = await import('../../diagnose/named-environment.ts');
+      request = await withoutShellsRedis(named, request, context.signal);
+      // What runs on this machine isn't part of another environment.
+      if (!runsHere(named)) return { ...request, isOnlyNamed: true };
+    }
+    if (process.platform === 'win32') return request;
     return request.targets.length === 0
       ? { ...request, findsRunningApps: true, staysInProject: running.staysInProject === true }
       : { ...request, findsServices: true };

@@ -11,6 +11,11 @@ import { askedFor, type FallbackRule, isSet, nextIn } from './fallback-variables
 export interface RawLayer {
   origin: VariableOrigin;
   variables: readonly (Omit<Variable, 'place'> & { place: FilePlace | null; shown?: string })[];
+  /**
+   * For an env file that the app may load without the others. `all`: it is for all environments, such as `.env`.
+   * `one`: it is for one, such as `.env.staging`, or a command passes it.
+   */
+  loadedFor?: 'all' | 'one';
 }
 
 /** A variable that is set for the application under a name that its code does not read. */

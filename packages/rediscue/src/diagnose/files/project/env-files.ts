@@ -22,6 +22,12 @@ function weakness(own: FolderVariables, { order }: EnvProgram, hasBase: boolean)
   return kindOf(own) === 'local' && hasBase ? null : -1;
 }
 
+function loadedFor({ variant, readBy }: FolderVariables): Pick<RawLayer, 'loadedFor'> {
+  if (variant === null || variant === 'local') return { loadedFor: 'all' };
+  // Frameworks such as Next.js load the file of their mode together with `.env`.
+  return readBy.mode !== undefined || readBy.name === 'dotenv-flow' ? {} : { loadedFor: 'one' };
+}
+
 /** The env files that count in a folder, the stronger first; those of the folders above it last. */
 export function envFiles(folder: string, variant: string | null, all: readonly FolderVariables[]): RawLayer[] {
   const inFolder = all.filter((each) => each.folder === folder);
@@ -42,6 +48,7 @@ export function envFiles(folder: string, variant: string | null, all: readonly F
       ({ own }): RawLayer => ({
         origin: { kind: 'env-file', file: own.file, setting: null },
         variables: own.variables,
+        ...loadedFor(own),
       }),
     );
   return folder === '.' ? here : [...here, ...envFiles(join(folder, '..'), variant, all)];
@@ -56,28 +63,13 @@ export function envFilesOf(
 ): RawLayer[] {
   const passed = app.envFiles.toReversed().flatMap((file) => all.filter((each) => each.file === file));
   const given = passed.map(
-    ({ file, variables }): RawLayer => ({ origin: { kind: 'env-file', file, setting: null }, variables }),
+    ({ file, variables }): RawLayer => ({
+      origin: { kind: 'env-file', file, setting: null },
+      variables,
+      loadedFor: 'one',
+    }),
   );
-  const [first, ...weaker] = [...given, ...envFiles(folder, passed.length > 0 ? null : variant, all)];
-  const hostsIn = ({ variables }: RawLayer) => variables.map((each) => hostOf(each)).filter(Boolean);
-  const isLayered =
-    passed.length === 0 &&
-    (variant === null || all.some((each) => each.folder === folder && each.readBy.mode !== undefined));
-  if (first === undefined || isLayered || hostsIn(first).length === 0) return first ? [first, ...weaker] : [];
-  // Nothing shows that the app loads both files, and the password of one was given for its own server.
-  const addressIn = (layer: RawLayer) => {
-    const port = layer.variables.find(({ name }) => partsOfName(name)?.setting === 'PORT')?.value ?? '6379';
-    return String([hostsIn(layer), port]);
-  };
-  const isForOther = (layer: RawLayer) => hostsIn(layer).length > 0 && addressIn(layer) !== addressIn(first);
-  const withheld = (each: RawLayer['variables'][number]) =>
-    each.value && /^(?:PASSWORD|USERNAME)$/.test(partsOfName(each.name)?.setting ?? '')
-      ? { ...each, value: null }
-      : each;
-  return [
-    first,
-    ...weaker.map((layer) => (isForOther(layer) ? { ...layer, variables: layer.variables.map(withheld) } : layer)),
-  ];
+  return [...given, ...envFiles(folder, passed.length > 0 ? null : variant, all)];
 }
 
 /** Whether the program of a folder reads the files of its mode by itself. */

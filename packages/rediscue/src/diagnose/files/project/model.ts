@@ -1,6 +1,6 @@
 import type { ConsumerFact, NotChecked } from '../../../facts/index.ts';
 import type { Target } from '../../../redis/target/index.ts';
-import { offSwitchIn, targetsFromLayers } from '../environment/index.ts';
+import { type Layer, offSwitchIn, targetsFromLayers } from '../environment/index.ts';
 import type { DeclaredObject, Files, Program, Reader } from '../reading.ts';
 import { addonVariables } from './addon-variables.ts';
 import { markAddressParts } from './address-parts.ts';
@@ -53,6 +53,7 @@ import { unsetAddresses } from './unset-addresses.ts';
 import { leftOutIn, markLeftOut } from './unset-references.ts';
 import { unsetOf } from './unset-variables.ts';
 import { usesChannels } from './uses-channels.ts';
+import { withOwnLogin } from './withheld-password.ts';
 import { withoutAddon } from './without-addon.ts';
 import { isHostInvented } from './without-host.ts';
 import { writtenAddresses } from './written-addresses.ts';
@@ -105,11 +106,11 @@ function modelOf(
   const hostDefaults = possible
     .filter(({ isOnlyPossible }) => isOnlyPossible)
     .flatMap((one) =>
-      one.stacks.flatMap((stack) => targetsFromLayers(stack)).map((target) => declared(target, one, servers, files)),
+      one.stacks.flatMap((stack) => targetsIn(stack, one)).map((target) => declared(target, one, servers, files)),
     )
     .filter(({ target, server }) => server !== null && target.credentials.password);
   for (const consumer of consumers) {
-    const byStack = new Map(consumer.stacks.map((stack) => [stack, targetsFromLayers(stack)]));
+    const byStack = new Map(consumer.stacks.map((stack) => [stack, targetsIn(stack, consumer)]));
     const all = [...byStack.values()].flat();
     const invented = new Set(all.filter((target) => isHostInvented(target, all, consumer)));
     for (const [stack, own] of byStack) {
@@ -204,6 +205,9 @@ function unneededPassword(
     .flatMap((each) => each.consumers.map(({ name }) => name));
   return [{ kind: 'unneeded-default-password', name: server.name, place, data: { clients } }];
 }
+
+const targetsIn = (stack: readonly Layer[], { given }: Consumer): Target[] =>
+  targetsFromLayers(stack).map((target) => withOwnLogin(target, stack, given));
 
 const isServer = (program: Program): boolean => ['redis', 'sentinel'].includes(kindOfProgram(program));
 

@@ -19,9 +19,9 @@ export function withFiles(
     if (mount?.source) return isAbsolute(mount.source) ? mount.source : join(files.root, mount.source);
     return isAbsolute(value) ? value : join(files.root, folder, value);
   };
-  return layers.map(({ origin, variables }) => ({
-    origin,
-    variables: variables.map((variable) =>
+  return layers.map((layer) => ({
+    ...layer,
+    variables: layer.variables.map((variable) =>
       variable.place !== null && variable.value && variable.name.endsWith('_FILE')
         ? { ...variable, value: resolved(variable.value) }
         : variable,

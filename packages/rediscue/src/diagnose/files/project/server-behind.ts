@@ -70,7 +70,7 @@ export function compareLogins(
   if (server === undefined || fact.kind === 'sentinel') return { password: null };
   const compared = compareLogin(server, credentials);
   if (compared.password !== 'none-given') return compared;
-  if (program?.layers.some(({ isUnread }) => isUnread)) return { password: null };
+  if (fact.withheldPassword || program?.layers.some(({ isUnread }) => isUnread)) return { password: null };
   const given = [
     ...(program?.layers.flatMap(({ variables }) => variables.map(({ name }) => name)) ?? []),
     ...(program?.mounts.flatMap(({ kind, source }) => (kind === 'secret' && source !== null ? [source] : [])) ?? []),
