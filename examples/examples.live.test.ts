@@ -83,6 +83,54 @@ test('mestocker with two clients: the fix for the one on the host keeps the othe
   expect(seen(await watched())).toMatchObject(sound);
 });
 
+test.skipIf(!can('pythonClients') && !process.env.CI)(
+  'mestocker with four URLs: one fix leads from its log to working payments, in the same databases',
+  async () => {
+    await using example = copied('mestocker-compose');
+    const { world, folder } = example;
+    const { port } = await startServer(world, { config: { appendonly: 'yes' } });
+    const read = (file: string) => readFileSync(join(folder, file), 'utf8');
+    const write = (file: string, text: string) => writeFileSync(join(folder, file), text);
+    const urls = { REDIS_URL: '', REDIS_CACHE_URL: '/0', REDIS_SESSION_URL: '/1', REDIS_QUEUE_URL: '/2' };
+    const config = (login: string) =>
+      Object.entries(urls).reduce(
+        (text, [name, database]) =>
+          `${text}${name} = os.getenv("${name}", "redis://${login}localhost:${port}${database}")\n`,
+        'import os\n\n',
+      );
+    write('compose.yml', read('compose.yml').replace('127.0.0.1:6379', `127.0.0.1:${port}`));
+    write('app/config.py', config(':dev-redis-password@'));
+    const writes = Object.keys(urls).map((name) => `redis.from_url(config.${name}).set("${name}", 1, ex=60)\n`);
+    write('app/main.py', `import redis\nfrom app import config\n${writes.join('')}`);
+    const pay = () => promisify(execFile)('/usr/bin/python3', ['-B', '-m', 'app.main'], { cwd: folder });
+    write(
+      'app.log',
+      await pay().then(
+        () => '',
+        ({ stderr }) => stderr,
+      ),
+    );
+
+    const { report } = await example.rediscue('diagnose', { options: ['--log', 'app.log'] });
+    expect(seen(report)).toMatchObject({ first: 'auth/server-has-no-password', serious: 2 });
+    expect(report.rootCauses[0]?.where.map(({ line }) => line).toSorted()).toEqual([3, 4, 5, 6]);
+    const planned = await runCommand(world, ['run', 'set-app-password', '--dry-run'], { folder });
+    expect(planned.stderr).not.toContain('Redis servers');
+
+    const fixed = await runCommand(world, ['diagnose', '--log', 'app.log', '--budget', '60s', '--fix', '--yes'], {
+      folder,
+    });
+    expect(fixed.stdout + fixed.stderr + JSON.stringify(report)).not.toContain('dev-redis-password');
+    expect(fixed.stdout).toContain('All 4 Redis targets are working');
+    expect(read('app/config.py')).toBe(config(''));
+    expect(read('compose.yml')).toContain('- REDIS_SESSION_URL=redis://redis:6379/1');
+    expect(read('compose.yml')).toContain('- REDIS_QUEUE_URL=redis://redis:6379/2');
+    await pay();
+    const { stdout } = await promisify(execFile)('redis-cli', ['-p', String(port), 'info', 'keyspace']);
+    expect(stdout.match(/db\d:keys=\d/g)).toEqual(['db0:keys=2', 'db1:keys=1', 'db2:keys=1']);
+  },
+);
+
 test("netra: the start-up in staging dies, since the host is the template's placeholder", async () => {
   const { example, server } = await withServer('netra');
   await using _ = example;

@@ -10,6 +10,7 @@ import { ignoredBy } from './accepted/ignored.ts';
 import { suppressedBy } from './accepted/suppressed.ts';
 import { audit } from './audit.ts';
 import type { Finding, Report } from './report/contract.ts';
+import { findingsIn } from './report/same-cause.ts';
 import { withoutFindings } from './report/without-findings.ts';
 
 export interface AuditRequest {
@@ -45,11 +46,16 @@ export async function auditProject(request: AuditRequest, context: Context): Pro
   const isAsked = ({ where }: Finding) => (where[0] === undefined || !isIgnored(where[0].file)) && isIn(only, where);
   const isAccepted = suppressedBy((file) => textOf(join(project, file)));
   const auditNow = async () => {
-    const { report } = await audit(project, context.environment);
+    const { report, keepingApart } = await audit(project, context.environment);
     const asked = withoutFindings(report, (finding) => !isAsked(finding));
     const open = withoutFindings(asked, isAccepted);
     const accepted = acceptedBy(open.findings);
-    return { asked, open, remaining: withoutFindings(open, ({ key }) => accepted.has(key)) };
+    const kept = new Set(open.findings.flatMap(({ key }) => (accepted.has(key) ? [] : key)));
+    const leftOut = new Set(report.findings.flatMap(({ key }) => (kept.has(key) ? [] : key)));
+    // A root cause must neither name nor change what was accepted, and must not hide what is new.
+    const isMixed = report.rootCauses.some((root) => root.also && findingsIn(root).some(({ key }) => leftOut.has(key)));
+    const whole = isMixed ? keepingApart(leftOut) : report;
+    return { asked, open, remaining: withoutFindings(whole, ({ key }) => leftOut.has(key)) };
   };
   const { asked, open, remaining } = await auditNow();
   if (request.writeBaseline !== undefined) await writeBaseline(resolve(context.folder, request.writeBaseline), open);

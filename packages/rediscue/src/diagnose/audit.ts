@@ -5,7 +5,7 @@ import type { Report } from './report/contract.ts';
 export async function audit(
   project: string,
   environment: Readonly<Record<string, string | undefined>>,
-): Promise<{ report: Report; facts: Facts }> {
+): Promise<{ report: Report; facts: Facts; keepingApart(keys: ReadonlySet<string>): Report }> {
   const started = performance.now();
   const [{ factsOfFiles, filesIn, withLeftOut }, { verdictOn }] = await Promise.all([
     import('./project.ts'),
@@ -15,5 +15,7 @@ export async function audit(
   const facts = await factsOfFiles(files);
   facts.notChecked = withLeftOut(facts.notChecked, files);
   facts.isCutShort ||= files.leftOut.length > 0;
-  return { report: verdictOn(facts, performance.now() - started, (file) => files.bytes(file)), facts };
+  const keepingApart = (keys?: ReadonlySet<string>) =>
+    verdictOn(facts, performance.now() - started, (file) => files.bytes(file), keys);
+  return { report: keepingApart(), facts, keepingApart };
 }

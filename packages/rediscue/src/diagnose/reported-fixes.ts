@@ -1,8 +1,10 @@
+import { distinct } from '../common/distinct.ts';
 import type { Fact, Facts } from '../facts/index.ts';
 import type { Action } from './fixes/action.ts';
 import { asWritten } from './fixes/as-written.ts';
 import { edited } from './fixes/edit.ts';
 import { needsOf } from './fixes/needs.ts';
+import { withOneUp } from './fixes/one-up.ts';
 import { powerShellLines } from './fixes/powershell.ts';
 import { riskOf } from './fixes/risk.ts';
 import { shellLine, shellLines } from './fixes/shell.ts';
@@ -34,7 +36,8 @@ export const withOwnTools = (fixes: ReportedFix[], { facts }: Facts): ReportedFi
 function withPossibleEdits(action: Action, read: ReadFile): Action {
   const { edits: proposed, ...byHand } = action;
   if (proposed === undefined) return action;
-  const edits = proposed.map((edit) => asWritten(edit, read(edit.file)));
+  // Several services may take their value from one line.
+  const edits = distinct(proposed).map((edit) => asWritten(edit, read(edit.file)));
   const drafts = new Map<string, Buffer>();
   const isPossible = edits.every((edit) => {
     if (!('find' in edit)) return true;
@@ -54,7 +57,8 @@ function shown(action: Action, usesSudo: boolean): ReportedFix {
   const lineOf = usesSudo ? sudoLines(action) : shellLine;
   return {
     title,
-    commands: (action.shell && powerShellLines(action)) ?? shellLines([...save, ...steps], action.losesData, lineOf),
+    commands:
+      (action.shell && powerShellLines(action)) ?? withOneUp(shellLines([...save, ...steps], action.losesData, lineOf)),
     risk: effect === 'none' ? 'safe' : effect,
     runbook,
     ...(given && { given }),

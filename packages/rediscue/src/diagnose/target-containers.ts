@@ -59,7 +59,7 @@ export async function seenFromContainers(target: Target, files: Files): Promise<
  * Whether this is only the published port of a container that another target names. That name is the safer one: any
  * server may have the port.
  */
-export function isPublishedTwin(target: Target, all: readonly DeclaredTarget[]): boolean {
+export function isPublishedTwin(target: Target, all: readonly DeclaredTarget[], isAnyDatabase = false): boolean {
   const server = all.find((each) => each.target === target)?.server;
   const { kind, database, username, addresses } = target.fact;
   const [outer] = addresses;
@@ -69,7 +69,7 @@ export function isPublishedTwin(target: Target, all: readonly DeclaredTarget[]):
     ({ server: other, target: { fact } }) =>
       other === server &&
       (fact.username ?? 'default') === (username ?? 'default') &&
-      (fact.database ?? 0) === (database ?? 0) &&
+      (isAnyDatabase || (fact.database ?? 0) === (database ?? 0)) &&
       fact.addresses.some(({ host, port }) => port === inner && server.reachedAs.includes(host)),
   );
 }

@@ -5,8 +5,9 @@ import { worded } from './basis.ts';
 import { reportedHarm } from './explained-harm.ts';
 import type { JudgedFinding } from './findings.ts';
 import type { Judgement } from './judge.ts';
-import type { Report } from './report/contract.ts';
+import type { Report, RootCause } from './report/contract.ts';
 import { type ReadFile, reportedFixes, withOwnTools } from './reported-fixes.ts';
+import { oneForEachMistake } from './same-mistake.ts';
 import { isOfWatchedApp } from './seen-wins.ts';
 import { wasLookedAt } from './unusable.ts';
 
@@ -16,6 +17,8 @@ export function toReport(
   facts: Facts,
   durationMs: number,
   read?: ReadFile,
+  /** Keys of findings that get a root cause of their own, because the caller leaves them out. */
+  apart?: ReadonlySet<string>,
 ): Report {
   // A fault of the connection is fixed where the address is declared: a person begins there.
   const sources = new Map(project.targets.map(({ name, declared }) => [name, declared?.sources ?? []]));
@@ -25,6 +28,24 @@ export function toReport(
     if (own.length > 0 || !isConnection) return own;
     return (sources.get(finding.target ?? '') ?? []).flatMap((source) => writtenAt(source).place ?? []).slice(0, 1);
   };
+  const reported = ({ finding, severity, chain }: Judgement['roots'][number]): RootCause => ({
+    key: finding.key,
+    code: finding.cause.code,
+    severity,
+    basis: finding.basis,
+    target: finding.target,
+    summary: summaryOf(finding),
+    where: withAppPlaces(where(finding), chain),
+    chain: chain.map((link) => ({
+      code: link.cause.code,
+      why: link.found.why ?? summaryOf(link),
+      evidence: link.evidence,
+    })),
+    evidence: finding.evidence,
+    ...(finding.found.likely && { likely: [...finding.found.likely] }),
+    remedies: withOwnTools(reportedFixes(finding.found.remedies ?? [], read, facts.usesSudo), facts),
+    ...(finding.found.question && { question: finding.found.question }),
+  });
   const running = project.machine.get('survey');
   return {
     schema: 1,
@@ -41,24 +62,12 @@ export function toReport(
       looked: wasLookedAt(target) && !unanswered.includes(target.name),
     })),
     ...(running && { running: { ...running, apps: project.machine.get('apps')?.apps ?? [] } }),
-    rootCauses: distinct(roots).map(({ finding, severity, chain }) => ({
-      key: finding.key,
-      code: finding.cause.code,
-      severity,
-      basis: finding.basis,
-      target: finding.target,
-      summary: summaryOf(finding),
-      where: withAppPlaces(where(finding), chain),
-      chain: chain.map((link) => ({
-        code: link.cause.code,
-        why: link.found.why ?? summaryOf(link),
-        evidence: link.evidence,
+    rootCauses: oneForEachMistake(
+      distinct(roots).map((each) => ({
+        root: reported(each),
+        mistake: apart?.has(each.finding.key) ? undefined : each.finding.found.mistake,
       })),
-      evidence: finding.evidence,
-      ...(finding.found.likely && { likely: [...finding.found.likely] }),
-      remedies: withOwnTools(reportedFixes(finding.found.remedies ?? [], read, facts.usesSudo), facts),
-      ...(finding.found.question && { question: finding.found.question }),
-    })),
+    ),
     findings: findings.map(({ finding, explainedBy }) => ({
       key: finding.key,
       code: finding.cause.code,

@@ -12,8 +12,8 @@ import { toReport } from './to-report.ts';
 export const judgementOn = (facts: Facts): Judgement => judge(facts, causes);
 
 /** The same as a report. `durationMs` is for it; `read` has the files that fixes would change. */
-export const verdictOn = (facts: Facts, durationMs: number, read?: ReadFile): Report =>
-  toReport(judgementOn(facts), facts, durationMs, read);
+export const verdictOn = (facts: Facts, durationMs: number, read?: ReadFile, apart?: ReadonlySet<string>): Report =>
+  toReport(judgementOn(facts), facts, durationMs, read, apart);
 
 /** The manual's text of a code; null for a code that is not ours. */
 export const manual = (code: string): Cause | null => causes.find((cause) => cause.code === code) ?? null;

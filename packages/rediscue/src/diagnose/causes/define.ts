@@ -43,6 +43,31 @@ export type Citation = ProbeName | { probe: ProbeName; subject: string };
 export const cite = (probe: ProbeName, ...of: readonly (EndpointView | undefined)[]): Citation[] =>
   of.flatMap((at) => (at ? [{ probe, subject: at.subject }] : []));
 
+/** Who has a mistake, by the names that a sentence uses. */
+export interface Affected {
+  apps: readonly string[];
+  settings: readonly string[];
+}
+
+/** What a finding has in common with those of other services or settings. Reports show them as one root cause. */
+export interface Mistake {
+  /** Equal for the same mistake, such as the wrong value and the right one. */
+  id: readonly unknown[];
+  of: Affected;
+  /** For `of`, this is the finding's own summary. */
+  summary(all: Affected): string;
+  /** The title of the fix with exact edits, where each finding's own names only its part. */
+  title?(all: Affected): string;
+}
+
+export const allAffected = (mistakes: readonly Mistake[]): Affected => ({
+  apps: [...new Set(mistakes.flatMap(({ of }) => of.apps))],
+  settings: [...new Set(mistakes.flatMap(({ of }) => of.settings))],
+});
+
+/** The fields of a finding whose mistake others may have too. */
+export const sharing = (mistake: Mistake) => ({ mistake, summary: mistake.summary(mistake.of) });
+
 /** A problem that a cause found. */
 export interface Finding {
   /** One sentence that a tired person understands, with the real names and numbers. */
@@ -84,6 +109,7 @@ export interface Finding {
   isAppsOwn?: boolean;
   /** Possible causes, the most likely first. None of them is proven. */
   likely?: readonly string[];
+  mistake?: Mistake;
   remedies?: Action[];
   question?: Question;
 }

@@ -95,7 +95,12 @@ export type Step =
  * are.
  */
 export type Edit = { file: string; line: number } & (
-  | { find: string; replace: string }
+  | {
+      find: string;
+      replace: string;
+      /** In `find`, `***` stands for the password of the address in that line. */
+      findsPassword?: true;
+    }
   | {
       insertBelow: string;
       /** `***` stands for the password of the address in that line. */
@@ -104,6 +109,7 @@ export type Edit = { file: string; line: number } & (
 );
 
 export function editText(edit: Edit): string {
+  if ('find' in edit && edit.findsPassword) return 'remove the password';
   if ('find' in edit)
     return edit.replace === '' ? `remove \`${edit.find}\`` : `change \`${edit.find}\` to \`${edit.replace}\``;
   return `add \`${edit.insertBelow.trim()}\` below${edit.copiesPassword ? ", with that line's password" : ''}`;

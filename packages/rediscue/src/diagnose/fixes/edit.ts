@@ -21,10 +21,11 @@ export function edited(bytes: Buffer, edit: Edit): Buffer | string {
   const [find, text] = 'find' in edit ? [encode(edit.find), encode(edit.replace)] : ['', encode(edit.insertBelow)];
   if (find === null || text === null) return `${edit.file} is not UTF-8`;
   if ('find' in edit) {
-    const at = line.indexOf(find);
-    return find === '' || at === -1 || line.indexOf(find, at + 1) !== -1
+    const old = edit.findsPassword ? withPasswordOf(line, find) : find;
+    const at = line.indexOf(old);
+    return old === '' || at === -1 || line.indexOf(old, at + 1) !== -1
       ? notThere
-      : splice(start + at, find.length, text);
+      : splice(start + at, old.length, text);
   }
   const password = edit.copiesPassword ? passwordInAddress.exec(line)?.[0] : '***';
   if (password === undefined) return notThere;
@@ -32,6 +33,18 @@ export function edited(bytes: Buffer, edit: Edit): Buffer | string {
   const isWindows = line.endsWith('\r') || (end === -1 && units[start - 2] === '\r');
   const inserted = `${isWindows ? '\r\n' : '\n'}${indented(whole, line, end === -1 ? '' : units.slice(end + 1))}`;
   return splice(start + line.replace(/\r$/, '').length, 0, inserted);
+}
+
+/** Empty unless the password is plain text: code may build it, or have a second address in the line. */
+function withPasswordOf(line: string, find: string): string {
+  const password = line.split('://').length === 2 ? (passwordInAddress.exec(line)?.[0] ?? '') : '';
+  return /^[^'"`{}$/]+$/.test(password) && !/%[sv(]/.test(password) ? find.replace('***', () => password) : '';
+}
+
+/** Both change the same line, or add the same key below it. */
+export function collide(one: Edit, other: Edit): boolean {
+  const keyOf = (edit: Edit) => ('find' in edit ? null : edit.insertBelow.split(/: |=/, 1)[0]);
+  return one.file === other.file && one.line === other.line && keyOf(one) === keyOf(other);
 }
 
 /** A text that begins with blanks belongs a level deeper than its line: as deep as what is there already. */

@@ -60,7 +60,16 @@ const ChainLink = z.object({ code, why: z.string(), evidence: evidenceIds });
 
 const edits = z.array(
   z.union([
-    z.object({ file: z.string(), line: z.number().int().positive(), find: z.string(), replace: z.string() }),
+    z.object({
+      file: z.string(),
+      line: z.number().int().positive(),
+      find: z.string(),
+      replace: z.string(),
+      findsPassword: z
+        .literal(true)
+        .exactOptional()
+        .meta({ description: '`***` stands for the password in that line.' }),
+    }),
     z.object({
       file: z.string(),
       line: z.number().int().positive(),
@@ -151,6 +160,10 @@ export const RootCause = z.object({
     .array(z.string())
     .optional()
     .meta({ description: 'What may be behind it, the most likely first. None of it is proven.' }),
+  also: z
+    .array(z.object({ key, target: targetName }))
+    .optional()
+    .meta({ description: 'The other findings with the same mistake. The summary, places and fixes cover them too.' }),
   remedies: z.array(ReportFix),
   question: Question.optional(),
 });

@@ -8,6 +8,12 @@ export interface CauseItem {
   others: { root: RootCause; name: string }[];
 }
 
+/** The findings that a root cause stands for. */
+export const findingsIn = ({ key, target, also = [] }: RootCause): NonNullable<RootCause['also']> => [
+  { key, target },
+  ...also,
+];
+
 /** The fix that a person should try first: one that changes something, and can be done. */
 export const firstFix = ({ remedies }: Pick<RootCause, 'remedies'>): RootCause['remedies'][number] | undefined =>
   remedies.find((fix) => fix.changes && !isDeadEnd(fix)) ?? remedies.find(({ changes }) => changes) ?? remedies[0];

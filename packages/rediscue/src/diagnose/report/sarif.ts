@@ -4,6 +4,7 @@ import type { FilePlace } from '../../facts/index.ts';
 import { byHand, needed } from './by-hand.ts';
 import type { Finding, Report, Severity } from './contract.ts';
 import type { ManualEntry, Render } from './options.ts';
+import { findingsIn } from './same-cause.ts';
 
 const levels: Record<Severity, 'error' | 'warning' | 'note'> = {
   critical: 'error',
@@ -67,7 +68,7 @@ function rule(report: Report, code: string, entry: ManualEntry | null): object {
 }
 
 function result(report: Report, finding: Finding, ruleIndex: number, within: string): object {
-  const root = report.rootCauses.find(({ key }) => key === finding.key);
+  const root = report.rootCauses.find((each) => findingsIn(each).some(({ key }) => key === finding.key));
   const declared = report.targets.find(({ name }) => name === finding.target)?.declaredIn ?? [];
   const places = finding.where.length > 0 ? finding.where : declared.slice(0, 1);
   const fixes = (root?.remedies ?? []).map((remedy) =>

@@ -136,12 +136,13 @@ const hasClient = ({ evidence }: Report, name: string): boolean =>
   );
 
 /** A server that can't be reached is reported once, although several targets may use it. */
-function targetsHurtBy({ evidence, targets }: Report, { code, target }: RootCause): string[] {
+function targetsHurtBy({ evidence, targets }: Report, { code, target, also = [] }: RootCause): string[] {
   if (target === null) return [];
   const serverOf = (name: string) => evidence.find((each) => each.probe === 'target' && each.target === name)?.subject;
   const server = traitsOf(code).hitsAllTargets ? serverOf(target) : undefined;
   return [
     target,
+    ...also.flatMap((each) => each.target ?? []),
     ...targets.map(({ name }) => name).filter((name) => server !== undefined && serverOf(name) === server),
   ];
 }

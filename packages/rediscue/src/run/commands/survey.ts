@@ -1,5 +1,6 @@
 import type { Context, Progress } from '../../common/context.ts';
 import { errors, isRediscueError } from '../../common/errors.ts';
+import { isOwnMachine } from '../../common/own-machine.ts';
 import { printable } from '../../common/printable.ts';
 import { quoted } from '../../common/quoted.ts';
 import type { ProjectView } from '../../diagnose/causes/view.ts';
@@ -185,10 +186,11 @@ export function targetFor(runbook: Runbook, surveyed: ProjectSurvey, reported: s
   const ill = new Set(causesFor(runbook, surveyed).map(({ target }) => target));
   const serversOf = (some: readonly Target[]) => {
     const declared = surveyed.declared?.filter(({ target }) => some.includes(target)) ?? [];
-    return distinct(some, runbook).filter((target) => !isPublishedTwin(target, declared));
+    return distinct(some, runbook).filter((target) => !isPublishedTwin(target, declared, runbook.isForAllDatabases));
   };
   const affected = withoutWaiting(serversOf(targets.filter(({ fact }) => ill.has(fact.name))), surveyed);
-  const all = serversOf(targets);
+  const real = targets.filter((target) => !isContainersLoopback(target, surveyed.declared ?? []));
+  const all = serversOf(real.length > 0 ? real : targets);
   const chosen = affected.length === 0 && all.length === 1 ? all : affected;
   const [first] = chosen;
   if (first === undefined && targets.length === 0) throw errors.noTarget({});
@@ -202,6 +204,22 @@ export function targetFor(runbook: Runbook, surveyed: ProjectSurvey, reported: s
     });
   return first;
 }
+
+/** `localhost` in a compose service that has no Redis of its own is a mistake, and no second server. */
+const isContainersLoopback = (target: Target, all: readonly DeclaredTarget[]): boolean =>
+  all.some(
+    (each) =>
+      each.target === target &&
+      each.format === 'compose' &&
+      !each.hostNetwork &&
+      each.server === null &&
+      each.surveyed === undefined &&
+      all.some(
+        ({ server, consumers }) =>
+          server !== null && consumers.some(({ name }) => each.consumers.some((own) => own.name === name)),
+      ) &&
+      target.fact.addresses.some(({ host }) => isOwnMachine(host)),
+  );
 
 /** The trouble of a stopped primary also shows at the target of its replica. */
 function withoutWaiting(targets: readonly Target[], { all }: ProjectSurvey): Target[] {

@@ -15,6 +15,7 @@ import type { AppRun } from '../../diagnose/watched-app.ts';
 import { diagnoseWithSurvey, type SurveyedDiagnosis } from '../../diagnose/with-survey.ts';
 import type { NotChecked } from '../../facts/index.ts';
 import { offered } from '../fix/offered.ts';
+import { exactFix } from '../fix/plan.ts';
 import { withCheckedOffers } from '../offers/index.ts';
 import { type DiagnoseOptions, requestOf } from './request.ts';
 
@@ -62,7 +63,8 @@ export async function diagnoseProject(
 export async function diagnoseServers(options: CheckOptions, context: Context & Progress): Promise<Diagnosis> {
   const request = await withRunningApps(options, context);
   const checked = await checkTargets(request, options, context);
-  const again = async () => finished(await check(request, context.signal), request, context);
+  const next = isLogAnswered(checked.report) ? withoutGivenLog(request) : request;
+  const again = async () => finished(await check(next, context.signal), next, context);
   const diagnosis = await diagnosisOf(checked, request, options, context);
   if (checked.missing === undefined) return { ...diagnosis, again };
   const { error, isInProject, closed } = checked.missing;
@@ -70,6 +72,19 @@ export async function diagnoseServers(options: CheckOptions, context: Context & 
   // A stranger's healthy Redis must not turn a script green, nor a broken one turn a project red.
   const failure = isBroken && !isInProject ? null : noTargetError(error, request, context, closed);
   return { ...diagnosis, failure, isOfMachine: true };
+}
+
+/** Each error of the log has a cause that `--fix` can change. */
+function isLogAnswered({ rootCauses, findings, loggedError }: Report): boolean {
+  if (loggedError === undefined || loggedError.environments !== undefined) return false;
+  const fixable = rootCauses.filter(exactFix).flatMap(({ chain }) => chain.map(({ code }) => code));
+  return findings.every(({ code, explainedBy }) => code !== 'app/logged-error' || fixable.includes(explainedBy ?? ''));
+}
+
+/** A given log was written before the change, and would show the old error for ever. */
+function withoutGivenLog(request: DiagnoseRequest): DiagnoseRequest {
+  const { log, ...rest } = request;
+  return log?.from === 'argument' ? rest : request;
 }
 
 async function withRunningApps(options: CheckOptions, context: Context): Promise<DiagnoseRequest> {

@@ -1,4 +1,5 @@
 import { clean } from '../../common/text/layout.ts';
+import { withOneUp } from '../../diagnose/fixes/one-up.ts';
 import type { Report } from '../../diagnose/report/contract.ts';
 import { isUnexplained } from '../../diagnose/report/status.ts';
 import { observedIn } from '../../diagnose/report/text-watched.ts';
@@ -50,7 +51,7 @@ function judge(before: Report, plan: FixPlan, after: Report): Verdict {
   const ofApps = loadingCommands(plan, after);
   const ofFixes = unfinished.flatMap((cause) => exactFix(cause)?.commands ?? []);
   const toLoad = [...ofFixes, ...ofApps];
-  if (toLoad.length > 0) return { against: [], toLoad: [...new Set(toLoad)] };
+  if (toLoad.length > 0) return { against: [], toLoad: withOneUp([...new Set(toLoad)]) };
 
   if (getsFurther(before, after)) return { against: [] };
   const failing = stillFailing(after);

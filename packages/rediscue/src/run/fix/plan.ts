@@ -3,7 +3,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { bytesOf } from '../../common/bytes-of.ts';
 import type { Context } from '../../common/context.ts';
 import type { Edit } from '../../diagnose/fixes/action.ts';
-import { edited } from '../../diagnose/fixes/edit.ts';
+import { collide, edited } from '../../diagnose/fixes/edit.ts';
 import type { Report, RootCause } from '../../diagnose/report/contract.ts';
 import { isSerious } from '../../diagnose/report/verdict-line.ts';
 import { type ChangedService, type ComposeModel, composeModelIn, noServices } from './compose-model.ts';
@@ -98,12 +98,6 @@ export function planOf(
   plan.warnings = compose.warningsOf(made);
   plan.changes = [...files.values()].filter(({ before, after }) => !before.equals(after));
   return plan;
-}
-
-/** Both change the same line, or add the same key below it. */
-function collide(one: Edit, other: Edit): boolean {
-  const keyOf = (edit: Edit) => ('find' in edit ? null : edit.insertBelow.split(/: |=/, 1)[0]);
-  return one.file === other.file && one.line === other.line && keyOf(one) === keyOf(other);
 }
 
 /** The files that these edits change, after the earlier changes; otherwise a clause that says why they can't. */

@@ -1,5 +1,6 @@
 import { composeUp } from '../../diagnose/causes/fixes/steps.ts';
 import type { Program } from '../../diagnose/files/reading.ts';
+import { withOneUp } from '../../diagnose/fixes/one-up.ts';
 import { shellLines } from '../../diagnose/fixes/shell.ts';
 import type { Report } from '../../diagnose/report/contract.ts';
 import { containersIn } from '../../diagnose/report/text-container.ts';
@@ -23,5 +24,5 @@ export function loadingCommands({ services }: { services: readonly { program: Pr
     (one) => checked.find(({ name, group }) => name === one.name && group === one.group) ?? one,
   );
   // Compose would also replace a Redis whose settings have changed, which may lose its data.
-  return shellLines(started.map((service) => composeUp(service, runtime, '--no-deps')));
+  return withOneUp(shellLines(started.map((service) => composeUp(service, runtime, '--no-deps'))));
 }

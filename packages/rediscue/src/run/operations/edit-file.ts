@@ -10,7 +10,12 @@ import { createOldFiles, oldFiles } from '../old-files.ts';
 import { defineOperation, losesNothing, type State } from '../operation.ts';
 import { linesNaming, withLines } from '../saving/edit-lines.ts';
 
-const replaced = { line: z.number(), find: z.string(), replace: z.string() };
+const replaced = {
+  line: z.number(),
+  find: z.string(),
+  replace: z.string(),
+  findsPassword: z.literal(true).exactOptional(),
+};
 const added = { line: z.number(), insertBelow: z.string(), copiesPassword: z.literal(true).exactOptional() };
 /** The whole line before and after, without secrets: for people. Null: there was none. */
 const shown = z.object({ from: z.string().nullable(), to: z.string() });

@@ -1,4 +1,5 @@
 import type { Report, RootCause } from '../../diagnose/report/contract.ts';
+import { findingsIn } from '../../diagnose/report/same-cause.ts';
 import { statusWith } from '../../diagnose/report/status.ts';
 import type { FactData } from '../../facts/index.ts';
 import type { PlannedServer } from '../agent/plan.ts';
@@ -73,6 +74,6 @@ export function partOf(diagnosis: Diagnosis, isMeant: (target: string | null) =>
 export function rootCausesOf({ report }: Diagnosis, servers: readonly PlannedServer[]): RootCause[] {
   const targets = new Set(servers.flatMap((each) => each.targets));
   return report.rootCauses
-    .filter(({ target }) => target !== null && targets.has(target))
+    .filter((root) => findingsIn(root).some(({ target }) => target !== null && targets.has(target)))
     .toSorted((one, other) => ranks[one.severity] - ranks[other.severity]);
 }

@@ -3,7 +3,15 @@ import { chartPasswords, unreadChartValues } from '../declared/charts.ts';
 import { faultInFile, inConnections, inCredentials, programs } from '../declared/faults.ts';
 import { lostPart } from '../declared/lost-parts.ts';
 import { inSettings, placeOf, placeText, problemsOf, sourceOfPart, sourceText } from '../declared/places.ts';
-import { type CauseFinding, defineCause, type ProgramView, type ProjectView, type TargetView } from '../define.ts';
+import { listed } from '../declared/server.ts';
+import {
+  type CauseFinding,
+  defineCause,
+  type ProgramView,
+  type ProjectView,
+  sharing,
+  type TargetView,
+} from '../define.ts';
 import { andRestartApp, change, correct, ownStackOf } from '../fixes/index.ts';
 import { passwordBesideAddress } from './password-beside-address.ts';
 import { assumedPassword, unreadPassword } from './password-beside-url.ts';
@@ -117,7 +125,6 @@ export default defineCause({
       };
     const apart = unreadPassword(at.target);
     const plain = passwordBesideAddress(at.target);
-    const lack = plain?.lack ?? `${sourceText(at.target)} has none`;
     const from = sourceText(at.target, 'password');
     // A variable such as REDIS_HOST or REDIS_PORT has no room for a password.
     const isOtherPart = (sourceOfPart(at.target, 'password')?.part ?? 'password') !== 'password';
@@ -125,10 +132,15 @@ export default defineCause({
     const beside = variable ? `Set ${variable} to the server's password, beside` : "Set the server's password beside";
     return {
       ...inSettings(at),
-      summary:
-        `${at.subject} needs a password${user ? ` for user ${user}` : ''}, but ${lack}.` +
-        `${apart ? ` ${apart.sentence}` : ''}` +
-        `${stack === null ? '' : ` ${stack.credentials} has the credentials of your stack.`}`,
+      ...sharing({
+        id: [at.subject, user, plain?.lack, apart?.sentence],
+        of: { apps: [], settings: [sourceText(at.target)] },
+        summary: ({ settings }) =>
+          `${at.subject} needs a password${user ? ` for user ${user}` : ''}, but ` +
+          `${plain?.lack ?? `${listed(settings)} ${settings.length > 1 ? 'have' : 'has'} none`}.` +
+          `${apart ? ` ${apart.sentence}` : ''}` +
+          `${stack === null ? '' : ` ${stack.credentials} has the credentials of your stack.`}`,
+      }),
       why: `${at.subject} answers -NOAUTH`,
       evidence: ['auth', 'speak', 'target'],
       remedies: [

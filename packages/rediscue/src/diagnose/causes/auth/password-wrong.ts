@@ -3,7 +3,15 @@ import { unreadChartValues } from '../declared/charts.ts';
 import { inCredentials } from '../declared/faults.ts';
 import { lostPart } from '../declared/lost-parts.ts';
 import { inSettings, type Problem, placeText, problemsOf, sourceText } from '../declared/places.ts';
-import { defineCause, type FilePlace, type ProgramView, type ProjectView, type TargetView } from '../define.ts';
+import { listed } from '../declared/server.ts';
+import {
+  defineCause,
+  type FilePlace,
+  type ProgramView,
+  type ProjectView,
+  sharing,
+  type TargetView,
+} from '../define.ts';
 import { loginRefused, problem, takenApart, wrongPass } from '../example-parts.ts';
 import { debianUnit } from '../example-units.ts';
 import { type Action, andRestartApp, change, correct } from '../fixes/index.ts';
@@ -101,9 +109,13 @@ export default defineCause({
     const other = altered ? ` The application gets another password than is written there: ${altered.reason}.` : '';
     return {
       ...inSettings(at, 'password'),
-      summary:
-        `${at.subject} refuses the password from ${from}${user === 'default' ? '' : ` for user ${user}`}.` +
-        `${padded}${other}`,
+      ...sharing({
+        id: [at.subject, user, padded, other],
+        of: { apps: [], settings: [from] },
+        summary: ({ settings }) =>
+          `${at.subject} refuses the password from ${listed(settings)}` +
+          `${user === 'default' ? '' : ` for user ${user}`}.${padded}${other}`,
+      }),
       why: `${at.subject} refuses the login`,
       evidence: ['auth', 'target'],
       remedies: [

@@ -4,14 +4,16 @@ import { overriddenPassword } from '../config/own-file.ts';
 import { declaredServers } from '../declared/connections.ts';
 import { faultInFile, inCredentials } from '../declared/faults.ts';
 import { type IgnoredPassword, ignoredPassword } from '../declared/ignored-password.ts';
-import { isSetting, placeOf, placeText, sourceText } from '../declared/places.ts';
+import { isSetting, placeOf, placesOf, placeText, sourceText } from '../declared/places.ts';
 import { isContainer, isKnown, listed } from '../declared/server.ts';
 import {
   type CauseFinding,
   defineCause,
   type EndpointView,
+  type FilePlace,
   type ProgramView,
   type ProjectView,
+  sharing,
   type TargetView,
 } from '../define.ts';
 import { consumer, loginRefused } from '../example-parts.ts';
@@ -24,6 +26,7 @@ import {
   composeUp,
   correct,
   declaredStart,
+  type Edit,
   edit,
   fix,
   lossBy,
@@ -39,6 +42,8 @@ import { applyPassword } from './unapplied-password.ts';
 const noneConfigured =
   'ERR AUTH <password> called without any password configured for the default user. Are you sure your ' +
   'configuration is correct?';
+
+const onlyIfClosed = 'Do this only if nobody else can reach the server';
 
 /** Gives the server the application's credentials: in the files that start it, and on the running server. */
 function giveCredentials(at: EndpointView, user: string | null): Action[] {
@@ -90,7 +95,11 @@ function clientsWithout(at: EndpointView): string[] {
   const isPublished = ({ ports }: ProgramView) =>
     isOwnMachine(hostOf(at)) && ports.some(({ outside }) => outside === portOf(at));
   const start = declaredStart(at) ?? declaredServers(project).find(isPublished);
-  const names = [...project.targets, ...project.unused]
+  const ofOtherSetUps = (project.machine.get('setUp')?.others ?? []).map(({ target, consumers }) => ({
+    declared: target,
+    consumers,
+  }));
+  const names = [...project.targets, ...project.unused, ...ofOtherSetUps]
     .filter(({ declared }) => declared?.password.set === false)
     .flatMap(({ consumers }) => consumers)
     .filter(({ server }) => server !== null && server.program === start?.subject)
@@ -102,34 +111,44 @@ function clientsWithout(at: EndpointView): string[] {
   return [...new Set([...names, ...inContainers])];
 }
 
+/** Takes the login out of a URL in code, and leaves its address, database and options. */
+const withoutLogin = ({ file, line }: FilePlace, user: string | null = null): Edit[] =>
+  line === undefined ? [] : [{ file, line, find: `//${user ?? ''}:***@`, replace: '//', findsPassword: true }];
+
 /** A password on the server alone would lock these clients out. */
 function besideClients({ target }: EndpointView, others: readonly string[]): Action[] {
   const place = placeOf(target, 'password');
-  const remove = correct(
-    target,
-    `Remove the password from ${sourceText(target, 'password')}. Do this only if nobody else can reach the server`,
-    { part: 'password' },
-  );
+  const title = `Remove the password from ${sourceText(target, 'password')}. ${onlyIfClosed}`;
+  const remove = correct(target, title, { part: 'password' });
   const set = fix(`Set one password for the server, your app and ${listed(others)}`, [], {
     runbook: 'set-app-password',
   });
-  // A password in the code is no secret.
-  return isSetting(place) ? [set, remove] : [remove, set];
+  // `--fix` makes any exact edit, so a password that may be a secret gets none. One in the code is no secret.
+  if (isSetting(place)) return [set, remove];
+  const lines = placesOf(target, 'password');
+  const edits = lines.flatMap((each) => withoutLogin(each, target.declared?.username));
+  const steps = lines.map((each) => edit(each));
+  return [fix(title, steps, lines.some(isSetting) || edits.length === 0 ? {} : { edits }), set];
 }
 
 /** Nothing shows that the code runs on the host, so this is a warning. */
 const defaultPasswords = (project: ProjectView): CauseFinding[] =>
-  project.objects('unneeded-default-password').map(({ name, place }) =>
-    faultInFile({
-      which: [name, place.file],
-      severity: 'warning',
-      summary:
-        `The application sends the password in ${placeText(place)} when it runs on the host, ` +
+  project.objects('unneeded-default-password').map(({ name, place }) => {
+    const { summary, mistake } = sharing({
+      id: [name],
+      of: { apps: [], settings: [placeText(place)] },
+      summary: ({ settings }) =>
+        `The application sends the password in ${listed(settings)} when it runs on the host, ` +
         `but \`${name}\` has none, and refuses that login.`,
-      fix: 'Remove the password from that default',
-      places: [place],
-    }),
-  );
+      title: () => 'Remove the password from these defaults',
+    });
+    const title = 'Remove the password from that default';
+    return {
+      ...faultInFile({ which: [name, place.file], severity: 'warning', summary, fix: title, places: [place] }),
+      mistake,
+      remedies: fix(title, edit(place), isSetting(place) ? {} : { edits: withoutLogin(place) }),
+    };
+  });
 
 /** Some libraries send whatever text they are given. */
 const emptyLogins = (project: ProjectView): CauseFinding[] =>
@@ -248,24 +267,28 @@ export default defineCause({
     return {
       ...hurt(at, isDefault && (passes || clientsGoOn(at.target)) ? 'error' : 'critical'),
       which: at.target.name,
-      summary:
-        `${at.subject} has no password, but ${sourceText(at.target, 'password')} sends ` +
-        `one${reply ? `: ${quoted(reply.split('. ')[0])}` : '. The server accepts any password'}.` +
-        (ignored ? ` ${ignored.why}.` : '') +
-        (others.length > 0 ? ` A password on the server alone would lock out ${listed(others)}.` : ''),
+      ...sharing({
+        id: [at.subject, isDefault || declared.username, reply],
+        of: { apps: [], settings: [sourceText(at.target, 'password')] },
+        summary: ({ settings }) =>
+          `${at.subject} has no password, but ${listed(settings)} ${settings.length > 1 ? 'send' : 'sends'} ` +
+          `one${reply ? `: ${quoted(reply.split('. ')[0])}` : '. The server accepts any password'}.` +
+          (ignored ? ` ${ignored.why}.` : '') +
+          (others.length > 0 ? ` A password on the server alone would lock out ${listed(others)}.` : ''),
+        title: () => `Remove the password from these lines. ${onlyIfClosed}`,
+      }),
       why: `${at.subject} has no password, but the application sends one`,
       evidence: ['auth', 'target'],
-      where: placeOf(at.target, 'password'),
+      where: placesOf(at.target, 'password'),
       remedies:
         others.length > 0
           ? besideClients(at, others)
           : [
               giveCredentials(at, isDefault ? null : declared.username),
-              correct(
-                at.target,
-                'Remove the password from the application. Do this only if nobody else can reach the server',
-                { part: 'password', runbook: 'remove-app-password' },
-              ),
+              correct(at.target, `Remove the password from the application. ${onlyIfClosed}`, {
+                part: 'password',
+                runbook: 'remove-app-password',
+              }),
             ],
     };
   },

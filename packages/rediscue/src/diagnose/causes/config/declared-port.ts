@@ -1,9 +1,9 @@
 import type { DeclaredConnection } from '../declared/connections.ts';
 import { about, programs } from '../declared/faults.ts';
-import { placeOf } from '../declared/places.ts';
-import { isKnown, listensOn } from '../declared/server.ts';
-import type { CauseFinding, ProgramView } from '../define.ts';
-import { change, correct } from '../fixes/index.ts';
+import { placesOf } from '../declared/places.ts';
+import { isKnown, listensOn, theyConnect } from '../declared/server.ts';
+import { type CauseFinding, type ProgramView, sharing } from '../define.ts';
+import { change, correctAll } from '../fixes/index.ts';
 
 /** The files show that an application's port leads to no port of the declared server. */
 export function wrongPortInFiles(connection: DeclaredConnection): CauseFinding | null {
@@ -27,14 +27,18 @@ function inNetwork(
   if (program?.format !== 'compose' || ports.includes(port)) return null;
   const isPublished = server.ports.some(({ inside, outside }) => outside === port && ports.includes(inside));
   return {
-    summary:
-      `\`${program.name}\` connects to \`${server.name}\` on port ${port}, but \`${server.name}\` listens on ` +
-      `${ports.join(' and ')}${isPublished ? `. Port ${port} works only from the host` : ''}.`,
+    ...sharing({
+      id: [server.subject, port],
+      of: { apps: [`\`${program.name}\``], settings: [] },
+      summary: ({ apps }) =>
+        `${theyConnect(apps)} to \`${server.name}\` on port ${port}, but \`${server.name}\` listens on ` +
+        `${ports.join(' and ')}${isPublished ? `. Port ${port} works only from the host` : ''}.`,
+    }),
     why: `\`${server.name}\` listens on ${ports.join(' and ')} and not on ${port}`,
     evidence: ['target', programs(program, server)],
-    where: placeOf(target, 'port'),
+    where: placesOf(target, 'port'),
     ...about(target),
-    remedies: correct(target, `Change the port to ${ports[0]}`, { part: 'port', from: port, to: ports[0] }),
+    remedies: correctAll(target, `Change the port to ${ports[0]}`, { part: 'port', from: port, to: ports[0] }),
   };
 }
 

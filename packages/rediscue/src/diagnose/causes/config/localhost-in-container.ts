@@ -17,11 +17,11 @@ import {
   sourceText,
 } from '../declared/places.ts';
 import { isSpared } from '../declared/seen-working.ts';
-import { listed, listensOn } from '../declared/server.ts';
+import { listed, listensOn, theyConnect } from '../declared/server.ts';
 import { runsOnlyTools } from '../declared/tool-command.ts';
-import { defineCause, type ProgramView, type ProjectView } from '../define.ts';
+import { defineCause, type ProgramView, type ProjectView, sharing } from '../define.ts';
 import { application, containers, exampleContainer, lookedFrom, unconnected } from '../example-parts.ts';
-import { type Action, composeUp, correct, fix, giveAddress, setVariables } from '../fixes/index.ts';
+import { type Action, composeUp, correctAll, fix, giveAddress, setVariables } from '../fixes/index.ts';
 import { containersOf, cutOff, hostOf, isReachedInPlace, isTargetReachedInPlace, portOf } from '../live/index.ts';
 import { createWithHost, failingContainer, joinHost } from '../network/default-bridge.ts';
 import { newerHost } from './not-renewed.ts';
@@ -33,6 +33,9 @@ function recreated(project: ProjectView, program: ProgramView, action: Action): 
   if (project.look !== 'live' || program.format !== 'compose') return action;
   return { ...action, steps: [...action.steps, composeUp(program)] };
 }
+
+const becauseUnset = (names: readonly string[]): string =>
+  names.length > 0 ? ` because ${listed(names)} ${names.length > 1 ? 'are' : 'is'} not set` : '';
 
 export default defineCause({
   code: 'config/localhost-in-container',
@@ -73,15 +76,20 @@ export default defineCause({
     const name = server.service ?? server.name;
     const byName = isHostUnwritten(at.target)
       ? giveAddress(at.target, { host: hostOf(at), port: portOf(at) ?? inside }, { host: name, port: inside }, null)
-      : correct(at.target, `Use the service name: host ${name}, port ${inside} (${sourceText(at.target)})`, {
+      : correctAll(at.target, `Use the service name: host ${name}, port ${inside} (${sourceText(at.target)})`, {
           from: at.subject,
           to: `${name}:${inside}`,
         });
     return {
       which: at.target.name,
-      summary:
-        `The application connects to ${at.subject} from the container ${who}. There, this address is the container ` +
-        `itself. Redis runs in ${server.name}.`,
+      ...sharing({
+        id: [at.subject, server.name],
+        of: { apps: [who], settings: [] },
+        summary: ({ apps }) =>
+          `The application connects to ${at.subject} from the container${apps.length > 1 ? 's' : ''} ` +
+          `${listed(apps)}. There, this address is the container itself. Redis runs in ${server.name}.`,
+        title: () => `Use the service name: host ${name}, port ${inside}`,
+      }),
       why: `inside ${who}, ${hostOf(at)} is the container itself`,
       evidence: ['containers', 'target', 'place'],
       where: placeOf(at.target),
@@ -124,10 +132,13 @@ export default defineCause({
         return {
           subject: newer.place.file,
           which: program.place.file,
-          application,
-          summary: (applications, isOne) =>
-            `${applications} still ${isOne ? 'connects' : 'connect'} to ${addressText(address)}, which is the ` +
-            `container itself. ${newer.sentence}`,
+          mistake: {
+            id: [address, newer.sentence],
+            of: { apps: [application], settings: [] },
+            summary: ({ apps }) =>
+              `${theyConnect(apps, 'still')} to ${addressText(address)}, which is the container itself. ` +
+              newer.sentence,
+          },
           evidence: ['target', 'rivals', programs(program, server)],
           where: newer.place,
           isSetForEach: false,
@@ -150,7 +161,6 @@ export default defineCause({
       const variables =
         unset.length > 0 ? [] : (consumer.given ?? []).filter(({ programs: all }) => all.includes(server.subject));
       const given = variables.find(({ name }) => !name.endsWith('_HOST')) ?? variables[0] ?? null;
-      const because = unset.length > 0 ? ` because ${listed(unset)} ${unset.length > 1 ? 'are' : 'is'} not set` : '';
       const right = { host: name, port };
       const pointed = (applications: string) =>
         unset.length > 0
@@ -168,10 +178,15 @@ export default defineCause({
         // Other applications that read the same line may come and go.
         subject: place?.file,
         which: unset.length === 0 ? program.place.file : unset,
-        application,
-        summary: (applications, isOne) =>
-          `${applications} ${isOne ? 'connects' : 'connect'} to ${addressText(address)}${because}, but ` +
-          `in a container this is the container itself. Redis is ${isApart ? 'in another one' : `at ${name}:${port}`}.`,
+        mistake: {
+          id: [address, server.subject, isApart, unset.length > 0],
+          of: { apps: [application], settings: unset },
+          summary: ({ apps, settings }) =>
+            `${theyConnect(apps)} to ${addressText(address)}${becauseUnset(settings)}, but ` +
+            'in a container this is the container itself. ' +
+            `Redis is ${isApart ? 'in another one' : `at ${name}:${port}`}.`,
+          title: ({ apps }) => `Give ${listed(apps)} the address ${name}:${port}`,
+        },
         why: `inside the container of \`${program.name}\`, ${address.host} is the container itself`,
         evidence: ['target', programs(program, server)],
         where:

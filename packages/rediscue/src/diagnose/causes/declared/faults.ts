@@ -1,3 +1,4 @@
+import { distinct } from '../../../common/distinct.ts';
 import type { ObjectOf } from '../../../facts/index.ts';
 import {
   allOf,
@@ -6,12 +7,15 @@ import {
   type Citation,
   type FilePlace,
   type Finding,
+  type Mistake,
   type ProgramView,
   type ProjectView,
   type Some,
+  sharing,
   type TargetView,
   type Undecided,
 } from '../define.ts';
+import { asOneFix } from '../fixes/correct.ts';
 import { type Action, change, type ExactChange, losingData } from '../fixes/steps.ts';
 import { isForwarded } from '../live/containers.ts';
 import { type DeclaredConnection, declaredConnections, declaredSentinels, declaredServers } from './connections.ts';
@@ -80,9 +84,8 @@ export const inConnections = (judge: Judge<DeclaredConnection>) =>
   );
 
 /** A fault that one line of a file may give several applications. */
-interface SharedFault extends Omit<CauseFinding, 'summary' | 'remedies'> {
-  application: string;
-  summary(applications: string, isOne: boolean): string;
+interface SharedFault extends Omit<CauseFinding, 'summary' | 'remedies' | 'mistake'> {
+  mistake: Mistake;
   remedy(applications: string): Action;
   /** Each application lacks the same line of its own, and nothing else is wrong with any of them. */
   isSetForEach: boolean;
@@ -104,27 +107,18 @@ export const inSharedConnections =
       // The most serious one counts.
       const first = all.find(({ severity, target }) => !severity && !doubted.has(target || '')) ?? all[0];
       if (first === undefined) return [];
-      const { application: _, isSetForEach: __, summary, remedy, ...found } = first;
-      const applications = [...new Set(all.map((each) => each.application))];
-      const names = listed(applications);
-      const remedies = all.map((each) => each.remedy(names));
-      const isExact = remedies.every(({ edits = [] }) => edits.length > 0);
-      const { edits: ___, ...action } = remedy(names);
+      const { isSetForEach: _, mistake, remedy, ...found } = first;
+      const apps = distinct(all.flatMap((each) => each.mistake.of.apps));
+      const [own = remedy(listed(apps)), ...more] = all.map((each) => each.remedy(listed(apps)));
       return {
         ...found,
-        summary: summary(names, applications.length === 1),
+        ...sharing({ ...mistake, of: { ...mistake.of, apps } }),
         where: distinct(all.flatMap(({ where }) => allOf(where))),
         concerns: [...new Set(all.flatMap(({ concerns }) => concerns || []))],
-        remedies: {
-          ...action,
-          steps: distinct(remedies.flatMap(({ steps }) => steps)),
-          ...(isExact && { edits: distinct(remedies.flatMap(({ edits = [] }) => edits)) }),
-        },
+        remedies: asOneFix(own, more),
       };
     });
   };
-
-const distinct = <T>(all: readonly T[]): T[] => [...new Map(all.map((each) => [JSON.stringify(each), each])).values()];
 
 /** Judges connections whose credentials don't match the server's; `from` says where the application has its own. */
 export const inCredentials = (

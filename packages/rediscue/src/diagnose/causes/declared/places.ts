@@ -92,6 +92,29 @@ export function inSettingsFiles(target: TargetView): TargetView {
 export const placeOf = (target: TargetView, part?: string): FilePlace | undefined =>
   sourceOfPart(target, part)?.place ?? places(target)[0];
 
+/**
+ * The target as each line of its settings declares this part. Services may share the line of the host, and each have
+ * their own for the port.
+ */
+export function linesOfPart(target: TargetView, part?: string): TargetView[] {
+  const programs = target.project.programs.filter(({ subject }) =>
+    target.consumers.some(({ program }) => program === subject),
+  );
+  // The right value of one compose project may be wrong in another.
+  if (new Set(programs.map(({ group }) => group)).size > 1) return [target];
+  return declarationsOf(inSettingsFiles(target)).flatMap((each) => {
+    const { declared } = each;
+    const own = declared?.sources.filter((source) => source.place && part && isPartAlone(source, part)) ?? [];
+    return declared && own.length > 1
+      ? own.map((source) => ({ ...each, declared: { ...declared, sources: [source] } }))
+      : each;
+  });
+}
+
+/** The places of those lines. */
+export const placesOf = (target: TargetView, part?: string): FilePlace[] =>
+  linesOfPart(target, part).flatMap((each) => placeOf(each, part) ?? []);
+
 /** `REDIS_URL in .env:3`, `the environment variable REDIS_PORT` (for the part `port`), `your URL`. */
 export function sourceText(target: TargetView, part?: string): string {
   const source = sourceOfPart(target, part);

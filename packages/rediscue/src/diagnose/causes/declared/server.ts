@@ -126,6 +126,10 @@ export const listed = (names: readonly string[]): string =>
     ? `${names.slice(0, 5).join(', ')} and ${names.length - 5} others`
     : [names.slice(0, -1).join(', '), ...names.slice(-1)].filter((part) => part !== '').join(' and ');
 
+/** The start of a sentence: "`web` connects", "`web` and `worker` connect". */
+export const theyConnect = (apps: readonly string[], adverb = ''): string =>
+  `${listed(apps)} ${adverb && `${adverb} `}${apps.length === 1 ? 'connects' : 'connect'}`;
+
 /** A line can be inserted below its name, because each of its settings has a line of its own. */
 export const hasOwnLines = ({ place, image }: ProgramView): boolean =>
   image !== null &&

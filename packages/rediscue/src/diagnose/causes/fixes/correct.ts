@@ -1,6 +1,14 @@
 import { type Address, addressText } from '../../../common/address.ts';
+import { distinct } from '../../../common/distinct.ts';
 import { withoutPassword } from '../../../common/secrets/without-password.ts';
-import { declarationsOf, isHostUnwritten, isPartAlone, placeOf, sourceOfPart } from '../declared/places.ts';
+import {
+  declarationsOf,
+  isHostUnwritten,
+  isPartAlone,
+  linesOfPart,
+  placeOf,
+  sourceOfPart,
+} from '../declared/places.ts';
 import type { EndpointView, FilePlace, TargetView } from '../define.ts';
 import { changeInPods } from './pods.ts';
 import { type Action, type Edit, edit, fix, objectAt, run, type Step } from './steps.ts';
@@ -74,6 +82,27 @@ export function correct(
   );
 }
 
+/** The same for every line that has the wrong value, such as one for each service. */
+export function correctAll(target: TargetView, title: string, correction: Correction): Action {
+  const [first = target, ...more] = linesOfPart(target, correction.part);
+  return asOneFix(
+    correct(first, title, correction),
+    more.map((each) => correct(each, title, correction)),
+  );
+}
+
+/** One fix that does all of these. It is exact only if each of them is. */
+export function asOneFix(first: Action, more: readonly Action[]): Action {
+  const all = [first, ...more];
+  const { edits: _, ...action } = first;
+  const isExact = all.every(({ edits = [] }) => edits.length > 0);
+  return {
+    ...action,
+    steps: distinct(all.flatMap(({ steps }) => steps)),
+    ...(isExact && { edits: distinct(all.flatMap(({ edits = [] }) => edits)) }),
+  };
+}
+
 /** The end of a title. An app beside a service runs for long, and reads its `.env` only when it starts. */
 export const andRestartApp = (at: EndpointView, part: string): string =>
   at.get('unit') && /(^|\/)\.env\b/.test(placeOf(at.target, part)?.file ?? '') ? ', and restart your app' : '';
@@ -116,13 +145,7 @@ export function useAddress(target: TargetView, title: string, from: Address, to:
   if (isHostUnwritten(target) && from.host !== to.host) return addHost(target, to);
   const [first, ...more] = declarationsOf(target).map((each) => useAddressOnce(each, title, from, to));
   if (first === undefined || more.length === 0) return useAddressOnce(target, title, from, to);
-  const all = [first, ...more];
-  const isExact = all.every(({ edits = [] }) => edits.length > 0);
-  return fix(
-    first.title,
-    all.flatMap(({ steps }) => steps),
-    isExact ? { edits: all.flatMap(({ edits = [] }) => edits) } : {},
-  );
+  return asOneFix(first, more);
 }
 
 function useAddressOnce(target: TargetView, title: string, from: Address, to: Address): Action {

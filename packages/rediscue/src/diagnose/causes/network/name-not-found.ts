@@ -1,13 +1,23 @@
+import { distinct } from '../../../common/distinct.ts';
 import { imageName, repositoryOf } from '../../../common/image-name.ts';
 import { groupName } from '../../../facts/program-name.ts';
 import { fixedChartHosts, lostChartHosts, lostReleaseHosts } from '../declared/charts.ts';
 import { type DeclaredConnection, declaredConnections } from '../declared/connections.ts';
 import { faultInFile, inConnections, programs } from '../declared/faults.ts';
 import { ipv4OnPlatforms } from '../declared/hosted.ts';
-import { placeOf, sourceText } from '../declared/places.ts';
-import { allOf, type CauseFinding, defineCause, type EndpointView, type ProjectView } from '../define.ts';
+import { placeOf, placesOf, sourceText } from '../declared/places.ts';
+import { listed, theyConnect } from '../declared/server.ts';
+import {
+  allAffected,
+  allOf,
+  type CauseFinding,
+  defineCause,
+  type EndpointView,
+  type ProjectView,
+  sharing,
+} from '../define.ts';
 import { notConnected } from '../example-parts.ts';
-import { change, composeUp, correct, fix, kubectlStep, run, setVariables } from '../fixes/index.ts';
+import { change, composeUp, correct, correctAll, fix, kubectlStep, run, setVariables } from '../fixes/index.ts';
 import { engine, hostOf, hurt, isNamedOnlyByReplica, seenFrom, servingContainers } from '../live/index.ts';
 import { foundInCluster, lostInCluster } from './cluster-name-examples.ts';
 import { failedShortName, isUnknownShortName } from './short-name.ts';
@@ -80,19 +90,24 @@ function otherName({ target, program, consumer }: DeclaredConnection, project: P
   const meant = host === undefined || program === null ? null : meantHost(host, program, project);
   if (host === undefined || program === null || meant === null) return null;
   const { server, name, namespace } = meant;
-  const place = placeOf(target, 'host');
   const kind = program.format === 'kubernetes' ? 'Service' : 'service';
   // A published image has a default host of its own. Then there is no line to correct, but a variable to set.
   const [unset] = consumer.unset;
   const called = name === 'localhost' ? 'its service is at `localhost`' : `the ${kind} is called \`${name}\``;
   const but = namespace === null ? called : `that Service is in the namespace \`${namespace}\``;
-  const unless = unset ? ` unless ${unset.name} is set` : '';
+  const unless = (names: readonly string[]) =>
+    names.length > 0 ? ` unless ${listed(names)} ${names.length > 1 ? 'are' : 'is'} set` : '';
   return {
     which: host,
-    summary: `\`${program.name}\` connects to \`${host}\`${unless}, but ${but}.`,
+    ...sharing({
+      id: [host, server.subject, unset !== undefined],
+      of: { apps: [`\`${program.name}\``], settings: unset ? [unset.name] : [] },
+      summary: ({ apps, settings }) => `${theyConnect(apps)} to \`${host}\`${unless(settings)}, but ${but}.`,
+      title: () => `Use the name ${name}`,
+    }),
     why: `no ${kind} is called ${host}${namespace === null ? '' : ' there'}`,
     evidence: ['target', programs(program, server)],
-    where: place,
+    where: placesOf(target, 'host'),
     remedies:
       unset && program.format === 'compose'
         ? setVariables(
@@ -101,7 +116,7 @@ function otherName({ target, program, consumer }: DeclaredConnection, project: P
             { host: name, port: target.declared?.addresses[0]?.port ?? 6379 },
             server,
           )
-        : correct(target, `Use the name ${name}`, { part: 'host', from: host, to: name }),
+        : correctAll(target, `Use the name ${name}`, { part: 'host', from: host, to: name }),
   };
 }
 
@@ -109,26 +124,34 @@ function otherName({ target, program, consumer }: DeclaredConnection, project: P
 function otherService(at: EndpointView): CauseFinding | null {
   const { project } = at.target;
   if (!at.isEntry || servingContainers(at).length > 0) return null;
+  // Targets that differ in their database have one finding.
   const all = declaredConnections(project).flatMap((one) => {
     const { target, program, consumer } = one;
-    if (target !== at.target || program?.format !== 'compose' || consumer.looked !== 'absent') return [];
+    if (!target.endpoint(at.subject) || program?.format !== 'compose' || consumer.looked !== 'absent') return [];
     const found = otherName(one, project);
-    return found ? [{ found, program }] : [];
+    return found ? [{ found, program, target }] : [];
   });
-  const actions = all.flatMap(({ found }) => allOf(found.remedies));
-  const [first] = all;
-  if (first === undefined) return null;
-  const edits = actions.flatMap((each) => each.edits ?? []);
+  const first = all.find(({ target }) => target === at.target);
+  if (!first?.found.mistake) return null;
+  const same = all.filter(({ target, program }) => target === at.target || program.group === first.program.group);
+  const mistakes = same.flatMap(({ found }) => found.mistake || []);
+  const actions = same.flatMap(({ found }) => allOf(found.remedies));
+  const edits = distinct(actions.flatMap((each) => each.edits ?? []));
   const isOutdated = first.program.createdIn !== undefined && placeOf(at.target, 'host') === undefined;
-  const steps = [
+  const steps = distinct([
     ...actions.flatMap((each) => each.steps.filter((step) => !isOutdated || step.do !== 'export')),
     // A container keeps its variables. Redis may read the same file, and must not be replaced.
-    ...all.map(({ program }) => program.createdIn !== undefined && composeUp(program, program.createdIn, '--no-deps')),
-  ];
+    ...same.map(({ program }) => program.createdIn !== undefined && composeUp(program, program.createdIn, '--no-deps')),
+  ]);
   const title = isOutdated
     ? 'Only the container has this host. Create it again from the current files'
     : [...new Set(actions.map((each) => each.title))].join('. ');
-  return { ...first.found, remedies: fix(title, steps, edits.length > 0 ? { edits } : {}) };
+  return {
+    ...first.found,
+    ...sharing({ ...first.found.mistake, of: allAffected(mistakes) }),
+    where: distinct([first, ...same].flatMap(({ found }) => allOf(found.where))),
+    remedies: fix(title, steps, edits.length > 0 ? { edits } : {}),
+  };
 }
 
 const shortName = (at: EndpointView, host: string): CauseFinding => ({

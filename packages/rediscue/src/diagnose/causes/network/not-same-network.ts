@@ -2,7 +2,7 @@ import { composeService, declaredServers } from '../declared/connections.ts';
 import { inConnections, programs } from '../declared/faults.ts';
 import { meets } from '../declared/neighbours.ts';
 import { placeOf } from '../declared/places.ts';
-import { hasOwnLines } from '../declared/server.ts';
+import { hasOwnLines, listed } from '../declared/server.ts';
 import {
   type CauseFinding,
   deadEnds,
@@ -10,6 +10,7 @@ import {
   type EndpointView,
   type ProgramView,
   type ProjectView,
+  sharing,
 } from '../define.ts';
 import { application, containers, exampleContainer, lookedFrom, notConnected } from '../example-parts.ts';
 import { type Action, change, composeUp, edit, fix, keepingData, run, type Step } from '../fixes/index.ts';
@@ -99,10 +100,15 @@ function moveServer({ networks: [network] }: ProgramView, server: ProgramView, a
 }
 
 const apart = (program: ProgramView, server: ProgramView, at?: EndpointView) => ({
-  summary:
-    `\`${program.name}\` (${names(program.networks.map(({ name }) => name))}) and \`${server.name}\` ` +
-    `(${names(server.networks.map(({ name }) => name))}) share no network, so \`${program.name}\` can't find the ` +
-    `name ${server.name}.`,
+  ...sharing({
+    id: [server.subject, program.networks.map(({ name }) => name)],
+    of: { apps: [`\`${program.name}\``], settings: [] },
+    summary: ({ apps }) =>
+      `${listed(apps)} (${names(program.networks.map(({ name }) => name))}) ` +
+      `${apps.length > 1 ? 'share no network with' : 'and'} \`${server.name}\` ` +
+      `(${names(server.networks.map(({ name }) => name))})${apps.length > 1 ? '' : ' share no network'}, ` +
+      `so ${apps.length > 1 ? 'they' : listed(apps)} can't find the name ${server.name}.`,
+  }),
   evidence: programs(program, server),
   remedies: [join(program, server, at), moveServer(program, server, at)],
 });

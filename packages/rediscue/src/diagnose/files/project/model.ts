@@ -33,6 +33,7 @@ import { oldContainerNames } from './old-container-names.ts';
 import { plainAddressOf } from './plain-address.ts';
 import { programFact, subjectOf } from './program-fact.ts';
 import { type ProjectReading, readProject } from './read-project.ts';
+import { logsInWithHello } from './redis-py-version.ts';
 import { refusedFiles } from './refused-files.ts';
 import { markRestAddress } from './rest-address.ts';
 import { scriptAddresses } from './script-addresses.ts';
@@ -146,7 +147,7 @@ function modelOf(
     objects: [
       ...reading.objects.map((each) => withTemplate(each, files)),
       ...switches,
-      ...hostDefaults.flatMap((each) => unneededPassword(each, targets)),
+      ...hostDefaults.flatMap((each) => unneededPassword(each, targets, files)),
       ...missingVariables(consumers, reading, files),
       ...hosted,
       ...badTemplateValues(
@@ -197,9 +198,11 @@ export const unreadable = ({ problems }: Pick<ProjectModel, 'problems'>): NotChe
 function unneededPassword(
   { target: { fact }, consumers, server }: DeclaredTarget,
   all: readonly DeclaredTarget[],
+  files: Files,
 ): DeclaredObject[] {
   const place = (fact.sources.find(({ part }) => part === 'password') ?? fact.sources[0])?.place;
   if (!place || !server || consumers[0]?.server?.password !== 'server-has-none') return [];
+  if (place.file.endsWith('.py') && logsInWithHello(files)) return [];
   const clients = all
     .filter((each) => each.server === server && !each.target.credentials.password)
     .flatMap((each) => each.consumers.map(({ name }) => name));

@@ -1,6 +1,7 @@
 import { readProject } from '../../../diagnose/files/project/index.ts';
 import type { Files, Program, Reader } from '../../../diagnose/files/reading.ts';
 import type { Edit } from '../../../diagnose/fixes/action.ts';
+import { withOneUp } from '../../../diagnose/fixes/one-up.ts';
 import type { Report, RootCause } from '../../../diagnose/report/contract.ts';
 import { isSerious } from '../../../diagnose/report/verdict-line.ts';
 import { loadingCommands } from '../unloaded.ts';
@@ -59,7 +60,7 @@ export function forAllReaders(
     const edits = [...own.kept, ...added];
     const isLoaded = own.isFor === 'containers' && fix.commands.length > 0;
     const loading = isLoaded ? [] : loadingCommands({ services: changedBy(edits) }, report);
-    const commands = [...new Set([...fix.commands, ...loading])];
+    const commands = withOneUp([...new Set([...fix.commands, ...loading])]);
     return { ...rest, title, runbook: null, commands, places: edits.map(({ file, line }) => ({ file, line })), edits };
   };
   const withQuestion = (root: RootCause): RootCause => {
