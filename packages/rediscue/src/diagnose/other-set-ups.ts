@@ -23,6 +23,12 @@ export function detectInSetUps(facts: Facts, project: ProjectView, causes: reado
     each.isRead && each.target === null && isFault(each) && isUnused(each.found.where?.[0]?.file);
   const findings = own.findings.map((each) => (isOfUnused(each) ? named(each, 'with Compose', 'warning') : each));
   const hasLog = setUp.by === 'files' && project.machine.get('appLog') !== undefined;
+  // The set-up in use sends no password, so a given log with a refused one is from another set-up.
+  const explainsLog = ({ cause }: JudgedFinding) =>
+    hasLog ||
+    (cause.code === 'auth/server-has-no-password' &&
+      project.machine.get('appLog')?.from === 'argument' &&
+      project.targets.every(({ declared }) => declared?.password.set === false));
   const more = faultsOfOthers(facts, setUp, causes)
     .filter(
       ({ finding }) =>
@@ -38,7 +44,7 @@ export function detectInSetUps(facts: Facts, project: ProjectView, causes: reado
         .map((action) => ({ ...action, runbook: null }));
       return {
         ...{ ...rest, key: `${finding.key} | ${name}`, target: null, subjects: new Set(), isRead: true },
-        found: { ...found, remedies, explainsNothing: true, ...(!hasLog && { sparesApp: true }) },
+        found: { ...found, remedies, explainsNothing: true, ...(!explainsLog(finding) && { sparesApp: true }) },
       };
     });
   return { ...own, findings: [...findings, ...more] };

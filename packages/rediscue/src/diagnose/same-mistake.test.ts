@@ -111,6 +111,16 @@ test('passwords in defaults are removed together, and never shown', async () => 
   expect(JSON.stringify(root)).not.toContain('u8Zr2Kq0pLw5');
 });
 
+test('passwords that only the host sends are removed, so that the services keep their access', async () => {
+  const files = (login: string) => ({
+    'compose.yaml':
+      `services:\n${service('web', 'REDIS_URL: redis://cache:6379')}` +
+      '  cache:\n    image: redis:7.2\n    ports: ["6379:6379"]\n',
+    'config.py': withDefaults(login)['config.py'] ?? '',
+  });
+  expect((await fixOf(files(':u8Zr2Kq0pLw5@'), unneeded)).after).toEqual(files(''));
+});
+
 test.each(['f"redis://:{secret}@a"', '"redis://:" + secret + "@a"', '["redis://:one@a", "redis://:two@b"]'])(
   'no password is removed from %s',
   (line) => {

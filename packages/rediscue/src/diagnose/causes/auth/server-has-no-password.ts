@@ -295,15 +295,34 @@ export default defineCause({
   inFiles: [
     emptyLogins,
     defaultPasswords,
-    inCredentials('server-has-none', (from, server, { programs }) => {
+    inCredentials('server-has-none', (from, server, { programs }, link, target) => {
       // A start script may set a password.
       if (isContainer(server) && !isKnown(server)) return null;
       const ignored = ignoredPassword(server, programs);
       const place = ignored?.edit ?? server.command?.place ?? server.place;
       const why = ignored ? ` ${ignored.why}.` : '';
+      const own = placeOf(target, 'password');
+      // A password on the server alone would lock out the services that use it beside the host.
+      const isShared =
+        ignored === null &&
+        link.by === 'published' &&
+        programs.some(
+          ({ group, dependsOn }) => group === server.group && dependsOn.some(({ name }) => name === server.name),
+        );
       return {
-        summary: `${from} has a password, but \`${server.name}\` starts without one.${why}`,
-        remedies: change(startWith(server, ignored), place, ignored?.edit),
+        ...sharing({
+          id: [server.subject],
+          of: { apps: [], settings: [from] },
+          summary: ({ settings }) =>
+            `${listed(settings)} ${settings.length > 1 ? 'have' : 'has'} a password, ` +
+            `but \`${server.name}\` starts without one.${why}`,
+        }),
+        remedies:
+          isShared && !isSetting(own) && own
+            ? fix('Remove the password from the code', edit(own), {
+                edits: withoutLogin(own, target.declared?.username),
+              })
+            : change(startWith(server, ignored), place, ignored?.edit),
       };
     }),
   ],

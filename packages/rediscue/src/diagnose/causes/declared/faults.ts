@@ -128,13 +128,14 @@ export const inCredentials = (
     server: ProgramView,
     project: ProjectView,
     link: NonNullable<DeclaredConnection['link']>,
+    target: TargetView,
   ) => DeclaredFault | null,
 ) =>
   inConnections(({ target, server, link, consumer }, project) => {
     if (!server || link?.password !== kind || consumer.variant !== server.variant) return null;
     // The password is the far server's, and must not be given to the project's own.
     if (target.entries.some(isForwarded)) return null;
-    const fault = judge(sourceText(target, 'password'), server, project, link);
+    const fault = judge(sourceText(target, 'password'), server, project, link, target);
     const place = placeOf(target, 'password');
     return (
       fault && {
