@@ -21,7 +21,8 @@ row_by_address() {
   dev 'rediscue undo --yes' && says 'may get another' || wrong "the undo doesn't warn of the address"
   right "it warns of the address"
 }
-# killed COMMAND: it gets SIGKILL when it has written the first of the two files. Then both servers restart.
+# killed COMMAND: it gets SIGKILL when it has written the first of the two files. Then both servers restart, unless
+# $restart is `no`.
 killed() {
   cat >/tmp/kill.cjs <<'END'
 const fs = require('node:fs'), { fsyncSync } = fs;
@@ -32,6 +33,7 @@ fs.fsyncSync = (file) => {
 require('node:module').syncBuiltinESMExports();
 END
   ! dev "NODE_OPTIONS='-r /tmp/kill.cjs' rediscue $* --yes" || broken "it isn't killed"
+  [ "${restart:-}" != no ] || return 0
   docker restart first second && within 30 cli 7001 ping && within 30 cli 7002 ping || broken "no restart"
   [ "$( (cli 7001 role; cli 7002 role) | grep -c ^master)" != 2 ] || wrong "a restart leaves two primaries"
 }
@@ -48,6 +50,34 @@ row_killed() {
 row_killed_and_undone() {
   mode=ro; pair first; killed run promote-replica; repairs undo 7002 first
   right "a kill between the two files is undone"
+}
+# It gets SIGKILL when FAILOVER is over and the clients are let go. Only the old primary restarts.
+row_killed_after_failover() {
+  mode=ro; pair first
+  cat >/tmp/kill.cjs <<'END'
+const { prototype } = require('node:net').Socket, { write } = prototype;
+prototype.write = function (data, ...rest) {
+  if (String(data).includes('UNPAUSE')) process.kill(process.pid, 'SIGKILL');
+  return write.call(this, data, ...rest);
+};
+END
+  ! dev "NODE_OPTIONS='-r /tmp/kill.cjs' rediscue run promote-replica --yes" || broken "it isn't killed"
+  docker restart first && within 30 cli 7001 ping || broken "no restart"
+  [ "$( (cli 7001 role; cli 7002 role) | grep -c ^master)" = 1 ] || wrong "a restart leaves two primaries, or none"
+  repairs 'run resume promote-replica-1' 7001 second
+  right "a kill right after FAILOVER leaves one primary"
+}
+# Without a restart, the undo has only a file to repair.
+row_killed_before_failover() {
+  mode=ro; pair first; restart=no killed run promote-replica
+  repairs undo 7002 first
+  right "a kill right before FAILOVER is undone"
+}
+row_aborted() {
+  mode=ro; pair first; cli 7001 config set masterauth wrong
+  ! dev 'rediscue run promote-replica --yes' || broken "it fails over"
+  ! grep replicaof /srv/first/redis.conf || wrong "the primary would restart as a replica"
+  right "a failover that is aborted leaves the files alone"
 }
 third="" user="" mode=rw port=7001
 

@@ -53,14 +53,22 @@ interface Pair {
   primary: string;
 }
 
-/** If `save` saves only one of the two roles, that file gets its old one back. Returns the files that did. */
+/** Notes the roles that these files have now. The result writes them back, and returns the files that it changed. */
+export function rolesIn(files: readonly (string | undefined)[]): () => string[] {
+  const before = files.flatMap((file) => (file ? { file, lines: roleLines(file) } : []));
+  return () =>
+    before.flatMap(({ file, lines }) =>
+      String(roleLines(file)) !== String(lines) && writeLines(file, lines) ? file : [],
+    );
+}
+
+/** If `save` saves only one of the two roles, `putBack` restores the old ones. Returns the files that it changed. */
 export async function bothOrNeither(
   { primaryFile, replicaFile, primary }: Pair,
   folder: string,
   save: () => Promise<boolean>,
+  putBack = rolesIn([primaryFile, replicaFile]),
 ): Promise<string[]> {
-  const before = [primaryFile, replicaFile].flatMap((file) => (file ? { file, lines: roleLines(file) } : []));
-  const changed = () => before.filter(({ file, lines }) => String(roleLines(file)) !== String(lines));
   try {
     if (await save()) return [];
   } catch (error) {
@@ -68,7 +76,7 @@ export async function bothOrNeither(
     if (replicaFile && writeRole(replicaFile, primary, folder) && primaryFile) writeRole(primaryFile, '', folder);
     throw error;
   }
-  return changed().flatMap(({ file, lines }) => (writeLines(file, lines) ? file : []));
+  return putBack();
 }
 
 /** The addresses that the engine has given to the containers of this server's group. */

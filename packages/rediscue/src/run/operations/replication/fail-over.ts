@@ -2,19 +2,19 @@ import { isIP } from 'node:net';
 import { z } from 'zod';
 import { addressText } from '../../../common/address.ts';
 import { until } from '../../../common/wait.ts';
-import { parseInfoReplicas } from '../../../redis/index.ts';
+import { parseInfo, parseInfoReplicas } from '../../../redis/index.ts';
 import { redisCli } from '../../by-hand.ts';
 import { runErrors } from '../../errors.ts';
 import { clientsLeftOn } from '../../guard/readonly.ts';
 import { defineOperation, losesNothing, type Result } from '../../operation.ts';
 import { noteStart } from '../../saving/arguments.ts';
-import { bothOrNeither } from '../../saving/mounted-role.ts';
+import { bothOrNeither, rolesIn, writeRole } from '../../saving/mounted-role.ts';
 import type { RunServer } from '../../server.ts';
 import { steadily } from '../../steadily.ts';
 import { openTools, type Tools } from '../../tools.ts';
 import { lockOutByUndo } from './app-login.ts';
 import { demote, disconnectByHand, disconnectClients } from './clients.ts';
-import { isHalfSaved, repairHalfSaved, savingRoles } from './half-saved.ts';
+import { isHalfSaved, markSaving, repairHalfSaved, savingRoles, unmarkSaving } from './half-saved.ts';
 import { hasHistoryOf, hostAndPort, keepRole, leadsTo, primaryOf } from './role.ts';
 
 const Input = z.object({
@@ -82,12 +82,18 @@ export async function exchange(from: string, to: string, tools: Tools, called?: 
   const { roleFile: replicaFile } = await noteStart(old, tools.folder);
   const { roleFile: primaryFile } = await noteStart(next, tools.folder);
   const repaired = await repairHalfSaved(from, to, tools);
+  const restoreRoles = rolesIn([primaryFile, replicaFile]);
   let address: string | null;
   let connected: string;
   try {
     if ((await primaryOf(next)) !== null) {
       await until(async () => isSynced(old, next, await listedAs(old, next, tools)), pauseMs, tools);
       const listed = await listedAs(old, next, tools);
+      // If we are killed after FAILOVER, the old primary must not restart as a second one.
+      if (replicaFile && primaryFile) {
+        markSaving(to, tools.folder);
+        writeRole(replicaFile, hostAndPort(listed).join(' '), tools.folder);
+      }
       // The pause of FAILOVER ends before we can disconnect the clients, and their writes would get READONLY. Since 7.0
       // this one outlasts it.
       await old.all([['CLIENT', 'PAUSE', String(pauseMs), 'WRITE']]);
@@ -106,6 +112,7 @@ export async function exchange(from: string, to: string, tools: Tools, called?: 
     connected = await steadily(from, tools, disconnectClients);
   } catch (error) {
     if (tools.signal.aborted) await leaveOnePrimary(from, to, tools);
+    if (replicaFile && (await hasNotFailedOver(old, next)) && restoreRoles().length > 0) unmarkSaving(tools.folder);
     throw error;
   } finally {
     // Without the signal, because an interruption must end the pause, too.
@@ -124,7 +131,9 @@ export async function exchange(from: string, to: string, tools: Tools, called?: 
     kept.push(await keep(to), ofOld);
     return kept.every(({ unsaved }) => !unsaved);
   };
-  const [putBack] = await savingRoles(to, tools.folder, () => bothOrNeither(pair, tools.folder, saveBoth));
+  const [putBack] = await savingRoles(to, tools.folder, () =>
+    bothOrNeither(pair, tools.folder, saveBoth, restoreRoles),
+  );
   // An address may be another container's by now.
   const isName = called !== undefined && isIP(hostAndPort(called)[0] ?? '') === 0;
   if (isName && (await leadsTo(called, await tools.server(to), tools))) {
@@ -145,6 +154,17 @@ export async function exchange(from: string, to: string, tools: Tools, called?: 
     unsaved: joined('unsaved'),
     warning: [repaired, joined('warning')].filter(Boolean).join(' ') || null,
   };
+}
+
+/** Both still have their old roles, and no failover is under way. It asks without the signal, which may be aborted. */
+async function hasNotFailedOver(old: RunServer, next: RunServer): Promise<boolean> {
+  const [own, other] = await Promise.all(
+    [old, next].map(({ connection }) =>
+      connection.call(['INFO', 'replication'], { timeoutMs: 1000 }).then(parseInfo, () => null),
+    ),
+  );
+  const isPrimary = own?.get('role') === 'master' && own.get('master_failover_state') === 'no-failover';
+  return isPrimary && other?.get('role') !== 'master';
 }
 
 /** FAILOVER takes only the address under which the primary lists its replica. */

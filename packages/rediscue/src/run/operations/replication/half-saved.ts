@@ -10,16 +10,24 @@ import { heldBy } from '../processes/held.ts';
 import { hasHistoryOf, leadsTo, primaryOf } from './role.ts';
 
 // Two files can't be written at once. The old primary saves its role first, so that a kill in between never leaves two
-// primaries. After a restart, each server then copies the other: neither takes writes, and neither replaces its keys.
+// primaries: a mounted file gets it even before the failover. After a restart, each server then copies the other:
+// neither takes writes, and neither replaces its keys.
 
 /** It names the new primary, for as long as only one of the two roles may be saved. */
 const mark = 'saving-roles';
 
+export function markSaving(primary: string, folder: string): void {
+  if (folder !== '') writePrivately(folder, mark, primary);
+}
+
+export function unmarkSaving(folder: string): void {
+  if (folder !== '') rmSync(join(folder, mark), { force: true });
+}
+
 export async function savingRoles<Value>(primary: string, folder: string, save: () => Promise<Value>): Promise<Value> {
-  if (folder === '') return save();
-  writePrivately(folder, mark, primary);
+  markSaving(primary, folder);
   const saved = await save();
-  rmSync(join(folder, mark), { force: true });
+  unmarkSaving(folder);
   return saved;
 }
 
