@@ -24,13 +24,16 @@ done
 docker rm -f castmatch-redis
 
 cd ../mestocker
-mkdir data && echo 'port 6379' >data/redis.conf
-docker run -d --name payments -p 127.0.0.1:6379:6379 -v "$PWD/data:/data" redis /data/redis.conf
+# The file is read-only there: after the scripts' CONFIG REWRITE, Redis 8 would load its modules twice, and not start.
+dev "mkdir data && echo 'port 6379' >redis.conf"
+docker run -d --name payments -p 127.0.0.1:6379:6379 -v "$PWD/data:/data" -v "$PWD/redis.conf:/etc/redis.conf:ro" \
+  redis /etc/redis.conf
 within 10 replies OK set order paid && dev 'node repair.mjs && node break.mjs' || broken "MeStocker doesn't start"
 dev 'rediscue diagnose' && wrong "MeStocker: nothing found"
 sed -n 's/^REDIS_PASSWORD=//p' .env | paste_fix
 docker restart payments
 within 10 replies NOAUTH ping && has_data paid get order && dev 'rediscue diagnose' || wrong "MeStocker stays broken"
+dev 'rediscue undo --yes' && [ "$(cat redis.conf)" = 'port 6379' ] || wrong "the undo leaves the password"
 docker rm -f payments
 
 # No image with Python can be pulled here, so redis-cli writes with the URL that each client has.

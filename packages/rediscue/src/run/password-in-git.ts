@@ -4,6 +4,7 @@ import { bytesOf } from '../common/bytes-of.ts';
 import { findProgram } from '../common/find-program.ts';
 import { repositoryOf } from '../common/in-repository.ts';
 import type { Harm } from './operation.ts';
+import { keptStarts } from './saving/arguments.ts';
 import type { RunServer } from './server.ts';
 import type { Tools } from './tools.ts';
 
@@ -29,8 +30,10 @@ export const commitWarningText = async (files: readonly string[], tools: Tools):
   (await commitWarnings(files, tools)).map(({ why }) => `${why}.`).join(' ') || null;
 
 /** The server's configuration file, if it is in the project. The server saves `requirepass` there as plain text. */
-export async function configInProject(at: RunServer, { project }: Tools): Promise<string[]> {
-  const path = await realpath((await at.info()).get('config_file') ?? '').catch(() => null);
+export async function configInProject(at: RunServer, { project, folder }: Tools): Promise<string[]> {
+  const info = await at.info();
+  const mounted = keptStarts(folder)[info.get('run_id') ?? '']?.mounted;
+  const path = await realpath(mounted ?? info.get('config_file') ?? '').catch(() => null);
   if (path === null) return [];
   const file = relative(await realpath(project), path);
   return isAbsolute(file) || file.startsWith(`..${sep}`) ? [] : [file];

@@ -1,10 +1,12 @@
 import { infoNumber, isAbove } from '../facts/info.ts';
+import { unsavedAhead } from './guard/saving.ts';
 import { takesNoPassword } from './password-in-git.ts';
 import { noteStart } from './saving/arguments.ts';
 import { sentenceOf, type Unsaved } from './saving/overrides.ts';
-import { save } from './saving/save.ts';
+import { type Saving, save } from './saving/save.ts';
 import type { RunServer } from './server.ts';
 import type { Tools } from './tools.ts';
+import { savePasswordInMounted } from './users/mounted-file.ts';
 
 interface SavedPasswords {
   /** The end of a sentence if a restart undoes the change; otherwise empty. */
@@ -16,11 +18,15 @@ interface SavedPasswords {
   isInCommand: boolean;
 }
 
-/** Saves these users, and the settings that have their passwords. `tools`: of the run, if there is one. */
+/**
+ * Saves these users, and the settings that have their passwords. `tools`: of the run, if there is one.
+ * `mayEditMounted`: no other step and no person takes care of the redis.conf that a container gets from this machine.
+ */
 export async function savePasswords(
   at: RunServer,
   users: readonly string[],
   tools: Tools | null,
+  mayEditMounted = false,
 ): Promise<SavedPasswords> {
   const follower = (await at.setting('masteruser')) || 'default';
   const names = [
@@ -28,7 +34,10 @@ export async function savePasswords(
     ...(users.includes('default') ? ['requirepass'] : []),
     ...(users.includes(follower) ? ['masterauth'] : []),
   ];
-  const saving = await save(at, names, tools?.folder ?? '', tools !== null && (await hasPublicFile(at, tools)));
+  const isPublic = tools !== null && (await hasPublicFile(at, tools));
+  const saving = await save(at, names, tools?.folder ?? '', isPublic);
+  if (tools !== null && mayEditMounted && !isPublic && (await savedInMounted(at, users, saving, tools)))
+    return { text: '', unsaved: [], warning: null, isInCommand: false };
   // The saved default user overrides `requirepass`, wherever that is set.
   const all = saving.unsaved.filter(({ name }) => name !== 'requirepass');
   const stale = saving.unsaved.find(({ name, by }) => name === 'requirepass' && by !== 'failure');
@@ -46,6 +55,22 @@ export async function savePasswords(
         ...(stale && !why ? [staleText(at.name, stale)] : []),
       ].join(' ') || null,
   };
+}
+
+/** A container can seldom rewrite its file: it is read-only there, or the image of Redis 8 adds `--loadmodule`. */
+async function savedInMounted(
+  at: RunServer,
+  users: readonly string[],
+  { unsaved, isManaged }: Saving,
+  { folder }: Tools,
+): Promise<boolean> {
+  const { mounted, isShared } = await noteStart(at, folder);
+  const hasFailed = unsaved.length > 0 && unsaved.every(({ by }) => by === 'failure');
+  if (!mounted || !hasFailed || isShared || isManaged || String(users) !== 'default') return false;
+  // With only some of a group's files changed, a restart would break replication.
+  if (await isReplicated(at)) return false;
+  // Who may not save through the server doesn't go around it.
+  return (await unsavedAhead(at)).length === 0 && savePasswordInMounted(at, mounted);
 }
 
 /** Its redis.conf must get no password in plain text. */

@@ -17,14 +17,19 @@ export async function renewStarts(
   const folder = join(runsOf(context.folder), id);
   const kept = keptStarts(folder);
   const changesRoles = operations.some(({ kind }) => kind === 'fail-over' || kind === 'replicate');
-  const files = new Set(Object.values(kept).flatMap(({ roleFile }) => roleFile ?? []));
-  if (!changesRoles || files.size === 0) return [];
+  const changesPassword = operations.some(({ kind }) => kind === 'set-passwords');
+  const files = new Set(
+    Object.values(kept).flatMap(({ roleFile, mounted }) => (changesRoles ? roleFile : mounted) ?? []),
+  );
+  if (!(changesRoles || changesPassword) || files.size === 0) return [];
   try {
     const { all } = await survey(again ?? named, context);
     keepStarts(folder, Object.assign({}, ...all.targets.map((view) => seenStarts(view, context.folder)), kept));
     return [];
   } catch (error) {
     if (context.signal.aborted) throw error;
+    // A step that can't save a password says so itself.
+    if (!changesRoles) return [];
     return [
       `Rediscue couldn't inspect the containers: ${whyOf(error)}. A server that has restarted since the run may not ` +
         `keep its role. Before the next restart, check \`replicaof\` in ${[...files].join(' and ')}.`,

@@ -108,7 +108,12 @@ export const setPasswords = defineOperation('set-passwords', Input, {
     const [first = '', ...more] = names;
     const file = more.length === 0 ? passwordFileOf(tools.folder, first) : tools.folder;
     const where = source === 'made' ? `. The new one is in ${relative(tools.project, file)}` : '';
-    const { text, edits, warning, isLeftToProject } = await saveOrEdit(at, { ...input, users: names }, tools);
+    const { text, edits, warning, isLeftToProject } = await saveOrEdit(
+      at,
+      { ...input, users: names },
+      tools,
+      old === 'go',
+    );
     const unsaved = unsavedText(edits.filter(({ has }) => old === 'go' || has !== 'both'));
     // The project's file gets only the new one.
     const until = isLeftToProject && old === 'stay' ? ', the old one until it restarts' : text;
@@ -138,13 +143,14 @@ export const setPasswords = defineOperation('set-passwords', Input, {
     for (const { name, hashes, isOpen } of changed)
       await setHashes(at, name, isOpen ? null : hashes, name === 'default' ? requirepass : null);
     if (masterauth !== (await at.setting('masterauth'))) await at.call('CONFIG', 'SET', 'masterauth', masterauth);
+    // Other steps take care of files that the project or a person has changed.
+    const isOurs = !input.savedInProject?.includes(at.name) && askedDuring(tools.folder, at.name) === null;
     const { text, unsaved } = await savePasswords(
       at,
       changed.map(({ name }) => name),
       tools,
+      isOurs && input.old === 'go',
     );
-    // Other steps take care of files that the project or a person has changed.
-    const isOurs = !input.savedInProject?.includes(at.name) && askedDuring(tools.folder, at.name) === null;
     const file = unsaved.find(({ name }) => name !== 'masterauth' && isOurs)?.file;
     return {
       text: `the old passwords are valid again${isOurs ? text : ''}`,

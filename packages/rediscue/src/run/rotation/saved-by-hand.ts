@@ -59,13 +59,18 @@ export const wasLoaded = (folder: string, server: string): boolean => existsSync
 export const isVouchedFor = (folder: string, server: string): boolean =>
   wasLoaded(folder, server) || (existsSync(join(folder, confirmedFile)) && askedDuring(folder, server) !== null);
 
-/** Lets the server save its passwords. Returns the lines that it couldn't write, and what they have now. */
+/**
+ * Lets the server save its passwords. Returns the lines that it couldn't write, and what they have now.
+ * `isOnlyPassword`: the old ones are no longer valid, so a mounted file may get the new one.
+ */
 export async function saveOrEdit(
   at: RunServer,
   { users, source, savedInProject = [] }: NewPasswords,
   tools: Tools,
+  isOnlyPassword = false,
 ): Promise<{ text: string; edits: Edit[]; warning: string | null; isLeftToProject?: true }> {
-  const { text, unsaved: all, warning, isInCommand } = await savePasswords(at, users, tools);
+  const mayEditMounted = isOnlyPassword && !savedInProject.includes(at.name);
+  const { text, unsaved: all, warning, isInCommand } = await savePasswords(at, users, tools, mayEditMounted);
   if (all.length === 0) return { text, edits: [], warning };
   // The project's files only get the passwords of the users that it logs in as.
   const own = [tools.target.credentials.username ?? 'default', ...knownPasswords(tools.target).map(({ user }) => user)];

@@ -2,9 +2,9 @@ import { statSync } from 'node:fs';
 import { bytesOf } from '../../common/bytes-of.ts';
 import { changeFile } from '../../common/change-file.ts';
 import { splitWords } from '../../redis/index.ts';
-import { linesNaming, withLines } from '../saving/edit-lines.ts';
+import { isWritable, linesNaming, linesSaying, withLines } from '../saving/edit-lines.ts';
 import type { RunServer } from '../server.ts';
-import { isLogin } from './storage.ts';
+import { isLogin, passwordsIn } from './storage.ts';
 
 /** Undefined: there is no such user. */
 const rulesOf = async (at: RunServer, user: string): Promise<string[] | undefined> =>
@@ -40,7 +40,24 @@ export async function saveInMounted(at: RunServer, user: string, file: string): 
   return why && `${file} can't be written (${why})`;
 }
 
-/** The same for a person, without a full stop. It shows no password. */
+/**
+ * Writes the default user's one password into that file, or takes it out. False if that can't be done, or another
+ * file may overrule it.
+ */
+export async function savePasswordInMounted(at: RunServer, file: string): Promise<boolean> {
+  const [password, rules, before] = [await at.setting('requirepass'), await rulesOf(at, 'default'), bytesOf(file)];
+  if (typeof password !== 'string' || rules === undefined || before === null || !isWritable(file)) return false;
+  const lineOf = (name: string) => linesNaming(String(before), name).at(-1);
+  if (lineOf('include') || lineOf('aclfile')) return false;
+  const lines = new Map([['requirepass', linesSaying('requirepass', password, false)]]);
+  // Such a line overrides `requirepass`.
+  if (lineOf('user default')) lines.set('user default', [['user default', ...rules].join(' ')]);
+  else if (passwordsIn(rules) !== passwordsIn([password ? `>${password}` : 'nopass'])) return false;
+  const after = withLines(before, lines);
+  return after.equals(before) || changeFile(file, before, after) === null;
+}
+
+/** A user's line for a person to write, without a full stop. It shows no password. */
 export async function lineByHand(at: RunServer, user: string, file: string): Promise<string> {
   const rules = (await rulesOf(at, user)) ?? [];
   const shown = rules.filter((rule) => !rule.startsWith('#'));
