@@ -16,6 +16,10 @@ function normalizeAddress(address: string): string {
 export const isLoopback = (host: string): boolean =>
   /^(?:localhost|::1|127(?:\.\d{1,3}){1,3}|::ffff:7f[\da-f]{2}:[\da-f]{1,4})$/.test(normalizeAddress(host));
 
+/** All names of loopback count as one. */
+export const isSameHost = (one: string, other: string | null): boolean =>
+  other !== null && (one.toLowerCase() === other.toLowerCase() || (isLoopback(one) && isLoopback(other)));
+
 /** Addresses as redis.conf lists them: `127.0.0.1 -::1`. */
 export const bindAddresses = (bind = ''): string[] =>
   bind

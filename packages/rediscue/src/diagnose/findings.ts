@@ -1,5 +1,6 @@
 import type { Fact, Facts } from '../facts/index.ts';
 import { basisOf, withDoubt } from './basis.ts';
+import { withFoundSettings } from './causes/app/settings/fixes.ts';
 import { providersWay } from './causes/cloud/managed.ts';
 import type { Basis, Cause, Citation, Finding, Severity, Undecided } from './causes/define.ts';
 import { sparingOwnReplicas } from './causes/fixes/full-replicas.ts';
@@ -83,7 +84,13 @@ export function detectAll(facts: Facts, project: ProjectView, causes: readonly C
           fixes &&
           keepingSkippedLog(fixes, servers).map((action) =>
             savingWay(
-              managersWay(recreatingRedis(sparingRedis(reloadingApps(action, project), project), reached), servers),
+              managersWay(
+                recreatingRedis(
+                  sparingRedis(reloadingApps(withFoundSettings(action, project), project), project),
+                  reached,
+                ),
+                servers,
+              ),
               target?.endpoints ?? [],
             ),
           );

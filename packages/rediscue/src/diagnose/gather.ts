@@ -14,6 +14,7 @@ import type { Cluster } from './probes/kubernetes/cluster.ts';
 import { endpointsOf } from './probes/open-server.ts';
 import type { Run } from './run.ts';
 import { thisMachine } from './subjects.ts';
+import type { FoundApp } from './survey/app.ts';
 import type { AppSearch } from './survey/apps.ts';
 
 /** A time limit that the budget has shortened ends with the budget, and proves nothing. The cut comes before it. */
@@ -52,9 +53,10 @@ export async function gather(
     ...targets.map((target) => checkWithRivals(target, declared.get(target) ?? null, run)),
     checkApplication(targets, run),
   ]);
-  const all = Promise.all([checked, checkApps(targets, checked, window, options, run)]).then(() =>
-    followLogs(options, run),
-  );
+  const all = Promise.all([checked, checkApps(targets, checked, window, options, run)]).then(async ([, apps]) => {
+    await searchSettings(apps, targets, options, run);
+    await followLogs(options, run);
+  });
   const isInTime = await endsWithin(all, context.remaining() - cutAheadMs, signal);
   // Facts that come in after the cut would make the verdict depend on luck: the list is closed here.
   const facts: Facts = {
@@ -153,12 +155,37 @@ async function checkApps(
   window: Promise<void>,
   where: AppSearch,
   { context, unfinished }: Run,
-): Promise<void> {
-  if (!where.survey && !context.options.app?.services.length) return;
+): Promise<FoundApp[]> {
+  if (!where.survey && !context.options.app?.services.length) return [];
   const what = "the application's logs";
   unfinished.add(what);
   await Promise.race([checked, window, sleep(windowStartMs, null, { ref: false })]);
-  await (await import('./survey/read-apps.ts')).readApps(targets, checked, where, context);
+  const apps = await (await import('./survey/read-apps.ts')).readApps(targets, checked, where, context);
+  unfinished.delete(what);
+  return apps;
+}
+
+/** Only for apps that fail, so it costs a healthy diagnosis nothing. */
+async function searchSettings(
+  apps: readonly FoundApp[],
+  targets: readonly Target[],
+  { survey }: AppSearch,
+  { context, model, unfinished }: Run,
+): Promise<void> {
+  const failing = apps.filter(({ fact }) => fact.isOfProject && (fact.errors.length > 0 || fact.keepsCrashing));
+  const main = context.get('appLog', thisMachine, null);
+  const inFiles = context.get('foundLogs', thisMachine, null)?.logs.filter(({ app, unit }) => !app && !unit) ?? [];
+  const isUnsurveyed = main && !apps.some(({ fact }) => fact.name === main.container?.name);
+  // The settings of this machine say nothing about a log from elsewhere.
+  const isForeign = context.options.logPlatform !== undefined || context.options.logEnvironments !== undefined;
+  const log = [...(isUnsurveyed && !isForeign ? [main] : []), ...inFiles.map((each) => each.log)].find(({ events }) =>
+    events.some(({ isRedis, isOver }) => isRedis && !isOver),
+  );
+  if (failing.length === 0 && log === undefined) return;
+  const what = "the application's settings";
+  unfinished.add(what);
+  const [{ findSettings }, servers = []] = await Promise.all([import('./survey/settings/index.ts'), survey?.servers()]);
+  await findSettings(failing, log, { targets, facts: context.facts, servers, model }, context);
   unfinished.delete(what);
 }
 

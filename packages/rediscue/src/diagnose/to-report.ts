@@ -43,6 +43,7 @@ export function toReport(
     })),
     evidence: finding.evidence,
     ...(finding.found.likely && { likely: [...finding.found.likely] }),
+    ...(finding.found.sides && { sides: finding.found.sides }),
     remedies: withOwnTools(reportedFixes(finding.found.remedies ?? [], read, facts.usesSudo), facts),
     ...(finding.found.question && { question: finding.found.question }),
   });

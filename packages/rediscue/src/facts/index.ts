@@ -6,6 +6,7 @@ import { BackupsFact, OtherStoresFact } from './backups.ts';
 import { CloudFact } from './cloud.ts';
 import { ContainerFact } from './containers.ts';
 import { asSavedToday } from './earlier-facts.ts';
+import { FoundSettingsFact } from './found-settings.ts';
 import { HistoryFact } from './harm.ts';
 import * as host from './host.ts';
 import * as kubernetes from './kubernetes.ts';
@@ -82,6 +83,7 @@ export const factSchemas = {
   appLog: app.AppLogFact,
   foundLogs: app.FoundLogsFact,
   loggedAddresses: app.LoggedAddressesFact,
+  foundSettings: FoundSettingsFact,
   hostedLogs: app.HostedLogsFact,
   observed: ObservedFact,
   appTrace: AppTraceFact,

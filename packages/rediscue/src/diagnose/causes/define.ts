@@ -1,3 +1,4 @@
+import type { Sides } from '../../facts/found-settings.ts';
 import type { FilePlace, ProbeName } from '../../facts/index.ts';
 import type { Action, Edit } from '../fixes/action.ts';
 import { type CauseCode, catalogue, type Family } from './catalogue.ts';
@@ -110,6 +111,8 @@ export interface Finding {
   /** Possible causes, the most likely first. None of them is proven. */
   likely?: readonly string[];
   mistake?: Mistake;
+  /** What the app uses, beside what its Redis has. */
+  sides?: Sides;
   remedies?: Action[];
   question?: Question;
 }

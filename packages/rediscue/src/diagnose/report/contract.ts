@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { LogEnvironments } from '../../facts/app.ts';
+import { Sides } from '../../facts/found-settings.ts';
 import { HarmKind } from '../../facts/harm.ts';
 import { FilePlace } from '../../facts/shared.ts';
 import { SurveyFact } from '../../facts/survey.ts';
@@ -164,6 +165,7 @@ export const RootCause = z.object({
     .array(z.object({ key, target: targetName }))
     .optional()
     .meta({ description: 'The other findings with the same mistake. The summary, places and fixes cover them too.' }),
+  sides: Sides.optional().meta({ description: 'What the app uses, beside what its Redis has.' }),
   remedies: z.array(ReportFix),
   question: Question.optional(),
 });

@@ -7,6 +7,7 @@ import { isSwitchedOff } from './declared-at.ts';
 import { endpointsOf } from './endpoint-facts.ts';
 import { evidenceLine } from './evidence-line.ts';
 import type { Render } from './options.ts';
+import { sideRows } from './text-sides.ts';
 import { isSerious } from './verdict-line.ts';
 
 const words = { healthy: 'Healthy', degraded: 'Degraded', down: 'Down', unknown: 'Unknown' } as const;
@@ -62,6 +63,7 @@ function cause(report: Report, root: RootCause, number: string): string[] {
         ),
       )
       .join('\n'),
+    ...(root.sides ? ['### Both sides', table(...sideRows(root.sides).map((row) => row.map(escaped)))] : []),
     ...(root.likely ? ['### Likely causes', list(...root.likely.map(escaped))] : []),
     ...(root.remedies.length === 0 ? [] : ['### Fix']),
     ...root.remedies.flatMap((remedy) => [

@@ -9,6 +9,7 @@ import type { RunningAppsFact } from '../../facts/running-apps.ts';
 import type { Report, RootCause } from './contract.ts';
 import type { RenderOptions } from './options.ts';
 import { containerCommand, containersIn, missingContainers } from './text-container.ts';
+import { sidesText } from './text-sides.ts';
 import { observedIn } from './text-watched.ts';
 
 /** The error that the report is about, as the log has it. */
@@ -24,9 +25,16 @@ export function loggedError({ loggedError: error }: Report, { width }: RenderOpt
   return [...wrap(head, width - 2, '  '), ...wrap(clean(text), width - 4, '    ')];
 }
 
-export function likelyCauses({ likely = [] }: RootCause, { width }: RenderOptions): string[] {
-  if (likely.length === 0) return [];
-  return ['  Likely causes:', ...likely.flatMap((each) => wrap(clean(each), width - 4, '    ', '  - ')), ''];
+/** On the first screen, the two sides replace the guesses. */
+export function sidesOrGuesses({ sides, likely = [] }: RootCause, { width, verbose }: RenderOptions): string[] {
+  const columns = sides ? sidesText(sides, width) : [];
+  if (likely.length === 0 || (sides && !verbose)) return columns;
+  return [
+    ...columns,
+    '  Likely causes:',
+    ...likely.flatMap((each) => wrap(clean(each), width - 4, '    ', '  - ')),
+    '',
+  ];
 }
 
 const noProof = "That doesn't prove that your app works.";

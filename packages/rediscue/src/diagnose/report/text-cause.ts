@@ -20,7 +20,7 @@ import { queueTableOf } from './queue-table.ts';
 import { needsPassword, runCommand } from './run-command.ts';
 import { firstFix } from './same-cause.ts';
 import type { FixItem } from './same-fix.ts';
-import { likelyCauses } from './text-app.ts';
+import { sidesOrGuesses } from './text-app.ts';
 
 /** More commands than this push the cause off the screen. */
 const maxCommands = 6;
@@ -49,11 +49,11 @@ export function cause(
         paint('bold', line),
       ),
       ...(others.length === 0 ? [] : text(`The same for ${others.map(({ name }) => name).join(', ')}.`)),
-      ...once(setIn(report, each) ?? onTarget(report, each)),
+      ...once(each.sides?.app.settings.length ? null : (setIn(report, each) ?? onTarget(report, each))),
     ]),
     '',
     ...queueTableOf(report, root, options),
-    ...likelyCauses(root, options),
+    ...sidesOrGuesses(root, options),
     ...question(root, options, paint),
     ...fix(
       report,

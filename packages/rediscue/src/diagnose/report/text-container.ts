@@ -59,9 +59,11 @@ export const needsNoCopy = (report: Report): boolean =>
 /** Suggests watching a copy of the container, which finds the failing line. A healthy report has its own hint. */
 export function copyHint(report: Report, { width }: RenderOptions): string[] {
   const command = containerCommand(report, true);
+  const [worst] = report.rootCauses;
+  const isSetting = worst?.sides !== undefined && worst.remedies.some(({ edits = [] }) => edits.length > 0);
   const isUnexplained = containersIn(report)?.isNamed
     ? !needsNoCopy(report)
-    : report.rootCauses[0]?.code.startsWith('app/');
+    : worst?.code.startsWith('app/') && !isSetting;
   if (command === null || report.status === 'healthy' || (!isUnexplained && report.status !== 'unknown')) return [];
   return [...wrap('To see what your app does, watch a copy of its container:', width - 2, '  '), `    ${command}`];
 }

@@ -6,7 +6,7 @@ import { evidenceLine } from './evidence-line.ts';
 import { refusalOf } from './offer.ts';
 import type { RenderOptions } from './options.ts';
 import { queueTableOf } from './queue-table.ts';
-import { likelyCauses } from './text-app.ts';
+import { sidesOrGuesses } from './text-app.ts';
 import { onlyRun } from './text-cause.ts';
 
 /** Everything known about one cause, for `-v`: its code, the chain with its evidence, and every fix with its risk. */
@@ -34,7 +34,7 @@ export function fullCause(
     ...(root.question ? ['', ...bold(root.question.text)] : []),
     '',
     ...queueTableOf(report, root, options),
-    ...likelyCauses(root, options),
+    ...sidesOrGuesses(root, options),
     ...why(report, root, options, paint),
     ...fixes(report, root, options, paint),
   ];

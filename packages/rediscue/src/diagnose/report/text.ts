@@ -19,6 +19,7 @@ import { allUnchecked, allWarnings, fullCause } from './text-full.ts';
 import { harmText, notableHarm } from './text-harm.ts';
 import { health } from './text-health.ts';
 import { appList, checkedSetUp, foundServers, serverList } from './text-running.ts';
+import { sidesText } from './text-sides.ts';
 import { uncheckedSentences } from './text-unchecked.ts';
 import { observedIn, watchedApp } from './text-watched.ts';
 import { urgencyOf } from './urgency.ts';
@@ -150,6 +151,9 @@ function warning(report: Report, item: FixItem, options: RenderOptions, paint: P
   return [
     `  ${paint(['yellow', 'bold'], '!')} ${head}`,
     ...rest,
+    ...(item.root.sides
+      ? ['', ...sidesText(item.root.sides, options.width - 2).map((line) => line && `  ${line}`)]
+      : []),
     ...onlyRun(report, item.root, options).map((line) => `      ${paint('cyan', line)}`),
     ...otherwise(report, item.root, { ...options, width: options.width - 2 }, paint).flatMap((line) =>
       line ? `  ${line}` : [],

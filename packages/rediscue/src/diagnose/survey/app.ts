@@ -1,11 +1,24 @@
 import { addressText } from '../../common/address.ts';
 import type { RecentLog } from '../../facts/app.ts';
+import type { FilePlace } from '../../facts/index.ts';
 import type { AppUse, SurveyedApp } from '../../facts/surveyed-app.ts';
 import type { Target } from '../../redis/target/types.ts';
 import { processLayer, targetsFromLayers } from '../files/environment/index.ts';
+import type { Variable } from '../files/reading.ts';
 import type { Search } from '../probes/app/found-logs.ts';
 import type { ProbeContext } from '../probes/context.ts';
 import type { Socket } from '../probes/running/system.ts';
+import type { InspectedContainer } from '../probes/runtime/inspect.ts';
+
+/** What an app's runner knows about its settings. It holds secrets. */
+export interface GivenByRunner {
+  /** Its real variables, as `NAME=value`. Null: they can't be seen, so those of its files count. */
+  variables: readonly string[] | null;
+  /** The variables of the files that start it, the stronger first. */
+  declared?: readonly Variable[];
+  commandAt?: FilePlace | null;
+  container?: InspectedContainer;
+}
 
 /** Something that runs, and may be an app. Only `fact` leaves memory. */
 export interface FoundApp {
@@ -14,6 +27,7 @@ export interface FoundApp {
   command: readonly string[];
   /** Only the errors of its present run count, or of the runs that crashed. */
   readLogs(search: Search, context: ProbeContext): Promise<RecentLog[]>;
+  given(): Promise<GivenByRunner>;
   /** Null: they can't be seen. */
   sockets(): Promise<Omit<Socket, 'pid'>[] | null>;
 }

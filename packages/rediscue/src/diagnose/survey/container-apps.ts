@@ -103,6 +103,7 @@ export function containerApp(found: FoundContainer, project: ProjectFolder, isOw
     fact,
     found,
     command: found.container.command,
+    given: async () => ({ variables: environment, container: found.container }),
     async readLogs({ secrets, redisAddresses }, context) {
       const read = startedAt === null ? null : await logIfReadable(found, context);
       if (read === null) return [];

@@ -1,9 +1,9 @@
 import { acceptsAddress, isOwnMachine } from '../../common/own-machine.ts';
-import type { Fact, Facts, ProbeName } from '../../facts/index.ts';
+import type { Fact, ProbeName } from '../../facts/index.ts';
 import type { RunningServer } from '../../facts/survey.ts';
 
 /** Each server with the checked addresses that lead to it. A port proves nothing: two servers may share one. */
-export function withAnswers(servers: readonly RunningServer[], { facts }: Facts): RunningServer[] {
+export function withAnswers(servers: readonly RunningServer[], { facts }: { facts: readonly Fact[] }): RunningServer[] {
   const all = <K extends ProbeName>(probe: K) => facts.filter((fact): fact is Fact<K> => fact.probe === probe);
   const byContainer = all('containers').flatMap(({ subject, data }) =>
     data.containers

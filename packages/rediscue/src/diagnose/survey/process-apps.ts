@@ -81,6 +81,7 @@ function processApp({ members, files }: Family, { project, system }: Candidates)
       startedAt: startedAtMs === null ? null : new Date(startedAtMs).toISOString(),
     }),
     command: members.flatMap(({ words }) => words),
+    given: async () => ({ variables: [...lines, ...(await system.environment(main))] }),
     async readLogs(given) {
       const variables = files.size === 0 ? [] : await system.environment(main);
       const search = withSecrets(given, passwords, secretsIn([...lines, ...variables]));

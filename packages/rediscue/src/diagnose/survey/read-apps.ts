@@ -28,13 +28,13 @@ const maxRead = 24;
 /** A server that hangs must not cost us the logs. */
 const serversMs = 600;
 
-/** Finds the apps while the servers are being `checked`. Then it records their errors and their connections. */
+/** Finds the apps while the servers are being `checked`. It records their errors and connections, and returns them. */
 export async function readApps(
   targets: readonly Target[],
   checked: Promise<unknown>,
   where: AppSearch,
   context: ProbeContext,
-): Promise<void> {
+): Promise<FoundApp[]> {
   const [{ app: settings, windowMs }, { scope, survey }] = [context.options, where];
   const tick = context.clock.tick();
   const hasLog = Boolean(settings?.log || settings?.podLogs);
@@ -77,6 +77,7 @@ export async function readApps(
   );
   await checked;
   await recordApps(all, (all.length > 0 && (await survey?.servers())) || [], context, tick);
+  return all.filter(({ fact }) => isApp(fact));
 }
 
 const searchFor = (targets: readonly Target[], { options: { project } }: ProbeContext): Search => ({

@@ -58,13 +58,20 @@ function unitApp(unit: Unit, service: InstalledService, signal: AbortSignal): Un
     startedAt,
     uses: usesOf(service.targets),
   });
+  const ownVariables = () =>
+    unit.pid === null ? null : (readProc(procPath(unit.pid, 'environ'))?.split('\0') ?? null);
   const app: UnitApp = {
     fact,
     service,
     command: service.command,
+    given: async () => ({
+      variables: ownVariables(),
+      declared: service.layers?.flatMap(({ variables }) => variables) ?? [],
+      commandAt: service.commandAt,
+    }),
     async readLogs(given, context) {
       if (startedAt === null || state === 'stopped') return [];
-      const variables = unit.pid === null ? [] : (readProc(procPath(unit.pid, 'environ'))?.split('\0') ?? []);
+      const variables = ownVariables() ?? [];
       const search = withSecrets(given, passwordsOf(service.targets), secretsIn([...service.variables, ...variables]));
       const entries = await readJournal(unit, context.signal);
       if (entries === null) context.skip(`the journal of ${name}`, 'this user sees no entries in it');

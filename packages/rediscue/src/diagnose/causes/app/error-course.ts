@@ -1,7 +1,8 @@
 import { dayMs, minuteMs } from '../../../common/duration.ts';
 import { isOwnMachine } from '../../../common/own-machine.ts';
-import { repeatedRestarts } from '../../../facts/app-container-state.ts';
+import { recoveredMs, repeatedRestarts } from '../../../facts/app-container-state.ts';
 import { isAbove } from '../../../facts/info.ts';
+import type { SurveyedApp } from '../../../facts/surveyed-app.ts';
 import { errorRow } from '../../../redis/errors/table/index.ts';
 import { hostAndPort } from '../../../redis/errors/used-address.ts';
 import { placeOf } from '../declared/places.ts';
@@ -113,6 +114,10 @@ function isRecent(error: ReadError, { nowMs }: ProjectView): boolean {
 
 const isOfEarlierRun = (error: ReadError): boolean => timeOf(error) < Date.parse(error.writer?.startedAt ?? '') - 1000;
 
+/** A restart after a crash changes nothing, and a client takes a while to give up. */
+const mayCrashAgain = ({ restarts, startedAt }: SurveyedApp, { nowMs }: ProjectView): boolean =>
+  restarts >= repeatedRestarts || (restarts > 0 && nowMs - Date.parse(startedAt ?? '') < recoveredMs);
+
 /** An error and the lines that come with it are written within this time. */
 const togetherMs = 2000;
 
@@ -122,8 +127,7 @@ export function hasChanged(error: ReadError, project: ProjectView): boolean {
   const isEdited = timeOf(error) <= (project.machine.get('foundLogs')?.editedMs ?? 0);
   if (hasServerChanged(error) || (isEdited && (app?.readsFolder ?? found !== undefined))) return true;
   if (row.id === 'connection/socket-denied' && found?.unit) return !isStillDenied(error, found);
-  // A client takes a while to give up, so after many restarts a young run proves nothing.
-  if (app) return isOfEarlierRun(error) && (app.restarts < repeatedRestarts || isConnectedTo(app, targets) === true);
+  if (app) return isOfEarlierRun(error) && (!mayCrashAgain(app, project) || isConnectedTo(app, targets) === true);
   // Nothing shows which run wrote to this file, or when a variable of the shell was changed.
   return (
     found !== undefined &&

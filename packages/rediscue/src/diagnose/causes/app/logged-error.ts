@@ -22,6 +22,7 @@ import { difference, isClientDefault, pingText, sentences } from './logged-words
 import { checkInItsFolder } from './not-connected.ts';
 import { inOtherEnvironment } from './other-environment.ts';
 import { isStillDenied } from './service-errors.ts';
+import { compared } from './settings/compare.ts';
 import { startedAt, startedTooEarly } from './started-too-early.ts';
 import { unaskedPassword } from './unasked-password.ts';
 import { attemptsFor } from './watched/attempts.ts';
@@ -195,7 +196,8 @@ function findingOf(error: LoggedError, project: ProjectView): CauseFinding {
         deniedSocket(error) ??
         (evidence ? null : ownReadTimeout(error, project)) ??
         unaskedPassword(error) ??
-        startedTooEarly(error))),
+        startedTooEarly(error) ??
+        (evidence ? null : compared(error, project)))),
   };
 }
 

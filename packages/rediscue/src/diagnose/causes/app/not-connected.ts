@@ -12,6 +12,9 @@ import { appsOf } from './apps.ts';
 import { brief, reportsRedisWorks, stateOf } from './health-checks.ts';
 import { errorsOfAllLogs, isFailure } from './logged-errors.ts';
 import { sentences } from './logged-words.ts';
+import { cannotLogIn, pointsNowhere } from './settings/compare.ts';
+import { sidesOf } from './settings/sides.ts';
+import { type ComparedApp, comparedApps, inForce } from './settings/wrong.ts';
 
 const recentMs = 10 * minuteMs;
 
@@ -54,7 +57,7 @@ function nextStep(app: SurveyedApp, error: AppError | undefined, { machine }: Pr
   return fix(`Read ${error?.log ?? 'its log'}, and compare the app's settings with the server's`);
 }
 
-function findingOf(app: SurveyedApp, project: ProjectView): CauseFinding {
+function findingOf(app: SurveyedApp, own: ComparedApp | undefined, project: ProjectView): CauseFinding {
   const error = unknownError(app, project.nowMs);
   const set = app.uses.find(({ seenBy }) => seenBy === 'variable');
   const uses = set ? `is set to use Redis at ${set.address} (${set.setAt[0]})` : 'should use Redis';
@@ -72,7 +75,25 @@ function findingOf(app: SurveyedApp, project: ProjectView): CauseFinding {
     evidence: project.machine.get('apps') ? 'apps' : 'appLog',
     concerns: [],
     remedies: nextStep(app, error, project),
+    sides: own && sidesOf(own, null, inForce(own)),
   };
+}
+
+/** If their settings lead nowhere, that is why they have no connection. */
+function findingsOf(project: ProjectView): CauseFinding[] {
+  const compared = comparedApps(project);
+  const all = unconnectedApps(project).map((app): CauseFinding => {
+    const own = compared.find((each) => each.app === app.name);
+    const found = findingOf(app, own, project);
+    const fault = own && (pointsNowhere(own) ?? cannotLogIn(own));
+    if (!fault) return found;
+    const error = unknownError(app, project.nowMs);
+    const logs = error && `It has no connection, and logs ${quoted(brief(error.text, 160))}.`;
+    return { ...found, ...fault, severity: 'critical', summary: sentences(fault.summary, logs) };
+  });
+  const isSame = (one: CauseFinding, other: CauseFinding) =>
+    one.severity === 'critical' && JSON.stringify(one.remedies) === JSON.stringify(other.remedies);
+  return all.filter((each, at) => !all.slice(0, at).some((other) => isSame(each, other)));
 }
 
 const unknown = {
@@ -99,9 +120,10 @@ export default defineCause({
     'another reason before it connects.',
   detection:
     'A container, pod, unit or process is set to use Redis, and has no connection to it. It is a warning if the app ' +
-    "has logged an error in the last ten minutes that Rediscue doesn't know, and an error if it keeps crashing.",
+    "has logged an error in the last ten minutes that Rediscue doesn't know, and an error if it keeps crashing. If a " +
+    "setting of the app leads nowhere, or has another password than the server's, that is the reason.",
   advice: "Read the app's log, and compare its settings with the server's address and password.",
-  detect: (project) => unconnectedApps(project).map((app) => findingOf(app, project)),
+  detect: findingsOf,
   examples: {
     bad: [
       { name: 'it logs an error in its own words', facts: withApp({ errors: [unknown] }), says: 'cache is not' },

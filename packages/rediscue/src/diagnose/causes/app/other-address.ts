@@ -17,7 +17,7 @@ import { explainError } from './explanation.ts';
 import { stateOf, usedEndpoints } from './health-checks.ts';
 import { isDefault, isFailure, loggedErrors, wentToDefaultBroker } from './logged-errors.ts';
 import { addressOf, isClientDefault, lostSettings, pingText, sentences, settingOf } from './logged-words.ts';
-import { missesItsServer } from './unknown-service.ts';
+import { compared } from './settings/compare.ts';
 import { observedOf } from './watched/attempts.ts';
 
 const isSetAt = (target: TargetView, { file, line }: FilePlace): boolean =>
@@ -66,7 +66,7 @@ function findingOf(error: LoggedError, project: ProjectView): CauseFinding | nul
     remedies: isLost
       ? change(`Make sure that ${setting} reaches the client before it connects`, line ?? made[0])
       : change(`If ${addressOf(target)} is the right server, ${line ? 'use it there' : 'give it to the app'}`, line),
-    ...missesItsServer(error, project),
+    ...compared(error, project),
   };
 }
 

@@ -60,6 +60,9 @@ export const optional: readonly KnownImage[] = [
       'SENTINEL_PASSWORD}',
     without: 'localhost:6379',
     only: {
+      // Any variable of Redis turns it on.
+      REDIS: /./,
+      REDIS_HOST: /./,
       CACHE_STORE: redis,
       RATE_LIMITER_STORE: redis,
       RATE_LIMITER_GLOBAL_STORE: redis,

@@ -1,4 +1,5 @@
 import { imageName, isRedisTool, isSentinelImage, isServerImage } from '../../../common/image-name.ts';
+import { isKnownImage } from '../images/index.ts';
 import type { Program } from '../reading.ts';
 
 export type ProgramKind = 'redis' | 'sentinel' | 'neighbour' | 'application';
@@ -24,7 +25,7 @@ export function kindOfProgram(program: Program): ProgramKind {
   )
     return 'sentinel';
   const image = program.image?.value ?? null;
-  if (image !== null && isRedisTool(image)) return 'neighbour';
+  if (image !== null && isRedisTool(image) && !isKnownImage(image)) return 'neighbour';
   if (image !== null && isSentinelImage(image)) return 'sentinel';
   if (words.some(isServerWord)) return 'redis';
   if (image !== null && isServerImage(image)) return program.isInit ? 'neighbour' : 'redis';

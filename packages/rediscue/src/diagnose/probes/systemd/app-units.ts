@@ -2,6 +2,7 @@ import { accessSync, constants, statSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { namesIn, readProc } from '../../../common/os/proc.ts';
 import { isSystemError } from '../../../common/system-error.ts';
+import type { FilePlace } from '../../../facts/index.ts';
 import { realFolder } from '../../../redis/target/compose-origin.ts';
 import type { Target } from '../../../redis/target/index.ts';
 import { type Layer, targetsFromLayers } from '../../files/environment/index.ts';
@@ -75,7 +76,7 @@ function servicesIn(unitFolder: string) {
     if (!/^\/[^%]+$/.test(folder) || unit.name.includes('@')) return [];
     // The addresses of a container mean nothing on its host.
     if (command?.value.some((word) => startsServer(word) || /\b(docker|podman)\b/.test(word))) return [];
-    return { unit, working, layers, folder, command: command?.value ?? [] };
+    return { unit, working, layers, folder, command: command?.value ?? [], commandAt: command?.place ?? null };
   });
 }
 
@@ -88,13 +89,14 @@ export interface InstalledService extends Pick<AppUnit, 'name' | 'folder' | 'tar
   /** `NAME=value` */
   variables: string[];
   command: readonly string[];
+  commandAt: FilePlace | null;
   /** The unit's own variables, the stronger first. Null: this user may not read them all. */
   layers: VariableLayer[] | null;
 }
 
 export function installedServices(project: string, unitFolder = hasSystemd() ? installed : null): InstalledService[] {
   return (unitFolder === null ? [] : servicesIn(unitFolder)).map((service) => {
-    const { unit, folder, layers, command } = service;
+    const { unit, folder, layers, command, commandAt } = service;
     const way = relative(realFolder(project), realFolder(folder)).split('/');
     const isInside = way[0] !== '..' && way.length <= 2 && project !== '/';
     const inside = way[0] === '' ? 'here' : 'below';
@@ -103,6 +105,7 @@ export function installedServices(project: string, unitFolder = hasSystemd() ? i
       name: `${unit.name}.service`,
       folder,
       command,
+      commandAt,
       layers: isClosed(service) ? null : layers,
       targets: app?.targets ?? [],
       place: isInside ? inside : 'elsewhere',

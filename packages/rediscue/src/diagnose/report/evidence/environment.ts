@@ -94,6 +94,8 @@ export const environment = {
     list([
       ...new Set(connections.flatMap(({ lines }) => lines.map((line) => `the address is in ${place(line.place)}`))),
     ]),
+  foundSettings: ({ apps }) =>
+    list([...new Set(apps.flatMap(({ settings }) => settings.map(({ name }) => name)))]) || 'no setting for Redis',
   loggedAddresses: ({ addresses }) =>
     list(
       addresses.map(({ address, ping, lines }) => {

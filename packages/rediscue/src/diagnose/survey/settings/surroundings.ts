@@ -1,0 +1,69 @@
+import { join } from 'node:path';
+import type { AppLogFact, FilePlace } from '../../../facts/index.ts';
+import { isFrom, originOf } from '../../../redis/target/compose-origin.ts';
+import type { ProjectModel } from '../../files/project/index.ts';
+import type { Program, Variable } from '../../files/reading.ts';
+import type { ProbeContext } from '../../probes/context.ts';
+import type { FoundApp, GivenByRunner } from '../app.ts';
+
+/** All that an app may take its settings from, whatever runs it. It holds secrets. */
+export interface Surroundings extends GivenByRunner {
+  app: string | null;
+  program: ProjectModel['programs'][number] | undefined;
+  declared: readonly Variable[];
+  command: readonly string[];
+  commandAt: FilePlace | null;
+  /** Where its code is on this machine. */
+  folder: string | null;
+  startedAt: string | null;
+}
+
+const ofProgram = (program: Program | undefined, root: string) => ({
+  declared: program?.layers.flatMap(({ variables }) => variables) ?? [],
+  commandAt: program?.command?.place ?? null,
+  // A published image doesn't have the project's files.
+  folder: program?.folder == null ? null : join(root, program.folder),
+});
+
+export async function surroundingsOf(app: FoundApp, model: ProjectModel | null, root: string): Promise<Surroundings> {
+  const { fact, command } = app;
+  const given = await app.given();
+  const own = { app: fact.name, command, startedAt: fact.startedAt };
+  const { container } = given;
+  if (container === undefined)
+    return { ...own, program: undefined, declared: [], commandAt: null, folder: fact.folder, ...given };
+  const program = model?.programs.find(
+    ({ program: { format, name, group } }) =>
+      format === 'compose' && name === container.entry.service && isFrom(container.origin, originOf(group, root)),
+  );
+  return { ...own, program, ...ofProgram(program?.program, root), ...given };
+}
+
+/** For a log whose writer wasn't surveyed: a pod's, a named container's, a given one, or a watched command's. */
+export function surroundingsOfLog(
+  { pod, container }: AppLogFact,
+  model: ProjectModel | null,
+  context: ProbeContext,
+): Surroundings | null {
+  const { project: root, environment } = context.options;
+  if (!pod && !container) {
+    const variables = Object.entries(environment).flatMap(([name, value]) => (value ? `${name}=${value}` : []));
+    const nothing = { program: undefined, declared: [], command: [], commandAt: null, startedAt: null };
+    return { ...nothing, app: null, variables, folder: root };
+  }
+  const containers = context.get('appContainers', 'this machine', null)?.containers;
+  const service = containers?.find(({ name }) => name === container?.name)?.service;
+  const isIts = ({ runs, format, name }: Program): boolean => {
+    if (!pod) return format === 'compose' && name === service;
+    const [workload, part = pod.container] = name.split('/');
+    return runs === 'pod' && `${pod.name}-`.startsWith(`${workload}-`) && part === pod.container;
+  };
+  // Of `web` and `web-admin`, the longer name is that of the pod `web-admin-0`.
+  const [program] = (model?.programs ?? [])
+    .filter((each) => isIts(each.program))
+    .toSorted((a, b) => b.program.name.length - a.program.name.length);
+  if (program === undefined) return null;
+  const command = program.program.command?.value ?? [];
+  const app = pod?.name ?? container?.name ?? null;
+  return { app, program, variables: null, command, startedAt: null, ...ofProgram(program.program, root) };
+}

@@ -1,0 +1,87 @@
+import { isAbsolute, join, posix, relative, resolve } from 'node:path';
+import { bytesOf } from '../../../common/bytes-of.ts';
+import { withSlashes } from '../../../common/os/windows.ts';
+import { decodeText } from '../../../common/text-file.ts';
+import type { FoundSetting } from '../../../facts/found-settings.ts';
+import type { FilePlace } from '../../../facts/index.ts';
+import { pairsInArguments, pairsInFile } from '../../files/by-value/pairs.ts';
+import type { Variable } from '../../files/reading.ts';
+import { isSmallFile, settingsFilesIn } from './files.ts';
+import type { Surroundings } from './surroundings.ts';
+
+/** A value that an app is given. It may be a secret. */
+export interface Value {
+  name: string;
+  value: string;
+  source: FoundSetting['source'];
+  /** The lines that may have its text, the most likely first. */
+  places: FilePlace[];
+  /** The variable as its file has it. */
+  declared?: Variable | undefined;
+}
+
+export function variablesOf({ variables, declared }: Surroundings): Value[] {
+  const byName = new Map(declared.toReversed().map((each) => [each.name, each]));
+  const pairs =
+    variables?.map((line) => line.split(/=(.*)/s, 2)) ?? [...byName].map(([name, { value }]) => [name, value ?? '']);
+  return [...new Map(pairs.map(([name = '', value = '']) => [name, value]))].map(([name, value]) => {
+    const own = byName.get(name);
+    const places = own ? [own.from?.place ?? [], (own.parts ?? []).map(({ place }) => place), own.place].flat() : [];
+    return { name, value, source: 'variable', places, declared: own };
+  });
+}
+
+const maxWords = 4096;
+/** A list in YAML has a line for each word. */
+const maxListLines = 30;
+
+export function argumentsOf({ command, commandAt: at }: Surroundings): Value[] {
+  const count = at?.line === undefined ? 0 : Math.min(command.length + 1, maxListLines);
+  const below = Array.from({ length: count }, (_, index) => ({ file: at?.file ?? '', line: (at?.line ?? 0) + index }));
+  const places = below.length > 0 || at === null ? below : [at];
+  return pairsInArguments(command.slice(0, maxWords)).map((pair) => ({ ...pair, source: 'argument', places }));
+}
+
+/** The files of this machine that the app may read: those that its values name, its mounts, then its folder. */
+export function filesOf(app: Surroundings, values: readonly Value[]): { files: string[]; isWhole: boolean } {
+  const { container, folder } = app;
+  const mounts = (container?.entry.mounts ?? [])
+    .filter(({ type }) => type === 'bind')
+    .toSorted((a, b) => b.destination.length - a.destination.length);
+  const here = (path: string): string | [] => {
+    if (app.program === undefined && container === undefined) return resolve(folder ?? '/', path);
+    const inside = posix.resolve(container?.workingFolder || '/', path);
+    const mount = mounts.find(({ destination }) => `${inside}/`.startsWith(`${destination}/`));
+    return mount ? join(mount.source, inside.slice(mount.destination.length)) : [];
+  };
+  // A shell's variables name the files of many other programs.
+  const naming = values.filter(
+    ({ source, name }) => source === 'argument' || (app.app !== null && /CONF|SETTINGS/i.test(name)),
+  );
+  const named = naming.filter(({ value }) => settingsPath.test(value)).flatMap(({ value }) => here(value));
+  const sources = mounts.map(({ source }) => source).filter((source) => !ofSystem.test(source));
+  const inFolders = [...sources, ...(folder === null ? [] : [folder])].map((path) => settingsFilesIn(path));
+  return {
+    files: [...new Set([...[...named, ...sources].filter(isSmallFile), ...inFolders.flatMap(({ files }) => files)])],
+    isWhole: inFolders.every(({ isWhole }) => isWhole),
+  };
+}
+
+const settingsPath = /^[^\s:]+\.(?:ya?ml|json|toml|ini|conf|cfg|cnf|properties|xml|env)$|^\/etc\/[^\s:]+$/i;
+const ofSystem =
+  /^\/(?:$|proc|sys|dev|(?:var\/)?run|etc(?:$|\/(?:localtime|timezone|ssl|passwd|hosts)))|\.(?:log|pem|crt|key)$/;
+
+export const textOf = (path: string): string =>
+  isSmallFile(path) ? decodeText(bytesOf(path) ?? Buffer.alloc(0)).text : '';
+
+/** As reports name it: from the project's folder, if it is in there. */
+export function shownPath(path: string, root: string): string {
+  const inside = relative(root, path);
+  return inside.startsWith('..') || isAbsolute(inside) ? path : withSlashes(inside);
+}
+
+export const valuesInFile = (path: string, root: string): Value[] =>
+  pairsInFile(path, textOf(path)).map(({ name, value, line }) => ({
+    ...{ name, value, source: 'file' },
+    places: [{ file: shownPath(path, root), line }],
+  }));
