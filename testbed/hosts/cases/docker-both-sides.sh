@@ -38,7 +38,11 @@ fails() { dev "${sudo:-} rediscue diagnose"; [ $? = 1 ] || wrong "the exit code 
 # repair SERVICE…
 repair() {
   dev 'rediscue diagnose --fix --yes'
-  dev "$(grep -E '^ +docker compose' $out)"
+  local up
+  up=$(grep -E '^ +docker compose' $out)
+  fails
+  says 'docker compose up' || wrong "before the change is loaded, the report doesn't say how to load it"
+  dev "$up"
   within 10 wrote "$@" || wrong "one round doesn't repair $*"
   dev 'rediscue diagnose' || wrong "the error stays after the repair"
 }
@@ -59,6 +63,22 @@ row_value_shared_with_a_database() {
   says STORE_HOST || wrong "the setting isn't named"
   dev 'rediscue diagnose --fix --yes'
   docker compose config | grep -q 'DB_HOST: localhost' || wrong "the database's host has changed"
+}
+
+row_second_redis() {
+  up < <(service web 'STORE_HOST: localhost' 'STORE_PORT: 6380' 'SESSION_ADDR: cache:6379' &&
+    printf '%s\n' '  jobs:' '    image: redis' '    ports: ["127.0.0.1:6380:6379"]')
+  fails
+  dev 'rediscue diagnose --fix --yes'
+  grep -q 'STORE_HOST: jobs' compose.yaml && grep -q 'cache:6379' compose.yaml || wrong "it has the wrong server"
+}
+
+row_file_with_an_anchor() {
+  printf '%s\n' 'store:' '  <<: &base' '    host: localhost' '  port: 6379' 'db: *base' >app.yml && cp app.yml /tmp/before
+  up < <(mount=./app.yml:/srv/app.yml service web 'FILE: /srv/app.yml')
+  fails
+  dev 'rediscue diagnose --fix --yes'
+  cmp app.yml /tmp/before || wrong "the database's host has changed"
 }
 
 row_argument() {
@@ -86,13 +106,16 @@ row_old_address_in_the_code() {
   up <<'END'
   php:
     image: shop:1
-    command: sleep 999
+    command: node -e "require('net').createServer().listen(9000)"
+    working_dir: /var/www/html
     stop_signal: KILL
     volumes: ["./src:/var/www/html"]
 END
   echo "[$(date '+%F %T')] local.ERROR: Connection timed out [tcp://192.168.1.57:6379] {\"exception\":\"[object] (Predis\\\\Connection\\\\ConnectionException(code: 110): Connection timed out [tcp://192.168.1.57:6379])\"}" >src/storage/logs/laravel.log
   fails
-  says 'src/.env' && says 'cache:6379' && says 'laravel.log' || wrong "the log, the setting or the project's Redis is missing"
+  says 'src/.env' && says 'cache:6379' || wrong "the setting or the project's Redis is missing"
+  dev 'rediscue diagnose --json' >/dev/null
+  says src/storage/logs/laravel.log || wrong "the log isn't read"
 }
 
 row_file_of_a_unit() {

@@ -16,6 +16,7 @@ import type { Run } from './run.ts';
 import { thisMachine } from './subjects.ts';
 import type { FoundApp } from './survey/app.ts';
 import type { AppSearch } from './survey/apps.ts';
+import { failingOf } from './survey/settings/failing.ts';
 
 /** A time limit that the budget has shortened ends with the budget, and proves nothing. The cut comes before it. */
 const cutAheadMs = 10;
@@ -165,27 +166,18 @@ async function checkApps(
   return apps;
 }
 
-/** Only for apps that fail, so it costs a healthy diagnosis nothing. */
 async function searchSettings(
   apps: readonly FoundApp[],
   targets: readonly Target[],
   { survey }: AppSearch,
   { context, model, unfinished }: Run,
 ): Promise<void> {
-  const failing = apps.filter(({ fact }) => fact.isOfProject && (fact.errors.length > 0 || fact.keepsCrashing));
-  const main = context.get('appLog', thisMachine, null);
-  const inFiles = context.get('foundLogs', thisMachine, null)?.logs.filter(({ app, unit }) => !app && !unit) ?? [];
-  const isUnsurveyed = main && !apps.some(({ fact }) => fact.name === main.container?.name);
-  // The settings of this machine say nothing about a log from elsewhere.
-  const isForeign = context.options.logPlatform !== undefined || context.options.logEnvironments !== undefined;
-  const log = [...(isUnsurveyed && !isForeign ? [main] : []), ...inFiles.map((each) => each.log)].find(({ events }) =>
-    events.some(({ isRedis, isOver }) => isRedis && !isOver),
-  );
-  if (failing.length === 0 && log === undefined) return;
+  const failing = failingOf(apps, context);
+  if (failing === null) return;
   const what = "the application's settings";
   unfinished.add(what);
   const [{ findSettings }, servers = []] = await Promise.all([import('./survey/settings/index.ts'), survey?.servers()]);
-  await findSettings(failing, log, { targets, facts: context.facts, servers, model }, context);
+  await findSettings(failing, { targets, facts: context.facts, servers, model }, context);
   unfinished.delete(what);
 }
 

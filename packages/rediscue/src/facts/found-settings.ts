@@ -80,6 +80,7 @@ export const Sides = z.object({
   app: z.object({
     name: z.string(),
     logged: z.string().nullable().meta({ description: 'The address in its error.' }),
+    ignoresSettings: z.boolean().meta({ description: 'None of them has that address.' }),
     settings: z.array(z.object({ name: z.string(), address: z.string(), place: FilePlace.nullable() })),
     password: FoundPassword.nullable(),
     searched: SettingsOfApp.shape.searched,

@@ -238,6 +238,19 @@ test.each([
   expect([status, stdout]).toEqual([1, expect.stringContaining(address)]);
 });
 
+test('--env prefers its own file to .env.local, also without an .env', async () => {
+  await using world = new World();
+  const local = `REDIS_URL=redis://:${secret}@127.0.0.1:${(await startServer(world)).port}\n`;
+  const address = `127.0.0.1:${await freePort()}`;
+  const folder = projectFolder(world, {
+    '.env.local': local,
+    '.env.staging': `REDIS_URL=redis://${address}\n`,
+    ...withDotenv,
+  });
+  const { stdout, status } = await runCommand(world, ['diagnose', '--env', 'staging'], { folder });
+  expect([status, stdout]).toEqual([1, expect.stringContaining(address)]);
+});
+
 test("--env says when it takes the shell's server, and offers no command that it refuses", async () => {
   await using world = new World();
   const environment = { REDIS_URL: `redis://127.0.0.1:${(await startServer(world)).port}` };

@@ -13,7 +13,7 @@ export function sideRows({ app, server }: Sides): [Row, ...Row[]] {
   const { logged, settings, password } = app;
   const addresses = [...new Set(settings.map(({ address }) => address))];
   // Then one line says both.
-  const isSame = addresses.length === 1 && (logged === null || addresses.includes(logged));
+  const isSame = addresses.length === 1 && !app.ignoresSettings;
   const shown = settings.slice(0, maxSettings).map(({ name, address, place: at }, index): Row => {
     const label = isSame ? 'set in' : 'settings';
     return [index === 0 ? label : '', setIn(isSame ? name : `${address} in ${name}`, at), ''];

@@ -136,6 +136,6 @@ function ofUnit(
     fact,
     url: isSentinel ? null : url,
     isExpected: fact.state !== 'stopped' || unit.isEnabled,
-    ...(conf?.unreadable === null && { conf: conf.file }),
+    ...(conf?.unreadable === null && { conf: conf.file, password: conf.setting('requirepass') }),
   };
 }

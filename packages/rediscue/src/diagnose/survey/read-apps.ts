@@ -1,4 +1,4 @@
-import { resolve } from 'node:path';
+import { isAbsolute, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { addressText } from '../../common/address.ts';
 import { dayMs, minuteMs } from '../../common/duration.ts';
@@ -11,6 +11,7 @@ import type { AppUse, SurveyedApp } from '../../facts/surveyed-app.ts';
 import { usedAddress } from '../../redis/errors/used-address.ts';
 import { passwordsOf } from '../../redis/target/passwords-of.ts';
 import type { Target } from '../../redis/target/types.ts';
+import { envFileName } from '../files/dotenv/file-name.ts';
 import { mainLog } from '../probes/app/container-logs.ts';
 import { errorsInFiles, type Search } from '../probes/app/found-logs.ts';
 import { changedMs, lastEditMs } from '../probes/app/last-edit.ts';
@@ -89,11 +90,13 @@ const searchFor = (targets: readonly Target[], { options: { project } }: ProbeCo
 
 /** A file that no known app writes also has earlier runs. So only what is newer than the settings counts. */
 function searchInFiles(search: Search, targets: readonly Target[]): Search {
-  const edits = targets
+  const files = targets
     .flatMap(({ fact }) => fact.sources)
     .flatMap((source) => [source, source.urlVariable, ...(source.parts ?? [])])
-    .flatMap((each) => (each?.place ? changedMs(resolve(search.project, each.place.file)) : []));
-  return { ...search, sinceMs: Math.max(Date.now() - 10 * minuteMs, ...edits) };
+    .flatMap((each) => each?.place?.file ?? []);
+  const edits = files.map((file) => changedMs(resolve(search.project, file)));
+  const folders = files.flatMap((file) => (!isAbsolute(file) && envFileName(file)?.folder) || []);
+  return { ...search, folders, sinceMs: Math.max(Date.now() - 10 * minuteMs, ...edits) };
 }
 
 async function logsOf(

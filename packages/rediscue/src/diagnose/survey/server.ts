@@ -13,6 +13,8 @@ export interface SurveyedServer {
   isExpected: boolean;
   /** The redis.conf that its unit starts it with. */
   conf?: string;
+  /** The `requirepass` of that file. */
+  password?: string | undefined;
   /** An app runs in its container, whoever's it is. */
   hasApp?: boolean;
   container?: { engine: Engine; inspected: InspectedContainer };

@@ -101,7 +101,6 @@ export function containerNotRenewed(at: EndpointView): CauseFinding | null {
     remedies: fix(
       'Create the container again from the current file',
       composeUp(program ?? { name: service }, engine(at), '--no-deps'),
-      { runbook: 'recreate-container' },
     ),
   };
 }

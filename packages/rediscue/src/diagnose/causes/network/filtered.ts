@@ -1,3 +1,4 @@
+import { besideOwnRedis } from '../app/settings/own-redis.ts';
 import { defineCause, type EndpointView } from '../define.ts';
 import { notSpoken, serverProcess, unconnected } from '../example-parts.ts';
 import { type Action, fix, run, type Step } from '../fixes/index.ts';
@@ -125,7 +126,7 @@ export default defineCause({
           fix('See who may open it', [run('ls', '-l', at.subject), run('id')]),
         ],
       };
-    return {
+    return besideOwnRedis(at, {
       ...hurt(at, 'critical'),
       summary:
         failure === 'timed-out'
@@ -139,7 +140,7 @@ export default defineCause({
           : `this machine blocks connections to ${at.subject}`,
       evidence: at.get('resolve') ? ['connect', 'resolve'] : 'connect',
       remedies: letThrough(at, port),
-    };
+    });
   },
   inFiles: [cachesApart, closedGroups, clustersApart, filteredByPolicies],
   isProvedByFiles: true,

@@ -1,3 +1,4 @@
+import { besideOwnRedis } from '../app/settings/own-redis.ts';
 import { defineCause } from '../define.ts';
 import { unconnected } from '../example-parts.ts';
 import { fix, run } from '../fixes/index.ts';
@@ -18,7 +19,7 @@ export default defineCause({
   detect: (at) => {
     if (connectFailure(at) !== 'unreachable' || isNamedOnlyByReplica(at) || isBetweenRuns(at)) return null;
     const attempt = at.get('connect')?.attempts.find((each) => each.state === 'unreachable');
-    return {
+    return besideOwnRedis(at, {
       ...hurt(at, 'critical'),
       summary:
         `The network can't reach ${at.subject}${seenFrom(at, 'connect')}: ` +
@@ -33,7 +34,7 @@ export default defineCause({
             run('ip', 'neigh', 'show', attempt.address),
           ]),
       ],
-    };
+    });
   },
   examples: {
     bad: [

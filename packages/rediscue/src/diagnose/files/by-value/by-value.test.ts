@@ -25,7 +25,7 @@ describe('a variable is found by its value', () => {
     ['APP_REDIS=cache', ['APP_REDIS cache']],
     ['REDIS_PASSWORD=pw', ['REDIS_PASSWORD pw']],
     ['REDIS_HOST=cache REDIS_PASSWORD=null', ['REDIS_HOST cache']],
-    ['QUEUE_HOST=localhost', ['QUEUE_HOST localhost']],
+    ['BROKER_HOST=localhost', ['BROKER_HOST localhost ?']],
     ['A_CACHE_HOST=localhost A_STORE_HOST=localhost', ['A_CACHE_HOST localhost ?', 'A_STORE_HOST localhost ?']],
   ])('%s', (text, expected) => expect(inVariables(text)).toEqual(expected));
 
@@ -39,6 +39,28 @@ describe('a variable is found by its value', () => {
     'REDIS_SENTINEL_HOST=localhost TEST_REDIS_URL=redis://localhost LISTEN_ADDR=localhost:6379',
     'CACHE_HOST=0.0.0.0 CACHE_PORT=6379',
   ])("%s isn't Redis's", (text) => expect(inVariables(text)).toEqual([]));
+
+  it.each([
+    'KV_HOST=cache KV_USER=shop KV_PASS=pw',
+    'KV_URL=redis://shop@cache KV_PASS=pw',
+    'KV=cache:6379,user=shop,password=pw',
+  ])('knows whose password it is in %s', (text) => {
+    const [setting] = settingsByValue(pairsInFile('.env', text.replaceAll(' ', '\n')), refused);
+    expect(setting?.password).toMatchObject({ user: 'shop', text: 'pw' });
+  });
+
+  it.each([
+    ['DB_HOST=devbox DB_PORT=5432 KV_HOST=devbox KV_PORT=6379 JOBS_HOST=devbox JOBS_PORT=81', ['KV_HOST devbox 6379']],
+    ['DB_HOST=devbox KV_HOST=devbox', ['KV_HOST devbox']],
+    ['A_HOST=devbox B_HOST=devbox', ['A_HOST devbox ?', 'B_HOST devbox ?']],
+  ])('with an unknown name in the error: %s', (text, expected) => {
+    expect(inVariables(text, { ...refused, logged: [{ host: 'devbox', port: null }] })).toEqual(expected);
+  });
+
+  it('compares no reference with a password', () => {
+    const [setting] = settingsByValue(pairsInFile('a.yml', `redis:\n  password: \${SECRET}\n`), refused);
+    expect(setting?.password?.text).toBeNull();
+  });
 
   it('takes a bare localhost only from an error', () => {
     expect(inVariables('QUEUE_HOST=localhost', noAddress)).toEqual([]);
@@ -78,6 +100,11 @@ describe('a file of any format', () => {
       'kv.host',
     ],
     ['a.ini', '[db]\nhost = localhost\n[kv]\nhost = localhost\nport = 6379\n', 'kv.host'],
+    ['a.toml', '[kv]\nhost = "localhost"\nport = 6379\n[database] # main\nhost = "localhost"\n', 'kv.host'],
+    ['a.ini', '[kv]\nhost = localhost\nport = 6379\n[database "main"]\nhost = localhost\n', 'kv.host'],
+    ['a.conf', 'kv {\n  host = localhost\n  port = 6379\n}\ndatabase {\n  host = localhost\n}\n', 'kv.host'],
+    ['a.yml', '- host: localhost\n  port: 6379\n- host: localhost\n  port: 5432\n', '1.host'],
+    ['a.xml', '<kv host="localhost" port="6379"/>\n<db host="localhost" port="5432"/>\n', 'kv.host'],
     ['a.xml', '<kv>\n  <host>localhost</host>\n  <port>6379</port>\n</kv>\n', 'kv.host'],
     ['a.conf', '# --kv=localhost:1\n--kv=localhost:6379\n', '--kv'],
     ['a.conf', 'kv_server localhost:6379\n', 'kv_server'],
@@ -90,6 +117,11 @@ describe('a file of any format', () => {
     ['config.py', "KV = {\r\n  'URL': 'redis://localhost:6379/1',\r\n}\r\nREDIS_HOST = other.name\r\n", 'KV.URL'],
   ])('%s: %j', (file, text, name) => {
     expect(shown(pairsInFile(file, text), refused)).toEqual([`${name} localhost 6379`]);
+  });
+
+  it("is sure of no host if it can't tell the sections apart", () => {
+    const text = '"redis": {\n"redis_host": "localhost",\n"port": 6379\n},\n"db": {\n"redis_host": "localhost"\n}';
+    expect(settingsByValue(pairsInFile('a.json', text), refused).filter(({ isCertain }) => isCertain)).toEqual([]);
   });
 
   it('gives each value its own line, whatever the text is', () => {

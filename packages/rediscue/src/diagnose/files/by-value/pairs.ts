@@ -1,4 +1,5 @@
 import { basename } from 'node:path';
+import { anyPattern } from '../../../common/any-pattern.ts';
 import { isSourceCode } from '../../../common/source-code.ts';
 import { envFileName } from '../dotenv/file-name.ts';
 import { parseDotenv } from '../dotenv/parse.ts';
@@ -13,9 +14,12 @@ export interface Pair {
 /** Longer lines are data or generated code. */
 const maxLength = 500;
 const comment = /^(?:#|\/\/|\/?\*|;|<!--)/;
-const section = /^\[+ *([\w.-]+) *\]+$/;
-/** `redis:`, `"redis": {`, `'redis' => [`, `<redis>` */
-const opening = /^(?:- +)?["']?\$?([\w.-]+)["']? *(?:=>|[:=]) *(?:$|#|[{[(]|array *\(|&\S+$)|^<([\w.-]+)>$/;
+const section = /^\[+ *"?([A-Za-z][\w.-]*)[^\]=]*\]+ *(?:[#;].*)?$/;
+/** `redis:`, `"redis": {`, `'redis' => [`, `redis {`, `<redis>`, `<redis host="…"/>` */
+const opening = anyPattern(
+  /^(?:- +)?["']?\$?([\w.-]+)["']? *(?:(?:=>|[:=]) *(?:$|#|[{[(]|array *\(|&\S+$)|(?:"[^"]*" *)?\{)/,
+  /^<([\w.-]+)(?:>$| )/,
+);
 const assignment = /(?<![\w.-])([\w.-]+)["'\]]* *(?:=>|=|:(?!\/\/)) *(?:"([^"]*)"|'([^']*)'|([^\s"'{[(][^\s"']*))/g;
 /** `define('NAME', 'value')`, `<name>value</name>`, and a line of only two words. */
 const otherForms = [
@@ -35,14 +39,16 @@ export function pairsInFile(path: string, text: string): Pair[] {
   return text.split('\n').flatMap((raw, index) => {
     const line = raw.trim();
     if (line === '' || raw.length > maxLength || comment.test(line)) return [];
-    const table = section.exec(line)?.[1];
+    const table = isCode ? undefined : section.exec(line)?.[1];
     const indent = table === undefined ? raw.search(/\S/) : -1;
     // PHP's `var_export` puts `array (` below its key.
     if (/^(?:array *\(|[{[])$/.test(line)) return [];
     while ((parents.at(-1)?.indent ?? Number.NEGATIVE_INFINITY) >= indent) parents.pop();
+    // The items of a list have the same keys.
+    if (line.startsWith('- ')) parents.push({ indent, name: String(index + 1) });
     const [, key, tag] = opening.exec(line) ?? [];
     const opened = table ?? key ?? tag;
-    if (opened !== undefined) parents.push({ indent, name: opened });
+    if (opened !== undefined) parents.push({ indent: indent + (line.startsWith('- ') ? 2 : 0), name: opened });
     const above = parents.slice(-4).map(({ name }) => name);
     return pairsInLine(line, isCode).map(([name, value]) => ({
       name: [...above, name].join('.'),

@@ -25,15 +25,17 @@ export interface ValueSetting<T extends Named> {
   form: AddressForm | null;
   host: string | null;
   port: { number: number; of: T } | null;
-  password: { text: string; user: string | null; of: T } | null;
+  /** Its text is null if it refers to a value elsewhere. */
+  password: { text: string | null; user: string | null; of: T } | null;
   /** False: only the logged host speaks for it. */
   isCertain: boolean;
 }
 
-type Role = 'host' | 'port' | 'password' | 'url' | null;
+type Role = 'host' | 'port' | 'user' | 'password' | 'url' | null;
 
 const roles: readonly [Role, RegExp][] = [
   ['password', /(?:^| )(?:PASSWORD|PASSWD|PASS|PWD|AUTH)$/],
+  ['user', /(?:^| )USER(?: ?NAME)?$/],
   ['port', /(?:^| )PORT$/],
   ['host', /(?:^| )(?:HOSTS?|HOST ?NAME|ADDR|ADDRESS|SERVER|IP|ENDPOINT)$/],
   ['url', /(?:^| )(?:URL|URI|DSN)$/],
@@ -49,7 +51,8 @@ const otherService = anyPattern(
   /\b(?:SMTP|MAIL|EMAIL|IMAP|LDAP|AMQP|RABBIT|RABBITMQ|KAFKA|NATS|MQTT|ELASTIC|ELASTICSEARCH|SEARCH)\b/,
   /\b(?:HTTPS?|WEB|API|PUBLIC|VIRTUAL|STATSD|OTEL|JAEGER)\b/,
 );
-const usesOfRedis = /\b(?:CACHE|QUEUE|SESSIONS?|BROKER|KV|PUBSUB)\b/;
+/** The app fills these in. */
+const reference = /^[$!]|\$[{(]|<%|\{\{|%env|^ENC\(/;
 const hostForm = /^(?:[a-z\d][\w-]{0,62}(?:\.[\w-]{1,63}){0,8}|::1)$/i;
 
 interface Parsed<T> {
@@ -69,38 +72,53 @@ export function settingsByValue<T extends Named>(values: readonly T[], clues: Cl
     return { of, words, role, stem: words.replace(ending, '') };
   });
   const byStem = Map.groupBy(all, ({ role, stem }) => `${role} ${stem}`);
-  const beside = ({ stem }: Parsed<T>, role: Role) => byStem.get(`${role} ${stem}`)?.[0]?.of;
-  const found = all.flatMap((each) => settingOf(each, beside(each, 'port'), beside(each, 'password'), clues) ?? []);
+  const withRole = ({ stem }: Parsed<T>, role: Role) => byStem.get(`${role} ${stem}`) ?? [];
+  // Then a section wasn't recognised, or it is a list. Nothing says which port belongs to which host.
+  const isRepeated = (each: Parsed<T>) => roles.some(([role]) => withRole(each, role).length > 1);
+  const beside = (each: Parsed<T>, role: Role) => (isRepeated(each) ? undefined : withRole(each, role)[0]?.of);
+  const loginOf = (each: Parsed<T>) => passwordIn(beside(each, 'password'), beside(each, 'user')?.value);
+  const found = all.flatMap((each) => {
+    const setting = settingOf(each, beside(each, 'port'), loginOf(each), clues);
+    return setting?.form === 'host' && isRepeated(each) ? { ...setting, isCertain: false } : (setting ?? []);
+  });
   const certain = found.filter(({ isCertain }) => isCertain);
+  const paired = new Set(found.map(({ password }) => password?.of));
   const passwords = all
-    .filter(({ of }) => partsOfName(of.name)?.setting === 'PASSWORD' && !found.some((each) => each.password?.of === of))
-    .flatMap(({ of }): ValueSetting<T> | [] => {
-      const password = passwordIn(of);
-      return password ? { of, form: null, host: null, port: null, password, isCertain: true } : [];
+    .filter(({ of }) => partsOfName(of.name)?.setting === 'PASSWORD' && !paired.has(of))
+    .flatMap((each): ValueSetting<T> | [] => {
+      const password = loginOf(each);
+      return password ? { of: each.of, form: null, host: null, port: null, password, isCertain: true } : [];
     });
   const isExplained = certain.some(({ host }) => clues.logged.some((each) => isSameHost(each.host, host)));
-  // With only one candidate, a name such as CACHE_HOST decides.
+  // Unlike localhost, another host is no default, so the only setting that has it is its source.
   const [only, ...others] = found.filter(({ isCertain }) => !isCertain);
-  if (!isExplained && only && others.length === 0) only.isCertain = usesOfRedis.test(wordsOf(only.of.name).join(' '));
+  if (!isExplained && only && others.length === 0 && clues.logged.some(({ host }) => host === only.host))
+    only.isCertain = !isLoopback(only.host ?? '');
   return [...(isExplained ? certain : found), ...passwords];
 }
 
 /** Laravel's templates write `null` for no password. */
-const passwordIn = <T extends Named>(of: T | undefined): ValueSetting<T>['password'] =>
-  of && !/^(?:null|nil|none|false|true|~)$/i.test(of.value) ? { text: of.value, user: null, of } : null;
+const isSet = (value = 'null'): boolean => !/^(?:null|nil|none|false|true|~)$/i.test(value);
+
+const passwordIn = <T extends Named>(of: T | undefined, user: string | undefined): ValueSetting<T>['password'] =>
+  of && isSet(of.value)
+    ? { text: reference.test(of.value) ? null : of.value, user: isSet(user) ? (user ?? null) : null, of }
+    : null;
 
 function settingOf<T extends Named>(
   { of, words, role }: Parsed<T>,
   portBeside: T | undefined,
-  passwordBeside: T | undefined,
+  loginBeside: ValueSetting<T>['password'],
   { logged, hosts, ports }: Clues,
 ): ValueSetting<T> | null {
-  const address = role === 'password' || role === 'port' ? null : addressIn(of.value.trim());
+  const address = role === 'user' || role === 'password' || role === 'port' ? null : addressIn(of.value.trim());
   if (address === null || isEveryAddress(address.host)) return null;
   const { host, form, isRedis } = address;
   const ofBeside = portBeside && /^\d{1,5}$/.test(portBeside.value) && { number: +portBeside.value, of: portBeside };
   const port = address.port === null ? (form === 'host' && ofBeside) || null : { number: address.port, of };
-  const password = address.password ? { text: address.password, user: address.user, of } : passwordIn(passwordBeside);
+  const password = address.password
+    ? { text: address.password, user: address.user, of }
+    : loginBeside && { ...loginBeside, user: address.user ?? loginBeside.user };
   const setting = { of, form, host, port, password, isCertain: true };
   if (isRedis) return setting;
   const hasName = /\b(?:REDIS|VALKEY)$/.test(words) || /^(?:HOST|URL)$/.test(partsOfName(of.name)?.setting ?? '');
@@ -109,14 +127,15 @@ function settingOf<T extends Named>(
   // `CACHE_DRIVER=redis` is no host, although the server has that name.
   if (form === 'host' && role !== 'host') return hasName && (isServer || errors.length > 0) ? setting : null;
   if (hasName) return setting;
+  if (port?.number === 6379) return setting;
+  if (otherService.test(words) && !isServer) return null;
   if (port !== null) {
-    const isOfError = errors.some((each) => each.port === port.number || (each.port === null && !isLoopback(host)));
     const isOfServer = (isServer || isLoopback(host)) && ports.includes(port.number);
-    return isOfError || isOfServer || port.number === 6379 ? setting : null;
+    return isOfServer || errors.some((each) => each.port === port.number) ? setting : null;
   }
-  if (isServer || (errors.length > 0 && !isLoopback(host) && !otherService.test(words))) return setting;
-  // Many things are on localhost. A name of one word, such as HOST, is the app's own.
-  const mayBe = errors.length > 0 && words.includes(' ') && !otherService.test(words) && !/^APP HOST/.test(words);
+  if (isServer || (errors.length > 0 && /redis|valkey/i.test(host))) return setting;
+  // A name of one word, such as HOST, is the app's own.
+  const mayBe = errors.length > 0 && words.includes(' ') && !/^APP HOST/.test(words);
   return mayBe ? { ...setting, isCertain: false } : null;
 }
 
@@ -136,7 +155,7 @@ function addressIn(value: string): WrittenAddress | null {
     const [address, ...more] = fact.addresses;
     // The address of an invalid URL may be a part of its password.
     if (!address || more.length > 0 || fact.problems.some(({ tolerated }) => !tolerated)) return null;
-    return { form: 'url', ...address, password: credentials.password, user: fact.username, isRedis: true };
+    return { form: 'url', ...address, password: credentials.password, user: credentials.username, isRedis: true };
   }
   // PHP's `tcp://host:port?auth=…`, and .NET's `host:port,password=…`.
   const [, scheme, where = '', options = ''] = /^((?:tcp|tls):\/\/)?([^/?,]*)(?:\/\d*)?([?,].*)?$/s.exec(value) ?? [];
@@ -144,5 +163,6 @@ function addressIn(value: string): WrittenAddress | null {
   if (!hostForm.test(host) || /^\d+$/.test(host) || (options !== '' && !options.includes('='))) return null;
   const password = /[?&,] *(?:auth|password)=([^&,]+)/i.exec(options)?.[1] ?? null;
   const form = scheme === undefined && port === null ? 'host' : 'address';
-  return { form, host, port, password, user: null, isRedis: false };
+  const user = /[?&,] *user(?:name)?=([^&,]+)/i.exec(options)?.[1] ?? null;
+  return { form, host, port, password, user, isRedis: false };
 }

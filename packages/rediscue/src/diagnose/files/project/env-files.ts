@@ -13,13 +13,13 @@ function kindOf({ file, variant }: FolderVariables): EnvFileKind {
 }
 
 /** The smaller is the stronger; null: the program doesn't read the file. */
-function weakness(own: FolderVariables, { order }: EnvProgram, hasBase: boolean): number | null {
+function weakness(own: FolderVariables, { order }: EnvProgram, hasOther: boolean): number | null {
   // A shell's exports are set before any program reads a file.
   if (basename(own.file) === '.envrc') return -2;
   const at = order.indexOf(kindOf(own));
   if (at !== -1) return at;
-  // Without an `.env`, the file is read under its own name, which the variant's command gives.
-  return kindOf(own) === 'local' && hasBase ? null : -1;
+  // Without another one, the file is read under its own name, which the variant's command gives.
+  return kindOf(own) === 'local' && hasOther ? null : -1;
 }
 
 function loadedFor({ variant, readBy }: FolderVariables): Pick<RawLayer, 'loadedFor'> {
@@ -31,13 +31,15 @@ function loadedFor({ variant, readBy }: FolderVariables): Pick<RawLayer, 'loaded
 /** The env files that count in a folder, the stronger first; those of the folders above it last. */
 export function envFiles(folder: string, variant: string | null, all: readonly FolderVariables[]): RawLayer[] {
   const inFolder = all.filter((each) => each.folder === folder);
-  const hasBase = inFolder.some((each) => basename(each.file) === '.env');
+  const hasOther = inFolder.some(
+    (each) => basename(each.file) === '.env' || (variant !== null && variant !== 'local' && each.variant === variant),
+  );
   const ranked = inFolder
     .filter(
       (each) => each.variant === null || each.variant === variant || (each.variant === 'local' && variant !== 'test'),
     )
     .flatMap((own) => {
-      const rank = weakness(own, own.readBy, hasBase);
+      const rank = weakness(own, own.readBy, hasOther);
       return rank === null ? [] : [{ own, rank }];
     })
     .toSorted((a, b) => a.rank - b.rank);

@@ -1,4 +1,4 @@
-import { basename, resolve } from 'node:path';
+import { basename, join, resolve } from 'node:path';
 import { dayMs } from '../../../common/duration.ts';
 import { isSystemError } from '../../../common/system-error.ts';
 import type { RecentLog } from '../../../facts/app.ts';
@@ -17,6 +17,8 @@ const maxLines = 300;
 const notOfApp = /(?:^|[-_.])(?:test(?:s|ing)?|r?spec|pytest|phpunit|cucumber|e2e|redis|valkey|sentinel)\d*[-_.]/i;
 
 export interface Search {
+  /** Further folders of the project that have an app. */
+  folders?: readonly string[];
   project: string;
   /** Earlier errors are left out. */
   sinceMs: number;
@@ -51,11 +53,14 @@ export function errorsInJournal(name: string, entries: readonly JournalEntry[], 
 
 /** In the usual log files of the project. */
 export async function errorsInFiles(search: Search): Promise<RecentLog[]> {
-  const files = [...logsIn(search.project)]
-    // A log at the top of a project is often saved output, from anywhere.
-    .filter(
-      ([file, { mtimeMs }]) => mtimeMs > search.sinceMs && file !== basename(file) && !notOfApp.test(basename(file)),
+  const files = [...new Set(['.', ...(search.folders ?? [])])]
+    .flatMap((folder) =>
+      [...logsIn(resolve(search.project, folder))]
+        // A log at the top of a project is often saved output, from anywhere.
+        .filter(([file]) => file !== basename(file))
+        .map(([file, status]) => [join(folder, file), status] as const),
     )
+    .filter(([file, { mtimeMs }]) => mtimeMs > search.sinceMs && !notOfApp.test(basename(file)))
     .toSorted(([, a], [, b]) => b.mtimeMs - a.mtimeMs)
     .slice(0, maxFiles);
   const logs = await Promise.all(files.map(([file, { mtimeMs }]) => errorsInFile(file, mtimeMs, search)));

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join, resolve } from 'node:path';
 import type { FoundSetting, SettingsOfApp, Written } from '../../../facts/found-settings.ts';
-import type { AppLogFact, FilePlace } from '../../../facts/index.ts';
+import type { FilePlace } from '../../../facts/index.ts';
 import { hostAndPort, usedAddress } from '../../../redis/errors/used-address.ts';
 import { realFolder } from '../../../redis/target/compose-origin.ts';
 import { type Clues, settingsByValue, type ValueSetting } from '../../files/by-value/settings.ts';
@@ -10,9 +10,15 @@ import { envFileName } from '../../files/dotenv/file-name.ts';
 import { readingOfImage } from '../../files/images/index.ts';
 import { changedMs } from '../../probes/app/last-edit.ts';
 import type { ProbeContext } from '../../probes/context.ts';
-import type { FoundApp } from '../app.ts';
+import type { Failing } from './failing.ts';
 import { type Candidate, type Checked, candidatesFor, hasOwnNetwork, meantBy } from './server.ts';
-import { type Surroundings, surroundingsOf, surroundingsOfLog } from './surroundings.ts';
+import {
+  type Surroundings,
+  surroundingsOf,
+  surroundingsOfFolder,
+  surroundingsOfLog,
+  surroundingsOfUnit,
+} from './surroundings.ts';
 import { argumentsOf, filesOf, shownPath, textOf, type Value, valuesInFile, variablesOf } from './values.ts';
 
 const searchMs = 1000;
@@ -20,13 +26,9 @@ const maxFiles = 60;
 const maxSettings = 20;
 const shownFiles = 3;
 
-/**
- * Searches what these apps are given for the settings of Redis, by their values. `log`: one whose writer wasn't
- * surveyed. Passwords are only compared in memory. None is ever tried.
- */
+/** Searches what these apps are given for the settings of Redis. Passwords are only compared, and never tried. */
 export async function findSettings(
-  apps: readonly FoundApp[],
-  log: AppLogFact | undefined,
+  { apps, logs, isCutOff }: Failing,
   checked: Checked,
   context: ProbeContext,
 ): Promise<void> {
@@ -42,9 +44,14 @@ export async function findSettings(
     const logged = app.fact.uses.flatMap(({ seenBy, address }) => (seenBy === 'error' ? address : []));
     found.push(search(await surroundingsOf(app, checked.model, root), logged));
   }
-  const ofLog = log && surroundingsOfLog(log, checked.model, context);
-  const inLog = log?.events.flatMap((event) => (event.isRedis && !event.isOver && usedAddress(event)) || []) ?? [];
-  if (ofLog) found.push(search(ofLog, inLog));
+  for (const { log, unit } of logs) {
+    const app = unit
+      ? await surroundingsOfUnit(unit.name, context.signal)
+      : surroundingsOfLog(log, checked.model, context);
+    const logged = log.events.flatMap((event) => (event.isRedis && !event.isOver && usedAddress(event)) || []);
+    if (app && !found.some((each) => each.app === app.app)) found.push(search(app, logged));
+  }
+  if (isCutOff && found.length === 0) found.push(search(surroundingsOfFolder(context), []));
   if (found.length > 0) context.record('foundSettings', 'this machine', null, { apps: found }, tick);
 }
 
@@ -55,10 +62,11 @@ function settingsOf(
   root: string,
   isLate: () => boolean,
 ): SettingsOfApp {
+  const own = servers.filter(({ isForeign }) => !isForeign);
   const clues = {
     logged,
-    hosts: servers.flatMap(({ fact }) => fact.hosts).filter((host) => host !== 'localhost'),
-    ports: servers.flatMap(({ fact }) => [fact.port, ...fact.published]),
+    hosts: own.flatMap(({ fact }) => fact.hosts).filter((host) => host !== 'localhost'),
+    ports: own.flatMap(({ fact }) => [fact.port, ...fact.published]),
   };
   const [variables, words] = [variablesOf(app), argumentsOf(app)];
   const { files, isWhole } = isLate() ? { files: [], isWhole: false } : filesOf(app, [...words, ...variables]);
@@ -72,13 +80,17 @@ function settingsOf(
   const all = [variables, words, ...read.map(({ values }) => values.filter(isLoaded))]
     .flatMap((values) => settingsByValue(values, clues))
     .slice(0, maxSettings);
-  const addresses = [...logged, ...all.map(({ host, port }) => ({ host, port: port?.number ?? null }))];
-  const server = meantBy(addresses, servers);
+  const addressOf = ({ host, port }: ValueSetting<Value>) => ({ host, port: port?.number ?? null });
+  const set = all.filter(({ host }) => host !== null).map(addressOf);
+  const used = [logged, set].find(({ length }) => length > 0) ?? [{ host: 'localhost', port: 6379 }];
+  const server = meantBy(used, servers);
+  // Of several servers, each setting has to show its own.
+  const isIts = (each: ValueSetting<Value>) => own.length < 2 || meantBy([addressOf(each)], servers) === server;
   return {
     app: app.app,
     program: app.program?.subject ?? null,
     hasOwnNetwork: hasOwnNetwork(app),
-    settings: all.map((each) => factOf(each, app, server, root)),
+    settings: all.filter(isIts).map((each) => factOf(each, app, server, root)),
     searched: {
       variables: variables.length > 0,
       arguments: app.command.length > 0,
@@ -117,7 +129,7 @@ function factOf(setting: ValueSetting<Value>, app: Surroundings, server: Candida
     password: password && {
       name: password.of.declared?.from?.name ?? password.of.name,
       place: password.of === of ? valueAt : (password.of.places[0] ?? null),
-      isServers: known === undefined ? null : known === password.text,
+      isServers: known === undefined || password.text === null ? null : known === password.text,
     },
     ...(isUnloaded && { isUnloaded }),
     ...(instead && { instead }),
@@ -129,17 +141,27 @@ function hasChanged({ source, value, declared, places: [place] }: Value, app: Su
   return changedMs(resolve(root, place?.file ?? '')) > Date.parse(app.startedAt ?? '');
 }
 
+/** Other lines may take their value from this one. `--fix` itself follows such references in a compose file. */
+function isShared(name: string, file: string, { program }: Surroundings, root: string): boolean {
+  if (program?.program.compose?.files.includes(file)) return false;
+  const text = textOf(resolve(root, file));
+  const references = [...text.matchAll(/\$\{?([\w.]+)/g)].map(([, each]) => each);
+  return references.includes(name) || (/\.ya?ml$/.test(file) && /\s\*[\w-]+/.test(text));
+}
+
 const manifests = ['package.json', 'composer.json', 'Gemfile', 'pyproject.toml', 'requirements.txt', 'go.mod'];
 
 /** A file of the app's code may be for another environment, or for the app when it runs on the host. */
-function isOnlyIts({ source, name }: Value, { file }: Written, { folder }: Surroundings, root: string): boolean {
-  if (isAbsolute(file)) return false;
+function isOnlyIts({ source, name }: Value, { file }: Written, app: Surroundings, root: string): boolean {
+  if (isAbsolute(file) || isShared(name, file, app, root)) return false;
   if (source !== 'file') return true;
   const folders = ['.', '..', '../..'].map((up) => join(root, dirname(file), up));
   const isInCode = folders.some((path) =>
     manifests.some((each) => path.startsWith(root) && existsSync(join(path, each))),
   );
-  return folder === null && !isInCode && !/\b(?:dev|development|test|staging|production)\b/i.test(`${file} ${name}`);
+  return (
+    app.folder === null && !isInCode && !/\b(?:dev|development|test|staging|production)\b/i.test(`${file} ${name}`)
+  );
 }
 
 /** The table of images knows the variable for this form of address, and none of its addresses is set. */

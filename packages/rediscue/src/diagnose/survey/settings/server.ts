@@ -14,6 +14,8 @@ export interface Candidate {
   fact: MeantServer;
   /** The passwords that it is known to have, by user. */
   passwords: Map<string, string>;
+  /** Neither the project nor a target leads to it, so only the app's own address can. */
+  isForeign?: boolean;
 }
 
 /** What the check has found. */
@@ -51,7 +53,7 @@ export function candidatesFor(app: Surroundings, checked: Checked): Candidate[] 
   const surveyed = checked.servers.map((each, at) => ({ ...each, fact: tied[at] ?? each.fact }));
   const ofSurvey = surveyed
     .filter(({ fact }) => fact.state === 'running' && fact.mode === 'server')
-    .filter(({ fact }) => app.program?.program.runs !== 'pod' && (fact.isOfProject || fact.checkedAt.length > 0))
+    .filter(({ fact }) => app.program?.program.runs !== 'pod' && !(isForeign(fact) && hasOwnNetwork(app)))
     .flatMap((server): Candidate | [] => {
       const { fact, container } = server;
       const way = wayTo(server, app);
@@ -59,8 +61,7 @@ export function candidatesFor(app: Surroundings, checked: Checked): Candidate[] 
       const own = logins.filter(({ subject }) => fact.checkedAt.includes(subject));
       const { passwords, answers, hasPassword } = byLogins(own, checked);
       const service = container?.inspected.entry.service ?? null;
-      const written = container && visibleLines(container.inspected).findLast(({ name }) => name === 'requirepass');
-      const [password = '$'] = written?.values ?? [];
+      const password = writtenPassword(server) ?? '$';
       // A shell may still expand it.
       if (!passwords.has('default') && !password.includes('$') && hasPassword !== false)
         passwords.set('default', password);
@@ -71,7 +72,8 @@ export function candidatesFor(app: Surroundings, checked: Checked): Candidate[] 
         hasPassword: hasPassword ?? (fact.passwordSetAt ? true : null),
         passwordAt: hasPassword === false ? null : (declared?.place ?? fact.passwordSetAt),
       };
-      return { passwords, fact: { name: service ?? fact.name, service, ...way, ...login, answers } };
+      const meant = { name: service ?? fact.name, service, ...way, ...login, answers };
+      return { passwords, fact: meant, isForeign: isForeign(fact) };
     });
   const others = logins.filter(
     ({ subject, target }) =>
@@ -87,6 +89,14 @@ export function candidatesFor(app: Surroundings, checked: Checked): Candidate[] 
     return { passwords, fact: { name: subject, service: null, passwordAt: null, ...way, ...login } };
   });
   return [...ofSurvey, ...ofTargets];
+}
+
+const isForeign = ({ isOfProject, checkedAt }: SurveyedServer['fact']): boolean =>
+  !isOfProject && checkedAt.length === 0;
+
+function writtenPassword({ container, password }: SurveyedServer): string | undefined {
+  const lines = container ? visibleLines(container.inspected) : [];
+  return lines.findLast(({ name }) => name === 'requirepass')?.values[0] ?? password;
 }
 
 export const hasOwnNetwork = ({ container, program }: Surroundings): boolean =>
@@ -131,5 +141,7 @@ export function meantBy(
     );
   const isPublished = ({ fact }: Candidate) =>
     addresses.some(({ host, port }) => isOwnMachine(host ?? '') && fact.published.includes(port ?? 6379));
-  return [all, all.filter(isNamed), all.filter(isPublished)].find(({ length }) => length === 1)?.[0] ?? null;
+  const own = all.filter((each) => !each.isForeign);
+  const choices = [all.filter(isNamed), own, own.filter(isPublished)];
+  return choices.find(({ length }) => length === 1)?.[0] ?? null;
 }

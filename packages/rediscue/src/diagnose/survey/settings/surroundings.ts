@@ -1,9 +1,11 @@
 import { join } from 'node:path';
+import { procPath, readProc } from '../../../common/os/proc.ts';
 import type { AppLogFact, FilePlace } from '../../../facts/index.ts';
 import { isFrom, originOf } from '../../../redis/target/compose-origin.ts';
 import type { ProjectModel } from '../../files/project/index.ts';
 import type { Program, Variable } from '../../files/reading.ts';
 import type { ProbeContext } from '../../probes/context.ts';
+import { showUnits } from '../../probes/systemd/units.ts';
 import type { FoundApp, GivenByRunner } from '../app.ts';
 
 /** All that an app may take its settings from, whatever runs it. It holds secrets. */
@@ -39,18 +41,32 @@ export async function surroundingsOf(app: FoundApp, model: ProjectModel | null, 
   return { ...own, program, ...ofProgram(program?.program, root), ...given };
 }
 
+const nothing = { program: undefined, declared: [], command: [], commandAt: null, folder: null, startedAt: null };
+
+/** For whatever is started from the project's folder, with this shell's variables. */
+export function surroundingsOfFolder({ options: { project, environment } }: ProbeContext): Surroundings {
+  const variables = Object.entries(environment).flatMap(([name, value]) => (value ? `${name}=${value}` : []));
+  return { ...nothing, app: null, variables, folder: project };
+}
+
+/** For a service of which only the journal is known, such as that of a package. */
+export async function surroundingsOfUnit(name: string, signal: AbortSignal): Promise<Surroundings | null> {
+  const [unit] = (await showUnits([name], false, signal)) ?? [];
+  if (unit === undefined) return null;
+  const variables = unit.pid === null ? null : (readProc(procPath(unit.pid, 'environ'))?.split('\0') ?? null);
+  // A masked password can't be compared.
+  const command = unit.command.filter((word) => !word.includes('***'));
+  return { ...nothing, app: name, variables, command, startedAt: unit.startedAt };
+}
+
 /** For a log whose writer wasn't surveyed: a pod's, a named container's, a given one, or a watched command's. */
 export function surroundingsOfLog(
   { pod, container }: AppLogFact,
   model: ProjectModel | null,
   context: ProbeContext,
 ): Surroundings | null {
-  const { project: root, environment } = context.options;
-  if (!pod && !container) {
-    const variables = Object.entries(environment).flatMap(([name, value]) => (value ? `${name}=${value}` : []));
-    const nothing = { program: undefined, declared: [], command: [], commandAt: null, startedAt: null };
-    return { ...nothing, app: null, variables, folder: root };
-  }
+  if (!pod && !container) return surroundingsOfFolder(context);
+  const root = context.options.project;
   const containers = context.get('appContainers', 'this machine', null)?.containers;
   const service = containers?.find(({ name }) => name === container?.name)?.service;
   const isIts = ({ runs, format, name }: Program): boolean => {

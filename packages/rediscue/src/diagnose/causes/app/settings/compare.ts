@@ -74,18 +74,16 @@ const allWith = ({ project, server }: ComparedApp, settingsOf: (app: ComparedApp
     .map((app) => ({ app, settings: settingsOf(app) }))
     .filter(({ settings }) => settings.length > 0);
 
-function unloaded(app: ComparedApp): Explained | null {
-  // A file that is still wrong needs its edit first.
-  const isStillWrong = (setting: FoundSetting, of: ComparedApp) =>
-    setting.source === 'file' && (isDeadEnd(setting, of) || setting.password?.isServers === false);
-  const changed = (of: ComparedApp) =>
-    of.settings.filter((each) => each.isUnloaded && each.isCertain && !isStillWrong(each, of));
+/** Of a file, only the time of its last change is known. So that explains an error only if its settings are right. */
+function unloaded(app: ComparedApp, isOfFile = false): Explained | null {
+  const changed = ({ settings }: ComparedApp) =>
+    settings.filter((each) => each.isUnloaded && each.isCertain && (each.source === 'file') === isOfFile);
   const [first] = changed(app);
   if (first === undefined) return null;
   const all = allWith(app, changed);
   const apps = all.map((each) => each.app);
   return {
-    summary: `${placed(first)} has changed since ${namesOf(apps)} started.`,
+    summary: `${isOfFile ? first.place?.file : placed(first)} has changed since ${namesOf(apps)} started.`,
     remedies: fix(
       `Restart ${namesOf(apps)} with the new settings`,
       all.map((each) => reload(each.app, each.settings)),
@@ -150,6 +148,8 @@ const isUnconnected = ({ writer }: LoggedError, { project }: ComparedApp): boole
 
 /** `says` ends before the names of the settings. */
 function ignored(app: ComparedApp, says: string): Said {
+  const changed = unloaded(app, true);
+  if (changed) return changed;
   const given = inForce(app);
   const names = listedFew(given.map(({ name }) => name));
   const unread = given.length > 1 ? `one of ${names}, or needs one more` : names;
@@ -175,7 +175,7 @@ function withoutSetting(error: LoggedError, app: ComparedApp, host: string, righ
   );
   const line = error.looked?.lines?.[0]?.place;
   const wanted = `the host \`${server.hosts[0]}\` and the port ${server.port}`;
-  const mayLink = !line && error.row.kind === 'name-not-found' && declared?.format === 'compose';
+  const mayLink = !line && !isOwnMachine(host) && !isHostOf(server, host) && declared?.format === 'compose';
   return {
     summary: `${subject(apps, 'connect')} to ${error.address}${whyDead({ host }, app)}. Redis is at ${right}.`,
     where: line ?? declared?.place,
@@ -233,5 +233,7 @@ function ofLogin({ row }: LoggedError, app: ComparedApp): Said | null {
   if (!password?.isServers) return null;
   const sends = row.kind === 'no-auth' ? 'sends none' : 'sends another password or user';
   const guess = "So it probably doesn't read that setting.";
-  return { summary: `${placed(password)} has the right password, but ${who} ${sends}. ${guess}` };
+  return (
+    unloaded(app, true) ?? { summary: `${placed(password)} has the right password, but ${who} ${sends}. ${guess}` }
+  );
 }

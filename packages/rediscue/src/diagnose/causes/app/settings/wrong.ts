@@ -73,7 +73,10 @@ export function wrongSettings(app: ComparedApp): FoundSetting[] {
   const given = inForce(app);
   const isLogged = (setting: FoundSetting) => app.logged.some((each) => isBehind(each, setting, app.server));
   const ofErrors = given.some(isLogged) ? [] : app.settings.filter((each) => each.isCertain && isLogged(each));
-  return [...given, ...ofErrors].filter((each) => isDeadEnd(each, app));
+  // One file may override another.
+  const mayBeOverridden = (each: FoundSetting) =>
+    each.source === 'file' && !isLogged(each) && given.some((other) => leadsTo(app.server, other));
+  return [...given, ...ofErrors].filter((each) => isDeadEnd(each, app) && !mayBeOverridden(each));
 }
 
 export const replaced = ({ file, line, before, after }: Written, from: string, to: string): Edit => ({
