@@ -23,21 +23,17 @@ import {
   type Action,
   change,
   changeUser,
-  composeUp,
   correct,
   declaredStart,
   type Edit,
   edit,
   fix,
-  lossBy,
-  run,
-  type Step,
   setPassword,
 } from '../fixes/index.ts';
 import { hostOf, hurt, isSentinel, portOf, quoted } from '../live/index.ts';
 import { applicationRules } from './acl-rules.ts';
 import { filesThatAgree } from './auth-examples.ts';
-import { applyPassword } from './unapplied-password.ts';
+import { applyPassword, loadCommand } from './unapplied-password.ts';
 
 const noneConfigured =
   'ERR AUTH <password> called without any password configured for the default user. Are you sure your ' +
@@ -76,12 +72,6 @@ function giveCredentials(at: EndpointView, user: string | null): Action[] {
     now,
   ];
 }
-
-/** Only a new container gets a new command. The runbook carries over the data that compose would lose. */
-const loadCommand = (at: EndpointView, service: ProgramView): Step =>
-  lossBy(at, 'new container') === null
-    ? composeUp(service, service.createdIn, '--no-deps')
-    : run('rediscue', 'run', 'recreate-container', '--target', at.target.name);
 
 const startWith = ({ name }: ProgramView, ignored: IgnoredPassword | null): string =>
   ignored === null

@@ -1,8 +1,14 @@
-import type { EndpointView } from '../define.ts';
-import { type Action, composeUp, declaredStart, fix, keepingData } from '../fixes/index.ts';
+import type { EndpointView, ProgramView } from '../define.ts';
+import { type Action, composeUp, declaredStart, fix, keepingData, lossBy, run, type Step } from '../fixes/index.ts';
 import { engine, runningContainer } from '../live/index.ts';
 
 const setsPassword = (words: readonly string[]): boolean => words.some((word) => word.includes('--requirepass'));
+
+/** Only a new container gets a new command. The runbook carries over the data that compose would lose. */
+export const loadCommand = (at: EndpointView, service: ProgramView): Step =>
+  lossBy(at, 'new container') === null
+    ? composeUp(service, service.createdIn, '--no-deps')
+    : run('rediscue', 'run', 'recreate-container', '--target', at.target.name);
 
 /** The fix for a container that lacks the app's password, although its compose file has it. Null for any other. */
 export function applyPassword(at: EndpointView): Action | null {

@@ -1,18 +1,39 @@
-import { faultInFile } from '../declared/faults.ts';
+import { loadCommand } from '../auth/unapplied-password.ts';
+import { faultInFile, inCredentials } from '../declared/faults.ts';
 import { placeOf, placeText, problemsOf, sourceOfPart, sourceText } from '../declared/places.ts';
+import { isKnown, passwordOf } from '../declared/server.ts';
 import {
   type CauseFinding,
   deadEnds,
   defineCause,
   type EndpointView,
   type FilePlace,
+  type ProgramView,
+  type ProjectView,
   refusedLogins,
   type TargetView,
 } from '../define.ts';
 import { configFile, loginRefused, notConnected, problem } from '../example-parts.ts';
-import { administer, changeUser, correct, edit, fix, keepSettings, type Step, setPassword } from '../fixes/index.ts';
+import {
+  administer,
+  changeUser,
+  correct,
+  declaredStart,
+  edit,
+  fix,
+  keepSettings,
+  type Step,
+  setPassword,
+} from '../fixes/index.ts';
 import { agreesInFiles, isOnlyRead, works } from '../live/index.ts';
 import { inServices } from './deployed-values.ts';
+
+const withServer = (lines: string) => ({
+  '.env': 'REDIS_PASSWORD=u8Zr2Kq0pLw5\n',
+  'compose.yaml':
+    'services:\n  app:\n    image: shop:1\n    environment: ["REDIS_URL=redis://:${REDIS_PASSWORD}@redis:6379"]\n' +
+    `  redis:\n    env_file: .env\n    ${lines}\n`,
+});
 
 const literal = { set: true, placeholder: null, variable: '${REDIS_PASSWORD}', weak: null, padded: false };
 
@@ -108,6 +129,45 @@ function serverSide(at: EndpointView): CauseFinding[] {
   }));
 }
 
+/** A compose service whose password is the text of a variable. `$$NAME` leaves that to a shell, and none reads it. */
+function literalPassword(server: ProgramView, project: ProjectView) {
+  const { secret, place } = passwordOf(server) ?? {};
+  if (server.format !== 'compose' || !isKnown(server) || !secret?.variable || !place) return null;
+  if (project.objects('redis-conf').some((conf) => conf.place.file === place.file)) return null;
+  const text = secret.variable;
+  const name = /\w+/.exec(text)?.[0] ?? 'REDIS_PASSWORD';
+  return {
+    found: {
+      which: server.name,
+      summary:
+        `The password of \`${server.name}\` (${placeText(place)}) is the literal text ${text}. Neither Compose nor ` +
+        'a shell replaces it, so Redis refuses the real password.',
+      why: `the password of \`${server.name}\` is the literal text ${text}`,
+      where: place,
+    },
+    title: !/\.ya?ml$/.test(place.file)
+      ? `Write your app's password instead of ${text}`
+      : `Write \`\${${name}}\` there, with one \`$\`. Compose takes it from .env, so ${name} must be set there`,
+  };
+}
+
+function inService(at: EndpointView): CauseFinding | null {
+  const server = declaredStart(at);
+  const differs = at.target.consumers.some((each) => each.server?.password === 'other');
+  if (server === null || !differs || at.get('auth')?.outcome !== 'rejected') return null;
+  const { found, title = '' } = literalPassword(server, at.target.project) ?? {};
+  if (!found) return null;
+  return {
+    ...found,
+    evidence: [
+      { probe: 'auth', subject: at.subject },
+      { probe: 'program', subject: server.subject },
+    ],
+    concerns: [at.subject],
+    remedies: fix(`${title}. Then create the container again`, [edit(found.where), loadCommand(at, server)]),
+  };
+}
+
 /** Sets the value on the running server, which writes it to its file. */
 function giveRealSecret(at: EndpointView, name: string): Step[] {
   if (name === 'requirepass') return setPassword(at);
@@ -127,8 +187,9 @@ export default defineCause({
   scope: 'target',
   title: 'A variable such as `${VAR}` is used as plain text',
   meaning:
-    'Variables are not replaced in redis.conf, sentinel.conf and single-quoted values of env files. The server ' +
-    'or the application uses the text `${REDIS_PASSWORD}` itself, so their passwords do not match.',
+    'Variables are not replaced in redis.conf, sentinel.conf and single-quoted values of env files. In a compose ' +
+    'file, `$$NAME` is only replaced in a command that a shell runs. The server or the application ' +
+    'uses the text `${REDIS_PASSWORD}` itself, so their passwords do not match.',
   detection:
     'A value on one side is the literal text of a variable, and the login or the connection fails because of it.',
   advice:
@@ -142,26 +203,36 @@ export default defineCause({
     'auth/sentinel-credentials-missing',
     'replication/link-down',
   ],
-  detect: (target) => [...(works(target) ? [] : clientSide(target)), ...target.endpoints.flatMap(serverSide)],
+  detect: (target) => [
+    ...(works(target) ? [] : clientSide(target)),
+    ...target.endpoints.flatMap(serverSide),
+    ...target.endpoints.map(inService),
+  ],
   inCloud: inServices('unexpanded-variable'),
-  inFiles: (project) =>
-    project
-      .objects('redis-conf')
-      .filter(({ data }) => !data.isFilledIn)
-      .map(({ data: { variables, sentinel } }) =>
-        variables.map(({ place, directive, text }) =>
-          faultInFile({
-            which: directive,
-            summary:
-              `\`${directive}\` in ${place.file}:${place.line} is the literal text ${text}. ` +
-              `${sentinel ? 'Sentinel' : 'Redis'} does not replace variables in its configuration file.`,
-            fix:
-              'Write the value itself to a file that is not committed, ' +
-              'or fill it in when the server starts (envsubst)',
-            places: [place],
-          }),
+  inFiles: [
+    inCredentials('other', (_, server, project) => {
+      const one = literalPassword(server, project);
+      return one && { ...one.found, remedies: fix(one.title, edit(one.found.where)) };
+    }),
+    (project) =>
+      project
+        .objects('redis-conf')
+        .filter(({ data }) => !data.isFilledIn)
+        .map(({ data: { variables, sentinel } }) =>
+          variables.map(({ place, directive, text }) =>
+            faultInFile({
+              which: directive,
+              summary:
+                `\`${directive}\` in ${place.file}:${place.line} is the literal text ${text}. ` +
+                `${sentinel ? 'Sentinel' : 'Redis'} does not replace variables in its configuration file.`,
+              fix:
+                'Write the value itself to a file that is not committed, ' +
+                'or fill it in when the server starts (envsubst)',
+              places: [place],
+            }),
+          ),
         ),
-      ),
+  ],
   examples: {
     bad: [
       {
@@ -207,6 +278,19 @@ export default defineCause({
         at: 'redis.conf:2',
       },
       {
+        name: 'compose: `$$` in a variable with options',
+        files: withServer(
+          'image: redis/redis-stack\n    environment:\n      REDIS_ARGS: --requirepass $$REDIS_PASSWORD',
+        ),
+        at: 'compose.yaml:9',
+        says: 'literal text $REDIS_PASSWORD',
+      },
+      {
+        name: 'compose: `$$` in a command without a shell',
+        files: withServer('image: redis:8\n    command: [redis-server, --requirepass, "$${REDIS_PASSWORD}"]'),
+        at: 'compose.yaml:8',
+      },
+      {
         name: 'auth-pass in sentinel.conf is a variable',
         files: { 'conf/sentinel.conf': 'sentinel monitor main 10.0.0.1 6379 2\nsentinel auth-pass main ${PW}\n' },
         at: 'conf/sentinel.conf:2',
@@ -242,6 +326,10 @@ export default defineCause({
           'redis.conf': 'port 6379\nrequirepass ${REDIS_PASSWORD}\n',
           'entrypoint.sh': 'envsubst < redis.conf > /tmp/redis.conf\n',
         },
+      },
+      {
+        name: 'compose: a shell replaces the variable',
+        files: withServer('image: redis:8\n    command: sh -c "redis-server --requirepass $$REDIS_PASSWORD"'),
       },
       { name: 'a template', files: { 'redis.conf.template': 'port 6379\nrequirepass ${REDIS_PASSWORD}\n' } },
     ],
