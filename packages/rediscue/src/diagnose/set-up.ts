@@ -1,10 +1,12 @@
 // Chooses which of a project's ways to run its app is judged. docs/what-runs.md has the table.
 
+import { dirname } from 'node:path/posix';
 import { isSourceCode } from '../common/source-code.ts';
 import type { SetUpFact } from '../facts/set-up.ts';
 import { realFolder } from '../redis/target/compose-origin.ts';
 import { targetsInEnvironment, usedIn } from './app/container/targets.ts';
 import { appServiceOf } from './app-services.ts';
+import { hasCodeOf } from './causes/declared/own-code.ts';
 import { isSame } from './configured.ts';
 import { isManifest, isWithin } from './files/project/app-root.ts';
 import { modeOf } from './files/project/environments.ts';
@@ -18,7 +20,7 @@ import type { DiagnoseRequest } from './request.ts';
 import { pathIn } from './started-projects.ts';
 import type { Survey } from './survey/index.ts';
 import { projectApps, type SeenApp, type SeenContainer, type SeenOnHost } from './survey/project-apps.ts';
-import { answersHere, isServiceName, isSetUpByFiles } from './targets/host-set-up.ts';
+import { answersHere, hasOwnEnvFile, isServiceName, isSetUpByFiles } from './targets/host-set-up.ts';
 
 /** The share of the budget in which engines and systemd have to describe the project's apps. */
 const appsShare = 0.2;
@@ -104,7 +106,7 @@ class Project {
     const used = this.#files.modelOf({ hostApps: hasLog ? [byHand] : onHost, has });
     const undeclared = [
       ...containers.filter((each) => !this.#isDeclared(each)).flatMap((each) => this.#ownTargets(each)),
-      ...(hasScripts ? this.#unseenBeside(used) : []),
+      ...(hasLog || onHost.length > 0 ? this.#unseenBeside(used) : []),
     ];
     const isNew = (one: DeclaredTarget, at: number) =>
       ![...live(used), ...undeclared.slice(0, at)].some(({ target }) => target.fact.name === one.target.fact.name);
@@ -116,9 +118,7 @@ class Project {
     const hasContainers = live(model).some((each) => !isOnHost(each));
     const others = [
       ...live(model).filter((each) => !isOnHost(each) && isOther(each)),
-      ...(onHost.length === 0 && !hasLog && hasContainers
-        ? this.#hostTargets().filter((each) => this.#hasProgram(each))
-        : []),
+      ...(onHost.length === 0 && !hasLog && hasContainers ? this.#hostTargetsBeside(containers) : []),
     ];
     return this.#described(whole, others, {
       by: 'apps',
@@ -170,6 +170,17 @@ class Project {
     return live(this.#hostModel()).filter((each) => isSetUpByFiles(each, this.#files.model));
   }
 
+  /** Beside ready-made images, the app may be on the host. A service's name in its own env file is then a fault. */
+  #hostTargetsBeside(containers: readonly SeenContainer[]): DeclaredTarget[] {
+    const { model } = this.#files;
+    const running = model.programs.filter(({ program }) => containers.some((each) => this.#isOf(each, program)));
+    const mayBeInUse = (each: DeclaredTarget) =>
+      hasOwnEnvFile(each, model) && !running.some(({ fact }) => hasCodeOf(fact, each.consumers));
+    return live(this.#hostModel()).filter(
+      (each) => (isSetUpByFiles(each, model) || mayBeInUse(each)) && this.#hasProgram(each),
+    );
+  }
+
   /** While no container is an app, the code of an env file that is only for the host may be anywhere. */
   #mayRunOnHost(each: DeclaredTarget): boolean {
     const { model } = this.#files;
@@ -205,7 +216,7 @@ class Project {
   /** A process that has crashed leaves no trace, so the apps of other folders still count. */
   #unseenBeside(used: ProjectModel): DeclaredTarget[] {
     const { model } = this.#files;
-    const seen = live(used).flatMap(({ consumers }) => consumers.map(({ folder }) => folder));
+    const seen = live(used).flatMap(foldersOf);
     const isUnseen = ({ consumers }: DeclaredTarget) =>
       consumers.every(({ folder, client }) => !seen.includes(folder) && (folder !== '.' || client));
     return live(model).filter(
@@ -236,6 +247,13 @@ class Project {
   #isApp(app: SeenContainer): boolean {
     return this.#isDeclared(app) || this.#ownTargets(app).length > 0;
   }
+}
+
+/** The variables of an app apply to all folders below it. But if it has its own client and env file, it is that app. */
+function foldersOf({ target, consumers }: DeclaredTarget): string[] {
+  const file = target.fact.sources.find(({ part = 'host' }) => part === 'host')?.place?.file;
+  const own = consumers.find(({ folder, client }) => client && file !== undefined && folder === dirname(file));
+  return own ? [own.folder] : consumers.map(({ folder }) => folder);
 }
 
 const keyOf = ({ folder, envFiles, layers }: HostApp): string =>

@@ -17,6 +17,7 @@ const rows = {
     harm: ['ERR'],
     failsProbe: true,
   },
+  'config/host-settings-unchecked': { severity: 'warning', urgency: 'now', effect: 'other' },
   'config/redis-disabled': { severity: 'warning', urgency: 'now', effect: 'other' },
   'config/cannot-listen': { severity: 'critical', urgency: 'now', effect: 'fails', failsProbe: true },
   'config/fatal-directive': { severity: 'critical', urgency: 'now', effect: 'fails', failsProbe: true },

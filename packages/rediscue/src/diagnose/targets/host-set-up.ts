@@ -33,12 +33,17 @@ export function isSetUpByFiles(each: DeclaredTarget, model: ProjectModel): boole
     ({ host, port }) =>
       isOwnMachine(host) && services.some(({ program }) => program.ports.some(({ outside }) => outside === port)),
   );
+  return mayBeOfHost(each, model) && (isPublished || hasOwnEnvFile(each, model));
+}
+
+/** Its address is in an env file that no service reads. */
+export function hasOwnEnvFile(each: DeclaredTarget, model: ProjectModel): boolean {
+  const services = model.programs.filter(({ program }) => program.runs === 'container');
   const read = [
     ...services.flatMap(({ program }) => program.layers.flatMap(({ origin }) => ('file' in origin ? origin.file : []))),
     ...model.targets.filter(({ runs }) => runs === 'container').flatMap(filesOf),
   ];
-  const hasOwnFile = filesOf(each).some((file) => envFileName(file) !== null && !read.includes(file));
-  return mayBeOfHost(each, model) && (isPublished || hasOwnFile);
+  return filesOf(each).some((file) => envFileName(file) !== null && !read.includes(file));
 }
 
 /** Only opens a connection, and only to this machine: another server may not be meant to be contacted. */

@@ -74,6 +74,7 @@ import configConflictingSources from '../config/conflicting-sources.ts';
 import configDatabaseOutOfRange from '../config/database-out-of-range.ts';
 import configDrift from '../config/drift.ts';
 import configFatalDirective from '../config/fatal-directive.ts';
+import configHostSettingsUnchecked from '../config/host-settings-unchecked.ts';
 import configInterpolationNotExpanded from '../config/interpolation-not-expanded.ts';
 import configInvalidUrl from '../config/invalid-url.ts';
 import configLocalhostInContainer from '../config/localhost-in-container.ts';
@@ -264,6 +265,7 @@ export const causes: readonly Cause[] = [
   configServiceNameOutsideNetwork as Cause<Scope>,
   configWrongPort as Cause<Scope>,
   configDatabaseOutOfRange as Cause<Scope>,
+  configHostSettingsUnchecked as Cause<Scope>,
   configRedisDisabled as Cause<Scope>,
   configCannotListen as Cause<Scope>,
   configFatalDirective as Cause<Scope>,
