@@ -1,7 +1,14 @@
 import { existsSync } from 'node:fs';
 import { dayMs, minuteMs } from '../../common/duration.ts';
 import { imageName, isBystander, isRedisTool, isSentinelImage, isServerImage } from '../../common/image-name.ts';
-import { exitedCleanly, hasCrashed, keepsRestarting, repeatedRestarts } from '../../facts/app-container-state.ts';
+import type { AppLogFact } from '../../facts/app.ts';
+import {
+  exitedCleanly,
+  hasCrashed,
+  keepsRestarting,
+  recoveredMs,
+  repeatedRestarts,
+} from '../../facts/app-container-state.ts';
 import { appStateOf, plainApp } from '../../facts/app-entry.ts';
 import type { NotChecked } from '../../facts/index.ts';
 import { isNeighbour } from '../files/project/kind-of-program.ts';
@@ -10,7 +17,7 @@ import { containerOf } from '../probes/host/process-fact.ts';
 import { socketsInNetworkOf } from '../probes/running/system.ts';
 import type { FoundContainer } from '../probes/runtime/app-containers.ts';
 import type { Engine, ListedContainer } from '../probes/runtime/engine.ts';
-import { logIfReadable } from '../probes/runtime/service-logs.ts';
+import { logIfReadable, type ServiceLog } from '../probes/runtime/service-logs.ts';
 import { byVariables, type FoundApp } from './app.ts';
 import { secretsIn } from './app-files.ts';
 import type { Survey } from './index.ts';
@@ -107,8 +114,13 @@ export function containerApp(found: FoundContainer, project: ProjectFolder, isOw
     async readLogs({ secrets, redisAddresses }, context) {
       const read = startedAt === null ? null : await logIfReadable(found, context);
       if (read === null) return [];
-      const log = readContainerLog(read, [...secrets, ...passwords, ...secretsIn(environment)], redisAddresses);
+      const parse = (part: ServiceLog) =>
+        readContainerLog(part, [...secrets, ...passwords, ...secretsIn(environment)], redisAddresses);
+      const log = parse(read);
+      const startMs = Date.parse(startedAt ?? '');
+      const hasJustRestarted = entry.restartCount > 0 && (hasFailed || (isUp && Date.now() - startMs < recoveredMs));
       if (isRepeated && isUp && log.lastUnknown) fact.keepsCrashing = true;
+      else if (hasJustRestarted && endsAlike(log, parse(before(read, startMs)), startMs)) fact.keepsCrashing = true;
       return [{ log, untilMs: Date.parse(read.times.findLast(Boolean) ?? '') || 0 }];
     },
     async sockets() {
@@ -116,4 +128,19 @@ export function containerApp(found: FoundContainer, project: ProjectFolder, isOw
       return pid !== null && hasOwnNetwork && containerOf(pid) === entry.id ? socketsInNetworkOf(pid) : null;
     },
   };
+}
+
+function before(log: ServiceLog, startMs: number): ServiceLog {
+  const count = log.times.findLastIndex((at) => Date.parse(at ?? '') < startMs) + 1;
+  return { ...log, text: log.text.split('\n').slice(0, count).join('\n'), times: log.times.slice(0, count) };
+}
+
+/** The latest run logs the error that the one before it ended with. Times and counters may differ. */
+function endsAlike(
+  { lastUnknown: latest }: AppLogFact,
+  { lastUnknown: earlier }: AppLogFact,
+  startMs: number,
+): boolean {
+  const wordsOf = (text = '') => text.replace(/\d+/g, '');
+  return Date.parse(latest?.at ?? '') >= startMs && wordsOf(latest?.text) === wordsOf(earlier?.text);
 }

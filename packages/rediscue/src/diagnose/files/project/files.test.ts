@@ -87,6 +87,14 @@ describe('the files of a project', () => {
     ]);
   });
 
+  test('are only code and settings in a folder of uploads, which is reported', () => {
+    for (let at = 0; at <= 2000; at += 1) put(`uploads/${at}.json`);
+    for (const name of ['.env', 'a.yml', 'b.py']) put(`uploads/${name}`);
+    const { paths, leftOut } = filesIn(folder);
+    expect(paths).toEqual(['uploads/.env', 'uploads/a.yml', 'uploads/b.py']);
+    expect(leftOut).toMatchObject([{ what: 'some files in uploads' }]);
+  });
+
   test('.env is read however late it is', () => {
     put('.env', 'REDIS_PASSWORD=x');
     const files = filesIn(folder, { stop: () => true });

@@ -2,6 +2,7 @@ import { type Dirent, readdirSync, readFileSync, realpathSync, statSync } from '
 import { basename, isAbsolute, join, normalize, posix, relative, sep } from 'node:path';
 import { withSlashes } from '../../../common/os/windows.ts';
 import { rememberSecretsIn } from '../../../common/secrets/known-secrets.ts';
+import { isSourceCode } from '../../../common/source-code.ts';
 import { decodeText } from '../../../common/text-file.ts';
 import { isPassedOver } from '../path-kinds.ts';
 import type { Files } from '../reading.ts';
@@ -16,6 +17,8 @@ const maxSearchedBytes = 16 * maxFileBytes;
 /** Licences say "redistribute". */
 const namesRedis = /redis(?!tribut|cover|play|patch)|valkey/i;
 const maxFiles = 20_000;
+/** A folder with more files holds uploads or a cache. */
+const maxInFolder = 2000;
 const longLength = 50_000;
 const maxDepth = 24;
 /** Deployment tools link such files from a folder that all releases share. */
@@ -87,7 +90,10 @@ export function filesIn(folder: string, { stop = () => false, environment = {} }
         const entries = readdirSync(join(root, folder), { withFileTypes: true });
         const { files, folders, outside, links } = sorted(entries, folder, root);
         for (const path of outside) leave(path, leadsOut);
-        for (const path of files) {
+        const kept = files.length > maxInFolder ? files.filter(isCodeOrSettings) : files;
+        if (kept.length < files.length)
+          leave(`some files in ${folder || '.'}`, `of more than ${maxInFolder} files, only code and settings are read`);
+        for (const path of kept) {
           paths.push(path);
           if (!links.includes(path)) plain.add(path);
         }
@@ -153,6 +159,9 @@ export function filesIn(folder: string, { stop = () => false, environment = {} }
     },
   };
 }
+
+const isCodeOrSettings = (path: string): boolean =>
+  isSourceCode(path) || settings.test(basename(path)) || /\.ya?ml$/.test(path);
 
 /** Only the versions in them count, and `lockText` has those. */
 const lockFiles = new RegExp(
