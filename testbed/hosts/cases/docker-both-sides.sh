@@ -10,11 +10,11 @@ const { env, argv } = process;
 const file = env.FILE ?? argv.find((word) => /\.conf$/.test(word));
 const text = file ? require('fs').readFileSync(file, 'utf8').split(/^store:$/m).at(-1) : '';
 const read = (name) => new RegExp(`${name} ?[:=] ?(\\S+)`).exec(text)?.[1] ?? env[`STORE_${name.toUpperCase()}`];
-const [host, port] = argv[2] === '--store' ? argv[3].split(':') : [read('host'), read('port')];
+const [host, port] = argv[2] === '--store' ? argv[3].split(':') : [read('host'), read('port') ?? 6379];
 const password = read('password');
 setInterval(() => {
   const socket = require('net').connect({ host, port, family: 4 });
-  socket.on('error', (error) => console.error(`[ioredis] Unhandled error event: ${error}`));
+  socket.on('error', (error) => console.error(env.SAYS ?? `[ioredis] Unhandled error event: ${error}`));
   socket.on('data', (reply) => /^-/.test(reply) && console.error(`ReplyError: ${String(reply).slice(1).split('\r')[0]}`));
   socket.write(`${password ? `AUTH ${password}\r\n` : ''}SET ${env.NAME ?? 'web'} 1\r\n`);
   setTimeout(() => socket.destroy(), 2000);
@@ -30,7 +30,8 @@ service() {
   shift && printf '      %s\n' "$@"
 }
 up() {
-  { echo services: && cat && printf '%s\n' '  cache:' '    image: redis' '    volumes: ["data:/data"]' 'volumes: { data: }'; } >compose.yaml
+  { echo services: && cat && printf '%s\n' '  cache:' '    image: redis' ${options:+"    command: $options"} \
+    '    volumes: ["data:/data"]' 'volumes: { data: }'; } >compose.yaml
   chown -R dev: . && docker compose up -d && sleep 3 || broken "the stack doesn't start"
 }
 wrote() { [ "$(docker compose exec -T cache redis-cli exists "$@")" = $# ]; }
@@ -63,6 +64,20 @@ row_value_shared_with_a_database() {
   says STORE_HOST || wrong "the setting isn't named"
   dev 'rediscue diagnose --fix --yes'
   docker compose config | grep -q 'DB_HOST: localhost' || wrong "the database's host has changed"
+}
+
+row_right_password_in_the_command() {
+  options="--requirepass $secret" up < <(service web "${store[@]}" "STORE_PASSWORD: $secret")
+  fails
+  says 'the same, in compose.yaml' || wrong "equal passwords aren't called the same"
+  right "the passwords are compared"
+}
+
+row_error_in_its_own_words() {
+  up < <(service web 'REDIS_HOST: localhost' 'SAYS: ERROR the backend is not available')
+  fails
+  says 'container itself' && ! says ' 2\. ' || wrong "one mistake isn't one problem"
+  right "it is reported once"
 }
 
 row_second_redis() {

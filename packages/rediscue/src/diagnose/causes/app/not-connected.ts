@@ -61,6 +61,7 @@ function findingOf(app: SurveyedApp, own: ComparedApp | undefined, project: Proj
   const error = unknownError(app, project.nowMs);
   const set = app.uses.find(({ seenBy }) => seenBy === 'variable');
   const uses = set ? `is set to use Redis at ${set.address} (${set.setAt[0]})` : 'should use Redis';
+  const unread = set?.setAt[0] ? `It may not read ${set.setAt[0]}, or the ` : 'The ';
   return {
     which: app.runner === 'process' ? app.name.replace(/ \(PID \d+\)$/, '') : app.name,
     basis: 'seen',
@@ -69,7 +70,7 @@ function findingOf(app: SurveyedApp, own: ComparedApp | undefined, project: Proj
       `${upperArticle(appName(app))} ${uses}, but ` +
         `${app.keepsCrashing ? 'keeps crashing, and has no connection' : 'has no connection to it'}.`,
       error && `Its last error is ${quoted(brief(error.text, 160))}.`,
-      !error?.namesRedis && 'The reason may have nothing to do with Redis.',
+      !error?.namesRedis && `${unread}reason may have nothing to do with Redis.`,
     ),
     why: `${appName(app)} has no connection to Redis`,
     evidence: project.machine.get('apps') ? 'apps' : 'appLog',
@@ -78,6 +79,22 @@ function findingOf(app: SurveyedApp, own: ComparedApp | undefined, project: Proj
     sides: own && sidesOf(own, null, inForce(own)),
   };
 }
+
+const ofTarget = [
+  'config/localhost-in-container',
+  'config/wrong-port',
+  'config/change-not-applied',
+  'network/name-not-found',
+  'network/not-same-network',
+];
+
+/** Its setting is also known by its name, so the target's own causes judge it. */
+const isOfTarget = (app: ComparedApp, { targets }: ProjectView): boolean =>
+  targets.some(
+    ({ consumers, declared }) =>
+      consumers.some(({ program }) => program === app.program) &&
+      declared?.sources.some(({ name }) => inForce(app).some((each) => each.name === name)),
+  );
 
 /** If their settings lead nowhere, that is why they have no connection. */
 function findingsOf(project: ProjectView): CauseFinding[] {
@@ -89,7 +106,8 @@ function findingsOf(project: ProjectView): CauseFinding[] {
     if (!fault) return found;
     const error = unknownError(app, project.nowMs);
     const logs = error && `It has no connection, and logs ${quoted(brief(error.text, 160))}.`;
-    return { ...found, ...fault, severity: 'critical', summary: sentences(fault.summary, logs) };
+    const summary = sentences(fault.summary, logs);
+    return { ...found, ...fault, severity: 'critical', summary, causedBy: isOfTarget(own, project) ? ofTarget : [] };
   });
   const isSame = (one: CauseFinding, other: CauseFinding) =>
     one.severity === 'critical' && JSON.stringify(one.remedies) === JSON.stringify(other.remedies);

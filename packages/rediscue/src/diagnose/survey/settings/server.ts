@@ -95,8 +95,11 @@ const isForeign = ({ isOfProject, checkedAt }: SurveyedServer['fact']): boolean 
   !isOfProject && checkedAt.length === 0;
 
 function writtenPassword({ container, password }: SurveyedServer): string | undefined {
-  const lines = container ? visibleLines(container.inspected) : [];
-  return lines.findLast(({ name }) => name === 'requirepass')?.values[0] ?? password;
+  if (container === undefined) return password;
+  const { inspected } = container;
+  // The entry's own command is masked.
+  const lines = visibleLines({ ...inspected, entry: { ...inspected.entry, command: inspected.command } });
+  return lines.findLast(({ name }) => name === 'requirepass')?.values[0];
 }
 
 export const hasOwnNetwork = ({ container, program }: Surroundings): boolean =>
