@@ -29,6 +29,9 @@ type NoTarget = {
   unused?: { by: string; file: string; variable: string | null } | undefined;
 };
 
+/** `local`: the state of this machine's Redis on the default port. */
+type NothingLookedAt = { why: string; isInCluster?: boolean; local?: string | undefined };
+
 /** Errors of every command. */
 export const errors = defineErrors({
   unknownCommand: {
@@ -285,12 +288,15 @@ export const errors = defineErrors({
     when:
       'The project uses Redis, but none of its servers could be checked from here, and its files show no fault. ' +
       'With `--json`, the report comes with the error. Run it where your app runs, or add a URL.',
-    say: ({ why }: { why: string; isInCluster?: boolean }) => `can't check any Redis of this project from here: ${why}`,
-    hint: ({ isInCluster }: { why: string; isInCluster?: boolean }) =>
-      isInCluster
-        ? 'With -v, the report lists all that could not be read, and the rights that are missing.'
-        : 'Run this where your app runs or where `docker ps` works, or add a URL: rediscue diagnose ' +
-          'redis://127.0.0.1:6379',
+    say: ({ why }: NothingLookedAt) => `can't check any Redis of this project from here: ${why}`,
+    hint: ({ isInCluster, local }: NothingLookedAt) => {
+      if (isInCluster) return 'With -v, the report lists all that could not be read, and the rights that are missing.';
+      const there = 'Run this where your app runs or where `docker ps` works';
+      const check = 'rediscue diagnose redis://127.0.0.1:6379';
+      return local
+        ? `${there}.\n${local}. If your app runs on the host, and uses that Redis:\n  ${check}`
+        : `${there}, or add a URL: ${check}`;
+    },
   },
   noProject: {
     code: 'diagnose/no-project',

@@ -18,7 +18,8 @@ export function detectInSetUps(facts: Facts, project: ProjectView, causes: reado
   const own = detectAll(facts, project, causes);
   const setUp = project.machine.get('setUp');
   if (setUp === undefined) return own;
-  const isUnused = (file = '') => setUp.by === 'apps' && isComposeFile(file) && !setUp.composeFiles.includes(file);
+  const isUnused = (file = '') =>
+    ['apps', 'shell'].includes(setUp.by) && isComposeFile(file) && !setUp.composeFiles.includes(file);
   const isOfUnused = (each: JudgedFinding) =>
     each.isRead && each.target === null && isFault(each) && isUnused(each.found.where?.[0]?.file);
   const findings = own.findings.map((each) => (isOfUnused(each) ? named(each, 'with Compose', 'warning') : each));

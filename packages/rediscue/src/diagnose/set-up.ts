@@ -49,10 +49,18 @@ export async function setUpInUse(
   signal: AbortSignal,
 ): Promise<ProjectModel> {
   const { model } = files;
-  if (live(model).some((each) => isOnHost(each) && isOfShell(each))) return model;
+  const ofShell = live(model).filter(isOfShell);
+  const isSetByShell = ofShell.some(isOnHost);
+  // Compose is in use if it reads the shell's variable, or runs the server that this names.
+  const needsCompose = ofShell.some((each) => !isOnHost(each) || each.consumers.some(({ server }) => server));
+  if (isSetByShell && (needsCompose || live(model).every(isOnHost))) return model;
   const named = model.targets.flatMap(({ target }) => target.fact.addresses);
   const seen = await projectApps(survey, request.project, named, request.budgetMs * appsShare, signal);
   const project = new Project(files, request);
+  if (isSetByShell) {
+    const hasContainers = seen.some(({ runner, state }) => runner === 'container' && state !== 'stopped');
+    return hasContainers || (await survey.engines).failed.length > 0 ? model : project.byShell();
+  }
   for (const apps of byState(seen)) {
     const used = project.runBy(apps);
     if (used) return used;
@@ -140,6 +148,12 @@ class Project {
     const used = keeping(this.#hostModel(), (each) => !isServiceName(each, model));
     const others = live(model).filter((each) => !isOnHost(each));
     return this.#described(used, others, { by: 'files', apps: [], composeFiles: [] });
+  }
+
+  byShell(): ProjectModel {
+    const { model } = this.#files;
+    const others = live(model).filter((each) => !isOnHost(each));
+    return this.#described(keeping(model, isOnHost), others, { by: 'shell', apps: [], composeFiles: [] });
   }
 
   asWritten(whyNoEngine: string | null): ProjectModel {

@@ -4,8 +4,10 @@ import { TargetFact } from './target.ts';
 
 /** Which of a project's ways to run its app was judged. Subject: this machine. */
 export const SetUpFact = z.object({
-  by: z.enum(['apps', 'files', 'no-engine']).meta({
-    description: 'apps: these were seen. files: none was, and the host is a set-up. no-engine: all are judged.',
+  by: z.enum(['apps', 'files', 'shell', 'no-engine']).meta({
+    description:
+      'apps: these were seen. files: none was, and the host is a set-up. shell: a variable of the shell names the ' +
+      'server, and no container is an app. no-engine: all are judged.',
   }),
   apps: z.array(z.object({ runner: z.enum(['container', 'unit', 'process']), name: z.string() })),
   whyNoEngine: z.string().exactOptional(),

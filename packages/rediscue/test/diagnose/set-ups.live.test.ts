@@ -125,6 +125,17 @@ test('a fault in the compose file itself stays an error while nothing runs', asy
   expect([status, causes[0]?.code]).toEqual([1, 'config/localhost-in-container']);
 });
 
+test("beside the shell's own server, a compose file that isn't in use only gets a warning", async () => {
+  const folder = projectFolder(world, {
+    ...program,
+    'compose.yaml': compose('env_file: missing.env\n    environment: [REDIS_URL=redis://cache:6379]'),
+  });
+  const environment = { DOCKER_HOST: 'unix:///nonexistent', REDIS_URL: urlOf(port) };
+  const { status, stdout } = await rediscue(world, ['diagnose', '--budget', '60s', '-v'], { folder, environment });
+  expect(status, stdout).toBe(0);
+  expect(stdout.replace(/\s+/g, ' ')).toMatch(/not with Compose\..* Warnings .*missing\.env/);
+});
+
 test('commands that read follow the set-up, and a change still refuses to choose', async () => {
   const folder = projectFolder(world, { ...program, '.env': `REDIS_URL=${urlOf(port)}\n`, 'compose.yaml': inCompose });
   expect(await keysOf(folder)).toBe(`127.0.0.1:${port}`);

@@ -36,7 +36,8 @@ export function checkedSetUp({ evidence }: Report, { width }: Pick<RenderOptions
   const apps = [...new Set(setUp.apps.map(({ name }) => name))];
   const more = apps.length > maxApps ? ` and ${apps.length - maxApps} more` : '';
   const where = [...new Set(setUp.apps.map(({ runner }) => places[runner]))].join(' and ');
-  const how = apps.length === 0 ? places.process : `${where} (${apps.slice(0, maxApps).join(', ')}${more})`;
+  const unseen = setUp.by === 'shell' ? "with your shell's variables" : places.process;
+  const how = apps.length === 0 ? unseen : `${where} (${apps.slice(0, maxApps).join(', ')}${more})`;
   const others = [...new Set(setUp.others.map((each) => each.setUp))].slice(0, maxApps).join(' or ');
   const line = setUp.whyNoEngine
     ? `Checked what the files describe, because ${setUp.whyNoEngine}.`

@@ -14,6 +14,7 @@ import type { DiagnoseRequest } from '../../diagnose/request.ts';
 import type { AppRun } from '../../diagnose/watched-app.ts';
 import { diagnoseWithSurvey, type SurveyedDiagnosis } from '../../diagnose/with-survey.ts';
 import type { NotChecked } from '../../facts/index.ts';
+import { serverStateText } from '../../facts/server-name.ts';
 import { offered } from '../fix/offered.ts';
 import { exactFix } from '../fix/plan.ts';
 import { withCheckedOffers } from '../offers/index.ts';
@@ -213,5 +214,13 @@ async function whyUnchecked({ report, facts }: Checked): Promise<RediscueError> 
   // Servers could be contacted from here, so another place to run this wouldn't help.
   const isLate = (facts.outOfTime?.servers.length ?? 0) > 0 || facts.facts.some(({ probe }) => probe === 'ping');
   const isInCluster = facts.facts.some(({ probe }) => probe === 'appPods');
-  return isLate ? errors.notAnswered({ why }) : errors.nothingLookedAt({ why, isInCluster });
+  return isLate ? errors.notAnswered({ why }) : errors.nothingLookedAt({ why, isInCluster, local: onHost(report) });
+}
+
+/** The files may only describe a deployment, while the app is developed with its client's default address. */
+function onHost({ running }: Report): string | undefined {
+  const server = running?.servers.find(
+    ({ runner, mode, port }) => runner !== 'container' && mode === 'server' && port === 6379,
+  );
+  return server && serverStateText(server);
 }
