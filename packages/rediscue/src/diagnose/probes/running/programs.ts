@@ -3,7 +3,7 @@ import { basename, resolve } from 'node:path';
 import { anyPattern } from '../../../common/any-pattern.ts';
 import { bytesOf } from '../../../common/bytes-of.ts';
 import { isBystander } from '../../../common/image-name.ts';
-import type { Process } from './system.ts';
+import { isTextTool, type Process } from './system.ts';
 
 export const isWithin = (path: string, folder: string): boolean => `${path}/`.startsWith(`${folder}/`);
 
@@ -18,6 +18,7 @@ const ofEditor = /\/\.(?:vscode|cursor)[\w-]*\/|^\/Applications\/|JetBrains|lang
 
 /** Shells, editors, tunnels, test runners and the programs of Redis are no app, whatever they are connected to. */
 export const isTool = ({ executable, words }: Process): boolean =>
+  [executable, words[0] ?? ''].some(isTextTool) ||
   [executable, ...words.filter((_, index) => index < 2 || words[index - 1] === '-m')].some(
     (word) => tools.test(basename(word)) || isBystander(word) || ofEditor.test(word),
   );

@@ -99,13 +99,29 @@ const byProc: System = {
       ) ?? null
     );
   },
-  logFiles: async (pid) =>
-    (namesIn(procPath(pid, 'fd')) ?? []).slice(0, maxDescriptors).flatMap((descriptor) => {
-      const path = procPath(pid, `fd/${descriptor}`);
-      const file = linkOf(path) ?? '';
-      return isLog(descriptor, file) ? { file, path } : [];
-    }),
+  logFiles: async (pid) => [pid, ...pipeReaders(pid)].flatMap(openLogs),
 };
+
+const openLogs = (pid: number) =>
+  (namesIn(procPath(pid, 'fd')) ?? []).slice(0, maxDescriptors).flatMap((descriptor) => {
+    const path = procPath(pid, `fd/${descriptor}`);
+    const file = linkOf(path) ?? '';
+    return isLog(descriptor, file) ? { file, path } : [];
+  });
+
+const textTools = /^(?:cat|tee|head|more|bat|[ef]?grep|rg|sed|[gm]?awk|jq|lnav|multitail|rotatelogs|cronolog)$/;
+
+/** It only shows text, or passes it on. */
+export const isTextTool = (program: string): boolean => textTools.test(basename(program));
+
+/** In `node app.js | tee app.log`, the file of `tee` is the app's log. */
+function pipeReaders(pid: number): number[] {
+  const pipes = ['fd/1', 'fd/2'].map((name) => linkOf(procPath(pid, name))).filter((link) => link?.startsWith('pipe:'));
+  if (pipes.length === 0) return [];
+  return processIds().filter(
+    (each) => pipes.includes(linkOf(procPath(each, 'fd/0'))) && isTextTool(argumentsOf(each)[0] ?? ''),
+  );
+}
 
 /** A log is opened early, and so has a low number. */
 const maxDescriptors = 64;
