@@ -245,7 +245,13 @@ export const FoundLogsFact = z.object({
       /** The systemd unit whose journal it is. */
       unit: z.object({ name: z.string(), hasFailed: z.boolean() }).optional(),
       /** A socket that the unit has failed to open, and still may not. */
-      socket: SocketFact.pick({ user: true, obstacle: true, members: true }).extend({ path: z.string() }).optional(),
+      socket: SocketFact.pick({ user: true, obstacle: true, members: true })
+        .extend({
+          path: z.string(),
+          /** `SupplementaryGroups=` has the group of the obstacle already. */
+          unitHasGroup: z.literal(true).optional(),
+        })
+        .optional(),
     }),
   ),
   /** The last change that was seen in the project's code and settings, in ms since 1970. */

@@ -4,7 +4,7 @@ import type { Obstacle } from '../../../facts/unit.ts';
 import { composeService } from '../declared/connections.ts';
 import { hasOwnLines } from '../declared/server.ts';
 import type { CauseFinding, EndpointView } from '../define.ts';
-import { type Action, change, composeUp, fix, run, writeDirective } from '../fixes/index.ts';
+import { type Action, change, composeUp, fix, run, type Step, writeDirective } from '../fixes/index.ts';
 import { connectFailure, hurt } from '../live/index.ts';
 
 type Denial = Extract<Obstacle, { kind: 'denied' }>;
@@ -56,8 +56,9 @@ export function closedSocket(at: EndpointView): CauseFinding | null {
   }
   const again = `${ownsSettings ? '' : 'log in again, or '}restart the service of your app`;
   const names = services.join(', ');
+  const unitHasGroup = names === logged?.unit?.name ? logged.socket?.unitHasGroup : undefined;
   const ofUser = isStale
-    ? `This session began before ${user} joined the group ${group}: ${again}`
+    ? `${user} is in the group ${group}, but this session runs without it: ${again}`
     : `If your app runs as ${user}, let it in through the group ${group}. Then ${again}`;
   const doubt =
     isOfMachine && hasClosedJournal && !isSeen && !isStale
@@ -70,7 +71,12 @@ export function closedSocket(at: EndpointView): CauseFinding | null {
     ...(mayWork && { severity: 'warning' }),
     summary: `The user ${user}${isSeen ? `, who runs ${names},` : ''} ${why}${doubt}`,
     evidence: ['connect', 'socket'],
-    remedies: letIn(at, { path: at.subject, user, members, obstacle }, services, isSeen ? undefined : ofUser),
+    remedies: letIn(
+      at,
+      { path: at.subject, user, members, obstacle, unitHasGroup },
+      services,
+      isSeen ? undefined : ofUser,
+    ),
   };
 }
 
@@ -88,9 +94,20 @@ export function closedToService(
   };
 }
 
+/** A restart isn't enough: a program that changes its user itself may not load that user's groups. */
+function giveGroup(services: readonly string[], group: string): Step[] {
+  const folders = services.map((service) => `/etc/systemd/system/${service}.d`);
+  const text = `[Service]\nSupplementaryGroups=${group}`;
+  return [
+    run('mkdir', '-p', ...folders),
+    ...folders.map((folder): Step => ({ do: 'write', file: `${folder}/group-${group}.conf`, text })),
+    run('systemctl', 'daemon-reload'),
+  ];
+}
+
 function letIn(
   at: EndpointView,
-  { path, user, members, obstacle }: { path: string; user: string; members: readonly string[]; obstacle: Denial },
+  { path, user, members, obstacle, unitHasGroup }: NonNullable<RecentLog['socket']> & { obstacle: Denial },
   services: readonly string[],
   title?: string,
 ): Action {
@@ -103,13 +120,19 @@ function letIn(
     obstacle.at === path
       ? [writeDirective(at, 'unixsocketperm', '770'), run('chmod', '770', path)]
       : run('chmod', 'g+x', obstacle.at);
+  const names = services.join(', ');
+  const lacksGroup = unitHasGroup
+    ? `The unit ${names} has the group ${group}, but its process runs without it. If a restart doesn't help, your ` +
+      `app drops that group: make ${group} its group in the app's own settings`
+    : `${user} is in the group ${group}, but ${names} runs without it. Set that group in the unit, and restart it`;
   const ofServices =
-    isOpen && isMember
-      ? `${services.join(', ')} started before ${user} joined the group ${group}. Restart your app`
+    isOpen && (isMember || unitHasGroup)
+      ? lacksGroup
       : `Let ${user} in through the group ${group}, and restart your app`;
   return fix(title ?? ofServices, [
     !isOpen && open,
     !isMember && run('usermod', '-aG', group, user),
+    services.length > 0 && !unitHasGroup && giveGroup(services, group),
     services.length > 0 && run('systemctl', 'restart', ...services),
   ]);
 }

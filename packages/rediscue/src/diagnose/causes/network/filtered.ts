@@ -187,7 +187,7 @@ export default defineCause({
         facts: { ...unconnected('timed-out', ['127.0.0.1']), process: serverProcess() },
       },
       {
-        name: "the app's service started before its user joined the group of the socket",
+        name: "the app's user is in the group of the socket, but its service runs without that group",
         facts: {
           socket: {
             ...ofWebServer,
@@ -195,7 +195,7 @@ export default defineCause({
             obstacle: { kind: 'denied', at: '/run/redis', owner: 'redis', group: 'redis', mode: '770' },
           },
         },
-        offers: '"restart","apache2.service"',
+        offers: 'SupplementaryGroups=redis',
       },
     ],
     good: [

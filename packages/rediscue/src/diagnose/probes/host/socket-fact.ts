@@ -80,7 +80,9 @@ export function socketOfService(path: string, unit: Unit): RecentLog['socket'] {
   for (const identity of running.length > 0 ? running : [identityNamed(unit.user ?? 'root', unit.groups)]) {
     const obstacle = obstacleTo(path, identity, 'write');
     const user = identity && userName(identity.uid);
-    if (user && obstacle?.kind === 'denied') return { path, user, obstacle, members: membersOf(obstacle.group) };
+    if (!user || obstacle?.kind !== 'denied') continue;
+    const unitHasGroup = unit.groups.includes(obstacle.group);
+    return { path, user, obstacle, members: membersOf(obstacle.group), ...(unitHasGroup && { unitHasGroup }) };
   }
   return undefined;
 }
