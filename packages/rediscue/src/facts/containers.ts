@@ -102,7 +102,15 @@ export const ContainerEntry = z.object({
   startedAt: z.string().nullable(),
   finishedAt: z.string().nullable(),
   memoryLimitBytes: z.number().nullable(),
-  published: z.array(z.object({ hostAddress: z.string(), hostPort: z.number(), containerPort: z.number() })),
+  published: z.array(
+    z.object({
+      hostAddress: z.string(),
+      hostPort: z.number(),
+      containerPort: z.number(),
+      /** The engine chose the host's port, and chooses again at the next start. */
+      isRandom: z.literal(true).optional(),
+    }),
+  ),
   /** An app runs in it beside the server. */
   hasApp: z.literal(true).optional(),
   /** It publishes the endpoint's port, but another server answers there. */

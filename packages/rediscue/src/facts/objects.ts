@@ -230,6 +230,8 @@ const DeclaredObject = z.discriminatedUnion('kind', [
     names: z.array(z.string().nullable()),
     /** The server's option that is left without a value, because the variable has no quotes around it. */
     emptyOption: z.string().optional(),
+    /** There is no `.env` beside the compose file. */
+    lacksDotenv: z.literal(true).optional(),
     /** The template of a missing `.env` that has one of the names. */
     template: z.string().optional(),
   }),

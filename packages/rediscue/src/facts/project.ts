@@ -66,7 +66,14 @@ export const ProgramFact = z.object({
     .nullable()
     .default(null),
   ports: z.array(
-    z.object({ inside: z.number(), outside: z.number().nullable(), address: z.string().nullable(), place: FilePlace }),
+    z.object({
+      inside: z.number(),
+      outside: z.number().nullable(),
+      /** The engine chooses the host's port. `text` is the entry as written, and `variable` is empty there. */
+      random: z.object({ text: z.string().nullable(), variable: z.string().nullable() }).optional(),
+      address: z.string().nullable(),
+      place: FilePlace,
+    }),
   ),
   networks: z.array(
     z.object({

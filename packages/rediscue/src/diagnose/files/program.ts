@@ -83,6 +83,8 @@ export interface Port {
   inside: number;
   /** On its host; null: not published. */
   outside: number | null;
+  /** The engine chooses the host's port. `text` is the entry as written, and `variable` is empty there. */
+  random?: { text: string | null; variable: string | null };
   /** Host address it is published on; null: all. */
   address: string | null;
   place: FilePlace;

@@ -1,11 +1,18 @@
 import { dirname, join } from 'node:path/posix';
 import { runsOnce } from '../../../common/one-off.ts';
+import { isOwnMachine } from '../../../common/own-machine.ts';
+import { exitedCleanly } from '../../../facts/app-container-state.ts';
+import { declaredConnections, declaredServers } from '../declared/connections.ts';
 import { about, programs } from '../declared/faults.ts';
-import { placeText } from '../declared/places.ts';
-import type { CauseFinding, FilePlace, ProgramView, ProjectView, TargetView } from '../define.ts';
+import { placeOf, placeText, sourceText } from '../declared/places.ts';
+import { listensOn } from '../declared/server.ts';
+import type { CauseFinding, EndpointView, FilePlace, ProgramView, ProjectView, TargetView } from '../define.ts';
 import { change, composeUp, fix, run, type Step } from '../fixes/index.ts';
+import { isCrashing } from '../fixes/new-container.ts';
+import { randomEntry } from '../fixes/publish.ts';
 import { reloadApp } from '../fixes/reload-app.ts';
-import { isDown } from '../live/index.ts';
+import { type Container, containersOf, hostOf, isDown, portOf } from '../live/index.ts';
+import { isFileOf } from '../network/unapplied-port.ts';
 
 const isPassword = /PASS|AUTH|SECRET|TOKEN/i;
 
@@ -16,6 +23,7 @@ interface LostPart {
   place: FilePlace;
   emptyOption?: string | undefined;
   template?: string | undefined;
+  lacksDotenv?: true | undefined;
 }
 
 /** The worst first. */
@@ -28,8 +36,8 @@ function lostParts(project: ProjectView, server: ProgramView): LostPart[] {
   const inCommand = project
     .objects('compose-unset')
     .filter(({ name, data }) => name === server.name && data.group === server.group && data.field === 'command')
-    .flatMap(({ place, data: { names, emptyOption, template } }) =>
-      names.map((name) => ({ name, place, emptyOption, template })),
+    .flatMap(({ place, data: { names, emptyOption, template, lacksDotenv } }) =>
+      names.map((name) => ({ name, place, emptyOption, template, lacksDotenv })),
     )
     .filter(({ name }) => (name === null ? /requirepass|masterauth|primaryauth/.test(line) : isPassword.test(name)));
   const rank = ({ name, emptyOption }: LostPart) => Number(name !== null) * 2 + Number(emptyOption === undefined);
@@ -53,11 +61,23 @@ function startAll(server: ProgramView, { programs: all, targets }: ProjectView):
   return [composeUp(server), ...apps.map((app) => reloadApp(app, []))];
 }
 
+/** Where the clients of this server have a password of their own. Null if none has. */
+function appsPassword(server: ProgramView, project: ProjectView): string | null {
+  const isOnlyServer = declaredServers(project).every(({ subject }) => subject === server.subject);
+  const client = declaredConnections(project).find(({ target, server: own, consumer, address }) => {
+    // Without a fixed port on the host, the files don't connect the two.
+    const isOnHost = isOnlyServer && consumer.runs === 'host' && address !== undefined && isOwnMachine(address.host);
+    const isClient = own ? own.subject === server.subject : isOnHost && listensOn(server).includes(address.port);
+    return isClient && target.declared?.password.set && placeOf(target, 'password');
+  });
+  return client ? sourceText(client.target, 'password') : null;
+}
+
 /** The password of a server in a compose file refers to a variable that is not set. */
 export function lostPassword(server: ProgramView, project: ProjectView): Omit<CauseFinding, 'evidence'> | null {
   const [lost] = lostParts(project, server);
   if (lost === undefined) return null;
-  const { name, place, emptyOption, template } = lost;
+  const { name, place, emptyOption, template, lacksDotenv } = lost;
   const said = { which: server.name, why: `a variable in the password of \`${server.name}\` is not set`, where: place };
   if (name === null)
     return {
@@ -71,6 +91,12 @@ export function lostPassword(server: ProgramView, project: ProjectView): Omit<Ca
   const hasDotenv = project.targets.some(({ consumers }) =>
     consumers.some(({ envFiles }) => envFiles.includes(dotenv)),
   );
+  const ofApp = appsPassword(server, project);
+  const value = ofApp === null ? '' : ` to your app's password (${ofApp})`;
+  const start = emptyOption !== undefined && startAll(server, project);
+  const setValue = lacksDotenv
+    ? fix(`Create ${dotenv}, and set ${name} there${value}`, start)
+    : change(value ? `Set ${name}${value}` : `Set a value for ${name}`, { file: dotenv }, null, start);
   const unset = `${name} is set neither in the environment nor in an env file.`;
   return {
     ...said,
@@ -83,20 +109,30 @@ export function lostPassword(server: ProgramView, project: ProjectView): Omit<Ca
           `(${placeText(place)}) has no value: ${name} is empty, or isn't set.`,
     remedies:
       template === undefined
-        ? change(
-            `Set a value for ${name}`,
-            { file: dotenv },
-            null,
-            emptyOption !== undefined && startAll(server, project),
-          )
-        : fix(`Copy ${template} to ${dotenv}, and set ${name} there`, run('cp', template, dotenv)),
+        ? setValue
+        : fix(`Copy ${template} to ${dotenv}, and set ${name} there${value}`, run('cp', template, dotenv)),
   };
+}
+
+/** The files don't connect a target with a service on a random port. Its container shows that it fails. */
+function crashedWithoutPort({ project, entries }: TargetView): ProgramView | undefined {
+  const hasCrashed = (at: EndpointView, container: Container) =>
+    isCrashing(at, container) || (container.state === 'exited' && !exitedCleanly(container));
+  return declaredServers(project).find((server) =>
+    entries.some(
+      (at) =>
+        isOwnMachine(hostOf(at)) &&
+        randomEntry(server, portOf(at) ?? 0) &&
+        containersOf(at).some((each) => isFileOf(server, each) && hasCrashed(at, each)),
+    ),
+  );
 }
 
 /** On this machine, the target's server can't start without its password, and nothing shows that it runs. */
 export function serverCannotStart(target: TargetView): CauseFinding | null {
   const { project, consumers, entries } = target;
-  const server = project.programs.find(({ subject }) => consumers.some((each) => each.server?.program === subject));
+  const linked = project.programs.find(({ subject }) => consumers.some((each) => each.server?.program === subject));
+  const server = linked ?? crashedWithoutPort(target);
   if (project.look !== 'live' || server === undefined) return null;
   const [lost] = lostParts(project, server);
   const isRunning = entries.some(
@@ -108,5 +144,6 @@ export function serverCannotStart(target: TargetView): CauseFinding | null {
   const found = lost?.emptyOption === undefined || isRunning ? null : lostPassword(server, project);
   // A template without its copy shows that the variable isn't meant to come from elsewhere.
   const isFreshClone = lost?.template !== undefined && server.variant === null;
-  return found && { ...found, ...about(target), evidence: programs(server), ...(isFreshClone && { severity: null }) };
+  const isCertain = isFreshClone || linked === undefined;
+  return found && { ...found, ...about(target), evidence: programs(server), ...(isCertain && { severity: null }) };
 }

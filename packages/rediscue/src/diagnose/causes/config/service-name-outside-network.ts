@@ -11,6 +11,7 @@ import { containers, exampleContainer, notConnected } from '../example-parts.ts'
 import { change, correct, fix, useAddress } from '../fixes/index.ts';
 import { containersOf, hostOf, portOf } from '../live/index.ts';
 import { nameWithoutService, serviceNameOnRunner } from '../network/on-runner.ts';
+import { fixedPorts, unpublished } from '../network/unapplied-port.ts';
 import { nameWithoutPort } from './name-without-port.ts';
 
 /** The compose file is in the application's folder, or in one above it: another project's network is irrelevant. */
@@ -154,8 +155,8 @@ export default defineCause({
         each.published.length > 0 &&
         (each.service === host || each.name === host || each.tiedBy.includes('name')),
     );
-    const published =
-      server?.published.find(({ containerPort }) => containerPort === portOf(at)) ?? server?.published[0];
+    const fixed = server && !unpublished(at, portOf(at) ?? 0).includes(server) ? fixedPorts(at, server) : [];
+    const published = fixed.find(({ containerPort }) => containerPort === portOf(at)) ?? fixed[0];
     if (!server || !published) return nameWithoutPort(at);
     const address = addressText({
       host: isEveryAddress(published.hostAddress) ? '127.0.0.1' : published.hostAddress,

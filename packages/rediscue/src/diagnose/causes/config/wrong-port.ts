@@ -322,6 +322,22 @@ export default defineCause({
       },
       { name: 'the configured port works', facts: {} },
       {
+        name: 'the container is published on a random port, which changes at the next start',
+        facts: {
+          endpoints: {
+            'localhost:6379': {
+              ...unconnected('refused', ['127.0.0.1']),
+              containers: containers(
+                exampleContainer({
+                  tiedBy: ['port'],
+                  published: [{ hostAddress: '0.0.0.0', hostPort: 32774, containerPort: 6379, isRandom: true }],
+                }),
+              ),
+            },
+          },
+        },
+      },
+      {
         name: "compose: the published port leads to the one in the server's configuration",
         files: {
           '.env': 'REDIS_URL=redis://localhost:6379\n',

@@ -1,13 +1,18 @@
 import { withoutPassword } from '../../../common/secrets/without-password.ts';
 import { keepsRestarting } from '../../../facts/app-container-state.ts';
 import type { EndpointView } from '../define.ts';
-import { answersRedis, runningContainer, secondsSince } from '../live/containers.ts';
+import { answersRedis, type Container, runningContainer, secondsSince } from '../live/containers.ts';
 import { isFileOf, unappliedPort } from '../network/unapplied-port.ts';
 import { saveFault } from '../persistence/save-fault.ts';
 import { isUpOf } from './reload-app.ts';
 import { type Action, composeCall, run, type Step } from './steps.ts';
 
 const youngSeconds = 15;
+
+/** The engine keeps restarting it, or has just done so. */
+export const isCrashing = (at: EndpointView, container: Container): boolean =>
+  (container.restartCount > 0 && (secondsSince(at, container.startedAt) ?? 0) < youngSeconds) ||
+  keepsRestarting(container, at.nowMs);
 
 /** Whether this step lets compose replace the running container of this server. */
 export function replacesRunning(step: Step, at: EndpointView): boolean {
@@ -17,8 +22,7 @@ export function replacesRunning(step: Step, at: EndpointView): boolean {
   // The runbook refuses a server that can't save. Its fix warns, and begins with a backup.
   if (container === undefined || saveFault(at) !== null) return false;
   // One that fails at each start runs for moments, and has nothing to save.
-  const hasJustFailed = container.restartCount > 0 && (secondsSince(at, container.startedAt) ?? 0) < youngSeconds;
-  if (!answersRedis(at) && (hasJustFailed || keepsRestarting(container, at.nowMs))) return false;
+  if (!answersRedis(at) && isCrashing(at, container)) return false;
   return at.target.project.programs.some(
     (each) =>
       each.kind === 'redis' &&

@@ -3,6 +3,7 @@ import { declaredServers } from '../declared/connections.ts';
 import type { Citation, EndpointView, Question } from '../define.ts';
 import { correct, fullReplicaOf } from '../fixes/index.ts';
 import { answeredBy, connectFailure, containersOf, hostOf, portOf, roleOf, standsAt, works } from '../live/index.ts';
+import { fixedPorts, randomPorts, unpublished } from './unapplied-port.ts';
 
 interface Right {
   port: number;
@@ -84,10 +85,11 @@ function byContainer(at: EndpointView): Right | null {
     one === undefined ||
     others.length > 0 ||
     !isOwnMachine(hostOf(at)) ||
+    (port !== null && unpublished(at, port).includes(one)) ||
     one.published.some(({ hostPort }) => hostPort === port)
   )
     return null;
-  const published = one.published.find(
+  const published = fixedPorts(at, one).find(
     ({ containerPort }) => containerPort === port || one.exposed.includes(containerPort),
   );
   return published
@@ -138,6 +140,16 @@ export function didYouMean(at: EndpointView): Question | null {
   const [first, ...others] = ports;
   if (first === undefined) return null;
   const sendsPassword = at.target.declared?.password.set === true;
+  const random = containersOf(at).find((each) => randomPorts(at, each).some(({ hostPort }) => hostPort === first));
+  if (random && others.length === 0)
+    return {
+      text:
+        `Redis is running in the container ${random.name}, on the random port ${first}, which changes at the next ` +
+        'start. If you mean that one, publish a fixed port for it.',
+      port: null,
+      edits: [],
+      sendsPassword,
+    };
   if (others.length === 0)
     return {
       text: `Redis is running on port ${first}. Did you mean that one?`,

@@ -5,25 +5,24 @@ import { composeService, declaredConnections, declaredServers } from '../declare
 import { about, inConnections, programs } from '../declared/faults.ts';
 import { isSetting, placeOf, placeText } from '../declared/places.ts';
 import { passedLiveCheck } from '../declared/purpose.ts';
-import { hasOwnLines } from '../declared/server.ts';
-import { type CauseFinding, defineCause, type EndpointView, type ProgramView, type ProjectView } from '../define.ts';
-import { containers, exampleContainer, unconnected } from '../example-parts.ts';
+import { listed } from '../declared/server.ts';
 import {
-  change,
-  composeUp,
-  declaredStart,
-  type ExactChange,
-  edit,
-  fix,
-  keepingData,
-  run,
-  type Step,
-} from '../fixes/index.ts';
+  type CauseFinding,
+  defineCause,
+  type EndpointView,
+  type ProgramView,
+  type ProjectView,
+  sharing,
+} from '../define.ts';
+import { containers, exampleContainer, unconnected } from '../example-parts.ts';
+import { type Action, change, composeUp, declaredStart, fix, keepingData, run, type Step } from '../fixes/index.ts';
 import { passesDataOn } from '../fixes/keep-data.ts';
+import { isCrashing, recreating } from '../fixes/new-container.ts';
+import { publishing, randomEntry, whyRandom } from '../fixes/publish.ts';
 import { publishInFile, unreadService } from '../fixes/unread-service.ts';
 import { type Container, connectFailure, containersOf, engine, hostOf, portOf } from '../live/index.ts';
 import { portOnRunner } from './on-runner.ts';
-import { type UnappliedPort, unappliedPort, unpublished } from './unapplied-port.ts';
+import { randomPorts, type UnappliedPort, unappliedPort, unpublished } from './unapplied-port.ts';
 
 /** Its file publishes the port; the container was made before the file said so. */
 const madeBefore = ({ container, program, port }: UnappliedPort, at: EndpointView): CauseFinding => ({
@@ -68,18 +67,18 @@ function stoppedWithoutPort(at: EndpointView, port: number): CauseFinding | null
         runbook: 'recreate-container',
       })
     : fix('Create the container again from the current file; its volumes stay', up);
-  const action = hidden
-    ? change('Publish the port on loopback, and start the service', server.place, publishing(server, port), up)
-    : again;
+  const { place, exact, how } = publishing(server, port);
+  const title = `Publish the port on loopback${exact ? '' : ` (${how})`}, and start the service`;
   return {
     summary: container
       ? `The container ${container.name} is not running, and doesn't publish port ${port}, ` +
-        `which the application needs (${at.subject}).`
-      : `Nothing answers on ${at.subject}: \`${server.name}\` in ${server.place.file} doesn't publish that port.`,
+        `which the application needs (${at.subject}).${whyRandom(server, port)}`
+      : `Nothing answers on ${at.subject}: \`${server.name}\` in ${server.place.file} doesn't publish that port.` +
+        whyRandom(server, port),
     why: `port ${port} of ${container?.name ?? server.name} is not published`,
     evidence: ['containers', 'connect', programs(server)],
     where: server.place,
-    remedies: action,
+    remedies: hidden ? change(title, place, exact, up) : again,
   };
 }
 
@@ -89,10 +88,7 @@ function publish(
   { name, service, image, mounts, command, networks }: Container,
   port: number,
 ): Step[] {
-  if (service !== null) {
-    const program = composeService(at.target.project, service);
-    return [...(program ? [edit(program.place)] : []), composeUp(program ?? { name: service }, engine(at))];
-  }
+  if (service !== null) return [composeUp({ name: service }, engine(at))];
   const volumes = mounts.flatMap(({ source, destination }) =>
     source === null ? [] : ['-v', `${source}:${destination}`],
   );
@@ -117,6 +113,33 @@ function publish(
   return isWhole ? [run(engine(at), 'stop', name), run(engine(at), 'rename', name, `${name}-before`), again] : [];
 }
 
+function publishRunning(at: EndpointView, one: Container, port: number): Action {
+  const item = `127.0.0.1:${port}:${port}`;
+  const unread = unreadService(at, one);
+  if (unread) return publishInFile(unread, item);
+  const program = composeService(at.target.project, one.service);
+  const runbook = 'publish-port';
+  if (program === undefined)
+    return fix(
+      one.service
+        ? `Publish it: set \`ports: ["${item}"]\` for the service ${one.service}, and create its container again`
+        : 'Create the container again with the port published. The old one is kept under another name',
+      publish(at, one, port),
+      { runbook },
+    );
+  const { how, place, exact } = publishing(program, port);
+  return randomEntry(program, port)
+    ? change(
+        `Publish a fixed port${exact ? '' : ` (${how})`}, and create the container again`,
+        place,
+        exact,
+        recreating(at),
+      )
+    : change(`Publish it: ${how}, and create its container again`, place, null, composeUp(program, engine(at)), {
+        runbook,
+      });
+}
+
 const guided = (steps: string): Record<string, string> => ({
   'README.md': `# Shop\n\n${steps}`,
   'package.json': '{"dependencies":{"ioredis":"5"}}',
@@ -133,7 +156,8 @@ export default defineCause({
     'host, nothing listens there.',
   detection:
     'The container runs and exposes the port, but does not publish it on the host. The application runs on ' +
-    'the host, and its connection is refused. The same for a compose service that is stopped.',
+    'the host, and its connection is refused. The same for a compose service that is stopped, and for a port ' +
+    'that the engine chooses at random, because it changes at the next start.',
   advice: 'Publish the port, best on loopback only, and create the container again. Its volume keeps the data.',
   needs: ['connect', 'containers'],
   explains: ['network/nothing-listening', 'process/not-running'],
@@ -163,27 +187,19 @@ export default defineCause({
         undecided: `${candidates.map((each) => each.name).join(' and ')} run without a published port ${port}`,
         needs: 'knowing which of them the application should use',
       };
-    const unread = unreadService(at, one);
+    const random = randomPorts(at, one).find(({ containerPort }) => containerPort === port);
+    // It only runs between two crashes, and their cause comes first.
+    if (random && isCrashing(at, one)) return null;
     return {
-      summary:
-        `The container ${one.name} runs, but its port ${port} is not published on this host, where the application ` +
-        `connects to ${at.subject}.`,
+      summary: random
+        ? `The application connects to ${at.subject}, but the container ${one.name} is published on the random port ` +
+          `${random.hostPort}, which changes at the next start.` +
+          whyRandom(composeService(at.target.project, one.service), port)
+        : `The container ${one.name} runs, but its port ${port} is not published on this host, where the application ` +
+          `connects to ${at.subject}.`,
       why: `port ${port} of ${one.name} is not published`,
       evidence: ['containers', 'connect'],
-      remedies: keepingData(
-        at,
-        'new container',
-        unread
-          ? publishInFile(unread, `127.0.0.1:${port}:${port}`)
-          : fix(
-              one.service
-                ? `Publish it: add \`ports: ["127.0.0.1:${port}:${port}"]\` to the service ${one.service}, and ` +
-                    'create its container again'
-                : 'Create the container again with the port published. The old one is kept under another name',
-              publish(at, one, port),
-              { runbook: 'publish-port' },
-            ),
-      ),
+      remedies: keepingData(at, 'new container', publishRunning(at, one, port)),
     };
   },
   inFiles: inConnections((connection, project) => {
@@ -196,18 +212,26 @@ export default defineCause({
     if (meant === null || passedLiveCheck(project, about(target).concerns)) return null;
     const place = placeOf(target, 'port');
     const isByHand = meant.format === 'docker-run';
+    const { how, place: entry, exact } = publishing(meant, port);
+    const isRandom = randomEntry(meant, port) !== undefined;
+    const lacks = isRandom
+      ? `is published on a random port.${whyRandom(meant, port)}`
+      : `does not publish its port ${port} there.`;
     return {
       severity: !isSetting(place) && !isStartedApart(meant, project) && !isByHand && 'warning',
-      summary:
-        `${upperArticle(consumer.name)} runs on the host and connects to ${addressText(address)}, ` +
-        `but ${meant.name} in ${meant.place.file} does not publish its port ${port} there.`,
+      ...sharing({
+        id: [meant.subject, addressText(address)],
+        of: { apps: [consumer.name], settings: [] },
+        summary: ({ apps }) =>
+          `${upperArticle(listed(apps))} ` +
+          `${apps.length === 1 ? 'runs on the host and connects' : 'run on the host and connect'} ` +
+          `to ${addressText(address)}, but ${meant.name} in ${meant.place.file} ${lacks}`,
+      }),
       why: `port ${port} of ${meant.name} is not published`,
       evidence: ['target', programs(meant)],
-      where: [meant.place, place],
-      fix:
-        'Publish the port on loopback: add ' +
-        `\`${isByHand ? `-p 127.0.0.1:${port}:${port}` : `ports: ["127.0.0.1:${port}:${port}"]`}\` to ${meant.name}`,
-      exact: publishing(meant, port),
+      where: [entry, place],
+      fix: isRandom ? `Publish a fixed port${exact ? '' : `: ${how}`}` : `Publish the port on loopback: ${how}`,
+      exact,
     };
   }),
   examples: {
@@ -230,6 +254,32 @@ export default defineCause({
             },
           },
         },
+      },
+      {
+        name: 'the engine chose the port of the host at random',
+        facts: {
+          endpoints: {
+            '127.0.0.1:6379': {
+              ...unconnected('refused', ['127.0.0.1']),
+              containers: containers(
+                exampleContainer({
+                  tiedBy: ['port'],
+                  published: [{ hostAddress: '0.0.0.0', hostPort: 32774, containerPort: 6379, isRandom: true }],
+                }),
+              ),
+            },
+          },
+        },
+        says: 'the random port 32774',
+      },
+      {
+        name: 'compose: the variable for the port of the host is empty',
+        files: {
+          '.env': 'REDIS_URL=redis://localhost:6379\nHOST_PORT=\n',
+          'compose.yml': 'services:\n  redis:\n    image: redis:7.2\n    ports:\n      - "${HOST_PORT}:6379"\n',
+        },
+        at: 'compose.yml:5',
+        says: 'HOST_PORT (compose.yml:5) is empty',
       },
       {
         name: 'the env file names the host, compose publishes nothing',
@@ -344,13 +394,6 @@ export default defineCause({
 /** A guide of the project has this server started by itself, for an application on the host. */
 const isStartedApart = ({ name }: ProgramView, project: ProjectView): boolean =>
   project.objects('started-apart').some((each) => each.name === name);
-
-/** The exact change that publishes a port of a container which has none. */
-function publishing(server: ProgramView, port: number): ExactChange | null {
-  const ports = `127.0.0.1:${port}:${port}`;
-  if (server.format === 'docker-run') return { find: 'docker run ', replace: `docker run -p ${ports} ` };
-  return server.ports.length === 0 && hasOwnLines(server) ? { insertBelow: `  ports: ["${ports}"]` } : null;
-}
 
 /**
  * The only compose server that can be meant, and that the host can't reach. Null if something else may answer there.

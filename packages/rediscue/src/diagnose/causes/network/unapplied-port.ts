@@ -1,7 +1,7 @@
 import { isOwnMachine } from '../../../common/own-machine.ts';
 import { groupName } from '../../../facts/program-name.ts';
 import type { EndpointView, ProgramView } from '../define.ts';
-import { type Container, connectFailure, containersOf, hostOf, portOf } from '../live/index.ts';
+import { type Container, connectFailure, containersOf, engine, hostOf, portOf } from '../live/index.ts';
 
 /**
  * A container that runs without a port that its compose file publishes on this host: it was made before the file said
@@ -58,13 +58,33 @@ export const stoppedUnpublished = (at: EndpointView, server: ProgramView | null)
       each.published.length === 0,
   );
 
-/** Running containers whose server listens on this port, and that publish none. */
+/** Its ports on the host that change at the next start. Podman shows them as fixed, so its service counts too. */
+export function randomPorts(at: EndpointView, container: Container): Container['published'] {
+  const service = at.target.project.programs.find((each) => isFileOf(each, container));
+  const ports = (engine(at) === 'podman' && service?.ports) || [];
+  return container.published.filter(
+    ({ isRandom, containerPort }) => isRandom || ports.some(({ inside, random }) => random && inside === containerPort),
+  );
+}
+
+/** Only these may be written into an app's settings. */
+export function fixedPorts(at: EndpointView, container: Container): Container['published'] {
+  const random = randomPorts(at, container);
+  return container.published.filter((each) => !random.includes(each));
+}
+
+/** Running containers whose server listens on this port, and that publish no fixed one for it. */
 export const unpublished = (at: EndpointView, port: number): Container[] =>
   containersOf(at).filter(
     (each) =>
       each.part === 'server' &&
       each.state === 'running' &&
-      each.published.length === 0 &&
+      (fixedPorts(at, each).length === 0 || hasOnlyRandom(at, each, port)) &&
       each.exposed.includes(port) &&
       !each.networks.some(({ name }) => name === 'host'),
   );
+
+function hasOnlyRandom(at: EndpointView, container: Container, port: number): boolean {
+  const isOfPort = ({ containerPort }: Container['published'][number]) => containerPort === port;
+  return randomPorts(at, container).some(isOfPort) && !fixedPorts(at, container).some(isOfPort);
+}

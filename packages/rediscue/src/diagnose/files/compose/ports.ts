@@ -17,7 +17,10 @@ export function portsOf(session: Session, service: MapNode): Port[] {
   const found = new Map<string, Port>();
   const add = (ports: readonly Port[], at: Node) => {
     if (session.spend(ports.length, at))
-      for (const port of ports) found.set(`${port.address} ${port.outside} ${port.inside}`, port);
+      for (const port of ports) {
+        const key = `${port.address} ${port.outside} ${port.inside}`;
+        if (!found.get(key)?.random) found.set(key, port);
+      }
   };
   for (const item of itemsOf(childOf(service, 'ports'))) {
     if (item.kind === 'map') add(longPort(session, item), item);
@@ -53,7 +56,12 @@ function shortPort(session: Session, item: Scalar): Port[] {
     );
     return [];
   }
-  return expanded(inside, outside, addressOf(parts.join(':')), item);
+  const address = addressOf(parts.join(':'));
+  if (outside?.from) return expanded(inside, outside, address, item);
+  const text = inside.from === inside.to ? item.text : null;
+  const variable = /(?:^|:)\$\{?([A-Za-z_]\w*)(?::?-)?\}?:[^:]+$/.exec(item.text ?? '')?.[1];
+  const random = { text, variable: (outsideText === '' && variable) || null };
+  return expanded(inside, null, address, item).map((port) => ({ ...port, random }));
 }
 
 function longPort(session: Session, item: MapNode): Port[] {
@@ -66,12 +74,13 @@ function longPort(session: Session, item: MapNode): Port[] {
     session.problem(item, 'it is no port: `target` and `published` are numbers');
     return [];
   }
-  return expanded(
-    inside,
-    outside,
-    addressOf(quietText(childOf(item, 'host_ip')) ?? ''),
-    childOf(item, 'published') ?? childOf(item, 'target') ?? item,
-  );
+  const published = childOf(item, 'published');
+  const address = addressOf(quietText(childOf(item, 'host_ip')) ?? '');
+  const at = published ?? childOf(item, 'target') ?? item;
+  if (outside?.from) return expanded(inside, outside, address, at);
+  const written = (outsideText === '' && published?.kind === 'scalar' && published.text) || '';
+  const random = { text: null, variable: /^\$\{?([A-Za-z_]\w*)/.exec(written)?.[1] ?? null };
+  return expanded(inside, null, address, at).map((port) => ({ ...port, random }));
 }
 
 /** Ranges of the same length go together; several outside for one inside mean that any of them is taken. */

@@ -28,7 +28,7 @@ export function madeFrom({ kind, name, place }: DanglingReference, files: Files)
   return template ?? ignoredBy(name, folder, files);
 }
 
-/** For an unset variable, adds the template that has it, if no `.env` was created from that template yet. */
+/** For an unset variable, notes that there is no `.env` yet, and adds the template that has the variable. */
 export function withTemplate(object: DeclaredObject, files: Files): DeclaredObject {
   if (object.kind !== 'compose-unset') return object;
   const dotenv = join(dirname(object.place.file), '.env');
@@ -36,7 +36,7 @@ export function withTemplate(object: DeclaredObject, files: Files): DeclaredObje
   const setsOne = (path: string) =>
     (files.text(path) ?? '').split('\n').some((line) => object.data.names.some((name) => line.startsWith(`${name}=`)));
   const template = files.paths.find((path) => madeFromTemplate(path) === dotenv && setsOne(path));
-  return template === undefined ? object : { ...object, data: { ...object.data, template } };
+  return { ...object, data: { ...object.data, lacksDotenv: true, ...(template !== undefined && { template }) } };
 }
 
 /** Kinds of things that compose files declare by name. */

@@ -169,10 +169,19 @@ function published(host: Fields, network: Fields): Entry['published'] {
           hostAddress: everywhere ? '0.0.0.0' : hostAddress,
           hostPort,
           containerPort,
+          ...(isRandom(host, port, hostPort) && { isRandom: true }),
         });
       }
     }
   return [...found.values()];
+}
+
+/** `-p 6379` leaves the host's port empty, and `-P` has no binding at all. */
+function isRandom(host: Fields, port: string, hostPort: number): boolean {
+  const asked = list(asObject(host.PortBindings)[port]).map((one) => text(asObject(one).HostPort) || '0');
+  return (
+    !asked.includes(String(hostPort)) && (asked.includes('0') || (asked.length === 0 && host.PublishAllPorts === true))
+  );
 }
 
 function networks(network: Fields): Entry['networks'] {
