@@ -30,6 +30,9 @@ dev "echo REDIS_PASSWORD=kq83hvTz01mmXa7p >hosting/.env; $compose up -d"
 within 15 sh -c "$compose logs | grep Ready" || broken "it doesn't start"
 dev 'rediscue diagnose'
 says 'random port.* REDIS_PORT .hosting/compose.yaml:7. is empty' || wrong "it doesn't name the variable"
+sed -i s/:6379/:32700/ packages/*/.env && dev 'rediscue diagnose'
+says 'Use that port|Did you mean' && wrong "it offers the random port in place of an earlier one"
+sed -i s/:32700/:6379/ packages/*/.env
 dev 'rediscue diagnose --fix --yes'
 grep -q localhost:6379 packages/server/.env || wrong "the app got the random port"
 paste_fix

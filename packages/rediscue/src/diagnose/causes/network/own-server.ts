@@ -2,7 +2,8 @@ import { runnerName } from '../../../facts/server-name.ts';
 import { declaredServers } from '../declared/connections.ts';
 import type { EndpointView } from '../define.ts';
 import { type Action, change, composeUp, fix } from '../fixes/index.ts';
-import { engine, portOf } from '../live/index.ts';
+import { containersOf, engine, portOf } from '../live/index.ts';
+import { randomPorts } from './unapplied-port.ts';
 
 /** What to do instead of starting a second Redis. Null if the project has none. */
 export function useOwnServer(at: EndpointView): Action | null {
@@ -19,10 +20,12 @@ export function useOwnServer(at: EndpointView): Action | null {
   if (seen?.isInApp) return fix(`${has}. Run your app there too`);
   const start = service && seen?.state !== 'running' ? composeUp(service, engine(at)) : [];
   if (other === port) return fix(`${has}. Start it, and see that it listens on this address`, start);
-  if (other)
+  const isRandom = containersOf(at).some((each) => randomPorts(at, each).some(({ hostPort }) => hostPort === other));
+  if (other && !isRandom)
     return fix(`${has}, on port ${other}. ${seen?.state === 'running' ? 'Use' : 'Start it, and use'} that port`, start);
   if (seen?.port === null && seen.socket) return fix(`${has}, which only has the socket ${seen.socket}. Use that`);
-  const publish = `${has}. To reach it from this machine, publish its port as 127.0.0.1:${port}:${seen?.port ?? 6379}`;
+  const item = `127.0.0.1:${port}:${seen?.port ?? 6379}`;
+  const publish = `${has}. To reach it from this machine, publish its port as ${item}`;
   // A new container may lose the data of an old one.
   return service && !service.createdIn
     ? change(publish, service.place, null, composeUp(service, engine(at)))
