@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { isPipeline } from '../common/pipelines.ts';
 import type { DeclaredTarget, ProjectModel } from '../diagnose/files/project/index.ts';
 import { comparable, type Target } from '../redis/target/index.ts';
 
@@ -64,7 +65,10 @@ export function lackingIn(
   const clients = clientsOf(after, server, user);
   if (after.problems.length > before.problems.length || clients.length === 0)
     return namesOf(clientsOf(before, server, user));
-  const lacking = namesOf(clients.filter(({ target }) => target.credentials.password !== next));
+  // A pipeline's job starts a server of its own.
+  const lacking = namesOf(
+    clients.filter(({ target, format }) => target.credentials.password !== next && !isPipeline(format)),
+  );
   const variables = after.programs.find(({ subject }) => subject === server.subject)?.fact.variables ?? [];
   if (server.needsCliAuth && !variables.some(({ name }) => name === cliAuth))
     lacking.push(`the health check of ${server.subject}`);

@@ -74,6 +74,16 @@ test.each([
   expect(found.map((each) => each.causedBy)).toEqual([causedBy]);
 });
 
+test.each([
+  [998, 'volatile-lru'],
+  [500, 'allkeys-lru'],
+])('a full server with %i TTLs for 1,000 keys may evict by %s', async (expires, policy) => {
+  const value = { maxmemory: '2097152', used_memory: '2097152', db0: `keys=1000,expires=${expires},avg_ttl=9` };
+  const redis = { ...running(), info: { value }, write: { error: 'OOM' } };
+  const [found] = await findingsOf(fullNoeviction, withRedis('redis:8'), redis);
+  expect(JSON.stringify(reportedFixes(found?.remedies ?? []))).toContain(`maxmemory-policy ${policy}`);
+});
+
 test('a full disk that only root can search leads to sudo', async () => {
   const volume = { type: 'volume', source: 'shop_data', destination: '/data', sourceIs: null } as const;
   const data = dataOf({ directory: '/data', freeInodes: 0 });

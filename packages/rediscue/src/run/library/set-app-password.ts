@@ -79,6 +79,11 @@ export const setAppPassword = defineRunbook({
           : "Nothing was changed. Go to your app's folder, or set REDIS_URL in a .env file here. " +
             'Then run this without --target, and without that variable in your shell.',
       });
+    const setting = target.fact.sources.find(({ part }) => part === 'password')?.name;
+    // Only a URL shows that the client gets the password.
+    const unsent = setting
+      ? [`Code that doesn't send ${setting} is locked out. If your app logs NOAUTH, undo this.`]
+      : [];
     const names = servers.map(({ subject }) => subject);
     const old = isOpen ? 'go' : 'stay';
     const changes = names.map((server) => setPasswords({ server, users: [user], old, source, savedInProject }));
@@ -90,7 +95,7 @@ export const setAppPassword = defineRunbook({
         ...(renewal?.operations ?? []),
       ],
       unsaved,
-      notes: isOpen ? [...notes, 'Other applications that use this Redis need the password, too.'] : notes,
+      notes: isOpen ? [...notes, 'Other applications that use this Redis need the password, too.', ...unsent] : notes,
     };
   },
 });

@@ -30,3 +30,22 @@ export function isConnectedTo(app: SurveyedApp, targets: readonly TargetView[]):
 /** A server lists a connection, and its last command, before any login. These need one. */
 export const isLoggedIn = ({ user, name, library, database = 0, flags }: Client): boolean =>
   !['default', ''].includes(user) || name !== '' || library !== '' || database > 0 || /[bPx]/.test(flags);
+
+/** The running apps that the files give this target. */
+export function appsBehind({ consumers, project }: TargetView): SurveyedApp[] {
+  const services = project.programs.filter(({ subject }) => consumers.some(({ program }) => program === subject));
+  const containers = (project.machine.get('appContainers')?.containers ?? []).filter(({ service }) =>
+    services.some(({ format, name }) => format === 'compose' && name === service),
+  );
+  const isBehind = ({ runner, name }: SurveyedApp): boolean =>
+    runner === 'container'
+      ? containers.some((each) => each.name === name)
+      : consumers.some(({ runs }) => runs === 'host');
+  return (project.machine.get('apps')?.apps ?? []).filter(
+    (app) => app.isOfProject && app.state === 'running' && isBehind(app),
+  );
+}
+
+/** It has got past its greeting there. */
+export const sendsCommands = (app: SurveyedApp, targets: readonly TargetView[]): boolean =>
+  clientsOf(app, targets).some(({ command }) => !/^(?:auth|hello|client|ping|null|$)/i.test(command));

@@ -4,7 +4,7 @@ import type { SurveyedApp } from '../../../facts/surveyed-app.ts';
 import type { ErrorRow } from '../../../redis/errors/row.ts';
 import { type CauseCode, catalogue } from '../catalogue.ts';
 import type { Severity, TargetView } from '../define.ts';
-import { refusedLogins, stopsApplications } from '../symptoms.ts';
+import { refusedLogins, stopsApplications, wrongTls } from '../symptoms.ts';
 import { isGiven } from './health-checks.ts';
 
 /** An error of Redis in a log that no later line ends, beside what was checked. */
@@ -46,9 +46,13 @@ export function explainingCodes(row: ErrorRow): string[] {
   if (row.level === 'vague' && row.origin !== 'server-log')
     return [...own, ...stopping.filter((code) => !/^app\/(?:logged-error|readiness-timeout)/.test(code))];
   if (row.kind === 'tls') return [...own, ...stopping.filter((code) => code.startsWith('tls/'))];
+  // With TLS on one side only, a client waits in vain or is cut off.
+  const tls = /timeout|lost/.test(row.id) ? wrongTls : [];
   // A server that is gone refuses, is silent or loses its name, depending on where and when a client asks.
-  if (isOfConnection(row)) return [...own, ...stopping.filter((code) => ofConnections.test(code))];
-  return row.class === 'login' ? [...own, ...refusedLogins, 'config/change-not-applied'] : own;
+  if (isOfConnection(row)) return [...own, ...tls, ...stopping.filter((code) => ofConnections.test(code))];
+  // A server that asks for a password isn't the one that has none.
+  const logins = refusedLogins.filter((code) => row.kind !== 'no-auth' || code !== 'auth/server-has-no-password');
+  return row.class === 'login' ? [...own, ...logins, 'config/change-not-applied'] : own;
 }
 
 const ofConnections = /^(?:config|cloud|container|process|network|sentinel)\/|^cluster\/unreachable-announcement$/;

@@ -34,6 +34,7 @@ import { hostOf, hurt, isSentinel, portOf, quoted } from '../live/index.ts';
 import { applicationRules } from './acl-rules.ts';
 import { filesThatAgree } from './auth-examples.ts';
 import { applyPassword, loadCommand } from './unapplied-password.ts';
+import { unsentPassword } from './unsent-password.ts';
 
 const noneConfigured =
   'ERR AUTH <password> called without any password configured for the default user. Are you sure your ' +
@@ -248,6 +249,9 @@ export default defineCause({
     // With the user `default`, any password works. The application works too, but its data is open to everyone.
     const passes = auth.outcome === 'accepted' && auth.acceptsAnything && isDefault;
     if (!refused && !passes) return null;
+    // Such clients work whether they send it or not.
+    const unsent = passes || clientsGoOn(at.target) ? null : unsentPassword(at);
+    if (unsent) return unsent;
     const reply =
       auth.tries.find((each) => each.form === 'AUTH password' && !each.ok)?.reply ??
       auth.tries.find((each) => !each.ok)?.reply;

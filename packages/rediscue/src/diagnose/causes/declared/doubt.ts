@@ -81,7 +81,7 @@ export function doubtText({ kind, place: { file, line } }: Doubt): string {
     'later-file': `your app may never use this address: its container also gets ${at}`,
     library: `your app may never use this address: ${at} has no entry point, and may be a library`,
     variable: `your app may never use this address: a variable in ${at} probably replaces it`,
-    bypassed: `your app may never use the address in ${at}: it is connected to Redis at another one, and logs no error`,
+    bypassed: `your app may never use the address in ${at}: it is connected to Redis at another one`,
     'older-pods': "your app's pods started before its password was last written, so they may work until they restart",
     authority: `your app may trust the certificate: ${at} names a CA. To check with it, set REDIS_TLS_CA_FILE`,
   }[kind];

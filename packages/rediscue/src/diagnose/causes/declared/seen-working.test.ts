@@ -31,7 +31,9 @@ async function found(connected: string[], isWorkerFailing: boolean): Promise<str
 }
 
 test('connections and clean logs outweigh an address in code', async () => {
-  expect(await found(Object.values(addresses), false)).toEqual([expect.stringMatching(/^warning: .*logs no error/)]);
+  expect(await found(Object.values(addresses), false)).toEqual([
+    expect.stringMatching(/^warning: .*connected to Redis at another one/),
+  ]);
 });
 
 test('a clean log alone does not', async () => {

@@ -16,13 +16,19 @@ function containerOf({ project, machine }: TargetView, consumer: Consumer): AppC
 const hasCleanLog = ({ machine }: TargetView, container: AppContainer | undefined): boolean =>
   machine.get('appLog')?.cleanContainers?.some((name) => name === container?.name) ?? false;
 
+/** A reply such as OOM comes from a server that the app has reached. */
+function logsOnlyReplies({ machine }: TargetView, container: AppContainer | undefined): boolean {
+  const errors = machine.get('apps')?.apps.find(({ name }) => name === container?.name)?.errors ?? [];
+  return errors.length > 0 && errors.every(({ error }) => error?.startsWith('reply/'));
+}
+
 /** The place of an address that only source code has. */
 function placeInCode({ declared }: TargetView): FilePlace | null {
   const sources = declared?.sources.filter(({ part }) => part === undefined || part === 'host') ?? [];
   return sources.every(({ place }) => place && isSourceCode(place.file)) ? (sources[0]?.place ?? null) : null;
 }
 
-/** The place of a `localhost` in code, if all its apps are connected to another Redis, and log no error. */
+/** The place of a `localhost` in code, if all its apps are connected to another Redis, and fail to reach none. */
 export function bypassedInCode(target: TargetView): FilePlace | null {
   // An address that leads to a real server is intended, and is no left-over default.
   if (target.entries.some((at) => at.get('speak')) || target.consumers.some(({ server }) => server)) return null;
@@ -30,7 +36,8 @@ export function bypassedInCode(target: TargetView): FilePlace | null {
   const containers = target.consumers
     .map((consumer) => containerOf(target, consumer))
     .filter((each) => !(each?.state === 'exited' && exitedCleanly(each)));
-  if (containers.length === 0 || !containers.every((each) => hasCleanLog(target, each))) return null;
+  const connects = (each: AppContainer | undefined) => hasCleanLog(target, each) || logsOnlyReplies(target, each);
+  if (containers.length === 0 || !containers.every(connects)) return null;
   const clients = target.project.targets
     .flatMap(({ endpoints }) => endpoints)
     .flatMap((at) => at.value('clients')?.byAddress ?? []);

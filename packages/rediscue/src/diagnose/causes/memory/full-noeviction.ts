@@ -78,22 +78,25 @@ export default defineCause({
     const numbers = used !== undefined && limit ? ` (${bytes(used)} of ${bytes(limit)})` : '';
     const raised = limit ? raisedMebibytes(at, limit) : null;
     const filler = fillerOf(at);
+    // A cache fills any limit.
+    const isCache = reason !== null && looksLikeCache(at);
+    const { keys = 0, expires = 0 } = keyCounts(at) ?? {};
+    // The few keys without a TTL may be queues.
+    const evicting = !isCache && expires < keys && expires > keys * 0.9 ? 'volatile-lru' : 'allkeys-lru';
     const evict =
       !holdsDurableData(at) &&
       !filler.isOutsideKeys &&
       changeSettings(
         at,
-        { 'maxmemory-policy': 'allkeys-lru' },
+        { 'maxmemory-policy': evicting },
         {
           title: 'If this server is only a cache, with no sessions or jobs, let Redis remove the least used keys',
           isConditional: true,
         },
       );
-    // A cache fills any limit.
-    const isCache = reason !== null && looksLikeCache(at);
     const ifCache =
       evict && reason !== null && !isCache
-        ? '. If this is only a cache, set `maxmemory-policy allkeys-lru` instead'
+        ? `. If this is only a cache, set \`maxmemory-policy ${evicting}\` instead`
         : '';
     return {
       summary:

@@ -52,7 +52,7 @@ export function turnOnTls(target: TargetView): Action {
   const option = adviceOf(target)?.tls;
   const title =
     option === undefined
-      ? 'Turn on TLS in the application'
+      ? 'Turn on TLS in the application. If it has no setting for that, it may take a `rediss://` URL instead'
       : `Turn on TLS in the code: add \`${option}\` to the options of the client`;
   return fix(title, client && edit(client.place));
 }

@@ -1,0 +1,36 @@
+import { appsBehind, sendsCommands } from '../app/app-clients.ts';
+import { errorsOfAllLogs, isFailure } from '../app/logged-errors.ts';
+import { placesOf, sourceOfPart, sourceText } from '../declared/places.ts';
+import type { CauseFinding, EndpointView } from '../define.ts';
+import { fix } from '../fixes/index.ts';
+
+const refusal = 'reply/no-password-configured';
+
+/**
+ * A variable of its own doesn't show that the app sends that password. If the app works with the open server, a
+ * password there may lock it out.
+ */
+export function unsentPassword(at: EndpointView): CauseFinding | null {
+  const { target } = at;
+  if (sourceOfPart(target, 'password')?.part !== 'password') return null;
+  const working = appsBehind(target).find(
+    (app) => sendsCommands(app, [target]) && !app.errors.some(({ error }) => error === refusal),
+  );
+  const isRefused = errorsOfAllLogs(target.project).some(
+    (error) => error.row.id === refusal && isFailure(error) && error.targets.includes(target),
+  );
+  if (working === undefined || isRefused) return null;
+  const setting = sourceText(target, 'password');
+  return {
+    severity: 'warning',
+    which: target.name,
+    summary:
+      `${at.subject} has no password, although ${setting} has one. ${working.name} works with this server, so it ` +
+      'may not send that password.',
+    why: `${at.subject} has no password`,
+    evidence: ['auth', 'target', 'clients'],
+    where: placesOf(target, 'password'),
+    sparesApp: true,
+    remedies: fix('Before you give this server a password, check that each client of your app sends it'),
+  };
+}
