@@ -1,7 +1,10 @@
 // Chooses which of a project's ways to run its app is judged. docs/what-runs.md has the table.
 
 import { dirname } from 'node:path/posix';
+import { signalWithin } from '../common/deadline.ts';
+import { runsOnce } from '../common/one-off.ts';
 import { isSourceCode } from '../common/source-code.ts';
+import { idleServices } from '../facts/app-container-state.ts';
 import type { SetUpFact } from '../facts/set-up.ts';
 import { realFolder } from '../redis/target/compose-origin.ts';
 import { targetsInEnvironment, usedIn } from './app/container/targets.ts';
@@ -24,6 +27,8 @@ import { answersHere, hasOwnEnvFile, isServiceName, isSetUpByFiles } from './tar
 
 /** The share of the budget in which engines and systemd have to describe the project's apps. */
 const appsShare = 0.2;
+/** The same for the logs of finished jobs. */
+const jobsShare = 0.1;
 
 const live = ({ targets }: ProjectModel): DeclaredTarget[] => targets.filter(isLive);
 const isOnHost = ({ runs }: Pick<Program, 'runs'>): boolean => runs === 'host';
@@ -61,8 +66,9 @@ export async function setUpInUse(
     const hasContainers = seen.some(({ runner, state }) => runner === 'container' && state !== 'stopped');
     return hasContainers || (await survey.engines).failed.length > 0 ? model : project.byShell();
   }
+  const jobs = await project.failedJobs(seen, signalWithin(request.budgetMs * jobsShare, signal));
   for (const apps of byState(seen)) {
-    const used = project.runBy(apps);
+    const used = project.runBy(apps, jobs);
     if (used) return used;
   }
   const hasContainers = model.programs.some(({ fact }) => fact.runs === 'container' && fact.kind === 'application');
@@ -93,10 +99,24 @@ class Project {
     this.#request = request;
   }
 
-  /** Null if none of them is an app. */
-  runBy(seen: readonly SeenApp[]): ProjectModel | null {
+  /** A job, such as a migration, may log that it can't use Redis, and exit with 0 all the same. */
+  async failedJobs(seen: readonly SeenApp[], signal: AbortSignal): Promise<SeenContainer[]> {
+    const all = this.#files.model.programs.map(({ program }) => program);
+    const jobs = seen
+      .filter((each) => each.runner === 'container')
+      .filter((each) => each.state === 'stopped' && all.some((one) => this.#isOf(each, one) && runsOnce(one, all)))
+      .filter((each) => this.#isApp(each));
+    const hasFailed = await Promise.all(jobs.map((each) => each.hasExitedWithError(signal)));
+    return jobs.filter((_, at) => hasFailed[at]);
+  }
+
+  /** Null if none of them is an app. `failedJobs` count beside other containers. */
+  runBy(seen: readonly SeenApp[], failedJobs: readonly SeenContainer[]): ProjectModel | null {
     const { model } = this.#files;
-    const containers = seen.filter((each) => each.runner === 'container').filter((each) => this.#isApp(each));
+    const apps = seen.filter((each) => each.runner === 'container').filter((each) => this.#isApp(each));
+    const hasRunning = apps.some(({ state }) => state === 'running');
+    const containers = apps.filter((each) => !(hasRunning && this.#isOfUnusedProfile(each)));
+    if (containers.length > 0) containers.push(...failedJobs);
     // A script that only shares the folder of containers has their env file, but doesn't connect with it.
     const isSure = (app: SeenOnHost) => app.isClient || (containers.length === 0 && app.state !== 'stopped');
     const started = seen.filter((each) => each.runner !== 'container').map((each) => this.#withFilesFirst(each));
@@ -243,6 +263,13 @@ class Project {
     return program.format === 'docker-run' && program.name === container.entry.name;
   }
 
+  /** It has never run, and a plain `compose up` wouldn't start it. */
+  #isOfUnusedProfile(app: SeenContainer): boolean {
+    const own = this.#files.model.programs.filter(({ program }) => this.#isOf(app, program));
+    const isOptional = own.length > 0 && own.every(({ program }) => program.variant !== null);
+    return isOptional && app.container.entry.state === 'created';
+  }
+
   #isDeclared(app: SeenContainer): boolean {
     const { model } = this.#files;
     const own = model.programs.filter(({ program }) => this.#isOf(app, program)).map(({ subject }) => subject);
@@ -284,6 +311,6 @@ const distinct = (apps: readonly SeenOnHost[]): SeenOnHost[] =>
 
 function nameOfSetUp({ runs, format }: DeclaredTarget, hasContainers: boolean): string {
   if (runs === 'host') return 'on the host';
-  if (hasContainers) return "in services that don't run";
+  if (hasContainers) return idleServices;
   return format === 'compose' ? 'with Compose' : 'in a container';
 }

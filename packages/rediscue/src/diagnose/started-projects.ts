@@ -41,7 +41,7 @@ export function asStarted(
       const rank = 2 * Number(isUp) + Number(isSame);
       const isActive = isUp || hasCrashed(status);
       const envFiles = call.envFiles.map(shown).filter(exists).toReversed();
-      return fits ? [{ name, files, envFiles, folder, runtime, isSame, isActive, projectRank, rank }] : [];
+      return fits ? [{ name, files, envFiles, folder, runtime, isSame, isActive, state, projectRank, rank }] : [];
     }),
   );
   const [chosen] = candidates.toSorted((a, b) => b.projectRank - a.projectRank || b.rank - a.rank);
@@ -63,6 +63,7 @@ export function asStarted(
     ...fact,
     compose: { name, files, options },
     ...(created.length > 0 && { createdIn: runtime, activeContainers }),
+    ...(created.length > 0 && created.every(({ state }) => state === 'created') && { isNeverStarted: true }),
   };
 }
 

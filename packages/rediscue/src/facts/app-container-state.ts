@@ -26,6 +26,9 @@ export const exitedCleanly = ({ exitCode, oomKilled }: Pick<AppContainer, 'exitC
 /** 130, 137 and 143 come from the signals that stop a container. */
 export const hasCrashed = (status: string): boolean => /^Exited \((?!(?:0|130|137|143)\))/.test(status);
 
+/** The name of the other set-up, where only some of a project's services run. */
+export const idleServices = "in services that don't run";
+
 export type AppContainerState =
   | 'running'
   | 'restarted'

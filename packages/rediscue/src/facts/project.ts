@@ -37,6 +37,8 @@ export const ProgramFact = z.object({
   createdIn: z.string().optional(),
   /** How many of its containers run or have crashed. The others have finished, or somebody stopped them. */
   activeContainers: z.number().optional(),
+  /** Compose has created its containers, with the settings of that time, but has started none. */
+  isNeverStarted: z.literal(true).optional(),
   runs: z.enum(['host', 'container', 'pod']),
   variant: z.string().nullable(),
   kind: z.enum(['redis', 'sentinel', 'neighbour', 'application']),

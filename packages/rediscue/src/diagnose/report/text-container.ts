@@ -1,7 +1,7 @@
 import { quoted } from '../../common/quoted.ts';
 import { clean, wrap } from '../../common/text/layout.ts';
 import { containerSentence, optionFor, stateOfContainer } from '../../facts/app-container-state.ts';
-import type { AppContainersFact } from '../../facts/app-containers.ts';
+import type { AppContainer, AppContainersFact } from '../../facts/app-containers.ts';
 import type { AppLogFact } from '../../facts/index.ts';
 import type { Report, RootCause } from './contract.ts';
 import type { RenderOptions } from './options.ts';
@@ -22,21 +22,30 @@ export function stoppedContainers(report: Report, { width }: RenderOptions): str
     .flatMap(({ summary }) => wrap(clean(summary), width - 2, '  '));
 }
 
+/** Those that use Redis, or all if that is known of none. */
+function containersOfApps(report: Report): AppContainer[] {
+  const all = containersIn(report)?.containers ?? [];
+  const apps = all.filter(({ name, service }) => report.running?.apps.some((app) => app.name === (name ?? service)));
+  return apps.length > 0 ? apps : all;
+}
+
 /** Why no log of the app was read; nothing if a finding says it, or if the app has a container. */
 export function missingContainers(report: Report, { width }: RenderOptions): string[] {
-  const { containers = [], isNamed = true } = containersIn(report) ?? {};
+  const { isNamed = true } = containersIn(report) ?? {};
+  const containers = containersOfApps(report);
   const nowMs = Date.parse(report.takenAt);
   const [first] = containers;
   const isMissing = containers.every((each) => ['missing', 'no-image'].includes(stateOfContainer(each, nowMs)));
   return first && isMissing && !isNamed ? wrap(clean(containerSentence(first, nowMs)), width - 2, '  ') : [];
 }
 
-/** The command that shows more of the container that logged errors, or the first; null if the app has none. */
+/** The command that shows more of the container whose log was read, or the first; null if the app has none. */
 export function containerCommand(report: Report, isCopy = false): string | null {
   const fact = containersIn(report);
   const log = report.evidence.find(({ probe }) => probe === 'appLog')?.data as AppLogFact | undefined;
-  const existing = fact?.containers.filter(({ name }) => name !== null) ?? [];
-  const container = existing.find(({ name }) => name === log?.container?.name && log.events.length > 0) ?? existing[0];
+  const container =
+    fact?.containers.find(({ name }) => name === log?.container?.name) ??
+    containersOfApps(report).find(({ name }) => name !== null);
   if (container === undefined || (fact?.isNamed && !fact.mayCopy)) return null;
   return ['rediscue', 'diagnose', ...optionFor(container), ...(isCopy || fact?.isNamed ? ['--copy'] : [])]
     .map(quoted)

@@ -1,11 +1,13 @@
 import { addressText } from '../../common/address.ts';
 import { clean, place, wrap } from '../../common/text/layout.ts';
+import { idleServices } from '../../facts/app-container-state.ts';
 import { appName } from '../../facts/app-entry.ts';
 import { runnerName } from '../../facts/server-name.ts';
 import type { SetUpFact } from '../../facts/set-up.ts';
 import type { TargetFact } from '../../facts/target.ts';
 import type { Report } from './contract.ts';
 import type { RenderOptions } from './options.ts';
+import { isOfAppContainer } from './text-container.ts';
 
 const surveyedIn = ({ evidence }: Report): Report['evidence'] =>
   evidence.filter(({ probe, data }) => probe === 'target' && (data as TargetFact).isSurveyed);
@@ -29,16 +31,28 @@ export function foundServers(report: Report, { width }: RenderOptions): string[]
 const maxApps = 3;
 const places = { container: 'in containers', unit: 'under systemd', process: 'on the host' } as const;
 
+/** The report quotes the log of a container that doesn't run, or says that one doesn't. */
+function isAboutIdleService(report: Report): boolean {
+  const { status, running, loggedError, findings } = report;
+  const isQuoted = running?.apps.some(
+    ({ runner, state, errors }) =>
+      runner === 'container' && state !== 'running' && errors.some(({ log }) => log === loggedError?.log),
+  );
+  return status !== 'healthy' && (isQuoted || findings.some((each) => isOfAppContainer(report, each)));
+}
+
 /** Says which set-up was checked, if the project has several. */
-export function checkedSetUp({ evidence }: Report, { width }: Pick<RenderOptions, 'width'>): string[] {
-  const setUp = evidence.find(({ probe }) => probe === 'setUp')?.data as SetUpFact | undefined;
-  if (setUp === undefined || (setUp.others.length === 0 && !setUp.whyNoEngine)) return [];
+export function checkedSetUp(report: Report, { width }: Pick<RenderOptions, 'width'>): string[] {
+  const setUp = report.evidence.find(({ probe }) => probe === 'setUp')?.data as SetUpFact | undefined;
+  if (setUp === undefined) return [];
+  const unchecked = setUp.others.filter((each) => each.setUp !== idleServices || !isAboutIdleService(report));
+  if (unchecked.length === 0 && !setUp.whyNoEngine) return [];
   const apps = [...new Set(setUp.apps.map(({ name }) => name))];
   const more = apps.length > maxApps ? ` and ${apps.length - maxApps} more` : '';
   const where = [...new Set(setUp.apps.map(({ runner }) => places[runner]))].join(' and ');
   const unseen = setUp.by === 'shell' ? "with your shell's variables" : places.process;
   const how = apps.length === 0 ? unseen : `${where} (${apps.slice(0, maxApps).join(', ')}${more})`;
-  const others = [...new Set(setUp.others.map((each) => each.setUp))].slice(0, maxApps).join(' or ');
+  const others = [...new Set(unchecked.map((each) => each.setUp))].slice(0, maxApps).join(' or ');
   const line = setUp.whyNoEngine
     ? `Checked what the files describe, because ${setUp.whyNoEngine}.`
     : `Checked your app ${how}, not ${others}.`;

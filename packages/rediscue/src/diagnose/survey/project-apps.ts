@@ -2,16 +2,21 @@ import { isIP } from 'node:net';
 import { basename, isAbsolute, relative, resolve } from 'node:path';
 import type { Address } from '../../common/address.ts';
 import { signalWithin } from '../../common/deadline.ts';
+import { dayMs } from '../../common/duration.ts';
 import { isOwnMachine, plainAddress } from '../../common/own-machine.ts';
 import type { SurveyedApp } from '../../facts/surveyed-app.ts';
 import { realFolder } from '../../redis/target/compose-origin.ts';
 import { processLayer, targetsFromLayers } from '../files/environment/index.ts';
 import { environmentNamed, modeOf, namesEnvironment } from '../files/project/environments.ts';
 import type { HostApp } from '../files/project/set-up.ts';
+import { readContainerLog } from '../probes/app/container-logs.ts';
 import { serviceAround } from '../probes/host/service-processes.ts';
 import type { Candidate, Candidates } from '../probes/running/find.ts';
 import { isWithin, programOf } from '../probes/running/programs.ts';
+import type { FoundContainer } from '../probes/runtime/app-containers.ts';
+import { EngineUnavailable } from '../probes/runtime/engine-api.ts';
 import type { InspectedContainer } from '../probes/runtime/inspect.ts';
+import { containerLog } from '../probes/runtime/service-logs.ts';
 import { resolveHost } from '../probes/wire/resolve.ts';
 import { containerApps } from './container-apps.ts';
 import type { Survey } from './index.ts';
@@ -28,6 +33,8 @@ interface Seen {
 export interface SeenContainer extends Seen {
   runner: 'container';
   container: InspectedContainer;
+  /** Whether it has exited with 0 in the last day, and its log ends with an unresolved error of Redis. */
+  hasExitedWithError(signal: AbortSignal): Promise<boolean>;
 }
 
 export interface SeenOnHost extends Seen, HostApp {
@@ -69,7 +76,8 @@ export async function projectApps(
 async function containersOf(survey: Survey, signal: AbortSignal): Promise<SeenContainer[]> {
   const engines = (await survey.engines).engines.filter(({ address }) => address.socketPath);
   const found = await Promise.all(engines.map((engine) => containerApps(engine, survey, [], signal, true)));
-  return found.flat().map(({ fact, found: { container } }) => {
+  return found.flat().map(({ fact, found }) => {
+    const { container } = found;
     const { state, service } = container.entry;
     const tries = fact.keepsCrashing || state === 'restarting' ? 'running' : fact.state;
     // Compose has created it, and then couldn't start what it depends on.
@@ -78,8 +86,21 @@ async function containersOf(survey: Survey, signal: AbortSignal): Promise<SeenCo
       name: service ?? fact.name,
       state: state === 'created' ? 'crashed' : tries,
       container,
+      hasExitedWithError: (limit) => hasExitedWithError(found, limit),
     };
   });
+}
+
+async function hasExitedWithError(found: FoundContainer, signal: AbortSignal): Promise<boolean> {
+  const { exitCode, finishedAt } = found.container.entry;
+  if (exitCode !== 0 || !(Date.now() - Date.parse(finishedAt ?? '') < dayMs)) return false;
+  try {
+    const { events } = readContainerLog(await containerLog(found, Date.now(), signal), [], []);
+    return events.some(({ isRedis, isOver }) => isRedis && !isOver);
+  } catch (error) {
+    if (!(error instanceof EngineUnavailable)) throw error;
+    return false;
+  }
 }
 
 const inProject = (path: string, project: string): string =>

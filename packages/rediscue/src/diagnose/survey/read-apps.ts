@@ -120,6 +120,9 @@ async function logsOf(
 const isApp = ({ isSetToUseRedis, uses, errors }: SurveyedApp): boolean =>
   isSetToUseRedis || uses.length > 0 || errors.some(({ namesRedis }) => namesRedis);
 
+const isClean = ({ container, events }: RecentLog['log']): boolean =>
+  events.length === 0 && (container?.state === 'running' || container?.exitedCleanly === true);
+
 /** The state of the project's containers, and the log that says most. Returns the name of that log. */
 function recordContainers(found: FoundApps, logs: readonly RecentLog[], context: ProbeContext, tick: number) {
   const isRead = ({ name }: SurveyedApp) => logs.some(({ app }) => app === name);
@@ -128,8 +131,12 @@ function recordContainers(found: FoundApps, logs: readonly RecentLog[], context:
   const [recorded, runtime] = [context.get('appContainers', thisMachine, null), undeclared[0]?.found.engine.runtime];
   if (recorded) recorded.containers.push(...containers);
   else if (runtime) context.record('appContainers', thisMachine, null, { runtime, isNamed: false, containers }, tick);
-  const own = [...found.declared, ...undeclared].map(({ fact }) => fact.name);
-  const main = mainLog(logs.filter(({ app }) => own.includes(app ?? '')).map(({ log }) => log));
+  const own = [...found.declared, ...undeclared].map(({ fact }) => fact);
+  const isAppKnown = own.some(isApp) || context.options.app?.services.some(({ usesRedis }) => usesRedis);
+  // The clean log of a service that doesn't use Redis says nothing about one that does.
+  const counts = ({ app, log }: RecentLog): boolean =>
+    own.some((each) => each.name === app && (!isAppKnown || isApp(each) || !isClean(log)));
+  const main = mainLog(logs.filter(counts).map(({ log }) => log));
   if (main) context.record('appLog', thisMachine, null, main, tick);
   return main?.file;
 }

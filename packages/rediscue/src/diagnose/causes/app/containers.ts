@@ -7,10 +7,11 @@ import {
 } from '../../../facts/app-container-state.ts';
 import type { AppContainer, AppContainersFact } from '../../../facts/app-containers.ts';
 import { type CauseCode, catalogue } from '../catalogue.ts';
-import type { CauseFinding, ProjectView } from '../define.ts';
+import { listed } from '../declared/server.ts';
+import { type CauseFinding, type ProjectView, sharing } from '../define.ts';
 import { type Action, composeUp, fix, run } from '../fixes/steps.ts';
 import { stopsApplications } from '../symptoms.ts';
-import { logOf } from './health-checks.ts';
+import { logOf, stateOf } from './health-checks.ts';
 import { errorsOfAllLogs, isFailure } from './logged-errors.ts';
 import { unconnectedApps } from './not-connected.ts';
 import { appFindings } from './watched/index.ts';
@@ -31,7 +32,9 @@ export function containerFindings(project: ProjectView, code: CauseCode): CauseF
   if (fact === undefined) return [];
   return fact.containers.flatMap((container): CauseFinding[] => {
     const state = stateOfContainer(container, project.nowMs);
-    if (state === 'running' || codes[state] !== code || !isFault(container, state, fact, project.nowMs)) return [];
+    if (state === 'running' || codes[state] !== code) return [];
+    if (state === 'not-started') return neverStarted(container, fact, project);
+    if (!isFault(container, state, fact, project.nowMs)) return [];
     const hasRun = ['restarted', 'restarting', 'exited'].includes(state);
     const causedBy = hasRun ? causesOfExit(container, project) : [];
     const isRead = hasRun && logOf(project)?.container?.name === container.name;
@@ -53,11 +56,55 @@ export function containerFindings(project: ProjectView, code: CauseCode): CauseF
   });
 }
 
+/** Compose creates all containers first, and leaves an app like this if something that it depends on fails. */
+function neverStarted(container: AppContainer, fact: AppContainersFact, project: ProjectView): CauseFinding[] {
+  const { name, service, place, error } = container;
+  const { machine, targets, nowMs } = project;
+  const isInUse = isOfSetUp(container, project);
+  if (!fact.isNamed && error === null && !isInUse) return [];
+  // The agent sees this in each deployment, and a typed URL asks about the server.
+  const isAboutApp =
+    machine.get('survey') !== undefined && !targets.some(({ declared }) => declared?.sources[0]?.kind === 'argument');
+  const isBlocked = targets.some((each) => stateOf(each) === 'failing') || errorsOfAllLogs(project).some(isFailure);
+  const blocking = (Object.keys(catalogue) as CauseCode[]).filter(
+    (code) => stopsApplications(code) && catalogue[code].effect !== 'data-at-risk',
+  );
+  const sentence = containerSentence(container, nowMs);
+  return [
+    {
+      which: service ?? name,
+      basis: 'seen',
+      severity: fact.isNamed || (isInUse && isAboutApp) ? 'error' : 'warning',
+      ...sharing({
+        id: [error === null ? null : sentence],
+        of: { apps: [name ?? ''], settings: [] },
+        summary: ({ apps }) =>
+          apps.length > 1 ? `The containers ${listed(apps)} were created, but never started.` : sentence,
+      }),
+      evidence: 'appContainers',
+      where: place,
+      concerns: [],
+      causedBy: isBlocked && error === null ? blocking : [],
+      explainsNothing: true,
+      remedies: fixFor(container, 'not-started', fact.runtime, project),
+    },
+  ];
+}
+
+/** It is set to use Redis, and isn't left over beside an app on the host. */
+function isOfSetUp({ name, service }: AppContainer, { machine }: ProjectView): boolean {
+  const [setUp, apps = []] = [machine.get('setUp'), machine.get('apps')?.apps];
+  if (setUp?.apps.some((app) => app.runner === 'container' && app.name === (service ?? name))) return true;
+  const isOnHost = setUp
+    ? !setUp.apps.some(({ runner }) => runner === 'container')
+    : apps.some(({ runner, isOfProject, state }) => isOfProject && runner !== 'container' && state === 'running');
+  return !isOnHost && apps.some((app) => app.name === name && app.isSetToUseRedis);
+}
+
 /** Unless a person asks about it, a service may be meant not to run: many start only Redis in a container. */
 function isFault(container: AppContainer, state: AppContainerState, { isNamed }: AppContainersFact, nowMs: number) {
   if (state === 'restarting' || state === 'restarted') return true;
   if (isNamed) return state !== 'exited' || container.exitCode !== 0;
-  if (state === 'not-started') return container.error !== null;
   return state === 'exited' && !exitedCleanly(container) && nowMs - Date.parse(container.finishedAt ?? '') < dayMs;
 }
 
@@ -81,11 +128,12 @@ function fixFor(
   { programs }: ProjectView,
 ): Action {
   const declared = programs.find((each) => each.name === service && each.place.file === place?.file);
-  const up =
-    service !== null && place !== null && composeUp(declared ?? { name: service, place }, runtime, '--no-recreate');
+  // A container that has never run may have older settings than its file, and has no data to lose.
+  const option = state === 'not-started' ? '--no-deps' : '--no-recreate';
+  const up = service !== null && place !== null && composeUp(declared ?? { name: service, place }, runtime, option);
   if (state === 'no-image') return fix(`Start it. If ${image} can't be downloaded, correct its name or log in`, up);
   if (name === null) return fix('Create and start it', up);
   if (state === 'paused') return fix('Let it continue', run(runtime, 'unpause', name));
-  if (state === 'not-started') return fix('Start it', up || run(runtime, 'start', name));
+  if (state === 'not-started') return fix(`Start ${name}`, up || run(runtime, 'start', name));
   return fix('See why it exited', run(runtime, 'logs', '--tail', '50', name));
 }

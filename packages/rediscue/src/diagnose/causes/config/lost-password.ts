@@ -50,14 +50,37 @@ export const lacksValue = (project: ProjectView, server: ProgramView, directive:
 /** The file from which Compose takes variables by itself. */
 const dotenvBeside = ({ file }: FilePlace): string => join(dirname(file), '.env');
 
-/** Its clients usually take the password from the same variable. */
-function startAll(server: ProgramView, { programs: all, targets }: ProjectView): Step[] {
+/**
+ * Each container that was created without the value needs a new one. The server's clients usually take their password
+ * from the same variable, and others may still wait for it. A job isn't run again, and a stopped service stays stopped.
+ */
+function startAll(server: ProgramView, variable: string, project: ProjectView): Step[] {
+  const { programs: all, targets } = project;
   const clients = targets
     .flatMap(({ consumers }) => consumers)
     .filter((each) => each.server?.program === server.subject);
-  const apps = all.filter(
-    (app) => app.activeContainers && !runsOnce(app, all) && clients.some(({ program }) => program === app.subject),
-  );
+  const dependents = new Set([server]);
+  for (const { name, group } of dependents)
+    for (const each of all)
+      if (each.group === group && each.variant === server.variant && each.dependsOn.some((one) => one.name === name))
+        dependents.add(each);
+  const dependsOnIt = (app: ProgramView) => app !== server && dependents.has(app);
+  const refersToIt = (app: ProgramView) =>
+    app.group === server.group &&
+    (app.activeContainers || app.variant === server.variant) &&
+    !['redis', 'sentinel'].includes(app.kind) &&
+    (app.variables.some(({ name, unset }) => unset.includes(variable) || (name === variable && dependsOnIt(app))) ||
+      project
+        .objects('compose-unset')
+        .some(({ name, data }) => name === app.name && data.group === app.group && data.names.includes(variable)));
+  const apps = all
+    .filter((app) => app.isNeverStarted || (app.activeContainers && !runsOnce(app, all)))
+    .filter(
+      (app) =>
+        clients.some(({ program }) => program === app.subject) ||
+        refersToIt(app) ||
+        (app.isNeverStarted && dependsOnIt(app)),
+    );
   return [composeUp(server), ...apps.map((app) => reloadApp(app, []))];
 }
 
@@ -93,7 +116,7 @@ export function lostPassword(server: ProgramView, project: ProjectView): Omit<Ca
   );
   const ofApp = appsPassword(server, project);
   const value = ofApp === null ? '' : ` to your app's password (${ofApp})`;
-  const start = emptyOption !== undefined && startAll(server, project);
+  const start = emptyOption !== undefined && startAll(server, name, project);
   const setValue = lacksDotenv
     ? fix(`Create ${dotenv}, and set ${name} there${value}`, start)
     : change(value ? `Set ${name}${value}` : `Set a value for ${name}`, { file: dotenv }, null, start);

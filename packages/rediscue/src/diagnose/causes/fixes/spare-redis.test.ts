@@ -7,15 +7,20 @@ const compose =
   'services:\n  redis: { image: "redis:8" }\n' +
   '  app: { image: shop, depends_on: [redis], environment: [REDIS_URL=redis://localhost:6379] }\n';
 
+const [running, stopped] = [{ activeContainers: 1 }, { activeContainers: 0 }];
+const created = { ...stopped, isNeverStarted: true };
+
 test.each([
-  ['leaves a running Redis alone', 1, ['--no-deps']],
-  ['starts a stopped Redis without replacing it', 0, ['--no-recreate', '--no-deps']],
-])("an app's `compose up` %s", async (_, activeContainers, options) => {
+  ['leaves a running Redis alone', running, running, ['--no-deps app']],
+  ['starts a stopped Redis without replacing it', stopped, running, ['--no-recreate app', '--no-deps app']],
+  ["doesn't start the app's old container", stopped, stopped, ['--no-recreate redis', '--no-deps app']],
+  ['replaces all that has never run', created, created, ['--no-deps redis app']],
+])("an app's `compose up` %s", async (_, redis, app, ends) => {
   const facts = await factsOfFiles(filesOf({ 'compose.yml': compose }));
-  for (const { probe, data } of facts.facts)
-    if (probe === 'program') Object.assign(data, { createdIn: 'docker', activeContainers });
+  for (const { probe, subject, data } of facts.facts)
+    if (probe === 'program') Object.assign(data, { createdIn: 'docker' }, subject.startsWith('app') ? app : redis);
   const { rootCauses } = verdictOn({ ...facts, look: 'live' }, 0);
   expect(rootCauses.find(({ code }) => code === 'config/localhost-in-container')?.remedies[0]?.commands).toEqual(
-    options.map((option) => `docker compose up -d ${option} app`),
+    ends.map((end) => `docker compose up -d ${end}`),
   );
 });

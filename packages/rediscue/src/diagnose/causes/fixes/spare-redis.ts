@@ -2,6 +2,31 @@ import type { ProgramView, ProjectView } from '../define.ts';
 import { isUpOf } from './reload-app.ts';
 import { type Action, composeCall, composeUp, type Step } from './steps.ts';
 
+const isJob = (condition: string | null): boolean => condition === 'service_completed_successfully';
+
+/**
+ * Starts what an app depends on, and not the app's old container, which may have old settings. So may the others that
+ * have never run, and a job that has failed. In one command with the app, Compose still keeps their order.
+ */
+function startDependencies(app: ProgramView, all: readonly ProgramView[], engine: string | undefined): Step[] {
+  const [stopped, waiting] = [new Set<ProgramView>(), new Set<ProgramView>()];
+  function visit({ dependsOn, group }: ProgramView): void {
+    for (const { name, condition } of dependsOn) {
+      const needed = all.find((each) => each.name === name && each.group === group);
+      if (needed === undefined || needed === app || waiting.has(needed)) continue;
+      if (needed.isNeverStarted || needed.createdIn === undefined || (isJob(condition) && needed.activeContainers)) {
+        waiting.add(needed);
+        visit(needed);
+      } else if (!isJob(condition) && !needed.activeContainers) stopped.add(needed);
+    }
+  }
+  visit(app);
+  return [
+    ...[...stopped].map((each) => composeUp(each, engine, '--no-recreate')),
+    ...[...waiting].map((each) => composeUp(each, engine, '--no-deps')),
+  ];
+}
+
 /**
  * `compose up APP` also replaces each dependency whose definition has changed. Redis would lose its unsaved keys, or
  * get a password that the app doesn't have. So the app is replaced alone, after starting what it needs.
@@ -13,8 +38,13 @@ export function sparingRedis(action: Action, { programs, look }: ProjectView): A
       const needed = programs.find((each) => each.name === name && each.group === group);
       if (needed === undefined || action.steps.some((step) => isUpOf(step, needed))) return false;
       // A job that has finished, such as a migration, isn't run again.
-      return condition === 'service_completed_successfully' ? needed.createdIn === undefined : !needed.activeContainers;
+      return isJob(condition) ? needed.createdIn === undefined : !needed.activeContainers;
     });
+  function startFor(app: ProgramView, engine: string | undefined): Step[] {
+    const others = programs.filter((each) => !action.steps.some((step) => isUpOf(step, each)));
+    if (app.createdIn !== undefined && !app.activeContainers) return startDependencies(app, others, engine);
+    return lacksDependency(app) ? [composeUp(app, engine, '--no-recreate')] : [];
+  }
   const steps = action.steps.flatMap((step): Step[] => {
     if (step.do !== 'run' || step.argv.includes('--no-recreate')) return [step];
     const { argv } = step;
@@ -24,8 +54,7 @@ export function sparingRedis(action: Action, { programs, look }: ProjectView): A
     const app = named.find((each) => composeCall(each, engine).join(' ') === call) ?? named[0];
     if (app === undefined) return [step];
     const alone = argv.includes('--no-deps') ? argv : argv.toSpliced(argv.indexOf('-d') + 1, 0, '--no-deps');
-    const start = look === 'live' && lacksDependency(app) ? [composeUp(app, engine, '--no-recreate')] : [];
-    return [...start, { ...step, argv: alone }];
+    return [...(look === 'live' ? startFor(app, engine) : []), { ...step, argv: alone }];
   });
   return { ...action, steps };
 }

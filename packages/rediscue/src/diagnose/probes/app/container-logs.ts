@@ -30,8 +30,12 @@ export function readContainerLog(
   };
 }
 
-/** Unresolved failures of Redis come first, and stopped containers count more than running ones. */
-const relevanceOf = ({ events, container, lastUnknown }: AppLogFact): number =>
-  (events.some(({ isRedis, isOver }) => isRedis && !isOver) ? 4 : 0) +
-  (container?.state === 'running' ? 0 : 2) +
-  (events.length > 0 || lastUnknown?.namesRedis ? 1 : 0);
+/** Unresolved failures of Redis come first, then stopped containers. A job that went well comes last. */
+function relevanceOf({ events, container, lastUnknown }: AppLogFact): number {
+  if (container?.exitedCleanly && events.length === 0 && !lastUnknown) return -1;
+  return (
+    (events.some(({ isRedis, isOver }) => isRedis && !isOver) ? 4 : 0) +
+    (container?.state === 'running' ? 0 : 2) +
+    (events.length > 0 || lastUnknown?.namesRedis ? 1 : 0)
+  );
+}
