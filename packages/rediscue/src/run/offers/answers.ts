@@ -3,10 +3,12 @@ import type { Report, RootCause } from '../../diagnose/report/contract.ts';
 type ReportedFix = RootCause['remedies'][number];
 
 /** A runbook doesn't choose between two targets that need it, so its command has to name one. */
-function unchecked(fix: ReportedFix, { target }: RootCause, { rootCauses }: Report): ReportedFix {
+function unchecked(fix: ReportedFix, { code, target }: RootCause, { rootCauses }: Report): ReportedFix {
   if (fix.runbook === null) return fix;
   const isShared = rootCauses.some(
-    (other) => ![null, target].includes(other.target) && other.remedies.some(({ runbook }) => runbook === fix.runbook),
+    (other) =>
+      ![null, target].includes(other.target) &&
+      (other.code === code || other.remedies.some(({ runbook }) => runbook === fix.runbook)),
   );
   return { ...fix, offer: { state: 'unchecked', ...(isShared && target !== null && { target }) } };
 }

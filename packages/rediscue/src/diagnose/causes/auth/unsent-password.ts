@@ -31,6 +31,7 @@ export function unsentPassword(at: EndpointView): CauseFinding | null {
     evidence: ['auth', 'target', 'clients'],
     where: placesOf(target, 'password'),
     sparesApp: true,
+    explainsNothing: true,
     remedies: fix('Before you give this server a password, check that each client of your app sends it'),
   };
 }
