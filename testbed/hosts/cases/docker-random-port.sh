@@ -39,4 +39,13 @@ paste_fix
 within 15 replies PONG -a kq83hvTz01mmXa7p ping || wrong "the port isn't published"
 dev "$compose down && $compose up -d"
 within 15 replies PONG -a kq83hvTz01mmXa7p ping || wrong "the fix doesn't last"
+
+dev "$compose down" && docker run -d --name tests -p 6379 redis && sleep 2 && rm -r hosting
+dev 'rediscue diagnose'
+says publish-port && wrong "it would create somebody else's container again"
+docker rm -f tests
+printf '%s\n' services: '  redis: { image: redis, ports: ["127.0.0.1:6379:6379"] }' \
+  '  tests:' '    image: redis' '    ports: ["6379"]' >compose.yaml && chown dev compose.yaml
+dev 'docker compose --progress quiet up -d tests && sleep 2; rediscue diagnose --fix --yes'
+[ "$(grep -c 6379:6379 compose.yaml)" = 1 ] || wrong "two services have one port"
 right "the port is fixed"

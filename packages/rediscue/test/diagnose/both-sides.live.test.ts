@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { eventually, projectFolder, startServer, World } from '../../../../testbed/index.ts';
 import { Report } from '../../src/diagnose/report/contract.ts';
+import { assistant } from '../cli/mcp/assistant.ts';
 import { rediscue } from '../run.ts';
 
 let world: World;
@@ -78,6 +79,14 @@ test('says that the passwords are the same, if the app is refused although its s
   const { root, text } = await diagnose();
   expect(root?.sides?.app.password).toMatchObject({ name: 'REDIS_URL', isServers: true });
   expect(text).toContain('the same');
+});
+
+test('an assistant gets the sides, without the password', async () => {
+  await start(wrongPassword, []);
+  const { call, close } = await assistant(world, folder);
+  const { text } = await call('diagnose').finally(close);
+  expect(text).toContain('"isServers":true');
+  expect(text).not.toContain(password);
 });
 
 test('shows the sides for a given log too', async () => {

@@ -75,11 +75,15 @@ test.each([
 });
 
 test.each([
-  [998, 'volatile-lru'],
-  [500, 'allkeys-lru'],
-])('a full server with %i TTLs for 1,000 keys may evict by %s', async (expires, policy) => {
-  const value = { maxmemory: '2097152', used_memory: '2097152', db0: `keys=1000,expires=${expires},avg_ttl=9` };
-  const redis = { ...running(), info: { value }, write: { error: 'OOM' } };
+  [99_000, 'volatile-lru'],
+  [1000, 'allkeys-lru'],
+])('a full server whose keys with a TTL take %i of 100,000 bytes may evict by %s', async (bytes, policy) => {
+  const value = { maxmemory: '2097152', used_memory: '2097152', db0: 'keys=1000,expires=998,avg_ttl=9' };
+  const patterns = [
+    { pattern: 'album:*', keys: 998, expiring: 998, bytes },
+    { pattern: 'track:*', keys: 2, expiring: 0, bytes: 100_000 - bytes },
+  ];
+  const redis = { ...running(), info: { value }, keys: { value: { total: 1000, patterns } }, write: { error: 'OOM' } };
   const [found] = await findingsOf(fullNoeviction, withRedis('redis:8'), redis);
   expect(JSON.stringify(reportedFixes(found?.remedies ?? []))).toContain(`maxmemory-policy ${policy}`);
 });

@@ -118,7 +118,10 @@ export function containerApp(found: FoundContainer, project: ProjectFolder, isOw
         readContainerLog(part, [...secrets, ...passwords, ...secretsIn(environment)], redisAddresses);
       const log = parse(read);
       const startMs = Date.parse(startedAt ?? '');
-      const hasJustRestarted = entry.restartCount > 0 && (hasFailed || (isUp && Date.now() - startMs < recoveredMs));
+      // While it runs, one restart may have followed a clean exit.
+      const hasJustRestarted = isUp
+        ? entry.restartCount > 1 && Date.now() - startMs < recoveredMs
+        : entry.restartCount > 0 && hasFailed;
       if (isRepeated && isUp && log.lastUnknown) fact.keepsCrashing = true;
       else if (hasJustRestarted && endsAlike(log, parse(before(read, startMs)), startMs)) fact.keepsCrashing = true;
       return [{ log, untilMs: Date.parse(read.times.findLast(Boolean) ?? '') || 0 }];

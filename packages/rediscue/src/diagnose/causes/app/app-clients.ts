@@ -37,10 +37,11 @@ export function appsBehind({ consumers, project }: TargetView): SurveyedApp[] {
   const containers = (project.machine.get('appContainers')?.containers ?? []).filter(({ service }) =>
     services.some(({ format, name }) => format === 'compose' && name === service),
   );
-  const isBehind = ({ runner, name }: SurveyedApp): boolean =>
+  const folders = consumers.filter(({ runs }) => runs === 'host').map(({ folder }) => folder);
+  const isBehind = ({ runner, name, folder }: SurveyedApp): boolean =>
     runner === 'container'
       ? containers.some((each) => each.name === name)
-      : consumers.some(({ runs }) => runs === 'host');
+      : folders.some((each) => each === '.' || `${folder}/`.includes(`/${each}/`));
   return (project.machine.get('apps')?.apps ?? []).filter(
     (app) => app.isOfProject && app.state === 'running' && isBehind(app),
   );

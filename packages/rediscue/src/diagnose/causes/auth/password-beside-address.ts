@@ -17,9 +17,10 @@ export function passwordBesideAddress(target: TargetView): { lack: string; fix: 
       lack: `${password.name} in ${placeText(password.place)} gives none`,
       fix: change(`Set ${password.name} to the server's password`, password.place),
     };
-  const title = password
-    ? `Set ${password.name} to the server's password, beside the address`
-    : "Add a setting for the server's password, and pass it to the client in your code";
+  const unnamed = target.consumers.some(({ client }) => client)
+    ? "Add a setting for the server's password, and pass it to the client in your code"
+    : "Give your app the server's password in a setting of its own. Its manual has the name";
+  const title = password ? `Set ${password.name} to the server's password, beside the address` : unnamed;
   const place = password && placeOf(target);
   return {
     lack: `${sourceText(target)} is only a host and a port`,

@@ -13,6 +13,11 @@ const refusal = 'reply/no-password-configured';
 export function unsentPassword(at: EndpointView): CauseFinding | null {
   const { target } = at;
   if (sourceOfPart(target, 'password')?.part !== 'password') return null;
+  // Then the connection that works may be that target's.
+  const isAlsoOpen = target.project.targets.some(
+    ({ declared, entries }) => !declared?.password.set && entries.some(({ subject }) => subject === at.subject),
+  );
+  if (isAlsoOpen) return null;
   const working = appsBehind(target).find(
     (app) => sendsCommands(app, [target]) && !app.errors.some(({ error }) => error === refusal),
   );

@@ -35,6 +35,7 @@ export function publishing(server: ProgramView, port: number): Publishing {
   const entry = randomEntry(server, port);
   if (entry?.random) {
     const { text, variable } = entry.random;
+    const sharesLine = ports.some((each) => each !== entry && each.place.line === entry.place.line);
     // The variable still counts where it is set.
     const outside = variable ? `\${${variable}:-${port}}` : port;
     const address = entry.address?.includes(':') ? `[${entry.address}]` : (entry.address ?? '127.0.0.1');
@@ -42,7 +43,8 @@ export function publishing(server: ProgramView, port: number): Publishing {
     return {
       how: text ? `change \`${text}\` to \`${replace}\`` : `replace that entry of \`ports\` with \`"${replace}"\``,
       place: entry.place,
-      exact: text ? { find: text, replace } : null,
+      // With several entries on a line, its text may be a part of another one.
+      exact: text && !sharesLine ? { find: text, replace } : null,
     };
   }
   // A second `ports` would be a duplicate key.

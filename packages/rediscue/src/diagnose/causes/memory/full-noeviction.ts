@@ -7,8 +7,17 @@ import { debianUnit } from '../example-units.ts';
 import { changeSettings, fix, showKeys } from '../fixes/index.ts';
 import { keyCounts } from '../live/index.ts';
 import { fillerOf, withLastingAdvice } from './filler.ts';
+import { keyGroups, sumOf } from './key-groups.ts';
 import { raisedMebibytes, room } from './room.ts';
 import { holdsDurableData, looksLikeCache } from './work.ts';
+
+/** Keys with a TTL take nearly all of the memory. The few others may be queues, and can stay. */
+function mostlyExpires(at: EndpointView): boolean {
+  const { keys = 0, expires = 0 } = keyCounts(at) ?? {};
+  const groups = keyGroups(at);
+  const expiring = groups.filter((each) => (each.expiring ?? 0) > each.keys * 0.9);
+  return expires < keys && sumOf(expiring, 'bytes') > sumOf(groups, 'bytes') * 0.9;
+}
 
 /** Why nothing can be evicted, in a few words; null when the policy leaves keys to evict. */
 function whyNothing(at: EndpointView, policy: string | undefined): string | null {
@@ -80,9 +89,7 @@ export default defineCause({
     const filler = fillerOf(at);
     // A cache fills any limit.
     const isCache = reason !== null && looksLikeCache(at);
-    const { keys = 0, expires = 0 } = keyCounts(at) ?? {};
-    // The few keys without a TTL may be queues.
-    const evicting = !isCache && expires < keys && expires > keys * 0.9 ? 'volatile-lru' : 'allkeys-lru';
+    const evicting = !isCache && mostlyExpires(at) ? 'volatile-lru' : 'allkeys-lru';
     const evict =
       !holdsDurableData(at) &&
       !filler.isOutsideKeys &&

@@ -256,23 +256,6 @@ export default defineCause({
         },
       },
       {
-        name: 'the engine chose the port of the host at random',
-        facts: {
-          endpoints: {
-            '127.0.0.1:6379': {
-              ...unconnected('refused', ['127.0.0.1']),
-              containers: containers(
-                exampleContainer({
-                  tiedBy: ['port'],
-                  published: [{ hostAddress: '0.0.0.0', hostPort: 32774, containerPort: 6379, isRandom: true }],
-                }),
-              ),
-            },
-          },
-        },
-        says: 'the random port 32774',
-      },
-      {
         name: 'compose: the variable for the port of the host is empty',
         files: {
           '.env': 'REDIS_URL=redis://localhost:6379\nHOST_PORT=\n',
@@ -307,6 +290,22 @@ export default defineCause({
       },
     ],
     good: [
+      {
+        name: 'a container outside the project has a random port',
+        facts: {
+          endpoints: {
+            '127.0.0.1:6379': {
+              ...unconnected('refused', ['127.0.0.1']),
+              containers: containers(
+                exampleContainer({
+                  tiedBy: ['port'],
+                  published: [{ hostAddress: '0.0.0.0', hostPort: 32774, containerPort: 6379, isRandom: true }],
+                }),
+              ),
+            },
+          },
+        },
+      },
       { name: 'published', facts: { endpoints: { '127.0.0.1:6379': { containers: containers(exampleContainer()) } } } },
       {
         name: 'it does not run',

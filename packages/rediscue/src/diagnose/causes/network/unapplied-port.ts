@@ -80,9 +80,20 @@ export const unpublished = (at: EndpointView, port: number): Container[] =>
       each.part === 'server' &&
       each.state === 'running' &&
       (fixedPorts(at, each).length === 0 || hasOnlyRandom(at, each, port)) &&
+      mayBeMeant(at, each, port) &&
       each.exposed.includes(port) &&
       !each.networks.some(({ name }) => name === 'host'),
   );
+
+/** Another service may have that port. Outside the project, a random port is how tests start a Redis of their own. */
+function mayBeMeant(at: EndpointView, container: Container, port: number): boolean {
+  const services = at.target.project.programs.filter(({ format, variant }) => format === 'compose' && variant === null);
+  const own = services.find((each) => isFileOf(each, container));
+  if (own === undefined) return randomPorts(at, container).length === 0;
+  return !services.some(
+    (each) => each.group === own.group && each !== own && each.ports.some(({ outside }) => outside === port),
+  );
+}
 
 function hasOnlyRandom(at: EndpointView, container: Container, port: number): boolean {
   const isOfPort = ({ containerPort }: Container['published'][number]) => containerPort === port;

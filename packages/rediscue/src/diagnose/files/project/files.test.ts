@@ -89,9 +89,9 @@ describe('the files of a project', () => {
 
   test('are only code and settings in a folder of uploads, which is reported', () => {
     for (let at = 0; at <= 2000; at += 1) put(`uploads/${at}.json`);
-    for (const name of ['.env', 'a.yml', 'b.py']) put(`uploads/${name}`);
+    for (const name of ['.env', 'a1.yml', 'b1.py', 'package.json']) put(`uploads/${name}`);
     const { paths, leftOut } = filesIn(folder);
-    expect(paths).toEqual(['uploads/.env', 'uploads/a.yml', 'uploads/b.py']);
+    expect(paths).toEqual(['uploads/.env', 'uploads/a1.yml', 'uploads/b1.py', 'uploads/package.json']);
     expect(leftOut).toMatchObject([{ what: 'some files in uploads' }]);
   });
 

@@ -160,8 +160,9 @@ export function filesIn(folder: string, { stop = () => false, environment = {} }
   };
 }
 
+/** Uploads and caches have numbers or hashes in their names. */
 const isCodeOrSettings = (path: string): boolean =>
-  isSourceCode(path) || settings.test(basename(path)) || /\.ya?ml$/.test(path);
+  !/\d/.test(basename(path)) || isSourceCode(path) || settings.test(basename(path)) || /\.ya?ml$/.test(path);
 
 /** Only the versions in them count, and `lockText` has those. */
 const lockFiles = new RegExp(
