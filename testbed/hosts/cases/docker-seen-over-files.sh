@@ -28,6 +28,17 @@ row_password_that_is_not_sent() {
   says set-app-password || wrong "a refused login gets no fix"
 }
 
+row_first_restart() {
+  for code in 1 0; do
+    echo "console.error('ERROR the backend is not available'); setTimeout(() => process.exit($code), 8000)" >/srv/app/main.js
+    docker compose down web 2>/dev/null
+    up REDIS_HOST=cache
+    within 20 sh -c 'docker logs shop-web-1 2>&1 | grep -c ERROR | grep -x 2' || broken "it doesn't restart"
+    dev 'rediscue diagnose --budget 30s'
+    [ $? = $code ] || wrong "an exit with $code has the wrong verdict"
+  done
+}
+
 row_code_that_does_not_run() {
   echo redis >requirements.txt && cat >store.py <<'END'
 import os, redis

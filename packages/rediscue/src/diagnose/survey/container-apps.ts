@@ -1,14 +1,7 @@
 import { existsSync } from 'node:fs';
 import { dayMs, minuteMs } from '../../common/duration.ts';
 import { imageName, isBystander, isRedisTool, isSentinelImage, isServerImage } from '../../common/image-name.ts';
-import type { AppLogFact } from '../../facts/app.ts';
-import {
-  exitedCleanly,
-  hasCrashed,
-  keepsRestarting,
-  recoveredMs,
-  repeatedRestarts,
-} from '../../facts/app-container-state.ts';
+import { exitedCleanly, hasCrashed, keepsRestarting, repeatedRestarts } from '../../facts/app-container-state.ts';
 import { appStateOf, plainApp } from '../../facts/app-entry.ts';
 import type { NotChecked } from '../../facts/index.ts';
 import { isNeighbour } from '../files/project/kind-of-program.ts';
@@ -20,6 +13,7 @@ import type { Engine, ListedContainer } from '../probes/runtime/engine.ts';
 import { logIfReadable, type ServiceLog } from '../probes/runtime/service-logs.ts';
 import { byVariables, type FoundApp } from './app.ts';
 import { secretsIn } from './app-files.ts';
+import { failsAgain } from './fails-again.ts';
 import type { Survey } from './index.ts';
 import { type ProjectFolder, projectFolder } from './project-folder.ts';
 import { isServerByCommand } from './server-command.ts';
@@ -117,13 +111,8 @@ export function containerApp(found: FoundContainer, project: ProjectFolder, isOw
       const parse = (part: ServiceLog) =>
         readContainerLog(part, [...secrets, ...passwords, ...secretsIn(environment)], redisAddresses);
       const log = parse(read);
-      const startMs = Date.parse(startedAt ?? '');
-      // While it runs, one restart may have followed a clean exit.
-      const hasJustRestarted = isUp
-        ? entry.restartCount > 1 && Date.now() - startMs < recoveredMs
-        : entry.restartCount > 0 && hasFailed;
       if (isRepeated && isUp && log.lastUnknown) fact.keepsCrashing = true;
-      else if (hasJustRestarted && endsAlike(log, parse(before(read, startMs)), startMs)) fact.keepsCrashing = true;
+      else if (log.lastUnknown && (await failsAgain(found, read, parse, context))) fact.keepsCrashing = true;
       return [{ log, untilMs: Date.parse(read.times.findLast(Boolean) ?? '') || 0 }];
     },
     async sockets() {
@@ -131,19 +120,4 @@ export function containerApp(found: FoundContainer, project: ProjectFolder, isOw
       return pid !== null && hasOwnNetwork && containerOf(pid) === entry.id ? socketsInNetworkOf(pid) : null;
     },
   };
-}
-
-function before(log: ServiceLog, startMs: number): ServiceLog {
-  const count = log.times.findLastIndex((at) => Date.parse(at ?? '') < startMs) + 1;
-  return { ...log, text: log.text.split('\n').slice(0, count).join('\n'), times: log.times.slice(0, count) };
-}
-
-/** The latest run logs the error that the one before it ended with. Times and counters may differ. */
-function endsAlike(
-  { lastUnknown: latest }: AppLogFact,
-  { lastUnknown: earlier }: AppLogFact,
-  startMs: number,
-): boolean {
-  const wordsOf = (text = '') => text.replace(/\d+/g, '');
-  return Date.parse(latest?.at ?? '') >= startMs && wordsOf(latest?.text) === wordsOf(earlier?.text);
 }

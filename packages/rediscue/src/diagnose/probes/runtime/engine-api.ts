@@ -98,6 +98,15 @@ export async function getLogs(
   return unframe(body);
 }
 
+/** Null if the container hasn't exited in the last minute, or the engine has forgotten that. */
+export async function lastExitCode(address: EngineAddress, id: string, signal: AbortSignal): Promise<number | null> {
+  const now = Date.now() / 1000;
+  const filters = encodeURIComponent(JSON.stringify({ container: [id], event: ['die'] }));
+  const { body } = await get(address, `/events?since=${now - 60}&until=${now}&filters=${filters}`, signal);
+  const [, code] = [...body.toString('utf8').matchAll(/"exitCode":"(\d+)"/g)].at(-1) ?? [];
+  return code === undefined ? null : Number(code);
+}
+
 /** Eight bytes before each piece: stream, three zeros, length. With a terminal there are no frames. */
 export function unframe(body: Buffer): string {
   const parts: Buffer[] = [];
