@@ -64,7 +64,8 @@ export const hasDoubtfulApp = ({ status, rootCauses }: Report): boolean =>
 function ofUnconnectedApp(report: Report): string | null {
   if (hasDoubtfulApp(report)) return "Redis is working, but your app isn't connected to it";
   const isWorst = report.status === 'degraded' && report.rootCauses[0]?.code === 'app/not-connected';
-  return isWorst ? 'Your app keeps crashing' : null;
+  const isFirst = report.running?.apps.find(({ keepsCrashing }) => keepsCrashing)?.restarts === 1;
+  return isWorst ? `Your app ${isFirst ? 'has just crashed' : 'keeps crashing'}` : null;
 }
 
 function ofContainer(report: Report): string | null {

@@ -10,11 +10,11 @@ import { containerOf } from '../probes/host/process-fact.ts';
 import { socketsInNetworkOf } from '../probes/running/system.ts';
 import type { FoundContainer } from '../probes/runtime/app-containers.ts';
 import type { Engine, ListedContainer } from '../probes/runtime/engine.ts';
-import { logIfReadable, type ServiceLog } from '../probes/runtime/service-logs.ts';
+import { logIfReadable } from '../probes/runtime/service-logs.ts';
 import { byVariables, type FoundApp } from './app.ts';
 import { secretsIn } from './app-files.ts';
-import { failsAgain } from './fails-again.ts';
 import type { Survey } from './index.ts';
+import { hasJustCrashed } from './just-crashed.ts';
 import { type ProjectFolder, projectFolder } from './project-folder.ts';
 import { isServerByCommand } from './server-command.ts';
 
@@ -108,11 +108,9 @@ export function containerApp(found: FoundContainer, project: ProjectFolder, isOw
     async readLogs({ secrets, redisAddresses }, context) {
       const read = startedAt === null ? null : await logIfReadable(found, context);
       if (read === null) return [];
-      const parse = (part: ServiceLog) =>
-        readContainerLog(part, [...secrets, ...passwords, ...secretsIn(environment)], redisAddresses);
-      const log = parse(read);
+      const log = readContainerLog(read, [...secrets, ...passwords, ...secretsIn(environment)], redisAddresses);
       if (isRepeated && isUp && log.lastUnknown) fact.keepsCrashing = true;
-      else if (log.lastUnknown && (await failsAgain(found, read, parse, context))) fact.keepsCrashing = true;
+      else if (await hasJustCrashed(found, log, context.signal)) fact.keepsCrashing = true;
       return [{ log, untilMs: Date.parse(read.times.findLast(Boolean) ?? '') || 0 }];
     },
     async sockets() {

@@ -61,6 +61,7 @@ function findingOf(app: SurveyedApp, own: ComparedApp | undefined, project: Proj
   const error = unknownError(app, project.nowMs);
   const set = app.uses.find(({ seenBy }) => seenBy === 'variable');
   const uses = set ? `is set to use Redis at ${set.address} (${set.setAt[0]})` : 'should use Redis';
+  const crashes = app.restarts === 1 ? 'has just crashed' : 'keeps crashing';
   const unread = set?.setAt[0] ? `It may not read ${set.setAt[0]}, or the ` : 'The ';
   return {
     which: app.runner === 'process' ? app.name.replace(/ \(PID \d+\)$/, '') : app.name,
@@ -68,7 +69,7 @@ function findingOf(app: SurveyedApp, own: ComparedApp | undefined, project: Proj
     severity: app.keepsCrashing ? 'error' : 'warning',
     summary: sentences(
       `${upperArticle(appName(app))} ${uses}, but ` +
-        `${app.keepsCrashing ? 'keeps crashing, and has no connection' : 'has no connection to it'}.`,
+        `${app.keepsCrashing ? `${crashes}, and has no connection` : 'has no connection to it'}.`,
       error && `Its last error is ${quoted(brief(error.text, 160))}.`,
       !error?.namesRedis && `${unread}reason may have nothing to do with Redis.`,
     ),
