@@ -111,6 +111,22 @@ END
 row_job_hides_its_error() { without_host 0; }
 row_job_crashes() { without_host 1; }
 
+row_job_still_runs() {
+  cat >compose.yaml <<'END'
+services:
+  redis: { image: "redis:8" }
+  job: { image: node, init: true, command: sleep 999 }
+  app:
+    image: shop-app
+    depends_on: { redis: { condition: service_started }, job: { condition: service_completed_successfully } }
+    environment: [REDIS_HOST=redis]
+END
+  chown -R dev: . && ! timeout 8 docker compose up -d || broken "it doesn't wait"
+  diagnose && says 'waits for .job' && ! says 'compose up' || wrong "a deployment that waits for its job is a fault"
+  docker compose stop job
+  ! diagnose && says 'up -d --no-deps job app' || wrong "the app would start without its interrupted job"
+}
+
 row_job_needs_no_redis() {
   cat >compose.yaml <<END
 services:

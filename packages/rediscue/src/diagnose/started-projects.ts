@@ -41,7 +41,9 @@ export function asStarted(
       const rank = 2 * Number(isUp) + Number(isSame);
       const isActive = isUp || hasCrashed(status);
       const envFiles = call.envFiles.map(shown).filter(exists).toReversed();
-      return fits ? [{ name, files, envFiles, folder, runtime, isSame, isActive, state, projectRank, rank }] : [];
+      return fits
+        ? [{ name, files, envFiles, folder, runtime, isSame, isActive, state, status, projectRank, rank }]
+        : [];
     }),
   );
   const [chosen] = candidates.toSorted((a, b) => b.projectRank - a.projectRank || b.rank - a.rank);
@@ -64,6 +66,8 @@ export function asStarted(
     compose: { name, files, options },
     ...(created.length > 0 && { createdIn: runtime, activeContainers }),
     ...(created.length > 0 && created.every(({ state }) => state === 'created') && { isNeverStarted: true }),
+    ...(created.some(({ state }) => state === 'running') && { isRunning: true }),
+    ...(created.some(({ status }) => /^Exited \((?!0\))/.test(status)) && { isUnfinished: true }),
   };
 }
 

@@ -39,6 +39,10 @@ export const ProgramFact = z.object({
   activeContainers: z.number().optional(),
   /** Compose has created its containers, with the settings of that time, but has started none. */
   isNeverStarted: z.literal(true).optional(),
+  /** One of its containers runs now. */
+  isRunning: z.literal(true).optional(),
+  /** One of its containers has crashed, or was interrupted. */
+  isUnfinished: z.literal(true).optional(),
   runs: z.enum(['host', 'container', 'pod']),
   variant: z.string().nullable(),
   kind: z.enum(['redis', 'sentinel', 'neighbour', 'application']),

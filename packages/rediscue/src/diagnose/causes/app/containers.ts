@@ -9,6 +9,7 @@ import type { AppContainer, AppContainersFact } from '../../../facts/app-contain
 import { type CauseCode, catalogue } from '../catalogue.ts';
 import { listed } from '../declared/server.ts';
 import { type CauseFinding, type ProjectView, sharing } from '../define.ts';
+import { runningJobOf } from '../fixes/spare-redis.ts';
 import { type Action, composeUp, fix, run } from '../fixes/steps.ts';
 import { stopsApplications } from '../symptoms.ts';
 import { logOf, stateOf } from './health-checks.ts';
@@ -62,6 +63,17 @@ function neverStarted(container: AppContainer, fact: AppContainersFact, project:
   const { machine, targets, nowMs } = project;
   const isInUse = isOfSetUp(container, project);
   if (!fact.isNamed && error === null && !isInUse) return [];
+  const own = project.programs.find((each) => each.name === service && each.place.file === place?.file);
+  const job = own && runningJobOf(own, project.programs);
+  if (job)
+    return [
+      {
+        ...{ which: service ?? name, basis: 'seen', severity: 'warning', evidence: 'appContainers', concerns: [] },
+        summary: `The container ${name} hasn't started yet: it waits for \`${job.name}\`, which still runs.`,
+        explainsNothing: true,
+        remedies: fix('Check again when that job has finished'),
+      },
+    ];
   // The agent sees this in each deployment, and a typed URL asks about the server.
   const isAboutApp =
     machine.get('survey') !== undefined && !targets.some(({ declared }) => declared?.sources[0]?.kind === 'argument');

@@ -13,13 +13,13 @@ const refusal = 'reply/no-password-configured';
 export function unsentPassword(at: EndpointView): CauseFinding | null {
   const { target } = at;
   if (sourceOfPart(target, 'password')?.part !== 'password') return null;
-  // Then the connection that works may be that target's.
-  const isAlsoOpen = target.project.targets.some(
-    ({ declared, entries }) => !declared?.password.set && entries.some(({ subject }) => subject === at.subject),
-  );
-  if (isAlsoOpen) return null;
+  // Their connections are meant to have no password.
+  const others = target.project.targets
+    .filter(({ declared, entries }) => !declared?.password.set && entries.some(({ subject }) => subject === at.subject))
+    .flatMap(appsBehind);
   const working = appsBehind(target).find(
-    (app) => sendsCommands(app, [target]) && !app.errors.some(({ error }) => error === refusal),
+    (app) =>
+      !others.includes(app) && sendsCommands(app, [target]) && !app.errors.some(({ error }) => error === refusal),
   );
   const isRefused = errorsOfAllLogs(target.project).some(
     (error) => error.row.id === refusal && isFailure(error) && error.targets.includes(target),

@@ -1,30 +1,44 @@
+import { runsOnce } from '../../../common/one-off.ts';
 import type { ProgramView, ProjectView } from '../define.ts';
 import { isUpOf } from './reload-app.ts';
 import { type Action, composeCall, composeUp, type Step } from './steps.ts';
 
 const isJob = (condition: string | null): boolean => condition === 'service_completed_successfully';
 
+/** The job that Compose still waits for before it starts this app. */
+export const runningJobOf = ({ dependsOn, group }: ProgramView, all: readonly ProgramView[]): ProgramView | undefined =>
+  all.find(
+    (each) =>
+      each.isRunning && each.group === group && dependsOn.some((one) => one.name === each.name && isJob(one.condition)),
+  );
+
 /**
  * Starts what an app depends on, and not the app's old container, which may have old settings. So may the others that
- * have never run, and a job that has failed. In one command with the app, Compose still keeps their order.
+ * have never run, and a job that hasn't finished. In one command with the app, Compose still keeps their order.
  */
 function startDependencies(app: ProgramView, all: readonly ProgramView[], engine: string | undefined): Step[] {
-  const [stopped, waiting] = [new Set<ProgramView>(), new Set<ProgramView>()];
-  function visit({ dependsOn, group }: ProgramView): void {
-    for (const { name, condition } of dependsOn) {
-      const needed = all.find((each) => each.name === name && each.group === group);
-      if (needed === undefined || needed === app || waiting.has(needed)) continue;
-      if (needed.isNeverStarted || needed.createdIn === undefined || (isJob(condition) && needed.activeContainers)) {
-        waiting.add(needed);
+  const seen = new Set([app]);
+  const [first, waiting]: [Step[], Step[]] = [[], []];
+  function visit(program: ProgramView): void {
+    const running = runningJobOf(program, all);
+    if (running) first.push({ do: 'run', argv: [...composeCall(running, engine), 'wait', running.name] });
+    for (const { name, condition } of program.dependsOn) {
+      const needed = all.find((each) => each.name === name && each.group === program.group);
+      if (needed === undefined || needed.isRunning || seen.has(needed)) continue;
+      seen.add(needed);
+      const isOnce = isJob(condition) || runsOnce(needed, all);
+      if (needed.isNeverStarted || needed.createdIn === undefined || (isJob(condition) && needed.isUnfinished)) {
+        waiting.push(composeUp(needed, engine, '--no-deps'));
         visit(needed);
-      } else if (!isJob(condition) && !needed.activeContainers) stopped.add(needed);
+      } else if (!isOnce && !needed.activeContainers) {
+        visit(needed);
+        // Compose would run its finished jobs again.
+        first.push(composeUp(needed, engine, '--no-recreate', ...(needed.dependsOn.length > 0 ? ['--no-deps'] : [])));
+      }
     }
   }
   visit(app);
-  return [
-    ...[...stopped].map((each) => composeUp(each, engine, '--no-recreate')),
-    ...[...waiting].map((each) => composeUp(each, engine, '--no-deps')),
-  ];
+  return [...first, ...waiting];
 }
 
 /**
