@@ -3,7 +3,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { observeApp } from '../packages/rediscue/src/diagnose/app/observe.ts';
+import { observeApp } from '../packages/rediscue/src/diagnose/sources/watched-app/observe.ts';
 import { freePort, startServer, World } from '../testbed/index.ts';
 import { median, table } from './measure.ts';
 

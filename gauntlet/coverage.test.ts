@@ -1,10 +1,10 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { type CauseCode, catalogue } from '../packages/rediscue/src/diagnose/causes/catalogue.ts';
-import { isOfFiles } from '../packages/rediscue/src/diagnose/causes/define.ts';
-import { families, familyOf } from '../packages/rediscue/src/diagnose/causes/families.ts';
-import { causes } from '../packages/rediscue/src/diagnose/causes/generated/index.ts';
+import { type CauseCode, catalogue } from '../packages/rediscue/src/diagnose/judge/causes/catalogue.ts';
+import { isOfFiles } from '../packages/rediscue/src/diagnose/judge/causes/define.ts';
+import { families, familyOf } from '../packages/rediscue/src/diagnose/judge/causes/families.ts';
+import { causes } from '../packages/rediscue/src/diagnose/judge/causes/generated/index.ts';
 
 const folder = new URL('./scenarios/', import.meta.url);
 
@@ -24,7 +24,7 @@ const recordedFrom = (code: CauseCode) =>
 describe('every code has a real fault that makes it appear, or says why none can be made here', () => {
   test.each(codes)('%s', (code) => {
     const isListed = causes.some((cause) => cause.code === code);
-    expect(isListed, `write diagnose/causes/${code}.ts, then run \`npm run docs\``).toBe(true);
+    expect(isListed, `write diagnose/judge/causes/${code}.ts, then run \`npm run docs\``).toBe(true);
     const expecting = scenarios.filter(({ text }) => text.includes(`'${code}'`)).map(({ file }) => file);
     // Causes in files have whole files as their examples, so no scenario is needed.
     const isSeenInFiles = causes.some((cause) => cause.code === code && cause.examples.bad.some(isOfFiles));

@@ -47,7 +47,7 @@ for (const path of await readdir(source('stack/render'), { recursive: true }))
 
 // What the runtime of a watched app loads.
 const isHook = (path) => !/\.ts$|__pycache__/.test(path);
-await cp(source('diagnose/app/hooks'), join(draft, 'hooks'), { recursive: true, filter: isHook });
+await cp(source('diagnose/sources/watched-app/hooks'), join(draft, 'hooks'), { recursive: true, filter: isHook });
 
 await rm(dist, { recursive: true, force: true });
 await rename(draft, dist);

@@ -15,7 +15,7 @@ const root = join(import.meta.dirname, '..');
 const ownFolders = [
   'docs/reference',
   'packages/rediscue/src/common/generated',
-  'packages/rediscue/src/diagnose/causes/generated',
+  'packages/rediscue/src/diagnose/judge/causes/generated',
   'packages/rediscue/src/watch/notices/generated',
   'examples/platform/deploy',
   'examples/platform/docs',

@@ -1,4 +1,4 @@
-import type { CauseCode } from '../../packages/rediscue/src/diagnose/causes/catalogue.ts';
+import type { CauseCode } from '../../packages/rediscue/src/diagnose/judge/causes/catalogue.ts';
 import type { Capability, World } from '../../testbed/index.ts';
 
 /** What the report must contain. */

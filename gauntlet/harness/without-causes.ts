@@ -1,8 +1,8 @@
-import type { Cause } from '../../packages/rediscue/src/diagnose/causes/define.ts';
-import ongoing from '../../packages/rediscue/src/diagnose/causes/harm/ongoing.ts';
-import { judge } from '../../packages/rediscue/src/diagnose/judge.ts';
-import { notableHarm } from '../../packages/rediscue/src/diagnose/report/text-harm.ts';
-import { toReport } from '../../packages/rediscue/src/diagnose/to-report.ts';
+import type { Cause } from '../../packages/rediscue/src/diagnose/judge/causes/define.ts';
+import ongoing from '../../packages/rediscue/src/diagnose/judge/causes/harm/ongoing.ts';
+import { judge } from '../../packages/rediscue/src/diagnose/judge/index.ts';
+import { toReport } from '../../packages/rediscue/src/diagnose/report/build/index.ts';
+import { notableHarm } from '../../packages/rediscue/src/diagnose/report/text/harm.ts';
 import { parseFacts } from '../../packages/rediscue/src/facts/index.ts';
 import type { Run } from './diagnose.ts';
 

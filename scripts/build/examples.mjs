@@ -57,7 +57,7 @@ async function withShownExamples(index) {
 async function runSource(file) {
   const { outputFiles } = await build({
     stdin: {
-      contents: `import '../../../common/older-node.ts'; export * from ${JSON.stringify(file)};`,
+      contents: `import '../../../../common/older-node.ts'; export * from ${JSON.stringify(file)};`,
       resolveDir: dirname(file),
     },
     bundle: true,

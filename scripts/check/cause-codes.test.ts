@@ -1,7 +1,7 @@
 import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { catalogue } from '../../packages/rediscue/src/diagnose/causes/catalogue.ts';
+import { catalogue } from '../../packages/rediscue/src/diagnose/judge/causes/catalogue.ts';
 
 const root = join(import.meta.dirname, '../..');
 const read = (file: string): string => readFileSync(join(root, file), 'utf8');

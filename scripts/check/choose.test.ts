@@ -41,7 +41,7 @@ test('npm run unit builds nothing', () => {
 
 test('npm run check runs the conventions, the tests of changed files, and named ones', () => {
   const convention = 'scripts/check/imports.test.ts';
-  const causes = 'packages/rediscue/src/diagnose/causes/causes.test.ts';
+  const causes = 'packages/rediscue/src/diagnose/judge/causes/causes.test.ts';
   const all = [...files, convention, causes, 'scripts/check/check.live.test.ts'];
   const chosen = (changed: string[], ...named: string[]) => choose(['--changed', ...named], all, changed).files;
   expect(chosen(['README.md', 'deleted.test.ts'])).toEqual([convention]);

@@ -25,8 +25,8 @@ export const treeRules: readonly string[] = [
   'scripts/check/operating-system.live.test.ts',
   ...[
     'src/cli/named-commands',
-    'src/diagnose/probes/server/question',
-    'src/diagnose/probes/wire/entitled.live',
+    'src/diagnose/sources/probes/server/question',
+    'src/diagnose/sources/probes/wire/entitled.live',
     'src/run/library/index',
     'src/verify/attribute',
     'src/watch/procedure/table',
@@ -39,7 +39,7 @@ export const treeRules: readonly string[] = [
 /** The tests of the conventions, those named like a changed file, and those of the causes' examples. */
 function testsFor(changed: readonly string[], files: readonly string[]): string[] {
   const subjects = new Set(changed.map(subjectOf));
-  const causes = 'packages/rediscue/src/diagnose/causes/';
+  const causes = 'packages/rediscue/src/diagnose/judge/causes/';
   if (changed.some((file) => file.startsWith(causes))) subjects.add(`${causes}causes`);
   return files.filter(
     (file) =>

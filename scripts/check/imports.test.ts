@@ -8,26 +8,18 @@ const order = ['common', 'facts', 'redis', 'config', 'diagnose', 'stack', 'data'
 /** What each folder may import besides itself and `common`. */
 type Rules = Record<string, readonly string[]>;
 
-/** Inside `diagnose/`, reading, judging and reporting stay apart. The files at its top put them together. */
+/** The folders of `diagnose/`, in the order of a diagnosis. The entry points beside them put them together. */
+const stages = ['sources', 'survey', 'targets', 'checks', 'judge', 'report'].map((name) => `diagnose/${name}`);
+
+/** Parts of a stage that may import less than their stage. */
 const diagnose: Rules = {
-  'diagnose/clients': [],
-  'diagnose/files': ['facts', 'redis', 'diagnose/clients'],
-  'diagnose/cloud': ['facts'],
-  'diagnose/tokens': ['redis', 'diagnose/cloud'],
-  'diagnose/probes': ['facts', 'redis', 'diagnose/files', 'diagnose/tokens'],
-  'diagnose/survey': ['facts', 'redis', 'diagnose/files', 'diagnose/probes'],
-  'diagnose/targets': [
-    ...['facts', 'redis', 'diagnose/files', 'diagnose/probes', 'diagnose/survey'],
-    ...['diagnose/configured.ts', 'diagnose/request.ts', 'diagnose/targets.ts'],
-  ],
-  'diagnose/app': ['facts', 'redis', 'diagnose/files', 'diagnose/probes'],
-  'diagnose/traffic': ['facts', 'redis', 'diagnose/probes'],
-  'diagnose/fixes': ['facts'],
-  'diagnose/error-text': ['facts', 'redis'],
-  'diagnose/causes': ['facts', 'redis/errors', 'redis/rdb', 'diagnose/clients', 'diagnose/fixes'],
-  'diagnose/accepted': ['facts', 'diagnose/report'],
-  // A report reads a cause's row of the catalogue, and none of its rules.
-  'diagnose/report': ['facts', 'diagnose/fixes', 'diagnose/causes/row.ts', 'diagnose/causes/traits.ts'],
+  'diagnose/sources/clients': [],
+  'diagnose/sources/files': ['facts', 'redis', 'diagnose/sources/clients'],
+  'diagnose/sources/tokens': ['redis', 'diagnose/sources/cloud'],
+  'diagnose/sources/probes': ['facts', 'redis', 'diagnose/sources/files', 'diagnose/sources/tokens'],
+  'diagnose/sources/error-text': ['facts', 'redis'],
+  'diagnose/judge/actions': ['facts'],
+  'diagnose/judge/causes': ['facts', 'redis/errors', 'redis/rdb', 'diagnose/sources/clients', 'diagnose/judge/actions'],
 };
 
 /** The folders of `packages/client/src`. */
@@ -82,8 +74,8 @@ describe('rediscue', () => {
     expect(paths).toEqual(['watch/b.ts', 'stack/c.ts', 'run/d.ts', 'cli/e.ts']);
   });
 
-  test('each folder of diagnose/ has its rule, and keeps it', () => {
-    expect(foldersIn('rediscue', 'diagnose')).toEqual(Object.keys(diagnose).toSorted());
+  test('diagnose/ has only the folders of its stages, and their parts keep their rules', () => {
+    expect(foldersIn('rediscue', 'diagnose')).toEqual(stages.toSorted());
     expect(againstRules(imports, diagnose)).toEqual([]);
   });
 
@@ -103,7 +95,7 @@ describe('rediscue', () => {
 
   test('causes are pure: of Node.js, they import path/posix alone', () => {
     const impure = filesOf('rediscue')
-      .filter((file) => isIn(file, 'diagnose/causes'))
+      .filter((file) => isIn(file, 'diagnose/judge/causes'))
       .filter((file) => /^import .* from 'node:(?!path\/posix')/m.test(textOf('rediscue', file)));
     expect(impure).toEqual([]);
   });

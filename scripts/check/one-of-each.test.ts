@@ -17,7 +17,7 @@ test('HTTP is called with httpCall', () => {
   expect(filesWith(/(?<![\w#.`])fetch\(/, /import \{[^}]*\b(request|get)\b[^}]*\} from 'node:https?'/)).toEqual([
     'common/http.ts',
     // It takes over the connection, for the streams and the files of a container.
-    'diagnose/probes/runtime/engine-stream.ts',
+    'diagnose/sources/probes/runtime/engine-stream.ts',
   ]);
 });
 

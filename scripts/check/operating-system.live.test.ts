@@ -5,8 +5,8 @@ import { expect, test } from 'vitest';
 
 const source = join(import.meta.dirname, '../../packages/rediscue/src');
 
-/** `diagnose/causes/` and `stack/render/` only write such paths, into printed fixes and into files for Linux. */
-const mayNamePaths = /^(common\/os|diagnose\/causes|stack\/render)\/|\.(test|fixture)\.ts$/;
+/** `diagnose/judge/causes/` and `stack/render/` only write such paths, into printed fixes and into files for Linux. */
+const mayNamePaths = /^(common\/os|diagnose\/judge\/causes|stack\/render)\/|\.(test|fixture)\.ts$/;
 const isComment = (line: string): boolean => /^\s*(\/\/|\/?\*)/.test(line);
 
 test('only common/os names /proc and /sys, which macOS lacks', () => {

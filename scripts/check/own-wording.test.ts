@@ -64,5 +64,5 @@ test('no code searches our own sentences for words: use a field, or `detailOf` f
 
 test('readers of files write no findings: a severity, a summary and a fix belong in causes/', () => {
   const writesFinding = (line: string) => /\b(?:severity|summary|remed(?:y|ies)):|'declared-fault'/.test(line);
-  expect(linesWhere('rediscue/src/diagnose/files', writesFinding)).toEqual([]);
+  expect(linesWhere('rediscue/src/diagnose/sources/files', writesFinding)).toEqual([]);
 });

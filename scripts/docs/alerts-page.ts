@@ -3,7 +3,7 @@ import {
   alertName,
   alertRules,
   type Level,
-} from '../../packages/rediscue/src/diagnose/causes/alerts/index.ts';
+} from '../../packages/rediscue/src/diagnose/judge/causes/alerts/index.ts';
 import { limitText, timeText } from '../../packages/rediscue/src/stack/render/prometheus/rules.ts';
 import type { Generated } from './generated.ts';
 import { notice, text } from './markdown.ts';

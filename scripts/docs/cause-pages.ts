@@ -1,8 +1,8 @@
 import { exampleReport } from '../../packages/rediscue/src/cli/commands/explain/run.ts';
-import { type CauseCode, catalogue } from '../../packages/rediscue/src/diagnose/causes/catalogue.ts';
-import type { Cause } from '../../packages/rediscue/src/diagnose/causes/define.ts';
-import { causes } from '../../packages/rediscue/src/diagnose/causes/generated/index.ts';
-import { type Block, causePage } from '../../packages/rediscue/src/diagnose/causes/page.ts';
+import { type CauseCode, catalogue } from '../../packages/rediscue/src/diagnose/judge/causes/catalogue.ts';
+import type { Cause } from '../../packages/rediscue/src/diagnose/judge/causes/define.ts';
+import { causes } from '../../packages/rediscue/src/diagnose/judge/causes/generated/index.ts';
+import { type Block, causePage } from '../../packages/rediscue/src/diagnose/judge/causes/page.ts';
 import type { Generated } from './generated.ts';
 import { notice, text } from './markdown.ts';
 

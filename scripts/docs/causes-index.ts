@@ -1,11 +1,11 @@
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
-import { catalogue } from '../../packages/rediscue/src/diagnose/causes/catalogue.ts';
+import { catalogue } from '../../packages/rediscue/src/diagnose/judge/causes/catalogue.ts';
 import type { Generated } from './generated.ts';
 
 /** The list of all cause files in the catalogue's order, as imports that a bundler can follow. */
 export async function causesIndex(root: string): Promise<Generated[]> {
-  const folder = join(root, 'packages/rediscue/src/diagnose/causes');
+  const folder = join(root, 'packages/rediscue/src/diagnose/judge/causes');
   const files = new Set((await readdir(folder, { recursive: true })).map((file) => file.replaceAll('\\', '/')));
   const codes = Object.keys(catalogue).filter((code) => files.has(`${code}.ts`));
   const imports = codes
@@ -22,7 +22,7 @@ export async function causesIndex(root: string): Promise<Generated[]> {
     '];',
     '',
   ];
-  return [{ file: 'packages/rediscue/src/diagnose/causes/generated/index.ts', text: lines.join('\n') }];
+  return [{ file: 'packages/rediscue/src/diagnose/judge/causes/generated/index.ts', text: lines.join('\n') }];
 }
 
 /** `auth/password-missing` → `authPasswordMissing`. */

@@ -1,4 +1,4 @@
-import { checkFor, codesOf } from '../../packages/rediscue/src/diagnose/error-text/index.ts';
+import { checkFor, codesOf } from '../../packages/rediscue/src/diagnose/sources/error-text/index.ts';
 import { checks, type ErrorRow } from '../../packages/rediscue/src/redis/errors/row.ts';
 import { errorTable } from '../../packages/rediscue/src/redis/errors/table/index.ts';
 import type { Generated } from './generated.ts';

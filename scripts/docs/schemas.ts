@@ -1,9 +1,9 @@
 import { z } from 'zod';
 import { settingsSchema } from '../../packages/rediscue/src/config/schema/index.ts';
 import { KeysDifference, KeysReport } from '../../packages/rediscue/src/data/keys/report/contract.ts';
-import { CloudFacts } from '../../packages/rediscue/src/diagnose/cloud/facts/index.ts';
-import { Explanation } from '../../packages/rediscue/src/diagnose/error-text/contract.ts';
 import { ErrorDocument, Report } from '../../packages/rediscue/src/diagnose/report/contract.ts';
+import { CloudFacts } from '../../packages/rediscue/src/diagnose/sources/cloud/facts/index.ts';
+import { Explanation } from '../../packages/rediscue/src/diagnose/sources/error-text/contract.ts';
 import { FactsFile, factSchemas } from '../../packages/rediscue/src/facts/index.ts';
 import { RehearsalDocument, RunbooksDocument, RunDocument } from '../../packages/rediscue/src/run/contract.ts';
 import {

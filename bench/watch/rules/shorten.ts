@@ -1,6 +1,6 @@
 // Loaded before `rediscue watch`, so that its alert rules fire sooner: they use at most the last minute of data, and
 // wait at most ten seconds. The measurements are real.
-import { alertRules, type Measure } from '../../../packages/rediscue/src/diagnose/causes/alerts/index.ts';
+import { alertRules, type Measure } from '../../../packages/rediscue/src/diagnose/judge/causes/alerts/index.ts';
 
 type Changeable<T> = { -readonly [Key in keyof T]: T[Key] };
 

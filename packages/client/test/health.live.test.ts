@@ -5,7 +5,7 @@ import { createClient } from '@redis/client';
 import { Redis } from 'ioredis';
 import { afterAll, describe, expect, test } from 'vitest';
 import { eventually, freePort, npmPackage, startServer, World } from '../../../testbed/index.ts';
-import { healthOf } from '../../rediscue/src/diagnose/probes/app/health-body.ts';
+import { healthOf } from '../../rediscue/src/diagnose/sources/probes/app/health-body.ts';
 import type { RedisClient } from '../src/clients/index.ts';
 import { type HealthHandler, health, ready } from '../src/index.ts';
 

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { runExplain } from '../src/cli/commands/explain/run.ts';
 import type { PartTable } from '../src/common/parts/load-part.ts';
-import { causes } from '../src/diagnose/causes/generated/index.ts';
+import { causes } from '../src/diagnose/judge/causes/generated/index.ts';
 
 const loader = join(import.meta.dirname, '../dist/load-part.cjs');
 const { table } = createRequire(import.meta.url)(loader) as { table: PartTable };
@@ -38,7 +38,12 @@ test.each(['cli/main.ts', 'cli/session.ts'])('%s has nothing in it that only one
 
 test('a diagnosis does not load zod, which takes longer than the rest of its code', () => {
   expect(codeOf('config/read.ts')).toContain('$ZodObject');
-  const parts = ['cli/main.ts', 'cli/commands/diagnose/run.ts', 'diagnose/probes/machine.ts', 'diagnose/verdict.ts'];
+  const parts = [
+    'cli/main.ts',
+    'cli/commands/diagnose/run.ts',
+    'diagnose/sources/probes/machine.ts',
+    'diagnose/verdict.ts',
+  ];
   expect(parts.filter((part) => codeOf(part).includes('$ZodObject'))).toEqual([]);
 });
 

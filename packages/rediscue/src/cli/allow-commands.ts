@@ -19,7 +19,7 @@ export async function askingToAllow(start: () => Promise<Outcome>, world: World)
   } catch (error) {
     if (!isRediscueError(error) || error.code !== 'config/not-allowed' || error.cause === undefined) throw error;
     const source = error.cause as TokenSource;
-    const { allow, consentText } = await import('../diagnose/tokens/consent.ts');
+    const { allow, consentText } = await import('../diagnose/sources/tokens/consent.ts');
     const wanted = `To log in to ${source.target}, rediscue.yaml wants to ${consentText(source)}.`;
     if (!(await world.ask(`${wanted}\n\nAllow this from now on?`))) throw error;
     allow(source);

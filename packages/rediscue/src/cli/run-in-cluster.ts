@@ -1,5 +1,5 @@
 import { errors } from '../common/errors.ts';
-import { kubernetesOf } from '../diagnose/cluster-request.ts';
+import { kubernetesOf } from '../diagnose/sources/probes/kubernetes/request.ts';
 import { inCluster } from '../run/diagnose/in-cluster.ts';
 import type { Call, Command, Outcome, World } from './command.ts';
 

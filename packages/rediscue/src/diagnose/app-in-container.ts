@@ -10,36 +10,36 @@ import { nearestWord } from '../common/nearest-word.ts';
 import type { AppContainersFact } from '../facts/app-containers.ts';
 import type { AppLogFact, Facts, NotChecked } from '../facts/index.ts';
 import { appParts, logPart } from '../facts/not-checked.ts';
+import { thisMachine } from '../facts/subjects.ts';
 import type { Environment, Target } from '../redis/target/index.ts';
-import { containerErrors } from './app/container/errors.ts';
-import { answeringEngines, containerNamed, engineMs } from './app/container/find.ts';
-import { ContainerPaths } from './app/container/paths.ts';
-import { whyProduction } from './app/container/production.ts';
-import { targetsInEnvironment, usedIn } from './app/container/targets.ts';
-import { appServiceOf, composePrograms } from './app-services.ts';
-import { configuredTargets } from './configured.ts';
-import type { DeclaredTarget, ProjectModel } from './files/project/index.ts';
-import type { Program } from './files/reading.ts';
 import { addFact, factsFor } from './index.ts';
-import { readContainerLog } from './probes/app/container-logs.ts';
+import type { Report } from './report/contract.ts';
+import type { DiagnoseRequest } from './request.ts';
+import { appServiceOf, composePrograms } from './sources/files/project/app-services.ts';
+import type { DeclaredTarget, ProjectModel } from './sources/files/project/index.ts';
+import type { Program } from './sources/files/reading.ts';
+import { readContainerLog } from './sources/probes/app/container-logs.ts';
 import {
   containersOfServices,
   describeContainer,
   describeMissing,
   type FoundContainer,
   isOfService,
-} from './probes/runtime/app-containers.ts';
-import { mayBelongTo } from './probes/runtime/container-names.ts';
-import type { Engines } from './probes/runtime/engine.ts';
-import { EngineUnavailable } from './probes/runtime/engine-api.ts';
-import { asRunning } from './probes/runtime/running.ts';
-import { containerLog } from './probes/runtime/service-logs.ts';
-import { looksLikeRedis } from './probes/runtime/tie.ts';
-import { readProjectFiles } from './project-files.ts';
-import type { Report } from './report/contract.ts';
-import type { DiagnoseRequest } from './request.ts';
-import { thisMachine } from './subjects.ts';
-import type { ChosenTargets } from './targets.ts';
+} from './sources/probes/runtime/app-containers.ts';
+import { mayBelongTo } from './sources/probes/runtime/container-names.ts';
+import type { Engines } from './sources/probes/runtime/engine.ts';
+import { EngineUnavailable } from './sources/probes/runtime/engine-api.ts';
+import { asRunning } from './sources/probes/runtime/running.ts';
+import { containerLog } from './sources/probes/runtime/service-logs.ts';
+import { looksLikeRedis } from './sources/probes/runtime/tie.ts';
+import { containerErrors } from './sources/watched-app/container/errors.ts';
+import { answeringEngines, containerNamed, engineMs } from './sources/watched-app/container/find.ts';
+import { ContainerPaths } from './sources/watched-app/container/paths.ts';
+import { whyProduction } from './sources/watched-app/container/production.ts';
+import { targetsInEnvironment, usedIn } from './sources/watched-app/container/targets.ts';
+import { configuredTargets } from './targets/configured.ts';
+import type { ChosenTargets } from './targets/index.ts';
+import { readProjectFiles } from './targets/project/files.ts';
 
 /** The service or container that the user named. `compose`: the services of `docker compose up`, which may be none. */
 export type ContainerChoice = { service: string } | { container: string } | { compose: readonly string[] };

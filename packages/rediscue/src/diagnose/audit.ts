@@ -8,7 +8,7 @@ export async function audit(
 ): Promise<{ report: Report; facts: Facts; keepingApart(keys: ReadonlySet<string>): Report }> {
   const started = performance.now();
   const [{ factsOfFiles, filesIn, withLeftOut }, { verdictOn }] = await Promise.all([
-    import('./project.ts'),
+    import('./targets/project/model.ts'),
     import('./verdict.ts'),
   ]);
   const files = filesIn(project, { environment });

@@ -1,9 +1,9 @@
 import { errors } from '../common/errors.ts';
 import { similarWords } from '../common/nearest-word.ts';
 import { printable } from '../common/printable.ts';
-import { type CauseCode, catalogue } from './causes/catalogue.ts';
-import type { Cause } from './causes/define.ts';
-import { causes } from './causes/generated/index.ts';
+import { type CauseCode, catalogue } from './judge/causes/catalogue.ts';
+import type { Cause } from './judge/causes/define.ts';
+import { causes } from './judge/causes/generated/index.ts';
 
 /** A reserved code has no title, and none of the optional fields. */
 export interface CodeEntry

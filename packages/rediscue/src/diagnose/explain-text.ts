@@ -7,8 +7,8 @@ import { isSystemError, reason } from '../common/system-error.ts';
 import { type LogErrors, readErrorStream, readErrors } from '../redis/errors/read/index.ts';
 import type { ErrorRow } from '../redis/errors/row.ts';
 import { errorRow, errorTable } from '../redis/errors/table/index.ts';
-import type { Explanation } from './error-text/contract.ts';
-import { checkFor, codesOf, explainErrors } from './error-text/index.ts';
+import type { Explanation } from './sources/error-text/contract.ts';
+import { checkFor, codesOf, explainErrors } from './sources/error-text/index.ts';
 
 export interface ExplainRequest extends Progress {
   /** An error message, the ID of an error, or the name of a log file. None, or `-`, means standard input. */

@@ -3,7 +3,7 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { freePort, projectFolder, type Server, startServer, World } from '../../../../testbed/index.ts';
 import { diagnose, NoTarget } from './index.ts';
 import type { DiagnoseRequest } from './request.ts';
-import { targetsOf } from './targets.ts';
+import { targetsOf } from './targets/index.ts';
 
 let world: World;
 beforeEach(() => {

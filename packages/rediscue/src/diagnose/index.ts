@@ -1,20 +1,20 @@
 import { join } from 'node:path';
 import { bytesOf } from '../common/bytes-of.ts';
 import type { Fact, FactData, Facts, NotChecked, ObjectOf, ProbeName } from '../facts/index.ts';
+import { stopsProject } from '../facts/stops-project.ts';
+import { theCloud, thisMachine } from '../facts/subjects.ts';
 import type { Target } from '../redis/target/index.ts';
-import { settingsOf } from './app.ts';
-import { appServices } from './app-services.ts';
-import { joinCluster } from './cluster.ts';
-import { configuredApp } from './configured.ts';
-import type { AppSettings } from './files/app/index.ts';
-import type { ProjectModel } from './files/project/index.ts';
-import { gather } from './gather.ts';
-import { activeTunnel } from './probes/tunnel.ts';
+import { gather } from './checks/gather.ts';
 import type { Report } from './report/contract.ts';
 import type { DiagnoseRequest } from './request.ts';
-import { stopsProject } from './stops-project.ts';
-import { theCloud, thisMachine } from './subjects.ts';
-import { type ChosenTargets, targetsOf } from './targets.ts';
+import type { AppSettings } from './sources/files/app/index.ts';
+import { appServices } from './sources/files/project/app-services.ts';
+import type { ProjectModel } from './sources/files/project/index.ts';
+import { joinCluster } from './sources/probes/kubernetes/join.ts';
+import { activeTunnel } from './sources/probes/tunnel.ts';
+import { settingsOf } from './targets/app-settings.ts';
+import { configuredApp } from './targets/configured.ts';
+import { type ChosenTargets, targetsOf } from './targets/index.ts';
 
 /** No target was given and none is declared: there is no server to check. */
 export class NoTarget extends Error {
@@ -57,7 +57,7 @@ const serversShare = 0.5;
 /** The targets of the environment that the request names, if it does. */
 async function amongFound(found: ChosenTargets, request: DiagnoseRequest, signal: AbortSignal): Promise<ChosenTargets> {
   if (!request.named) return found;
-  const { inEnvironment, withItsEnvFile } = await import('./named-environment.ts');
+  const { inEnvironment, withItsEnvFile } = await import('./targets/named-environment.ts');
   return (request.isOnlyNamed ? inEnvironment : withItsEnvFile)(request.named, found, request, signal);
 }
 
@@ -65,7 +65,7 @@ async function amongFound(found: ChosenTargets, request: DiagnoseRequest, signal
 export async function factsFor(request: DiagnoseRequest, signal: AbortSignal, given?: ChosenTargets): Promise<Facts> {
   const running =
     request.process || request.findsRunningApps
-      ? await (await import('./running-apps.ts')).findRunningApps(request, signal)
+      ? await (await import('./checks/running-apps.ts')).findRunningApps(request, signal)
       : null;
   const started = performance.now();
   // However long the files took: a server that is given no time looks as if it were down.
@@ -83,7 +83,8 @@ export async function factsFor(request: DiagnoseRequest, signal: AbortSignal, gi
     // Targets that are declared for other machines can't be checked from here, but their files can be judged.
     const isElsewhere = chosen.targets.length === 0 && model !== null && !isWatched;
     const declared = isElsewhere ? model.targets.map(({ target }) => target) : chosen.targets;
-    const piped = request.log && !cluster ? (await import('./platform-log.ts')).platformLog(request, declared) : null;
+    const piped =
+      request.log && !cluster ? (await import('./targets/log/platform.ts')).platformLog(request, declared) : null;
     const here = piped?.targets ?? declared;
     const hasApp = async () => !piped && ((await running?.candidates)?.processes.length ?? 0) > 0;
     const origin = cluster || isWatched ? null : await originOf(request, model, here, hasApp, signal);
@@ -131,7 +132,7 @@ export async function factsFor(request: DiagnoseRequest, signal: AbortSignal, gi
     const { fact: hosting, logs } = await cloud;
     addFact(facts, 'cloud', theCloud, hosting);
     if (hosting !== undefined && logs.length > 0 && !isWatched) {
-      const { readHostedLogs } = await import('./hosted-logs.ts');
+      const { readHostedLogs } = await import('./checks/hosted-logs.ts');
       addFact(facts, 'hostedLogs', thisMachine, readHostedLogs(logs, hosting, request.project));
     }
     addFact(facts, 'ownStack', thisMachine, request.ownStack?.fact);
@@ -182,7 +183,7 @@ async function originOf(
   if (isChosen || request.log === undefined || !model?.targets.some(({ variant }) => variant !== null)) return null;
   const options = { ...withoutMachine(request), budgetMs: request.budgetMs / 4, write: false, mayPingLogged: false };
   const hasContainer = model.programs.some(({ fact }) => fact.kind === 'application' && fact.createdIn !== undefined);
-  return (await import('./log-environment.ts')).originOfLog(request, model, {
+  return (await import('./targets/log/environment.ts')).originOfLog(request, model, {
     targets,
     hasApp: hasContainer || (await hasProcess()),
     read: async (others) => gather(others, { ...options, app: await logAlone(others, request) }, signal, model),

@@ -9,7 +9,7 @@ import { version } from '../common/version.ts';
 import { configName, configNames } from '../config/load.ts';
 import { type FoundTargets, writtenConfig } from '../config/write.ts';
 import type { FilePlace } from '../facts/index.ts';
-import { targetsToWrite } from './init-targets.ts';
+import { targetsToWrite } from './targets/to-write.ts';
 
 interface InitRequest {
   /** The project's folder. Default: the current one. */
@@ -34,7 +34,7 @@ export async function initProject({ dir, force, dryRun }: InitRequest, context: 
   const existing = await existingName(project);
   const file = join(project, existing ?? configName);
   if (existing !== null && !force && !dryRun) throw errors.configAlreadyThere({ file: existing });
-  const { filesIn, projectModel, readersFor } = await import('./project.ts');
+  const { filesIn, projectModel, readersFor } = await import('./targets/project/model.ts');
   const files = filesIn(project, { environment: context.environment });
   const model = projectModel(files, await readersFor(files.paths));
   const found = targetsToWrite(model.targets);

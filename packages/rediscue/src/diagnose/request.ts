@@ -3,13 +3,13 @@ import type { HistoryFact } from '../facts/harm.ts';
 import type { AppLogFact, BackupsFact, CloudFact, Facts, OtherStoresFact, SwitchedOffFact } from '../facts/index.ts';
 import type { KnownQueues } from '../facts/queues.ts';
 import type { UnfinishedRunsFact } from '../facts/runs.ts';
-import type { HostedLog } from './cloud/hosted-log.ts';
-import type { LogTail } from './files/app/index.ts';
-import type { OwnStack } from './own-stack.ts';
-import type { ClusterRequest } from './probes/kubernetes/cluster.ts';
-import type { LostReplica } from './probes/lost-replica.ts';
-import type { Engines } from './probes/runtime/engine.ts';
+import type { HostedLog } from './sources/cloud/hosted-log.ts';
+import type { LogTail } from './sources/files/app/index.ts';
+import type { ClusterRequest } from './sources/probes/kubernetes/cluster.ts';
+import type { LostReplica } from './sources/probes/lost-replica.ts';
+import type { Engines } from './sources/probes/runtime/engine.ts';
 import type { Survey } from './survey/index.ts';
+import type { OwnStack } from './targets/own-stack.ts';
 
 /** The application's log, as it was read. */
 interface ApplicationLog {

@@ -9,17 +9,17 @@ import { serverKind } from '../facts/server-kind.ts';
 import type { ServerTraffic, TrafficLine } from '../facts/traffic.ts';
 import { ConnectionLost } from '../redis/index.ts';
 import type { Endpoint, Target } from '../redis/target/index.ts';
-import { type JudgedWindow, judgeWindows, type TopFinding } from './judge-windows.ts';
-import { probeErrors } from './probes/errors.ts';
-import type { ClusterRequest } from './probes/kubernetes/cluster.ts';
-import { ClusterFault } from './probes/kubernetes/fault.ts';
-import { openServer } from './probes/open-server.ts';
+import { costOf } from './checks/traffic/bytes.ts';
+import { containerNames, hostNamer, podNames } from './checks/traffic/host-names.ts';
+import { QueueMeter } from './checks/traffic/queues/meter.ts';
+import { ServerMeter } from './checks/traffic/server-meter.ts';
+import { type DataServers, dataServersOf, patiently } from './checks/traffic/servers.ts';
+import { type JudgedWindow, judgeWindows, type TopFinding } from './judge/windows.ts';
 import type { ReportedHarm } from './report/contract.ts';
-import { costOf } from './traffic/bytes.ts';
-import { containerNames, hostNamer, podNames } from './traffic/host-names.ts';
-import { QueueMeter } from './traffic/queues/meter.ts';
-import { ServerMeter } from './traffic/server-meter.ts';
-import { type DataServers, dataServersOf, patiently } from './traffic/servers.ts';
+import { probeErrors } from './sources/probes/errors.ts';
+import type { ClusterRequest } from './sources/probes/kubernetes/cluster.ts';
+import { ClusterFault } from './sources/probes/kubernetes/fault.ts';
+import { openServer } from './sources/probes/open-server.ts';
 
 interface MeterOptions {
   target: Target;

@@ -1,12 +1,12 @@
 // The code that judges the gathered facts. Loaded while a server's rates are measured: see decision 5.
 
 import type { Facts } from '../facts/index.ts';
-import type { Cause } from './causes/define.ts';
-import { causes } from './causes/generated/index.ts';
-import { type Judgement, judge } from './judge.ts';
+import type { Cause } from './judge/causes/define.ts';
+import { causes } from './judge/causes/generated/index.ts';
+import { type Judgement, judge } from './judge/index.ts';
+import type { ReadFile } from './report/build/fixes.ts';
+import { toReport } from './report/build/index.ts';
 import type { Report } from './report/contract.ts';
-import type { ReadFile } from './reported-fixes.ts';
-import { toReport } from './to-report.ts';
 
 /** Judges facts by every cause. */
 export const judgementOn = (facts: Facts): Judgement => judge(facts, causes);

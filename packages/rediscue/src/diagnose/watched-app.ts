@@ -11,16 +11,16 @@ import { neverConnected } from '../facts/connection-state.ts';
 import type { AppLogFact, Fact, Facts, FilePlace } from '../facts/index.ts';
 import type { ObservedFact } from '../facts/observed.ts';
 import type { IgnoredOption } from '../facts/project.ts';
+import { thisMachine } from '../facts/subjects.ts';
 import type { Target } from '../redis/target/index.ts';
-import { isGenerated } from './app/call-site.ts';
-import { type Observation, type ObserveRequest, observeApp } from './app/observe.ts';
-import { ProjectSearch } from './app/project-search.ts';
-import { type TracedTargets, traceConnections } from './app/trace.ts';
 import { addFact, factsFor } from './index.ts';
 import type { Report } from './report/contract.ts';
 import type { DiagnoseRequest } from './request.ts';
-import { thisMachine } from './subjects.ts';
-import { type ChosenTargets, targetsOf } from './targets.ts';
+import { isGenerated } from './sources/watched-app/call-site.ts';
+import { type Observation, type ObserveRequest, observeApp } from './sources/watched-app/observe.ts';
+import { ProjectSearch } from './sources/watched-app/project-search.ts';
+import { type TracedTargets, traceConnections } from './sources/watched-app/trace.ts';
+import { type ChosenTargets, targetsOf } from './targets/index.ts';
 
 /** How to run the app. Only a command that a person has typed may be given. */
 export interface AppRun extends Omit<ObserveRequest, 'cwd' | 'project' | 'environment' | 'redisAddresses' | 'secrets'> {
@@ -91,7 +91,7 @@ async function factsOfObservation(
   const { fact } = observation;
   const asked = { ...request, said: outputAsLog(fact, request.project) };
   if (fact.connections.length === 0) return factsFor(asked, signal, withoutPredicted(chosen, fact));
-  const { filesIn, targetsOfVariables } = await import('./project.ts');
+  const { filesIn, targetsOfVariables } = await import('./targets/project/model.ts');
   const { project, environment } = request;
   const until = performance.now() + request.budgetMs * searchShare;
   const files = filesIn(project, { environment, stop: () => performance.now() > until });

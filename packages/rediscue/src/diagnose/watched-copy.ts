@@ -6,23 +6,23 @@ import { bindAddresses, isLoopback } from '../common/own-machine.ts';
 import type { AppTraceFact } from '../facts/app-trace.ts';
 import type { Facts } from '../facts/index.ts';
 import type { ObservedFact } from '../facts/observed.ts';
+import { thisMachine } from '../facts/subjects.ts';
 import type { Target } from '../redis/target/index.ts';
-import { startCopy } from './app/container/copy.ts';
-import { engineMs } from './app/container/find.ts';
-import { usedIn } from './app/container/targets.ts';
-import { type Observation, observe } from './app/observe.ts';
-import { ProjectSearch } from './app/project-search.ts';
-import { traceConnections } from './app/trace.ts';
 import type { ContainerApp } from './app-in-container.ts';
-import type { DeclaredTarget } from './files/project/index.ts';
 import { addFact, factsFor } from './index.ts';
-import type { FoundContainer } from './probes/runtime/app-containers.ts';
-import { variablesOf } from './probes/runtime/inspect.ts';
-import { secretsOf } from './probes/runtime/service-logs.ts';
-import { looksLikeRedis } from './probes/runtime/tie.ts';
 import type { Report } from './report/contract.ts';
 import type { DiagnoseRequest } from './request.ts';
-import { thisMachine } from './subjects.ts';
+import type { DeclaredTarget } from './sources/files/project/index.ts';
+import type { FoundContainer } from './sources/probes/runtime/app-containers.ts';
+import { variablesOf } from './sources/probes/runtime/inspect.ts';
+import { secretsOf } from './sources/probes/runtime/service-logs.ts';
+import { looksLikeRedis } from './sources/probes/runtime/tie.ts';
+import { startCopy } from './sources/watched-app/container/copy.ts';
+import { engineMs } from './sources/watched-app/container/find.ts';
+import { usedIn } from './sources/watched-app/container/targets.ts';
+import { type Observation, observe } from './sources/watched-app/observe.ts';
+import { ProjectSearch } from './sources/watched-app/project-search.ts';
+import { traceConnections } from './sources/watched-app/trace.ts';
 import {
   type AppRun,
   type BeforeStop,
@@ -123,7 +123,7 @@ async function factsOfCopy(
   const asked = { ...request, said: outputAsLog({ ...fact, said: { ...fact.said, events } }, project) };
   if (fact.connections.length === 0) return factsFor(asked, signal, withoutPredicted(chosen, fact));
 
-  const { filesIn, targetsOfVariables } = await import('./project.ts');
+  const { filesIn, targetsOfVariables } = await import('./targets/project/model.ts');
   const until = performance.now() + request.budgetMs * searchShare;
   const files = filesIn(project, { environment: {}, stop: () => performance.now() > until });
   const isOpened = ({ fact: { sources } }: Target) => fact.files.includes(sources[0]?.place?.file ?? '');

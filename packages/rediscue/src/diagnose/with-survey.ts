@@ -1,21 +1,21 @@
 import type { Fact, Facts, NotChecked } from '../facts/index.ts';
-import { gather } from './gather.ts';
+import { thisMachine } from '../facts/subjects.ts';
+import { gather } from './checks/gather.ts';
 import { addFact, factsFor, isRefusedLogin, NoTarget, reportOn } from './index.ts';
 import type { Report } from './report/contract.ts';
 import type { DiagnoseRequest } from './request.ts';
-import { thisMachine } from './subjects.ts';
 import { withAnswers } from './survey/identity.ts';
 import { type Survey, startSurvey } from './survey/index.ts';
-import { markContainers } from './target-containers.ts';
+import { markContainers } from './targets/containers.ts';
+import { closedNote, withReplicasReadOnly } from './targets/found/guesses.ts';
 import {
   isOnThisMachine,
   machineServers,
   type SurveyedTargets,
   withoutServers,
   withProjectServers,
-} from './targets/from-survey.ts';
-import { closedNote, withReplicasReadOnly } from './targets/guesses.ts';
-import { type ChosenTargets, targetsOf } from './targets.ts';
+} from './targets/found/index.ts';
+import { type ChosenTargets, targetsOf } from './targets/index.ts';
 
 export interface SurveyedDiagnosis {
   report: Report;

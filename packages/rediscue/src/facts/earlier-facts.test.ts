@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { configFile, unconnected } from '../diagnose/causes/example-parts.ts';
-import { exampleFacts } from '../diagnose/causes/examples.ts';
-import { causes } from '../diagnose/causes/generated/index.ts';
-import { judge } from '../diagnose/judge.ts';
+import { configFile, unconnected } from '../diagnose/judge/causes/example-parts.ts';
+import { exampleFacts } from '../diagnose/judge/causes/examples.ts';
+import { causes } from '../diagnose/judge/causes/generated/index.ts';
+import { judge } from '../diagnose/judge/index.ts';
 import { parseFacts } from './index.ts';
 
 const winner = 'redis://:***@old-redis.example:6379/0';

@@ -1,7 +1,7 @@
 import { addKnownPassword } from '../common/secrets/known-passwords.ts';
 import { rememberPassword, rememberSecret } from '../common/secrets/known-secrets.ts';
 import { secretPlaceholderIn, secretVariableIn } from '../common/secrets/placeholder.ts';
-import type { SecretShape } from '../facts/index.ts';
+import type { SecretShape } from './index.ts';
 
 /** Passwords that are known defaults of servers, images and sample files. */
 const defaults = new Set([

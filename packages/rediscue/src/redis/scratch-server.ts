@@ -5,7 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { killIfInFolder, withSystemTools } from '../common/os/shell.ts';
 import { spawn } from '../common/os/spawn.ts';
 import { dial } from '../common/os/unix-socket.ts';
-import { type Command, Connection, ConnectionLost, RedisError, type Reply } from '../redis/index.ts';
+import { type Command, Connection, ConnectionLost, RedisError, type Reply } from './index.ts';
 
 /** Folders of scratch servers are called so. */
 export const scratchPrefix = 'rediscue-scratch-';

@@ -2,8 +2,8 @@ import { z } from 'zod';
 import { clientHost } from '../common/address.ts';
 import { withoutTokens } from '../common/key-tokens.ts';
 import { printable } from '../common/printable.ts';
-import { namePattern } from '../diagnose/probes/server/client-groups.ts';
-import { isApplication } from '../diagnose/probes/server/own-traces.ts';
+import { namePattern } from '../diagnose/sources/probes/server/client-groups.ts';
+import { isApplication } from '../diagnose/sources/probes/server/own-traces.ts';
 import { type ClientLine, parseClientList } from '../redis/index.ts';
 import type { RunServer } from './server.ts';
 

@@ -1,7 +1,7 @@
 import { parseDuration } from '../common/duration.ts';
 import { isRediscueError } from '../common/errors.ts';
 import type { RunbookSettings } from '../config/schema/index.ts';
-import type { CauseCode } from '../diagnose/causes/catalogue.ts';
+import type { CauseCode } from '../diagnose/judge/causes/catalogue.ts';
 import { runErrors } from './errors.ts';
 import { runProgramStep } from './operations/run-program.ts';
 import { type Plan, type Runbook, wrongValues } from './runbook.ts';

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { plural } from '../common/plural.ts';
-import { listed } from '../diagnose/causes/declared/server.ts';
+import { listed } from '../diagnose/judge/causes/declared/server.ts';
 import { confirmUntil } from './confirmation.ts';
 import type { Check, RunDocument } from './contract.ts';
 import { holderOf, isHolder } from './lock.ts';

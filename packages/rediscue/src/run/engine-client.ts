@@ -1,8 +1,8 @@
-import { exportAsImage } from '../diagnose/probes/runtime/container-files.ts';
-import type { ContainerAt } from '../diagnose/probes/runtime/engine.ts';
-import { requestEngine } from '../diagnose/probes/runtime/request.ts';
-import { type EngineAddress, engineAddresses } from '../diagnose/probes/runtime/sockets.ts';
-import { type UsableImage, usableImage } from '../diagnose/probes/runtime/usable-image.ts';
+import { exportAsImage } from '../diagnose/sources/probes/runtime/container-files.ts';
+import type { ContainerAt } from '../diagnose/sources/probes/runtime/engine.ts';
+import { requestEngine } from '../diagnose/sources/probes/runtime/request.ts';
+import { type EngineAddress, engineAddresses } from '../diagnose/sources/probes/runtime/sockets.ts';
+import { type UsableImage, usableImage } from '../diagnose/sources/probes/runtime/usable-image.ts';
 import { runErrors } from './errors.ts';
 
 /** Stopping a server with much data takes long, as does saving the files of a container. */

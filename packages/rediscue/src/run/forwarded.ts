@@ -1,6 +1,6 @@
 import { parseAddress } from '../common/address.ts';
-import { forwarderAmong } from '../diagnose/probes/identity/forwarded.ts';
-import { forwardersAt } from '../diagnose/probes/identity/listening-program.ts';
+import { forwarderAmong } from '../diagnose/sources/probes/identity/forwarded.ts';
+import { forwardersAt } from '../diagnose/sources/probes/identity/listening-program.ts';
 import { endpointAt, endpointOfSocket } from '../redis/target/index.ts';
 import type { RunServer } from './server.ts';
 

@@ -1,7 +1,7 @@
 import { dayMs } from '../common/duration.ts';
 import { similarWords } from '../common/nearest-word.ts';
 import type { Config } from '../config/read.ts';
-import { catalogue } from '../diagnose/causes/catalogue.ts';
+import { catalogue } from '../diagnose/judge/causes/catalogue.ts';
 import type { FilePlace } from '../facts/index.ts';
 import { circleFrom, runbooksOf } from './all.ts';
 import { runbooks as builtIn } from './library/index.ts';

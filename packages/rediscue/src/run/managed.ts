@@ -1,6 +1,6 @@
 import { detailOf, isRediscueError, RediscueError } from '../common/errors.ts';
-import { type ManagedServer, managedBy, wayOf } from '../diagnose/causes/cloud/managed.ts';
-import type { TargetView } from '../diagnose/causes/view.ts';
+import { type ManagedServer, managedBy, wayOf } from '../diagnose/judge/causes/cloud/managed.ts';
+import type { TargetView } from '../diagnose/judge/causes/view.ts';
 import { kindText, type ServerKind } from '../facts/server-kind.ts';
 import { runErrors } from './errors.ts';
 import type { Operation } from './operation.ts';

@@ -1,10 +1,10 @@
 import { isIP } from 'node:net';
 import { parseAddress } from '../common/address.ts';
 import { isOwnMachine } from '../common/own-machine.ts';
-import { ProbeContext } from '../diagnose/probes/context.ts';
-import { reachable } from '../diagnose/probes/open-server.ts';
-import type { Neighbour } from '../diagnose/probes/runtime/neighbour.ts';
-import { resolveHost } from '../diagnose/probes/wire/resolve.ts';
+import { ProbeContext } from '../diagnose/sources/probes/context.ts';
+import { reachable } from '../diagnose/sources/probes/open-server.ts';
+import type { Neighbour } from '../diagnose/sources/probes/runtime/neighbour.ts';
+import { resolveHost } from '../diagnose/sources/probes/wire/resolve.ts';
 import { announcedAt, type Endpoint, type Target } from '../redis/target/index.ts';
 
 const budgetMs = 20_000;
@@ -29,7 +29,7 @@ async function neighbourOf(
   if (isOwnMachine(member.host) || target.routes?.[member.subject]) return undefined;
   const environment = target.containers?.environment ?? process.env;
   const context = new ProbeContext({ budgetMs, windowMs: 0, write: false, project: '.', environment }, signal);
-  const { findNeighbour } = await import('../diagnose/probes/machine.ts');
+  const { findNeighbour } = await import('../diagnose/sources/probes/machine.ts');
   return findNeighbour(member, await reachable(by, target, signal).catch(() => by), context);
 }
 

@@ -1,5 +1,5 @@
 import { isOwnMachine } from '../common/own-machine.ts';
-import { endpointsOf, openServer } from '../diagnose/probes/open-server.ts';
+import { endpointsOf, openServer } from '../diagnose/sources/probes/open-server.ts';
 import { listCluster } from '../redis/cluster-members.ts';
 import {
   type Connection,

@@ -1,6 +1,6 @@
 import { addressText } from '../common/address.ts';
 import { mayHavePassword, withoutPassword } from '../common/secrets/without-password.ts';
-import { activeTunnel } from '../diagnose/probes/tunnel.ts';
+import { activeTunnel } from '../diagnose/sources/probes/tunnel.ts';
 import type { Target } from '../redis/target/index.ts';
 import type { RunStart } from './records.ts';
 

@@ -1,5 +1,5 @@
 import type { z } from 'zod';
-import type { Effect } from '../diagnose/fixes/risk.ts';
+import type { Effect } from '../diagnose/judge/actions/risk.ts';
 import type { PlannedStart } from './restart/start.ts';
 import type { Tools } from './tools.ts';
 

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { isPipeline } from '../common/pipelines.ts';
-import type { DeclaredTarget, ProjectModel } from '../diagnose/files/project/index.ts';
+import type { DeclaredTarget, ProjectModel } from '../diagnose/sources/files/project/index.ts';
 import { comparable, type Target } from '../redis/target/index.ts';
 
 /** A compose service whose password all its clients get. */
@@ -42,7 +42,7 @@ export function declaredAt({ targets }: ProjectModel, { fact }: Target): Declare
 
 /** The project as its files are now. */
 export async function savedModel(project: string): Promise<ProjectModel> {
-  const { filesAsStarted, projectModel, readersFor } = await import('../diagnose/project.ts');
+  const { filesAsStarted, projectModel, readersFor } = await import('../diagnose/targets/project/model.ts');
   const files = await filesAsStarted(project);
   return projectModel(files, await readersFor(files.paths));
 }

@@ -2,7 +2,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { World } from '../../../../testbed/index.ts';
-import { filesIn, projectModel, readersFor } from '../diagnose/files/project/index.ts';
+import { filesIn, projectModel, readersFor } from '../diagnose/sources/files/project/index.ts';
 import { savedModel } from './password-clients.ts';
 import { filesWith, referringFiles } from './password-in-files.ts';
 

@@ -4,8 +4,8 @@ import { isRedisTool } from '../common/image-name.ts';
 import { isHostOfContainers, isOwnMachine } from '../common/own-machine.ts';
 import { configName, loadConfig } from '../config/load.ts';
 import { targetOf } from '../config/targets.ts';
-import type { ProjectModel } from '../diagnose/files/project/index.ts';
-import type { Files } from '../diagnose/files/reading.ts';
+import type { ProjectModel } from '../diagnose/sources/files/project/index.ts';
+import type { Files } from '../diagnose/sources/files/reading.ts';
 import type { Target } from '../redis/target/index.ts';
 import {
   assignedBy,

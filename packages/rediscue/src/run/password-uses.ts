@@ -1,7 +1,7 @@
 import { basename } from 'node:path';
 import { anyPattern } from '../common/any-pattern.ts';
-import { isForeign, isTemplateName } from '../diagnose/files/path-kinds.ts';
-import type { Files } from '../diagnose/files/reading.ts';
+import { isForeign, isTemplateName } from '../diagnose/sources/files/path-kinds.ts';
+import type { Files } from '../diagnose/sources/files/reading.ts';
 
 /** A line that takes the value of a variable: `MSSQL_SA_PASSWORD: ${PASSWORD}`. */
 export interface VariableUse {

@@ -1,6 +1,6 @@
 import { rememberSecret } from '../common/secrets/known-secrets.ts';
 import { readSecretFile } from '../config/secret-file.ts';
-import { openServer } from '../diagnose/probes/open-server.ts';
+import { openServer } from '../diagnose/sources/probes/open-server.ts';
 import { RedisError, text } from '../redis/index.ts';
 import { runErrors } from './errors.ts';
 import { findMember } from './members.ts';

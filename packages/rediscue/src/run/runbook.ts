@@ -1,6 +1,6 @@
-import type { CauseCode } from '../diagnose/causes/catalogue.ts';
-import type { ProjectView, TargetView } from '../diagnose/causes/view.ts';
-import type { SettingsOfServers } from '../diagnose/with-settings.ts';
+import type { CauseCode } from '../diagnose/judge/causes/catalogue.ts';
+import type { ProjectView, TargetView } from '../diagnose/judge/causes/view.ts';
+import type { SettingsOfServers } from '../diagnose/judge/with-settings.ts';
 import type { Target } from '../redis/target/index.ts';
 import type { Operation } from './operation.ts';
 import type { NextStep } from './records.ts';

@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { detailOf, isRediscueError } from '../common/errors.ts';
 import { retry } from '../common/wait.ts';
-import { isPlanted } from '../diagnose/causes/security/planted-names.ts';
-import { openServer } from '../diagnose/probes/open-server.ts';
+import { isPlanted } from '../diagnose/judge/causes/security/planted-names.ts';
+import { openServer } from '../diagnose/sources/probes/open-server.ts';
 import {
   type Command,
   type Connection,

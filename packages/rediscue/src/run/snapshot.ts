@@ -7,7 +7,7 @@ import { backupErrors } from '../data/backup/errors.ts';
 import { isWatched, type SourceGroup } from '../data/backup/sources/find.ts';
 import { openSnapshot } from '../data/backup/sources/open-snapshot.ts';
 import { scanServer } from '../data/backup/sources/scan.ts';
-import { isPlanted } from '../diagnose/causes/security/planted-names.ts';
+import { isPlanted } from '../diagnose/judge/causes/security/planted-names.ts';
 import { infoNumber } from '../facts/info.ts';
 import { RedisError } from '../redis/index.ts';
 import { runErrors } from './errors.ts';

@@ -1,10 +1,10 @@
 import { posix } from 'node:path';
 import { serverImageOf } from '../common/server-images.ts';
 import { namesOf } from '../data/backup/restore/data-folder.ts';
-import { hostPathOf } from '../diagnose/causes/container/host-path.ts';
-import type { Container } from '../diagnose/causes/live/containers.ts';
-import { dataPlaceOf } from '../diagnose/probes/runtime/data-place.ts';
-import { readInspect } from '../diagnose/probes/runtime/inspect.ts';
+import { hostPathOf } from '../diagnose/judge/causes/container/host-path.ts';
+import type { Container } from '../diagnose/judge/causes/live/containers.ts';
+import { dataPlaceOf } from '../diagnose/sources/probes/runtime/data-place.ts';
+import { readInspect } from '../diagnose/sources/probes/runtime/inspect.ts';
 import { EngineClient } from './engine-client.ts';
 import { runErrors } from './errors.ts';
 import { engineFailed, namesIn, type Volume } from './operations/containers/volume.ts';

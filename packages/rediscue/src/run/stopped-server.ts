@@ -3,23 +3,23 @@ import { basename } from 'node:path';
 import { againWithSudo, isRoot } from '../common/os/root.ts';
 import { inTemporaryFolder } from '../common/temporary-folder.ts';
 import { type DataNames, defaultNames } from '../data/backup/restore/data-folder.ts';
-import { dataAtStart, lockedReplicaNotes, unaskedNotes } from '../diagnose/causes/fixes/full-replicas.ts';
+import { shellLine } from '../diagnose/judge/actions/shell.ts';
+import { dataAtStart, lockedReplicaNotes, unaskedNotes } from '../diagnose/judge/causes/fixes/full-replicas.ts';
 import {
   fileWithoutLog,
   hiddenStart,
   hiddenStartNotes,
   replicaWithoutPassword,
-} from '../diagnose/causes/fixes/hidden-start.ts';
-import { managerOf } from '../diagnose/causes/fixes/manager.ts';
-import { isOfStack } from '../diagnose/causes/fixes/own-stack.ts';
-import { dataDirectory, isRootsData } from '../diagnose/causes/fixes/start.ts';
-import { composeUp, declaredStart } from '../diagnose/causes/fixes/steps.ts';
-import { serverContainer } from '../diagnose/causes/live/containers.ts';
-import { appendOnlyOn, directive, isDown } from '../diagnose/causes/live/server.ts';
-import { waitingReplicas } from '../diagnose/causes/live/waiting-replicas.ts';
-import { type LoadFault, loadFault } from '../diagnose/causes/persistence/load-fault.ts';
-import type { EndpointView } from '../diagnose/causes/view.ts';
-import { shellLine } from '../diagnose/fixes/shell.ts';
+} from '../diagnose/judge/causes/fixes/hidden-start.ts';
+import { managerOf } from '../diagnose/judge/causes/fixes/manager.ts';
+import { isOfStack } from '../diagnose/judge/causes/fixes/own-stack.ts';
+import { dataDirectory, isRootsData } from '../diagnose/judge/causes/fixes/start.ts';
+import { composeUp, declaredStart } from '../diagnose/judge/causes/fixes/steps.ts';
+import { serverContainer } from '../diagnose/judge/causes/live/containers.ts';
+import { appendOnlyOn, directive, isDown } from '../diagnose/judge/causes/live/server.ts';
+import { waitingReplicas } from '../diagnose/judge/causes/live/waiting-replicas.ts';
+import { type LoadFault, loadFault } from '../diagnose/judge/causes/persistence/load-fault.ts';
+import type { EndpointView } from '../diagnose/judge/causes/view.ts';
 import { runErrors } from './errors.ts';
 import type { Operation } from './operation.ts';
 import { repairVolume } from './operations/containers/repair-volume.ts';

@@ -3,7 +3,7 @@ import type { Context } from '../common/context.ts';
 import { isRediscueError } from '../common/errors.ts';
 import { isHostOfContainers, isOwnMachine } from '../common/own-machine.ts';
 import { isSourceCode } from '../common/source-code.ts';
-import { openEngines } from '../diagnose/probes/runtime/engines.ts';
+import { openEngines } from '../diagnose/sources/probes/runtime/engines.ts';
 import { isFrom } from '../redis/target/compose-origin.ts';
 import type { Target } from '../redis/target/index.ts';
 import { isSame, oneTarget, projectTargets, targetInUse } from './one-target.ts';

@@ -2,15 +2,15 @@ import { readFileSync } from 'node:fs';
 import { bytes, parseBytes } from '../common/bytes.ts';
 import { procPath } from '../common/os/proc.ts';
 import { quoted } from '../common/quoted.ts';
+import type { Step } from '../diagnose/judge/actions/action.ts';
+import { shellLine } from '../diagnose/judge/actions/shell.ts';
 import {
   allowForks,
   cutsQueue,
   lengthenQueue,
   refusesFork,
   reservedFiles,
-} from '../diagnose/causes/host/machine-settings.ts';
-import type { Step } from '../diagnose/fixes/action.ts';
-import { shellLine } from '../diagnose/fixes/shell.ts';
+} from '../diagnose/judge/causes/host/machine-settings.ts';
 import type { HostAdvice } from './contract.ts';
 import { type Machine, thisMachine } from './files/machine-limits.ts';
 import { usualDirectives } from './files/usual-directives.ts';

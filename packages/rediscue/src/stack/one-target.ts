@@ -4,14 +4,14 @@ import { errors, isRediscueError } from '../common/errors.ts';
 import { printable } from '../common/printable.ts';
 import { loadConfig } from '../config/load.ts';
 import { refuseNearMiss } from '../config/refuse-near-miss.ts';
-import { isServerAt } from '../diagnose/configured.ts';
-import { whyOtherServer } from '../diagnose/other-server.ts';
-import { probeErrors } from '../diagnose/probes/errors.ts';
-import { activeTunnel } from '../diagnose/probes/tunnel.ts';
-import { withTimeToRead } from '../diagnose/project-files.ts';
+import { whyOtherServer } from '../diagnose/checks/other-server.ts';
 import type { DiagnoseRequest } from '../diagnose/request.ts';
-import { isPublishedTwin } from '../diagnose/target-containers.ts';
-import { targetsOf } from '../diagnose/targets.ts';
+import { probeErrors } from '../diagnose/sources/probes/errors.ts';
+import { activeTunnel } from '../diagnose/sources/probes/tunnel.ts';
+import { isServerAt } from '../diagnose/targets/configured.ts';
+import { isPublishedTwin } from '../diagnose/targets/containers.ts';
+import { targetsOf } from '../diagnose/targets/index.ts';
+import { withTimeToRead } from '../diagnose/targets/project/files.ts';
 import { comparable, type Target } from '../redis/target/index.ts';
 
 /** Time for reading what the project declares. */

@@ -1,8 +1,12 @@
 import { sep } from 'node:path';
 import { clientHost } from '../common/address.ts';
 import { isLoopback } from '../common/own-machine.ts';
-import { clientPrograms, type LocalProgram, listeningProgram } from '../diagnose/probes/host/client-programs.ts';
-import { isApplication } from '../diagnose/probes/server/own-traces.ts';
+import {
+  clientPrograms,
+  type LocalProgram,
+  listeningProgram,
+} from '../diagnose/sources/probes/host/client-programs.ts';
+import { isApplication } from '../diagnose/sources/probes/server/own-traces.ts';
 import { CheckFailed } from '../redis/checks/check.ts';
 import { type ClientLine, parseClientList } from '../redis/index.ts';
 import type { Endpoint } from '../redis/target/index.ts';

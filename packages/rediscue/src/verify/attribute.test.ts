@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { catalogue } from '../diagnose/causes/catalogue.ts';
+import { catalogue } from '../diagnose/judge/causes/catalogue.ts';
 import { unrelated } from './attribute.ts';
 import { checksFor } from './checks/index.ts';
 

@@ -1,4 +1,4 @@
-import type { CauseCode, Family } from '../diagnose/causes/catalogue.ts';
+import type { CauseCode, Family } from '../diagnose/judge/causes/catalogue.ts';
 import type { Check, Proof } from '../redis/checks/check.ts';
 import type { Category } from './category.ts';
 import type { Subject } from './subject.ts';

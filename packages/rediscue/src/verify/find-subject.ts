@@ -1,12 +1,12 @@
 import type { Context } from '../common/context.ts';
 import { errors } from '../common/errors.ts';
 import type { Config } from '../config/read.ts';
-import { settingsOf } from '../diagnose/app.ts';
-import { configuredApp, variablesOf } from '../diagnose/configured.ts';
+import { whyOtherServer } from '../diagnose/checks/other-server.ts';
 import { diagnose, NoTarget } from '../diagnose/index.ts';
-import { requireEnvironment, withoutShellsRedis } from '../diagnose/named-environment.ts';
-import { whyOtherServer } from '../diagnose/other-server.ts';
-import { reachTargets } from '../diagnose/reach.ts';
+import { settingsOf } from '../diagnose/targets/app-settings.ts';
+import { configuredApp, variablesOf } from '../diagnose/targets/configured.ts';
+import { requireEnvironment, withoutShellsRedis } from '../diagnose/targets/named-environment.ts';
+import { reachTargets } from '../diagnose/targets/reach.ts';
 import { type DiagnoseOptions, requestOf } from '../run/diagnose/request.ts';
 import { channelContextOf, channelsOf } from '../watch/notices/channels.ts';
 import separation from './checks/foundation/separation.ts';

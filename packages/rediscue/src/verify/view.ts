@@ -1,5 +1,5 @@
-import type { EndpointView, TargetView } from '../diagnose/causes/view.ts';
-import { projectView } from '../diagnose/view.ts';
+import type { EndpointView, TargetView } from '../diagnose/judge/causes/view.ts';
+import { projectView } from '../diagnose/judge/view.ts';
 import { CheckFailed } from '../redis/checks/check.ts';
 import type { Endpoint } from '../redis/target/index.ts';
 import type { Subject } from './subject.ts';

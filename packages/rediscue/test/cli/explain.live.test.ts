@@ -4,7 +4,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { startServer, World } from '../../../../testbed/index.ts';
-import { Explanation } from '../../src/diagnose/error-text/contract.ts';
+import { Explanation } from '../../src/diagnose/sources/error-text/contract.ts';
 import { replyRow } from '../../src/redis/errors/reply.ts';
 import { RedisError } from '../../src/redis/index.ts';
 import { program, rediscue } from '../run.ts';

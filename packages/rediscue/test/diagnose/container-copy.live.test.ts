@@ -3,7 +3,7 @@ import { hostname } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
 import { can, eventually, World } from '../../../../testbed/index.ts';
-import { decryptRecord } from '../../src/diagnose/app/container/streams.ts';
+import { decryptRecord } from '../../src/diagnose/sources/watched-app/container/streams.ts';
 import { onTerminal } from '../on-terminal.ts';
 import { apart, rediscue, runCommand } from '../run.ts';
 import { ComposeShop } from './compose-shop.ts';

@@ -4,8 +4,8 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { eventually, freePort, projectFolder, startServer, World } from '../../../../testbed/index.ts';
 import type { Context } from '../../src/common/context.ts';
-import { byTools } from '../../src/diagnose/probes/running/system.ts';
 import type { Report } from '../../src/diagnose/report/contract.ts';
+import { byTools } from '../../src/diagnose/sources/probes/running/system.ts';
 import { diagnoseProject } from '../../src/run/diagnose/diagnose-project.ts';
 import { program, rediscue } from '../run.ts';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { can, projectFolder, World } from '../../../../testbed/index.ts';
-import { serverForApps } from '../../src/diagnose/app/events.fixture.ts';
+import { serverForApps } from '../../src/diagnose/sources/watched-app/events.fixture.ts';
 import { rediscue } from '../run.ts';
 
 const app = `<?php $client = new Redis;

@@ -1,8 +1,8 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import { withoutEnvironment } from '../../src/common/without-environment.ts';
 import { readConfig } from '../../src/config/read.ts';
-import { yamlFault } from '../../src/diagnose/files/refusal/yaml.ts';
-import { parseYaml } from '../../src/diagnose/files/yaml/parse.ts';
+import { yamlFault } from '../../src/diagnose/sources/files/refusal/yaml.ts';
+import { parseYaml } from '../../src/diagnose/sources/files/yaml/parse.ts';
 
 afterEach(() => vi.unstubAllEnvs());
 

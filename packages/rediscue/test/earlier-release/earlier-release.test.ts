@@ -4,9 +4,9 @@ import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync }
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { readBaseline, writeBaseline } from '../../src/diagnose/accepted/baseline.ts';
 import { audit } from '../../src/diagnose/audit.ts';
-import { readFacts } from '../../src/diagnose/facts-file.ts';
+import { readBaseline, writeBaseline } from '../../src/diagnose/report/accepted/baseline.ts';
+import { readFacts } from '../../src/diagnose/sources/saved-facts.ts';
 import { verdictOn } from '../../src/diagnose/verdict.ts';
 import codes from './codes.json' with { type: 'json' };
 

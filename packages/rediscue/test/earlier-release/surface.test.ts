@@ -9,7 +9,7 @@ import { readCall } from '../../src/cli/arguments.ts';
 import { tools } from '../../src/cli/mcp/tools/index.ts';
 import { commandNames, loadCommand } from '../../src/cli/registry.ts';
 import { splitCall } from '../../src/cli/split-call.ts';
-import { catalogue } from '../../src/diagnose/causes/catalogue.ts';
+import { catalogue } from '../../src/diagnose/judge/causes/catalogue.ts';
 import { publicNames, type Schema } from './surface/names.ts';
 
 /** The entries of a file, `OWNER: WORD …`. An entry continues on indented lines. */

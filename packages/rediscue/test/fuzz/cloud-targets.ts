@@ -1,4 +1,4 @@
-import { NotUnderstood, readCloudFacts } from '../../src/diagnose/cloud/facts/index.ts';
+import { NotUnderstood, readCloudFacts } from '../../src/diagnose/sources/cloud/facts/index.ts';
 import { disturbJson, jsonOf } from './disturb.ts';
 import { expectBounded, expectFact, secret } from './expectations.ts';
 import type { FuzzTarget } from './target.ts';

@@ -1,7 +1,7 @@
 import { isRediscueError } from '../../src/common/errors.ts';
 import { readConfig } from '../../src/config/read.ts';
 import { targetOf } from '../../src/config/targets.ts';
-import { configuredApp } from '../../src/diagnose/configured.ts';
+import { configuredApp } from '../../src/diagnose/targets/configured.ts';
 import { expectBounded, expectFact, secret } from './expectations.ts';
 import type { FuzzTarget } from './target.ts';
 

@@ -1,14 +1,18 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { applyEnvironment, processLayer, targetsFromLayers } from '../../src/diagnose/files/environment/index.ts';
-import { parseAclFile } from '../../src/diagnose/files/redis-conf/acl-file.ts';
+import {
+  applyEnvironment,
+  processLayer,
+  targetsFromLayers,
+} from '../../src/diagnose/sources/files/environment/index.ts';
+import { parseAclFile } from '../../src/diagnose/sources/files/redis-conf/acl-file.ts';
 import {
   parseRedisConf,
   rulesInAclFile,
   rulesInConf,
   shownDirectives,
   takesPassword,
-} from '../../src/diagnose/files/redis-conf/index.ts';
+} from '../../src/diagnose/sources/files/redis-conf/index.ts';
 import { endpointAt, parseTarget, type Target } from '../../src/redis/target/index.ts';
 import { expectBounded, expectFact, expectHidden, secret } from './expectations.ts';
 import type { FuzzTarget } from './target.ts';

@@ -1,7 +1,7 @@
-import { unframe } from '../../src/diagnose/probes/runtime/engine-api.ts';
-import { readInspect } from '../../src/diagnose/probes/runtime/inspect.ts';
-import { neighboursOf } from '../../src/diagnose/probes/runtime/neighbours.ts';
-import { partOf, tiesOf } from '../../src/diagnose/probes/runtime/tie.ts';
+import { unframe } from '../../src/diagnose/sources/probes/runtime/engine-api.ts';
+import { readInspect } from '../../src/diagnose/sources/probes/runtime/inspect.ts';
+import { neighboursOf } from '../../src/diagnose/sources/probes/runtime/neighbours.ts';
+import { partOf, tiesOf } from '../../src/diagnose/sources/probes/runtime/tie.ts';
 import { parseTarget } from '../../src/redis/target/index.ts';
 import { disturbJson, jsonOf } from './disturb.ts';
 import { expectBounded, expectFact } from './expectations.ts';

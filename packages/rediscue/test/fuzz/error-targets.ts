@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { explanationText } from '../../src/cli/commands/explain/text.ts';
-import { Explanation } from '../../src/diagnose/error-text/contract.ts';
-import { explainErrors } from '../../src/diagnose/error-text/index.ts';
+import { Explanation } from '../../src/diagnose/sources/error-text/contract.ts';
+import { explainErrors } from '../../src/diagnose/sources/error-text/index.ts';
 import { readErrors } from '../../src/redis/errors/read/index.ts';
 import { errorTable } from '../../src/redis/errors/table/index.ts';
 import type { FuzzTarget } from './target.ts';

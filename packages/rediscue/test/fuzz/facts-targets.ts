@@ -1,11 +1,11 @@
 import { ZodError } from 'zod';
-import { isRecorded } from '../../src/diagnose/causes/define.ts';
-import { exampleFacts } from '../../src/diagnose/causes/examples.ts';
-import { causes } from '../../src/diagnose/causes/generated/index.ts';
-import { judge } from '../../src/diagnose/judge.ts';
+import { isRecorded } from '../../src/diagnose/judge/causes/define.ts';
+import { exampleFacts } from '../../src/diagnose/judge/causes/examples.ts';
+import { causes } from '../../src/diagnose/judge/causes/generated/index.ts';
+import { judge } from '../../src/diagnose/judge/index.ts';
+import { toReport } from '../../src/diagnose/report/build/index.ts';
 import { renderers } from '../../src/diagnose/report/index.ts';
 import { plain } from '../../src/diagnose/report/options.ts';
-import { toReport } from '../../src/diagnose/to-report.ts';
 import { type Facts, parseFacts } from '../../src/facts/index.ts';
 import { disturbJson, jsonOf } from './disturb.ts';
 import { expectBounded } from './expectations.ts';

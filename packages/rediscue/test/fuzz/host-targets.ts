@@ -1,11 +1,11 @@
 import { parseStat, parseStatus } from '../../src/common/os/proc.ts';
 import { maskArguments, maskText } from '../../src/common/secrets/index.ts';
-import { readServerArguments } from '../../src/diagnose/probes/host/arguments.ts';
-import { controllerPathOf } from '../../src/diagnose/probes/host/cgroup.ts';
-import { combineLogs } from '../../src/diagnose/probes/host/log/combine.ts';
-import { mountOf, parseMounts } from '../../src/diagnose/probes/host/mounts.ts';
-import { containerIn, isServerProcess } from '../../src/diagnose/probes/host/process-fact.ts';
-import { parseListeners } from '../../src/diagnose/probes/host/sockets.ts';
+import { readServerArguments } from '../../src/diagnose/sources/probes/host/arguments.ts';
+import { controllerPathOf } from '../../src/diagnose/sources/probes/host/cgroup.ts';
+import { combineLogs } from '../../src/diagnose/sources/probes/host/log/combine.ts';
+import { mountOf, parseMounts } from '../../src/diagnose/sources/probes/host/mounts.ts';
+import { containerIn, isServerProcess } from '../../src/diagnose/sources/probes/host/process-fact.ts';
+import { parseListeners } from '../../src/diagnose/sources/probes/host/sockets.ts';
 import { expectBounded, expectFact } from './expectations.ts';
 import type { FuzzTarget } from './target.ts';
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { filesOf } from '../../src/diagnose/files/files.fixture.ts';
-import { readersFor } from '../../src/diagnose/files/project/index.ts';
+import { filesOf } from '../../src/diagnose/sources/files/files.fixture.ts';
+import { readersFor } from '../../src/diagnose/sources/files/project/index.ts';
 import { filesIn, readerNames, sampleOf } from './samples.ts';
 
 // `constructor`, `__proto__`: a table that is a plain object has built-in entries with these names.

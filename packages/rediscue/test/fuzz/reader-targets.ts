@@ -1,7 +1,7 @@
-import { filesOf } from '../../src/diagnose/files/files.fixture.ts';
-import { projectModel, readersFor } from '../../src/diagnose/files/project/index.ts';
-import type { Declarations, Reader } from '../../src/diagnose/files/reading.ts';
-import { factsOfModel } from '../../src/diagnose/project.ts';
+import { filesOf } from '../../src/diagnose/sources/files/files.fixture.ts';
+import { projectModel, readersFor } from '../../src/diagnose/sources/files/project/index.ts';
+import type { Declarations, Reader } from '../../src/diagnose/sources/files/reading.ts';
+import { factsOfModel } from '../../src/diagnose/targets/project/model.ts';
 import { parseFacts } from '../../src/facts/index.ts';
 import { originText } from '../../src/facts/origin-text.ts';
 import { disturbText } from './disturb-files.ts';

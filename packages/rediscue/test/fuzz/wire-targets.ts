@@ -1,7 +1,7 @@
-import { alertOf, reasonOf } from '../../src/diagnose/probes/wire/handshake.ts';
-import { printable, protocolOf } from '../../src/diagnose/probes/wire/protocols.ts';
-import { replyText } from '../../src/diagnose/probes/wire/reply-text.ts';
-import { asksForCertificate } from '../../src/diagnose/probes/wire/sniff.ts';
+import { alertOf, reasonOf } from '../../src/diagnose/sources/probes/wire/handshake.ts';
+import { printable, protocolOf } from '../../src/diagnose/sources/probes/wire/protocols.ts';
+import { replyText } from '../../src/diagnose/sources/probes/wire/reply-text.ts';
+import { asksForCertificate } from '../../src/diagnose/sources/probes/wire/sniff.ts';
 import { isUnknownCommand } from '../../src/redis/errors/reply.ts';
 import { RedisError } from '../../src/redis/index.ts';
 import { expectBounded, secret } from './expectations.ts';

@@ -1,4 +1,4 @@
-import { endpointsOf } from '../../src/diagnose/probes/open-server.ts';
+import { endpointsOf } from '../../src/diagnose/sources/probes/open-server.ts';
 import { parseTarget } from '../../src/redis/target/index.ts';
 import type { Subject } from '../../src/verify/subject.ts';
 import { UsedRedis } from '../../src/verify/used-redis.ts';

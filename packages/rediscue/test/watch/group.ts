@@ -1,5 +1,5 @@
 import type { Server, World } from '../../../../testbed/index.ts';
-import { alertRules } from '../../src/diagnose/causes/alerts/index.ts';
+import { alertRules } from '../../src/diagnose/judge/causes/alerts/index.ts';
 import { probeOf, targetAt } from '../../src/watch/probes/probe.fixture.ts';
 import type { ServerProbe } from '../../src/watch/probes/server-probe.ts';
 import { Series } from '../../src/watch/series/series.ts';

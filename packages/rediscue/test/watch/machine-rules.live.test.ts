@@ -14,7 +14,7 @@ import {
   World,
   worldOnDisk,
 } from '../../../../testbed/index.ts';
-import { hours, minutes } from '../../src/diagnose/causes/alerts/index.ts';
+import { hours, minutes } from '../../src/diagnose/judge/causes/alerts/index.ts';
 import { Group } from './group.ts';
 
 const world = new World('rediscue-machine-rules-');

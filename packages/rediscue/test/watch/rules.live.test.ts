@@ -17,7 +17,7 @@ import {
   startServer,
   World,
 } from '../../../../testbed/index.ts';
-import { minutes } from '../../src/diagnose/causes/alerts/index.ts';
+import { minutes } from '../../src/diagnose/judge/causes/alerts/index.ts';
 import { Group } from './group.ts';
 
 const world = new World('rediscue-rules-');

@@ -2,9 +2,9 @@ import { detailOf } from '../../common/errors.ts';
 import { againWithSudo, isRoot } from '../../common/os/root.ts';
 import { quoted } from '../../common/quoted.ts';
 import { clean } from '../../common/text/layout.ts';
-import { probeErrors } from '../../diagnose/probes/errors.ts';
-import { endpointsOf, openDirectly } from '../../diagnose/probes/open-directly.ts';
-import { hasSystemd } from '../../diagnose/probes/systemd/units.ts';
+import { probeErrors } from '../../diagnose/sources/probes/errors.ts';
+import { endpointsOf, openDirectly } from '../../diagnose/sources/probes/open-directly.ts';
+import { hasSystemd } from '../../diagnose/sources/probes/systemd/units.ts';
 import { parseTarget } from '../../redis/target/index.ts';
 import type { World } from '../command.ts';
 
@@ -27,7 +27,7 @@ export async function requireLogin(
     (error: unknown) => detailOf(error, probeErrors.table.unusable)?.needsCredentials,
   );
   if (!isRefused) return;
-  const { servicesWithErrors } = await import('../../diagnose/probes/app/service-journals.ts');
+  const { servicesWithErrors } = await import('../../diagnose/sources/probes/app/service-journals.ts');
   const services = hasSystemd() ? await servicesWithErrors(signal) : [];
   throw probeErrors.unusable({
     server: endpoint.subject,

@@ -3,7 +3,7 @@ import { jsonText } from '../../common/json-text.ts';
 import { alignedRows } from '../../common/text/columns.ts';
 import { clean, plural, shownOn, wrap } from '../../common/text/layout.ts';
 import { itemsOf } from '../../diagnose/report/same-cause.ts';
-import { harmText, notableHarm } from '../../diagnose/report/text-harm.ts';
+import { harmText, notableHarm } from '../../diagnose/report/text/harm.ts';
 import { isSerious, verdictLine } from '../../diagnose/report/verdict-line.ts';
 import { type RedisStatus, redisStatus } from '../../watch/commands/status.ts';
 import { showing } from '../callbacks.ts';

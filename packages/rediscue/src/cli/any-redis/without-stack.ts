@@ -2,7 +2,7 @@ import { isRediscueError, type RediscueError } from '../../common/errors.ts';
 import { quoted } from '../../common/quoted.ts';
 import { maskArguments } from '../../common/secrets/index.ts';
 import { clean } from '../../common/text/layout.ts';
-import { isOfStack } from '../../diagnose/own-stack.ts';
+import { isOfStack } from '../../diagnose/targets/own-stack.ts';
 import type { Target } from '../../redis/target/index.ts';
 import { findTargets } from '../../run/diagnose/find-targets.ts';
 import { ownStack } from '../../run/diagnose/own-stack.ts';

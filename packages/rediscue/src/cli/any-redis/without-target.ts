@@ -6,11 +6,11 @@ import { againWithSudo } from '../../common/os/root.ts';
 import { quoted } from '../../common/quoted.ts';
 import { rememberSecretsOf } from '../../common/secrets/known-secrets.ts';
 import { clean } from '../../common/text/layout.ts';
-import { appUnits } from '../../diagnose/probes/systemd/app-units.ts';
-import { appList, serverList } from '../../diagnose/report/text-running.ts';
+import { appList, serverList } from '../../diagnose/report/text/running.ts';
+import { appUnits } from '../../diagnose/sources/probes/systemd/app-units.ts';
 import { startSurvey } from '../../diagnose/survey/index.ts';
 import { otherApps } from '../../diagnose/survey/other-apps.ts';
-import { type LocalServer, offeredServers } from '../../diagnose/targets/offers.ts';
+import { type LocalServer, offeredServers } from '../../diagnose/targets/found/offers.ts';
 import { runningStacks } from '../../stack/render/running.ts';
 import type { World } from '../command.ts';
 import { reportOfFailure } from '../failure.ts';
@@ -99,7 +99,9 @@ export async function withoutTarget(
 }
 
 async function clusterLines({ environment }: World): Promise<string[]> {
-  const context = await (await import('../../diagnose/probes/kubernetes/kubeconfig.ts')).currentContext(environment);
+  const context = await (await import('../../diagnose/sources/probes/kubernetes/kubeconfig.ts')).currentContext(
+    environment,
+  );
   if (context === null) return [];
   return [
     'If your app runs in Kubernetes, put in its namespace:',

@@ -3,7 +3,7 @@ import { syncBuiltinESMExports } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
-import type { Edit } from '../../diagnose/fixes/action.ts';
+import type { Edit } from '../../diagnose/judge/actions/action.ts';
 import type { Report, RootCause } from '../../diagnose/report/contract.ts';
 import { compose, hostEdit, report, root, service } from '../../run/fix/reports.fixture.ts';
 import type { World } from '../command.ts';

@@ -1,5 +1,5 @@
 import { clean } from '../../common/text/layout.ts';
-import { observedIn } from '../../diagnose/report/text-watched.ts';
+import { observedIn } from '../../diagnose/report/text/watched.ts';
 import { type Fixed, type FixRequest, fixFiles, type TriedChange } from '../../run/fix/fix-files.ts';
 import { type FileQuestion, filesOf } from '../../run/fix/question.ts';
 import type { World } from '../command.ts';

@@ -3,7 +3,7 @@ import { bytes } from '../../common/bytes.ts';
 import { alignedRows } from '../../common/text/columns.ts';
 import { age, clean, wrap } from '../../common/text/layout.ts';
 import { painter } from '../../common/text/paint.ts';
-import { harmText } from '../../diagnose/report/text-harm.ts';
+import { harmText } from '../../diagnose/report/text/harm.ts';
 import type { StackProblem } from '../../run/commands/stack/problems.ts';
 import { shownEvents } from '../../run/commands/stack/status.ts';
 import { stackCommand } from '../../stack/command-text.ts';

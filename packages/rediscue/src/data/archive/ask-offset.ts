@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { openServer } from '../../diagnose/probes/open-server.ts';
-import { nameOfArchive } from '../../diagnose/probes/server/own-traces.ts';
+import { openServer } from '../../diagnose/sources/probes/open-server.ts';
+import { nameOfArchive } from '../../diagnose/sources/probes/server/own-traces.ts';
 import { type Connection, hasKeyspaceSection, parseInfo, parseKeyspace, RedisError } from '../../redis/index.ts';
 import type { Position } from '../../redis/replication/index.ts';
 import type { Endpoint, Target } from '../../redis/target/index.ts';

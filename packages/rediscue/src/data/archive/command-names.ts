@@ -1,6 +1,6 @@
 import { replicatedCommands } from '../../common/replicated-commands.ts';
 import { retry } from '../../common/wait.ts';
-import { openServer } from '../../diagnose/probes/open-server.ts';
+import { openServer } from '../../diagnose/sources/probes/open-server.ts';
 import { RedisError } from '../../redis/index.ts';
 import type { Endpoint, Target } from '../../redis/target/index.ts';
 import { usualNameOf } from './ask-command.ts';

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { retry } from '../../common/wait.ts';
-import { openAny, openServer } from '../../diagnose/probes/open-server.ts';
+import { openAny, openServer } from '../../diagnose/sources/probes/open-server.ts';
 import { listFromNodes, listFromSlots } from '../../redis/cluster-members.ts';
 import { hasKeyspaceSection, parseInfo, parseKeyspace } from '../../redis/index.ts';
 import type { Endpoint, Target } from '../../redis/target/index.ts';

@@ -1,4 +1,4 @@
-import type { RedisConf } from '../../diagnose/files/redis-conf/index.ts';
+import type { RedisConf } from '../../diagnose/sources/files/redis-conf/index.ts';
 import type { Target } from '../../redis/target/index.ts';
 import { askPrimaries } from '../backup/sources/ask-primaries.ts';
 import { usualNameIn } from './ask-command.ts';

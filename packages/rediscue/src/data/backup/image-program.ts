@@ -1,5 +1,5 @@
 import { isOwnMachine } from '../../common/own-machine.ts';
-import { endpointsOf, reachable } from '../../diagnose/probes/open-server.ts';
+import { endpointsOf, reachable } from '../../diagnose/sources/probes/open-server.ts';
 import type { Target } from '../../redis/target/index.ts';
 
 // A server program is an absolute path, or `container:NAME` for the one in the image of that container. Journals have
@@ -18,7 +18,7 @@ export const containerIn = (program: string): string | null =>
 
 /** The program of the running container that serves a target. Null if no engine has one. */
 export async function programServing(target: Target, signal: AbortSignal): Promise<string | null> {
-  const { openEngines } = await import('../../diagnose/probes/runtime/engines.ts');
+  const { openEngines } = await import('../../diagnose/sources/probes/runtime/engines.ts');
   const endpoints = await Promise.all(
     endpointsOf(target).map((each) => reachable(each, target, signal).catch(() => each)),
   );

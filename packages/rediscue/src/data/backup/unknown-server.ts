@@ -1,4 +1,4 @@
-import { resolveHost } from '../../diagnose/probes/wire/resolve.ts';
+import { resolveHost } from '../../diagnose/sources/probes/wire/resolve.ts';
 import type { Target } from '../../redis/target/index.ts';
 import { listBackups } from './catalogue.ts';
 import { originOf } from './identity.ts';

@@ -1,4 +1,4 @@
-import { attackNames, suspectNames } from '../../diagnose/probes/server/keys/attack-names.ts';
+import { attackNames, suspectNames } from '../../diagnose/sources/probes/server/keys/attack-names.ts';
 import type { KeyFacts } from './key-facts.ts';
 import { Largest } from './largest.ts';
 import { PrefixTree } from './prefixes/prefix-tree.ts';

@@ -1,4 +1,4 @@
-import { editText } from '../fixes/action.ts';
+import { editText } from '../judge/actions/action.ts';
 import type { RootCause } from './contract.ts';
 
 type ReportedFix = RootCause['remedies'][number];

@@ -5,7 +5,7 @@ import { HarmKind } from '../../facts/harm.ts';
 import { FilePlace } from '../../facts/shared.ts';
 import { SurveyFact } from '../../facts/survey.ts';
 import { AppsFact } from '../../facts/surveyed-app.ts';
-import { needs } from '../fixes/needs.ts';
+import { needs } from '../judge/actions/needs.ts';
 
 /**
  * The document that `rediscue diagnose --json` prints, version 1: what scripts may rely on. More may be

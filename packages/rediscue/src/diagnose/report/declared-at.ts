@@ -3,7 +3,7 @@ import { plural } from '../../common/text/layout.ts';
 import type { FactData, FilePlace } from '../../facts/index.ts';
 import { writtenAt } from '../../facts/source-name.ts';
 import type { Report, RootCause } from './contract.ts';
-import { observedIn } from './text-watched.ts';
+import { observedIn } from './text/watched.ts';
 
 type Source = FactData<'target'>['sources'][number];
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { auditOf } from '../found-in-files.fixture.ts';
+import { auditOf } from '../judge/found-in-files.fixture.ts';
 import type { Report, RootCause } from './contract.ts';
 import { renderers } from './index.ts';
 import { plain } from './options.ts';

@@ -1,7 +1,7 @@
 import { plural } from '../../common/text/layout.ts';
-import { traitsOf } from '../causes/traits.ts';
+import { traitsOf } from '../judge/causes/traits.ts';
+import { urgencyOf } from '../judge/urgency.ts';
 import type { Report, RootCause } from './contract.ts';
-import { urgencyOf } from './urgency.ts';
 
 type Verdict = Pick<Report, 'look' | 'status'>;
 

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { isRecorded } from '../causes/define.ts';
-import { exampleFacts } from '../causes/examples.ts';
-import { causes } from '../causes/generated/index.ts';
-import { judge } from '../judge.ts';
-import { toReport } from '../to-report.ts';
+import { isRecorded } from '../judge/causes/define.ts';
+import { exampleFacts } from '../judge/causes/examples.ts';
+import { causes } from '../judge/causes/generated/index.ts';
+import { judge } from '../judge/index.ts';
+import { toReport } from './build/index.ts';
 import { Report } from './contract.ts';
 import { type Format, renderers } from './index.ts';
 import { renderJson } from './json.ts';

@@ -7,7 +7,7 @@ import { isSwitchedOff } from './declared-at.ts';
 import { endpointsOf } from './endpoint-facts.ts';
 import { evidenceLine } from './evidence-line.ts';
 import type { Render } from './options.ts';
-import { sideRows } from './text-sides.ts';
+import { sideRows } from './text/sides.ts';
 import { isSerious } from './verdict-line.ts';
 
 const words = { healthy: 'Healthy', degraded: 'Degraded', down: 'Down', unknown: 'Unknown' } as const;

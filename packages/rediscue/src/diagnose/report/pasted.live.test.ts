@@ -1,8 +1,8 @@
 import { execFileSync } from 'node:child_process';
 import { afterAll, describe, expect, test } from 'vitest';
 import { World } from '../../../../../testbed/index.ts';
-import { fix, run, type Step } from '../causes/fixes/index.ts';
-import { reportedFixes } from '../reported-fixes.ts';
+import { fix, run, type Step } from '../judge/causes/fixes/index.ts';
+import { reportedFixes } from './build/fixes.ts';
 import { plain } from './options.ts';
 import { sample } from './sample-report.ts';
 import { renderText } from './text.ts';

@@ -1,14 +1,14 @@
 import { plural } from '../../common/text/layout.ts';
 import { gotGoodReply, hasHiddenReplies, hasUnfinishedTests } from '../../facts/connection-state.ts';
 import type { FactData } from '../../facts/index.ts';
-import { traitsOf } from '../causes/traits.ts';
+import { traitsOf } from '../judge/causes/traits.ts';
 import type { Report, RootCause } from './contract.ts';
 import { isSwitchedOff } from './declared-at.ts';
 import { itemsOf } from './same-cause.ts';
 import { byFix } from './same-fix.ts';
-import { isOfAppContainer } from './text-container.ts';
-import { isOnlySurveyed } from './text-running.ts';
-import { observedIn } from './text-watched.ts';
+import { isOfAppContainer } from './text/container.ts';
+import { isOnlySurveyed } from './text/running.ts';
+import { observedIn } from './text/watched.ts';
 
 /** The first line of a report, in the words of a colleague. */
 export function verdictLine(report: Report): string {

@@ -1,10 +1,10 @@
 import { signalWithin } from '../../common/deadline.ts';
-import type { AppService } from '../files/app/index.ts';
-import type { ProbeContext } from '../probes/context.ts';
-import { Candidates } from '../probes/running/find.ts';
-import { thisSystem } from '../probes/running/system.ts';
-import { engineLimit, enginesFor } from '../probes/runtime/engines.ts';
-import { serviceContainers } from '../probes/runtime/service-logs.ts';
+import type { AppService } from '../sources/files/app/index.ts';
+import type { ProbeContext } from '../sources/probes/context.ts';
+import { Candidates } from '../sources/probes/running/find.ts';
+import { thisSystem } from '../sources/probes/running/system.ts';
+import { engineLimit, enginesFor } from '../sources/probes/runtime/engines.ts';
+import { serviceContainers } from '../sources/probes/runtime/service-logs.ts';
 import type { FoundApp } from './app.ts';
 import { type ContainerApp, containerApp, containerApps } from './container-apps.ts';
 import type { Survey } from './index.ts';

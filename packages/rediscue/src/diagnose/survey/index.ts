@@ -1,10 +1,10 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { signalWithin } from '../../common/deadline.ts';
 import type { NotChecked } from '../../facts/index.ts';
-import { type ProbeOptions, patience } from '../probes/context.ts';
-import type { Candidates } from '../probes/running/find.ts';
-import type { Engines } from '../probes/runtime/engine.ts';
-import { openEngines } from '../probes/runtime/engines.ts';
+import { type ProbeOptions, patience } from '../sources/probes/context.ts';
+import type { Candidates } from '../sources/probes/running/find.ts';
+import type { Engines } from '../sources/probes/runtime/engine.ts';
+import { openEngines } from '../sources/probes/runtime/engines.ts';
 import { type ProjectFolder, projectFolder } from './project-folder.ts';
 import type { SurveyedServer } from './server.ts';
 
@@ -62,7 +62,7 @@ export function startSurvey(
   }
 
   async function readProcesses(): Promise<Candidates> {
-    const { candidatesIn } = await import('../probes/running/find.ts');
+    const { candidatesIn } = await import('../sources/probes/running/find.ts');
     return candidatesIn(folder, signalWithin(budgetMs * 2, signal));
   }
 

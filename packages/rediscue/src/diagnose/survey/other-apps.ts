@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { signalWithin } from '../../common/deadline.ts';
-import { installedServices } from '../probes/systemd/app-units.ts';
+import { installedServices } from '../sources/probes/systemd/app-units.ts';
 import { containerApps } from './container-apps.ts';
 import type { Survey } from './index.ts';
 

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { hasProc } from '../../common/os/proc.ts';
-import { candidatesIn } from '../probes/running/find.ts';
+import { candidatesIn } from '../sources/probes/running/find.ts';
 import { processApps } from './process-apps.ts';
 
 test.runIf(hasProc()).each(['cat >out.log', 'tee out.log >/dev/null'])(

@@ -2,7 +2,7 @@ import { homedir } from 'node:os';
 import { anyPattern } from '../../common/any-pattern.ts';
 import { namesIn } from '../../common/os/proc.ts';
 import { realFolder } from '../../redis/target/compose-origin.ts';
-import { isWithin } from '../probes/running/programs.ts';
+import { isWithin } from '../sources/probes/running/programs.ts';
 
 const markers = anyPattern(
   /^(?:\.git|\.env(?:\..+)?|rediscue\.yaml|.*compose.*\.ya?ml|Dockerfile|Procfile.*)$/,

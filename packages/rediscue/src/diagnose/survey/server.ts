@@ -1,8 +1,8 @@
 import type { RunningServer } from '../../facts/survey.ts';
-import { urlBySettings } from '../files/redis-conf/server-url.ts';
-import { readServerArguments, startsServer } from '../probes/host/arguments.ts';
-import type { Engine } from '../probes/runtime/engine.ts';
-import type { InspectedContainer } from '../probes/runtime/inspect.ts';
+import { urlBySettings } from '../sources/files/redis-conf/server-url.ts';
+import { readServerArguments, startsServer } from '../sources/probes/host/arguments.ts';
+import type { Engine } from '../sources/probes/runtime/engine.ts';
+import type { InspectedContainer } from '../sources/probes/runtime/inspect.ts';
 
 /** A server of the survey. Only `fact` leaves memory. */
 export interface SurveyedServer {

@@ -6,14 +6,14 @@ import { recoveredMs, repeatedRestarts } from '../../facts/app-container-state.t
 import { appStateOf, plainApp } from '../../facts/app-entry.ts';
 import type { Unit } from '../../facts/unit.ts';
 import { passwordsOf } from '../../redis/target/passwords-of.ts';
-import { failedService } from '../probes/app/failed-service.ts';
-import { errorsOfUnit, hasFailed, startMs } from '../probes/app/found-logs.ts';
-import { mayBeApp, serviceAround } from '../probes/host/service-processes.ts';
-import { socketsOf } from '../probes/host/sockets.ts';
-import { thisSystem } from '../probes/running/system.ts';
-import { type InstalledService, installedServices } from '../probes/systemd/app-units.ts';
-import { readJournal, sinceLastRun, sinceStart, stopsIn } from '../probes/systemd/journal.ts';
-import { showUnits } from '../probes/systemd/units.ts';
+import { failedService } from '../sources/probes/app/failed-service.ts';
+import { errorsOfUnit, hasFailed, startMs } from '../sources/probes/app/found-logs.ts';
+import { mayBeApp, serviceAround } from '../sources/probes/host/service-processes.ts';
+import { socketsOf } from '../sources/probes/host/sockets.ts';
+import { thisSystem } from '../sources/probes/running/system.ts';
+import { type InstalledService, installedServices } from '../sources/probes/systemd/app-units.ts';
+import { readJournal, sinceLastRun, sinceStart, stopsIn } from '../sources/probes/systemd/journal.ts';
+import { showUnits } from '../sources/probes/systemd/units.ts';
 import { type FoundApp, usesOf, withSecrets } from './app.ts';
 import { secretsIn } from './app-files.ts';
 

@@ -5,11 +5,11 @@ import { isEveryAddress } from '../../common/own-machine.ts';
 import { printable } from '../../common/printable.ts';
 import { realFolder } from '../../redis/target/compose-origin.ts';
 import { buildTarget, parseTarget, partsOfTarget, type Target } from '../../redis/target/index.ts';
-import { type RedisConf, readRedisConf } from '../files/redis-conf/index.ts';
-import { lastLine, urlBySettings } from '../files/redis-conf/server-url.ts';
-import { readMachine } from '../probes/host/processes.ts';
-import type { Listener } from '../probes/host/sockets.ts';
-import { unitOfProcess } from '../probes/systemd/units.ts';
+import { type RedisConf, readRedisConf } from '../sources/files/redis-conf/index.ts';
+import { lastLine, urlBySettings } from '../sources/files/redis-conf/server-url.ts';
+import { readMachine } from '../sources/probes/host/processes.ts';
+import type { Listener } from '../sources/probes/host/sockets.ts';
+import { unitOfProcess } from '../sources/probes/systemd/units.ts';
 
 /** The server that a redis.conf describes, with that file's password. Throws `cli/bad-value`. */
 export async function confTarget(typed: string, folder: string, signal: AbortSignal): Promise<Target> {

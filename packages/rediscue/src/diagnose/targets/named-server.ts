@@ -1,11 +1,11 @@
 import { buildTarget, partsOfTarget } from '../../redis/target/index.ts';
 import type { Target } from '../../redis/target/types.ts';
-import { isSame } from '../configured.ts';
-import type { DeclaredTarget, ProjectModel } from '../files/project/declared-target.ts';
 import type { DiagnoseRequest } from '../request.ts';
+import type { DeclaredTarget, ProjectModel } from '../sources/files/project/declared-target.ts';
 import { startSurvey } from '../survey/index.ts';
-import { hostsOfServer, isKnownHost } from './server-host.ts';
-import { serverTarget } from './server-target.ts';
+import { isSame } from './configured.ts';
+import { hostsOfServer, isKnownHost } from './found/server-host.ts';
+import { serverTarget } from './found/server-target.ts';
 
 /**
  * The project's container that a typed target means, as reports name one that only the survey has found. Without a

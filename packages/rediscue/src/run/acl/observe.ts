@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { isApplication, watchName } from '../../diagnose/probes/server/own-traces.ts';
+import { isApplication, watchName } from '../../diagnose/sources/probes/server/own-traces.ts';
 import {
   type ClientLine,
   type Connection,

@@ -1,5 +1,5 @@
 import { withoutTokens } from '../../common/key-tokens.ts';
-import { isOwnName, ourAddressesIn } from '../../diagnose/probes/server/own-traces.ts';
+import { isOwnName, ourAddressesIn } from '../../diagnose/sources/probes/server/own-traces.ts';
 import { type AclLogLine, parseAclLog, parseCommandTable } from '../../redis/index.ts';
 import { type Rights, rightsOf } from './rights.ts';
 import type { AclServer } from './server.ts';

@@ -1,6 +1,6 @@
 import { distance, similarWords } from '../../common/nearest-word.ts';
 import { quoted } from '../../common/quoted.ts';
-import { refusedRule } from '../../diagnose/files/redis-conf/acl-rules.ts';
+import { refusedRule } from '../../diagnose/sources/files/redis-conf/acl-rules.ts';
 import { aclErrors } from './errors.ts';
 import type { Rights } from './rights.ts';
 import type { CommandTable } from './use.ts';

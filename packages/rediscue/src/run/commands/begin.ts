@@ -1,8 +1,8 @@
 import { errors, isRediscueError } from '../../common/errors.ts';
-import { managedBy } from '../../diagnose/causes/cloud/managed.ts';
-import { whyNotRewritten } from '../../diagnose/causes/fixes/saving-way.ts';
-import { isHalfChecked } from '../../diagnose/causes/fixes/whole-start.ts';
-import { endpointsOf, reachable } from '../../diagnose/probes/open-server.ts';
+import { managedBy } from '../../diagnose/judge/causes/cloud/managed.ts';
+import { whyNotRewritten } from '../../diagnose/judge/causes/fixes/saving-way.ts';
+import { isHalfChecked } from '../../diagnose/judge/causes/fixes/whole-start.ts';
+import { endpointsOf, reachable } from '../../diagnose/sources/probes/open-server.ts';
 import type { Target } from '../../redis/target/index.ts';
 import { describe, lossOf } from '../bind.ts';
 import type { Ending } from '../engine.ts';

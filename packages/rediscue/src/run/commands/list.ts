@@ -1,9 +1,9 @@
 import { errors, isRediscueError } from '../../common/errors.ts';
 import { printable } from '../../common/printable.ts';
 import { loadConfig } from '../../config/load.ts';
-import { canRun } from '../../diagnose/causes/fixes/managers-way.ts';
-import { isSentinel } from '../../diagnose/causes/live/reach.ts';
-import type { TargetView } from '../../diagnose/causes/view.ts';
+import { canRun } from '../../diagnose/judge/causes/fixes/managers-way.ts';
+import { isSentinel } from '../../diagnose/judge/causes/live/reach.ts';
+import type { TargetView } from '../../diagnose/judge/causes/view.ts';
 import { runbooksOf } from '../all.ts';
 import type { RunbooksDocument } from '../contract.ts';
 import { type Listed, withFileFix } from '../file-fix.ts';

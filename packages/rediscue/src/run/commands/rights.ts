@@ -1,6 +1,6 @@
 import { quoted } from '../../common/quoted.ts';
-import connectionsOutliveChange from '../../diagnose/causes/auth/connections-outlive-change.ts';
-import { keyText } from '../../diagnose/finding-key.ts';
+import connectionsOutliveChange from '../../diagnose/judge/causes/auth/connections-outlive-change.ts';
+import { keyText } from '../../diagnose/judge/finding-key.ts';
 import type { Target } from '../../redis/target/index.ts';
 import { rulesAllowing } from '../acl/index.ts';
 import { isAllowed } from '../consent.ts';

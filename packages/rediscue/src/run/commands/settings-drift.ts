@@ -1,5 +1,5 @@
 import { errors } from '../../common/errors.ts';
-import type { TargetView } from '../../diagnose/causes/view.ts';
+import type { TargetView } from '../../diagnose/judge/causes/view.ts';
 import { withoutLogin } from '../../facts/run-servers.ts';
 import type { Target } from '../../redis/target/index.ts';
 import { holderOf, isHolder } from '../lock.ts';

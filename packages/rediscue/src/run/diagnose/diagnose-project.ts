@@ -4,13 +4,13 @@ import { errors, type RediscueError } from '../../common/errors.ts';
 import { isRoot } from '../../common/os/root.ts';
 import { documentInUse } from '../../common/printed-command.ts';
 import { milliseconds, plural } from '../../common/text/layout.ts';
-import { saveFacts } from '../../diagnose/facts-file.ts';
-import { startCommandIn } from '../../diagnose/files/start-command.ts';
 import { diagnose, NoTarget } from '../../diagnose/index.ts';
 import type { Report } from '../../diagnose/report/contract.ts';
-import { containersIn } from '../../diagnose/report/text-container.ts';
+import { containersIn } from '../../diagnose/report/text/container.ts';
 import { isAppUnknown } from '../../diagnose/report/verdict-line.ts';
 import type { DiagnoseRequest } from '../../diagnose/request.ts';
+import { startCommandIn } from '../../diagnose/sources/files/start-command.ts';
+import { saveFacts } from '../../diagnose/sources/saved-facts.ts';
 import type { AppRun } from '../../diagnose/watched-app.ts';
 import { diagnoseWithSurvey, type SurveyedDiagnosis } from '../../diagnose/with-survey.ts';
 import type { NotChecked } from '../../facts/index.ts';
@@ -95,7 +95,7 @@ async function withRunningApps(options: CheckOptions, context: Context): Promise
     if (!running || request.kubernetes) return request;
     const { named } = request;
     if (named !== undefined) {
-      const { runsHere, withoutShellsRedis } = await import('../../diagnose/named-environment.ts');
+      const { runsHere, withoutShellsRedis } = await import('../../diagnose/targets/named-environment.ts');
       request = await withoutShellsRedis(named, request, context.signal);
       // What runs on this machine isn't part of another environment.
       if (!runsHere(named)) return { ...request, isOnlyNamed: true };
@@ -106,7 +106,7 @@ async function withRunningApps(options: CheckOptions, context: Context): Promise
       : { ...request, findsServices: true };
   }
   const windowMs = durationOf('--window', options.window ?? '10s', 10, 600_000);
-  const { namedProcess } = await import('../../diagnose/probes/running/find.ts');
+  const { namedProcess } = await import('../../diagnose/sources/probes/running/find.ts');
   const { pid, folder } = await namedProcess(running.pid, context.folder, context.signal);
   const request = await requestOf({ ...options, project: options.project ?? folder, window: undefined }, context);
   return { ...request, process: { pid, windowMs } };
@@ -206,8 +206,8 @@ async function whyUnchecked({ report, facts }: Checked): Promise<RediscueError> 
   const reason = notChecked.find(
     ({ what }) => targets.length === 0 || targets.some(({ name }) => what.startsWith(name)),
   );
-  const { uncheckedServices } = await import('../../diagnose/outsiders.ts');
-  const { projectView } = await import('../../diagnose/view.ts');
+  const { uncheckedServices } = await import('../../diagnose/judge/not-checked/outsiders.ts');
+  const { projectView } = await import('../../diagnose/judge/view.ts');
   const [deployed] = reason === undefined ? uncheckedServices(projectView(facts)) : [];
   if (deployed !== undefined) return errors.nothingLookedAt({ why: deployed.why, isInCluster: false });
   const why = reason?.why ?? (targets.length === 0 ? 'no file here names one' : 'this machine cannot reach it');

@@ -2,7 +2,7 @@ import { errors } from '../../common/errors.ts';
 import { printable } from '../../common/printable.ts';
 import type { Config } from '../../config/read.ts';
 
-export { environmentNamed } from '../../diagnose/files/project/environments.ts';
+export { environmentNamed } from '../../diagnose/sources/files/project/environments.ts';
 
 /**
  * Targets of rediscue.yaml for that environment, and those for all. Empty if none says which it is for. Throws

@@ -1,8 +1,8 @@
 import type { Context } from '../../common/context.ts';
 import { loadConfig } from '../../config/load.ts';
-import { withTimeToRead } from '../../diagnose/project-files.ts';
-import { reachTargets } from '../../diagnose/reach.ts';
 import type { DiagnoseRequest } from '../../diagnose/request.ts';
+import { withTimeToRead } from '../../diagnose/targets/project/files.ts';
+import { reachTargets } from '../../diagnose/targets/reach.ts';
 import { configuredName } from '../../facts/source-name.ts';
 import type { ReachedTarget } from '../../redis/target/index.ts';
 import { ownStack } from './own-stack.ts';

@@ -1,8 +1,8 @@
 import type { Context } from '../../common/context.ts';
 import { errors } from '../../common/errors.ts';
-import { joinCluster } from '../../diagnose/cluster.ts';
-import type { ClusterRequest } from '../../diagnose/probes/kubernetes/cluster.ts';
-import { inTunnel } from '../../diagnose/probes/tunnel.ts';
+import type { ClusterRequest } from '../../diagnose/sources/probes/kubernetes/cluster.ts';
+import { joinCluster } from '../../diagnose/sources/probes/kubernetes/join.ts';
+import { inTunnel } from '../../diagnose/sources/probes/tunnel.ts';
 
 /** A diagnosis spends at most 8 s of it on reading the cluster. */
 const readingBudgetMs = 20_000;

@@ -1,11 +1,11 @@
 import type { Context, Progress } from '../../common/context.ts';
 import { errors } from '../../common/errors.ts';
 import { printable } from '../../common/printable.ts';
-import type { EndpointView } from '../../diagnose/causes/define.ts';
 import { diagnose, factsFor } from '../../diagnose/index.ts';
+import type { EndpointView } from '../../diagnose/judge/causes/define.ts';
+import { projectView } from '../../diagnose/judge/view.ts';
 import type { Report } from '../../diagnose/report/contract.ts';
-import { targetsOf } from '../../diagnose/targets.ts';
-import { projectView } from '../../diagnose/view.ts';
+import { targetsOf } from '../../diagnose/targets/index.ts';
 import type { HistoryFact } from '../../facts/harm.ts';
 import type { Facts } from '../../facts/index.ts';
 import { distinctServers } from '../../facts/info.ts';

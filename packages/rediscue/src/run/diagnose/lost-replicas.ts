@@ -2,7 +2,7 @@ import { readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { z } from 'zod';
 import { writeWhole } from '../../common/whole-file.ts';
-import type { LostReplica } from '../../diagnose/probes/lost-replica.ts';
+import type { LostReplica } from '../../diagnose/sources/probes/lost-replica.ts';
 import { type Endpoint, endpointAt, type Target } from '../../redis/target/index.ts';
 
 // A dead primary names no replicas. A running agent knows them, and leaves a note for the project's other commands.

@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Context, Progress } from '../../common/context.ts';
 import { durationOf } from '../../common/duration-option.ts';
 import { documentInUse } from '../../common/printed-command.ts';
-import { type ClusterNames, kubernetesOf } from '../../diagnose/cluster-request.ts';
+import { type ClusterNames, kubernetesOf } from '../../diagnose/sources/probes/kubernetes/request.ts';
 import { TargetMeter, type TopDocument } from '../../diagnose/top.ts';
 import { targetInUse } from '../../stack/one-target.ts';
 import { type HistorySource, historyOf } from './history.ts';

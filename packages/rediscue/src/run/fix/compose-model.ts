@@ -1,8 +1,8 @@
 import { posix } from 'node:path';
-import { isForCompose } from '../../diagnose/files/environment/names.ts';
-import type { Files, Program } from '../../diagnose/files/reading.ts';
-import type { Edit } from '../../diagnose/fixes/action.ts';
+import type { Edit } from '../../diagnose/judge/actions/action.ts';
 import type { Report } from '../../diagnose/report/contract.ts';
+import { isForCompose } from '../../diagnose/sources/files/environment/names.ts';
+import type { Files, Program } from '../../diagnose/sources/files/reading.ts';
 import type { FilePlace } from '../../facts/index.ts';
 import { idOf, withEdits } from './with-edits.ts';
 
@@ -37,12 +37,12 @@ export async function composeModelIn(
   environment: NonNullable<Files['environment']>,
   { look }: Pick<Report, 'look'>,
 ): Promise<ComposeModel> {
-  const { filesAsStarted, filesIn } = await import('../../diagnose/project.ts');
+  const { filesAsStarted, filesIn } = await import('../../diagnose/targets/project/model.ts');
   return composeModelOf(look === 'live' ? await filesAsStarted(folder, environment) : filesIn(folder, { environment }));
 }
 
 export async function composeModelOf(files: Files): Promise<ComposeModel> {
-  const { readersFor, readProject } = await import('../../diagnose/project.ts');
+  const { readersFor, readProject } = await import('../../diagnose/targets/project/model.ts');
   const readers = await readersFor(files.paths);
   const compose = readers.find(({ id }) => id === 'compose');
   if (compose === undefined) return noServices;

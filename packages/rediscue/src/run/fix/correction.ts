@@ -1,8 +1,8 @@
 import { clean } from '../../common/text/layout.ts';
-import { withOneUp } from '../../diagnose/fixes/one-up.ts';
+import { withOneUp } from '../../diagnose/judge/actions/one-up.ts';
 import type { Report } from '../../diagnose/report/contract.ts';
 import { isUnexplained } from '../../diagnose/report/status.ts';
-import { observedIn } from '../../diagnose/report/text-watched.ts';
+import { observedIn } from '../../diagnose/report/text/watched.ts';
 import { isSerious } from '../../diagnose/report/verdict-line.ts';
 import { exactFix, type FixPlan } from './plan.ts';
 import { getsFurther, wrongServers } from './progress.ts';

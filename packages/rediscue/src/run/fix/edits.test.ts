@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { Edit } from '../../diagnose/fixes/action.ts';
-import { edited } from '../../diagnose/fixes/edit.ts';
+import type { Edit } from '../../diagnose/judge/actions/action.ts';
+import { edited } from '../../diagnose/judge/actions/edit.ts';
 import { editsFor } from './edits.ts';
 
 const shownFor = (text: string, ...edits: Edit[]) => {

@@ -1,7 +1,7 @@
 import { maskLines } from '../../common/secrets/index.ts';
 import { hideSecrets } from '../../common/secrets/known-secrets.ts';
 import { decodeText } from '../../common/text-file.ts';
-import { edited } from '../../diagnose/fixes/edit.ts';
+import { edited } from '../../diagnose/judge/actions/edit.ts';
 import type { Report } from '../../diagnose/report/contract.ts';
 import { oldFileName } from '../old-files.ts';
 import type { FileEdits } from '../operations/edit-file.ts';

@@ -1,6 +1,6 @@
 import type { Context } from '../../common/context.ts';
 import { clean } from '../../common/text/layout.ts';
-import type { Edit } from '../../diagnose/fixes/action.ts';
+import type { Edit } from '../../diagnose/judge/actions/action.ts';
 import type { Report } from '../../diagnose/report/contract.ts';
 import { isUnexplained } from '../../diagnose/report/status.ts';
 import { isSerious } from '../../diagnose/report/verdict-line.ts';

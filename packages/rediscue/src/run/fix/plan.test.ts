@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { unifiedDiff } from '../../common/text/diff.ts';
-import { filesOf } from '../../diagnose/files/files.fixture.ts';
-import type { Edit } from '../../diagnose/fixes/action.ts';
+import type { Edit } from '../../diagnose/judge/actions/action.ts';
+import { filesOf } from '../../diagnose/sources/files/files.fixture.ts';
 import { composeModelOf, noServices } from './compose-model.ts';
 import { planOf } from './plan.ts';
 import { compose, hostEdit, report, root, service, twoServices, url } from './reports.fixture.ts';

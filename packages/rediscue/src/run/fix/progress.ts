@@ -1,6 +1,6 @@
 import type { Report } from '../../diagnose/report/contract.ts';
 import { type EndpointFacts, endpointsOf, isEntry } from '../../diagnose/report/endpoint-facts.ts';
-import { observedIn } from '../../diagnose/report/text-watched.ts';
+import { observedIn } from '../../diagnose/report/text/watched.ts';
 import type { TargetFact } from '../../facts/index.ts';
 import { type Stage, stageOfCheck, stageOfConnection, stages } from '../../facts/stage.ts';
 import type { Problems } from './question.ts';

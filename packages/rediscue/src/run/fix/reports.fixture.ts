@@ -1,4 +1,4 @@
-import type { Edit } from '../../diagnose/fixes/action.ts';
+import type { Edit } from '../../diagnose/judge/actions/action.ts';
 import type { Report, RootCause } from '../../diagnose/report/contract.ts';
 import { sample } from '../../diagnose/report/sample-report.ts';
 

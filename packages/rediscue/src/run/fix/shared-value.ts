@@ -1,5 +1,5 @@
 import { decodeText } from '../../common/text-file.ts';
-import type { Edit } from '../../diagnose/fixes/action.ts';
+import type { Edit } from '../../diagnose/judge/actions/action.ts';
 import type { ComposeModel } from './compose-model.ts';
 
 const ofRedis = /redis|valkey|sentinel/i;

@@ -1,10 +1,10 @@
-import { composeUp } from '../../diagnose/causes/fixes/steps.ts';
-import type { Program } from '../../diagnose/files/reading.ts';
-import { withOneUp } from '../../diagnose/fixes/one-up.ts';
-import { shellLines } from '../../diagnose/fixes/shell.ts';
+import { withOneUp } from '../../diagnose/judge/actions/one-up.ts';
+import { shellLines } from '../../diagnose/judge/actions/shell.ts';
+import { composeUp } from '../../diagnose/judge/causes/fixes/steps.ts';
 import type { Report } from '../../diagnose/report/contract.ts';
-import { containersIn } from '../../diagnose/report/text-container.ts';
-import { observedIn } from '../../diagnose/report/text-watched.ts';
+import { containersIn } from '../../diagnose/report/text/container.ts';
+import { observedIn } from '../../diagnose/report/text/watched.ts';
+import type { Program } from '../../diagnose/sources/files/reading.ts';
 import type { ProgramFact } from '../../facts/index.ts';
 
 /** The commands that give the app's containers a change: a container keeps the variables that it was created with. */

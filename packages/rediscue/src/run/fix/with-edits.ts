@@ -1,8 +1,8 @@
 import { posix } from 'node:path';
 import { decodeText } from '../../common/text-file.ts';
-import type { Files, Program } from '../../diagnose/files/reading.ts';
-import type { Edit } from '../../diagnose/fixes/action.ts';
-import { edited } from '../../diagnose/fixes/edit.ts';
+import type { Edit } from '../../diagnose/judge/actions/action.ts';
+import { edited } from '../../diagnose/judge/actions/edit.ts';
+import type { Files, Program } from '../../diagnose/sources/files/reading.ts';
 
 /** The same for a service before and after an edit. */
 export const idOf = (program: Program): string => `${program.group} ${program.name} ${program.variant}`;

@@ -1,4 +1,4 @@
-import { listed } from '../../diagnose/causes/declared/server.ts';
+import { listed } from '../../diagnose/judge/causes/declared/server.ts';
 import type { Check } from '../contract.ts';
 import type { Expected } from './expected.ts';
 import { compareCounts, evictedKeys, hasOtherPrimary } from './lost-keys.ts';

@@ -1,6 +1,6 @@
 import { parseAddress } from '../../common/address.ts';
 import { someOf } from '../../common/text/some-of.ts';
-import type { EndpointView } from '../../diagnose/causes/view.ts';
+import type { EndpointView } from '../../diagnose/judge/causes/view.ts';
 import { listFromNodes } from '../../redis/cluster-members.ts';
 import { maxClusterNodes, text } from '../../redis/index.ts';
 import { endpointAt } from '../../redis/target/index.ts';

@@ -1,4 +1,4 @@
-import { neverEnough } from '../../diagnose/causes/replication/never-enough.ts';
+import { neverEnough } from '../../diagnose/judge/causes/replication/never-enough.ts';
 import type { Operation, Way } from '../operation.ts';
 
 /** What a change is meant to do, or checks itself. Everything else that the guard sees fails it. */

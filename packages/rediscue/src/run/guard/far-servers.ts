@@ -1,4 +1,4 @@
-import type { EndpointView } from '../../diagnose/causes/view.ts';
+import type { EndpointView } from '../../diagnose/judge/causes/view.ts';
 
 /** The way on, if a tunnel leaves out some of these servers. Null if it doesn't. */
 export function tunnelAdvice(servers: readonly EndpointView[]): string | null {

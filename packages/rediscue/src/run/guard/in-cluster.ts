@@ -1,4 +1,4 @@
-import { activeTunnel } from '../../diagnose/probes/tunnel.ts';
+import { activeTunnel } from '../../diagnose/sources/probes/tunnel.ts';
 import { describe } from '../bind.ts';
 import { runErrors } from '../errors.ts';
 import type { Operation } from '../operation.ts';

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { isApplication, isOwnName, watchName } from '../../diagnose/probes/server/own-traces.ts';
+import { isApplication, isOwnName, watchName } from '../../diagnose/sources/probes/server/own-traces.ts';
 import { infoNumber, isAbove } from '../../facts/info.ts';
 import { parseClientList } from '../../redis/index.ts';
 import type { RunServer } from '../server.ts';

@@ -1,5 +1,5 @@
 import { plural } from '../../common/plural.ts';
-import { keysIn, whyOnlyCopy } from '../../diagnose/causes/replication/only-copy.ts';
+import { keysIn, whyOnlyCopy } from '../../diagnose/judge/causes/replication/only-copy.ts';
 import { parseKeyspace, RedisError } from '../../redis/index.ts';
 import { redisCli } from '../by-hand.ts';
 import { runErrors } from '../errors.ts';

@@ -1,6 +1,6 @@
 import { isLoopback } from '../../common/own-machine.ts';
 import { loadConfig } from '../../config/load.ts';
-import { openAny } from '../../diagnose/probes/open-server.ts';
+import { openAny } from '../../diagnose/sources/probes/open-server.ts';
 import { listCluster } from '../../redis/cluster-members.ts';
 import { parseInfo } from '../../redis/index.ts';
 import { comparable, type Endpoint, type Target } from '../../redis/target/index.ts';

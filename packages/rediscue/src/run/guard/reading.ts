@@ -1,7 +1,7 @@
 import { signalWithin } from '../../common/deadline.ts';
 import { isRediscueError } from '../../common/errors.ts';
-import { endpointsOf } from '../../diagnose/probes/open-server.ts';
-import { isOwnName, ourAddressesIn } from '../../diagnose/probes/server/own-traces.ts';
+import { endpointsOf } from '../../diagnose/sources/probes/open-server.ts';
+import { isOwnName, ourAddressesIn } from '../../diagnose/sources/probes/server/own-traces.ts';
 import {
   type AclLogLine,
   namedFields,

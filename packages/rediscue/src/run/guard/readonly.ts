@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { plural } from '../../common/plural.ts';
-import { isApplication, isOwnName } from '../../diagnose/probes/server/own-traces.ts';
+import { isApplication, isOwnName } from '../../diagnose/sources/probes/server/own-traces.ts';
 import { type ClientLine, parseClientList, parseCommandTable, parseInfo, type Reply } from '../../redis/index.ts';
 import { steadily } from '../steadily.ts';
 import type { Tools } from '../tools.ts';

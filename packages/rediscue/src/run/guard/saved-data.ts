@@ -1,5 +1,5 @@
 import { until } from '../../common/wait.ts';
-import { listed } from '../../diagnose/causes/declared/server.ts';
+import { listed } from '../../diagnose/judge/causes/declared/server.ts';
 import { namedFields, RedisError, text } from '../../redis/index.ts';
 import { redisCli } from '../by-hand.ts';
 import type { Info, Readers, Reading } from './reading.ts';

@@ -1,4 +1,4 @@
-import { listed } from '../../diagnose/causes/declared/server.ts';
+import { listed } from '../../diagnose/judge/causes/declared/server.ts';
 import { namedFields, RedisError, text } from '../../redis/index.ts';
 import type { Harm, Json } from '../operation.ts';
 import type { RunRecord } from '../records.ts';

@@ -1,6 +1,6 @@
 import { bytes } from '../../common/bytes.ts';
-import { skippedLog } from '../../diagnose/causes/persistence/skipped-log.ts';
-import type { EndpointView } from '../../diagnose/causes/view.ts';
+import { skippedLog } from '../../diagnose/judge/causes/persistence/skipped-log.ts';
+import type { EndpointView } from '../../diagnose/judge/causes/view.ts';
 import { runErrors } from '../errors.ts';
 
 /**

@@ -1,5 +1,5 @@
-import { listed } from '../../diagnose/causes/declared/server.ts';
-import { neverEnough } from '../../diagnose/causes/replication/never-enough.ts';
+import { listed } from '../../diagnose/judge/causes/declared/server.ts';
+import { neverEnough } from '../../diagnose/judge/causes/replication/never-enough.ts';
 import type { Reading } from './reading.ts';
 import { refusalsOf } from './refusing.ts';
 

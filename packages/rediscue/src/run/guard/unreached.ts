@@ -1,9 +1,9 @@
 import { addressText, parseAddress } from '../../common/address.ts';
 import { dayMs } from '../../common/duration.ts';
 import { isOwnMachine } from '../../common/own-machine.ts';
-import { isForwarded } from '../../diagnose/causes/live/containers.ts';
-import { endpointAt, roleOf } from '../../diagnose/causes/live/topology.ts';
-import type { EndpointView } from '../../diagnose/causes/view.ts';
+import { isForwarded } from '../../diagnose/judge/causes/live/containers.ts';
+import { endpointAt, roleOf } from '../../diagnose/judge/causes/live/topology.ts';
+import type { EndpointView } from '../../diagnose/judge/causes/view.ts';
 import { parseInfoReplicas } from '../../redis/index.ts';
 import type { Operation } from '../operation.ts';
 import { readRuns, runsOf } from '../records.ts';

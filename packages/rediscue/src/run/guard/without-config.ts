@@ -1,6 +1,6 @@
-import { inFileText, lacksConfig, restartText } from '../../diagnose/causes/fixes/saving-way.ts';
-import { roleOf } from '../../diagnose/causes/live/index.ts';
-import type { EndpointView, TargetView } from '../../diagnose/causes/view.ts';
+import { inFileText, lacksConfig, restartText } from '../../diagnose/judge/causes/fixes/saving-way.ts';
+import { roleOf } from '../../diagnose/judge/causes/live/index.ts';
+import type { EndpointView, TargetView } from '../../diagnose/judge/causes/view.ts';
 import { runErrors } from '../errors.ts';
 import type { Operation } from '../operation.ts';
 import { written } from '../settings/kinds.ts';

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { minuteMs } from '../../common/duration.ts';
 import { until } from '../../common/wait.ts';
-import type { CallFailed } from '../../diagnose/cloud/call.ts';
+import type { CallFailed } from '../../diagnose/sources/cloud/call.ts';
 import {
   type CloudContext,
   type CloudName,
@@ -9,7 +9,7 @@ import {
   cloudNames,
   type HostedService,
   type HostedServices,
-} from '../../diagnose/cloud/index.ts';
+} from '../../diagnose/sources/cloud/index.ts';
 import { runErrors } from '../errors.ts';
 import type { Tools } from '../tools.ts';
 

@@ -1,4 +1,4 @@
-import { noFailover, shardsWithoutFailover } from '../../diagnose/causes/cluster/failover-disabled.ts';
+import { noFailover, shardsWithoutFailover } from '../../diagnose/judge/causes/cluster/failover-disabled.ts';
 import { runErrors } from '../errors.ts';
 import { setConfig } from '../operations/set-config.ts';
 import { defineRunbook } from '../runbook.ts';

@@ -1,5 +1,5 @@
-import { roleOf } from '../../diagnose/causes/live/topology.ts';
-import type { EndpointView } from '../../diagnose/causes/view.ts';
+import { roleOf } from '../../diagnose/judge/causes/live/topology.ts';
+import type { EndpointView } from '../../diagnose/judge/causes/view.ts';
 import { sumOfReported } from '../../facts/info.ts';
 import { runErrors } from '../errors.ts';
 import type { Operation } from '../operation.ts';

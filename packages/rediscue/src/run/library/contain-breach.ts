@@ -1,9 +1,9 @@
 import { isLoopback } from '../../common/own-machine.ts';
-import { answeringService } from '../../diagnose/causes/config/next-starts.ts';
-import { runningContainer } from '../../diagnose/causes/live/containers.ts';
-import { isOnThisMachine } from '../../diagnose/causes/live/topology.ts';
-import { usedAddress } from '../../diagnose/causes/security/exposure.ts';
-import type { EndpointView } from '../../diagnose/causes/view.ts';
+import { answeringService } from '../../diagnose/judge/causes/config/next-starts.ts';
+import { runningContainer } from '../../diagnose/judge/causes/live/containers.ts';
+import { isOnThisMachine } from '../../diagnose/judge/causes/live/topology.ts';
+import { usedAddress } from '../../diagnose/judge/causes/security/exposure.ts';
+import type { EndpointView } from '../../diagnose/judge/causes/view.ts';
 import { runErrors } from '../errors.ts';
 import type { Operation } from '../operation.ts';
 import { closeConnections } from '../operations/close-connections.ts';

@@ -1,8 +1,8 @@
 import { similarWords } from '../../common/nearest-word.ts';
 import { printable } from '../../common/printable.ts';
 import { quoted } from '../../common/quoted.ts';
-import { managedBy } from '../../diagnose/causes/cloud/managed.ts';
-import { listed } from '../../diagnose/causes/declared/server.ts';
+import { managedBy } from '../../diagnose/judge/causes/cloud/managed.ts';
+import { listed } from '../../diagnose/judge/causes/declared/server.ts';
 import { type ClientLine, text } from '../../redis/index.ts';
 import { aclErrors, type CommandTable, refuseLockout, rightsOf, tryRights } from '../acl/index.ts';
 import { anyClient, appNames, clientsOf, isApp } from '../clients.ts';

@@ -1,7 +1,7 @@
 import { bytes } from '../../common/bytes.ts';
-import { canRewrite } from '../../diagnose/causes/fixes/server.ts';
-import { runningContainer } from '../../diagnose/causes/live/containers.ts';
-import type { EndpointView } from '../../diagnose/causes/view.ts';
+import { canRewrite } from '../../diagnose/judge/causes/fixes/server.ts';
+import { runningContainer } from '../../diagnose/judge/causes/live/containers.ts';
+import type { EndpointView } from '../../diagnose/judge/causes/view.ts';
 import { sumOfReported } from '../../facts/info.ts';
 import { runErrors } from '../errors.ts';
 import { refuseWithoutConfig } from '../guard/without-config.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { containers, exampleContainer } from '../../diagnose/causes/example-parts.ts';
-import { exampleFacts } from '../../diagnose/causes/examples.ts';
-import { projectView } from '../../diagnose/view.ts';
+import { containers, exampleContainer } from '../../diagnose/judge/causes/example-parts.ts';
+import { exampleFacts } from '../../diagnose/judge/causes/examples.ts';
+import { projectView } from '../../diagnose/judge/view.ts';
 import { freeDiskSpace } from './free-disk-space.ts';
 
 test.each(['bind', 'volume'])('the data folder of a container is in its innermost mount: %s', async (type) => {

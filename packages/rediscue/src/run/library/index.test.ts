@@ -23,7 +23,7 @@ test('every runbook of this folder is listed', () => {
 });
 
 test('every runbook that a fix names exists', () => {
-  const unknown = unknownNames('../../diagnose/causes', /\brunbook: '(.+?)'/g);
+  const unknown = unknownNames('../../diagnose/judge/causes', /\brunbook: '(.+?)'/g);
   expect(unknown, 'correct the name, or add the runbook to run/library/index.ts').toEqual([]);
 });
 

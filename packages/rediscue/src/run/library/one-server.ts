@@ -1,10 +1,10 @@
 import { resolve } from 'node:path';
 import { plural } from '../../common/plural.ts';
 import { printable } from '../../common/printable.ts';
-import { ownStackOf } from '../../diagnose/causes/fixes/own-stack.ts';
-import { isSentinel, isUsable } from '../../diagnose/causes/live/reach.ts';
-import { withoutInnerNames } from '../../diagnose/causes/live/topology.ts';
-import type { EndpointView } from '../../diagnose/causes/view.ts';
+import { ownStackOf } from '../../diagnose/judge/causes/fixes/own-stack.ts';
+import { isSentinel, isUsable } from '../../diagnose/judge/causes/live/reach.ts';
+import { withoutInnerNames } from '../../diagnose/judge/causes/live/topology.ts';
+import type { EndpointView } from '../../diagnose/judge/causes/view.ts';
 import { runErrors } from '../errors.ts';
 import type { Situation } from '../runbook.ts';
 

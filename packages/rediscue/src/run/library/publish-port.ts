@@ -1,9 +1,9 @@
-import { unreadService } from '../../diagnose/causes/fixes/unread-service.ts';
-import { type Container, runningContainer } from '../../diagnose/causes/live/containers.ts';
-import { portOf } from '../../diagnose/causes/live/reach.ts';
-import { unappliedPort, unpublished } from '../../diagnose/causes/network/unapplied-port.ts';
-import { openPort } from '../../diagnose/causes/security/loopback-port.ts';
-import type { EndpointView } from '../../diagnose/causes/view.ts';
+import { unreadService } from '../../diagnose/judge/causes/fixes/unread-service.ts';
+import { type Container, runningContainer } from '../../diagnose/judge/causes/live/containers.ts';
+import { portOf } from '../../diagnose/judge/causes/live/reach.ts';
+import { unappliedPort, unpublished } from '../../diagnose/judge/causes/network/unapplied-port.ts';
+import { openPort } from '../../diagnose/judge/causes/security/loopback-port.ts';
+import type { EndpointView } from '../../diagnose/judge/causes/view.ts';
 import { runErrors } from '../errors.ts';
 import { defineRunbook } from '../runbook.ts';
 import { oneServer } from './one-server.ts';

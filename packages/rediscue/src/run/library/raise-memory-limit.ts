@@ -1,7 +1,7 @@
 import { bytes, parseBytes } from '../../common/bytes.ts';
-import { withoutInnerNames } from '../../diagnose/causes/live/topology.ts';
-import { raisedMebibytes, room } from '../../diagnose/causes/memory/room.ts';
-import type { EndpointView } from '../../diagnose/causes/view.ts';
+import { withoutInnerNames } from '../../diagnose/judge/causes/live/topology.ts';
+import { raisedMebibytes, room } from '../../diagnose/judge/causes/memory/room.ts';
+import type { EndpointView } from '../../diagnose/judge/causes/view.ts';
 import { runErrors } from '../errors.ts';
 import { isAnnouncedData } from '../guard/unreached.ts';
 import { setConfig } from '../operations/set-config.ts';

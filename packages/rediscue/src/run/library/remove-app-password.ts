@@ -1,4 +1,4 @@
-import { exposure } from '../../diagnose/causes/security/exposure.ts';
+import { exposure } from '../../diagnose/judge/causes/security/exposure.ts';
 import { namedFields } from '../../redis/index.ts';
 import { runErrors } from '../errors.ts';
 import { defineRunbook } from '../runbook.ts';

@@ -1,5 +1,5 @@
 import { printable } from '../../common/printable.ts';
-import { duplicates } from '../../diagnose/causes/container/duplicates.ts';
+import { duplicates } from '../../diagnose/judge/causes/container/duplicates.ts';
 import { runErrors } from '../errors.ts';
 import { removeContainer } from '../operations/containers/remove-container.ts';
 import { runContainer } from '../operations/containers/run-container.ts';

@@ -1,9 +1,9 @@
 import { basename, join } from 'node:path';
 import { bytes } from '../../common/bytes.ts';
 import { plural } from '../../common/plural.ts';
-import { ago } from '../../diagnose/causes/live/index.ts';
-import { copyBeside } from '../../diagnose/causes/persistence/copy-beside.ts';
-import { wholeCopyIn } from '../../diagnose/probes/host/whole-copy.ts';
+import { ago } from '../../diagnose/judge/causes/live/index.ts';
+import { copyBeside } from '../../diagnose/judge/causes/persistence/copy-beside.ts';
+import { wholeCopyIn } from '../../diagnose/sources/probes/host/whole-copy.ts';
 import { type ReadablePart, readablePart } from '../../redis/rdb/index.ts';
 import { choiceNeeded, chosenData } from '../data-choice.ts';
 import { runErrors } from '../errors.ts';

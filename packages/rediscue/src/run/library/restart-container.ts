@@ -1,8 +1,8 @@
-import { containerSteps } from '../../diagnose/causes/fixes/containers.ts';
-import { notesOnStart } from '../../diagnose/causes/fixes/full-replicas.ts';
-import { type Container, servingContainers, stoppedContainer } from '../../diagnose/causes/live/containers.ts';
-import type { EndpointView } from '../../diagnose/causes/view.ts';
-import { shellLine } from '../../diagnose/fixes/shell.ts';
+import { shellLine } from '../../diagnose/judge/actions/shell.ts';
+import { containerSteps } from '../../diagnose/judge/causes/fixes/containers.ts';
+import { notesOnStart } from '../../diagnose/judge/causes/fixes/full-replicas.ts';
+import { type Container, servingContainers, stoppedContainer } from '../../diagnose/judge/causes/live/containers.ts';
+import type { EndpointView } from '../../diagnose/judge/causes/view.ts';
 import { runErrors } from '../errors.ts';
 import { runContainer } from '../operations/containers/run-container.ts';
 import { defineRunbook } from '../runbook.ts';

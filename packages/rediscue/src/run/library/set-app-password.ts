@@ -1,6 +1,6 @@
 import { isRediscueError } from '../../common/errors.ts';
-import type { EndpointView } from '../../diagnose/causes/view.ts';
-import { endpointsOf, openServer } from '../../diagnose/probes/open-server.ts';
+import type { EndpointView } from '../../diagnose/judge/causes/view.ts';
+import { endpointsOf, openServer } from '../../diagnose/sources/probes/open-server.ts';
 import { runErrors } from '../errors.ts';
 import { setPasswords } from '../operations/set-passwords.ts';
 import { serverPassword } from '../password-clients.ts';

@@ -1,10 +1,10 @@
 import { addressText } from '../../common/address.ts';
 import { plural } from '../../common/plural.ts';
 import { printable } from '../../common/printable.ts';
-import { canRewrite } from '../../diagnose/causes/fixes/server.ts';
-import { endpointAt, sourceOf } from '../../diagnose/causes/live/topology.ts';
-import { keysIn } from '../../diagnose/causes/replication/only-copy.ts';
-import type { EndpointView } from '../../diagnose/causes/view.ts';
+import { canRewrite } from '../../diagnose/judge/causes/fixes/server.ts';
+import { endpointAt, sourceOf } from '../../diagnose/judge/causes/live/topology.ts';
+import { keysIn } from '../../diagnose/judge/causes/replication/only-copy.ts';
+import type { EndpointView } from '../../diagnose/judge/causes/view.ts';
 import { runErrors } from '../errors.ts';
 import { refuseOnlyCopy } from '../guard/only-copy.ts';
 import { setReplicaPasswordStep } from '../operations/set-replica-password.ts';

@@ -1,6 +1,6 @@
 import { parseDuration } from '../../common/duration.ts';
-import { isCacheName, neverExpire } from '../../diagnose/causes/memory/key-names.ts';
-import { hasWorkBelow } from '../../diagnose/causes/memory/work.ts';
+import { isCacheName, neverExpire } from '../../diagnose/judge/causes/memory/key-names.ts';
+import { hasWorkBelow } from '../../diagnose/judge/causes/memory/work.ts';
 import { runErrors } from '../errors.ts';
 import { countKeys } from '../keys/plan.ts';
 import { shortenExpiryStep } from '../operations/shorten-expiry.ts';

@@ -1,6 +1,6 @@
-import { managerOf, ownUnit } from '../../diagnose/causes/fixes/manager.ts';
-import { stoppedContainer } from '../../diagnose/causes/live/containers.ts';
-import type { EndpointView } from '../../diagnose/causes/view.ts';
+import { managerOf, ownUnit } from '../../diagnose/judge/causes/fixes/manager.ts';
+import { stoppedContainer } from '../../diagnose/judge/causes/live/containers.ts';
+import type { EndpointView } from '../../diagnose/judge/causes/view.ts';
 import { runErrors } from '../errors.ts';
 import type { Operation } from '../operation.ts';
 import { runContainer } from '../operations/containers/run-container.ts';

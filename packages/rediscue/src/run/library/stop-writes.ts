@@ -1,5 +1,5 @@
-import { canRewrite } from '../../diagnose/causes/fixes/server.ts';
-import type { EndpointView } from '../../diagnose/causes/view.ts';
+import { canRewrite } from '../../diagnose/judge/causes/fixes/server.ts';
+import type { EndpointView } from '../../diagnose/judge/causes/view.ts';
 import { unsavedAhead } from '../guard/saving.ts';
 import { setConfig } from '../operations/set-config.ts';
 import { defineRunbook, type Situation } from '../runbook.ts';

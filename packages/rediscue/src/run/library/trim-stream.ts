@@ -1,7 +1,7 @@
 import { withoutTokens } from '../../common/key-tokens.ts';
 import { numberText } from '../../common/number-text.ts';
 import { printable } from '../../common/printable.ts';
-import { listed } from '../../diagnose/causes/declared/server.ts';
+import { listed } from '../../diagnose/judge/causes/declared/server.ts';
 import { runErrors } from '../errors.ts';
 import { trimStreamStep } from '../operations/trim-stream.ts';
 import { defineRunbook } from '../runbook.ts';

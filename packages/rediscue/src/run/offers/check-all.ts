@@ -3,7 +3,7 @@ import type { Context } from '../../common/context.ts';
 import type { Report, RootCause } from '../../diagnose/report/contract.ts';
 import { firstFix } from '../../diagnose/report/same-cause.ts';
 import type { DiagnoseRequest } from '../../diagnose/request.ts';
-import type { ChosenTargets } from '../../diagnose/targets.ts';
+import type { ChosenTargets } from '../../diagnose/targets/index.ts';
 import type { Facts } from '../../facts/index.ts';
 import { surveyOf } from '../commands/survey.ts';
 import { withAnswers } from './answers.ts';

@@ -1,5 +1,5 @@
 import { isRediscueError } from '../../common/errors.ts';
-import type { EndpointView } from '../../diagnose/causes/view.ts';
+import type { EndpointView } from '../../diagnose/judge/causes/view.ts';
 import type { RootCause } from '../../diagnose/report/contract.ts';
 import { configuredName } from '../../facts/source-name.ts';
 import { causesFor, type ProjectSurvey, targetFor } from '../commands/survey.ts';

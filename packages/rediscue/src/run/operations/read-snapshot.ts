@@ -10,7 +10,7 @@ import { sealed } from '../../data/backup/manifest.ts';
 import { jsonContent } from '../../data/backup/objects.ts';
 import { backupOfSnapshot } from '../../data/backup/of-snapshot.ts';
 import { openStore } from '../../data/backup/stores/index.ts';
-import { copyOut } from '../../diagnose/probes/runtime/container-files.ts';
+import { copyOut } from '../../diagnose/sources/probes/runtime/container-files.ts';
 import { dropRebuilt, rebuiltFolder, rebuiltManifest } from '../backup-source.ts';
 import { EngineClient } from '../engine-client.ts';
 import { defineOperation, losesNothing } from '../operation.ts';

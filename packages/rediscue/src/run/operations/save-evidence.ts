@@ -19,7 +19,7 @@ import { hasUnmaskablePassword, hidePasswords } from '../../common/secrets/known
 import { hideSecrets } from '../../common/secrets/known-secrets.ts';
 import { isSystemError, reason } from '../../common/system-error.ts';
 import { loadProjectPasswords } from '../../config/project-passwords.ts';
-import { copyOut } from '../../diagnose/probes/runtime/container-files.ts';
+import { copyOut } from '../../diagnose/sources/probes/runtime/container-files.ts';
 import { maskInLogs } from '../../facts/secret-shape.ts';
 import { EngineClient } from '../engine-client.ts';
 import { runErrors } from '../errors.ts';

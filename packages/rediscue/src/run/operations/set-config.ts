@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { isRediscueError } from '../../common/errors.ts';
-import { listed } from '../../diagnose/causes/declared/server.ts';
+import { listed } from '../../diagnose/judge/causes/declared/server.ts';
 import { affectsEviction, inSafeOrder } from '../../redis/eviction.ts';
 import { redisCli } from '../by-hand.ts';
 import { runErrors } from '../errors.ts';

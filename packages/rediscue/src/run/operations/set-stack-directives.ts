@@ -1,8 +1,8 @@
 import { z } from 'zod';
 import { loadConfig } from '../../config/load.ts';
-import { bytesIn } from '../../diagnose/causes/config/own-file.ts';
-import { listed } from '../../diagnose/causes/declared/server.ts';
-import { endpointsOf } from '../../diagnose/probes/open-server.ts';
+import { bytesIn } from '../../diagnose/judge/causes/config/own-file.ts';
+import { listed } from '../../diagnose/judge/causes/declared/server.ts';
+import { endpointsOf } from '../../diagnose/sources/probes/open-server.ts';
 import { affectsEviction } from '../../redis/eviction.ts';
 import { bringUp } from '../../stack/bring-up.ts';
 import { writtenValue } from '../../stack/files/directives.ts';

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { plural } from '../../common/plural.ts';
-import { endpointsOf, openServer } from '../../diagnose/probes/open-server.ts';
+import { endpointsOf, openServer } from '../../diagnose/sources/probes/open-server.ts';
 import { parseSentinelPeers } from '../../redis/index.ts';
 import { announcedAt } from '../../redis/target/index.ts';
 import { redisCliWithPassword } from '../by-hand.ts';

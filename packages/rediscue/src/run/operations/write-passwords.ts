@@ -4,7 +4,7 @@ import { z } from 'zod';
 import { bytesOf } from '../../common/bytes-of.ts';
 import { changeFile } from '../../common/change-file.ts';
 import { keepOwner } from '../../common/os/file-owner.ts';
-import { listed } from '../../diagnose/causes/declared/server.ts';
+import { listed } from '../../diagnose/judge/causes/declared/server.ts';
 import { runErrors } from '../errors.ts';
 import { defineOperation, losesNothing, type State } from '../operation.ts';
 import { SharedServer, serverPassword } from '../password-clients.ts';

@@ -1,5 +1,5 @@
 import { isLoopback } from '../../common/own-machine.ts';
-import { usualName } from '../../diagnose/files/environment/names.ts';
+import { usualName } from '../../diagnose/sources/files/environment/names.ts';
 import type { Target } from '../../redis/target/index.ts';
 import { bytes, type Draft, plain, type Sources } from './drafts.ts';
 import { replaced } from './replace.ts';

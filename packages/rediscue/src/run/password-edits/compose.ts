@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import type { DeclaredTarget, ProjectModel } from '../../diagnose/files/project/index.ts';
+import type { DeclaredTarget, ProjectModel } from '../../diagnose/sources/files/project/index.ts';
 import type { FilePlace, ProgramFact } from '../../facts/index.ts';
 import { cliAuth, clientsOf, type SharedServer, savedModel } from '../password-clients.ts';
 import type { Group, Occurrence } from '../password-owners.ts';

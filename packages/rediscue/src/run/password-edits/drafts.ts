@@ -3,15 +3,15 @@ import { basename, join } from 'node:path';
 import { isOwnMachine } from '../../common/own-machine.ts';
 import { decodeText } from '../../common/text-file.ts';
 import { configName } from '../../config/load.ts';
-import { usualName } from '../../diagnose/files/environment/names.ts';
-import { isForeign, isTemplateName } from '../../diagnose/files/path-kinds.ts';
-import { cachedConfigFile } from '../../diagnose/files/php/cached-config.ts';
+import { usualName } from '../../diagnose/sources/files/environment/names.ts';
+import { isForeign, isTemplateName } from '../../diagnose/sources/files/path-kinds.ts';
+import { cachedConfigFile } from '../../diagnose/sources/files/php/cached-config.ts';
 import type { Target } from '../../redis/target/index.ts';
 import { runErrors } from '../errors.ts';
 import type { MarkedProject } from '../password-owners.ts';
 
 /** Loaded on demand: the file readers are slow to load, and most runs change no password. */
-const projectPart = () => import('../../diagnose/project.ts');
+const projectPart = () => import('../../diagnose/targets/project/model.ts');
 
 /** A file with nothing but a password, as `passwordFile` names it. */
 const secretFile = /pass|secret/i;

@@ -1,4 +1,4 @@
-import type { ProjectView } from '../../diagnose/causes/view.ts';
+import type { ProjectView } from '../../diagnose/judge/causes/view.ts';
 import { passwordName } from './add-or-remove.ts';
 
 /** The variables that these changes add, and that are only named after the variable of a host. */

@@ -9,7 +9,7 @@ import { extraContent } from '../../data/backup/restore/extras.ts';
 import { serversIn } from '../../data/backup/restore/running-server.ts';
 import { restoreToServer } from '../../data/backup/restore/to-server.ts';
 import { extractShard, type ReadableStore } from '../../data/backup/shard-content.ts';
-import { parseRedisConf } from '../../diagnose/files/redis-conf/index.ts';
+import { parseRedisConf } from '../../diagnose/sources/files/redis-conf/index.ts';
 import { parseInfo, parseKeyspace } from '../../redis/index.ts';
 import { ScratchServer } from '../../redis/scratch-server.ts';
 import { parseTarget, type Target } from '../../redis/target/index.ts';

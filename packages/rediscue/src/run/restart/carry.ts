@@ -1,4 +1,4 @@
-import { replicaofIn } from '../../diagnose/causes/config/server-start.ts';
+import { replicaofIn } from '../../diagnose/judge/causes/config/server-start.ts';
 import { EngineClient } from '../engine-client.ts';
 import { type Live, readLive, setUser, usersOf } from '../operations/processes/live-settings.ts';
 import { hashOf } from '../passwords.ts';

@@ -1,5 +1,5 @@
 import { join, relative } from 'node:path';
-import { listed } from '../../diagnose/causes/declared/server.ts';
+import { listed } from '../../diagnose/judge/causes/declared/server.ts';
 import type { Verdict } from '../guard/after.ts';
 import { answerOf } from '../guard/answer.ts';
 import { restoreCommand } from '../guard/restore-command.ts';

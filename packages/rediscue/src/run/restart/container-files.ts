@@ -1,9 +1,9 @@
 import { join, posix } from 'node:path';
 import { inTemporaryFolder } from '../../common/temporary-folder.ts';
-import { outputIn } from '../../diagnose/probes/runtime/container-exec.ts';
-import { copyOut, statIn } from '../../diagnose/probes/runtime/container-files.ts';
-import type { ContainerAt } from '../../diagnose/probes/runtime/engine.ts';
-import { EngineUnavailable } from '../../diagnose/probes/runtime/engine-api.ts';
+import { outputIn } from '../../diagnose/sources/probes/runtime/container-exec.ts';
+import { copyOut, statIn } from '../../diagnose/sources/probes/runtime/container-files.ts';
+import type { ContainerAt } from '../../diagnose/sources/probes/runtime/engine.ts';
+import { EngineUnavailable } from '../../diagnose/sources/probes/runtime/engine-api.ts';
 import { foreignSnapshot } from '../operations/processes/held.ts';
 import { refusedLine } from '../operations/processes/start-again.ts';
 import type { RunServer } from '../server.ts';

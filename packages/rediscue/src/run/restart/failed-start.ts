@@ -1,9 +1,9 @@
 import { stat } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import { isRediscueError } from '../../common/errors.ts';
-import { probeErrors } from '../../diagnose/probes/errors.ts';
-import { readTail } from '../../diagnose/probes/host/log/tail.ts';
-import { getLogs } from '../../diagnose/probes/runtime/engine-api.ts';
+import { probeErrors } from '../../diagnose/sources/probes/errors.ts';
+import { readTail } from '../../diagnose/sources/probes/host/log/tail.ts';
+import { getLogs } from '../../diagnose/sources/probes/runtime/engine-api.ts';
 import { EngineClient } from '../engine-client.ts';
 import { runErrors } from '../errors.ts';
 import { isListening } from '../operations/processes/answers.ts';

@@ -3,7 +3,7 @@ import { chmod, copyFile } from 'node:fs/promises';
 import { join, posix } from 'node:path';
 import { inTemporaryFolder } from '../../common/temporary-folder.ts';
 import { replaceLogFile } from '../../data/backup/restore/data-folder.ts';
-import { copyIn, isLargerIn, statIn } from '../../diagnose/probes/runtime/container-files.ts';
+import { copyIn, isLargerIn, statIn } from '../../diagnose/sources/probes/runtime/container-files.ts';
 import { readablePart } from '../../redis/rdb/index.ts';
 import { sizeOf } from '../leftovers.ts';
 import { engineFailed } from '../operations/containers/volume.ts';

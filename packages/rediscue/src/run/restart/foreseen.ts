@@ -1,6 +1,6 @@
 import { stat } from 'node:fs/promises';
 import { posix } from 'node:path';
-import { differences } from '../../diagnose/causes/config/own-file.ts';
+import { differences } from '../../diagnose/judge/causes/config/own-file.ts';
 import {
   commandOf,
   comparable,
@@ -8,10 +8,10 @@ import {
   optionsIn,
   type ServerStart,
   serverStartOf,
-} from '../../diagnose/causes/config/server-start.ts';
-import { formerReplicaNote } from '../../diagnose/causes/fixes/hidden-start.ts';
-import type { EndpointView } from '../../diagnose/causes/view.ts';
-import { statIn } from '../../diagnose/probes/runtime/container-files.ts';
+} from '../../diagnose/judge/causes/config/server-start.ts';
+import { formerReplicaNote } from '../../diagnose/judge/causes/fixes/hidden-start.ts';
+import type { EndpointView } from '../../diagnose/judge/causes/view.ts';
+import { statIn } from '../../diagnose/sources/probes/runtime/container-files.ts';
 import { EngineClient } from '../engine-client.ts';
 import { runningStartOf } from '../saving/running-start.ts';
 import type { RunServer } from '../server.ts';

@@ -1,4 +1,4 @@
-import { bytesIn } from '../../diagnose/causes/config/own-file.ts';
+import { bytesIn } from '../../diagnose/judge/causes/config/own-file.ts';
 import { EngineClient } from '../engine-client.ts';
 import { answerOf, notChecked } from '../guard/answer.ts';
 import { evictionText, type NewValues } from '../guard/eviction.ts';

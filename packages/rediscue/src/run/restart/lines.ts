@@ -1,8 +1,8 @@
-import { ownFile } from '../../diagnose/causes/config/own-file.ts';
-import type { EndpointView } from '../../diagnose/causes/view.ts';
-import { linesOfContainer } from '../../diagnose/probes/runtime/data-place.ts';
-import { EngineUnavailable } from '../../diagnose/probes/runtime/engine-api.ts';
-import { readInspect } from '../../diagnose/probes/runtime/inspect.ts';
+import { ownFile } from '../../diagnose/judge/causes/config/own-file.ts';
+import type { EndpointView } from '../../diagnose/judge/causes/view.ts';
+import { linesOfContainer } from '../../diagnose/sources/probes/runtime/data-place.ts';
+import { EngineUnavailable } from '../../diagnose/sources/probes/runtime/engine-api.ts';
+import { readInspect } from '../../diagnose/sources/probes/runtime/inspect.ts';
 import type { ConfigFileFact } from '../../facts/index.ts';
 import { EngineClient } from '../engine-client.ts';
 

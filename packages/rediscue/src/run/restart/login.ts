@@ -1,7 +1,7 @@
 import { detailOf, isRediscueError } from '../../common/errors.ts';
 import { retry } from '../../common/wait.ts';
-import { probeErrors } from '../../diagnose/probes/errors.ts';
-import { openServer } from '../../diagnose/probes/open-server.ts';
+import { probeErrors } from '../../diagnose/sources/probes/errors.ts';
+import { openServer } from '../../diagnose/sources/probes/open-server.ts';
 import type { Target } from '../../redis/target/index.ts';
 import { isOfServer } from '../guard/reading.ts';
 import { newCredentials } from '../passwords.ts';

@@ -1,7 +1,7 @@
 import { dirname, join, relative } from 'node:path';
 import { bytes } from '../../common/bytes.ts';
 import { plural } from '../../common/plural.ts';
-import { keysIn } from '../../diagnose/causes/replication/only-copy.ts';
+import { keysIn } from '../../diagnose/judge/causes/replication/only-copy.ts';
 import { infoNumber, sumOfReported } from '../../facts/info.ts';
 import { readablePart } from '../../redis/rdb/index.ts';
 import { type CountAnswer, fadingIn, judgeCounts, lastingKeys, removalsIn, shortfall } from '../guard/lost-keys.ts';

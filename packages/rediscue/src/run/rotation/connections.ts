@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { isOwnName } from '../../diagnose/probes/server/own-traces.ts';
+import { isOwnName } from '../../diagnose/sources/probes/server/own-traces.ts';
 import { type ClientLine, parseClientList } from '../../redis/index.ts';
 import { writePrivately } from '../passwords.ts';
 import type { RunServer } from '../server.ts';

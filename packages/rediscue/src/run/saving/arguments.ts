@@ -1,7 +1,7 @@
 import { dirname, join } from 'node:path';
 import { bytesOf } from '../../common/bytes-of.ts';
 import { namesIn } from '../../common/os/proc.ts';
-import { answeringService } from '../../diagnose/causes/config/next-starts.ts';
+import { answeringService } from '../../diagnose/judge/causes/config/next-starts.ts';
 import {
   commandOf,
   comparable,
@@ -9,10 +9,10 @@ import {
   isDeclaredOnce,
   optionsIn,
   type ServerStart,
-} from '../../diagnose/causes/config/server-start.ts';
-import { whyNotRewritten } from '../../diagnose/causes/fixes/saving-way.ts';
-import { runningContainer } from '../../diagnose/causes/live/containers.ts';
-import type { EndpointView, TargetView } from '../../diagnose/causes/view.ts';
+} from '../../diagnose/judge/causes/config/server-start.ts';
+import { whyNotRewritten } from '../../diagnose/judge/causes/fixes/saving-way.ts';
+import { runningContainer } from '../../diagnose/judge/causes/live/containers.ts';
+import type { EndpointView, TargetView } from '../../diagnose/judge/causes/view.ts';
 import { hashOf, writePrivately } from '../passwords.ts';
 import type { RunServer } from '../server.ts';
 import { replicaOption } from './left-to-do.ts';

@@ -2,7 +2,7 @@ import { accessSync, constants, readFileSync, realpathSync, statSync } from 'nod
 import { dirname } from 'node:path';
 import { statusOf } from '../../common/os/proc.ts';
 import { writeWhole } from '../../common/whole-file.ts';
-import { nameOf, type ServerStart } from '../../diagnose/causes/config/server-start.ts';
+import { nameOf, type ServerStart } from '../../diagnose/judge/causes/config/server-start.ts';
 import { isSecretSetting, splitWords } from '../../redis/index.ts';
 import { written } from '../settings/kinds.ts';
 

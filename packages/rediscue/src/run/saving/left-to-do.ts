@@ -1,9 +1,9 @@
 import { quoted } from '../../common/quoted.ts';
-import { atRestart, inNewContainer, replicaAtStart } from '../../diagnose/causes/config/next-starts.ts';
-import { placeText } from '../../diagnose/causes/declared/places.ts';
-import { recreating } from '../../diagnose/causes/fixes/new-container.ts';
-import { runningContainer } from '../../diagnose/causes/live/containers.ts';
-import type { EndpointView } from '../../diagnose/causes/view.ts';
+import { atRestart, inNewContainer, replicaAtStart } from '../../diagnose/judge/causes/config/next-starts.ts';
+import { placeText } from '../../diagnose/judge/causes/declared/places.ts';
+import { recreating } from '../../diagnose/judge/causes/fixes/new-container.ts';
+import { runningContainer } from '../../diagnose/judge/causes/live/containers.ts';
+import type { EndpointView } from '../../diagnose/judge/causes/view.ts';
 import type { NextStep } from '../records.ts';
 import { written } from '../settings/kinds.ts';
 import { type Lasting, startOf } from '../settings/lasting.ts';

@@ -1,8 +1,8 @@
 import { posix } from 'node:path';
 import type { Context } from '../../common/context.ts';
-import type { Files } from '../../diagnose/files/reading.ts';
-import { serverCommand } from '../../diagnose/files/redis-conf/index.ts';
-import { filesIn, readersFor, readProject } from '../../diagnose/project.ts';
+import type { Files } from '../../diagnose/sources/files/reading.ts';
+import { serverCommand } from '../../diagnose/sources/files/redis-conf/index.ts';
+import { filesIn, readersFor, readProject } from '../../diagnose/targets/project/model.ts';
 import { idOf } from '../fix/with-edits.ts';
 
 /**

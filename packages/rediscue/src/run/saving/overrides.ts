@@ -1,5 +1,10 @@
-import { includedLine, isDeclaredOnce, linesFor, type ServerStart } from '../../diagnose/causes/config/server-start.ts';
-import { placeText } from '../../diagnose/causes/declared/places.ts';
+import {
+  includedLine,
+  isDeclaredOnce,
+  linesFor,
+  type ServerStart,
+} from '../../diagnose/judge/causes/config/server-start.ts';
+import { placeText } from '../../diagnose/judge/causes/declared/places.ts';
 import { type Arguments, digestOf } from './arguments.ts';
 
 /** A change that a restart undoes. */

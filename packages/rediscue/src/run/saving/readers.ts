@@ -1,9 +1,9 @@
 import { basename, resolve } from 'node:path';
-import { isRead } from '../../diagnose/causes/config/correct-directive.ts';
-import { answeringService, atRestart } from '../../diagnose/causes/config/next-starts.ts';
-import { ownFile } from '../../diagnose/causes/config/own-file.ts';
-import { runningContainer } from '../../diagnose/causes/live/containers.ts';
-import type { EndpointView } from '../../diagnose/causes/view.ts';
+import { isRead } from '../../diagnose/judge/causes/config/correct-directive.ts';
+import { answeringService, atRestart } from '../../diagnose/judge/causes/config/next-starts.ts';
+import { ownFile } from '../../diagnose/judge/causes/config/own-file.ts';
+import { runningContainer } from '../../diagnose/judge/causes/live/containers.ts';
+import type { EndpointView } from '../../diagnose/judge/causes/view.ts';
 import { realFolder } from '../../redis/target/compose-origin.ts';
 
 const ofPackage = /^(\/usr\/local|\/opt\/homebrew)?\/etc\/((redis|valkey)\/)?(redis|valkey)\.conf$/;

@@ -7,7 +7,7 @@ import {
   linesFor,
   mainName,
   whyNoRewrite,
-} from '../../diagnose/causes/config/server-start.ts';
+} from '../../diagnose/judge/causes/config/server-start.ts';
 import { isSecretSetting } from '../../redis/index.ts';
 import { runErrors } from '../errors.ts';
 import { nopassAhead, unsavedAhead } from '../guard/saving.ts';

@@ -1,11 +1,11 @@
 import { relative } from 'node:path';
-import { answeringService, atRestart, inNewContainer } from '../../diagnose/causes/config/next-starts.ts';
-import { ownFile } from '../../diagnose/causes/config/own-file.ts';
-import { mainName } from '../../diagnose/causes/config/server-start.ts';
-import { isContainer, listed } from '../../diagnose/causes/declared/server.ts';
-import { isRendered } from '../../diagnose/causes/fixes/server.ts';
-import { isWatched, runningContainer } from '../../diagnose/causes/live/index.ts';
-import type { EndpointView } from '../../diagnose/causes/view.ts';
+import { answeringService, atRestart, inNewContainer } from '../../diagnose/judge/causes/config/next-starts.ts';
+import { ownFile } from '../../diagnose/judge/causes/config/own-file.ts';
+import { mainName } from '../../diagnose/judge/causes/config/server-start.ts';
+import { isContainer, listed } from '../../diagnose/judge/causes/declared/server.ts';
+import { isRendered } from '../../diagnose/judge/causes/fixes/server.ts';
+import { isWatched, runningContainer } from '../../diagnose/judge/causes/live/index.ts';
+import type { EndpointView } from '../../diagnose/judge/causes/view.ts';
 import { realFolder } from '../../redis/target/compose-origin.ts';
 import { isWritable } from '../saving/edit-lines.ts';
 import { filesOf, otherReaders } from '../saving/readers.ts';

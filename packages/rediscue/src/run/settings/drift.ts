@@ -1,10 +1,10 @@
 import { configName, loadConfig } from '../../config/load.ts';
-import { managedBy } from '../../diagnose/causes/cloud/managed.ts';
-import { differences, isComparable, ownFile } from '../../diagnose/causes/config/own-file.ts';
-import { isContainer } from '../../diagnose/causes/declared/server.ts';
-import type { EndpointView, FilePlace, TargetView } from '../../diagnose/causes/define.ts';
-import { ownStackOf } from '../../diagnose/causes/fixes/own-stack.ts';
-import { roleOf } from '../../diagnose/causes/live/topology.ts';
+import { managedBy } from '../../diagnose/judge/causes/cloud/managed.ts';
+import { differences, isComparable, ownFile } from '../../diagnose/judge/causes/config/own-file.ts';
+import { isContainer } from '../../diagnose/judge/causes/declared/server.ts';
+import type { EndpointView, FilePlace, TargetView } from '../../diagnose/judge/causes/define.ts';
+import { ownStackOf } from '../../diagnose/judge/causes/fixes/own-stack.ts';
+import { roleOf } from '../../diagnose/judge/causes/live/topology.ts';
 import { kindText } from '../../facts/server-kind.ts';
 import { isSecretSetting } from '../../redis/index.ts';
 import { planUp } from '../../stack/plan-up.ts';

@@ -1,10 +1,10 @@
 import { bytes } from '../../common/bytes.ts';
 import { numberText } from '../../common/number-text.ts';
 import { plural } from '../../common/plural.ts';
-import { listed } from '../../diagnose/causes/declared/server.ts';
-import { keyCounts } from '../../diagnose/causes/live/server.ts';
-import { room } from '../../diagnose/causes/memory/room.ts';
-import type { EndpointView } from '../../diagnose/causes/view.ts';
+import { listed } from '../../diagnose/judge/causes/declared/server.ts';
+import { keyCounts } from '../../diagnose/judge/causes/live/server.ts';
+import { room } from '../../diagnose/judge/causes/memory/room.ts';
+import type { EndpointView } from '../../diagnose/judge/causes/view.ts';
 import { sumOfReported } from '../../facts/info.ts';
 import type { ServerChanges, SettingChange } from './changes.ts';
 

@@ -1,7 +1,7 @@
 import { addressText } from '../../common/address.ts';
 import { isOwnMachine } from '../../common/own-machine.ts';
-import { endpointAt, isOnThisMachine } from '../../diagnose/causes/live/topology.ts';
-import type { EndpointView } from '../../diagnose/causes/view.ts';
+import { endpointAt, isOnThisMachine } from '../../diagnose/judge/causes/live/topology.ts';
+import type { EndpointView } from '../../diagnose/judge/causes/view.ts';
 import { parseInfoReplicas } from '../../redis/index.ts';
 import { runErrors } from '../errors.ts';
 import { requireServingNodes } from '../guard/every-node.ts';

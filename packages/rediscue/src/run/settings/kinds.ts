@@ -1,7 +1,7 @@
 import { bytes, parseBytes } from '../../common/bytes.ts';
 import { parseDuration } from '../../common/duration.ts';
 import { knownDirectives } from '../../common/known-directives.ts';
-import { eventsIn } from '../../diagnose/causes/config/own-file.ts';
+import { eventsIn } from '../../diagnose/judge/causes/config/own-file.ts';
 
 const names = (text: string): ReadonlySet<string> => new Set(text.split(' '));
 

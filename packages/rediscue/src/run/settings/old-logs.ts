@@ -1,10 +1,10 @@
 import { posix } from 'node:path';
 import { defaultNames } from '../../data/backup/restore/data-folder.ts';
-import { atRestart } from '../../diagnose/causes/config/next-starts.ts';
-import { runningContainer } from '../../diagnose/causes/live/containers.ts';
-import type { EndpointView } from '../../diagnose/causes/view.ts';
-import { isLargerIn } from '../../diagnose/probes/runtime/container-files.ts';
-import { EngineUnavailable } from '../../diagnose/probes/runtime/engine-api.ts';
+import { atRestart } from '../../diagnose/judge/causes/config/next-starts.ts';
+import { runningContainer } from '../../diagnose/judge/causes/live/containers.ts';
+import type { EndpointView } from '../../diagnose/judge/causes/view.ts';
+import { isLargerIn } from '../../diagnose/sources/probes/runtime/container-files.ts';
+import { EngineUnavailable } from '../../diagnose/sources/probes/runtime/engine-api.ts';
 import { EngineClient } from '../engine-client.ts';
 import { refuseSkippedLog } from '../guard/skipped-log.ts';
 import type { Operation } from '../operation.ts';

@@ -1,4 +1,4 @@
-import { commandOf } from '../../diagnose/causes/config/server-start.ts';
+import { commandOf } from '../../diagnose/judge/causes/config/server-start.ts';
 import { runsOf } from '../records.ts';
 import type { Situation } from '../runbook.ts';
 import { argumentsOf } from '../saving/arguments.ts';

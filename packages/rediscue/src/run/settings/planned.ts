@@ -1,8 +1,8 @@
-import { defaultsOf } from '../../diagnose/causes/config/defaults.ts';
-import { atRestart, gives, inNewContainer } from '../../diagnose/causes/config/next-starts.ts';
-import { wasNeverSet } from '../../diagnose/causes/config/own-file.ts';
-import { runningContainer } from '../../diagnose/causes/live/containers.ts';
-import type { EndpointView } from '../../diagnose/causes/view.ts';
+import { defaultsOf } from '../../diagnose/judge/causes/config/defaults.ts';
+import { atRestart, gives, inNewContainer } from '../../diagnose/judge/causes/config/next-starts.ts';
+import { wasNeverSet } from '../../diagnose/judge/causes/config/own-file.ts';
+import { runningContainer } from '../../diagnose/judge/causes/live/containers.ts';
+import type { EndpointView } from '../../diagnose/judge/causes/view.ts';
 import type { RunRecord } from '../records.ts';
 import { pairsWith } from '../saving/save.ts';
 import type { SettingChange } from './changes.ts';

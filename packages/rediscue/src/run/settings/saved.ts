@@ -1,9 +1,9 @@
-import { defaultsOf } from '../../diagnose/causes/config/defaults.ts';
-import { answeringService } from '../../diagnose/causes/config/next-starts.ts';
-import { changedAfterStart, ownFile, savePoints, wasNeverSet } from '../../diagnose/causes/config/own-file.ts';
-import { runningContainer } from '../../diagnose/causes/live/containers.ts';
-import type { EndpointView } from '../../diagnose/causes/view.ts';
-import { canonicalName } from '../../diagnose/probes/server/settings.ts';
+import { defaultsOf } from '../../diagnose/judge/causes/config/defaults.ts';
+import { answeringService } from '../../diagnose/judge/causes/config/next-starts.ts';
+import { changedAfterStart, ownFile, savePoints, wasNeverSet } from '../../diagnose/judge/causes/config/own-file.ts';
+import { runningContainer } from '../../diagnose/judge/causes/live/containers.ts';
+import type { EndpointView } from '../../diagnose/judge/causes/view.ts';
+import { canonicalName } from '../../diagnose/sources/probes/server/settings.ts';
 import { savedByLastRun } from '../guard/saving.ts';
 import type { RunRecord } from '../records.ts';
 import type { SettingChange } from './changes.ts';

@@ -1,9 +1,9 @@
 import { loadConfig } from '../../config/load.ts';
-import { answeringService, atRestart, gives, isOptionOf } from '../../diagnose/causes/config/next-starts.ts';
-import { bytesIn } from '../../diagnose/causes/config/own-file.ts';
-import { listed } from '../../diagnose/causes/declared/server.ts';
-import { isRendered } from '../../diagnose/causes/fixes/server.ts';
-import type { EndpointView } from '../../diagnose/causes/view.ts';
+import { answeringService, atRestart, gives, isOptionOf } from '../../diagnose/judge/causes/config/next-starts.ts';
+import { bytesIn } from '../../diagnose/judge/causes/config/own-file.ts';
+import { listed } from '../../diagnose/judge/causes/declared/server.ts';
+import { isRendered } from '../../diagnose/judge/causes/fixes/server.ts';
+import type { EndpointView } from '../../diagnose/judge/causes/view.ts';
 import { stackFolder } from '../library/one-server.ts';
 import type { Operation } from '../operation.ts';
 import { rewriteConfig } from '../operations/rewrite-config.ts';

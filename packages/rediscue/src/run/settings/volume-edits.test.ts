@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { edited } from '../../diagnose/fixes/edit.ts';
+import { edited } from '../../diagnose/judge/actions/edit.ts';
 import { volumeEdits } from './volume-edits.ts';
 
 const service = 'services:\n  redis:\n    image: redis:8\n';

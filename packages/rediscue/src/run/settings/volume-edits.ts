@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { type Document, isMap, isScalar, isSeq, LineCounter, type Node, parseDocument } from 'yaml';
 import { decodeText } from '../../common/text-file.ts';
-import { edited } from '../../diagnose/fixes/edit.ts';
+import { edited } from '../../diagnose/judge/actions/edit.ts';
 import type { FileEdits } from '../operations/edit-file.ts';
 
 type LineEdit = FileEdits['edits'][number];

@@ -1,6 +1,6 @@
 import { isMap, isScalar, isSeq, type Pair, type ParsedNode, type Scalar } from 'yaml';
-import { type ParsedYaml, parseYaml } from '../../diagnose/files/yaml/parse.ts';
-import { edited } from '../../diagnose/fixes/edit.ts';
+import { edited } from '../../diagnose/judge/actions/edit.ts';
+import { type ParsedYaml, parseYaml } from '../../diagnose/sources/files/yaml/parse.ts';
 import { environmentEdits } from '../fix/readers/environment-edits.ts';
 import type { FileEdits } from '../operations/edit-file.ts';
 

@@ -1,4 +1,4 @@
-import { openServer } from '../../diagnose/probes/open-server.ts';
+import { openServer } from '../../diagnose/sources/probes/open-server.ts';
 import { parseCommandTable } from '../../redis/index.ts';
 import type { Endpoint } from '../../redis/target/index.ts';
 import type { CommandTable } from '../acl/index.ts';

@@ -1,4 +1,4 @@
-import { openServer } from '../../diagnose/probes/open-server.ts';
+import { openServer } from '../../diagnose/sources/probes/open-server.ts';
 import { type Observation, observe } from '../acl/index.ts';
 import type { Tools } from '../tools.ts';
 import type { Group } from './group.ts';

@@ -1,5 +1,5 @@
-import { tagForSlot } from '../../diagnose/probes/wire/slots.ts';
-import { ownSlots } from '../../diagnose/probes/wire/write.ts';
+import { tagForSlot } from '../../diagnose/sources/probes/wire/slots.ts';
+import { ownSlots } from '../../diagnose/sources/probes/wire/write.ts';
 import { CheckFailed } from '../../redis/checks/check.ts';
 import { parseClusterNodes, text } from '../../redis/index.ts';
 import type { NodeStatus } from '../contract.ts';

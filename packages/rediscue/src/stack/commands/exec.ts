@@ -1,7 +1,7 @@
 import { parseEnv } from 'node:util';
 import type { Context } from '../../common/context.ts';
 import { until } from '../../common/wait.ts';
-import { groupsOf, isReadOnlyUse } from '../../diagnose/files/environment/names.ts';
+import { groupsOf, isReadOnlyUse } from '../../diagnose/sources/files/environment/names.ts';
 import { accessTo, environmentText } from '../connect/index.ts';
 import { secretsOf } from '../files/index.ts';
 import { layout } from '../layout.ts';

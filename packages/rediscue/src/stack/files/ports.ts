@@ -1,6 +1,6 @@
 import { connect, createServer } from 'node:net';
 import { argumentsOf, processIds } from '../../common/os/proc.ts';
-import { listenersOf, socketsOf } from '../../diagnose/probes/host/sockets.ts';
+import { listenersOf, socketsOf } from '../../diagnose/sources/probes/host/sockets.ts';
 import { stackErrors } from '../errors.ts';
 import type { Layout } from '../layout.ts';
 import { findSupervision } from '../processes/find.ts';

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { readLine } from '../../diagnose/probes/host/log/line.ts';
+import { readLine } from '../../diagnose/sources/probes/host/log/line.ts';
 import type { LogEntry, StackEvent } from '../contract.ts';
 import type { Layout } from '../layout.ts';
 import type { Stack } from '../stack.ts';

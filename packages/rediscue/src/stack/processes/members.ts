@@ -1,5 +1,5 @@
 import { hasProc } from '../../common/os/proc.ts';
-import { listensOn } from '../../diagnose/probes/host/sockets.ts';
+import { listensOn } from '../../diagnose/sources/probes/host/sockets.ts';
 import type { Layout } from '../layout.ts';
 import type { Stack } from '../stack.ts';
 import { findServers } from './find.ts';

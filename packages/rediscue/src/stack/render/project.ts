@@ -1,6 +1,6 @@
 import { join } from 'node:path';
-import { filesIn } from '../../diagnose/files/project/files.ts';
-import type { Files } from '../../diagnose/files/reading.ts';
+import { filesIn } from '../../diagnose/sources/files/project/files.ts';
+import type { Files } from '../../diagnose/sources/files/reading.ts';
 import { layout } from '../layout.ts';
 import type { Stack } from '../stack.ts';
 import { readState } from '../state-file.ts';

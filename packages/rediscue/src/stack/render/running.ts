@@ -1,9 +1,9 @@
 import { existsSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { namesIn, procPath, readProc as textOf } from '../../common/os/proc.ts';
-import { readMachine } from '../../diagnose/probes/host/processes.ts';
-import type { Engine } from '../../diagnose/probes/runtime/engine.ts';
-import type { LocalServer } from '../../diagnose/targets/offers.ts';
+import { readMachine } from '../../diagnose/sources/probes/host/processes.ts';
+import type { Engine } from '../../diagnose/sources/probes/runtime/engine.ts';
+import type { LocalServer } from '../../diagnose/targets/found/offers.ts';
 import { realFolder } from '../../redis/target/compose-origin.ts';
 import { schemeOf } from '../../redis/target/index.ts';
 import { primaryName } from '../stack.ts';

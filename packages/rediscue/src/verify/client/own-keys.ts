@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { noteTestKey } from '../../common/test-keys.ts';
-import { tagForSlot } from '../../diagnose/probes/wire/slots.ts';
+import { tagForSlot } from '../../diagnose/sources/probes/wire/slots.ts';
 import type { Endpoint } from '../../redis/target/index.ts';
 import type { Subject } from '../subject.ts';
 import type { UsedRedis } from '../used-redis.ts';

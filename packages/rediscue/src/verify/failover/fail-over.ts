@@ -1,5 +1,5 @@
 import { poll } from '../../common/wait.ts';
-import { openAny } from '../../diagnose/probes/open-server.ts';
+import { openAny } from '../../diagnose/sources/probes/open-server.ts';
 import { kindText, serverKind } from '../../facts/server-kind.ts';
 import { CheckFailed } from '../../redis/checks/check.ts';
 import { parseInfo } from '../../redis/index.ts';

@@ -1,7 +1,7 @@
-import type { Container } from '../../diagnose/causes/live/index.ts';
-import { askInside, isContainers } from '../../diagnose/probes/from-container/enter.ts';
-import { openEngines } from '../../diagnose/probes/runtime/engines.ts';
-import type { InspectedContainer } from '../../diagnose/probes/runtime/inspect.ts';
+import type { Container } from '../../diagnose/judge/causes/live/index.ts';
+import { askInside, isContainers } from '../../diagnose/sources/probes/from-container/enter.ts';
+import { openEngines } from '../../diagnose/sources/probes/runtime/engines.ts';
+import type { InspectedContainer } from '../../diagnose/sources/probes/runtime/inspect.ts';
 import { CheckFailed } from '../../redis/checks/check.ts';
 import type { Endpoint } from '../../redis/target/index.ts';
 import type { Subject } from '../subject.ts';

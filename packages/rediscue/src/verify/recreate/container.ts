@@ -1,6 +1,6 @@
-import type { Container } from '../../diagnose/causes/live/containers.ts';
-import type { EndpointView } from '../../diagnose/causes/view.ts';
-import { openServer } from '../../diagnose/probes/open-server.ts';
+import type { Container } from '../../diagnose/judge/causes/live/containers.ts';
+import type { EndpointView } from '../../diagnose/judge/causes/view.ts';
+import { openServer } from '../../diagnose/sources/probes/open-server.ts';
 import { CheckFailed } from '../../redis/checks/check.ts';
 import type { Endpoint } from '../../redis/target/index.ts';
 import { EngineClient } from '../../run/engine-client.ts';

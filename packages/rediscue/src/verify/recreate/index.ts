@@ -1,7 +1,7 @@
 import { isRediscueError } from '../../common/errors.ts';
-import { servingContainers } from '../../diagnose/causes/live/containers.ts';
-import { persists } from '../../diagnose/causes/live/server.ts';
-import type { EndpointView } from '../../diagnose/causes/view.ts';
+import { servingContainers } from '../../diagnose/judge/causes/live/containers.ts';
+import { persists } from '../../diagnose/judge/causes/live/server.ts';
+import type { EndpointView } from '../../diagnose/judge/causes/view.ts';
 import { CheckFailed } from '../../redis/checks/check.ts';
 import type { Endpoint } from '../../redis/target/index.ts';
 import { restartOf } from '../../run/library/restart-redis.ts';

@@ -2,7 +2,7 @@ import { clean, milliseconds, plural, shownOn, wrap } from '../../common/text/la
 import { type Paint, painter } from '../../common/text/paint.ts';
 import type { Report } from '../../diagnose/report/contract.ts';
 import type { RenderOptions } from '../../diagnose/report/options.ts';
-import { cause } from '../../diagnose/report/text-cause.ts';
+import { cause } from '../../diagnose/report/text/cause.ts';
 import { categories, titles } from '../category.ts';
 import type { CheckResult, VerifyReport } from '../contract.ts';
 

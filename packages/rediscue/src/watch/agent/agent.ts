@@ -1,5 +1,5 @@
 import { hostname } from 'node:os';
-import { rememberedTunnels, restoreTunnels } from '../../diagnose/probes/identity/tunnels.ts';
+import { rememberedTunnels, restoreTunnels } from '../../diagnose/sources/probes/identity/tunnels.ts';
 import type { Traffic } from '../../facts/traffic.ts';
 import { readTraces } from '../../run/diagnose/drill-traces.ts';
 import type { ProjectTarget } from '../../run/diagnose/find-targets.ts';

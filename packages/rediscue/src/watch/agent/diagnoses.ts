@@ -1,6 +1,6 @@
 import { RediscueError } from '../../common/errors.ts';
-import type { LostReplica } from '../../diagnose/probes/lost-replica.ts';
 import type { Report } from '../../diagnose/report/contract.ts';
+import type { LostReplica } from '../../diagnose/sources/probes/lost-replica.ts';
 import type { KnownQueues } from '../../facts/queues.ts';
 import type { SentCommands } from '../../redis/sent-commands.ts';
 import type { ProjectTarget } from '../../run/diagnose/find-targets.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { dayMs, hourMs, minuteMs } from '../../common/duration.ts';
-import { persistence } from '../../diagnose/causes/alerts/rules/persistence.ts';
+import { persistence } from '../../diagnose/judge/causes/alerts/rules/persistence.ts';
 import type { Report } from '../../diagnose/report/contract.ts';
 import { Series } from '../series/series.ts';
 import { Watch } from '../series/simulated.fixture.ts';

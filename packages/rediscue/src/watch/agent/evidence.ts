@@ -1,4 +1,4 @@
-import { withGrace } from '../../diagnose/causes/backup/backups.ts';
+import { withGrace } from '../../diagnose/judge/causes/backup/backups.ts';
 import type { Evidence } from '../../diagnose/report/contract.ts';
 import type { FactData } from '../../facts/index.ts';
 import { Containers } from '../containers/index.ts';

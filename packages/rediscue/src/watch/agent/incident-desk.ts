@@ -1,4 +1,4 @@
-import { alertRules } from '../../diagnose/causes/alerts/index.ts';
+import { alertRules } from '../../diagnose/judge/causes/alerts/index.ts';
 import type { DrillTrace } from '../../facts/harm.ts';
 import type { Events } from '../events/index.ts';
 import { storyIn } from '../events/story.ts';

@@ -1,4 +1,4 @@
-import type { LostReplica } from '../../diagnose/probes/lost-replica.ts';
+import type { LostReplica } from '../../diagnose/sources/probes/lost-replica.ts';
 import { noteLastsMs, noteLostReplicas } from '../../run/diagnose/lost-replicas.ts';
 import type { Clock } from '../notices/clock.ts';
 import type { ProbeResult } from '../probes/server-probe.ts';

@@ -1,6 +1,6 @@
 import { parseAddress } from '../../common/address.ts';
 import { isOwnMachine } from '../../common/own-machine.ts';
-import { announcedAt, maxNodes, maxPrimaries } from '../../diagnose/probes/announce.ts';
+import { announcedAt, maxNodes, maxPrimaries } from '../../diagnose/sources/probes/announce.ts';
 import type { Endpoint } from '../../redis/target/index.ts';
 import { isAnswering } from '../probes/answering.ts';
 import type { Member } from './members.ts';

@@ -1,7 +1,7 @@
 import { signalWithin } from '../../common/deadline.ts';
-import { openServer } from '../../diagnose/probes/open-server.ts';
-import { open } from '../../diagnose/probes/wire/open.ts';
-import { ServerMeter } from '../../diagnose/traffic/server-meter.ts';
+import { ServerMeter } from '../../diagnose/checks/traffic/server-meter.ts';
+import { openServer } from '../../diagnose/sources/probes/open-server.ts';
+import { open } from '../../diagnose/sources/probes/wire/open.ts';
 import type { Traffic } from '../../facts/traffic.ts';
 import { reachedPort } from '../../redis/target/index.ts';
 import { ServerProbe } from '../probes/server-probe.ts';

@@ -1,4 +1,4 @@
-import type { Tunnel } from '../../diagnose/probes/identity/tunnels.ts';
+import type { Tunnel } from '../../diagnose/sources/probes/identity/tunnels.ts';
 import type { Alerts } from '../series/alerts.ts';
 import type { Series } from '../series/series.ts';
 import type { KnownTargets } from './known-targets.ts';

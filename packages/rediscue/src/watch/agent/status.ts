@@ -1,4 +1,4 @@
-import { alertRules } from '../../diagnose/causes/alerts/index.ts';
+import { alertRules } from '../../diagnose/judge/causes/alerts/index.ts';
 import type { Report, RootCause } from '../../diagnose/report/contract.ts';
 import { storyIn } from '../events/story.ts';
 import { isAbout } from '../incidents/case.ts';

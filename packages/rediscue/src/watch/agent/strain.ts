@@ -1,4 +1,4 @@
-import { thresholds } from '../../diagnose/causes/thresholds.ts';
+import { thresholds } from '../../diagnose/judge/causes/thresholds.ts';
 import type { ProbeResult } from '../probes/server-probe.ts';
 import type { Member } from './members.ts';
 

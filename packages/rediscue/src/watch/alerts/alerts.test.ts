@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { alertRules } from '../../diagnose/causes/alerts/index.ts';
+import { alertRules } from '../../diagnose/judge/causes/alerts/index.ts';
 import type { Incident } from '../store/tables/incidents.ts';
 import { type AlertsInput, alertsOf } from './document.ts';
 import { ruleText } from './rule-text.ts';

@@ -1,7 +1,7 @@
 import { plural } from '../../common/plural.ts';
 import { instantOf } from '../../config/schema/instant.ts';
 import type { QuietHoursSettings, SilenceSettings } from '../../config/schema/watch-notify.ts';
-import { type AlertRule, alertRules, type Wake } from '../../diagnose/causes/alerts/index.ts';
+import { type AlertRule, alertRules, type Wake } from '../../diagnose/judge/causes/alerts/index.ts';
 import { currentProblems } from '../incidents/current.ts';
 import type { ChannelStatus } from '../notices/queue.ts';
 import type { Pause } from '../pauses/files.ts';

@@ -1,5 +1,5 @@
 import { upperFirst } from '../../common/text/letter-case.ts';
-import type { AlertRule, Subject } from '../../diagnose/causes/alerts/index.ts';
+import type { AlertRule, Subject } from '../../diagnose/judge/causes/alerts/index.ts';
 import { valueText } from '../incidents/rule-sentence.ts';
 
 const subjects: Record<Subject, string> = {

@@ -1,4 +1,4 @@
-import { alertRules, metrics, selectionsOf } from '../../diagnose/causes/alerts/index.ts';
+import { alertRules, metrics, selectionsOf } from '../../diagnose/judge/causes/alerts/index.ts';
 import type { Sample } from '../metrics/sample.ts';
 
 /** The metrics of applications that alert rules read, each with the labels that the rules use. */

@@ -1,4 +1,4 @@
-import { alertRules, metricsOf } from '../../diagnose/causes/alerts/index.ts';
+import { alertRules, metricsOf } from '../../diagnose/judge/causes/alerts/index.ts';
 import { outageEnd } from '../history/outage-end.ts';
 import { isForPeople, isOutage } from '../history/outages.ts';
 import type { SeriesPoints } from '../store/series/read.ts';

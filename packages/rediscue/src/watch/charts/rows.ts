@@ -1,5 +1,5 @@
 import { numberText } from '../../common/number-text.ts';
-import { thresholds } from '../../diagnose/causes/thresholds.ts';
+import { thresholds } from '../../diagnose/judge/causes/thresholds.ts';
 import type { ChartRow } from './contract.ts';
 import { errors } from './errors.ts';
 import { hitRates } from './hit-rate.ts';

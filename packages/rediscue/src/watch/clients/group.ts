@@ -1,4 +1,4 @@
-import { isOwnName } from '../../diagnose/probes/server/own-traces.ts';
+import { isOwnName } from '../../diagnose/sources/probes/server/own-traces.ts';
 import type { ClientLine } from '../../redis/index.ts';
 
 export type ClientKind = 'application' | 'primary' | 'replica' | 'sentinel' | 'rediscue';

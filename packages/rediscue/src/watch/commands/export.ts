@@ -4,7 +4,7 @@ import { hidePasswords } from '../../common/secrets/known-passwords.ts';
 import { hideSecrets, rememberSecret } from '../../common/secrets/known-secrets.ts';
 import { escapedPart } from '../../common/text/markdown.ts';
 import { loadProjectPasswords } from '../../config/project-passwords.ts';
-import { filesIn } from '../../diagnose/files/project/files.ts';
+import { filesIn } from '../../diagnose/sources/files/project/files.ts';
 import { homeOf } from '../agent/home.ts';
 import { recordOf } from '../reports/document.ts';
 import { codeHosts, exportReport, isTokenFor, type projectIn, serverOf } from '../reports/export/index.ts';

@@ -1,7 +1,7 @@
 import type { Context, Progress } from '../../common/context.ts';
 import { isRediscueError } from '../../common/errors.ts';
-import type { EndpointView } from '../../diagnose/causes/define.ts';
-import { roleOf } from '../../diagnose/causes/live/topology.ts';
+import type { EndpointView } from '../../diagnose/judge/causes/define.ts';
+import { roleOf } from '../../diagnose/judge/causes/live/topology.ts';
 import type { Report, RootCause } from '../../diagnose/report/contract.ts';
 import { type InspectedServer, type InspectRequest, inspect } from '../../run/diagnose/inspect.ts';
 import { statusOf } from '../agent/status.ts';

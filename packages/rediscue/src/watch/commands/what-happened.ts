@@ -51,7 +51,7 @@ const fromServers = ({ report, ...remembered }: Remembered): Happenings => ({
 /** Throws if no server answers INFO: that nothing was found would then mean nothing. */
 async function ask(request: InspectRequest, context: Context): Promise<Remembered> {
   const { inspect } = await import('../../run/diagnose/inspect.ts');
-  const { unreadHarm } = await import('../../diagnose/causes/harm/unread.ts');
+  const { unreadHarm } = await import('../../diagnose/judge/causes/harm/unread.ts');
   const { report, servers } = await inspect(request, context);
   const isTurnedAway = report.harm?.some(({ kind, reason }) => kind === 'connections-refused' && reason === null);
   if (!isTurnedAway && servers.every(({ endpoint }) => endpoint.value('info') === undefined)) {

@@ -1,5 +1,5 @@
-import type { Upset } from '../../diagnose/causes/row.ts';
-import { traitsOf } from '../../diagnose/causes/traits.ts';
+import type { Upset } from '../../diagnose/judge/causes/row.ts';
+import { traitsOf } from '../../diagnose/judge/causes/traits.ts';
 import type { Case } from '../incidents/case.ts';
 import type { Group } from './group.ts';
 import type { TrackedServer } from './server.ts';

@@ -1,6 +1,6 @@
 import { byName } from '../../common/by-name.ts';
-import { type AlertRule, alertRules, faultOf, keptBy, type Wake } from '../../diagnose/causes/alerts/index.ts';
-import { lostServer } from '../../diagnose/causes/define.ts';
+import { type AlertRule, alertRules, faultOf, keptBy, type Wake } from '../../diagnose/judge/causes/alerts/index.ts';
+import { lostServer } from '../../diagnose/judge/causes/define.ts';
 import type { RootCause } from '../../diagnose/report/contract.ts';
 import type { PlannedServer } from '../agent/plan.ts';
 import type { Alert, Alerts } from '../series/alerts.ts';

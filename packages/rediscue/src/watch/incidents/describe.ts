@@ -1,4 +1,4 @@
-import { failedStart } from '../../diagnose/causes/define.ts';
+import { failedStart } from '../../diagnose/judge/causes/define.ts';
 import type { RootCause } from '../../diagnose/report/contract.ts';
 import type { PlannedServer } from '../agent/plan.ts';
 import type { Incident } from '../store/tables/incidents.ts';

@@ -1,4 +1,4 @@
-import { traitsOf } from '../../diagnose/causes/traits.ts';
+import { traitsOf } from '../../diagnose/judge/causes/traits.ts';
 import type { Report, RootCause } from '../../diagnose/report/contract.ts';
 import type { PlannedServer } from '../agent/plan.ts';
 import { type Diagnosis, rootCausesOf } from './root-cause.ts';

@@ -1,4 +1,4 @@
-import { failedStart, lostServer } from '../../diagnose/causes/define.ts';
+import { failedStart, lostServer } from '../../diagnose/judge/causes/define.ts';
 import type { Incident } from '../store/tables/incidents.ts';
 import type { Case } from './case.ts';
 import type { Description } from './describe.ts';

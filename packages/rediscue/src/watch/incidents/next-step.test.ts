@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { alertRules } from '../../diagnose/causes/alerts/index.ts';
-import { catalogue } from '../../diagnose/causes/catalogue.ts';
+import { alertRules } from '../../diagnose/judge/causes/alerts/index.ts';
+import { catalogue } from '../../diagnose/judge/causes/catalogue.ts';
 import type { RootCause } from '../../diagnose/report/contract.ts';
 import type { TargetFact } from '../../facts/index.ts';
 import { parseTarget } from '../../redis/target/index.ts';

@@ -1,7 +1,7 @@
 import { commandFor, projectsRedis, splitAdvice } from '../../common/printed-command.ts';
 import { quoted } from '../../common/quoted.ts';
-import { traitsOf } from '../../diagnose/causes/traits.ts';
-import { readLog, type UsualStep } from '../../diagnose/causes/usual-step.ts';
+import { traitsOf } from '../../diagnose/judge/causes/traits.ts';
+import { readLog, type UsualStep } from '../../diagnose/judge/causes/usual-step.ts';
 import type { RootCause } from '../../diagnose/report/contract.ts';
 import { isRefusalShown, offeredRunbook, runsWithSudo, usableCommands } from '../../diagnose/report/offer.ts';
 import { runbookCommand, withoutPassword } from '../../diagnose/report/run-command.ts';

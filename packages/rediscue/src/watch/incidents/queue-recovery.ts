@@ -1,4 +1,4 @@
-import { hasRecovered, type QueueCode } from '../../diagnose/causes/queue/rules.ts';
+import { hasRecovered, type QueueCode } from '../../diagnose/judge/causes/queue/rules.ts';
 import type { PlannedServer } from '../agent/plan.ts';
 import type { Incident } from '../store/tables/incidents.ts';
 import { isReplica, queuesIn } from '../traffic/queues.ts';

@@ -1,6 +1,6 @@
 import { duration } from '../../common/duration.ts';
 import { shortNumber } from '../../common/number-text.ts';
-import type { AlertRule, Unit } from '../../diagnose/causes/alerts/index.ts';
+import type { AlertRule, Unit } from '../../diagnose/judge/causes/alerts/index.ts';
 import type { Alert } from '../series/alerts.ts';
 
 /** A number as people read it: `93 %`, `3 days`, `1,200`. Null for one that says nothing to them. */

@@ -1,5 +1,5 @@
-import { isOfApplication, isScript } from '../../diagnose/causes/latency/slow-command.ts';
-import { thresholds } from '../../diagnose/causes/thresholds.ts';
+import { isOfApplication, isScript } from '../../diagnose/judge/causes/latency/slow-command.ts';
+import { thresholds } from '../../diagnose/judge/causes/thresholds.ts';
 import type { RootCause } from '../../diagnose/report/contract.ts';
 import type { FactData } from '../../facts/index.ts';
 import type { Diagnosis } from './root-cause.ts';

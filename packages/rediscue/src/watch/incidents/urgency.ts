@@ -1,5 +1,5 @@
-import type { Wake } from '../../diagnose/causes/alerts/index.ts';
-import { traitsOf } from '../../diagnose/causes/traits.ts';
+import type { Wake } from '../../diagnose/judge/causes/alerts/index.ts';
+import { traitsOf } from '../../diagnose/judge/causes/traits.ts';
 import type { RootCause } from '../../diagnose/report/contract.ts';
 import type { FactData } from '../../facts/index.ts';
 import type { Diagnosis } from './root-cause.ts';

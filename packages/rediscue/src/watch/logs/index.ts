@@ -1,6 +1,10 @@
 import { rememberSecret } from '../../common/secrets/known-secrets.ts';
 import { isSystemError, reason } from '../../common/system-error.ts';
-import { ContainerOutput, type OutputPosition, type SeenContainer } from '../../diagnose/probes/runtime/index.ts';
+import {
+  ContainerOutput,
+  type OutputPosition,
+  type SeenContainer,
+} from '../../diagnose/sources/probes/runtime/index.ts';
 import { type AgentClock, repeat } from '../agent/clock.ts';
 import type { PlannedServer } from '../agent/plan.ts';
 import type { Diagnosis } from '../incidents/index.ts';

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { constants } from 'node:fs';
 import { type FileHandle, open, readdir, stat } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
-import { countLines, fromCharacter, markOf, textOf } from '../../diagnose/probes/app/log/tail.ts';
+import { countLines, fromCharacter, markOf, textOf } from '../../diagnose/sources/probes/app/log/tail.ts';
 
 /** How far a file was read. `last` identifies the text before that, because an emptied file may have grown again. */
 export type FilePosition = { inode: number; at: number; last: string };

@@ -1,6 +1,6 @@
 import { hourMs } from '../../common/duration.ts';
-import { readFatalConfig } from '../../diagnose/probes/host/log/fatal-config.ts';
-import { readLine } from '../../diagnose/probes/host/log/line.ts';
+import { readFatalConfig } from '../../diagnose/sources/probes/host/log/fatal-config.ts';
+import { readLine } from '../../diagnose/sources/probes/host/log/line.ts';
 import { entriesOf } from '../../redis/errors/read/entries.ts';
 import { isoTime, withoutTime } from '../../redis/errors/read/time.ts';
 

@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs';
 import { isAbsolute, join, resolve } from 'node:path';
 import { procPath } from '../../common/os/proc.ts';
-import type { SeenContainer } from '../../diagnose/probes/runtime/index.ts';
 import type { Evidence } from '../../diagnose/report/contract.ts';
+import type { SeenContainer } from '../../diagnose/sources/probes/runtime/index.ts';
 import type { FactData } from '../../facts/index.ts';
 import { defaultDir, layout } from '../../stack/layout.ts';
 import type { Diagnosis } from '../incidents/index.ts';

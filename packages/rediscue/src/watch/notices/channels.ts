@@ -5,7 +5,7 @@ import { channelNames } from '../../config/channel-names.ts';
 import type { HeartbeatSettings, NotifySettings } from '../../config/schema/watch-notify.ts';
 import { readSecretFile } from '../../config/secret-file.ts';
 import { variablesOf } from '../../config/variables.ts';
-import type { Wake } from '../../diagnose/causes/alerts/index.ts';
+import type { Wake } from '../../diagnose/judge/causes/alerts/index.ts';
 import { services } from './generated/services.ts';
 import type { Service } from './service.ts';
 

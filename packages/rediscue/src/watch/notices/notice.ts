@@ -1,4 +1,4 @@
-import type { Wake } from '../../diagnose/causes/alerts/index.ts';
+import type { Wake } from '../../diagnose/judge/causes/alerts/index.ts';
 import type { Step } from '../incidents/step.ts';
 
 /**

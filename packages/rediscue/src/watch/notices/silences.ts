@@ -1,6 +1,6 @@
 import { instantOf } from '../../config/schema/instant.ts';
 import type { SilenceSettings } from '../../config/schema/watch-notify.ts';
-import { alertName } from '../../diagnose/causes/alerts/alert-name.ts';
+import { alertName } from '../../diagnose/judge/causes/alerts/alert-name.ts';
 import type { Notice } from './notice.ts';
 
 /** When the last silence ends that concerns the notice now; null where none does. */

@@ -1,6 +1,6 @@
 import { clean } from '../../common/text/layout.ts';
 import type { Report } from '../../diagnose/report/contract.ts';
-import { notableHarm } from '../../diagnose/report/text-harm.ts';
+import { notableHarm } from '../../diagnose/report/text/harm.ts';
 import type { Wrong } from '../agent/status.ts';
 import type { Overview } from './contract.ts';
 

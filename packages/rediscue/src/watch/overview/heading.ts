@@ -1,4 +1,4 @@
-import { traitsOf } from '../../diagnose/causes/traits.ts';
+import { traitsOf } from '../../diagnose/judge/causes/traits.ts';
 import { configuredName } from '../../facts/source-name.ts';
 import type { Member } from '../agent/members.ts';
 import type { Overview } from './contract.ts';

@@ -1,5 +1,5 @@
 import { clean } from '../../common/text/layout.ts';
-import { alertRules } from '../../diagnose/causes/alerts/index.ts';
+import { alertRules } from '../../diagnose/judge/causes/alerts/index.ts';
 import type { Incident } from '../store/tables/incidents.ts';
 
 const symptoms = new Set(

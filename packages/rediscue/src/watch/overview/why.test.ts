@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { exampleFacts } from '../../diagnose/causes/examples.ts';
-import { causes } from '../../diagnose/causes/generated/index.ts';
+import { exampleFacts } from '../../diagnose/judge/causes/examples.ts';
+import { causes } from '../../diagnose/judge/causes/generated/index.ts';
 import { verdictOn } from '../../diagnose/verdict.ts';
 import type { TimelineEvent } from '../store/tables/events.ts';
 import { evidenceSentence } from './evidence-sentences.ts';

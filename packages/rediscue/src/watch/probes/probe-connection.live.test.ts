@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { startServer, World } from '../../../../../testbed/index.ts';
-import { ourAddressesIn } from '../../diagnose/probes/server/own-traces.ts';
+import { ourAddressesIn } from '../../diagnose/sources/probes/server/own-traces.ts';
 import { parseAclLog } from '../../redis/index.ts';
 import { endpointAt } from '../../redis/target/index.ts';
 import { targetAt } from './probe.fixture.ts';

@@ -1,5 +1,5 @@
-import { watchName } from '../../diagnose/probes/server/own-traces.ts';
-import { withFreshToken } from '../../diagnose/tokens/renew.ts';
+import { watchName } from '../../diagnose/sources/probes/server/own-traces.ts';
+import { withFreshToken } from '../../diagnose/sources/tokens/renew.ts';
 import { type Connection, ConnectionLost } from '../../redis/index.ts';
 import type { Endpoint, Target } from '../../redis/target/index.ts';
 import { type FailureReason, failure, type ProbeFailure } from './failure.ts';

@@ -1,4 +1,4 @@
-import { isOwnName } from '../../diagnose/probes/server/own-traces.ts';
+import { isOwnName } from '../../diagnose/sources/probes/server/own-traces.ts';
 import { infoNumber } from '../../facts/info.ts';
 import { type ClientLine, isAtLeast, parseClientList, type Reply, text } from '../../redis/index.ts';
 import { type ClientGroup, clientGroups } from '../clients/group.ts';

@@ -1,5 +1,5 @@
 import { ownTime, stopwatch, unanswered, wasLate } from '../../common/own-time.ts';
-import { pause } from '../../diagnose/probes/wire/stage.ts';
+import { pause } from '../../diagnose/sources/probes/wire/stage.ts';
 import { type ServerKind, serverKind } from '../../facts/server-kind.ts';
 import type { Traffic } from '../../facts/traffic.ts';
 import { isErrorOf } from '../../redis/errors/reply.ts';

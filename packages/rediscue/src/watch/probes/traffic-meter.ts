@@ -1,5 +1,5 @@
-import { trafficBetween } from '../../diagnose/traffic/between.ts';
-import type { Reading } from '../../diagnose/traffic/reading.ts';
+import { trafficBetween } from '../../diagnose/checks/traffic/between.ts';
+import type { Reading } from '../../diagnose/checks/traffic/reading.ts';
 import type { Traffic } from '../../facts/traffic.ts';
 import { type ClientLine, type Command, parseInfo, type Reply } from '../../redis/index.ts';
 

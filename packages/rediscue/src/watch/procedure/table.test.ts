@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { alertRules } from '../../diagnose/causes/alerts/index.ts';
-import { type CauseCode, catalogue } from '../../diagnose/causes/catalogue.ts';
-import { familyOf } from '../../diagnose/causes/families.ts';
+import { alertRules } from '../../diagnose/judge/causes/alerts/index.ts';
+import { type CauseCode, catalogue } from '../../diagnose/judge/causes/catalogue.ts';
+import { familyOf } from '../../diagnose/judge/causes/families.ts';
 import type { RootCause } from '../../diagnose/report/contract.ts';
 import { casesOfCauses } from '../incidents/case.ts';
 import type { Diagnosis } from '../incidents/root-cause.ts';

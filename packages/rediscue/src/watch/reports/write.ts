@@ -3,7 +3,7 @@ import { numberText } from '../../common/number-text.ts';
 import { plural } from '../../common/plural.ts';
 import { clean } from '../../common/text/layout.ts';
 import { upperFirst } from '../../common/text/letter-case.ts';
-import { alertRules } from '../../diagnose/causes/alerts/index.ts';
+import { alertRules } from '../../diagnose/judge/causes/alerts/index.ts';
 import { isUnnamed } from '../clients/group.ts';
 import { partsText } from '../events/lost-parts.ts';
 import { lostPartsOf, outageMsOf, storyIn } from '../events/story.ts';

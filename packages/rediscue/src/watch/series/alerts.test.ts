@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { hours, minutes } from '../../diagnose/causes/alerts/index.ts';
+import { hours, minutes } from '../../diagnose/judge/causes/alerts/index.ts';
 import { Fleet } from './fleet.fixture.ts';
 
 /** A primary on one machine, its replica on another. */

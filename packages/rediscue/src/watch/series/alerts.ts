@@ -1,4 +1,4 @@
-import type { AlertRule, Level, Measure } from '../../diagnose/causes/alerts/index.ts';
+import type { AlertRule, Level, Measure } from '../../diagnose/judge/causes/alerts/index.ts';
 import type { Labels } from './family.ts';
 import type { ExceededLimit, Judgement, Outcome } from './judge.ts';
 

@@ -7,7 +7,7 @@ import {
   type Selection,
   selectionsOf,
   subjectLabels,
-} from '../../diagnose/causes/alerts/index.ts';
+} from '../../diagnose/judge/causes/alerts/index.ts';
 import type { Labels, OneSeries, WatchedSubject } from './family.ts';
 import { needs } from './needs.ts';
 import type { Series } from './series.ts';

@@ -6,7 +6,7 @@ import {
   hours,
   minutes,
   probeSeconds,
-} from '../../diagnose/causes/alerts/index.ts';
+} from '../../diagnose/judge/causes/alerts/index.ts';
 import { Series } from './series.ts';
 import { recordAll, valuesAt, Watch } from './simulated.fixture.ts';
 

@@ -1,4 +1,4 @@
-import { hours } from '../../diagnose/causes/alerts/index.ts';
+import { hours } from '../../diagnose/judge/causes/alerts/index.ts';
 import type { Subject } from '../subject.ts';
 import type { Family, Labels } from './family.ts';
 import { needs } from './needs.ts';

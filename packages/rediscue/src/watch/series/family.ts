@@ -1,4 +1,4 @@
-import { metrics, type Source, type subjectLabels } from '../../diagnose/causes/alerts/index.ts';
+import { metrics, type Source, type subjectLabels } from '../../diagnose/judge/causes/alerts/index.ts';
 import type { Sample } from '../metrics/sample.ts';
 import type { Subject } from '../subject.ts';
 import { needs } from './needs.ts';

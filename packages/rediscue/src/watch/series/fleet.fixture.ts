@@ -1,4 +1,4 @@
-import { alertRules } from '../../diagnose/causes/alerts/index.ts';
+import { alertRules } from '../../diagnose/judge/causes/alerts/index.ts';
 import type { Sample } from '../metrics/sample.ts';
 import type { Subject } from '../subject.ts';
 import { type Alert, type Alerts, nextAlerts, withoutUnwatched } from './alerts.ts';

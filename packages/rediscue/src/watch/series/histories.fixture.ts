@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { type MetricName, metrics, type Source } from '../../diagnose/causes/alerts/index.ts';
+import { type MetricName, metrics, type Source } from '../../diagnose/judge/causes/alerts/index.ts';
 import { needs } from './needs.ts';
 
 /** Values of each series, one for each step; nothing where it was not measured. */

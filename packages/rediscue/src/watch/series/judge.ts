@@ -7,7 +7,7 @@ import {
   metricsOf,
   selectionsOf,
   subjectLabels,
-} from '../../diagnose/causes/alerts/index.ts';
+} from '../../diagnose/judge/causes/alerts/index.ts';
 import { Evaluation, type Growth, labelsOf, type Value } from './evaluate.ts';
 import type { Labels } from './family.ts';
 import type { Series } from './series.ts';

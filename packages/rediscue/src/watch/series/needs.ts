@@ -1,4 +1,4 @@
-import { alertRules, type Measure, type MetricName } from '../../diagnose/causes/alerts/index.ts';
+import { alertRules, type Measure, type MetricName } from '../../diagnose/judge/causes/alerts/index.ts';
 import type { WindowNeed } from './window.ts';
 
 type Need = readonly [MetricName, WindowNeed | null];

@@ -12,7 +12,7 @@ import {
   probeSeconds,
   type Subject,
   subjectLabels,
-} from '../../diagnose/causes/alerts/index.ts';
+} from '../../diagnose/judge/causes/alerts/index.ts';
 import { promqlOf } from '../../stack/render/prometheus/promql.ts';
 import { rulesFile } from '../../stack/render/prometheus/rules.ts';
 import { yamlText } from '../../stack/render/yaml.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { minutes } from '../../diagnose/causes/alerts/index.ts';
+import { minutes } from '../../diagnose/judge/causes/alerts/index.ts';
 import { Fleet } from './fleet.fixture.ts';
 
 describe('a rule that counts in a window', () => {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { startReplicated, World } from '../../../../../testbed/index.ts';
-import { alertRules } from '../../diagnose/causes/alerts/index.ts';
+import { alertRules } from '../../diagnose/judge/causes/alerts/index.ts';
 import { probeOf } from '../probes/probe.fixture.ts';
 import { Series } from './series.ts';
 import { Watch } from './simulated.fixture.ts';

@@ -1,6 +1,13 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { days, hours, type Measure, type MetricName, metrics, minutes } from '../../diagnose/causes/alerts/index.ts';
+import {
+  days,
+  hours,
+  type Measure,
+  type MetricName,
+  metrics,
+  minutes,
+} from '../../diagnose/judge/causes/alerts/index.ts';
 import type { Subject } from '../subject.ts';
 import { valuesOf } from './evaluate.ts';
 import { needs } from './needs.ts';

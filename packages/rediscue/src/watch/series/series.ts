@@ -1,4 +1,4 @@
-import type { MetricName } from '../../diagnose/causes/alerts/index.ts';
+import type { MetricName } from '../../diagnose/judge/causes/alerts/index.ts';
 import type { Sample } from '../metrics/sample.ts';
 import type { Subject } from '../subject.ts';
 import { answers, Group, unavailable } from './availability.ts';

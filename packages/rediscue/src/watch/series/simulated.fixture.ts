@@ -1,4 +1,4 @@
-import type { AlertRule, Example } from '../../diagnose/causes/alerts/index.ts';
+import type { AlertRule, Example } from '../../diagnose/judge/causes/alerts/index.ts';
 import type { Sample } from '../metrics/sample.ts';
 import type { Subject } from '../subject.ts';
 import { type Alert, type Alerts, nextAlerts } from './alerts.ts';

@@ -1,4 +1,4 @@
-import { subjectLabels } from '../../diagnose/causes/alerts/index.ts';
+import { subjectLabels } from '../../diagnose/judge/causes/alerts/index.ts';
 import type { Subject } from '../subject.ts';
 import type { Labels, WatchedSubject } from './family.ts';
 

@@ -1,4 +1,4 @@
-import { probeSeconds } from '../../diagnose/causes/alerts/index.ts';
+import { probeSeconds } from '../../diagnose/judge/causes/alerts/index.ts';
 import { Highest } from './highest.ts';
 import { RunningTotal } from './running-total.ts';
 import { Trend } from './trend.ts';

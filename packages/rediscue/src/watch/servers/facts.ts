@@ -1,6 +1,6 @@
 import { addressText } from '../../common/address.ts';
 import { plural } from '../../common/plural.ts';
-import { maintainedVersion, monthOf, supportOf } from '../../diagnose/causes/security/support-dates.ts';
+import { maintainedVersion, monthOf, supportOf } from '../../diagnose/judge/causes/security/support-dates.ts';
 import type { Evidence } from '../../diagnose/report/contract.ts';
 import type { FactData } from '../../facts/index.ts';
 import type { Member } from '../agent/members.ts';

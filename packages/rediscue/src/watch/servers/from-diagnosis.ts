@@ -2,7 +2,7 @@ import { bytes } from '../../common/bytes.ts';
 import { numberText } from '../../common/number-text.ts';
 import { plural } from '../../common/plural.ts';
 import { milliseconds } from '../../common/text/layout.ts';
-import { fasterAlternative } from '../../diagnose/causes/latency/alternatives.ts';
+import { fasterAlternative } from '../../diagnose/judge/causes/latency/alternatives.ts';
 import type { Evidence } from '../../diagnose/report/contract.ts';
 import type { Agent } from '../agent/agent.ts';
 import type { Member } from '../agent/members.ts';

@@ -1,8 +1,8 @@
 import { similarWords } from '../../common/nearest-word.ts';
 import { printable } from '../../common/printable.ts';
 import type { SilenceSettings } from '../../config/schema/watch-notify.ts';
-import { alertName, alertRules } from '../../diagnose/causes/alerts/index.ts';
-import { catalogue } from '../../diagnose/causes/catalogue.ts';
+import { alertName, alertRules } from '../../diagnose/judge/causes/alerts/index.ts';
+import { catalogue } from '../../diagnose/judge/causes/catalogue.ts';
 import { type SavedState, stateId } from '../agent/saved-state.ts';
 import { watchErrors } from '../errors.ts';
 import { fits } from '../notices/silences.ts';

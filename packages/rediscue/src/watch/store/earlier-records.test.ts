@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { catalogue } from '../../diagnose/causes/catalogue.ts';
+import { catalogue } from '../../diagnose/judge/causes/catalogue.ts';
 import { detailsOf } from '../incidents/details.ts';
 import { usualStep } from '../incidents/next-step.ts';
 import { advice, stepFields, stepText } from '../incidents/step.ts';

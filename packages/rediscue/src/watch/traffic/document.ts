@@ -1,4 +1,4 @@
-import { queueProblems } from '../../diagnose/causes/queue/rules.ts';
+import { queueProblems } from '../../diagnose/judge/causes/queue/rules.ts';
 import { libraryNames } from '../../facts/queue-names.ts';
 import type { Queues } from '../../facts/queues.ts';
 import { clientName } from '../clients/group.ts';

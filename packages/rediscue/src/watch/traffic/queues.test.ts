@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { queueProblems } from '../../diagnose/causes/queue/rules.ts';
+import { withEarlierReading } from '../../diagnose/checks/traffic/queues/rates.ts';
+import { queueProblems } from '../../diagnose/judge/causes/queue/rules.ts';
 import type { Evidence } from '../../diagnose/report/contract.ts';
-import { withEarlierReading } from '../../diagnose/traffic/queues/rates.ts';
 import type { Queue, Queues } from '../../facts/queues.ts';
 import { WatchedQueues } from './queues.ts';
 

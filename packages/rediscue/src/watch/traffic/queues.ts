@@ -1,6 +1,6 @@
 import { dayMs, minuteMs } from '../../common/duration.ts';
 import { withoutTokens } from '../../common/key-tokens.ts';
-import { hasRecovered, type QueueCode, queueProblems } from '../../diagnose/causes/queue/rules.ts';
+import { hasRecovered, type QueueCode, queueProblems } from '../../diagnose/judge/causes/queue/rules.ts';
 import type { Evidence } from '../../diagnose/report/contract.ts';
 import type { FactData } from '../../facts/index.ts';
 import { roleNamed } from '../../facts/info.ts';

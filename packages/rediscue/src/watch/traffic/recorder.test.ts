@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { trafficBetween } from '../../diagnose/traffic/between.ts';
-import { reading } from '../../diagnose/traffic/readings.fixture.ts';
+import { trafficBetween } from '../../diagnose/checks/traffic/between.ts';
+import { reading } from '../../diagnose/checks/traffic/readings.fixture.ts';
 import type { Traffic, TrafficLine } from '../../facts/traffic.ts';
 import type { PlannedServer } from '../agent/plan.ts';
 import { trafficSummary } from '../summary/index.ts';

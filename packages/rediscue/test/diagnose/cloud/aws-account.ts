@@ -5,8 +5,8 @@ import {
   securityGroup,
   taskDefinition,
 } from '../../../../../gauntlet/harness/cloud.ts';
-import type { Account } from '../../../src/diagnose/cloud/aws/server.fixture.ts';
-import { accountId } from '../../../src/diagnose/cloud/aws/signature.fixture.ts';
+import type { Account } from '../../../src/diagnose/sources/cloud/aws/server.fixture.ts';
+import { accountId } from '../../../src/diagnose/sources/cloud/aws/signature.fixture.ts';
 
 export const host = 'master.shop-cache.abc123.use1.cache.amazonaws.com';
 export const secretArn = `arn:aws:secretsmanager:us-east-1:${accountId}:secret:shop/redis-AbCdEf`;

@@ -1,9 +1,9 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { deployment } from '../../../../../gauntlet/harness/cloud.ts';
 import { listenApart, type Namespace, namespace, World } from '../../../../../testbed/index.ts';
-import { type Account, startAws } from '../../../src/diagnose/cloud/aws/server.fixture.ts';
-import { accountId, keys } from '../../../src/diagnose/cloud/aws/signature.fixture.ts';
 import type { Report } from '../../../src/diagnose/report/contract.ts';
+import { type Account, startAws } from '../../../src/diagnose/sources/cloud/aws/server.fixture.ts';
+import { accountId, keys } from '../../../src/diagnose/sources/cloud/aws/signature.fixture.ts';
 import { api, cache, definition, group, host, other, password, plain, secret, secretArn, shop } from './aws-account.ts';
 import { diagnose as ask } from './diagnose.ts';
 

@@ -1,9 +1,9 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { eventually, listenApart, type Namespace, namespace, World } from '../../../../../testbed/index.ts';
-import { azureClient } from '../../../src/diagnose/cloud/azure/client.fixture.ts';
-import { host } from '../../../src/diagnose/cloud/azure/resources.fixture.ts';
-import { type Account, AzureServer } from '../../../src/diagnose/cloud/azure/server.fixture.ts';
+import { azureClient } from '../../../src/diagnose/sources/cloud/azure/client.fixture.ts';
+import { host } from '../../../src/diagnose/sources/cloud/azure/resources.fixture.ts';
+import { type Account, AzureServer } from '../../../src/diagnose/sources/cloud/azure/server.fixture.ts';
 import { diagnose } from './diagnose.ts';
 
 export interface AzureOptions {

@@ -11,9 +11,9 @@ import {
   principal,
   site,
   vault,
-} from '../../../src/diagnose/cloud/azure/resources.fixture.ts';
-import { type Account, inGroup, subscription } from '../../../src/diagnose/cloud/azure/server.fixture.ts';
-import { text } from '../../../src/diagnose/cloud/facts/json.ts';
+} from '../../../src/diagnose/sources/cloud/azure/resources.fixture.ts';
+import { type Account, inGroup, subscription } from '../../../src/diagnose/sources/cloud/azure/server.fixture.ts';
+import { text } from '../../../src/diagnose/sources/cloud/facts/json.ts';
 import { AzureNetwork, type AzureOptions } from './azure-network.ts';
 
 const isPossible = can('namespaces');

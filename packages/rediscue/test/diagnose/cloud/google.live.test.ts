@@ -1,8 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { cloudRun, connector, fromSecret, memorystore, plain } from '../../../../../gauntlet/harness/cloud.ts';
 import { World } from '../../../../../testbed/index.ts';
-import { googleCloud, login } from '../../../src/diagnose/cloud/google/google-cloud.fixture.ts';
-import { type Behaviour, type GoogleProject, token } from '../../../src/diagnose/cloud/google/project.fixture.ts';
+import { googleCloud, login } from '../../../src/diagnose/sources/cloud/google/google-cloud.fixture.ts';
+import {
+  type Behaviour,
+  type GoogleProject,
+  token,
+} from '../../../src/diagnose/sources/cloud/google/project.fixture.ts';
 import { diagnose as ask } from './diagnose.ts';
 
 interface Given {

@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { eventually, World } from '../../../../../testbed/index.ts';
-import { type HostedService, RailwayServer } from '../../../src/diagnose/cloud/railway/server.fixture.ts';
+import { type HostedService, RailwayServer } from '../../../src/diagnose/sources/cloud/railway/server.fixture.ts';
 import type { RunDocument } from '../../../src/run/contract.ts';
 import { onTerminal } from '../../on-terminal.ts';
 import { rediscue, runCommand } from '../../run.ts';

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { cloudRun, connector, memorystore, plain } from '../../../../../gauntlet/harness/cloud.ts';
 import { World } from '../../../../../testbed/index.ts';
-import { googleCloud } from '../../../src/diagnose/cloud/google/google-cloud.fixture.ts';
-import { logEntry } from '../../../src/diagnose/cloud/google/logging.fixture.ts';
-import type { GoogleProject } from '../../../src/diagnose/cloud/google/project.fixture.ts';
-import { RailwayServer } from '../../../src/diagnose/cloud/railway/server.fixture.ts';
+import { googleCloud } from '../../../src/diagnose/sources/cloud/google/google-cloud.fixture.ts';
+import { logEntry } from '../../../src/diagnose/sources/cloud/google/logging.fixture.ts';
+import type { GoogleProject } from '../../../src/diagnose/sources/cloud/google/project.fixture.ts';
+import { RailwayServer } from '../../../src/diagnose/sources/cloud/railway/server.fixture.ts';
 import { type Asking, diagnose } from './diagnose.ts';
 
 const refused = (address: string) => `[ioredis] Unhandled error event: Error: connect ECONNREFUSED ${address}`;

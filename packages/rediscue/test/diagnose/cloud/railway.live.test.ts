@@ -3,8 +3,8 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { World } from '../../../../../testbed/index.ts';
-import { RailwayServer } from '../../../src/diagnose/cloud/railway/server.fixture.ts';
 import type { Report } from '../../../src/diagnose/report/contract.ts';
+import { RailwayServer } from '../../../src/diagnose/sources/cloud/railway/server.fixture.ts';
 import { diagnose } from './diagnose.ts';
 
 let world: World;

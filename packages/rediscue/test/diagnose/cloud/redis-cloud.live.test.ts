@@ -12,7 +12,10 @@ import {
   tlsOnly,
   World,
 } from '../../../../../testbed/index.ts';
-import { type RedisCloudAccount, startRedisCloud } from '../../../src/diagnose/cloud/redis-cloud/server.fixture.ts';
+import {
+  type RedisCloudAccount,
+  startRedisCloud,
+} from '../../../src/diagnose/sources/cloud/redis-cloud/server.fixture.ts';
 import { firstCause, type Hosted, hostedNetwork } from './hosted.ts';
 
 const missing = !can('namespaces');

@@ -12,7 +12,7 @@ import {
   tlsOnly,
   World,
 } from '../../../../../testbed/index.ts';
-import { startUpstash, type UpstashAccount } from '../../../src/diagnose/cloud/upstash/server.fixture.ts';
+import { startUpstash, type UpstashAccount } from '../../../src/diagnose/sources/cloud/upstash/server.fixture.ts';
 import { firstCause, type Hosted, hostedNetwork, refusing } from './hosted.ts';
 
 const missing = !can('namespaces');

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { Redis } from 'ioredis';
 import { expect, test } from 'vitest';
 import { projectFolder, type Server, startServer, World } from '../../../../../testbed/index.ts';
-import { defaultsOf } from '../../../src/diagnose/causes/config/defaults.ts';
+import { defaultsOf } from '../../../src/diagnose/judge/causes/config/defaults.ts';
 import { secretsOf } from '../../../src/stack/files/index.ts';
 import { runCommand } from '../../run.ts';
 import { ManagedStack } from '../../stack/managed-stack.ts';

@@ -17,8 +17,8 @@ import {
   startServer,
   World,
 } from '../../../../../testbed/index.ts';
-import { openAny, openServer } from '../../../src/diagnose/probes/open-server.ts';
-import { targetsOf } from '../../../src/diagnose/targets.ts';
+import { openAny, openServer } from '../../../src/diagnose/sources/probes/open-server.ts';
+import { targetsOf } from '../../../src/diagnose/targets/index.ts';
 import { announcedAt, endpointAt } from '../../../src/redis/target/index.ts';
 import { openConnection } from '../../../src/watch/probes/open.ts';
 import { runCommand } from '../../run.ts';

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { listenHttp, type World } from '../../../../../testbed/index.ts';
-import { metrics, probeSeconds } from '../../../src/diagnose/causes/alerts/index.ts';
+import { metrics, probeSeconds } from '../../../src/diagnose/judge/causes/alerts/index.ts';
 import { deploymentOf } from '../../../src/stack/render/deployment-of.ts';
 import { monitoringContainers, monitoringFiles } from '../../../src/stack/render/monitoring/index.ts';
 import { runHere, writeRendered } from '../../../src/stack/render/monitoring/local.fixture.ts';

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { can, capabilities, projectFolder, World } from '../../../../../testbed/index.ts';
-import { probeSeconds } from '../../../src/diagnose/causes/alerts/index.ts';
+import { probeSeconds } from '../../../src/diagnose/judge/causes/alerts/index.ts';
 import { writeState } from '../../../src/stack/render/grafana/redis-dashboard.ts';
 import { images } from '../../../src/stack/render/monitoring/images.ts';
 import { rulesFile } from '../../../src/stack/render/prometheus/rules.ts';

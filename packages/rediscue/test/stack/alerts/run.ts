@@ -12,7 +12,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import { Client, eventually, serverBinaries, World } from '../../../../../testbed/index.ts';
 import { jsonText } from '../../../src/common/json-text.ts';
-import { probeSeconds } from '../../../src/diagnose/causes/alerts/index.ts';
+import { probeSeconds } from '../../../src/diagnose/judge/causes/alerts/index.ts';
 import { writeState } from '../../../src/stack/render/grafana/redis-dashboard.ts';
 import { ManagedStack } from '../managed-stack.ts';
 import { startMonitoring } from './monitoring.ts';

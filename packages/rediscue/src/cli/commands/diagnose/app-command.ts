@@ -34,7 +34,7 @@ export async function appCommand(call: DiagnoseCall, world: World): Promise<stri
       options: `${other} and a command`,
       why: 'With a command, Rediscue checks what that app connects to.',
     });
-  const { refuseProcessManager } = await import('../../../diagnose/app/process-managers.ts');
+  const { refuseProcessManager } = await import('../../../diagnose/sources/watched-app/process-managers.ts');
   refuseProcessManager({ command, environment: world.environment }, project);
   return command;
 }

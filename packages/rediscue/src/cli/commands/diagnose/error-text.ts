@@ -1,5 +1,5 @@
 import { errors } from '../../../common/errors.ts';
-import type { LogTail } from '../../../diagnose/files/app/index.ts';
+import type { LogTail } from '../../../diagnose/sources/files/app/index.ts';
 import type { DiagnoseCall } from './options.ts';
 
 const isUrl = (word: string): boolean => /^[a-z]+:\/\/\S*$/.test(word);

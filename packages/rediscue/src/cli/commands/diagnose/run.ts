@@ -24,7 +24,7 @@ export async function runDiagnose(given: DiagnoseCall, world: World): Promise<Ou
   if (call.options.env !== undefined && report.targets[0]) world.aboutEnvironment?.(report.targets[0].name);
   // On a terminal, the person is then asked which Redis they mean.
   if (isOfMachine && failure && !['down', 'degraded'].includes(report.status)) throw withReport(failure, report);
-  const { observedIn } = await import('../../../diagnose/report/text-watched.ts');
+  const { observedIn } = await import('../../../diagnose/report/text/watched.ts');
   const repeated = repeatedCall('diagnose', call, command, observedIn(report)?.run.command);
   const options = { ...call.options, again: repeated, folder: project, canFix: !isContainer && !isOfMachine };
   const notes = options['save-facts'] === undefined ? [] : [`Facts saved in ${options['save-facts']}`];

@@ -17,7 +17,7 @@ export default defineCommand({
       what: 'An error message, a log file, or a code from a report such as auth/password-missing.',
       many: true,
       isText: true,
-      choices: async () => Object.keys((await import('../../../diagnose/causes/catalogue.ts')).catalogue),
+      choices: async () => Object.keys((await import('../../../diagnose/judge/causes/catalogue.ts')).catalogue),
     },
   ],
   options,

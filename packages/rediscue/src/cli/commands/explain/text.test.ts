@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { causes as libraryFaults } from '../../../../../client/src/faults/causes.ts';
-import { catalogue } from '../../../diagnose/causes/catalogue.ts';
-import { codesOf, explainErrors } from '../../../diagnose/error-text/index.ts';
+import { catalogue } from '../../../diagnose/judge/causes/catalogue.ts';
+import { codesOf, explainErrors } from '../../../diagnose/sources/error-text/index.ts';
 import { readErrors } from '../../../redis/errors/read/index.ts';
 import { errorTable } from '../../../redis/errors/table/index.ts';
 import { explanationText } from './text.ts';

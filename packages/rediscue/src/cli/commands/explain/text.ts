@@ -2,8 +2,8 @@ import { cutEnd } from '../../../common/cut.ts';
 import { clean, shownOn, wrap } from '../../../common/text/layout.ts';
 import { painter } from '../../../common/text/paint.ts';
 import { version } from '../../../common/version.ts';
-import type { ExplainedError, Explanation } from '../../../diagnose/error-text/contract.ts';
-import { aboutOtherService, checkFor, codesOf } from '../../../diagnose/error-text/index.ts';
+import type { ExplainedError, Explanation } from '../../../diagnose/sources/error-text/contract.ts';
+import { aboutOtherService, checkFor, codesOf } from '../../../diagnose/sources/error-text/index.ts';
 import type { ErrorRow } from '../../../redis/errors/row.ts';
 import type { Terminal } from '../../command.ts';
 

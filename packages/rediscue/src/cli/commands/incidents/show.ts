@@ -2,7 +2,7 @@ import { duration } from '../../../common/duration.ts';
 import { dayAndTime } from '../../../common/local-time.ts';
 import { clean, wrap } from '../../../common/text/layout.ts';
 import { endpointsOf } from '../../../diagnose/report/endpoint-facts.ts';
-import { harmText } from '../../../diagnose/report/text-harm.ts';
+import { harmText } from '../../../diagnose/report/text/harm.ts';
 import { verdictLine } from '../../../diagnose/report/verdict-line.ts';
 import type { Unclear } from '../../../watch/agent/now.ts';
 import type { Wrong } from '../../../watch/agent/status.ts';

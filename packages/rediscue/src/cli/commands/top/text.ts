@@ -4,11 +4,11 @@ import { type Column, tableOf, toLeft, toRight, widthOf } from '../../../common/
 import { clean, milliseconds, plural, shownOn, wrap } from '../../../common/text/layout.ts';
 import { painter } from '../../../common/text/paint.ts';
 import { bar, percent } from '../../../data/keys/report/bar.ts';
-import { queueProblems } from '../../../diagnose/causes/queue/rules.ts';
+import { costOf } from '../../../diagnose/checks/traffic/bytes.ts';
+import { queueProblems } from '../../../diagnose/judge/causes/queue/rules.ts';
 import { queueTable } from '../../../diagnose/report/queue-table.ts';
-import { notableHarm } from '../../../diagnose/report/text-harm.ts';
+import { notableHarm } from '../../../diagnose/report/text/harm.ts';
 import type { TopDocument, TopLine } from '../../../diagnose/top.ts';
-import { costOf } from '../../../diagnose/traffic/bytes.ts';
 import { failingFirst } from '../../../facts/failures.ts';
 import type { TrafficClient } from '../../../facts/traffic.ts';
 import type { Terminal } from '../../command.ts';

@@ -1,7 +1,7 @@
 import { z } from 'zod';
-import type { Explanation } from '../../../diagnose/error-text/contract.ts';
-import { explainErrors } from '../../../diagnose/error-text/index.ts';
 import { explainText } from '../../../diagnose/explain-text.ts';
+import type { Explanation } from '../../../diagnose/sources/error-text/contract.ts';
+import { explainErrors } from '../../../diagnose/sources/error-text/index.ts';
 import { readErrors } from '../../../redis/errors/read/index.ts';
 import { mcpErrors } from '../errors.ts';
 import { visible } from '../fence.ts';

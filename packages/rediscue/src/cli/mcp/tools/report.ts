@@ -4,7 +4,7 @@ import { type Evidence, Report, RootCause } from '../../../diagnose/report/contr
 import { evidenceLine } from '../../../diagnose/report/evidence-line.ts';
 import { offeredRunbook, refusalOf, runsWithSudo, usableCommands } from '../../../diagnose/report/offer.ts';
 import { runbookCommand } from '../../../diagnose/report/run-command.ts';
-import { appList, checkedSetUp, serverList } from '../../../diagnose/report/text-running.ts';
+import { appList, checkedSetUp, serverList } from '../../../diagnose/report/text/running.ts';
 import type { Kept } from '../tool.ts';
 import { data, evidence, more } from './parts.ts';
 

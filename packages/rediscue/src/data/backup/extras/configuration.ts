@@ -1,5 +1,5 @@
-import { isModuleSetting } from '../../../diagnose/files/redis-conf/index.ts';
-import { canonicalName } from '../../../diagnose/probes/server/settings.ts';
+import { isModuleSetting } from '../../../diagnose/sources/files/redis-conf/index.ts';
+import { canonicalName } from '../../../diagnose/sources/probes/server/settings.ts';
 import { isSecretSetting, parseConfig, type Reply } from '../../../redis/index.ts';
 import { quoted } from '../../../stack/files/directives.ts';
 

@@ -1,5 +1,5 @@
 import { isRediscueError } from '../../../common/errors.ts';
-import { type OpenedServer, openAny, openServer } from '../../../diagnose/probes/open-server.ts';
+import { type OpenedServer, openAny, openServer } from '../../../diagnose/sources/probes/open-server.ts';
 import { withoutArguments } from '../../../redis/errors/reply.ts';
 import {
   type Command,

@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
 import { parseAddress } from '../../../common/address.ts';
 import { quoted } from '../../../common/quoted.ts';
-import { parseRedisConf, type RedisConf } from '../../../diagnose/files/redis-conf/index.ts';
+import { parseRedisConf, type RedisConf } from '../../../diagnose/sources/files/redis-conf/index.ts';
 import { slotOf } from '../../../redis/index.ts';
 import { readSnapshot } from '../../../redis/rdb/index.ts';
 import type { Shard } from '../manifest.ts';

@@ -1,5 +1,5 @@
 import { isRediscueError } from '../../../common/errors.ts';
-import { openServer } from '../../../diagnose/probes/open-server.ts';
+import { openServer } from '../../../diagnose/sources/probes/open-server.ts';
 import { ignoresSelect, RedisError } from '../../../redis/index.ts';
 import type { KeyRecord } from '../../../redis/rdb/index.ts';
 import type { Endpoint, Target } from '../../../redis/target/index.ts';

@@ -1,4 +1,4 @@
-import { openServer } from '../../../diagnose/probes/open-server.ts';
+import { openServer } from '../../../diagnose/sources/probes/open-server.ts';
 import { type Ask, type Command, findUsedDatabases, type Reply, type UsedDatabase } from '../../../redis/index.ts';
 import type { Endpoint, Target } from '../../../redis/target/index.ts';
 import { findSources, type SourceGroup } from './find.ts';

@@ -1,5 +1,5 @@
 import { until } from '../../../common/wait.ts';
-import { openServer } from '../../../diagnose/probes/open-server.ts';
+import { openServer } from '../../../diagnose/sources/probes/open-server.ts';
 import { infoNumber, isAbove } from '../../../facts/info.ts';
 import { type Connection, parseInfo } from '../../../redis/index.ts';
 import { type GreetingOptions, Replica } from '../../../redis/replication/index.ts';

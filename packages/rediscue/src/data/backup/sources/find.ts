@@ -1,5 +1,5 @@
 import { isOwnMachine } from '../../../common/own-machine.ts';
-import { openAny } from '../../../diagnose/probes/open-server.ts';
+import { openAny } from '../../../diagnose/sources/probes/open-server.ts';
 import { listFromSlots } from '../../../redis/cluster-members.ts';
 import {
   type Connection,

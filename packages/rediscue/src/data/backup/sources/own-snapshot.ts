@@ -1,6 +1,6 @@
 import { isRediscueError } from '../../../common/errors.ts';
 import { isOwnMachine } from '../../../common/own-machine.ts';
-import { isPlanted } from '../../../diagnose/causes/security/planted-names.ts';
+import { isPlanted } from '../../../diagnose/judge/causes/security/planted-names.ts';
 import { infoNumber, isAbove } from '../../../facts/info.ts';
 import { ConnectionLost, parseConfig, parseInfo } from '../../../redis/index.ts';
 import type { Target } from '../../../redis/target/index.ts';

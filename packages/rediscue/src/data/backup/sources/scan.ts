@@ -1,5 +1,5 @@
 import { numberText } from '../../../common/number-text.ts';
-import { openServer } from '../../../diagnose/probes/open-server.ts';
+import { openServer } from '../../../diagnose/sources/probes/open-server.ts';
 import { isUnknownCommand, withoutArguments } from '../../../redis/errors/reply.ts';
 import { type Command, findUsedDatabases, parseInfo, RedisError, type Reply, text } from '../../../redis/index.ts';
 import type { Target } from '../../../redis/target/index.ts';

@@ -1,4 +1,4 @@
-import { openServer } from '../../../diagnose/probes/open-server.ts';
+import { openServer } from '../../../diagnose/sources/probes/open-server.ts';
 import type { Target } from '../../../redis/target/index.ts';
 import { assertFollows } from '../../backup/sources/attach.ts';
 import { findSources, type SourceGroup } from '../../backup/sources/find.ts';

@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { RediscueError } from '../../../common/errors.ts';
 import { statOf } from '../../../common/os/proc.ts';
 import { isProcessShared } from '../../../common/shared-process.ts';
-import { activeTunnel } from '../../../diagnose/probes/tunnel.ts';
+import { activeTunnel } from '../../../diagnose/sources/probes/tunnel.ts';
 import type { KeysReport } from '../index.ts';
 import type { ReaderMessage } from './idle-reader.ts';
 import { inBackground } from './in-background.ts';

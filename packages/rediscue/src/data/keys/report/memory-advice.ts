@@ -1,6 +1,6 @@
 import { upperFirst } from '../../../common/text/letter-case.ts';
-import { notableBytes, splitMemory } from '../../../diagnose/causes/memory/split.ts';
-import { splitText } from '../../../diagnose/causes/memory/split-text.ts';
+import { notableBytes, splitMemory } from '../../../diagnose/judge/causes/memory/split.ts';
+import { splitText } from '../../../diagnose/judge/causes/memory/split-text.ts';
 import type { InfoFields } from '../../../facts/info.ts';
 import type { KeysReport } from './contract.ts';
 

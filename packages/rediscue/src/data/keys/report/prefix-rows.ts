@@ -1,4 +1,4 @@
-import { patternOf } from '../../../diagnose/causes/memory/keyspace-advice.ts';
+import { patternOf } from '../../../diagnose/judge/causes/memory/keyspace-advice.ts';
 import { ttlLimits } from '../ttl-classes.ts';
 import type { KeysReport, ReportKey, ReportPrefix } from './contract.ts';
 

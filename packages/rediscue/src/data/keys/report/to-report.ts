@@ -1,6 +1,6 @@
 import { shownName } from '../../../common/shown-name.ts';
-import { keyspaceAdvice } from '../../../diagnose/causes/memory/keyspace-advice.ts';
-import { attackKeysOf } from '../../../diagnose/probes/server/keys/attack-names.ts';
+import { keyspaceAdvice } from '../../../diagnose/judge/causes/memory/keyspace-advice.ts';
+import { attackKeysOf } from '../../../diagnose/sources/probes/server/keys/attack-names.ts';
 import type { InfoFields } from '../../../facts/info.ts';
 import type { Keyspace } from '../keyspace.ts';
 import type { LargeKey } from '../largest.ts';

@@ -2,7 +2,7 @@ import { parseAddress } from '../../../common/address.ts';
 import { isOwnMachine } from '../../../common/own-machine.ts';
 import type { RecentLog } from '../../../facts/app.ts';
 import type { Fact } from '../../../facts/index.ts';
-import type { ProbeContext } from '../../probes/context.ts';
+import type { ProbeContext } from '../../sources/probes/context.ts';
 import type { FoundApp } from '../app.ts';
 
 /** Whose settings are searched. */

@@ -3,8 +3,8 @@ import { isEveryAddress, isLoopback, isOwnMachine, isSameHost } from '../../../c
 import type { MeantServer } from '../../../facts/found-settings.ts';
 import type { Fact } from '../../../facts/index.ts';
 import type { Target } from '../../../redis/target/types.ts';
-import type { ProjectModel } from '../../files/project/index.ts';
-import { visibleLines } from '../../probes/runtime/container-start.ts';
+import type { ProjectModel } from '../../sources/files/project/index.ts';
+import { visibleLines } from '../../sources/probes/runtime/container-start.ts';
 import { withAnswers } from '../identity.ts';
 import type { SurveyedServer } from '../server.ts';
 import type { Surroundings } from './surroundings.ts';

@@ -9,7 +9,7 @@ const foreign = new RegExp(
     // Error trackers print Python's files without the folder that they are installed in.
     String.raw`^(?:asyncio|concurrent|multiprocessing|(?:aio)?redis|valkey|kombu|celery|django)/.*\.py$|` +
     String.raw`\\Python\d*\\[Ll]ib\\|` +
-    String.raw`(?:\.rediscue|rediscue[/\\]dist|diagnose[/\\]app)[/\\]hooks[/\\]`,
+    String.raw`(?:\.rediscue|rediscue[/\\]dist|sources[/\\]watched-app)[/\\]hooks[/\\]`,
 );
 const foreignJava = new RegExp(
   String.raw`^(java|javax|jakarta|sun|jdk|kotlin|scala|reactor|io\.(lettuce|netty|micrometer)|redis\.clients|` +

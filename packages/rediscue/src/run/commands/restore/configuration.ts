@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
 import type { Context } from '../../../common/context.ts';
 import { errors } from '../../../common/errors.ts';
-import { type RedisConf, readRedisConf } from '../../../diagnose/files/redis-conf/index.ts';
+import { type RedisConf, readRedisConf } from '../../../diagnose/sources/files/redis-conf/index.ts';
 
 /** The configuration file that --config names; null without one. Throws `cli/config-unreadable`. */
 export async function namedConfiguration(config: string | undefined, { folder }: Context): Promise<RedisConf | null> {

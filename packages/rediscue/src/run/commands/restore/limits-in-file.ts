@@ -2,8 +2,8 @@ import { bytes } from '../../../common/bytes.ts';
 import { plural } from '../../../common/plural.ts';
 import { backupErrors } from '../../../data/backup/errors.ts';
 import { shortageAtStart } from '../../../data/backup/restore/shortage.ts';
-import { bytesIn } from '../../../diagnose/causes/config/own-file.ts';
-import type { RedisConf } from '../../../diagnose/files/redis-conf/index.ts';
+import { bytesIn } from '../../../diagnose/judge/causes/config/own-file.ts';
+import type { RedisConf } from '../../../diagnose/sources/files/redis-conf/index.ts';
 import type { RestoreSource } from './source.ts';
 
 /** As many as a server has if its file doesn't say. */

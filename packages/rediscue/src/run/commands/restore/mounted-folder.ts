@@ -2,7 +2,7 @@ import { resolve } from 'node:path';
 import type { Context } from '../../../common/context.ts';
 import { quoted } from '../../../common/quoted.ts';
 import { serverImageOf } from '../../../common/server-images.ts';
-import { composeUp } from '../../../diagnose/causes/fixes/steps.ts';
+import { composeUp } from '../../../diagnose/judge/causes/fixes/steps.ts';
 import type { ProgramFact } from '../../../facts/index.ts';
 
 const searchMs = 3000;
@@ -17,7 +17,7 @@ const userOf = ({ user, image }: ProgramFact): string | undefined =>
 export async function ownerCommand(folder: string, { folder: project, environment }: Context): Promise<string | null> {
   // The server must not get the whole project.
   if (folder === resolve(project)) return null;
-  const { filesIn, projectModel, readersFor } = await import('../../../diagnose/project.ts');
+  const { filesIn, projectModel, readersFor } = await import('../../../diagnose/targets/project/model.ts');
   let until = performance.now() + searchMs;
   const files = filesIn(project, { environment, stop: () => performance.now() > until });
   if (!files.paths.some((path) => /compose[^/]*\.ya?ml$/.test(path))) return null;

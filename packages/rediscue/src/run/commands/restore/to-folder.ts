@@ -13,7 +13,7 @@ import { newNodes } from '../../../data/backup/restore/join-cluster.ts';
 import { assertUnused } from '../../../data/backup/restore/running-server.ts';
 import { foldersOf, type RestoredFolder } from '../../../data/backup/restore/to-folder.ts';
 import type { ReadableStore } from '../../../data/backup/shard-content.ts';
-import { parseRedisConf, type RedisConf } from '../../../diagnose/files/redis-conf/index.ts';
+import { parseRedisConf, type RedisConf } from '../../../diagnose/sources/files/redis-conf/index.ts';
 import { assertStopped, containersIn } from '../../operations/containers/folder-users.ts';
 import { stop } from '../../operations/containers/stop.ts';
 import { restoreFolder } from '../../operations/restore-folder.ts';

@@ -1,5 +1,5 @@
 import { type Document, isAlias, isMap, isScalar, isSeq, LineCounter, type Node, type Pair, parseDocument } from 'yaml';
-import type { Edit } from '../../../diagnose/fixes/action.ts';
+import type { Edit } from '../../../diagnose/judge/actions/action.ts';
 import { withoutSecret } from './written.ts';
 
 export interface Setting {

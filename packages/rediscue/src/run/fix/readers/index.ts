@@ -1,9 +1,9 @@
-import { readProject } from '../../../diagnose/files/project/index.ts';
-import type { Files, Program, Reader } from '../../../diagnose/files/reading.ts';
-import type { Edit } from '../../../diagnose/fixes/action.ts';
-import { withOneUp } from '../../../diagnose/fixes/one-up.ts';
+import type { Edit } from '../../../diagnose/judge/actions/action.ts';
+import { withOneUp } from '../../../diagnose/judge/actions/one-up.ts';
 import type { Report, RootCause } from '../../../diagnose/report/contract.ts';
 import { isSerious } from '../../../diagnose/report/verdict-line.ts';
+import { readProject } from '../../../diagnose/sources/files/project/index.ts';
+import type { Files, Program, Reader } from '../../../diagnose/sources/files/reading.ts';
 import { loadingCommands } from '../unloaded.ts';
 import { instructions, titleOf } from './instructions.ts';
 import { overrideEdits } from './override-edits.ts';

@@ -1,7 +1,7 @@
 import { maskSecrets } from '../../../common/secrets/index.ts';
-import { listed } from '../../../diagnose/causes/declared/server.ts';
-import type { Files } from '../../../diagnose/files/reading.ts';
-import { type Edit, editText } from '../../../diagnose/fixes/action.ts';
+import { type Edit, editText } from '../../../diagnose/judge/actions/action.ts';
+import { listed } from '../../../diagnose/judge/causes/declared/server.ts';
+import type { Files } from '../../../diagnose/sources/files/reading.ts';
 import type { FilePlace } from '../../../facts/index.ts';
 import { ofThisMachine } from './override-edits.ts';
 import type { Split } from './split.ts';

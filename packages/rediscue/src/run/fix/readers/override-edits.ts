@@ -1,6 +1,6 @@
-import { readProject } from '../../../diagnose/files/project/index.ts';
-import type { Files, Program } from '../../../diagnose/files/reading.ts';
-import type { Edit } from '../../../diagnose/fixes/action.ts';
+import type { Edit } from '../../../diagnose/judge/actions/action.ts';
+import { readProject } from '../../../diagnose/sources/files/project/index.ts';
+import type { Files, Program } from '../../../diagnose/sources/files/reading.ts';
 import { idOf, withEdits } from '../with-edits.ts';
 import { environmentEdits } from './environment-edits.ts';
 import { settingOf } from './setting.ts';

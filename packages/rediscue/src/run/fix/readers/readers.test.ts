@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { filesOf } from '../../../diagnose/files/files.fixture.ts';
-import type { Edit } from '../../../diagnose/fixes/action.ts';
-import { factsOfFiles } from '../../../diagnose/project.ts';
+import type { Edit } from '../../../diagnose/judge/actions/action.ts';
 import { byHand } from '../../../diagnose/report/by-hand.ts';
 import type { Report } from '../../../diagnose/report/contract.ts';
 import { isSerious } from '../../../diagnose/report/verdict-line.ts';
+import { filesOf } from '../../../diagnose/sources/files/files.fixture.ts';
+import { factsOfFiles } from '../../../diagnose/targets/project/model.ts';
 import { verdictOn } from '../../../diagnose/verdict.ts';
 import { composeModelOf } from '../compose-model.ts';
 import { planOf } from '../plan.ts';

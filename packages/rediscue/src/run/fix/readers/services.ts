@@ -1,7 +1,7 @@
-import { isWithin } from '../../../diagnose/files/project/app-root.ts';
-import { consumersOf } from '../../../diagnose/files/project/consumers.ts';
-import type { ProjectReading } from '../../../diagnose/files/project/read-project.ts';
-import type { Files, Program, Variable } from '../../../diagnose/files/reading.ts';
+import { isWithin } from '../../../diagnose/sources/files/project/app-root.ts';
+import { consumersOf } from '../../../diagnose/sources/files/project/consumers.ts';
+import type { ProjectReading } from '../../../diagnose/sources/files/project/read-project.ts';
+import type { Files, Program, Variable } from '../../../diagnose/sources/files/reading.ts';
 import type { FilePlace } from '../../../facts/index.ts';
 import { idOf } from '../with-edits.ts';
 

@@ -1,11 +1,11 @@
 import { isIpAddress } from '../../../common/address.ts';
 import { isHostOfContainers, isOwnMachine } from '../../../common/own-machine.ts';
-import { isForCompose } from '../../../diagnose/files/environment/names.ts';
-import { readProject } from '../../../diagnose/files/project/index.ts';
-import { source } from '../../../diagnose/files/project/optional-variable.ts';
-import type { ProjectReading } from '../../../diagnose/files/project/read-project.ts';
-import type { Files, Program, Reader } from '../../../diagnose/files/reading.ts';
-import type { Edit } from '../../../diagnose/fixes/action.ts';
+import type { Edit } from '../../../diagnose/judge/actions/action.ts';
+import { isForCompose } from '../../../diagnose/sources/files/environment/names.ts';
+import { readProject } from '../../../diagnose/sources/files/project/index.ts';
+import { source } from '../../../diagnose/sources/files/project/optional-variable.ts';
+import type { ProjectReading } from '../../../diagnose/sources/files/project/read-project.ts';
+import type { Files, Program, Reader } from '../../../diagnose/sources/files/reading.ts';
 import { withEdits } from '../with-edits.ts';
 import { type Difference, differences, servicesIn } from './services.ts';
 

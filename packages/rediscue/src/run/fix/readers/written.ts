@@ -2,8 +2,8 @@ import { posix } from 'node:path';
 import { parseDocument } from 'yaml';
 import { passwordInAddress } from '../../../common/secrets/password-in-address.ts';
 import { mayHavePassword } from '../../../common/secrets/without-password.ts';
-import { parseEnvFile } from '../../../diagnose/files/compose/env-file.ts';
-import type { Files, Program, Variable } from '../../../diagnose/files/reading.ts';
+import { parseEnvFile } from '../../../diagnose/sources/files/compose/env-file.ts';
+import type { Files, Program, Variable } from '../../../diagnose/sources/files/reading.ts';
 import type { Override } from './split.ts';
 
 /** The variables of a service's `environment`. */

@@ -1,8 +1,8 @@
 import { addressText } from '../../../common/address.ts';
-import { clusterViews, hasLostMajority } from '../../../diagnose/causes/cluster/nodes.ts';
-import { isWithoutCopy } from '../../../diagnose/causes/live/index.ts';
-import { isUsable } from '../../../diagnose/causes/live/reach.ts';
-import { endpointAt, roleOf, sourceOf } from '../../../diagnose/causes/live/topology.ts';
+import { clusterViews, hasLostMajority } from '../../../diagnose/judge/causes/cluster/nodes.ts';
+import { isWithoutCopy } from '../../../diagnose/judge/causes/live/index.ts';
+import { isUsable } from '../../../diagnose/judge/causes/live/reach.ts';
+import { endpointAt, roleOf, sourceOf } from '../../../diagnose/judge/causes/live/topology.ts';
 import { runErrors } from '../../errors.ts';
 import { clusterFailover } from '../../operations/replication/cluster-failover.ts';
 import type { Situation } from '../../runbook.ts';

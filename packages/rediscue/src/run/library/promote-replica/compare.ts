@@ -1,7 +1,7 @@
-import { isExplained } from '../../../diagnose/causes/config/server-start.ts';
-import { isUsable } from '../../../diagnose/causes/live/reach.ts';
-import { roleOf } from '../../../diagnose/causes/live/topology.ts';
-import type { EndpointView } from '../../../diagnose/causes/view.ts';
+import { isExplained } from '../../../diagnose/judge/causes/config/server-start.ts';
+import { isUsable } from '../../../diagnose/judge/causes/live/reach.ts';
+import { roleOf } from '../../../diagnose/judge/causes/live/topology.ts';
+import type { EndpointView } from '../../../diagnose/judge/causes/view.ts';
 import { rightsOf } from '../../acl/index.ts';
 import { runErrors } from '../../errors.ts';
 import { notChecked } from '../../guard/answer.ts';

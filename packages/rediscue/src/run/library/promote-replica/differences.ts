@@ -1,6 +1,6 @@
 import { bytes } from '../../../common/bytes.ts';
 import { printable } from '../../../common/printable.ts';
-import type { EndpointView } from '../../../diagnose/causes/view.ts';
+import type { EndpointView } from '../../../diagnose/judge/causes/view.ts';
 import { rightsOf, rightsText } from '../../acl/index.ts';
 import { anyClient, clientsOf } from '../../clients.ts';
 import { answerOf, notChecked } from '../../guard/answer.ts';

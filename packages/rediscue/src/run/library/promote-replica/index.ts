@@ -1,8 +1,8 @@
-import { replicaAtStart } from '../../../diagnose/causes/config/next-starts.ts';
-import { whyNotRewritten } from '../../../diagnose/causes/fixes/saving-way.ts';
-import { canRewrite } from '../../../diagnose/causes/fixes/server.ts';
-import { runningContainer } from '../../../diagnose/causes/live/containers.ts';
-import type { EndpointView } from '../../../diagnose/causes/view.ts';
+import { replicaAtStart } from '../../../diagnose/judge/causes/config/next-starts.ts';
+import { whyNotRewritten } from '../../../diagnose/judge/causes/fixes/saving-way.ts';
+import { canRewrite } from '../../../diagnose/judge/causes/fixes/server.ts';
+import { runningContainer } from '../../../diagnose/judge/causes/live/containers.ts';
+import type { EndpointView } from '../../../diagnose/judge/causes/view.ts';
 import type { Operation } from '../../operation.ts';
 import { hostAndPort } from '../../operations/replication/role.ts';
 import { defineRunbook, type Situation } from '../../runbook.ts';

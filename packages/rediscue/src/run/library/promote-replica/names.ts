@@ -1,10 +1,10 @@
 import { isIP } from 'node:net';
 import { addressText } from '../../../common/address.ts';
 import { isHostOfContainers, isOwnMachine } from '../../../common/own-machine.ts';
-import { serverContainer } from '../../../diagnose/causes/live/containers.ts';
-import { hostOf, portOf } from '../../../diagnose/causes/live/reach.ts';
-import { isSameServer, replicasOf, sourceOf, standsAt } from '../../../diagnose/causes/live/topology.ts';
-import type { EndpointView } from '../../../diagnose/causes/view.ts';
+import { serverContainer } from '../../../diagnose/judge/causes/live/containers.ts';
+import { hostOf, portOf } from '../../../diagnose/judge/causes/live/reach.ts';
+import { isSameServer, replicasOf, sourceOf, standsAt } from '../../../diagnose/judge/causes/live/topology.ts';
+import type { EndpointView } from '../../../diagnose/judge/causes/view.ts';
 import type { Situation } from '../../runbook.ts';
 
 /** One server may have been reached at several addresses. */

@@ -1,5 +1,5 @@
-import { hasNeverSynced, isWithoutCopy } from '../../../diagnose/causes/live/index.ts';
-import type { EndpointView } from '../../../diagnose/causes/view.ts';
+import { hasNeverSynced, isWithoutCopy } from '../../../diagnose/judge/causes/live/index.ts';
+import type { EndpointView } from '../../../diagnose/judge/causes/view.ts';
 import { runErrors } from '../../errors.ts';
 import type { PromotionOptions } from './options.ts';
 

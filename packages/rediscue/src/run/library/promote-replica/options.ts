@@ -1,7 +1,7 @@
 import { similarWords } from '../../../common/nearest-word.ts';
 import { printable } from '../../../common/printable.ts';
-import { connectFailure } from '../../../diagnose/causes/live/reach.ts';
-import type { EndpointView } from '../../../diagnose/causes/view.ts';
+import { connectFailure } from '../../../diagnose/judge/causes/live/reach.ts';
+import type { EndpointView } from '../../../diagnose/judge/causes/view.ts';
 import { runErrors } from '../../errors.ts';
 
 export interface PromotionOptions {

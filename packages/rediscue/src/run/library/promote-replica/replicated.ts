@@ -1,9 +1,9 @@
 import { addressText } from '../../../common/address.ts';
-import { lacksConfig } from '../../../diagnose/causes/fixes/saving-way.ts';
-import { isWithoutCopy } from '../../../diagnose/causes/live/index.ts';
-import { isUsable } from '../../../diagnose/causes/live/reach.ts';
-import { endpointAt, roleOf, sourceOf } from '../../../diagnose/causes/live/topology.ts';
-import type { EndpointView } from '../../../diagnose/causes/view.ts';
+import { lacksConfig } from '../../../diagnose/judge/causes/fixes/saving-way.ts';
+import { isWithoutCopy } from '../../../diagnose/judge/causes/live/index.ts';
+import { isUsable } from '../../../diagnose/judge/causes/live/reach.ts';
+import { endpointAt, roleOf, sourceOf } from '../../../diagnose/judge/causes/live/topology.ts';
+import type { EndpointView } from '../../../diagnose/judge/causes/view.ts';
 import { namedFields } from '../../../redis/index.ts';
 import { runErrors } from '../../errors.ts';
 import { unreachedServers } from '../../guard/unreached.ts';

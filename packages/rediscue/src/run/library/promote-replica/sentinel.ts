@@ -1,9 +1,9 @@
 import { addressText } from '../../../common/address.ts';
 import { age } from '../../../common/text/layout.ts';
-import { isWithoutCopy } from '../../../diagnose/causes/live/index.ts';
-import { isUsable } from '../../../diagnose/causes/live/reach.ts';
-import { answeredBy, endpointAt, isFlaggedDown, watchersOf } from '../../../diagnose/causes/live/topology.ts';
-import { outdatedReplicas } from '../../../diagnose/causes/sentinel/outdated-replicas.ts';
+import { isWithoutCopy } from '../../../diagnose/judge/causes/live/index.ts';
+import { isUsable } from '../../../diagnose/judge/causes/live/reach.ts';
+import { answeredBy, endpointAt, isFlaggedDown, watchersOf } from '../../../diagnose/judge/causes/live/topology.ts';
+import { outdatedReplicas } from '../../../diagnose/judge/causes/sentinel/outdated-replicas.ts';
 import { runErrors } from '../../errors.ts';
 import { sentinelFailover } from '../../operations/replication/sentinel-failover.ts';
 import type { Situation } from '../../runbook.ts';

@@ -1,5 +1,5 @@
 import { resolve } from 'node:path';
-import { ownStackOf } from '../../../diagnose/causes/fixes/own-stack.ts';
+import { ownStackOf } from '../../../diagnose/judge/causes/fixes/own-stack.ts';
 import { stackIn } from '../../../stack/owner.ts';
 import { readStatus } from '../../../stack/status.ts';
 import { runErrors } from '../../errors.ts';

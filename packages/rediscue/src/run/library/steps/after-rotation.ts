@@ -1,12 +1,12 @@
 import { runsOnce } from '../../../common/one-off.ts';
-import { declaredConnections } from '../../../diagnose/causes/declared/connections.ts';
-import { passwordOf } from '../../../diagnose/causes/declared/server.ts';
-import { whyNotRewritten } from '../../../diagnose/causes/fixes/saving-way.ts';
-import { canRewrite } from '../../../diagnose/causes/fixes/server.ts';
-import { composeUp, declaredStart } from '../../../diagnose/causes/fixes/steps.ts';
-import { runningContainer } from '../../../diagnose/causes/live/containers.ts';
-import type { EndpointView } from '../../../diagnose/causes/view.ts';
-import { shellLines } from '../../../diagnose/fixes/shell.ts';
+import { shellLines } from '../../../diagnose/judge/actions/shell.ts';
+import { declaredConnections } from '../../../diagnose/judge/causes/declared/connections.ts';
+import { passwordOf } from '../../../diagnose/judge/causes/declared/server.ts';
+import { whyNotRewritten } from '../../../diagnose/judge/causes/fixes/saving-way.ts';
+import { canRewrite } from '../../../diagnose/judge/causes/fixes/server.ts';
+import { composeUp, declaredStart } from '../../../diagnose/judge/causes/fixes/steps.ts';
+import { runningContainer } from '../../../diagnose/judge/causes/live/containers.ts';
+import type { EndpointView } from '../../../diagnose/judge/causes/view.ts';
 import type { Situation } from '../../runbook.ts';
 
 /** Gives the running compose services that use this Redis their changed settings. `compose restart` wouldn't. */

@@ -1,7 +1,7 @@
 import { dirname, join } from 'node:path/posix';
 import { bytesOf } from '../../../common/bytes-of.ts';
 import { quoted } from '../../../common/quoted.ts';
-import { cachedConfigFile, cachedConnection } from '../../../diagnose/files/php/cached-config.ts';
+import { cachedConfigFile, cachedConnection } from '../../../diagnose/sources/files/php/cached-config.ts';
 import { runErrors } from '../../errors.ts';
 import type { Situation } from '../../runbook.ts';
 

@@ -1,12 +1,12 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { loadConfig } from '../../../config/load.ts';
-import { runningContainer, serverContainer } from '../../../diagnose/causes/live/containers.ts';
-import { directive } from '../../../diagnose/causes/live/server.ts';
-import { isOnThisMachine, roleOf } from '../../../diagnose/causes/live/topology.ts';
-import { formerPlace } from '../../../diagnose/causes/persistence/own-folder.ts';
-import { ownPlace } from '../../../diagnose/causes/security/save-place.ts';
-import type { EndpointView } from '../../../diagnose/causes/view.ts';
+import { runningContainer, serverContainer } from '../../../diagnose/judge/causes/live/containers.ts';
+import { directive } from '../../../diagnose/judge/causes/live/server.ts';
+import { isOnThisMachine, roleOf } from '../../../diagnose/judge/causes/live/topology.ts';
+import { formerPlace } from '../../../diagnose/judge/causes/persistence/own-folder.ts';
+import { ownPlace } from '../../../diagnose/judge/causes/security/save-place.ts';
+import type { EndpointView } from '../../../diagnose/judge/causes/view.ts';
 import type { EvidenceItem } from '../../operations/save-evidence.ts';
 import type { Situation } from '../../runbook.ts';
 

@@ -1,5 +1,5 @@
-import { wholeReplica } from '../../../diagnose/causes/live/waiting-replicas.ts';
-import type { EndpointView } from '../../../diagnose/causes/view.ts';
+import { wholeReplica } from '../../../diagnose/judge/causes/live/waiting-replicas.ts';
+import type { EndpointView } from '../../../diagnose/judge/causes/view.ts';
 import { copyToVolume } from '../../operations/containers/copy-to-volume.ts';
 import { copyReplica } from '../../operations/copy-replica.ts';
 import type { Plan } from '../../runbook.ts';

@@ -1,6 +1,6 @@
 import { printable } from '../../../common/printable.ts';
 import { loadConfig } from '../../../config/load.ts';
-import { type CloudName, cloudNamed, cloudNames } from '../../../diagnose/cloud/index.ts';
+import { type CloudName, cloudNamed, cloudNames } from '../../../diagnose/sources/cloud/index.ts';
 import { runErrors } from '../../errors.ts';
 import type { ServiceId } from '../../hosted/service.ts';
 import type { Runbook, Situation } from '../../runbook.ts';

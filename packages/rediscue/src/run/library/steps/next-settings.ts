@@ -1,8 +1,8 @@
-import { defaultsOf } from '../../../diagnose/causes/config/defaults.ts';
-import { atRestart, gives, inNewContainer } from '../../../diagnose/causes/config/next-starts.ts';
-import { compared, wasNeverSet } from '../../../diagnose/causes/config/own-file.ts';
-import { comparable } from '../../../diagnose/causes/config/server-start.ts';
-import type { EndpointView, ProgramView } from '../../../diagnose/causes/view.ts';
+import { defaultsOf } from '../../../diagnose/judge/causes/config/defaults.ts';
+import { atRestart, gives, inNewContainer } from '../../../diagnose/judge/causes/config/next-starts.ts';
+import { compared, wasNeverSet } from '../../../diagnose/judge/causes/config/own-file.ts';
+import { comparable } from '../../../diagnose/judge/causes/config/server-start.ts';
+import type { EndpointView, ProgramView } from '../../../diagnose/judge/causes/view.ts';
 
 // What a new container does to the settings of a running server.
 

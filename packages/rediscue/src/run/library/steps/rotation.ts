@@ -1,5 +1,5 @@
 import { isRediscueError } from '../../../common/errors.ts';
-import type { EndpointView } from '../../../diagnose/causes/view.ts';
+import type { EndpointView } from '../../../diagnose/judge/causes/view.ts';
 import { namedFields } from '../../../redis/index.ts';
 import { runErrors } from '../../errors.ts';
 import { hashOf, type PasswordSource } from '../../passwords.ts';

@@ -1,7 +1,7 @@
 import { quoted } from '../../../common/quoted.ts';
-import { ownStackOf } from '../../../diagnose/causes/fixes/own-stack.ts';
-import { roleOf, withoutInnerNames } from '../../../diagnose/causes/live/topology.ts';
-import type { EndpointView } from '../../../diagnose/causes/view.ts';
+import { ownStackOf } from '../../../diagnose/judge/causes/fixes/own-stack.ts';
+import { roleOf, withoutInnerNames } from '../../../diagnose/judge/causes/live/topology.ts';
+import type { EndpointView } from '../../../diagnose/judge/causes/view.ts';
 import { runErrors } from '../../errors.ts';
 import { tunnelAdvice } from '../../guard/far-servers.ts';
 import type { Situation } from '../../runbook.ts';

@@ -1,10 +1,10 @@
 import { addressText } from '../../../common/address.ts';
-import { runningContainer } from '../../../diagnose/causes/live/containers.ts';
-import { isOnThisMachine } from '../../../diagnose/causes/live/topology.ts';
-import { formerPlace } from '../../../diagnose/causes/persistence/own-folder.ts';
-import { attackTraces } from '../../../diagnose/causes/security/attack-signs.ts';
-import { ownPlace } from '../../../diagnose/causes/security/save-place.ts';
-import type { EndpointView } from '../../../diagnose/causes/view.ts';
+import { runningContainer } from '../../../diagnose/judge/causes/live/containers.ts';
+import { isOnThisMachine } from '../../../diagnose/judge/causes/live/topology.ts';
+import { formerPlace } from '../../../diagnose/judge/causes/persistence/own-folder.ts';
+import { attackTraces } from '../../../diagnose/judge/causes/security/attack-signs.ts';
+import { ownPlace } from '../../../diagnose/judge/causes/security/save-place.ts';
+import type { EndpointView } from '../../../diagnose/judge/causes/view.ts';
 import type { Operation } from '../../operation.ts';
 import { callServer } from '../../operations/call-server.ts';
 import { deleteKeysStep } from '../../operations/delete-keys.ts';

@@ -1,4 +1,4 @@
-import { neverEnough } from '../../../diagnose/causes/replication/never-enough.ts';
+import { neverEnough } from '../../../diagnose/judge/causes/replication/never-enough.ts';
 import { type RunRecord, readRuns, runsOf } from '../../records.ts';
 import type { Situation } from '../../runbook.ts';
 

@@ -1,11 +1,11 @@
 /** A server saves in its working folder. So its process shows a changed `dir`, also where nobody can log in. */
 import { posix } from 'node:path';
 import { printable } from '../../../common/printable.ts';
-import { systemFolders, webFolders } from '../../../diagnose/causes/security/planted-names.ts';
-import { outputIn } from '../../../diagnose/probes/runtime/container-exec.ts';
-import { dataPlaceOf, linesOfContainer } from '../../../diagnose/probes/runtime/data-place.ts';
-import { EngineUnavailable } from '../../../diagnose/probes/runtime/engine-api.ts';
-import { readInspect } from '../../../diagnose/probes/runtime/inspect.ts';
+import { systemFolders, webFolders } from '../../../diagnose/judge/causes/security/planted-names.ts';
+import { outputIn } from '../../../diagnose/sources/probes/runtime/container-exec.ts';
+import { dataPlaceOf, linesOfContainer } from '../../../diagnose/sources/probes/runtime/data-place.ts';
+import { EngineUnavailable } from '../../../diagnose/sources/probes/runtime/engine-api.ts';
+import { readInspect } from '../../../diagnose/sources/probes/runtime/inspect.ts';
 import type { EngineClient, Inspected } from '../../engine-client.ts';
 import { runErrors } from '../../errors.ts';
 

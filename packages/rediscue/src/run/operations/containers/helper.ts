@@ -1,5 +1,5 @@
 import { isRediscueError } from '../../../common/errors.ts';
-import { getLogs } from '../../../diagnose/probes/runtime/engine-api.ts';
+import { getLogs } from '../../../diagnose/sources/probes/runtime/engine-api.ts';
 import { EngineClient } from '../../engine-client.ts';
 import { runErrors } from '../../errors.ts';
 

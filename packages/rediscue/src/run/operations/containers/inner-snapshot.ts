@@ -5,8 +5,8 @@
 import { chmod, mkdir, writeFile } from 'node:fs/promises';
 import { join, posix } from 'node:path';
 import { inTemporaryFolder } from '../../../common/temporary-folder.ts';
-import { copyIn, copyOut, statIn } from '../../../diagnose/probes/runtime/container-files.ts';
-import type { ContainerAt } from '../../../diagnose/probes/runtime/engine.ts';
+import { copyIn, copyOut, statIn } from '../../../diagnose/sources/probes/runtime/container-files.ts';
+import type { ContainerAt } from '../../../diagnose/sources/probes/runtime/engine.ts';
 
 /** Everything that takes one rejects with EngineUnavailable. */
 export interface InnerSnapshot {

@@ -2,7 +2,7 @@ import { readdir } from 'node:fs/promises';
 import { posix } from 'node:path';
 import { inTemporaryFolder } from '../../../common/temporary-folder.ts';
 import { namesOf } from '../../../data/backup/restore/data-folder.ts';
-import { copyIn, statIn } from '../../../diagnose/probes/runtime/container-files.ts';
+import { copyIn, statIn } from '../../../diagnose/sources/probes/runtime/container-files.ts';
 import { EngineClient, type Inspected } from '../../engine-client.ts';
 import type { Tools } from '../../tools.ts';
 import { runOnVolumes } from './helper.ts';

@@ -6,7 +6,7 @@ import { isSystemError } from '../../../common/system-error.ts';
 import { inTemporaryFolder } from '../../../common/temporary-folder.ts';
 import { type DataFiles, dataFilesAt } from '../../../data/backup/from-files/data-files.ts';
 import { savedAt } from '../../../data/backup/from-files/file-times.ts';
-import { copyOut } from '../../../diagnose/probes/runtime/container-files.ts';
+import { copyOut } from '../../../diagnose/sources/probes/runtime/container-files.ts';
 import { readablePart } from '../../../redis/rdb/index.ts';
 import { choiceNeeded } from '../../data-choice.ts';
 import { EngineClient } from '../../engine-client.ts';

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import type { HostedService } from '../../../diagnose/cloud/index.ts';
+import type { HostedService } from '../../../diagnose/sources/cloud/index.ts';
 import { runErrors } from '../../errors.ts';
 import { type Kept, keep, keptFor, sourceText, ValueSource, valueFrom } from '../../hosted/new-value.ts';
 import { ServiceHost, ServiceId } from '../../hosted/service.ts';

@@ -1,7 +1,7 @@
 import { isRediscueError } from '../../../common/errors.ts';
-import { ProbeContext } from '../../../diagnose/probes/context.ts';
-import { reachable } from '../../../diagnose/probes/open-server.ts';
-import { probeWire } from '../../../diagnose/probes/wire/index.ts';
+import { ProbeContext } from '../../../diagnose/sources/probes/context.ts';
+import { reachable } from '../../../diagnose/sources/probes/open-server.ts';
+import { probeWire } from '../../../diagnose/sources/probes/wire/index.ts';
 import { endpointNamed } from '../../server.ts';
 import type { Tools } from '../../tools.ts';
 

@@ -1,7 +1,7 @@
-import { readLine } from '../../../diagnose/probes/host/log/line.ts';
-import { recognise } from '../../../diagnose/probes/host/log/recognise.ts';
-import { lastRunIn, quotable, readJournal } from '../../../diagnose/probes/systemd/journal.ts';
-import { showUnits } from '../../../diagnose/probes/systemd/units.ts';
+import { readLine } from '../../../diagnose/sources/probes/host/log/line.ts';
+import { recognise } from '../../../diagnose/sources/probes/host/log/recognise.ts';
+import { lastRunIn, quotable, readJournal } from '../../../diagnose/sources/probes/systemd/journal.ts';
+import { showUnits } from '../../../diagnose/sources/probes/systemd/units.ts';
 
 /** A server also logs these as warnings when it starts well. */
 const routine = /^(warning\b(?!: could not)|oO0|\w+ version=|configuration loaded|server initialized)/i;

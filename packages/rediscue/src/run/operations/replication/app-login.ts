@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { printable } from '../../../common/printable.ts';
-import { withheldBecause } from '../../../diagnose/probes/wire/entitled.ts';
+import { withheldBecause } from '../../../diagnose/sources/probes/wire/entitled.ts';
 import { redisCli } from '../../by-hand.ts';
 import { notChecked } from '../../guard/answer.ts';
 import { defineOperation, type Harm, losesNothing } from '../../operation.ts';

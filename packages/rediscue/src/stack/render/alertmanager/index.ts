@@ -1,5 +1,5 @@
 import type { AlertChannel } from '../../../config/schema/index.ts';
-import { alertName, alertRules, subjectLabels } from '../../../diagnose/causes/alerts/index.ts';
+import { alertName, alertRules, subjectLabels } from '../../../diagnose/judge/causes/alerts/index.ts';
 import type { Deployment } from '../deployment.ts';
 import type { Format, RenderedFile } from '../format.ts';
 import { secretsIgnored } from '../passwords.ts';

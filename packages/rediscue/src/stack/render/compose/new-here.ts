@@ -1,9 +1,9 @@
 import type { Context } from '../../../common/context.ts';
 import { signalWithin } from '../../../common/deadline.ts';
 import { asObject } from '../../../common/json.ts';
-import { getJson } from '../../../diagnose/probes/runtime/engine-api.ts';
-import { openEngines } from '../../../diagnose/probes/runtime/engines.ts';
-import { list, text } from '../../../diagnose/probes/runtime/json.ts';
+import { getJson } from '../../../diagnose/sources/probes/runtime/engine-api.ts';
+import { openEngines } from '../../../diagnose/sources/probes/runtime/engines.ts';
+import { list, text } from '../../../diagnose/sources/probes/runtime/json.ts';
 import type { Deployment } from '../deployment.ts';
 import { serverContainers } from '../server/containers.ts';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { StackSettings } from '../../../config/schema/index.ts';
-import { causes } from '../../../diagnose/causes/generated/index.ts';
+import { causes } from '../../../diagnose/judge/causes/generated/index.ts';
 import { auditOf } from '../audited.fixture.ts';
 import { deploymentOf } from '../deployment-of.ts';
 import { documents } from './index.ts';

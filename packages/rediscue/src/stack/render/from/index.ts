@@ -1,11 +1,11 @@
 import { isServerImage, repositoryOf, tagOf } from '../../../common/image-name.ts';
 import type { StackSettings } from '../../../config/schema/index.ts';
-import { type ChartRelease, publisherOf, releaseOf } from '../../../diagnose/files/helm/charts.ts';
-import { Values } from '../../../diagnose/files/helm/values.ts';
-import { bytesOf } from '../../../diagnose/files/kubernetes/quantity.ts';
-import { at } from '../../../diagnose/files/kubernetes/tree.ts';
-import { parseChunk } from '../../../diagnose/files/kubernetes/yaml.ts';
-import type { ReadingProblem } from '../../../diagnose/files/reading.ts';
+import { type ChartRelease, publisherOf, releaseOf } from '../../../diagnose/sources/files/helm/charts.ts';
+import { Values } from '../../../diagnose/sources/files/helm/values.ts';
+import { bytesOf } from '../../../diagnose/sources/files/kubernetes/quantity.ts';
+import { at } from '../../../diagnose/sources/files/kubernetes/tree.ts';
+import { parseChunk } from '../../../diagnose/sources/files/kubernetes/yaml.ts';
+import type { ReadingProblem } from '../../../diagnose/sources/files/reading.ts';
 import { parseDirectives } from '../../files/directives.ts';
 import { ownedDirectives } from '../../files/owned.ts';
 import { renderErrors } from '../errors.ts';

@@ -1,4 +1,4 @@
-import { missingScripts, packagesOf } from '../../../diagnose/files/package-scripts/index.ts';
+import { missingScripts, packagesOf } from '../../../diagnose/sources/files/package-scripts/index.ts';
 import type { Deployment } from '../deployment.ts';
 import { renderErrors } from '../errors.ts';
 

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { can, capabilities } from '../../../../../../testbed/index.ts';
 import type { DeployedAppSettings, StackSettings } from '../../../config/schema/index.ts';
-import { filesOf } from '../../../diagnose/files/files.fixture.ts';
+import { filesOf } from '../../../diagnose/sources/files/files.fixture.ts';
 import { DeploymentRecord } from '../../../watch/deployments/schema.ts';
 import { auditOf } from '../audited.fixture.ts';
 import { deploymentOf } from '../deployment-of.ts';

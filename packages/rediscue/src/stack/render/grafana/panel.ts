@@ -6,7 +6,7 @@ import type {
   VizLegendOptions,
   VizTooltipOptions,
 } from '@grafana/schema';
-import { type AlertRule, alertRules, type Unit } from '../../../diagnose/causes/alerts/index.ts';
+import { type AlertRule, alertRules, type Unit } from '../../../diagnose/judge/causes/alerts/index.ts';
 import { promqlOf } from '../prometheus/promql.ts';
 
 /** UIDs of the provisioned data sources. */

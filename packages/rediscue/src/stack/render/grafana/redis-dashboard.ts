@@ -2,7 +2,7 @@ import type { Dashboard, MappingType } from '@grafana/schema';
 import type { Options as LogsOptions } from '@grafana/schema/dist/esm/raw/composable/logs/panelcfg/x/LogsPanelCfg_types.gen';
 import type { Options as StatOptions } from '@grafana/schema/dist/esm/raw/composable/stat/panelcfg/x/StatPanelCfg_types.gen';
 import type { Options as TableOptions } from '@grafana/schema/dist/esm/raw/composable/table/panelcfg/x/TablePanelCfg_types.gen';
-import { alertName } from '../../../diagnose/causes/alerts/index.ts';
+import { alertName } from '../../../diagnose/judge/causes/alerts/index.ts';
 import { startJitterSeconds } from '../prometheus/promql.ts';
 import { chart, type FieldsOf, positioned, ruleChart, ruleOf, type SizedPanel, sources } from './panel.ts';
 

@@ -6,7 +6,7 @@ import type { INetworkPolicy } from 'kubernetes-models/networking.k8s.io/v1/Netw
 import type { IConfigMap } from 'kubernetes-models/v1/ConfigMap';
 import type { IService } from 'kubernetes-models/v1/Service';
 import { parse } from 'yaml';
-import { probeSeconds } from '../../../diagnose/causes/alerts/index.ts';
+import { probeSeconds } from '../../../diagnose/judge/causes/alerts/index.ts';
 import type { Deployment } from '../deployment.ts';
 import type { RenderedFile } from '../format.ts';
 import { grafanaFiles } from '../grafana/index.ts';

@@ -17,7 +17,7 @@ import {
   tlsOnly,
   World,
 } from '../../../../../../testbed/index.ts';
-import { alertRules, metrics, metricsOf } from '../../../diagnose/causes/alerts/index.ts';
+import { alertRules, metrics, metricsOf } from '../../../diagnose/judge/causes/alerts/index.ts';
 import { rightsOf } from '../../files/users.ts';
 import { deploymentOf } from '../deployment-of.ts';
 import { prometheusFiles } from '../prometheus/index.ts';

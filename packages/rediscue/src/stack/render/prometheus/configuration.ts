@@ -1,5 +1,5 @@
-import type { Source } from '../../../diagnose/causes/alerts/index.ts';
-import { probeSeconds } from '../../../diagnose/causes/alerts/index.ts';
+import type { Source } from '../../../diagnose/judge/causes/alerts/index.ts';
+import { probeSeconds } from '../../../diagnose/judge/causes/alerts/index.ts';
 import type { Deployment } from '../deployment.ts';
 import { ports } from '../monitoring/ports.ts';
 import { serverContainers } from '../server/containers.ts';

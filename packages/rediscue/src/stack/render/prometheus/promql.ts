@@ -11,7 +11,7 @@ import {
   type Selection,
   type Subject,
   subjectLabels,
-} from '../../../diagnose/causes/alerts/index.ts';
+} from '../../../diagnose/judge/causes/alerts/index.ts';
 
 /** The complete condition of an alert. */
 export function conditionOf(rule: AlertRule, { limit }: Level): string {

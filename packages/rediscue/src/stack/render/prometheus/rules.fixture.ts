@@ -4,7 +4,7 @@ import {
   alertRules,
   type Example,
   probeSeconds,
-} from '../../../diagnose/causes/alerts/index.ts';
+} from '../../../diagnose/judge/causes/alerts/index.ts';
 import { yamlText } from '../yaml.ts';
 
 /** Interval of rules and samples, in seconds. */

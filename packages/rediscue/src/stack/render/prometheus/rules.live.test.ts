@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { can, capabilities, projectFolder, World } from '../../../../../../testbed/index.ts';
-import { alertRules } from '../../../diagnose/causes/alerts/index.ts';
+import { alertRules } from '../../../diagnose/judge/causes/alerts/index.ts';
 import { limitsOf, ruleOf } from '../grafana/panel.ts';
 import { healthyServers, type RulesFile, ruleTests } from './rules.fixture.ts';
 import { rulesFile } from './rules.ts';

@@ -9,7 +9,7 @@ import {
   type Source,
   type Subject,
   type Unit,
-} from '../../../diagnose/causes/alerts/index.ts';
+} from '../../../diagnose/judge/causes/alerts/index.ts';
 import { yamlText } from '../yaml.ts';
 import { conditionOf, duration } from './promql.ts';
 

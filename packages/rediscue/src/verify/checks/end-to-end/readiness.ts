@@ -1,6 +1,6 @@
 import { masker } from '../../../common/secrets/mask-log.ts';
-import { namesRedis } from '../../../diagnose/causes/app/health-checks.ts';
-import { healthOf } from '../../../diagnose/probes/app/health-body.ts';
+import { namesRedis } from '../../../diagnose/judge/causes/app/health-checks.ts';
+import { healthOf } from '../../../diagnose/sources/probes/app/health-body.ts';
 import { CheckFailed, type CountedServer } from '../../../redis/checks/check.ts';
 import { causedCommand } from '../../caused-command.ts';
 import { defineCheck } from '../../check.ts';

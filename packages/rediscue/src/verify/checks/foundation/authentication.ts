@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import { isRediscueError } from '../../../common/errors.ts';
-import { exposure } from '../../../diagnose/causes/security/exposure.ts';
+import { exposure } from '../../../diagnose/judge/causes/security/exposure.ts';
 import { CheckFailed } from '../../../redis/checks/check.ts';
 import { RedisError } from '../../../redis/index.ts';
 import type { Endpoint } from '../../../redis/target/index.ts';

@@ -1,6 +1,6 @@
-import { connectorOf, targetsFor } from '../../../diagnose/causes/cloud/cloud.ts';
-import { looksFrom } from '../../../diagnose/causes/live/index.ts';
-import type { TargetView } from '../../../diagnose/causes/view.ts';
+import { connectorOf, targetsFor } from '../../../diagnose/judge/causes/cloud/cloud.ts';
+import { looksFrom } from '../../../diagnose/judge/causes/live/index.ts';
+import type { TargetView } from '../../../diagnose/judge/causes/view.ts';
 import { CheckFailed } from '../../../redis/checks/check.ts';
 import { connectedTo } from '../../app-clients.ts';
 import { defineCheck } from '../../check.ts';

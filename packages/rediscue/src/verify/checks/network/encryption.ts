@@ -1,8 +1,8 @@
 import { duration, parseDuration } from '../../../common/duration.ts';
-import { isPrivate } from '../../../diagnose/causes/cloud/cloud.ts';
-import { crossesHosts, usedAddress } from '../../../diagnose/causes/security/exposure.ts';
-import { ownHandshake } from '../../../diagnose/causes/tls/certificate.ts';
-import type { EndpointView } from '../../../diagnose/causes/view.ts';
+import { isPrivate } from '../../../diagnose/judge/causes/cloud/cloud.ts';
+import { crossesHosts, usedAddress } from '../../../diagnose/judge/causes/security/exposure.ts';
+import { ownHandshake } from '../../../diagnose/judge/causes/tls/certificate.ts';
+import type { EndpointView } from '../../../diagnose/judge/causes/view.ts';
 import { CheckFailed } from '../../../redis/checks/check.ts';
 import { defineCheck } from '../../check.ts';
 import { forEachRedis } from '../../for-each-redis.ts';

@@ -1,4 +1,4 @@
-import { get } from '../../../diagnose/probes/app/http.ts';
+import { get } from '../../../diagnose/sources/probes/app/http.ts';
 import { CheckFailed } from '../../../redis/checks/check.ts';
 import { numberOf, parseInfo } from '../../../redis/index.ts';
 import { connectedTo } from '../../app-clients.ts';

@@ -1,4 +1,4 @@
-import { alertName, faultOf } from '../../../diagnose/causes/alerts/index.ts';
+import { alertName, faultOf } from '../../../diagnose/judge/causes/alerts/index.ts';
 import { bytes, cut } from '../cut.ts';
 import type { Notice } from '../notice.ts';
 import { post } from '../post.ts';

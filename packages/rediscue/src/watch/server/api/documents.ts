@@ -1,6 +1,6 @@
 import { version } from '../../../common/version.ts';
-import type { AlertRule } from '../../../diagnose/causes/alerts/index.ts';
-import { alertName, alertRules } from '../../../diagnose/causes/alerts/index.ts';
+import type { AlertRule } from '../../../diagnose/judge/causes/alerts/index.ts';
+import { alertName, alertRules } from '../../../diagnose/judge/causes/alerts/index.ts';
 import type { Agent } from '../../agent/agent.ts';
 import type { Member } from '../../agent/members.ts';
 import { shardText } from '../../agent/shard.ts';

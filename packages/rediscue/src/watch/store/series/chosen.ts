@@ -1,4 +1,4 @@
-import { metrics } from '../../../diagnose/causes/alerts/metrics.ts';
+import { metrics } from '../../../diagnose/judge/causes/alerts/metrics.ts';
 
 /** Metrics that charts show, beyond those of the alert rules. */
 const forCharts = [

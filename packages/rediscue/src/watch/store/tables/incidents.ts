@@ -1,4 +1,4 @@
-import type { Wake } from '../../../diagnose/causes/alerts/index.ts';
+import type { Wake } from '../../../diagnose/judge/causes/alerts/index.ts';
 import type { Database } from '../sqlite/index.ts';
 import { type Change, change, type Json, prune } from './change.ts';
 

@@ -1,6 +1,6 @@
 import { bytes } from '../../../../common/bytes.ts';
 import { plural } from '../../../../common/plural.ts';
-import { patternOf } from '../../../../diagnose/causes/memory/keyspace-advice.ts';
+import { patternOf } from '../../../../diagnose/judge/causes/memory/keyspace-advice.ts';
 import { percent } from '../bar.ts';
 import type { KeysReport, ReportPrefix } from '../contract.ts';
 import { expiryText } from '../prefix-table.ts';

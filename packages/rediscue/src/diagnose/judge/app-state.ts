@@ -1,0 +1,89 @@
+import { gotGoodReply } from '../../facts/connection-state.ts';
+import type { AppLogFact, NotChecked } from '../../facts/index.ts';
+import type { Report } from '../report/contract.ts';
+import { brief, isGiven, lineText, logOf, reportsRedisWorks } from './causes/app/health-checks.ts';
+import { hostedErrors } from './causes/app/hosted-errors.ts';
+import { isFailure, loggedErrors } from './causes/app/logged-errors.ts';
+import { attemptsOf, observedOf } from './causes/app/watched/attempts.ts';
+import { otherFailure } from './causes/app/watched/tally.ts';
+import { quoted } from './causes/live/index.ts';
+import { lostServer } from './causes/symptoms.ts';
+import type { ProjectView } from './causes/view.ts';
+import type { JudgedFinding } from './findings.ts';
+import { isOfWatchedApp } from './seen-wins.ts';
+
+/** Findings that the application's own URL or log shows. `loggedErrors` has the rest. */
+const symptoms: readonly string[] = [
+  'app/endpoint-failing',
+  'app/readiness-timeout',
+  'app/pool-exhausted',
+  'app/running-with-other-settings',
+];
+
+/** The observed state of the application, and the error that a report begins with. */
+export function appState(
+  project: ProjectView,
+  findings: readonly { finding: JudgedFinding }[],
+): Pick<Report, 'app' | 'loggedError'> {
+  const serious = findings.map(({ finding }) => finding).filter(isFailure);
+  const has = (code: string) => serious.some(({ cause }) => cause.code === code);
+  const errors = has('app/logged-error') ? [...loggedErrors(project), ...hostedErrors(project)].filter(isFailure) : [];
+  const hasLostServer = serious.some(
+    ({ cause, target, isEntry }) =>
+      isEntry &&
+      lostServer.some((code) => code === cause.code) &&
+      attemptsOf(project).some((attempt) => attempt.target?.name === target),
+  );
+  const fails =
+    hasLostServer ||
+    symptoms.some(has) ||
+    serious.some(isOfWatchedApp) ||
+    errors.some(({ row }) => row.origin !== 'server-log');
+  const log = errors[0]?.log ?? logOf(project);
+  const gaveUp = log?.events.findLast(
+    ({ kind, isRedis, isOver }) => kind === 'readiness-timeout' && isRedis && !isOver,
+  );
+  const event = errors[0]?.event ?? (has('app/readiness-timeout') ? gaveUp : undefined);
+  const gotReply = attemptsOf(project).some(({ connection }) => gotGoodReply(connection));
+  const otherwise = (gotReply && !hasOtherFailure(project)) || reportsRedisWorks(project) ? 'works' : 'not-seen';
+  const app = fails ? 'fails' : otherwise;
+  if (log === undefined || event?.error === undefined) return { app };
+  const by = errors[0]?.row.origin === 'server-log' ? 'server' : 'app';
+  const { error, text, lastLine: line, count } = event;
+  const origin = log.environments && { environments: log.environments };
+  return { app, loggedError: { by, error, text, log: event.file ?? log.file, line, count, ...origin } };
+}
+
+export function hasOtherFailure(project: ProjectView): boolean {
+  const observed = observedOf(project);
+  return observed !== undefined && otherFailure(observed) !== null;
+}
+
+/** An error that nothing ties to Redis may be why an app never got to it. An exception says more than a status. */
+export function printedError({ events, unknown, otherException }: AppLogFact): string | undefined {
+  const current = events.filter(({ isOver }) => !isOver);
+  const error = unknown?.[0] ?? current.findLast(({ kind }) => kind !== 'http-5xx')?.text ?? otherException;
+  const text = error ?? current.at(-1)?.text;
+  return text && `It logged ${error === undefined ? 'a failed request' : 'an error'}: ${quoted(brief(text))}.`;
+}
+
+const emptyWhy = ({ file }: AppLogFact): string =>
+  file === '-' ? 'nothing came through the pipe. If its command is slow, add `--budget 60s`' : 'it is empty';
+
+/** Notes on a given log's contents, or their absence, that no finding covers. */
+export function unclearInLog(project: ProjectView): NotChecked[] {
+  const log = logOf(project);
+  if (log === undefined || !isGiven(log) || loggedErrors(project).some(isFailure)) return [];
+  const isWatched = observedOf(project) !== undefined;
+  const unnamed = isWatched ? "your app's output" : 'the log';
+  const what = log.file === '-' ? unnamed : log.file;
+  if (log.lines === 0 && !isWatched) return [{ what, why: emptyWhy(log) }];
+  const [unknown] = log.unknown ?? [];
+  const other = log.events.findLast(({ isRedis, isOver }) => !isRedis && !isOver);
+  if (unknown !== undefined) return [{ what, why: `Rediscue doesn't know this error: ${unknown}` }];
+  if (other !== undefined)
+    return [{ what: lineText(log, other), why: `this error doesn't seem to be about Redis: ${other.text}` }];
+  return project.targets.length > 0 || isWatched
+    ? []
+    : [{ what, why: 'it has no current failure of Redis, and no Redis URL was found to check' }];
+}

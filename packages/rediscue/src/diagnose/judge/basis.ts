@@ -1,0 +1,50 @@
+import { isSourceCode } from '../../common/source-code.ts';
+import type { ProbeName } from '../../facts/index.ts';
+import type { CauseCode } from './causes/catalogue.ts';
+import { doubtOf, doubtText } from './causes/declared/doubt.ts';
+import { placeOf } from './causes/declared/places.ts';
+import type { Basis, Finding, ProjectView, TargetView } from './causes/define.ts';
+import type { CauseAnswer } from './detect.ts';
+
+/** These say what is written in a file, and not what its code will do. */
+const aboutContent = /^(?:security\/|config\/unparsable-file$)/;
+/** Facts that are read from files. All others come from a server, a machine or a log. */
+const fromFiles: ReadonlySet<ProbeName> = new Set(['target', 'rivals', 'consumers', 'program', 'dangling', 'objects']);
+
+const probesOf = ({ evidence }: Finding): ProbeName[] =>
+  evidence.map((cited) => (typeof cited === 'string' ? cited : cited.probe));
+
+const isOnlyRead = (finding: Finding): boolean => probesOf(finding).every((probe) => fromFiles.has(probe));
+
+/** A finding is inferred if only files show it, and one of its places, or the address of its target, is source code. */
+export function basisOf(code: CauseCode, finding: Finding, target?: TargetView): Basis {
+  const { basis, where = [] } = finding;
+  if (basis !== undefined) return basis;
+  if (aboutContent.test(code) || !isOnlyRead(finding)) return 'seen';
+  const address = target && probesOf(finding).includes('target') ? placeOf(target, 'host') : undefined;
+  return [...where, address].some((place) => place && isSourceCode(place.file)) ? 'inferred' : 'seen';
+}
+
+/** Faults of an address or a login. Others, such as an open port, are the same for every client. */
+const aboutConnection = /^(?:config|network|tls|auth|process|app|cluster|sentinel)\/|^container\/never-created$/;
+
+/** A fault that something in the files could undo is a warning, and says what that is. */
+export function withDoubt(answer: CauseAnswer<Finding>, { targets }: ProjectView): CauseAnswer<Finding> {
+  const { cause, says, isRead } = answer;
+  const target = answer.target ?? targets.find(({ name }) => name === says.target);
+  const doubt = target && aboutConnection.test(cause.code) ? doubtOf(target) : null;
+  if (doubt === null || !['critical', 'error'].includes(says.severity ?? cause.severity)) return answer;
+  if (doubt.kind === 'authority' && (isRead || cause.code !== 'tls/untrusted-issuer')) return answer;
+  const summary = `${says.summary} But ${doubtText(doubt)}.`;
+  // A probe's observation stays a fact. The only doubt is whether it affects the application.
+  const isGuess = doubt.kind === 'authority' || isOnlyRead(says);
+  return { ...answer, says: { ...says, severity: 'warning', summary, ...(isGuess && { basis: 'inferred' }) } };
+}
+
+/** Words that have a capital letter only because they begin a sentence. Names, such as Redis, keep theirs. */
+const ordinaryWord =
+  /^(?:The|This|An?|No|Nothing|None|One|Your|In|Inside|On|Only|Without|With|Where|Every|All)\b(?=,? )/;
+
+/** The sentence of a finding as reports show it: what is inferred is worded as a guess. */
+export const worded = (summary: string, basis: Basis): string =>
+  basis === 'seen' ? summary : `It looks as if ${summary.replace(ordinaryWord, (word) => word.toLowerCase())}`;

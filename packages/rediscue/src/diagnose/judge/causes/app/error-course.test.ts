@@ -1,0 +1,123 @@
+import { describe, expect, test } from 'vitest';
+import { errorsIn, plainApp } from '../../../../facts/app-entry.ts';
+import type { AppLogFact } from '../../../../facts/index.ts';
+import { readAppLog } from '../../../sources/probes/app/log/index.ts';
+import { projectView } from '../../view.ts';
+import { type ExampleFacts, exampleFacts, exampleNow } from '../examples.ts';
+import { loggedErrors } from './logged-errors.ts';
+import { unconnectedApps } from './not-connected.ts';
+
+// The rows of `npm run hosts -- docker-apps` run the first four for real. Pods and the Mac are example facts.
+const runners = ['compose service', 'single container', 'unit', 'process', 'pod', 'Mac with a remote Redis'] as const;
+const faults = {
+  refused: 'Error: connect ECONNREFUSED 192.0.2.10:6379',
+  'unknown name': '[ioredis] Unhandled error event: Error: getaddrinfo ENOTFOUND redis.example',
+  'wrong password': 'ReplyError: WRONGPASS invalid username-password pair or user is disabled.',
+  OOM: "ReplyError: OOM command not allowed when used memory > 'maxmemory'.",
+  unknown: 'redis: cannot frobnicate',
+};
+
+interface Scene {
+  /** Seconds since the error, since the app's start, and since it connected. */
+  age: number;
+  uptime?: number;
+  connected?: number;
+  command?: string;
+  isLooping?: boolean;
+}
+
+const ago = (seconds: number): string => new Date(Date.parse(exampleNow) - seconds * 1000).toISOString();
+
+function machineOf(
+  runner: (typeof runners)[number],
+  log: AppLogFact,
+  { age, uptime = 900, connected, isLooping }: Scene,
+) {
+  const [startedAt, network] = [ago(uptime), ['10.0.0.7']];
+  if (runner === 'pod') {
+    const pod = { context: 'test', namespace: 'shop', name: 'web', container: 'web', addresses: network, startedAt };
+    return { appLog: { ...log, from: isLooping ? 'failing-pod' : 'pod', pod } };
+  }
+  // Behind the Mac's router, the server sees another address than the app's socket has.
+  const from = runner === 'Mac with a remote Redis' ? '192.168.1.5:41000' : '10.0.0.7:41000';
+  const connections = connected === undefined ? [] : [{ from, to: '192.0.2.10:6379' }];
+  const loop = isLooping && { state: 'crashed' as const, restarts: 4 };
+  const known = { ...loop, startedAt, connections, isSetToUseRedis: true, errors: errorsIn(log) };
+  const container = { name: 'web', runtime: 'docker', state: 'running' };
+  const isContainer = runner === 'compose service' || runner === 'single container';
+  const ofHost = runner === 'unit' ? 'unit' : 'process';
+  const apps = {
+    apps: [isContainer ? plainApp('container', 'web', { ...known, network }) : plainApp(ofHost, 'web', known)],
+  };
+  if (runner === 'compose service') return { apps, appLog: { ...log, from: 'container', container } };
+  const found = {
+    log: isContainer ? { ...log, from: 'container', container } : log,
+    untilMs: Date.parse(ago(age)),
+    app: 'web',
+    ...(runner === 'unit' && { unit: { name: 'web', hasFailed: false } }),
+  };
+  return { apps, foundLogs: { logs: [found], editedMs: 0 } };
+}
+
+function verdict(runner: (typeof runners)[number], fault: keyof typeof faults, scene: Scene): string {
+  const tail = { text: faults[fault], times: [ago(scene.age)], skippedBytes: 0, skippedLines: 0 };
+  const log = readAppLog('app.log', tail, {});
+  const { connected, command = 'incr' } = scene;
+  const client = {
+    ...{ id: 7, address: '10.0.0.7:41000', name: '', user: 'default', ageSeconds: connected, idleSeconds: 0, command },
+    ...{ outputBufferBytes: 0, queryBufferBytes: 0, totalBytes: 0, flags: 'N', library: '' },
+  };
+  const entries = connected === undefined ? [] : [client];
+  const byAddress = entries.map(() => ({ address: '10.0.0.7', count: 1 }));
+  const server = {
+    auth: { openWithoutLogin: false },
+    info: {
+      value: { uptime_in_seconds: '9000', maxmemory: '1000', used_memory: '999', maxmemory_policy: 'noeviction' },
+    },
+    clients: { state: 'ok', value: { total: entries.length, entries, byAddress, byUser: [] } },
+  };
+  const facts = { endpoints: { 'redis.example:6379': server }, machine: machineOf(runner, log, scene) };
+  const project = projectView(exampleFacts(facts as ExampleFacts));
+  const found = [
+    ...loggedErrors(project).map(({ severity }) => severity),
+    ...unconnectedApps(project).map(() => 'no tick'),
+  ];
+  return found.join() || 'none';
+}
+
+describe.each(runners)('%s', (runner) => {
+  test.each([
+    ['refused', 'critical'],
+    ['unknown name', 'critical'],
+    ['wrong password', 'critical'],
+    ['OOM', 'error'],
+    ['unknown', 'no tick'],
+  ] as const)('%s is %s, and nothing after its repair', (fault, expected) => {
+    expect(verdict(runner, fault, { age: 3 })).toBe(expected);
+    const repaired = verdict(runner, fault, { age: 90, uptime: 80, connected: 80 });
+    // Nothing there shows that the new connection has logged in.
+    const isUnconfirmed = fault === 'wrong password' && runner.startsWith('Mac');
+    expect(repaired).toBe(isUnconfirmed ? 'warning' : 'none');
+  });
+
+  test('a restart loop ends when the new run is connected', () => {
+    expect(verdict(runner, 'refused', { age: 15, uptime: 3, isLooping: true })).toBe('critical');
+    expect(verdict(runner, 'refused', { age: 15, uptime: 3, connected: 3, isLooping: true })).toBe('none');
+  });
+
+  test('a connection proves no login', () => {
+    expect(verdict(runner, 'wrong password', { age: 120, connected: 120, command: 'auth' })).toBe('critical');
+  });
+
+  test('an error that recurs during the check counts, although the app is connected', () => {
+    expect(verdict(runner, 'refused', { age: -0.1, connected: 80 })).toBe('critical');
+  });
+
+  test("a refusal that isn't repeated is unconfirmed", () => {
+    expect(verdict(runner, 'refused', { age: 120 })).toBe('warning');
+  });
+
+  test('an unknown error of long ago keeps the tick', () => {
+    expect(verdict(runner, 'unknown', { age: 800 })).toBe('none');
+  });
+});

@@ -1,0 +1,203 @@
+import { dayMs } from '../../../../common/duration.ts';
+import { milliseconds } from '../../../../common/text/layout.ts';
+import { gotGoodReply } from '../../../../facts/connection-state.ts';
+import type { AppLogEvent, AppLogFact, LoggedAddress } from '../../../../facts/index.ts';
+import { serverStartMs } from '../../../../facts/info.ts';
+import type { Suspect, Suspicions } from '../../../../facts/suspects.ts';
+import { afterConnecting, confirmedIf, refutedIf } from '../../../../redis/errors/likely.ts';
+import type { ErrorRow } from '../../../../redis/errors/row.ts';
+import { commandOf, firstVersionOf } from '../../../../redis/errors/table/command-versions.ts';
+import { hostAndPort } from '../../../../redis/errors/used-address.ts';
+import type { EndpointView, TargetView } from '../define.ts';
+import { type Action, call, fix } from '../fixes/index.ts';
+import { atLeast, isSentinel, isUsable, needsPassword } from '../live/index.ts';
+import { isGiven } from './health-checks.ts';
+import { hasAddress } from './logged-errors.ts';
+import { isClientDefault } from './logged-words.ts';
+import type { Attempt } from './watched/attempts.ts';
+
+/** An error that an app has got: seen on its connections, found in its log, or both. */
+export interface AppError {
+  row: ErrorRow;
+  address: string | null;
+  /** The targets that it may be about. */
+  targets: readonly TargetView[];
+  event?: AppLogEvent | undefined;
+  log?: AppLogFact;
+  looked?: LoggedAddress | undefined;
+  command?: string | undefined;
+  /** The connections of a watched app that it may be about. */
+  attempts?: readonly Attempt[];
+}
+
+/** The server that the error is about, if there is only one, and it has answered the check. */
+export function serverOf({ targets, address }: AppError): EndpointView | undefined {
+  const servers = targets.flatMap(({ endpoints }) =>
+    endpoints.filter((at) =>
+      address === null
+        ? !isSentinel(at) && (at.isEntry || ['node', 'primary'].includes(at.get('learned')?.as ?? ''))
+        : hasAddress(at, address),
+    ),
+  );
+  return new Set(servers.map(({ subject }) => subject)).size === 1 ? servers.find(isUsable) : undefined;
+}
+
+/** No firewall or load balancer drops a connection that has been idle for less. */
+const shortestIdleMs = 30_000;
+
+/** What the app's own connections and the project's files show. */
+export function appSuspicions({ attempts = [], address, targets }: AppError): Suspicions {
+  const host = hostAndPort(address ?? '')?.host;
+  const isService = targets[0]?.project.programs.some(({ name, image }) => name === host && image);
+  const ofFiles = { ...confirmedIf(isService, 'container-name'), ...refutedIf(isService, 'wrong-name') };
+  const run = attempts[0]?.observed.run;
+  if (run === undefined) return ofFiles;
+  const connections = attempts.map(({ connection }) => connection);
+  return {
+    ...ofFiles,
+    ...refutedIf(connections.every(gotGoodReply), 'never-connected', 'needs-tls', 'other-program', 'protected-mode'),
+    ...refutedIf(
+      attempts.every(({ hasFailed, connection }) => hasFailed && connection.result !== 'timed-out'),
+      ...afterConnecting,
+    ),
+    ...refutedIf(run.durationMs < shortestIdleMs, 'silent-drop'),
+  };
+}
+
+interface Period {
+  fromMs: number;
+  untilMs: number;
+}
+
+/** An app logs an error when its timeout and its retries are over. */
+const loggedAfterMs = 30_000;
+
+/** When the error happened, as far as that is known. */
+function periodOf({ attempts, event, log }: AppError): Period | undefined {
+  const run = attempts?.[0]?.observed.run;
+  if (run) return { fromMs: Date.parse(run.startedAt), untilMs: Date.parse(run.startedAt) + run.durationMs };
+  if (event?.at) return { fromMs: Date.parse(event.at) - loggedAfterMs, untilMs: Date.parse(event.at) };
+  // A file that was written at once is a copy.
+  const { fromMs = 0, untilMs = 0 } = log?.written ?? {};
+  return untilMs - fromMs < 1000 ? undefined : { fromMs: Math.max(fromMs, untilMs - loggedAfterMs), untilMs };
+}
+
+/** The error is no older than this. A file may be a copy, and its times may be those of another zone. */
+function earliestMs(error: AppError): number | undefined {
+  const { attempts, event, log } = error;
+  if (attempts?.length) return periodOf(error)?.fromMs;
+  if (!event?.at || log === undefined) return undefined;
+  return Date.parse(event.at) - (isGiven(log) || log.from === 'setting' ? dayMs : loggedAfterMs);
+}
+
+/** What the check of the server refutes. Its counters and its slow log begin at its start. */
+export function serverSuspicions(error: AppError, at: EndpointView): Suspicions {
+  const [sinceMs, startMs] = [earliestMs(error), serverStartMs({ get: at.info }, at.nowMs)];
+  const wasUp = sinceMs !== undefined && startMs !== undefined && startMs <= sinceMs;
+  const process = at.get('process');
+  const isDirect = process?.isServer && process.tiedBy === 'listener' && !isSentinel(at);
+  const isAlone = at.info('role') === 'master' && /^0+$/.test(at.info('master_replid2') ?? '');
+  const ranHere = error.attempts?.some(({ observed }) => !observed.run.container);
+  return {
+    ...refutedIf(true, 'other-program', at.target.declared?.tls ? 'no-tls' : 'needs-tls'),
+    ...refutedIf(error.address !== null && !isClientDefault(error.address), 'lost-setting'),
+    ...refutedIf(isDirect, 'proxy'),
+    ...refutedIf(ranHere, 'localhost-in-container', 'no-route'),
+    ...refutedIf(ranHere || needsPassword(at) || at.config('protected-mode') === 'no', 'protected-mode'),
+    ...refutedIf(versionGap(error, at)?.isNewEnough, 'old-server', 'setinfo'),
+    // SET got IFEQ in that version.
+    ...refutedIf(atLeast(at, 8, 4), 'old-options'),
+    ...refutedIf(wasUp && isAlone, 'restart'),
+    ...refutedIf(wasUp && isAlone && startMs < sinceMs - loggedAfterMs, 'server-down'),
+    ...refutedIf(wasUp && at.infoNumber('client_output_buffer_limit_disconnections') === 0, 'output-buffer'),
+    ...refutedIf(wasUp && hadNoSlowCommand(at, sinceMs), 'slow-command'),
+  };
+}
+
+/** The slow log's default limit. */
+const slowMicros = 10_000;
+
+function hadNoSlowCommand(at: EndpointView, sinceMs: number): boolean {
+  const limit = at.configNumber('slowlog-log-slower-than');
+  if (limit === undefined || limit < 0 || limit > slowMicros || at.configNumber('slowlog-max-len') === 0) return false;
+  return at.value('slowlog')?.entries.every(({ ageSeconds }) => at.nowMs - (ageSeconds - 1) * 1000 < sinceMs) === true;
+}
+
+function versionGap({ row, event, command: seen }: AppError, at: EndpointView) {
+  const command = row.class === 'unknown-command' ? commandOf({ text: event?.text ?? '', command: seen }) : undefined;
+  const needed = command && (firstVersionOf(command) ?? firstVersionOf(command.split(' ')[0] ?? ''));
+  if (!needed) return undefined;
+  const [major = 0, minor = 0] = needed.split('.').map(Number);
+  const hasIt = atLeast(at, major, minor);
+  return { command, needed, isTooOld: hasIt === false, isNewEnough: hasIt && firstVersionOf(command) !== undefined };
+}
+
+interface Confirmation {
+  suspicions: Suspicions;
+  evidence: string;
+  step: Action;
+}
+
+/** The cause that the server's own answers show. */
+export function confirmation(error: AppError, at: EndpointView): Confirmation | undefined {
+  const has = (suspect: Suspect) =>
+    [...error.row.suspects.values()].includes(suspect) && error.event?.suspicions?.[suspect] !== false;
+  return (
+    oldServer(error, at) ??
+    (has('slow-command') ? slowCommand(error, at) : undefined) ??
+    (has('restart') ? restart(error, at) : undefined)
+  );
+}
+
+function oldServer(error: AppError, at: EndpointView): Confirmation | undefined {
+  const gap = versionGap(error, at);
+  if (!gap?.isTooOld) return undefined;
+  const { command, needed } = gap;
+  const valkey = at.info('valkey_version');
+  const server = valkey ? `Valkey ${valkey}` : `Redis ${at.info('redis_version')}`;
+  const upgrade = valkey ? `Use a server that has ${command}` : `Upgrade the server to Redis ${needed} or later`;
+  const otherwise = command === 'HELLO' ? "set the client's protocol to 2" : `let the app do without ${command}`;
+  return {
+    suspicions: { 'old-server': true, 'command-off': false, proxy: false },
+    evidence: `${command} needs Redis ${needed} or later, and ${at.subject} is ${server}.`,
+    step: fix(`${upgrade}, or ${otherwise}`),
+  };
+}
+
+/** For an error that doesn't say how long the client waited. Few clients give up sooner. */
+const shortTimeoutMs = 500;
+/** The slow log and the uptime count whole seconds, and are read a little after the check begins. */
+const slackMs = 2000;
+
+function slowCommand(error: AppError, at: EndpointView): Confirmation | undefined {
+  const period = periodOf(error);
+  if (period === undefined) return undefined;
+  const leastMs = error.event?.elapsedMs ? error.event.elapsedMs / 2 : shortTimeoutMs;
+  const [slowest] = (at.value('slowlog')?.entries ?? [])
+    .map(({ command, micros, ageSeconds }) => ({ command, ms: micros / 1000, endMs: at.nowMs - ageSeconds * 1000 }))
+    .filter(({ ms, endMs }) => ms >= leastMs && endMs >= period.fromMs - slackMs)
+    .filter(({ ms, endMs }) => endMs - ms <= period.untilMs + slackMs)
+    .sort((a, b) => b.ms - a.ms);
+  return (
+    slowest && {
+      suspicions: { 'slow-command': true },
+      evidence: `The slow log shows that ${slowest.command} blocked Redis for ${milliseconds(slowest.ms)} then.`,
+      step: fix(`See who sends ${slowest.command}, and stop it or make it shorter`, call(at, 'SLOWLOG', 'GET', '10')),
+    }
+  );
+}
+
+function restart(error: AppError, at: EndpointView): Confirmation | undefined {
+  const [period, startMs] = [periodOf(error), serverStartMs({ get: at.info }, at.nowMs)];
+  if (period === undefined || startMs === undefined || earliestMs(error) === undefined) return undefined;
+  // An earlier start may be the first one, which has closed no connection.
+  const worked = error.attempts?.map(({ connection }) => connection).filter(gotGoodReply) ?? [];
+  const firstMs = Math.min(...worked.map(({ firstAtMs }) => firstAtMs));
+  const fromMs = error.attempts?.length ? period.fromMs + firstMs : period.untilMs;
+  if (startMs < fromMs || startMs > period.untilMs + loggedAfterMs) return undefined;
+  return {
+    suspicions: { restart: true },
+    evidence: `${at.subject} restarted at that time.`,
+    step: fix("Let the client reconnect and try again. The server's log says why it restarted"),
+  };
+}

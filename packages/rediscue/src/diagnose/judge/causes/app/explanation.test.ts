@@ -1,0 +1,99 @@
+import { expect, test } from 'vitest';
+import type { AppLogEvent } from '../../../../facts/index.ts';
+import type { ObservedConnection } from '../../../../facts/observed.ts';
+import { errorRow } from '../../../../redis/errors/table/index.ts';
+import { verdictLine } from '../../../report/verdict-line.ts';
+import { verdictOn } from '../../../verdict.ts';
+import { projectView } from '../../view.ts';
+import { type EndpointExample, exampleFacts } from '../examples.ts';
+import { event, withLog } from './example-looks.ts';
+import { explainError } from './explanation.ts';
+import { attemptsOf } from './watched/attempts.ts';
+import { connection, observed } from './watched/examples.ts';
+
+/** Without `seen`, the error is only in a given log. */
+function explain(
+  id: string,
+  server: EndpointExample,
+  logged: Partial<AppLogEvent>,
+  seen?: Partial<ObservedConnection>,
+) {
+  const machine = seen ? { observed: observed({ connections: [connection(seen)] }) } : {};
+  const project = projectView(exampleFacts({ endpoints: { 'redis.example:6379': server }, machine }));
+  const { likely, evidence, step } = explainError({
+    row: errorRow(id) ?? expect.unreachable(),
+    address: null,
+    targets: project.targets,
+    event: event({ text: '', ...logged }),
+    log: withLog([]).machine.appLog,
+    attempts: attemptsOf(project),
+  });
+  return { likely: likely.join('\n'), evidence, step: step?.title };
+}
+
+const withInfo = (value: Record<string, string>): EndpointExample => ({ info: { value } });
+
+test.each([
+  ['reply/unknown-command', 'UNLINK', '4.0'],
+  ['reply/unknown-handshake', 'HELLO', '6.0'],
+])('%s at an old server, logged or watched', (id, command, needed) => {
+  const [server, logged] = [withInfo({ redis_version: '3.0.7' }), { text: `ERR unknown command '${command}'` }];
+  const explained = explain(id, server, logged);
+  expect(explained.evidence).toBe(`${command} needs Redis ${needed} or later, and redis.example:6379 is Redis 3.0.7.`);
+  expect(explained.step).toContain(`Upgrade the server to Redis ${needed}`);
+  expect(explained.likely).not.toMatch(/managed|proxy|SETINFO/);
+  expect(explain(id, server, logged, {})).toEqual(explained);
+});
+
+test('a new server refutes its age, but a log may be about another one', () => {
+  const [server, logged] = [withInfo({ redis_version: '8.0.1' }), { text: "ERR unknown command 'UNLINK'" }];
+  expect(explain('reply/unknown-command', server, logged, {}).likely).not.toMatch(/too old|needs Redis|another server/);
+  expect(explain('reply/unknown-command', server, logged).likely).toContain('another server than redis.example:6379');
+});
+
+const slowLog = (ms: number, ageSeconds: number, limit = '10000'): EndpointExample => ({
+  config: { value: { values: { 'slowlog-log-slower-than': limit } } },
+  slowlog: {
+    value: {
+      entries: [
+        { id: 1, ageSeconds, micros: ms * 1000, command: 'SAVE', key: null, arguments: 0, client: '', clientName: '' },
+      ],
+    },
+  },
+});
+const timeout = 'connection/reply-timeout';
+
+test('the slow log explains a timeout only if the time and the length fit', () => {
+  expect(explain(timeout, slowLog(900, 5), {}).evidence).toContain('SAVE blocked Redis for 900 ms');
+  expect(explain(timeout, slowLog(120, 5), {}).evidence).toBeUndefined();
+  expect(explain(timeout, slowLog(900, 600), {}).evidence).toBeUndefined();
+  expect(explain(timeout, slowLog(900, 5), { elapsedMs: 60_000 }).evidence).toBeUndefined();
+  expect(explain(timeout, slowLog(900, 5), { at: null }).evidence).toBeUndefined();
+});
+
+test('a quiet slow log refutes a slow command, unless it is off or the time is unsure', () => {
+  expect(explain(timeout, slowLog(900, 600), {}, {}).likely).not.toContain('slow command');
+  expect(explain(timeout, slowLog(900, 600, '-1'), {}, {}).likely).toContain('slow command');
+  expect(explain(timeout, slowLog(900, 600), {}).likely).toContain('slow command');
+});
+
+test('good replies refute causes, but not a blocking command that never got one', () => {
+  const { likely } = explain(timeout, {}, {}, { commands: ['GET'] });
+  expect(likely).not.toMatch(/TLS|idle/);
+  expect(likely).toContain('BLPOP');
+});
+
+test('a restart explains a connection that was lost just before it', () => {
+  const lost = (uptime: string) =>
+    explain('connection/lost', withInfo({ uptime_in_seconds: uptime }), { at: '2026-11-20T09:59:00.000Z' });
+  expect(lost('55').likely).toMatch(/^The server has restarted/);
+  expect(lost('500').evidence).toBeUndefined();
+});
+
+test.each([
+  [false, 'Your app logged an error, which may not be about Redis'],
+  [true, 'Your app gets errors when it uses Redis'],
+])('the headline for a broken pipe, if the log names Redis: %s', (isRedis, headline) => {
+  const lost = event({ error: 'connection/lost', kind: 'connection-lost', address: null, dependency: null, isRedis });
+  expect(verdictLine(verdictOn(exampleFacts(withLog([lost], { lines: 1 })), 0))).toBe(headline);
+});

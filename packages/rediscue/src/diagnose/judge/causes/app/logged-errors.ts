@@ -1,0 +1,203 @@
+import { isIpAddress } from '../../../../common/address.ts';
+import { isOwnMachine, plainAddress } from '../../../../common/own-machine.ts';
+import type { RecentLog } from '../../../../facts/app.ts';
+import type { AppLogEvent, AppLogFact } from '../../../../facts/index.ts';
+import type { SurveyedApp } from '../../../../facts/surveyed-app.ts';
+import { errorRow } from '../../../../redis/errors/table/index.ts';
+import { hostAndPort, usedAddress } from '../../../../redis/errors/used-address.ts';
+import { problemsOf } from '../declared/places.ts';
+import type { EndpointView, ProjectView, Severity, TargetView } from '../define.ts';
+import { writerOf } from './apps.ts';
+import { courseOf, hasChanged } from './error-course.ts';
+import { isOfConnection, type LoggedError, type ReadError, severityOf } from './error-kinds.ts';
+import { isGiven, logOf, stateOf } from './health-checks.ts';
+import { cameWhileWritten, hasRestartedSince } from './server-since.ts';
+import { isOfCheckedServer, withOwnSocket } from './service-errors.ts';
+import { startedEarly } from './started-before-redis.ts';
+
+const maxErrors = 3;
+const ranks: readonly Severity[] = ['critical', 'error', 'warning', 'info'];
+
+/** The errors that a report is about, the worst first. */
+export const loggedErrors = (project: ProjectView): LoggedError[] => mostRelevant(errorsOfAllLogs(project));
+
+/** Several apps may have the same error. */
+export function errorsOfAllLogs(project: ProjectView): LoggedError[] {
+  const log = logOf(project);
+  const all = log ? errorsOf(log, undefined, project) : [];
+  const ofRedis = all.filter((each) => isOfRedis(each, project));
+  const meant = ofRedis.some(isFailure) ? ofRedis : [...all.filter((each) => isMeant(each, project)), ...ofRedis];
+  const found = (project.machine.get('foundLogs')?.logs ?? []).flatMap((each) => errorsOf(each.log, each, project));
+  return [...new Set(meant), ...found.filter((each) => isOfRedis(each, project) && needsFinding(each, project))];
+}
+
+const errorsOf = (log: AppLogFact, found: RecentLog | undefined, project: ProjectView): LoggedError[] =>
+  log.events.flatMap((event) => {
+    const error = event.isOver ? null : read(event, log, found, project);
+    return (error && judged(error, project)) ?? [];
+  });
+
+/** False if another finding has a better fix, or if nothing ties the log to this Redis. */
+function needsFinding(error: LoggedError, project: ProjectView): boolean {
+  const { found, row, targets, isOtherAddress } = error;
+  const early = targets.flatMap(({ entries }) => entries.flatMap(startedEarly));
+  // app/started-before-redis has the fix that lasts.
+  if (row.kind === 'loading' && early.includes(found?.unit?.name ?? '')) return false;
+  // After a repair, app/service-failed starts the unit again.
+  const isRepaired = () => hasRestartedSince(error, project) || (row.kind !== 'loading' && hasChanged(error, project));
+  if (found?.unit?.hasFailed && isRepaired()) return false;
+  if (found === undefined || found.app !== undefined) return true;
+  if (project.machine.get('foundLogs')?.isOfMachine && !isOfCheckedServer(error, found)) return false;
+  const isFailing = targets.some((target) => stateOf(target) === 'failing');
+  return !hasRestartedSince(error, project) && (isOtherAddress || !isFailing);
+}
+
+/** The worst first, without those that only repeat another. */
+export function mostRelevant<T extends LoggedError>(errors: readonly T[]): T[] {
+  const relevant = errors
+    .toSorted(
+      (a, b) =>
+        ranks.indexOf(a.severity) - ranks.indexOf(b.severity) ||
+        Number(a.found !== undefined) - Number(b.found !== undefined) ||
+        (b.event.lastLine ?? 0) - (a.event.lastLine ?? 0),
+    )
+    .filter((each, _, others) => !others.some((other) => follows(each, other)));
+  return relevant
+    .filter((each, index) => relevant.findIndex((other) => isSame(each, other)) === index)
+    .slice(0, maxErrors);
+}
+
+export const isFailure = ({ severity }: { severity: Severity }): boolean =>
+  severity === 'critical' || severity === 'error';
+
+function read(
+  event: AppLogEvent,
+  log: AppLogFact,
+  found: RecentLog | undefined,
+  project: ProjectView,
+): ReadError | null {
+  const row = errorRow(event.error ?? '');
+  // A start that gave up has a cause of its own.
+  if (row === undefined || row.kind === 'readiness-timeout') return null;
+  const address = usedAddress(event);
+  const own = project.targets.filter(
+    ({ endpoints }) => address === null || endpoints.some((at) => hasAddress(at, address)),
+  );
+  // A client's default that the files predict is no setting, if a Redis that is set works.
+  const isSet = (target: TargetView) => !isDefault(target) || stateOf(target) === 'healthy';
+  const hasOther = project.targets.some(
+    (each) => !isDefault(each) && (own.length === 0 || stateOf(each) === 'healthy'),
+  );
+  const isOtherAddress = address !== null && hasOther && !own.some(isSet);
+  const looked = project.machine.get('loggedAddresses')?.addresses.find((each) => each.address === address);
+  const app = writerOf(log, found, project);
+  const error = {
+    log,
+    event,
+    row,
+    address,
+    looked,
+    targets: own,
+    isOtherAddress,
+    writer: app,
+    ...(found && { found }),
+  };
+  if (app?.isOfProject === false)
+    return { ...error, targets: own.filter((each) => isUsedBy(app, each)), isOtherAddress: false };
+  return found ? withOwnSocket(error, project) : error;
+}
+
+/** Seen from another folder, an app may use any Redis. */
+const isUsedBy = ({ uses, network }: SurveyedApp, { entries }: TargetView): boolean =>
+  network.length === 0 && uses.some(({ address }) => entries.some((at) => hasAddress(at, address)));
+
+function judged(error: ReadError, project: ProjectView): LoggedError | null {
+  const { log, row, event, targets, isOtherAddress } = error;
+  const severity = severityOf(row, event, log);
+  if (isGiven(log)) {
+    const isOver = cameWhileWritten(error);
+    return { ...error, severity: isOver ? 'warning' : severity, doubt: isOver ? 'server-came-later' : null };
+  }
+  if (isOtherAddress && log.isBesideNamed) return null;
+  if (targets.length > 0 && targets.every((target) => problemsOf(target, 'disabled').length > 0)) return null;
+  const course = courseOf(error, project);
+  // Nobody has asked about this log, so a warning in it is not worth a line.
+  if (severity === 'warning' || course === 'over') return null;
+  if (course === 'doubtful') return { ...error, severity: 'warning', doubt: 'not-recent' };
+  return { ...error, severity, doubt: null, ...(course === 'recent' && { isUnconfirmed: true }) };
+}
+
+export const isDefault = ({ declared }: TargetView): boolean => declared?.sources[0]?.implicit === 'address';
+
+/** Whether an address of a log may be this server's. Clients often log the IP address of a name. */
+export function hasAddress(at: EndpointView, address: string): boolean {
+  const [logged, own] = [hostAndPort(address), hostAndPort(at.subject)];
+  if (logged === null || own === null) return address === at.subject;
+  if (logged.port !== null && logged.port !== own.port) return false;
+  if (isOwnMachine(logged.host) && isOwnMachine(own.host)) return true;
+  const host = plainAddress(logged.host);
+  const resolved = (at.get('resolve')?.addresses ?? []).map((each) => plainAddress(each.address));
+  if (host === plainAddress(own.host) || resolved.includes(host)) return true;
+  return isIpAddress(host) && !isOwnMachine(host) && !isIpAddress(own.host) && !isOwnMachine(own.host);
+}
+
+/** Celery goes to RabbitMQ on localhost when its setting doesn't arrive. */
+export function wentToDefaultBroker({ event, row, address, looked }: LoggedError, { targets }: ProjectView): boolean {
+  const isAtDefault =
+    event.dependency === 'rabbitmq' &&
+    isOwnMachine(hostAndPort(address ?? '')?.host ?? '') &&
+    looked?.lines?.length === 0;
+  // A worker names the address. A process that sends a task doesn't.
+  const isOfSender = address === null && row.id === 'queue/no-amqp-broker';
+  return (
+    (isAtDefault || isOfSender) &&
+    targets.some(({ declared }) => declared?.sources.some(({ name }) => /broker/i.test(name ?? '')))
+  );
+}
+
+function isOfRedis(error: LoggedError, project: ProjectView): boolean {
+  const { event, row, address, looked, targets } = error;
+  // Redis may hold only the results or the cache.
+  if (row.id === 'queue/no-amqp-broker' && project.targets.length > 0) return wentToDefaultBroker(error, project);
+  if (event.isRedis || wentToDefaultBroker(error, project)) return true;
+  if (event.dependency !== null || address === null) return false;
+  return targets.length > 0 || looked?.lines?.[0]?.namesRedis === true;
+}
+
+/** A few lines are pasted, not collected. */
+const pastedLines = 30;
+
+/** An error that doesn't say whose it is counts if it is what the person has given us. */
+function isMeant({ log, event, row, address }: LoggedError, project: ProjectView): boolean {
+  if (!isGiven(log) || event.isRedis || event.dependency !== null || row.origin === 'app') return false;
+  // Nobody has picked the output of a watched app.
+  if (project.machine.get('observed') !== undefined) return false;
+  if (log.lines > pastedLines && log.lastEntry !== event.lastLine) return false;
+  // Beside a known Redis, another address is another service's, unless its name suggests otherwise.
+  return address === null || project.targets.length === 0 || /cache|\bkv\b/i.test(address);
+}
+
+/** One outage writes many errors: those that say less than another one are left out. */
+function follows(error: LoggedError, other: LoggedError): boolean {
+  if (!isFailure(other) || other.row.level === 'vague') return false;
+  if (error.address !== null && other.address !== null && error.address !== other.address) return false;
+  if (error.row.level === 'vague' || (error.row.id === 'client/exception' && other.row !== error.row)) return true;
+  return error.row.kind === 'connection-lost' && other.row.kind !== 'connection-lost' && other.severity === 'critical';
+}
+
+const isSame = (a: LoggedError, b: LoggedError): boolean =>
+  a.row === b.row
+    ? isSameAddress(a.address, b.address)
+    : a.address !== null && a.address === b.address && isOfConnection(a.row) && isOfConnection(b.row);
+
+/** A client tries both addresses of localhost. */
+function isSameAddress(a: string | null, b: string | null): boolean {
+  const [one, other] = [hostAndPort(a ?? ''), hostAndPort(b ?? '')];
+  if (a === b || a === null || b === null) return true;
+  return (
+    one !== null && other !== null && one.port === other.port && isOwnMachine(one.host) && isOwnMachine(other.host)
+  );
+}
+
+/** Names that distinguish one error of a log from the others. */
+export const namesOf = ({ row, address }: LoggedError): string[] => [row.id, ...(address === null ? [] : [address])];

@@ -1,0 +1,162 @@
+import { minuteMs } from '../../../../common/duration.ts';
+import { upperArticle } from '../../../../common/text/letter-case.ts';
+import { appName, plainApp } from '../../../../facts/app-entry.ts';
+import type { AppError, SurveyedApp } from '../../../../facts/surveyed-app.ts';
+import { type CauseFinding, defineCause, type ProjectView } from '../define.ts';
+import { deadServer } from '../example-servers.ts';
+import { exampleNow } from '../examples.ts';
+import { type Action, fix, run } from '../fixes/index.ts';
+import { quoted } from '../live/index.ts';
+import { isConnectedTo } from './app-clients.ts';
+import { appsOf } from './apps.ts';
+import { brief, reportsRedisWorks, stateOf } from './health-checks.ts';
+import { errorsOfAllLogs, isFailure } from './logged-errors.ts';
+import { sentences } from './logged-words.ts';
+import { cannotLogIn, pointsNowhere } from './settings/compare.ts';
+import { sidesOf } from './settings/sides.ts';
+import { type ComparedApp, comparedApps, inForce } from './settings/wrong.ts';
+
+const recentMs = 10 * minuteMs;
+
+/** Of its present run, or of the runs that crashed. */
+function unknownError({ errors, restarts, startedAt }: SurveyedApp, nowMs: number): AppError | undefined {
+  const sinceMs = Math.max(nowMs - recentMs, (restarts === 0 && Date.parse(startedAt ?? '') - 1000) || 0);
+  return errors.findLast(({ error, at }) => error === null && Date.parse(at ?? '') > sinceMs);
+}
+
+/** The apps that should use Redis and don't, for no known reason. One without errors may only be idle. */
+export function unconnectedApps(project: ProjectView): SurveyedApp[] {
+  const { targets, nowMs } = project;
+  const apps = appsOf(project).filter((app) => {
+    const error = unknownError(app, nowMs);
+    const isMeant = app.isSetToUseRedis || error?.namesRedis;
+    // Another project's app only has errors outside a project, where its log is read.
+    if (!isMeant || (!app.isOfProject && app.errors.length === 0) || (app.connections?.length ?? 0) > 0) return false;
+    const isConnected = isConnectedTo(app, targets);
+    return app.keepsCrashing ? !isConnected : app.state === 'running' && isConnected === false && error !== undefined;
+  });
+  if (apps.length === 0 || reportsRedisWorks(project)) return [];
+  if (targets.some((target) => stateOf(target) === 'failing')) return [];
+  const explained = errorsOfAllLogs(project).flatMap((error) => (isFailure(error) ? error.writer?.name : []));
+  const failed = project.machine.get('foundLogs')?.failedServices?.filter(({ error }) => error !== null) ?? [];
+  return apps.filter(({ name }) => !explained.includes(name) && !failed.some((each) => each.name === name));
+}
+
+/** From another folder, its settings aren't read. */
+export const checkInItsFolder = (app: SurveyedApp): Action =>
+  app.folder === null
+    ? fix(`Check the settings of ${appName(app)}`, run('rediscue', 'diagnose', '--container', app.name))
+    : fix(`Check the settings of ${appName(app)}`, run('rediscue', 'diagnose', '--project', app.folder));
+
+function nextStep(app: SurveyedApp, error: AppError | undefined, { machine }: ProjectView): Action {
+  const { runner, name, isOfProject } = app;
+  if (!isOfProject) return checkInItsFolder(app);
+  if (runner === 'container')
+    return fix('Read its log', run(machine.get('appContainers')?.runtime ?? 'docker', 'logs', '--tail', '50', name));
+  if (runner === 'unit') return fix('Read its log', run('sudo', 'journalctl', '--unit', name, '--lines', '50'));
+  return fix(`Read ${error?.log ?? 'its log'}, and compare the app's settings with the server's`);
+}
+
+function findingOf(app: SurveyedApp, own: ComparedApp | undefined, project: ProjectView): CauseFinding {
+  const error = unknownError(app, project.nowMs);
+  const set = app.uses.find(({ seenBy }) => seenBy === 'variable');
+  const uses = set ? `is set to use Redis at ${set.address} (${set.setAt[0]})` : 'should use Redis';
+  const crashes = app.restarts === 1 ? 'has just crashed' : 'keeps crashing';
+  const unread = set?.setAt[0] ? `It may not read ${set.setAt[0]}, or the ` : 'The ';
+  return {
+    which: app.runner === 'process' ? app.name.replace(/ \(PID \d+\)$/, '') : app.name,
+    basis: 'seen',
+    severity: app.keepsCrashing ? 'error' : 'warning',
+    summary: sentences(
+      `${upperArticle(appName(app))} ${uses}, but ` +
+        `${app.keepsCrashing ? `${crashes}, and has no connection` : 'has no connection to it'}.`,
+      error && `Its last error is ${quoted(brief(error.text, 160))}.`,
+      !error?.namesRedis && `${unread}reason may have nothing to do with Redis.`,
+    ),
+    why: `${appName(app)} has no connection to Redis`,
+    evidence: project.machine.get('apps') ? 'apps' : 'appLog',
+    concerns: [],
+    remedies: nextStep(app, error, project),
+    sides: own && sidesOf(own, null, inForce(own)),
+  };
+}
+
+const ofTarget = [
+  'config/localhost-in-container',
+  'config/wrong-port',
+  'config/change-not-applied',
+  'network/name-not-found',
+  'network/not-same-network',
+];
+
+/** Its setting is also known by its name, so the target's own causes judge it. */
+const isOfTarget = (app: ComparedApp, { targets }: ProjectView): boolean =>
+  targets.some(
+    ({ consumers, declared }) =>
+      consumers.some(({ program }) => program === app.program) &&
+      declared?.sources.some(({ name }) => inForce(app).some((each) => each.name === name)),
+  );
+
+/** If their settings lead nowhere, that is why they have no connection. */
+function findingsOf(project: ProjectView): CauseFinding[] {
+  const compared = comparedApps(project);
+  const all = unconnectedApps(project).map((app): CauseFinding => {
+    const own = compared.find((each) => each.app === app.name);
+    const found = findingOf(app, own, project);
+    const fault = own && (pointsNowhere(own) ?? cannotLogIn(own));
+    if (!fault) return found;
+    const error = unknownError(app, project.nowMs);
+    const logs = error && `It has no connection, and logs ${quoted(brief(error.text, 160))}.`;
+    const summary = sentences(fault.summary, logs);
+    return { ...found, ...fault, severity: 'critical', summary, causedBy: isOfTarget(own, project) ? ofTarget : [] };
+  });
+  const isSame = (one: CauseFinding, other: CauseFinding) =>
+    one.severity === 'critical' && JSON.stringify(one.remedies) === JSON.stringify(other.remedies);
+  return all.filter((each, at) => !all.slice(0, at).some((other) => isSame(each, other)));
+}
+
+const unknown = {
+  error: null,
+  namesRedis: false,
+  text: 'ERROR cache is not available',
+  at: exampleNow,
+  log: 'app.log',
+};
+const withApp = (more: Partial<SurveyedApp>, server = {}) => ({
+  endpoints: { 'redis.example:6379': server },
+  machine: {
+    apps: { apps: [plainApp('container', 'shop-web-1', { isSetToUseRedis: true, connections: [], ...more })] },
+  },
+});
+const crashing = { state: 'crashed', keepsCrashing: true } as const;
+
+export default defineCause({
+  code: 'app/not-connected',
+  scope: 'project',
+  title: 'The app has no connection to Redis, and logs errors or keeps crashing',
+  meaning:
+    "Redis works from here, but that says nothing about this app. It may hide its client's error, or fail for " +
+    'another reason before it connects.',
+  detection:
+    'A container, pod, unit or process is set to use Redis, and has no connection to it. It is a warning if the app ' +
+    "has logged an error in the last ten minutes that Rediscue doesn't know, and an error if it keeps crashing. If a " +
+    "setting of the app leads nowhere, or has another password than the server's, that is the reason.",
+  advice: "Read the app's log, and compare its settings with the server's address and password.",
+  detect: findingsOf,
+  examples: {
+    bad: [
+      { name: 'it logs an error in its own words', facts: withApp({ errors: [unknown] }), says: 'cache is not' },
+      { name: 'it keeps crashing', facts: withApp(crashing), says: 'keeps crashing' },
+    ],
+    good: [
+      { name: 'it is idle', facts: withApp({}) },
+      {
+        name: 'it is connected',
+        facts: withApp({ errors: [unknown], connections: [{ from: '172.18.0.3:41002', to: '172.18.0.2:6379' }] }),
+      },
+      { name: "its connections can't be seen", facts: withApp({ errors: [unknown], connections: null }) },
+      { name: "it is another project's", facts: withApp({ ...crashing, isOfProject: false }) },
+      { name: 'Redis is down', facts: withApp(crashing, deadServer) },
+    ],
+  },
+});

@@ -1,0 +1,99 @@
+import { hourMs } from '../../../../common/duration.ts';
+import { defineCause } from '../define.ts';
+import { fix } from '../fixes/index.ts';
+import { stoppingCodes } from './error-kinds.ts';
+import { event, look, refused, withApp } from './example-looks.ts';
+import {
+  answers,
+  eventPlaces,
+  eventText,
+  isGiven,
+  isOld,
+  logOf,
+  looksOf,
+  mayBeOver,
+  stateOf,
+  usedEndpoints,
+} from './health-checks.ts';
+import { serverChecks } from './other-environment.ts';
+
+const gaveUp = event({
+  kind: 'readiness-timeout',
+  elapsedMs: 60_000,
+  module: 'app.startup',
+  dependency: 'conversation-memory',
+  text: 'CRITICAL startup failed: redis readiness timeout after 60s',
+});
+
+export default defineCause({
+  code: 'app/readiness-timeout',
+  scope: 'project',
+  title: 'The application stopped waiting for Redis at startup',
+  meaning:
+    'The application waits for Redis when it starts, and it exited when the time was up. Either Redis is slow to ' +
+    'start, or the application connects to the wrong server. The report says which.',
+  detection:
+    'The log of the application or of its container (`--log`, `APP_LOG`) says that the wait for Redis failed. No ' +
+    'later line says that the application started, and none of its URLs answers. If the log is old, was not given ' +
+    'with `--log`, and Redis works now, this is a warning.',
+  advice:
+    'Fix the root cause in the report. If there is none, Redis needed more time than the application allows: let ' +
+    'the application wait longer, or start it after Redis is healthy.',
+  explains: ['app/endpoint-failing'],
+  detect: (project) => {
+    const log = logOf(project);
+    const last = log?.events.findLast((one) => one.kind === 'readiness-timeout' && one.isRedis && !one.isOver);
+    if (
+      log === undefined ||
+      last === undefined ||
+      looksOf(project).some((look) => look.role !== 'metrics' && answers(look))
+    )
+      return null;
+    const failing = project.targets.filter((target) => stateOf(target) === 'failing');
+    const isStale =
+      failing.length === 0 &&
+      !isGiven(log) &&
+      (mayBeOver(log) || last.at === null || isOld(last, project.nowMs, hourMs));
+    const waited = last.elapsedMs === null ? '' : ` after ${Math.round(last.elapsedMs / 100) / 10} s`;
+    const what =
+      last.dependency === null || /redis|valkey/i.test(last.dependency) ? 'Redis' : `Redis (${last.dependency})`;
+    return {
+      summary: `The application stopped waiting for ${what} at startup${waited}: ${eventText(log, last)}.`,
+      why: `the application stopped waiting for ${what} at startup${waited}`,
+      severity: isStale && 'warning',
+      evidence: 'appLog',
+      where: eventPlaces(log, last),
+      concerns: usedEndpoints(failing.length > 0 ? failing : project.targets),
+      // No server of that environment is asked, so no failed connection leads from its files to this.
+      ...(log.environments && { causedBy: stoppingCodes().filter((code) => /^(?:config|auth|tls)\//.test(code)) }),
+      remedies: [...serverChecks(log), fix('Start the application again when Redis answers')],
+    };
+  },
+  examples: {
+    bad: [
+      {
+        name: 'the log ends with the timeout, and Redis refuses',
+        facts: withApp(refused, { events: [gaveUp] }),
+        says: 'after 60 s',
+      },
+      {
+        name: "the application's URL does not answer either",
+        facts: withApp(refused, { events: [gaveUp], looks: [look({ state: 'refused', status: null })] }),
+        says: 'app.log:41',
+      },
+      {
+        name: 'Redis is healthy now, minutes later',
+        facts: withApp({}, { events: [gaveUp] }),
+        says: 'conversation-memory',
+      },
+    ],
+    good: [
+      { name: 'the application started later', facts: withApp({}, { events: [{ ...gaveUp, isOver: true }] }) },
+      { name: 'the application answers now', facts: withApp({}, { events: [gaveUp], looks: [look()] }) },
+      {
+        name: 'the application waited for another server',
+        facts: withApp({}, { events: [{ ...gaveUp, isRedis: false, dependency: 'postgres' }] }),
+      },
+    ],
+  },
+});

@@ -1,0 +1,302 @@
+import { type Address, addressText } from '../../../../common/address.ts';
+import { endpointsOf, inSentinels, programs } from '../declared/faults.ts';
+import { passwordOf } from '../declared/server.ts';
+import { declaredAt, sentinelSetting } from '../declared/topology.ts';
+import {
+  type Citation,
+  defineCause,
+  type EndpointView,
+  type ProgramView,
+  type ProjectView,
+  type TargetView,
+} from '../define.ts';
+import type { EndpointExample } from '../examples.ts';
+import { administer, fix } from '../fixes/index.ts';
+import { isFlaggedDown, type MonitoredPrimary, needsPassword } from '../live/index.ts';
+import { monitored, sentinelReports } from '../topology-examples.ts';
+
+/** A primary that answers Sentinel's PING with an error: neither dead nor disconnected. */
+const answersWithError = (primary: MonitoredPrimary): boolean => primary.lastErrorReply !== null;
+/**
+ * If there are no details about the answers, a connected link means the same: Sentinel soon closes the link to a
+ * primary that is really down.
+ */
+const hasLink = (primary: MonitoredPrimary): boolean => !primary.flags.includes('disconnected');
+/** If the disk is full or a script runs, even a PING after a login is answered with an error. */
+const refusesPing = (at: EndpointView | undefined): boolean =>
+  ['MISCONF', 'BUSY'].includes(at?.get('write')?.error ?? '');
+const reportsAuthError = (primary: MonitoredPrimary): boolean =>
+  /NOAUTH|WRONGPASS|NOPERM/.test(primary.lastErrorReply ?? '');
+
+function endpointOf(target: TargetView, primary: MonitoredPrimary): EndpointView | undefined {
+  const subject = addressText(primary);
+  return target.project.targets.map((each) => each.endpoint(subject)).find((each) => each !== undefined);
+}
+
+/**
+ * Every Sentinel that reports the primary as down. One that is reconnecting shows no reason yet, but lacks the password
+ * too.
+ */
+const doubting = (target: TargetView, name: string): EndpointView[] =>
+  target.endpoints.filter((each) =>
+    each
+      .value('sentinel')
+      ?.primaries.some((primary) => primary.name === name && (isFlaggedDown(primary) || answersWithError(primary))),
+  );
+
+const entry = (over: Partial<MonitoredPrimary>): EndpointExample => ({
+  target: { kind: 'sentinel', primaryName: 'main' },
+  ...sentinelReports([monitored('192.0.2.10:6379', { name: 'main', ...over })]),
+});
+const learnedPrimary = { learned: { from: 'sentinel', by: 'sentinel.example:26379', as: 'primary' } } as const;
+
+/** The declared primary that a Sentinel watches, if it needs a password. */
+function lockedPrimary(sentinel: ProgramView, { host, port }: Address, project: ProjectView): ProgramView | null {
+  const primary = declaredAt(project, sentinel, host, port);
+  return primary?.kind === 'redis' && passwordOf(primary) !== null ? primary : null;
+}
+
+export default defineCause({
+  code: 'auth/sentinel-credentials-missing',
+  scope: 'target',
+  title: 'Sentinel cannot log in to its primary',
+  meaning:
+    'Sentinel takes `-NOAUTH` for the answer of a dead server. It reports a healthy primary as down, finds no ' +
+    'replicas and no other Sentinels, and cannot fail over when you need it.',
+  detection:
+    'Sentinel reports the primary as down, although the primary answers its PING with an error. The primary ' +
+    "answers Rediscue too, and needs a password. If the primary does not answer Sentinel's PING at all, the " +
+    'cause is the network or the primary.',
+  advice: 'Set `auth-pass` (and `auth-user` for an ACL user) for the primary on every Sentinel.',
+  source: 'Measured with Redis 7.0.15: without auth-pass a healthy protected primary is declared down',
+  needs: ['sentinel'],
+  explains: [
+    'sentinel/primary-down',
+    'sentinel/no-replica-to-promote',
+    'sentinel/quorum-unreachable',
+    'sentinel/too-few',
+    'sentinel/stale-topology',
+    'sentinel/disagreement',
+  ],
+  detect: (target) => {
+    const found = new Map<string, { primary: MonitoredPrimary; at: EndpointView | undefined; by: EndpointView[] }>();
+    for (const sentinel of target.endpoints)
+      for (const primary of sentinel.value('sentinel')?.primaries ?? []) {
+        if (target.declared?.primaryName && primary.name !== target.declared.primaryName) continue;
+        const at = endpointOf(target, primary);
+        if (
+          // It may have forgotten for a moment that the primary is down, as when it connects again.
+          !(isFlaggedDown(primary) || answersWithError(primary)) ||
+          refusesPing(at) ||
+          !(
+            reportsAuthError(primary) ||
+            (at?.get('speak')?.state === 'resp' && needsPassword(at) && (answersWithError(primary) || hasLink(primary)))
+          )
+        )
+          continue;
+        const known = found.get(primary.name) ?? { primary, at, by: [] };
+        known.by.push(sentinel);
+        found.set(primary.name, known);
+      }
+    return [...found.values()].map(({ primary, at, by }) => {
+      const evidence: [Citation, ...Citation[]] = [{ probe: 'sentinel', subject: by[0]?.subject ?? '' }];
+      for (const other of by.slice(1)) evidence.push({ probe: 'sentinel', subject: other.subject });
+      if (at) evidence.push({ probe: 'speak', subject: at.subject });
+      const names = by.map((each) => each.subject);
+      const first = by[0]?.subject ?? '';
+      return {
+        which: primary.name,
+        summary:
+          (by.length === 1
+            ? `The Sentinel ${first} reports `
+            : `${by.length} Sentinels (${names.join(', ')}) report `) +
+          `the primary ${primary.name} (${addressText(primary)}) as down, but it is running: it needs a password ` +
+          'that Sentinel does not send.',
+        why: `Sentinel sends no valid password to ${primary.name}`,
+        evidence,
+        concerns: [...names, ...(at ? [at.subject] : [])],
+        remedies: fix(
+          `Set the password of ${primary.name} on each Sentinel`,
+          doubting(target, primary.name).map((sentinel) => ({
+            ...administer(sentinel, 'SENTINEL', 'SET', primary.name, 'auth-pass'),
+            secret: { name: 'PRIMARY_PASSWORD' },
+          })),
+        ),
+      };
+    });
+  },
+  inFiles: inSentinels(
+    (sentinel, monitor, project) => {
+      const isMute = sentinelSetting(sentinel, 'auth-pass', monitor.name) === null;
+      return isMute && lockedPrimary(sentinel, monitor, project) !== null && monitor.place;
+    },
+    (watches, project) => {
+      const { who, all, sentinel, name } = watches;
+      const primary = lockedPrimary(sentinel, watches, project);
+      if (!primary) return null;
+      const has = all.length === 1 ? 'has' : 'have';
+      return {
+        which: name,
+        summary:
+          `\`${primary.name}\` needs a password, but ${who} ${has} none for "${name}". ` +
+          'Sentinel will report a healthy primary as down.',
+        why: `${who} ${has} no password for "${name}"`,
+        evidence: programs(sentinel, primary, ...all.slice(1)),
+        concerns: [...all, primary].flatMap((each) => endpointsOf(project, each)),
+        fix:
+          `Set the password of \`${primary.name}\` on each Sentinel: add \`sentinel auth-pass ${name} …\` below this ` +
+          'line',
+      };
+    },
+  ),
+  examples: {
+    bad: [
+      {
+        name: 'Sentinel is connected and reports the primary as down, and the primary answers NOAUTH',
+        facts: {
+          endpoints: {
+            'sentinel.example:26379': entry({
+              flags: ['s_down', 'master'],
+              otherSentinels: 0,
+              replicas: 0,
+              lastOkPingMs: 40000,
+            }),
+            '192.0.2.10:6379': learnedPrimary,
+          },
+        },
+      },
+      {
+        name: "the primary answers Sentinel's PING with an error, and the connection was closed",
+        facts: {
+          endpoints: {
+            'sentinel.example:26379': entry({
+              flags: ['s_down', 'o_down', 'master', 'disconnected'],
+              lastOkPingMs: 8000,
+              lastErrorReply: 'PING is answered with an error, and was last answered well 8 s ago',
+            }),
+            '192.0.2.10:6379': learnedPrimary,
+          },
+        },
+        recordedFrom: 'Redis 7.0.15',
+      },
+      {
+        name: 'compose: the primary needs a password',
+        files: {
+          'sentinel/sentinel.conf': 'sentinel resolve-hostnames yes\nsentinel monitor main primary 6379 2\n',
+          'docker-compose.yml':
+            'services:\n  primary:\n    image: redis:7.4\n    command: redis-server --requirepass u8Zr2Kq0pLw5\n ' +
+            ' sentinel:\n    image: redis:7.4\n    command: redis-sentinel /etc/sentinel/sentinel.conf\n    ' +
+            'volumes: ["./sentinel:/etc/sentinel"]\n',
+        },
+        at: 'sentinel/sentinel.conf:2',
+      },
+      {
+        name: 'a redis.conf and a sentinel.conf for one host',
+        files: {
+          'redis.conf': 'port 6379\nrequirepass u8Zr2Kq0pLw5\n',
+          'sentinel.conf': 'port 26379\nsentinel monitor main 127.0.0.1 6379 2\n',
+        },
+        at: 'sentinel.conf:2',
+      },
+      {
+        name: 'Sentinel gets errors, and has not marked the primary yet',
+        offers: 'auth-pass',
+        facts: {
+          endpoints: {
+            'sentinel.example:26379': entry({ lastErrorReply: 'PING is answered with an error' }),
+            '192.0.2.10:6379': learnedPrimary,
+          },
+        },
+      },
+    ],
+    good: [
+      {
+        name: 'a full disk: the primary answers every PING with an error',
+        facts: {
+          endpoints: {
+            'sentinel.example:26379': entry({
+              flags: ['s_down', 'master'],
+              lastErrorReply: 'PING is answered with an error',
+            }),
+            '192.0.2.10:6379': {
+              ...learnedPrimary,
+              write: {
+                state: 'refused',
+                step: 'set',
+                error: 'MISCONF',
+                reply: 'MISCONF Errors writing to the AOF file',
+              },
+            },
+          },
+        },
+      },
+      {
+        name: 'Sentinel reports the primary as healthy',
+        facts: { endpoints: { 'sentinel.example:26379': entry({}), '192.0.2.10:6379': learnedPrimary } },
+      },
+      {
+        name: 'the primary is really down',
+        facts: {
+          endpoints: {
+            'sentinel.example:26379': entry({ flags: ['s_down', 'o_down', 'master', 'disconnected'] }),
+            '192.0.2.10:6379': {
+              ...learnedPrimary,
+              speak: null,
+              auth: null,
+              connect: {
+                used: null,
+                attempts: [{ address: '192.0.2.10', port: 6379, state: 'refused', code: 'ECONNREFUSED', ms: 1 }],
+              },
+            },
+          },
+        },
+      },
+      {
+        name: 'Sentinel cannot reach the primary, but Rediscue can',
+        facts: {
+          endpoints: {
+            'sentinel.example:26379': entry({ flags: ['s_down', 'master', 'disconnected'] }),
+            '192.0.2.10:6379': learnedPrimary,
+          },
+        },
+      },
+      {
+        name: 'compose: Sentinel has the password',
+        files: {
+          'sentinel/sentinel.conf':
+            'sentinel resolve-hostnames yes\nsentinel monitor main primary 6379 2\nsentinel auth-pass main ' +
+            'u8Zr2Kq0pLw5\n',
+          'docker-compose.yml':
+            'services:\n  primary:\n    image: redis:7.4\n    command: redis-server --requirepass u8Zr2Kq0pLw5\n ' +
+            ' sentinel:\n    image: redis:7.4\n    command: redis-sentinel /etc/sentinel/sentinel.conf\n    ' +
+            'volumes: ["./sentinel:/etc/sentinel"]\n',
+        },
+      },
+      {
+        name: 'compose: the primary has no password',
+        files: {
+          'sentinel/sentinel.conf': 'sentinel resolve-hostnames yes\nsentinel monitor main primary 6379 2\n',
+          'docker-compose.yml':
+            'services:\n  primary:\n    image: redis:7.4\n  sentinel:\n    image: redis:7.4\n    command: ' +
+            'redis-sentinel /etc/sentinel/sentinel.conf\n    volumes: ["./sentinel:/etc/sentinel"]\n',
+        },
+      },
+      {
+        name: 'Sentinel watches another machine',
+        files: {
+          'redis.conf': 'port 6379\nrequirepass u8Zr2Kq0pLw5\n',
+          'sentinel.conf': 'port 26379\nsentinel monitor main 10.0.3.7 6379 2\n',
+        },
+      },
+      {
+        name: 'a script keeps the primary busy',
+        facts: {
+          endpoints: {
+            'sentinel.example:26379': entry({ flags: ['s_down', 'master'] }),
+            '192.0.2.10:6379': { ...learnedPrimary, write: { state: 'refused', step: 'set', error: 'BUSY' } },
+          },
+        },
+      },
+    ],
+  },
+});

@@ -1,0 +1,83 @@
+import { addressText } from '../../../../common/address.ts';
+import { someOf } from '../../../../common/text/some-of.ts';
+import { cite, defineCause, lostServer } from '../define.ts';
+import { administer, diagnoseTarget, fix, words } from '../fixes/index.ts';
+import { clusterNodeAt, nodeSeen } from '../topology-examples.ts';
+import { cutOffNodes, isRefusingKeys, ofCutOffNodes } from './cut-off.ts';
+
+const [a, b] = ['192.0.2.21:6379', '192.0.2.22:6379'] as const;
+const nodes = (...flags: string[]) => [
+  nodeSeen(a, { slots: 8192, host: '192.0.2.11', flags }),
+  nodeSeen(b, { slots: 8192, host: '192.0.2.12', flags }),
+];
+const group = (seen: ReturnType<typeof nodes>, ofA = '192.0.2.21', ofB = '192.0.2.22') => ({
+  endpoints: {
+    [a]: clusterNodeAt(a, seen, { entry: true, cluster: { localHost: ofA } }),
+    [b]: clusterNodeAt(b, seen, { cluster: { localHost: ofB } }),
+  },
+});
+
+export default defineCause({
+  code: 'cluster/address-changed',
+  scope: 'target',
+  title: 'Cluster nodes look for each other at old addresses',
+  meaning:
+    'The nodes run and have their data. But they restarted together with new addresses, and `nodes.conf` has the ' +
+    'old ones. The cluster does not heal by itself.',
+  detection:
+    'A node answers Rediscue with its ID, while other nodes list this ID at another address and get no answer. ' +
+    'The target has to name the new addresses.',
+  advice:
+    'Introduce the nodes with CLUSTER MEET. They keep their IDs, slots and data, and save the new addresses. To ' +
+    'prevent it, give them fixed addresses, or restart one at a time.',
+  source: 'redis.io, CLUSTER MEET',
+  needs: ['cluster'],
+  explains: [
+    ...ofCutOffNodes,
+    ...lostServer,
+    'cluster/bus-unreachable',
+    'cluster/unreachable-announcement',
+    'replication/link-down',
+    'replication/stale-refused',
+  ],
+  reach: 'target',
+  detect: (target) => {
+    const moved = cutOffNodes(target).flatMap(({ movedTo, ...node }) => (movedTo ? { ...node, to: movedTo } : []));
+    const [one] = moved;
+    const host = one?.missedBy[0];
+    if (one === undefined || host === undefined) return null;
+    const old = one.listed.flags.includes('noaddr') ? 'another address' : addressText(one.listed);
+    return {
+      severity: !isRefusingKeys(target) && 'error',
+      summary:
+        moved.length === 1
+          ? `A cluster node runs at the new address ${addressText(one.to)}, but other nodes look for it at ${old}.`
+          : `${moved.length} cluster nodes run at new addresses, and don't find each other: ` +
+            `${someOf(moved.map(({ to }) => addressText(to)))}. The first was at ${old}.`,
+      evidence: [cite('cluster', one.at, host.at), cite('clusterViews', ...target.endpoints)],
+      concerns: target.endpoints.map(({ subject }) => subject),
+      remedies: fix(
+        'Introduce them at their new addresses. They keep their slots and data',
+        moved
+          .filter(({ own }) => own.id !== host.own.id)
+          .map(({ to, own }) => administer(host.at, ...words`CLUSTER MEET ${to.host} ${to.port} ${own.busPort ?? []}`)),
+        { verify: diagnoseTarget(target) },
+      ),
+    };
+  },
+  examples: {
+    bad: [
+      { name: 'all nodes have new addresses', says: '2 cluster nodes', offers: 'MEET', facts: group(nodes('fail?')) },
+      {
+        name: 'a container behind a published port has a new address',
+        offers: '172.18.0.9',
+        facts: group(nodes('fail?'), '172.18.0.9', '172.18.0.8'),
+      },
+    ],
+    good: [
+      { name: 'the nodes talk over another network', facts: group(nodes()) },
+      { name: 'a node behind NAT is where it was', facts: group(nodes('fail?'), '192.0.2.11', '192.0.2.12') },
+      { name: 'a tunnel hides the address', facts: group(nodes('fail?'), '127.0.0.1', '127.0.0.1') },
+    ],
+  },
+});

@@ -1,0 +1,289 @@
+import { addressText } from '../../../../common/address.ts';
+import { numberText } from '../../../../common/number-text.ts';
+import { isOwnMachine } from '../../../../common/own-machine.ts';
+import { plural } from '../../../../common/plural.ts';
+import { someOf } from '../../../../common/text/some-of.ts';
+import { allSlots } from '../../../../facts/slots.ts';
+import { defineCause, lostServer } from '../define.ts';
+import { unconnected } from '../example-parts.ts';
+import {
+  type Action,
+  administer,
+  diagnoseServer,
+  diagnoseTarget,
+  fix,
+  sparingReplicas,
+  startAgain,
+} from '../fixes/index.ts';
+import { isWithoutCopy } from '../live/index.ts';
+import { clusterNodeAt, nodeId, nodeSeen } from '../topology-examples.ts';
+import { assignSlots } from './assign-slots.ts';
+import { createCluster } from './create-cluster.ts';
+import { localHost } from './cut-off.ts';
+import { forgotten, introduced, strangersIn } from './forgotten-cluster.ts';
+import { clusterViews, endpointOfNode, hasLostMajority, isNodeGone, type NodeView, nodeName } from './nodes.ts';
+
+const [a, b, c] = ['192.0.2.11:6379', '192.0.2.12:6379', '192.0.2.13:6379'] as const;
+const healthy = [nodeSeen(a, { slots: 5461 }), nodeSeen(b, { slots: 5462 }), nodeSeen(c, { slots: 5461 })];
+const nameless = {
+  ...nodeSeen(c, { slots: 8192, ranges: [[8192, 16383]], flags: ['noaddr'] }),
+  host: '',
+  port: 0,
+  busPort: 0,
+};
+const oneFailed = [
+  nodeSeen(a, { slots: 5461 }),
+  nodeSeen(b, { slots: 5462 }),
+  nodeSeen(c, { slots: 5461, flags: ['master', 'fail'], linkState: 'disconnected' }),
+];
+const d = '192.0.2.14:6379';
+const namedReplica = nodeSeen(d, { role: 'replica', primaryId: nodeId(c), hostname: 'node-4.example' });
+const alone = (address: string) =>
+  clusterNodeAt(address, [nodeSeen(address, { slots: 1, ranges: [[9000, 9000]] })], {
+    entry: true,
+    cluster: { state: 'fail', slotsAssigned: 1, slotsOk: 1, size: 1 },
+  });
+
+export default defineCause({
+  code: 'cluster/slots-uncovered',
+  scope: 'target',
+  title: 'Some cluster slots have no node',
+  meaning:
+    'Keys in these slots cannot be used (`-CLUSTERDOWN`). With `cluster-require-full-coverage yes`, the default, ' +
+    'the whole cluster refuses all keys.',
+  detection:
+    'CLUSTER INFO says that some slots are not assigned or belong to a failed node. Or a node that owns slots ' +
+    'has lost its connection to the cluster, Rediscue cannot reach it either, and no replica has taken over yet. ' +
+    'Or a node has no address, because its server started without its `nodes.conf` and has a new ID.',
+  advice:
+    'Start the node that owns the slots, or promote its replica (CLUSTER FAILOVER FORCE or TAKEOVER). As a last ' +
+    'resort, assign the slots to other nodes: the keys in them are then lost. If a node has forgotten the ' +
+    'cluster, add it again with its slots. Do not use `redis-cli --cluster fix` for this, because it gives the ' +
+    'slots to other nodes.',
+  source: 'redis.io, "Redis cluster specification", cluster state',
+  needs: ['cluster'],
+  explains: [
+    ...lostServer,
+    'cluster/node-failed',
+    'cluster/slot-open',
+    'cluster/client-not-cluster-aware',
+    'replication/link-down',
+    'replication/stale-refused',
+  ],
+  reach: 'target',
+  detect: (target) => {
+    const all = clusterViews(target);
+    const lost = forgotten(all);
+    if (lost.length > 0) return lost;
+    const strangers = strangersIn(all);
+    const views = all.filter((each) => !strangers.includes(each));
+    const judged = views.map((each) => {
+      const gone = each.view.nodes.filter(
+        (node) => node.role === 'primary' && node.slots > 0 && isNodeGone(node, each),
+      );
+      const unassigned = allSlots - each.view.slotsAssigned;
+      const missing =
+        unassigned +
+        Math.max(
+          each.view.slotsFail,
+          gone.reduce((sum, { slots }) => sum + slots, 0),
+        );
+      return { ...each, gone, unassigned, missing };
+    });
+    const [first] = judged
+      .filter(({ missing, view }) => missing > 0 || view.state === 'fail')
+      .toSorted((x, y) => y.missing - x.missing);
+    if (!first) return null;
+    const { at, gone, unassigned, missing, view } = first;
+    const isPartial = judged.some((each) => each.missing === 0 && each.view.state === 'ok');
+    const verify = diagnoseTarget(target);
+    const owners = gone.map((node) => nodeName(node, at));
+    const cannotVote = gone.length > 0 && hasLostMajority(first);
+    const returned = view.nodes.filter((node) => node.slots > 0 && node.flags.includes('fail') && !gone.includes(node));
+    const areApart =
+      views.every((each) => each.view.knownNodes === 1) && views.some((each) => each.view.slotsAssigned > 0);
+    const withoutOwner =
+      unassigned === allSlots
+        ? 'no slot was ever assigned'
+        : `${plural(unassigned, 'slot is', 'slots are')} not assigned`;
+    const reason = [
+      areApart ? `${at.subject} knows no other node` : unassigned > 0 && withoutOwner,
+      owners.length > 0
+        ? `${owners.join(', ')} ${owners.length === 1 ? 'is' : 'are'} down, and no replica took over`
+        : null,
+      cannotVote &&
+        view.nodes.some(({ role }) => role === 'replica') &&
+        `with ${gone.length} of ${view.size} primaries down, no majority is left to elect one`,
+      returned.length > 0 &&
+        `${someOf(returned.map((node) => nodeName(node, at)))} ` +
+          `${returned.length === 1 ? 'runs, but still counts' : 'run, but still count'} as failed`,
+      missing === 0 ? `${at.subject} cannot reach a majority of the primaries` : null,
+    ].filter(Boolean);
+    const replicas = gone.flatMap((node) =>
+      view.nodes.filter((other) => other.primaryId === node.id && !isNodeGone(other, first)),
+    );
+    const replicated = gone.find(({ id }) => id === replicas[0]?.primaryId);
+    const successors = gone.flatMap(({ id }) =>
+      replicas
+        .flatMap((replica) => (replica.primaryId === id && endpointOfNode(replica, at)) || [])
+        .filter((replica) => !isWithoutCopy(replica))
+        .toSorted((x, y) => (y.infoNumber('slave_repl_offset') ?? -1) - (x.infoNumber('slave_repl_offset') ?? -1))
+        .slice(0, 1),
+    );
+    const isNew = !areApart && unassigned === allSlots && view.knownNodes === 1;
+    const symptom =
+      missing > 0
+        ? `${numberText(missing)} of ${numberText(allSlots)} cluster slots have no working node`
+        : 'The cluster is down';
+    return {
+      severity: isPartial && 'error',
+      summary: `${symptom}: ${reason.join('; ')}.`,
+      evidence: [
+        { probe: 'cluster', subject: at.subject },
+        gone
+          .flatMap((node) => endpointOfNode(node, at) ?? [])
+          .map(({ subject }) => ({ probe: 'connect' as const, subject })),
+      ],
+      concerns: [
+        ...judged.filter((each) => each.missing > 0 || each.view.state === 'fail').map((each) => each.at.subject),
+        ...gone.map((node) => endpointOfNode(node, at)?.subject ?? addressText(node)),
+      ],
+      remedies: [
+        views.length === 1 && owners.length > 0 && mayHaveMoved(first),
+        owners.length > 0 &&
+          sparingReplicas(replicated && endpointOfNode(replicated, at), startAgain(target, owners.join(', '))),
+        successors.length > 0 &&
+          fix(
+            `If ${gone.length === 1 ? 'it is off and stays' : 'they are off and stay'} off, promote ` +
+              `${someOf(successors.map(({ subject }) => subject))}. Writes that weren't copied are lost`,
+            successors.map((replica) => administer(replica, 'CLUSTER', 'FAILOVER', cannotVote ? 'TAKEOVER' : 'FORCE')),
+            { verify, runbook: 'promote-replica', isConditional: true },
+          ),
+        returned.length > 0 &&
+          fix('Wait: the cluster accepts a primary again within twice `cluster-node-timeout`', [], { verify }),
+        isNew && createCluster(views),
+        unassigned > 0 && !isNew && (areApart ? introduced(views) : assignSlots(first)),
+        owners.map((owner) => fix(`Check ${owner}`, diagnoseServer(target, owner), { verify })),
+      ],
+    };
+  },
+  examples: {
+    bad: [
+      {
+        name: 'a primary without a replica has failed',
+        facts: {
+          endpoints: {
+            [a]: clusterNodeAt(a, oneFailed, {
+              entry: true,
+              cluster: { state: 'fail', slotsOk: 10923, slotsFail: 5461 },
+            }),
+            [b]: clusterNodeAt(b, oneFailed, { cluster: { state: 'fail', slotsOk: 10923, slotsFail: 5461 } }),
+          },
+        },
+      },
+      {
+        name: 'a cluster that was never created',
+        facts: {
+          endpoints: {
+            [a]: clusterNodeAt(a, [nodeSeen(a)], {
+              entry: true,
+              cluster: { state: 'fail', slotsAssigned: 0, slotsOk: 0, size: 0 },
+            }),
+          },
+        },
+      },
+      {
+        name: 'servers that know no other node claim the same slot',
+        offers: "Don't join",
+        facts: { endpoints: { [a]: alone(a), [b]: alone(b) } },
+      },
+      {
+        name: 'a node has lost its nodes.conf and forgot the cluster',
+        says: 'forgot the cluster',
+        facts: {
+          endpoints: {
+            [a]: clusterNodeAt(a, [nodeSeen(a, { slots: 8192, ranges: [[0, 8191]] }), nameless], { entry: true }),
+            [b]: clusterNodeAt(b, [nodeSeen(b, { slots: 1, ranges: [[9000, 9000]] })], {
+              entry: true,
+              cluster: { state: 'fail', slotsAssigned: 1, slotsOk: 1, size: 1 },
+            }),
+          },
+        },
+      },
+      {
+        name: 'a node has lost its nodes.conf, and only another node was checked',
+        says: 'without an address',
+        facts: {
+          endpoints: {
+            [a]: clusterNodeAt(a, [nodeSeen(a, { slots: 8192, ranges: [[0, 8191]] }), nameless], { entry: true }),
+          },
+        },
+      },
+      {
+        name: 'a primary died a second ago, and the cluster has not noticed yet',
+        facts: {
+          endpoints: {
+            [a]: clusterNodeAt(
+              a,
+              [
+                nodeSeen(a, { slots: 5461 }),
+                nodeSeen(b, { slots: 5462 }),
+                nodeSeen(c, { slots: 5461, linkState: 'disconnected' }),
+              ],
+              { entry: true },
+            ),
+            [c]: { ...clusterNodeAt(c, healthy), ...unconnected('refused', ['192.0.2.13']), cluster: null },
+          },
+        },
+      },
+      {
+        name: 'the replica of a failed primary announces a name',
+        offers: 'FORCE',
+        facts: {
+          endpoints: {
+            [a]: clusterNodeAt(a, [...oneFailed, namedReplica], { entry: true }),
+            [d]: clusterNodeAt(d, [...oneFailed, namedReplica]),
+          },
+        },
+      },
+    ],
+    good: [
+      {
+        name: 'all slots have a node',
+        facts: { endpoints: { [a]: clusterNodeAt(a, healthy, { entry: true }), [b]: clusterNodeAt(b, healthy) } },
+      },
+      {
+        name: 'a replica took over from a failed primary',
+        facts: {
+          endpoints: {
+            [a]: clusterNodeAt(
+              a,
+              [
+                nodeSeen(a, { slots: 8192 }),
+                nodeSeen(b, { slots: 8192 }),
+                nodeSeen(c, { slots: 0, flags: ['master', 'fail'], linkState: 'disconnected' }),
+                nodeSeen('192.0.2.14:6379', { role: 'replica', primaryId: nodeId(a) }),
+              ],
+              { entry: true },
+            ),
+          },
+        },
+      },
+    ],
+  },
+});
+
+/** The only node that answers is no longer where it was, so the others may not be either. */
+function mayHaveMoved(seen: NodeView): Action | null {
+  const { at, view } = seen;
+  const own = view.nodes.find(({ myself }) => myself);
+  const host = localHost(at);
+  if (!own?.host || own.host === host || isOwnMachine(host) || at.config('cluster-announce-ip')) return null;
+  if (!view.nodes.every((node) => node.myself || isNodeGone(node, seen))) return null;
+  return fix(
+    `If the nodes have new addresses (${at.subject} knows itself as ${addressText(own)}), run \`rediscue diagnose\` ` +
+      'with all of them for the CLUSTER MEET commands. Otherwise see the other fixes, with -v',
+    [],
+    { isConditional: true },
+  );
+}

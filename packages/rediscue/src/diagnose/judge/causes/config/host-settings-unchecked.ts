@@ -1,0 +1,113 @@
+import { addressText } from '../../../../common/address.ts';
+import type { ConsumerFact, ProgramFact } from '../../../../facts/index.ts';
+import { hasCodeOf } from '../../../../facts/own-code.ts';
+import type { SetUpFact } from '../../../../facts/set-up.ts';
+import { placeText } from '../declared/places.ts';
+import { listed } from '../declared/server.ts';
+import { type CauseFinding, defineCause, type ProjectView } from '../define.ts';
+import { consumer } from '../example-parts.ts';
+import type { ExampleFacts } from '../examples.ts';
+import { fix } from '../fixes/index.ts';
+
+type Other = SetUpFact['others'][number];
+
+/** By the files, it uses a published port of the project's Redis, and the right password. */
+const leadsToServer = ({ consumers }: Other): boolean =>
+  consumers.every(({ server }) => server?.by === 'published' && (server.password ?? 'same') === 'same');
+
+/** Each of the running apps is a container with a ready-made image, and without this code. */
+const mayBeInUse = ({ consumers }: Other, { apps }: SetUpFact, { programs }: ProjectView): boolean =>
+  consumers.every(({ runs }) => runs === 'host') &&
+  apps.every(({ runner, name }) => {
+    const declared = programs.filter((each) => each.runs === 'container' && each.name === name);
+    return runner === 'container' && declared.length > 0 && !declared.some((each) => hasCodeOf(each, consumers));
+  });
+
+function findingOf({ target }: Other, { apps }: SetUpFact): CauseFinding {
+  const names = [...new Set(apps.map(({ name }) => `\`${name}\``))];
+  const place = target.sources.find(({ part = 'host' }) => part === 'host')?.place;
+  const address = target.path ?? target.addresses.map(addressText).join(', ');
+  return {
+    which: target.name,
+    summary:
+      `If ${listed(names)} ${names.length === 1 ? 'is' : 'are'} your app, you can ignore this. If you run your app ` +
+      `on the host, it uses ${address}${place ? ` (${placeText(place)})` : ''}, which was not checked.`,
+    evidence: 'setUp',
+    where: place,
+    concerns: [],
+    remedies: fix('To check it, add its start command after `rediscue diagnose --`', []),
+  };
+}
+
+const hostTarget: Other['target'] = {
+  ...{ name: 'redis://localhost:6380', kind: 'server', tls: false, addresses: [{ host: 'localhost', port: 6380 }] },
+  ...{ path: null, primaryName: null, username: null, sentinelPassword: null, database: 0, use: null, readOnly: false },
+  ...{ problems: [], adminGiven: false, shadowOf: null },
+  password: { set: false, placeholder: null, variable: null, weak: null, padded: false },
+  sources: [{ kind: 'file', name: 'REDIS_URL', place: { file: '.env', line: 1 } }],
+  clientCertificate: { given: false, file: null },
+  authority: { given: false, file: null },
+};
+const place = { file: 'compose.yaml', line: 2 };
+const besideViewer = (viewer: Partial<ProgramFact>, server: ConsumerFact['server'] = null): ExampleFacts => ({
+  endpoints: { 'cache:6379': {} },
+  machine: {
+    program: {
+      ...{ name: 'viewer', format: 'compose', place, group: '.', runs: 'container', kind: 'application' },
+      ...{ variant: null, image: null, command: null, secretInCommand: null, healthCheck: null, restart: null },
+      ...{ memoryLimitBytes: null, user: null, replicas: null, server: null, hostNetwork: false, isBuilt: false },
+      ...{ variables: [], ports: [], networks: [], mounts: [], dependsOn: [], reachedAs: [], ...viewer },
+    },
+    setUp: {
+      by: 'apps',
+      apps: [{ runner: 'container', name: 'viewer' }],
+      composeFiles: [place.file],
+      others: [{ setUp: 'on the host', target: hostTarget, consumers: [consumer({ server })] }],
+    },
+  },
+});
+const mounting = (source: string): Partial<ProgramFact> => ({
+  mounts: [{ kind: 'bind', source, target: '/app', readOnly: false, place, sourceIs: 'folder', isLookedAt: true }],
+});
+
+export default defineCause({
+  code: 'config/host-settings-unchecked',
+  scope: 'project',
+  title: "The app may run on the host, and the host's settings were not checked",
+  meaning:
+    'A container with a ready-made image uses Redis. It may be your app, or a tool such as a dashboard. If it is a ' +
+    'tool, your app uses the settings of the host, and those may be wrong.',
+  detection:
+    'No running container is built from the project or mounts its code, and the project has a program for the host. ' +
+    "By the files, that program's address and password aren't those of the project's Redis.",
+  advice: 'If you run the app on the host, add its start command: `rediscue diagnose -- npm start`.',
+  detect: (project) => {
+    const setUp = project.machine.get('setUp');
+    if (setUp?.by !== 'apps') return null;
+    return setUp.others
+      .filter((each) => mayBeInUse(each, setUp, project) && !leadsToServer(each))
+      .map((each) => findingOf(each, setUp));
+  },
+  examples: {
+    bad: [
+      {
+        name: 'a ready-made image runs, and .env has another port',
+        facts: besideViewer({}),
+        says: 'localhost:6380 (.env:1)',
+        recordedFrom: 'Docker 20.10 with Compose; it needs a compose project, which the host test cases have',
+      },
+      { name: 'the container only mounts a folder for its output', facts: besideViewer(mounting('backups')) },
+    ],
+    good: [
+      { name: 'the container is built from the project', facts: besideViewer({ isBuilt: true }) },
+      { name: 'the container mounts the code', facts: besideViewer(mounting('.')) },
+      {
+        name: 'the host uses the published port and the right password',
+        facts: besideViewer(
+          {},
+          { program: 'cache in compose.yaml', by: 'published', sharesNetwork: false, password: 'same' },
+        ),
+      },
+    ],
+  },
+});

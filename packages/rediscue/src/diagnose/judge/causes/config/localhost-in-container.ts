@@ -1,0 +1,407 @@
+import { addressText } from '../../../../common/address.ts';
+import { runsOnce } from '../../../../common/one-off.ts';
+import { isOwnMachine } from '../../../../common/own-machine.ts';
+import { workloadName } from '../../../../facts/program-name.ts';
+import { compose } from '../compose-examples.ts';
+import { declaredServers } from '../declared/connections.ts';
+import { isInLog } from '../declared/doubt.ts';
+import { inSharedConnections, programs } from '../declared/faults.ts';
+import { localhostOnPlatforms } from '../declared/hosted.ts';
+import { meets, sharesLoopback } from '../declared/neighbours.ts';
+import {
+  declarationsOf,
+  inSettingsFiles,
+  isHostUnwritten,
+  isSetting,
+  placeOf,
+  sourceText,
+} from '../declared/places.ts';
+import { isSpared } from '../declared/seen-working.ts';
+import { listed, listensOn, theyConnect } from '../declared/server.ts';
+import { runsOnlyTools } from '../declared/tool-command.ts';
+import { defineCause, type ProgramView, type ProjectView, sharing } from '../define.ts';
+import { application, containers, exampleContainer, lookedFrom, unconnected } from '../example-parts.ts';
+import { type Action, composeUp, correctAll, fix, giveAddress, setVariables } from '../fixes/index.ts';
+import { containersOf, cutOff, hostOf, isReachedInPlace, isTargetReachedInPlace, portOf } from '../live/index.ts';
+import { createWithHost, failingContainer, joinHost } from '../network/default-bridge.ts';
+import { newerHost } from './not-renewed.ts';
+import { stacksWithoutServer } from './stack-without-server.ts';
+import { withoutServer, withServer } from './two-stacks-examples.ts';
+
+/** A running container keeps the variables that it started with until compose creates it again. */
+function recreated(project: ProjectView, program: ProgramView, action: Action): Action {
+  if (project.look !== 'live' || program.format !== 'compose') return action;
+  return { ...action, steps: [...action.steps, composeUp(program)] };
+}
+
+const becauseUnset = (names: readonly string[]): string =>
+  names.length > 0 ? ` because ${listed(names)} ${names.length > 1 ? 'are' : 'is'} not set` : '';
+
+export default defineCause({
+  code: 'config/localhost-in-container',
+  title: 'An application in a container connects to `localhost`',
+  meaning:
+    'Inside a container, `localhost` is the container itself. Redis runs in another container, so the connection ' +
+    'is refused, although the same address works on the host.',
+  detection:
+    "The application's container has its own network, and this address in its environment. Redis runs in another " +
+    'container.',
+  advice: 'Use the name of the Redis service, and its port inside the network.',
+  needs: ['containers'],
+  explains: [
+    'network/nothing-listening',
+    'network/not-redis',
+    'network/port-not-published',
+    'process/not-running',
+    'config/wrong-port',
+  ],
+  detect: (at) => {
+    const all = containersOf(at);
+    // Containers that share one network share its loopback.
+    if (!at.isEntry || !isOwnMachine(hostOf(at)) || isReachedInPlace(at) || newerHost(at.target)) return null;
+    const look = cutOff(at);
+    const consumer = all.find(
+      (each) =>
+        each.part === 'consumer' &&
+        each.state === 'running' &&
+        !each.networks.some(({ name }) => name === 'host' || name.startsWith('container:')),
+    );
+    const server = all.find((each) => each.part === 'server' && each.id !== consumer?.id && each.name !== look?.from);
+    const single = failingContainer(at, 'refused');
+    const who = look === undefined ? consumer?.name : look.from;
+    if (who === undefined || look?.networks.includes('host') || !server) return null;
+    const ports = [...server.published.map(({ containerPort }) => containerPort), ...server.exposed];
+    const used = server.published.find(({ hostPort }) => hostPort === portOf(at))?.containerPort ?? portOf(at);
+    const inside = ports.find((port) => port === used) ?? ports[0] ?? 6379;
+    const name = server.service ?? server.name;
+    const byName = isHostUnwritten(at.target)
+      ? giveAddress(at.target, { host: hostOf(at), port: portOf(at) ?? inside }, { host: name, port: inside }, null)
+      : correctAll(at.target, `Use the service name: host ${name}, port ${inside} (${sourceText(at.target)})`, {
+          from: at.subject,
+          to: `${name}:${inside}`,
+        });
+    return {
+      which: at.target.name,
+      ...sharing({
+        id: [at.subject, server.name],
+        of: { apps: [who], settings: [] },
+        summary: ({ apps }) =>
+          `The application connects to ${at.subject} from the container${apps.length > 1 ? 's' : ''} ` +
+          `${listed(apps)}. There, this address is the container itself. Redis runs in ${server.name}.`,
+        title: () => `Use the service name: host ${name}, port ${inside}`,
+      }),
+      why: `inside ${who}, ${hostOf(at)} is the container itself`,
+      evidence: ['containers', 'target', 'place'],
+      where: placeOf(at.target),
+      remedies: single ? createWithHost(at, single.name, server, inside) : byName,
+    };
+  },
+  inFiles: [
+    localhostOnPlatforms,
+    stacksWithoutServer,
+    inSharedConnections(({ target, program, consumer, address }, project) => {
+      if (
+        !program ||
+        program.runs === 'host' ||
+        program.hostNetwork ||
+        !address ||
+        !isOwnMachine(address.host) ||
+        isTargetReachedInPlace(target)
+      )
+        return null;
+      if (consumer.unset.length === 0 && isInLog(target) && isSpared(target, consumer)) return null;
+      // A variant has its own server, or the one in the file that it extends.
+      const servers = declaredServers(project)
+        .filter(
+          ({ group, variant }) =>
+            (group === program.group || program.format === 'docker-run') &&
+            (variant === null || variant === program.variant),
+        )
+        .toSorted((one, other) => Number(other.variant === program.variant) - Number(one.variant === program.variant));
+      const application = program.variant === null ? `\`${program.name}\`` : `\`${program.name}\` (${program.variant})`;
+      // Containers of one pod, and those that share one network namespace, share their loopback too.
+      const workload = workloadName(program.name);
+      if (servers.some(({ name }) => workloadName(name) === workload && name !== program.name)) return null;
+      // The address works on the host, so its port shows which server is meant.
+      const isMeant = ({ variant, ports }: ProgramView) =>
+        variant === servers[0]?.variant && ports.some(({ outside }) => outside === address.port);
+      const server = servers.find(isMeant) ?? servers[0];
+      if (!server || servers.some((each) => sharesLoopback(program, each, project))) return null;
+      const newer = program.format === 'compose' ? newerHost(target) : null;
+      if (newer !== null)
+        return {
+          subject: newer.place.file,
+          which: program.place.file,
+          mistake: {
+            id: [address, newer.sentence],
+            of: { apps: [application], settings: [] },
+            summary: ({ apps }) =>
+              `${theyConnect(apps, 'still')} to ${addressText(address)}, which is the container itself. ` +
+              newer.sentence,
+          },
+          evidence: ['target', 'rivals', programs(program, server)],
+          where: newer.place,
+          isSetForEach: false,
+          remedy: () =>
+            fix('Create the container again from the current file', composeUp(program, 'docker', '--no-deps')),
+        };
+      const port =
+        server.ports.find(({ outside }) => outside === address.port)?.inside ??
+        (server.format === 'compose' && server.server?.isComplete
+          ? listensOn(server, target.declared?.tls)[0]
+          : undefined) ??
+        server.ports[0]?.inside ??
+        6379;
+      const name = server.reachedAs[0] ?? server.name;
+      const isApart = program.format === 'docker-run' && !meets(program, server);
+      const place = consumer.unset.length > 0 ? program.place : placeOf(target, 'host');
+      // A value that a command sets for its own container is intended for that container.
+      const isGivenByHand = program.format === 'docker-run' && place?.file === program.place.file;
+      const unset = consumer.unset.map((variable) => variable.name);
+      const variables =
+        unset.length > 0 ? [] : (consumer.given ?? []).filter(({ programs: all }) => all.includes(server.subject));
+      const given = variables.find(({ name }) => !name.endsWith('_HOST')) ?? variables[0] ?? null;
+      const right = { host: name, port };
+      const pointed = (applications: string) =>
+        unset.length > 0
+          ? setVariables(program, consumer.unset, right, server, applications)
+          : giveAddress(inSettingsFiles(target), address, right, given);
+      const isOfCode = !isSetting(placeOf(target, 'host'));
+      const isCodeUnused =
+        isOfCode && !isGivenByHand && runsOnlyTools(program.command?.value ?? []) && !isInLog(target);
+      // Builds, tests and migrations may not use Redis, and the containers of a variant may be for these.
+      const mayNotConnect =
+        (runsOnce(program, project.programs) && !isGivenByHand) ||
+        (program.variant !== null && given === null && isOfCode);
+      return {
+        severity: (isCodeUnused || (project.look === 'files' && mayNotConnect)) && 'warning',
+        // Other applications that read the same line may come and go.
+        subject: place?.file,
+        which: unset.length === 0 ? program.place.file : unset,
+        mistake: {
+          id: [address, server.subject, isApart, unset.length > 0],
+          of: { apps: [application], settings: unset },
+          summary: ({ apps, settings }) =>
+            `${theyConnect(apps)} to ${addressText(address)}${becauseUnset(settings)}, but ` +
+            'in a container this is the container itself. ' +
+            `Redis is ${isApart ? 'in another one' : `at ${name}:${port}`}.`,
+          title: ({ apps }) => `Give ${listed(apps)} the address ${name}:${port}`,
+        },
+        why: `inside the container of \`${program.name}\`, ${address.host} is the container itself`,
+        evidence: ['target', programs(program, server)],
+        where:
+          unset.length > 0
+            ? place
+            : declarationsOf(inSettingsFiles(target)).flatMap((each) => placeOf(each, 'host') ?? []),
+        isSetForEach: unset.length > 0,
+        remedy: (applications) =>
+          recreated(project, program, isApart ? joinHost(program, server, address.port) : pointed(applications)),
+      };
+    }),
+  ],
+  isProvedByFiles: true,
+  examples: {
+    bad: [
+      ...withoutServer,
+      {
+        name: 'docker run: the env file is for the host',
+        files: {
+          '.env': 'REDIS_URL=redis://localhost:6379\n',
+          'run.sh': 'docker run -d -p 6379:6379 redis:7.2\ndocker run -d --env-file .env shop:1\n',
+        },
+        at: '.env:1',
+      },
+      {
+        name: 'on Render, a client without an address',
+        files: {
+          'render.yaml': 'services:\n  - type: web\n    name: shop\n',
+          'package.json': '{"dependencies":{"ioredis":"5.9.0"}}',
+          'app.js': "import Redis from 'ioredis';\nnew Redis();\n",
+        },
+        at: 'app.js:2',
+      },
+      {
+        name: "the application's container connects to localhost",
+        facts: {
+          endpoints: {
+            'localhost:6379': {
+              ...unconnected('refused', ['127.0.0.1']),
+              containers: containers(exampleContainer({ published: [] }), application()),
+            },
+          },
+        },
+      },
+      {
+        name: 'compose for staging',
+        files: {
+          'docker-compose.staging.yml':
+            'services:\n  app:\n    image: shop:1\n    environment:\n      REDIS_URL: redis://localhost:6379\n  ' +
+            'cache:\n    image: redis:7.4\n',
+        },
+        at: 'docker-compose.staging.yml:5',
+      },
+      {
+        name: 'compose: the application connects to localhost',
+        files: {
+          'docker-compose.yml':
+            'services:\n  app:\n    image: shop:1\n    environment:\n      REDIS_URL: redis://localhost:6379\n  ' +
+            'redis:\n    image: redis:7.2\n',
+        },
+        at: 'docker-compose.yml:5',
+      },
+      {
+        name: 'compose: the loopback address is in an env file',
+        files: {
+          'compose.yaml':
+            'services:\n  app:\n    image: shop:1\n    env_file: app.env\n  cache:\n    image: valkey/valkey:8.0\n',
+          'app.env': 'REDIS_HOST=127.0.0.1\nREDIS_PORT=6379\n',
+        },
+        at: 'app.env:1',
+      },
+      {
+        name: 'compose: two services lack the variable, without which their code takes localhost',
+        files: {
+          'compose.yaml':
+            'services:\n  web:\n    build: .\n    environment:\n      A: b\n  worker:\n    build: .\n' +
+            '    command: node jobs.js\n' +
+            '    environment:\n      A: b\n  cache:\n    image: valkey/valkey:8.0\n',
+          'package.json': '{"dependencies":{"ioredis":"5.9.0"}}',
+          'app.js':
+            "const Redis = require('ioredis');\nnew Redis({ host: process.env.KV_REDIS_HOST || 'localhost' });\n",
+        },
+        at: 'compose.yaml:2',
+        says: '`web` and `worker` connect',
+      },
+      {
+        name: 'compose: the line of the env file counts, and not the default in code',
+        files: {
+          'compose.yaml':
+            'services:\n  web:\n    build: .\n    env_file: .env\n  test:\n    build: .\n    command: npm test\n' +
+            '  cache:\n' +
+            '    image: valkey/valkey:8.0\n',
+          '.env': 'KV_REDIS_HOST=localhost\n',
+          'package.json': '{"dependencies":{"ioredis":"5.9.0"}}',
+          'app.js':
+            "const Redis = require('ioredis');\nnew Redis({ host: process.env.KV_REDIS_HOST || 'localhost' });\n",
+        },
+        at: '.env:1',
+      },
+      {
+        name: 'compose: nothing tells the published image where Redis is',
+        files: {
+          'compose.yaml': 'services:\n  app:\n    image: redash/redash:10\n  cache:\n    image: valkey/valkey:8.0\n',
+        },
+        at: 'compose.yaml:2',
+        says: 'REDASH_REDIS_URL',
+      },
+      {
+        name: 'compose: the port shows which of two servers is meant',
+        files: compose({
+          app: 'image: shop:1\nenvironment: [REDIS_URL=redis://localhost:6380]',
+          redis: '',
+          tasks: 'image: redis:7.2\ncommand: --port 6400\nports: ["8001:8001", "6380:6400"]',
+        }),
+        says: 'tasks:6400',
+      },
+      {
+        name: 'the container also publishes a web page',
+        facts: {
+          endpoints: {
+            'localhost:6379': {
+              containers: containers(
+                exampleContainer({
+                  published: [8001, 6379].map((port) => ({
+                    hostAddress: '127.0.0.1',
+                    hostPort: port,
+                    containerPort: port,
+                  })),
+                }),
+                application(),
+              ),
+            },
+          },
+        },
+        offers: 'port 6379',
+      },
+    ],
+    good: [
+      ...withServer,
+      {
+        name: "docker run: the host's network",
+        files: {
+          'run.sh':
+            'docker run -d -p 6379:6379 redis:7.2\ndocker run --net=host -e REDIS_URL=redis://localhost:6379 shop:1\n',
+        },
+      },
+      {
+        name: 'on Render, a variable may have another address',
+        files: {
+          'render.yaml': 'services:\n  - type: web\n    name: shop\n',
+          'package.json': '{"dependencies":{"ioredis":"5.9.0"}}',
+          'app.js': "import Redis from 'ioredis';\nnew Redis(process.env.REDIS_URL ?? 'redis://localhost:6379');\n",
+        },
+      },
+      {
+        name: 'the containers of the application and the server share a network',
+        facts: {
+          endpoints: {
+            'localhost:6379': {
+              place: lookedFrom({ networks: [] }, 'not-compared'),
+              containers: containers(exampleContainer({ published: [] }), application({ networks: [] })),
+            },
+          },
+        },
+      },
+      {
+        name: 'the application runs on the host',
+        facts: { endpoints: { 'localhost:6379': { containers: containers(exampleContainer()) } } },
+      },
+      {
+        name: "the application's container uses the host's network",
+        facts: {
+          endpoints: {
+            'localhost:6379': {
+              containers: containers(exampleContainer(), application({ networks: [{ name: 'host', address: null }] })),
+            },
+          },
+        },
+      },
+      {
+        name: 'the application uses the service name',
+        facts: { endpoints: { 'redis:6379': { containers: containers(exampleContainer(), application()) } } },
+      },
+      {
+        name: 'compose: the application uses the service name',
+        files: {
+          'docker-compose.yml':
+            'services:\n  app:\n    image: shop:1\n    environment:\n      REDIS_URL: redis://redis:6379\n  ' +
+            'redis:\n    image: redis:7.2\n',
+        },
+      },
+      {
+        name: "compose: the application uses the host's network",
+        files: {
+          'docker-compose.yml':
+            'services:\n  app:\n    image: shop:1\n    network_mode: host\n    environment:\n      REDIS_URL: ' +
+            'redis://localhost:6379\n  redis:\n    image: redis:7.2\n    ports: ["6379:6379"]\n',
+        },
+      },
+      {
+        name: 'compose: the application and the server share a network',
+        files: {
+          'docker-compose.yml':
+            'services:\n  app:\n    image: shop:1\n    network_mode: service:db\n    environment:\n      REDIS_URL: ' +
+            'redis://localhost:6379\n  db:\n    image: postgres:17\n  redis:\n    image: redis:7.2\n' +
+            '    network_mode: service:db\n',
+        },
+      },
+      {
+        name: 'the application runs on the host, and Redis in compose',
+        files: {
+          '.env': 'REDIS_URL=redis://localhost:6379\n',
+          'docker-compose.yml': 'services:\n  redis:\n    image: redis:7.2\n    ports: ["6379:6379"]\n',
+        },
+      },
+    ],
+  },
+});

@@ -1,0 +1,350 @@
+import { repositoryOf } from '../../../../common/image-name.ts';
+import { compose, services } from '../compose-examples.ts';
+import { inServers } from '../declared/faults.ts';
+import { isThrowaway } from '../declared/purpose.ts';
+import {
+  appendsOnPurpose,
+  covers,
+  dataFolder,
+  hasSavePoints,
+  imageFamily,
+  isContainer,
+  isGiven,
+  isKnown,
+  isOlderThan,
+  placeOfSetting,
+  savesNothing,
+} from '../declared/server.ts';
+import { sourceOfReplica } from '../declared/topology.ts';
+import { defineCause, type EndpointView, type ProgramView } from '../define.ts';
+import { containers, exampleContainer } from '../example-parts.ts';
+import { type Action, change, declaredStart, edit, fix, isCovered, saveSnapshot } from '../fixes/index.ts';
+import { anonymousVolume, isForData, namedMounts } from '../fixes/keep-data.ts';
+import { unreadService } from '../fixes/unread-service.ts';
+import { type Container, roleOf, runningContainer } from '../live/index.ts';
+import { dataMount, formerPlace, takesNoVolume } from '../persistence/own-folder.ts';
+import { saveFault } from '../persistence/save-fault.ts';
+
+const namedVolume = '/var/lib/docker/volumes/shop_redis/_data';
+const namelessVolume = `/var/lib/docker/volumes/${'0f'.repeat(32)}/_data`;
+const stack = 'redis/redis-stack-server:7.4.0-v8';
+const withVolume = (image: string, lines: string, target = '/data') =>
+  compose({ redis: `image: ${image}\nvolumes: ["saved:${target}"]\n${lines}` }, 'volumes:\n  saved: {}\n');
+const inData = { config: { value: { values: { appendonly: 'yes' } } } } as const;
+
+const folder = '/var/lib/falkordb/data';
+
+/** Redis with a module for graphs. Its start script puts its own `--dir` behind REDIS_ARGS. */
+function isFalkor(program: ProgramView): boolean {
+  const { image, command, isBuilt } = program;
+  if (image === null || command !== null || isBuilt || !isContainer(program)) return false;
+  return /(^|\/)falkordb\/falkordb(-server)?$/.test(repositoryOf(image.value)) && !isOlderThan(program, 4, 12);
+}
+
+/** A volume at /data, where the official image saves, in an image that is built on it and saves elsewhere. */
+const volumesOfOfficialImage = inServers(
+  (program) => {
+    const volume = program.mounts.find(({ kind, target }) => kind !== 'tmpfs' && /^\/data\/?$/.test(target));
+    if (!volume || isThrowaway(program) || isGiven(program, 'FALKORDB_DATA_PATH')) return null;
+    if (program.mounts.some((mount) => covers(mount, folder))) return null;
+    return {
+      summary:
+        `The data of \`${program.name}\` is lost when its container is created again: FalkorDB saves it in ` +
+        `${folder}, even with \`--dir\` in REDIS_ARGS, but the volume is mounted at /data.`,
+      where: volume.place,
+      fix:
+        `Set FALKORDB_DATA_PATH=/data in \`${program.name}\`. If it is running, back up its data first, and ` +
+        'restore it there',
+    };
+  },
+  ({ programs }) => programs.filter(isFalkor),
+);
+
+export default defineCause({
+  code: 'container/data-not-persisted',
+  title: 'The data is stored inside the container',
+  meaning:
+    'Redis saves its data, but the data is lost when the container is created again: after an update, `compose ' +
+    'down`, or a change of any setting. It survives a simple restart, so nobody notices.',
+  detection:
+    'Persistence is on (an append-only file, save points that somebody set, or queues in the data), but no ' +
+    'named volume or bind mount covers `dir`. With only the default save points, it is a warning. Or a volume for ' +
+    'the data is mounted where Redis does not save, such as /var/lib/redis in the official image, or /data if the ' +
+    'command is `redis-stack-server` or the image is FalkorDB.',
+  advice:
+    'Mount a named volume at the data folder. Back up the data first, because it is lost when the container is ' +
+    'created again.',
+  source: 'docs.docker.com, "Volumes"',
+  needs: ['containers', 'config'],
+  detect: (at) => {
+    const container = runningContainer(at);
+    const folder = at.config('dir');
+    // A folder that a client has chosen must not get the volume.
+    if (!container || !folder || formerPlace(at) !== null) return null;
+    const stray = container.mounts.find(
+      (mount) => isForData(mount.source, mount.destination) && !isCovered([mount], folder),
+    );
+    if (isCovered(namedMounts(container), folder)) return null;
+    const anonymous = anonymousVolume(container, folder);
+    // A replica copies its data from its primary again.
+    if (anonymous && !stray && roleOf(at) !== 'primary') return null;
+    const saves = (at.config('save') ?? '') !== '';
+    const isMeant =
+      (saves && stray !== undefined) ||
+      at.config('appendonly') === 'yes' ||
+      (saves && setOnPurpose(at, container)) ||
+      (saves && !anonymous && (at.value('keys')?.lasting ?? []).some(({ kind }) => kind === 'queue'));
+    if (!isMeant && !saves) return null;
+    const start = declaredStart(at);
+    const unread = unreadService(at, container);
+    return {
+      severity: !isMeant && 'warning',
+      summary:
+        `The data of the container ${container.name} is lost when the container is ` +
+        (anonymous
+          ? `removed: ${folder} is on an anonymous volume (${anonymous})`
+          : `created again: ${folder} is not on a volume`) +
+        `${stray ? `. There is one at ${stray.destination}, where Redis doesn't save` : ''}.`,
+      evidence: ['containers', 'config'],
+      remedies: takesNoVolume(folder)
+        ? toOtherFolder(at, container)
+        : [
+            unread && fix(`To move the keys to a named volume, run Rediscue in ${unread.folder}, without a URL`),
+            container.pod === null &&
+              !unread &&
+              !container.hasApp &&
+              fix('Move the keys to a named volume. That restarts Redis', [], { runbook: 'recreate-container' }),
+            fix(
+              `Back up the data, mount a named volume at ${folder} in ${container.service ?? container.name}, and ` +
+                'restore the data there',
+              start === null ? [] : [edit(start.place)],
+              { save: saveSnapshot(at, 'redis-before-volume.rdb') },
+            ),
+          ],
+    };
+  },
+  inFiles: [
+    volumesOfOfficialImage,
+    inServers((server) => {
+      const folder = isContainer(server) ? dataFolder(server) : null;
+      // A replica copies its data from its primary again.
+      if (
+        folder === null ||
+        isThrowaway(server) ||
+        sourceOfReplica(server) !== null ||
+        server.setting('cluster-enabled') === 'yes'
+      )
+        return null;
+      const appends = appendsOnPurpose(server);
+      // A complete configuration that was copied from elsewhere has save points that nobody chose.
+      // A configuration that can't be read may save there.
+      const isElsewhere = isKnown(server) && !savesNothing(server);
+      const stray = server.mounts.find(
+        ({ kind, source, target }) => isElsewhere && kind !== 'tmpfs' && isForData(source, target),
+      );
+      if (!appends && !stray && !hasSavePoints(server)) return null;
+      const mounts = server.mounts.filter((mount) => covers(mount, folder));
+      if (mounts.some(({ kind }) => kind !== 'tmpfs')) return null;
+      const place = placeOfSetting(server, appends ? 'appendonly' : 'save');
+      // A command replaces the start script that would choose the folder.
+      const isByCommand =
+        imageFamily(server) === 'stack' && server.command !== null && server.setting('dir') === undefined;
+      const [move, add] = isByCommand
+        ? [`Add \`--dir ${stray?.target}\` to its command`, 'Add `--dir /data`, and mount a named volume at /data']
+        : [`Mount the volume at ${folder} instead`, `Mount a named volume at ${folder}`];
+      if (stray)
+        return {
+          summary:
+            `The data of \`${server.name}\` is lost when its container is created again: Redis saves it in ` +
+            `${folder}, but the volume is mounted at ${stray.target}.`,
+          where: stray.place,
+          remedies: change(
+            `${move}. If \`${server.name}\` is running, back up its data first, and restore it there`,
+            isByCommand ? server.command?.place : stray.place,
+          ),
+        };
+      return {
+        severity: !appends && 'warning',
+        summary:
+          `The data of \`${server.name}\` is lost when its container is created again: ${folder} is ` +
+          `${mounts.length > 0 ? 'in memory, or on a volume that is deleted with the pod' : 'not on a volume'}.`,
+        where: mounts[0]?.place ?? place,
+        remedies: change(`${add} in \`${server.name}\`. If it is running, back up its data first`, server.place),
+      };
+    }),
+  ],
+  examples: {
+    bad: [
+      {
+        name: 'append-only file, and no volume',
+        facts: {
+          endpoints: { '127.0.0.1:6379': { ...inData, containers: containers(exampleContainer({ mounts: [] })) } },
+        },
+      },
+      {
+        name: 'compose: an append-only file, and no volume',
+        files: compose({ redis: 'command: redis-server --appendonly yes' }),
+        at: 'docker-compose.yml:4',
+      },
+      {
+        name: 'an append-only file on the anonymous volume of the image',
+        says: 'anonymous volume (0f0f0f0f0f0f)',
+        facts: {
+          config: { value: { values: { appendonly: 'yes', dir: '/data' } } },
+          containers: containers(
+            exampleContainer({
+              mounts: [{ type: 'volume', source: namelessVolume, destination: '/data', sourceIs: null }],
+            }),
+          ),
+        },
+      },
+      {
+        name: 'a volume at /var/lib/redis, and the nameless one of the image at /data',
+        says: "at /var/lib/redis, where Redis doesn't save",
+        facts: {
+          endpoints: {
+            '127.0.0.1:6379': {
+              config: { value: { values: { appendonly: 'no', save: '3600 1', dir: '/data' } } },
+              containers: containers(
+                exampleContainer({
+                  mounts: [
+                    { type: 'volume', source: namedVolume, destination: '/var/lib/redis', sourceIs: null },
+                    { type: 'volume', source: namelessVolume, destination: '/data', sourceIs: null },
+                  ],
+                }),
+              ),
+            },
+          },
+        },
+      },
+      {
+        name: 'compose: the volume is mounted elsewhere',
+        says: 'the volume is mounted at /var/lib/redis',
+        files: compose(
+          { redis: 'command: redis-server --appendonly yes\nvolumes: ["redis-data:/var/lib/redis"]' },
+          'volumes:\n  redis-data: {}\n',
+        ),
+        at: 'docker-compose.yml:5',
+      },
+      {
+        name: 'compose: only default save points, and a volume where an older image saved',
+        says: 'the volume is mounted at /var/lib/redis/data',
+        files: compose({ redis: 'volumes: ["cache:/var/lib/redis/data"]' }, 'volumes:\n  cache: {}\n'),
+        at: 'docker-compose.yml:4',
+      },
+      {
+        name: 'compose: a command replaces the start script of Redis Stack',
+        says: 'Redis saves it in /var/lib/redis-stack',
+        files: withVolume(stack, 'command: redis-stack-server --appendonly yes'),
+        at: 'docker-compose.yml:4',
+      },
+      {
+        name: 'compose: `redis-server` in the image of Redis Stack, which has no working folder',
+        says: 'Redis saves it in /,',
+        files: withVolume(stack, 'command: redis-server --appendonly yes'),
+        at: 'docker-compose.yml:4',
+      },
+      {
+        name: 'compose: FalkorDB with a volume at /data',
+        says: 'FalkorDB saves it in /var/lib/falkordb/data',
+        files: withVolume('falkordb/falkordb:v4.14.0', 'environment: { REDIS_ARGS: --dir /data }'),
+        at: 'docker-compose.yml:4',
+      },
+    ],
+    good: [
+      {
+        name: 'compose: Redis Stack with its start script',
+        files: withVolume(stack, 'environment: { REDIS_ARGS: --appendonly yes }'),
+      },
+      {
+        name: 'compose: a command for Redis Stack that names the folder',
+        files: withVolume(stack, 'command: redis-stack-server --appendonly yes --dir /data'),
+      },
+      {
+        name: 'compose: a command for Redis Stack, and a volume where it saves',
+        files: withVolume(stack, 'command: redis-stack-server --appendonly yes', '/var/lib/redis-stack'),
+      },
+      {
+        name: 'compose: the server starts in the folder of the volume',
+        files: withVolume('redis:7.4', 'working_dir: /var/lib/redis', '/var/lib/redis'),
+      },
+      {
+        name: 'compose: FalkorDB is set to save in /data',
+        files: withVolume('falkordb/falkordb:v4.14.0', 'environment: { FALKORDB_DATA_PATH: /data }'),
+      },
+      {
+        name: 'a volume at the data folder',
+        facts: { endpoints: { '127.0.0.1:6379': { ...inData, containers: containers(exampleContainer()) } } },
+      },
+      {
+        name: 'a cache that saves nothing',
+        facts: {
+          endpoints: {
+            '127.0.0.1:6379': {
+              config: { value: { values: { appendonly: 'no', save: '' } } },
+              containers: containers(exampleContainer({ mounts: [] })),
+            },
+          },
+        },
+      },
+      {
+        name: 'compose: a volume at the data folder',
+        files: compose(
+          { redis: 'command: redis-server --appendonly yes\nvolumes: ["redis-data:/data"]' },
+          'volumes:\n  redis-data: {}\n',
+        ),
+      },
+      {
+        name: 'compose: the configuration may set the folder, and is not in the project',
+        files: compose(
+          {
+            redis:
+              'command: redis-server /srv/redis.conf\nvolumes: ["/etc/redis.conf:/srv/redis.conf", ' +
+              '"lib:/var/lib/redis"]',
+          },
+          'volumes:\n  lib: {}\n',
+        ),
+      },
+      { name: 'compose: persistence was not asked for', files: compose({ redis: '' }) },
+      {
+        name: 'compose: only a configuration file, certificates and logs are mounted',
+        files: {
+          ...compose({
+            redis:
+              'volumes: ["./redis.conf:/usr/local/etc/redis/redis.conf", "./tls:/etc/redis/tls", ' +
+              '"./log:/var/log/redis"]',
+          }),
+          'redis.conf': 'port 6379\n',
+        },
+      },
+      {
+        name: 'compose: a volume at a wrong place, and nothing is saved',
+        files: compose(
+          { redis: 'command: redis-server --save "" --appendonly no\nvolumes: ["cache:/var/lib/redis"]' },
+          'volumes:\n  cache: {}\n',
+        ),
+      },
+      {
+        name: 'compose: for tests',
+        files: { 'docker-compose.test.yml': services({ redis: 'command: redis-server --appendonly yes' }) },
+      },
+    ],
+  },
+});
+
+/** Save points from the command or a file, not just the server's defaults. */
+const setOnPurpose = (at: EndpointView, container: Container): boolean =>
+  container.command.some((word) => word === '--save') ||
+  at.get('configFile')?.directives.some(({ name }) => name.toLowerCase() === 'save') === true;
+
+function toOtherFolder(at: EndpointView, { service, name, pod }: Container): Action {
+  const [mount, start] = [dataMount(at), declaredStart(at)];
+  const volume = mount ? '' : ', with a volume there';
+  const how = `\`--dir ${mount ?? '/data'}\` in the command of ${service ?? name}${volume}`;
+  return pod === null && start !== null && saveFault(at) === null
+    ? fix(
+        `Set ${how}. Then move the keys with \`rediscue run recreate-container\``,
+        edit((start.command ?? start).place),
+      )
+    : fix(`Back up the data, set ${how}, and restore the data`);
+}

@@ -1,0 +1,88 @@
+import { addressText } from '../../../../common/address.ts';
+import type { ConsumerFact } from '../../../../facts/index.ts';
+import { olderPods, podAppsOf } from '../live/pods.ts';
+import { isUntrusted } from '../tls/certificate.ts';
+import type { EndpointView, TargetView } from '../view.ts';
+import { bypassedInCode } from './seen-working.ts';
+
+export interface Doubt {
+  kind: NonNullable<ConsumerFact['doubt']>['kind'] | 'authority' | 'older-pods' | 'bypassed';
+  place: NonNullable<ConsumerFact['doubt']>['place'];
+}
+
+/**
+ * Why a fault of this target may not be one of the application. There is no doubt about a server that works, about one
+ * that the application's log shows failing, or about its only Redis.
+ */
+export function doubtOf(target: TargetView): Doubt | null {
+  const { consumers, entries, project } = target;
+  const [first] = consumers;
+  const older = onlyOlderPods(target);
+  if (older) return older;
+  const bypassed = bypassedInCode(target);
+  if (bypassed && !wasSeenInUse(target)) return { kind: 'bypassed', place: bypassed };
+  if (first === undefined || !consumers.every(({ doubt, authorityAt }) => doubt ?? authorityAt)) return null;
+  if (isInLog(target) || wasSeenInUse(target)) return null;
+  if (first.authorityAt && consumers.every(({ authorityAt }) => authorityAt) && entries.some(isOnlyUntrusted))
+    return { kind: 'authority', place: first.authorityAt };
+  if (first.doubt === undefined || entries.some(answers) || !consumers.every(({ doubt }) => doubt)) return null;
+  if (consumers.every(({ looked }) => looked === 'not')) return first.doubt;
+  return project.targets.some((other) => other.entries.some(answers)) ? first.doubt : null;
+}
+
+/** The present password is refused, but no pod has been given it yet. */
+function onlyOlderPods(target: TargetView): Doubt | null {
+  const apps = podAppsOf(target);
+  const [first] = apps;
+  if (first === undefined || isInLog(target)) return null;
+  const isRefused = target.endpoints.some((at) => at.get('auth')?.outcome === 'rejected');
+  return isRefused && apps.every((app) => app.pods.every((pod) => pod.ready && olderPods(app)?.pods.includes(pod)))
+    ? { kind: 'older-pods', place: first.place }
+    : null;
+}
+
+/** The server took the login, or needs none. */
+export function answers(at: EndpointView): boolean {
+  const outcome = at.get('auth')?.outcome;
+  // The connection was lost before the login: this server doesn't work.
+  if (at.get('role')?.state === 'failed' && at.get('info')?.state === 'failed') return false;
+  return at.get('speak')?.state === 'resp' && outcome !== undefined && outcome !== 'rejected' && outcome !== 'missing';
+}
+
+function isOnlyUntrusted(at: EndpointView): boolean {
+  const tls = at.get('tls');
+  if (!tls?.asked || tls.verificationOff || tls.ownFileProblem || tls.nameMismatch) return false;
+  return isUntrusted(tls) && !/EXPIRED|NOT_YET_VALID|REVOKED/.test(tls.verifyError ?? '');
+}
+
+const wasSeenInUse = ({ machine, name }: TargetView): boolean =>
+  machine.get('appTrace')?.connections.some(({ target }) => target === name) ?? false;
+
+export function isInLog({ machine, entries, declared }: TargetView): boolean {
+  // The `localhost` of a container isn't contacted, so it has no entry.
+  const own = [...entries.map(({ subject }) => subject), ...(declared?.addresses.map(addressText) ?? [])];
+  return (machine.get('appLog')?.events ?? []).some(
+    ({ isOver, isRedis, kind, address }) =>
+      !isOver && (address === null ? isRedis || kind === 'tls' : own.some((each) => isSameAddress(each, address))),
+  );
+}
+
+const isSameAddress = (subject: string, logged: string): boolean =>
+  [subject, subject.replace(/:\d+$/, '')].map(withOneLoopback).includes(withOneLoopback(logged));
+
+const withOneLoopback = (address: string): string => address.replace(/^(?:127\.0\.0\.1|\[?::1\]?)(?=:|$)/, 'localhost');
+
+/** A clause for people, without a capital letter or a full stop. */
+export function doubtText({ kind, place: { file, line } }: Doubt): string {
+  const at = line === undefined ? file : `${file}:${line}`;
+  return {
+    condition: `your app may never use this address: it depends on a condition (${at})`,
+    'built-in': `your app may never use this address: ${at} holds built-in defaults, which other settings can replace`,
+    'later-file': `your app may never use this address: its container also gets ${at}`,
+    library: `your app may never use this address: ${at} has no entry point, and may be a library`,
+    variable: `your app may never use this address: a variable in ${at} probably replaces it`,
+    bypassed: `your app may never use the address in ${at}: it is connected to Redis at another one`,
+    'older-pods': "your app's pods started before its password was last written, so they may work until they restart",
+    authority: `your app may trust the certificate: ${at} names a CA. To check with it, set REDIS_TLS_CA_FILE`,
+  }[kind];
+}

@@ -1,0 +1,46 @@
+import { duration } from '../../../../common/duration.ts';
+import { numberText } from '../../../../common/number-text.ts';
+import { defineCause } from '../define.ts';
+import { changeSettings } from '../fixes/index.ts';
+
+/** Freeing this many elements takes tens of milliseconds. */
+const manyElements = 200_000;
+
+const holds = (elements: number, ttlMs: number | null, lazy = 'no') => ({
+  keys: { value: { bigCollection: { key: 'report:rows', elements, ttlMs } } },
+  config: { value: { values: { 'lazyfree-lazy-expire': lazy } } },
+});
+
+export default defineCause({
+  code: 'latency/big-key-expires',
+  title: 'A big key will block the server when it expires',
+  meaning:
+    'Redis frees the elements of an expired key one by one in its main thread. All clients wait meanwhile, and the ' +
+    'slow log shows nothing, because no command does it.',
+  detection:
+    'The biggest sampled key is a set, hash or sorted set with 200,000 elements or more and a TTL, and ' +
+    '`lazyfree-lazy-expire` is `no`.',
+  advice: 'Set `lazyfree-lazy-expire yes`: Redis then frees big keys in the background.',
+  source: 'redis.conf, "Lazy freeing"',
+  explains: ['memory/big-key'],
+  detect: (at) => {
+    const big = at.value('keys')?.bigCollection;
+    if (big === undefined || big.ttlMs === null || big.elements < manyElements) return null;
+    if (at.config('lazyfree-lazy-expire') !== 'no') return null;
+    return {
+      summary:
+        `${big.key} has ${numberText(big.elements)} elements and expires in ${duration(big.ttlMs)}. All clients of ` +
+        `${at.subject} will wait while it is freed, because lazyfree-lazy-expire is off.`,
+      evidence: ['keys', 'config'],
+      remedies: changeSettings(at, { 'lazyfree-lazy-expire': 'yes' }, { title: 'Free expired keys in the background' }),
+    };
+  },
+  examples: {
+    bad: [{ name: 'half a million rows with a TTL', says: 'expires in 20 s', facts: holds(500_000, 20_000) }],
+    good: [
+      { name: 'it is freed in the background', facts: holds(500_000, 20_000, 'yes') },
+      { name: 'it never expires', facts: holds(500_000, null) },
+      { name: 'few large elements', facts: holds(900, 20_000) },
+    ],
+  },
+});

@@ -1,0 +1,20 @@
+import { plural } from '../../../../common/plural.ts';
+import type { ClientGroup } from '../../../../facts/server.ts';
+import type { EndpointView } from '../define.ts';
+
+/** The apps that are connected, the one with the most of something first. Those that have none of it are left out. */
+export const appsBy = (at: EndpointView, amount: (app: ClientGroup) => number | undefined): ClientGroup[] =>
+  (at.value('clients')?.groups ?? [])
+    .filter((app) => (amount(app) ?? 0) > 0)
+    .sort((a, b) => (amount(b) ?? 0) - (amount(a) ?? 0));
+
+/** `importer at 192.0.2.7`, `importer on 3 hosts`, `user shop at 192.0.2.7`, or only the host. */
+export function appText({ name, user, library, host, hosts }: ClientGroup): string {
+  const called = name || (user !== '' && user !== 'default' ? `user ${user}` : library.split(' ', 1)[0]);
+  if (!called) return host;
+  return hosts > 1 ? `${called} on ${plural(hosts, 'host')}` : `${called} at ${host}`;
+}
+
+/** The value that selects this app in `rediscue run kill-clients`. */
+export const killedAs = ({ name, host }: ClientGroup): string =>
+  name === '' || name.includes('*') ? host : `name:${name}`;

@@ -1,0 +1,89 @@
+import { bytes } from '../../../../common/bytes.ts';
+import { daySeconds, duration } from '../../../../common/duration.ts';
+import { numberText } from '../../../../common/number-text.ts';
+import { defineCause, type EndpointView } from '../define.ts';
+import { changeSettings, fix } from '../fixes/index.ts';
+import { evictsAtOnce, manyKeys } from '../harm/keys.ts';
+import { duringCheck } from '../harm/line.ts';
+import { atLeast, keyCounts } from '../live/index.ts';
+import { inFiveSeconds, secondOf } from '../traffic-examples.ts';
+
+function now(at: EndpointView, keys: number): string | null {
+  if (!evictsAtOnce(at, keys)) return null;
+  const time = duration(Math.max(1000, at.value('rates')?.windowMs ?? 0));
+  return `evicted ${numberText(duringCheck(at, 'evicted_keys'))} of its ${numberText(keys)} keys within ${time}`;
+}
+
+/** The counters have no time, so they only say something about a server that started today. */
+function earlier(at: EndpointView, keys: number): string | null {
+  const [evicted, expired] = [at.infoNumber('evicted_keys'), at.infoNumber('expired_keys')];
+  const [used, limit, peak] = ['used_memory', 'maxmemory', 'used_memory_peak'].map((field) => at.infoNumber(field));
+  const [uptime, commands] = [at.infoNumber('uptime_in_seconds'), at.infoNumber('total_commands_processed')];
+  if (evicted === undefined || expired === undefined || used === undefined || !limit || peak === undefined) return null;
+  if (uptime === undefined || uptime > daySeconds || commands === undefined) return null;
+  // Keys that expired or were deleted, or a limit that was raised, also leave room after ordinary eviction.
+  const isFreedOtherwise =
+    expired > evicted / 10 ||
+    peak < limit ||
+    Object.keys(at.value('info') ?? {}).some((field) => /^cmdstat_(flush|unlink)/.test(field));
+  if (evicted < Math.max(manyKeys, keys) || used > limit / 2 || isFreedOtherwise) return null;
+  return (
+    `has evicted ${numberText(evicted)} keys since it started ${duration(uptime * 1000)} ago, but uses only ` +
+    `${bytes(used)} of ${bytes(limit)} now`
+  );
+}
+
+const after = (more: Record<string, string>) => ({
+  info: { value: { evicted_keys: '400000', used_memory_peak: '1400000000', uptime_in_seconds: '7200', ...more } },
+});
+
+export default defineCause({
+  code: 'memory/eviction-burst',
+  title: 'Many keys were evicted at once',
+  meaning:
+    'Something took much memory for a short time: large replies, a huge value, or a lower limit. Redis evicted keys ' +
+    'to make room, and the cache is cold although there is room again.',
+  detection:
+    'During the check, a quarter of the keys are evicted, 100 for each command. Or a server that started within a ' +
+    'day has reached its limit and evicted more keys than it holds, is less than half full now, and neither expiry ' +
+    'nor a flush explains that.',
+  advice: 'Limit the memory of clients with `maxmemory-clients`, and read and write large data in parts.',
+  source: 'redis.io, "Key eviction"; "Redis client handling", client eviction',
+  detect: (at) => {
+    const keys = keyCounts(at)?.keys;
+    const what = keys === undefined ? null : (now(at, keys) ?? earlier(at, keys));
+    if (what === null) return null;
+    return {
+      summary: `${at.subject} ${what}. Large replies or a huge value can take the memory for a moment.`,
+      evidence: ['info', 'rates'],
+      remedies: [
+        fix('Find what reads or writes very much at once, and let it work in parts'),
+        atLeast(at, 7, 0) &&
+          at.config('maxmemory-clients') === '0' &&
+          changeSettings(at, { 'maxmemory-clients': '10%' }, { title: 'Disconnect clients before they evict keys' }),
+      ],
+    };
+  },
+  examples: {
+    bad: [
+      {
+        name: 'one huge value pushes out half of the keys',
+        says: '50,000 of its 100,000 keys within 5 s',
+        facts: inFiveSeconds({ evicted_keys: 50_000, total_commands_processed: 90 }),
+      },
+      { name: 'an hour after an export', says: 'uses only 100 MiB of 1.0 GiB now', facts: after({}) },
+    ],
+    good: [
+      {
+        name: 'a small cache with many writes',
+        facts: {
+          ...inFiveSeconds({ evicted_keys: 50_000, total_commands_processed: 52_000 }),
+          ...secondOf({ command: 'SET', calls: 10_000, micros: 9000 }),
+        },
+      },
+      { name: 'a cache at night, when most keys have expired', facts: after({ expired_keys: '900000' }) },
+      { name: 'the limit was raised', facts: after({ used_memory_peak: '110000000' }) },
+      { name: 'it may have been weeks ago', facts: after({ uptime_in_seconds: '8640000' }) },
+    ],
+  },
+});

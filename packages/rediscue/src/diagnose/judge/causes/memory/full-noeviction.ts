@@ -1,0 +1,214 @@
+import { bytes, mebibyte } from '../../../../common/bytes.ts';
+import { sumOfReported } from '../../../../facts/info.ts';
+import { overriddenLimit } from '../config/mounted-file.ts';
+import { ifRaisedInVain, overriddenLine } from '../config/overridden-line.ts';
+import { defineCause, type EndpointView } from '../define.ts';
+import { debianUnit } from '../example-units.ts';
+import { changeSettings, fix, showKeys } from '../fixes/index.ts';
+import { keyCounts } from '../live/index.ts';
+import { fillerOf, withLastingAdvice } from './filler.ts';
+import { keyGroups, sumOf } from './key-groups.ts';
+import { raisedMebibytes, room } from './room.ts';
+import { holdsDurableData, looksLikeCache } from './work.ts';
+
+/** Keys with a TTL take nearly all of the memory. The few others may be queues, and can stay. */
+function mostlyExpires(at: EndpointView): boolean {
+  const { keys = 0, expires = 0 } = keyCounts(at) ?? {};
+  const groups = keyGroups(at);
+  const expiring = groups.filter((each) => (each.expiring ?? 0) > each.keys * 0.9);
+  return expires < keys && sumOf(expiring, 'bytes') > sumOf(groups, 'bytes') * 0.9;
+}
+
+/** Why nothing can be evicted, in a few words; null when the policy leaves keys to evict. */
+function whyNothing(at: EndpointView, policy: string | undefined): string | null {
+  if (policy === undefined) return 'nothing could be evicted';
+  if (policy === 'noeviction') return 'noeviction keeps Redis from deleting keys';
+  const expiring = keyCounts(at)?.expires;
+  if (policy.startsWith('volatile-') && expiring !== undefined && expiring * 100 < (keyCounts(at)?.keys ?? 0) + 1) {
+    return expiring === 0
+      ? `the policy ${policy} evicts only keys with a TTL, and no key has one`
+      : `the policy ${policy} evicts only keys with a TTL, and only ${expiring} have one`;
+  }
+  return null;
+}
+
+/** The limit is reached for larger writes although the probe's small one still passed. */
+function refusesLargeWrites(at: EndpointView, used: number | undefined, limit: number | undefined): boolean {
+  const refused = /count=(\d+)/.exec(at.info('errorstat_OOM') ?? '')?.[1];
+  return (
+    refused !== undefined &&
+    Number(refused) > 0 &&
+    used !== undefined &&
+    limit !== undefined &&
+    limit > 0 &&
+    used >= limit * 0.95
+  );
+}
+
+const oom = {
+  state: 'refused',
+  step: 'set',
+  error: 'OOM',
+  reply: "OOM command not allowed when used memory > 'maxmemory'.",
+} as const;
+
+export default defineCause({
+  code: 'memory/full-noeviction',
+  title: 'Memory is full, and no key may be evicted',
+  meaning:
+    'Redis refuses every command that needs memory with `-OOM`. Reads still work, so the application seems half alive.',
+  detection:
+    'A small test write is refused with `OOM`, and the policy is `noeviction`, or `volatile-*` while hardly any key ' +
+    'has a TTL. If small writes work, but the server has refused larger ones and is within 5 % of its limit, it is ' +
+    'an `error`. If no write was tried, a primary above its limit under such a policy is reported.',
+  advice:
+    'Raise `maxmemory` if the machine has room, delete or expire what is not needed, or choose an eviction ' +
+    'policy if all of the data is a cache.',
+  source: 'redis.io, "Key eviction"',
+  needs: ['write', 'info'],
+  explains: ['memory/near-limit'],
+  detect: (at) => {
+    const write = at.get('write');
+    const used = at.infoNumber('used_memory');
+    const limit = at.infoNumber('maxmemory') ?? at.configNumber('maxmemory');
+    const policy = at.info('maxmemory_policy') ?? at.config('maxmemory-policy');
+    const reason = whyNothing(at, policy);
+    const isRefused = write?.error === 'OOM';
+    const uncounted = sumOfReported({ get: at.info }, 'mem_not_counted_for_evict');
+    const isOver =
+      write?.state !== 'ok' &&
+      at.info('role') === 'master' &&
+      used !== undefined &&
+      limit !== undefined &&
+      limit > 0 &&
+      used - uncounted > limit;
+    const isPartly = !isRefused && !isOver && reason !== null && refusesLargeWrites(at, used, limit);
+    if (!isRefused && !(reason !== null && (isOver || isPartly))) return null;
+    const numbers = used !== undefined && limit ? ` (${bytes(used)} of ${bytes(limit)})` : '';
+    const raised = limit ? raisedMebibytes(at, limit) : null;
+    const filler = fillerOf(at);
+    // A cache fills any limit.
+    const isCache = reason !== null && looksLikeCache(at);
+    const evicting = !isCache && mostlyExpires(at) ? 'volatile-lru' : 'allkeys-lru';
+    const evict =
+      !holdsDurableData(at) &&
+      !filler.isOutsideKeys &&
+      changeSettings(
+        at,
+        { 'maxmemory-policy': evicting },
+        {
+          title: 'If this server is only a cache, with no sessions or jobs, let Redis remove the least used keys',
+          isConditional: true,
+        },
+      );
+    const ifCache =
+      evict && reason !== null && !isCache
+        ? `. If this is only a cache, set \`maxmemory-policy ${evicting}\` instead`
+        : '';
+    return {
+      summary:
+        `${isPartly ? 'Larger writes' : 'Writes'} to ${at.subject} fail (OOM): its memory is full${numbers}, and ` +
+        `${reason ?? 'eviction does not free enough'}.${filler.text}${ifRaisedInVain(at)}`,
+      why: `the memory is full${numbers}, and ${reason ?? 'eviction does not free enough'}`,
+      evidence: ['write', 'info', 'config', 'keys'],
+      severity: isPartly && 'error',
+      causedBy: (overriddenLimit(at) ?? overriddenLine(at)) && ['config/change-not-applied'],
+      remedies: [
+        isCache && evict,
+        raised !== null &&
+          withLastingAdvice(
+            at,
+            changeSettings(
+              at,
+              { maxmemory: `${raised}mb` },
+              {
+                title:
+                  room(at) === null
+                    ? `Raise the limit to ${bytes(raised * mebibyte)}, if the machine has room`
+                    : `Raise the limit to ${bytes(raised * mebibyte)}. The machine has room for that`,
+                runbook: 'raise-memory-limit',
+              },
+            ).map((action) => ({ ...action, title: action.title.replace(/\.$/, '') + ifCache })),
+          ),
+        !isCache && evict,
+        fix('See what takes the memory, and let the application set a TTL', showKeys(at)),
+      ],
+    };
+  },
+  examples: {
+    bad: [
+      {
+        name: 'a 2 MiB limit is reached under noeviction',
+        facts: { write: oom, info: { value: { used_memory: '2097152', maxmemory: '2097152' } } },
+      },
+      {
+        name: 'volatile-lru, and no key has a TTL',
+        facts: {
+          write: oom,
+          info: {
+            value: {
+              used_memory: '1073750000',
+              maxmemory: '1073741824',
+              maxmemory_policy: 'volatile-lru',
+              db0: 'keys=100000,expires=0,avg_ttl=0',
+            },
+          },
+        },
+      },
+      {
+        name: 'only the refusal is known',
+        facts: {
+          write: oom,
+          info: { state: 'refused', reply: 'NOPERM' },
+          config: { state: 'refused', reply: 'NOPERM' },
+          keys: { state: 'refused', reply: 'NOPERM' },
+        },
+      },
+      {
+        name: 'small writes work, but larger ones have been refused',
+        facts: { info: { value: { used_memory: '1072000000', errorstat_OOM: 'count=812' } } },
+      },
+      {
+        name: 'no write was tried, and those of the app are refused',
+        says: 'Writes to',
+        facts: {
+          write: { state: 'not-asked', why: '--no-write' },
+          info: { value: { used_memory: '2147483648', errorstat_OOM: 'count=1' } },
+        },
+      },
+      {
+        name: 'no write was tried',
+        facts: { write: { state: 'not-asked', why: '--no-write' }, info: { value: { used_memory: '1073750000' } } },
+      },
+      {
+        name: 'the limit is an option in a unit',
+        facts: {
+          write: oom,
+          info: { value: { used_memory: '2097152', maxmemory: '2097152' } },
+          unit: debianUnit({
+            files: ['/etc/systemd/system/redis-server.service'],
+            command: ['redis-server', '--maxmemory', '2mb'],
+          }),
+        },
+        offers: 's/(--maxmemory ',
+      },
+    ],
+    good: [
+      {
+        name: 'nearly full, but eviction makes room',
+        facts: { info: { value: { used_memory: '1070000000', maxmemory_policy: 'allkeys-lru' } } },
+      },
+      { name: 'nearly full, but nothing was refused yet', facts: { info: { value: { used_memory: '1060000000' } } } },
+      {
+        name: 'volatile-lru with keys to evict',
+        facts: {
+          info: { value: { used_memory: '1072000000', maxmemory_policy: 'volatile-lru', errorstat_OOM: 'count=2' } },
+        },
+      },
+      {
+        name: 'writes that were refused before the limit was raised',
+        facts: { info: { value: { errorstat_OOM: 'count=812' } } },
+      },
+    ],
+  },
+});

@@ -1,0 +1,226 @@
+import { bytes, parseBytes } from '../../../../common/bytes.ts';
+import { isAbove } from '../../../../facts/info.ts';
+import { compose } from '../compose-examples.ts';
+import { type DeclaredConnection, declaredConnections } from '../declared/connections.ts';
+import { about, inServers, programs } from '../declared/faults.ts';
+import { isForTrial } from '../declared/purpose.ts';
+import { type CauseFinding, defineCause, type EndpointView, type ProgramView, type ProjectView } from '../define.ts';
+import { type Action, changeSettings, fix, showKeys } from '../fixes/index.ts';
+import { evictedGroup, evictionText, isAloneWithTtl } from './evicted.ts';
+import { fillerText, withLastingAdvice } from './filler.ts';
+import { inDatabase } from './key-groups.ts';
+import { isSessionName } from './key-names.ts';
+import { isNearlyFull, raised, room } from './room.ts';
+import { isDurableUse } from './work.ts';
+
+const names = { queue: 'queues', session: 'sessions', lock: 'locks', state: 'state' } as const;
+
+/** A cache fills any limit, so a higher one only buys time: the policy can change once the cache is gone. */
+function makeRoom(at: EndpointView, limit: number): Action[] {
+  const more = raised(at, limit);
+  const title = `Make room first: raise the limit to ${bytes(parseBytes(more ?? '') ?? 0)}${
+    room(at) === null ? ', if the machine has room' : ''
+  }`;
+  return [
+    ...(more === null
+      ? []
+      : withLastingAdvice(at, changeSettings(at, { maxmemory: more }, { title, runbook: 'raise-memory-limit' }))),
+    fix(
+      "See what takes the room, and move caches to a server of their own. Don't turn eviction off while the " +
+        'memory is nearly full: writes would fail',
+      showKeys(at),
+    ),
+  ];
+}
+
+/** A `volatile-*` policy spares queues, but sessions have a TTL. */
+function evictedSessions(at: EndpointView): CauseFinding | null {
+  const [group, limit] = [evictedGroup(at), at.infoNumber('maxmemory')];
+  const hasSessions = at.value('keys')?.lasting.some(({ kind }) => kind === 'session');
+  if (!limit || !hasSessions || group === undefined || !isSessionName(group.pattern)) return null;
+  const policy = at.info('maxmemory_policy');
+  return {
+    summary:
+      `${at.subject} is full, and its policy ${policy} lets it delete sessions.` +
+      `${evictionText(at)}${fillerText(at)}`,
+    evidence: ['info', 'keys'],
+    // With other keys to evict, those may go first.
+    severity: !isAloneWithTtl(at, group) && 'warning',
+    remedies: makeRoom(at, limit),
+  };
+}
+
+function stopEvicting(at: EndpointView): Action[] {
+  // Without INFO, the memory in use is unknown.
+  if (at.infoNumber('used_memory') === undefined)
+    return [fix('Move caches to a server of their own. Then set `noeviction`, if the memory is far from full')];
+  const title = isAbove(at.infoNumber('evicted_keys'), 0)
+    ? 'This server has been full before, so move caches to a server of their own first. Then turn eviction off'
+    : 'Refuse writes when memory is full, and move caches to a server of their own';
+  return changeSettings(at, { 'maxmemory-policy': 'noeviction' }, { title });
+}
+
+export default defineCause({
+  code: 'memory/policy-misfit',
+  title: 'Data that must stay may be evicted',
+  meaning:
+    'When memory is full, an `allkeys-*` policy removes any key: jobs of a queue, sessions, locks. The ' +
+    'application gets no error; the data is just gone.',
+  detection:
+    'The policy is `allkeys-*` with a memory limit, and some sampled keys belong to a queue, session or ' +
+    'state library, or the target is declared for such a use. It is a `warning` if no limit is set yet, or ' +
+    'if only locks were seen, which caches use too. ' +
+    'Also: a full server with a `volatile-*` policy has evicted keys, ' +
+    'and most keys with a TTL are sessions. ' +
+    'On a nearly full server, the two largest other databases are sampled too.',
+  advice:
+    'Use `noeviction` for data that must stay, and a separate server for caches. If the server is nearly full, make ' +
+    'room first: with `noeviction`, a full server refuses all writes.',
+  source: 'redis.io, "Key eviction"; BullMQ, "Going to production", max memory policy',
+  needs: ['keys', 'info'],
+  detect: (at) => {
+    const policy = at.info('maxmemory_policy') ?? at.config('maxmemory-policy');
+    if (!policy?.startsWith('allkeys-')) return evictedSessions(at);
+    const use = at.target.declared?.use;
+    const seen = at.value('keys')?.lasting ?? [];
+    const found = seen.find(({ kind }) => kind !== 'lock') ?? seen[0];
+    const isDeclared = isDurableUse(use) && !/lock/.test(use ?? '');
+    if (found === undefined && !isDeclared) return null;
+    const limit = at.infoNumber('maxmemory') ?? at.configNumber('maxmemory');
+    const isMild = limit === 0 || (found?.kind === 'lock' && !isDeclared);
+    const what = found
+      ? `${names[found.kind]} (${found.example}${inDatabase(found.database)})`
+      : `data that is declared as ${use}`;
+    return {
+      summary:
+        `${at.subject} holds ${what}, but its policy is ${policy}: when memory is full, Redis deletes data without ` +
+        `an error.${limit && isNearlyFull(at, limit) ? evictionText(at) + fillerText(at) : ''}`,
+      evidence: ['info', 'keys', 'target'],
+      severity: isMild && 'warning',
+      remedies: limit && isNearlyFull(at, limit) ? makeRoom(at, limit) : stopEvicting(at),
+    };
+  },
+  inFiles: inServers((server, project) => {
+    const line = server.server?.settings.findLast(({ name }) => name === 'maxmemory-policy');
+    const policy = line?.values[0]?.toLowerCase() ?? '';
+    if (!line || !policy.startsWith('allkeys-') || isForTrial(server)) return null;
+    const lasting = declaredConnections(project).flatMap((connection) =>
+      connection.server?.subject === server.subject && connection.consumer.variant === server.variant
+        ? keeps(project, connection)
+        : [],
+    );
+    const found = lasting.find(({ isLock }) => !isLock) ?? lasting[0];
+    if (!found) return null;
+    const isMild = found.isLock || /^(0|)$/.test(server.setting('maxmemory') ?? '');
+    return {
+      severity: isMild && 'warning',
+      summary:
+        `${server.name} evicts any key when its memory is full (${policy}), and ` +
+        `${found.connection.consumer.name} keeps ${found.what} there.`,
+      evidence: ['target', programs(server)],
+      where: line.place,
+      ...about(found.connection.target),
+      fix: 'Give caches a server of their own, and set `noeviction`. If Redis is nearly full, make room first',
+      exact: { find: line.values[0] ?? policy, replace: 'noeviction' },
+    };
+  }),
+  examples: {
+    bad: [
+      {
+        name: 'a job queue under allkeys-lru',
+        facts: {
+          info: { value: { maxmemory_policy: 'allkeys-lru' } },
+          keys: { value: { lasting: [{ kind: 'queue', example: 'bull:mail:wait', keys: 9 }] } },
+        },
+      },
+      {
+        name: 'declared as the session store',
+        facts: { target: { use: 'session' }, info: { value: { maxmemory_policy: 'allkeys-random' } } },
+      },
+      {
+        name: 'compose: a queue under allkeys-lru',
+        files: compose({
+          app: 'image: shop:1\nenvironment:\n  REDIS_QUEUE_URL: redis://redis:6379',
+          redis: 'command: redis-server --maxmemory 256mb --maxmemory-policy allkeys-lru',
+        }),
+        at: 'docker-compose.yml:8',
+      },
+      {
+        name: 'compose: the code uses BullMQ',
+        files: {
+          'package.json': '{ "dependencies": { "bullmq": "5.12.0", "ioredis": "5.4.1" } }\n',
+          ...compose({
+            app: 'build: .\nenvironment:\n  REDIS_URL: redis://redis:6379',
+            redis: 'command: redis-server --maxmemory 256mb --maxmemory-policy allkeys-lru',
+          }),
+        },
+        at: 'docker-compose.yml:8',
+      },
+    ],
+    good: [
+      { name: 'a cache under allkeys-lru', facts: { info: { value: { maxmemory_policy: 'allkeys-lru' } } } },
+      {
+        name: 'a queue under noeviction',
+        facts: { keys: { value: { lasting: [{ kind: 'queue', example: 'bull:mail:wait', keys: 9 }] } } },
+      },
+      {
+        name: 'only keys with a TTL may be evicted',
+        facts: {
+          info: { value: { maxmemory_policy: 'volatile-lru' } },
+          keys: { value: { lasting: [{ kind: 'queue', example: 'bull:mail:wait', keys: 9 }] } },
+        },
+      },
+      {
+        name: 'compose: a cache under allkeys-lru',
+        files: compose({
+          app: 'image: shop:1\nenvironment:\n  REDIS_CACHE_URL: redis://redis:6379',
+          redis: 'command: redis-server --maxmemory 256mb --maxmemory-policy allkeys-lru',
+        }),
+      },
+      {
+        name: 'compose: the queue has a server of its own',
+        files: {
+          'package.json': '{ "dependencies": { "bullmq": "5.12.0", "ioredis": "5.4.1" } }\n',
+          ...compose({
+            app: 'build: .\nenvironment:\n  REDIS_CACHE_URL: redis://cache:6379\n  REDIS_QUEUE_URL: redis://queue:6379',
+            queue: 'command: redis-server --maxmemory 256mb --maxmemory-policy noeviction',
+            cache: 'command: redis-server --maxmemory 256mb --maxmemory-policy allkeys-lru',
+          }),
+        },
+      },
+      {
+        name: 'compose: only keys with a TTL may be evicted',
+        files: compose({
+          app: 'image: shop:1\nenvironment:\n  REDIS_QUEUE_URL: redis://redis:6379',
+          redis: 'command: redis-server --maxmemory 256mb --maxmemory-policy volatile-lru',
+        }),
+      },
+    ],
+  },
+});
+
+interface DurableData {
+  connection: DeclaredConnection;
+  what: string;
+  isLock: boolean;
+}
+
+/**
+ * The data of a consumer that must not be evicted, judged by its declared use, or by a queue library if it has only
+ * this Redis.
+ */
+function keeps(project: ProjectView, connection: DeclaredConnection): DurableData[] {
+  const { target, consumer, program } = connection;
+  const use = target.declared?.use ?? null;
+  if (use !== null)
+    return isDurableUse(use) ? [{ connection, what: `data that it declares as ${use}`, isLock: /lock/.test(use) }] : [];
+  const own = project.targets.filter(({ consumers }) => consumers.some(({ name }) => name === consumer.name));
+  if (own.length !== 1 || !isOfFolder(program)) return [];
+  const library = project
+    .objects('code-library')
+    .find(({ data }) => data.use === 'queue' && data.folder === consumer.folder && !data.development);
+  return library ? [{ connection, what: `the jobs of ${library.name}`, isLock: false }] : [];
+}
+
+/** It runs the code of its folder, and not a ready-made image. */
+const isOfFolder = (program: ProgramView | null): boolean => program === null || program.image === null;

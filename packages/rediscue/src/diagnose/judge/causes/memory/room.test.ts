@@ -1,0 +1,32 @@
+import { expect, test } from 'vitest';
+import { mebibyte } from '../../../../common/bytes.ts';
+import type { EndpointView } from '../define.ts';
+import { raisedMebibytes } from './room.ts';
+
+/** All in MiB. Without `free`, the server is on another machine. */
+function proposed(limit: number, used: number, free?: number): number | null {
+  const at = {
+    infoNumber: () => used * mebibyte,
+    get: (probe: string) => (probe === 'process' && free !== undefined ? {} : undefined),
+    machine: { get: () => ({ memoryAvailableBytes: (free ?? 0) * mebibyte }) },
+  };
+  return raisedMebibytes(at as unknown as EndpointView, limit * mebibyte);
+}
+
+test('the proposal stays the same while the used memory varies', () => {
+  expect([50, 59.9, 60, 64.5, 70].map((used) => proposed(60, used))).toEqual([90, 90, 90, 90, 90]);
+});
+
+test('the server is not nearly full afterwards, even if it is tiny or its limit was lowered', () => {
+  for (const [limit, used] of [
+    [1.1, 1.2],
+    [0.000001, 1],
+    [60, 71],
+    [60, 900],
+  ] as const)
+    expect((used + 1) / (proposed(limit, used) ?? 0)).toBeLessThan(0.8);
+});
+
+test('it takes at most half of the free memory', () => {
+  expect([40, 41, 4].map((free) => proposed(100, 100, free))).toEqual([120, 120, null]);
+});

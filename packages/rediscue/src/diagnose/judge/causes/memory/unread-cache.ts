@@ -1,0 +1,65 @@
+import { numberText } from '../../../../common/number-text.ts';
+import { plural } from '../../../../common/plural.ts';
+import { defineCause } from '../define.ts';
+import { fix, showTraffic } from '../fixes/index.ts';
+import { callsOf, keyCounts, roleOf } from '../live/index.ts';
+import { inFiveSeconds, secondOf } from '../traffic-examples.ts';
+import { fillerText } from './filler.ts';
+
+const cache = (sets: number, hits: number, evicted: number, more = {}) => ({
+  info: {
+    value: {
+      ...{ cmdstat_set: `calls=${sets},usec=9`, keyspace_hits: String(hits), evicted_keys: String(evicted) },
+      ...{ maxmemory_policy: 'allkeys-lru', ...more },
+    },
+  },
+  ...inFiveSeconds({ evicted_keys: 500, keyspace_hits: 0 }),
+  ...secondOf({ command: 'SET', calls: 100, micros: 200 }),
+});
+
+export default defineCause({
+  code: 'memory/unread-cache',
+  title: 'A cache is written and never read',
+  meaning:
+    'Keys are written, never found again, and evicted. Usually the name of a key has something that changes with ' +
+    'each request, such as a time, or the reader uses another prefix or database. More memory does not help.',
+  detection:
+    'INFO of a primary without replicas: it has evicted more keys than it holds and still evicts, and 10,000 or more ' +
+    'SET commands had less than one hit for every 100. The reads during the check are no better.',
+  advice: 'Compare the names that are written with those that are read. If nobody needs the keys, stop writing them.',
+  source: 'redis.io, INFO, keyspace_hits',
+  explains: ['memory/eviction-churn', 'memory/near-limit'],
+  detect: (at) => {
+    // Reads may go to a replica.
+    if (roleOf(at) !== 'primary' || at.infoNumber('connected_slaves') !== 0) return null;
+    const writes = ['set', 'setex', 'psetex'].reduce((sum, command) => sum + (callsOf(at, command) ?? 0), 0);
+    const [hits, evicted, keys] = [at.infoNumber('keyspace_hits'), at.infoNumber('evicted_keys'), keyCounts(at)?.keys];
+    const { evicted_keys: evictedNow, keyspace_hits: hitsNow } = at.value('rates')?.delta ?? {};
+    if (hits === undefined || evicted === undefined || keys === undefined || !evictedNow || hitsNow === undefined)
+      return null;
+    // Our own connection makes a full server evict a few keys, too.
+    if (!at.value('traffic')?.commands?.some(({ command }) => /^P?SET(EX)?$/.test(command))) return null;
+    if (writes < 10_000 || hits >= writes / 100 || evicted <= keys || hitsNow > evictedNow / 10) return null;
+    return {
+      summary:
+        `${at.subject} has stored ${numberText(writes)} values and evicted ${numberText(evicted)}, but only ` +
+        `${plural(hits, 'read')} found a key.${fillerText(at)}`,
+      evidence: ['info', 'rates', 'keys'],
+      remedies: [
+        fix('Let the application read the same names that it writes, or stop writing keys that nobody needs'),
+        fix('Compare the keys that are written and read', showTraffic(at)),
+      ],
+    };
+  },
+  examples: {
+    bad: [
+      { name: 'a time in the name of each key', says: 'only 12 reads found a key', facts: cache(900_000, 12, 800_000) },
+    ],
+    good: [
+      { name: 'it was filled once, and nobody writes now', facts: { ...cache(900_000, 12, 800_000), ...secondOf() } },
+      { name: 'a cache that is read', facts: cache(900_000, 5_000_000, 800_000) },
+      { name: 'a new cache is being filled', facts: cache(120_000, 0, 20_000) },
+      { name: 'its replicas are read', facts: cache(900_000, 12, 800_000, { connected_slaves: '2' }) },
+    ],
+  },
+});

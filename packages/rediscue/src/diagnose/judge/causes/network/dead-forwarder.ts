@@ -1,0 +1,66 @@
+import type { ProcessFact } from '../../../../facts/index.ts';
+import { defineCause } from '../define.ts';
+import { notSpoken, serverProcess } from '../example-parts.ts';
+import { fix } from '../fixes/index.ts';
+import { hurt, portOf } from '../live/index.ts';
+import { forwarder, hangsUp } from './port-holder.ts';
+
+const hostAndPort = String.raw`((?:[\w.-]+|\[[\da-f:]+\]):\d+)`;
+
+/** Where it forwards this port to, if its arguments say so. */
+function farEnd({ name, arguments: words }: ProcessFact, port: number | null): string | undefined {
+  const found = (pattern: string) => new RegExp(pattern, 'i').exec(words.join(' '))?.[1];
+  if (name === 'socat') return found(` (?:tcp[46]?|openssl|ssl)(?:-connect)?:${hostAndPort}`);
+  const address = name.endsWith('ssh') ? found(`L ?(?:\\S+:)?${port}:${hostAndPort}`) : undefined;
+  return address && `${address}, as the SSH server sees it`;
+}
+
+const heldBy = (command: string, state: 'closed' | 'silent' = 'closed') => ({
+  ...notSpoken,
+  speak: { state, reply: null, error: null, protocol: null, firstBytes: null },
+  process: serverProcess({ isServer: false, name: command.split(' ')[0] ?? '', arguments: command.split(' ') }),
+});
+
+export default defineCause({
+  code: 'network/dead-forwarder',
+  title: 'A tunnel or proxy has no Redis behind it',
+  meaning: "A program of this machine accepts the connection, can't pass it on, and closes it.",
+  detection:
+    'The port is held by a program that forwards connections, such as ssh, socat, kubectl or HAProxy. It closes each ' +
+    'connection without an answer, with and without TLS.',
+  advice:
+    'Start Redis at the far end, or correct the address that the program forwards to. Its output says what failed.',
+  needs: ['speak'],
+  explains: ['replication/link-down', 'replication/stale-refused'],
+  detect: (at) => {
+    const process = forwarder(at);
+    if (process === undefined || !hangsUp(at)) return null;
+    const { name, pid } = process;
+    const to = farEnd(process, portOf(at));
+    return {
+      ...hurt(at, 'critical'),
+      summary:
+        `${at.subject} is held by ${name} (pid ${pid}), which forwards connections${to ? ` to ${to}` : ''}. ` +
+        "It closes each without an answer, so it probably can't reach Redis.",
+      why: `${name} on ${at.subject} closes each connection`,
+      evidence: ['speak', 'tls', 'process'],
+      remedies: fix(`Start Redis at the far end, or correct where ${name} forwards to. Its output says what failed`),
+    };
+  },
+  examples: {
+    bad: [
+      { name: 'socat', facts: heldBy('socat TCP-LISTEN:6379,fork TCP:192.0.2.7:6400'), says: 'to 192.0.2.7:6400' },
+      {
+        name: 'ssh with two forwarded ports',
+        facts: heldBy('ssh -L 5432:db:5432 -NL127.0.0.1:6379:cache:6380 bastion'),
+        says: 'to cache:6380, as the SSH server sees it',
+      },
+      { name: 'HAProxy without a backend', facts: heldBy('haproxy -f haproxy.cfg'), says: 'held by haproxy' },
+    ],
+    good: [
+      { name: 'silence, which may be that of a frozen Redis', facts: heldBy('ssh', 'silent') },
+      { name: 'a program that forwards nothing', facts: heldBy('postgres') },
+      { name: 'a tunnel that works', facts: { process: heldBy('ssh').process } },
+    ],
+  },
+});

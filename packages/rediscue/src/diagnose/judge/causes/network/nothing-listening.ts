@@ -1,0 +1,262 @@
+import { isOwnMachine } from '../../../../common/own-machine.ts';
+import { cite, defineCause, type EndpointView } from '../define.ts';
+import { answered, unconnected } from '../example-parts.ts';
+import { type Action, brewServices, fix, promotingFirst, run, start } from '../fixes/index.ts';
+import { managerOf } from '../fixes/manager.ts';
+import { lastingStart } from '../fixes/start.ts';
+import {
+  connectFailure,
+  hostOf,
+  hurt,
+  isBetweenRuns,
+  isNamedOnlyByReplica,
+  portOf,
+  seenFrom,
+  serverContainer,
+} from '../live/index.ts';
+import { learnedFrom, primaryAt, replicaAt } from '../topology-examples.ts';
+import { hiddenSocket } from './hidden-socket.ts';
+import { didYouMean } from './other-ports.ts';
+import { addService, hasRunningContainer, useOwnServer } from './own-server.ts';
+
+/** The application asks Sentinels for the primary: no other Redis could answer in their place. */
+const isOfSentinel = (at: EndpointView): boolean =>
+  at.get('learned')?.as === 'sentinel' || (at.isEntry && at.target.declared?.kind === 'sentinel');
+
+/** All Sentinels that have to be started again with this one. */
+const goneSentinels = (at: EndpointView): EndpointView[] =>
+  isOfSentinel(at) ? at.target.entries.filter((each) => connectFailure(each) === 'refused') : [];
+
+/** The server as the files of this machine start it; where they start none, one for this project. */
+function startServer(at: EndpointView, isHere: boolean): Action[] {
+  if (isOfSentinel(at)) return [fix('Start the Sentinel again, with its own configuration file')];
+  const { kind, state, name } = managerOf(at);
+  if (kind === 'unit' && state === 'running')
+    return [fix(`Use the \`port\` or \`unixsocket\` in the configuration of ${name}, which is running`)];
+  // A package that is only installed would be a second Redis, without the data.
+  const own =
+    isHere && hasRunningContainer(at) && !at.get('unit')?.isEnabled && !serverContainer(at) && useOwnServer(at);
+  if (own) return promotingFirst(at, [own]);
+  return isHere && start(at).length > 0 ? [lastingStart(at)] : promotingFirst(at, startUnknown(at, isHere));
+}
+
+function startUnknown(at: EndpointView, isHere: boolean): Action[] {
+  if (!isHere) return [fix(`Start the server on ${hostOf(at)}, or correct the address`)];
+  const own = useOwnServer(at);
+  return own ? [own] : [...addService(at), ...startByHand(at)];
+}
+
+function startByHand(at: EndpointView): Action[] {
+  const port = portOf(at);
+  // One with a password needs a file that holds it.
+  if (port === null || at.target.declared?.tls || at.target.declared?.password.set)
+    return [fix('Start the server that this address belongs to')];
+  if (at.machine.platform === 'win32')
+    return [
+      fix(
+        'If you have no Redis yet, start one in WSL, or with Docker Desktop',
+        run('docker', 'run', '--detach', '--publish', `127.0.0.1:${port}:6379`, 'redis:8'),
+      ),
+    ];
+  // In the background, a start that fails prints nothing. The next diagnosis finds this log.
+  const byHand = (program: string) =>
+    run(
+      program,
+      ...(port === 6379 ? [] : ['--port', String(port)]),
+      '--bind',
+      '127.0.0.1',
+      '-::1',
+      '--daemonize',
+      'yes',
+      '--logfile',
+      'redis.log',
+    );
+  if (at.machine.platform !== 'darwin') return [fix('If you have no Redis yet, start one', byHand('redis-server'))];
+  // Homebrew's configuration has the usual port.
+  const startOf = (formula: string) => (port === 6379 ? brewServices('start', formula) : byHand(`${formula}-server`));
+  return [
+    fix('If you have neither Redis nor Valkey yet, install Redis and start it', [
+      run('brew', 'install', 'redis'),
+      startOf('redis'),
+    ]),
+    fix("If you have Valkey, start that: Homebrew doesn't install Redis beside it", startOf('valkey')),
+  ];
+}
+
+const onHost = (socket: string, setting: string): Record<string, string> => ({
+  'etc/redis/redis.conf': `port 0\nunixsocket ${socket}\n`,
+  'lib/systemd/system/redis.service': `[Service]\nExecStart=/usr/bin/redis-server /etc/redis/redis.conf\n${setting}\n`,
+  'app.py': `import redis\nredis.Redis(unix_socket_path='${socket}')\n`,
+});
+const inCompose = (server: string, app: string): Record<string, string> => ({
+  'compose.yml':
+    'services:\n  app:\n    image: shop:1\n    environment: { REDIS_URL: "unix:///run/redis/redis.sock" }\n' +
+    `    volumes: [${app}]\n  redis:\n    image: redis:7.2\n    volumes: [${server}]\n` +
+    '    command: redis-server --port 0 --unixsocket /run/redis/redis.sock\nvolumes: { run: {}, data: {} }\n',
+});
+
+export default defineCause({
+  code: 'network/nothing-listening',
+  title: 'Nothing is running on that port',
+  meaning:
+    'The host refuses the connection at once, because no program listens on that port. The server is ' +
+    'stopped, was never started, or listens elsewhere.',
+  detection:
+    'Every address refuses the connection, or no server uses the unix socket. If a container, a log, a ' +
+    'configuration or another port shows why, that cause is reported first. If another Redis runs on this ' +
+    'machine, the report asks whether you mean that one. Silence instead of a refusal is network/filtered, ' +
+    'unless the container behind the port keeps restarting.',
+  advice: 'Start the server, or correct the host and port where they are set.',
+  source: 'connect(2): ECONNREFUSED',
+  needs: ['connect'],
+  explains: ['replication/link-down', 'replication/stale-refused'],
+  detect: (at) => {
+    const failure = connectFailure(at);
+    const isRefused = failure === 'refused' || failure === 'no-socket' || failure === 'reset';
+    if (!(isRefused || isBetweenRuns(at)) || isNamedOnlyByReplica(at)) return null;
+    const port = portOf(at);
+    const listeners = at.get('listeners');
+    const local =
+      port === null ||
+      isOwnMachine(hostOf(at)) ||
+      at.get('connect')?.attempts.every((attempt) => isOwnMachine(attempt.address));
+    const summary =
+      port === null
+        ? `No server uses the socket ${at.subject}${failure === 'no-socket' ? ': that file does not exist' : ''}.`
+        : `${isOfSentinel(at) ? 'No Sentinel' : 'Nothing'} is running on ${at.subject}${seenFrom(at, 'connect')}.`;
+    const shared = at.get('socket')?.shared;
+    const question = isOfSentinel(at) ? null : didYouMean(at);
+    return {
+      ...hurt(at, 'critical'),
+      ...(question !== null && { question }),
+      summary,
+      why: `nothing is running on ${at.subject}${seenFrom(at, 'connect')}`,
+      evidence: ['connect', cite('connect', ...goneSentinels(at)), listeners && 'listeners', question && 'elsewhere'],
+      remedies: shared
+        ? fix(`Start Redis. Its \`unixsocket\` has to be the file that \`${shared.app}\` sees at this path`)
+        : [
+            startServer(at, local === true),
+            local &&
+              fix('See what listens on this machine', port === null ? run('ls', '-l', at.subject) : run('ss', '-ltnp')),
+          ],
+    };
+  },
+  inFiles: hiddenSocket,
+  isProvedByFiles: true,
+  examples: {
+    bad: [
+      {
+        name: 'systemd gives the server a /tmp of its own',
+        files: onHost('/tmp/redis.sock', 'PrivateTmp=yes'),
+        at: 'etc/redis/redis.conf:2',
+      },
+      {
+        name: 'compose: a socket in a volume that only the server has',
+        files: inCompose('run:/run/redis', 'data:/run/redis'),
+        at: 'compose.yml:4',
+      },
+      { name: 'the connection is refused', facts: unconnected('refused') },
+      {
+        name: 'a Sentinel is gone',
+        facts: { ...unconnected('refused'), target: { kind: 'sentinel' } },
+        says: 'No Sentinel is running',
+      },
+      {
+        name: 'all Sentinels are gone',
+        facts: {
+          endpoints: {
+            '192.0.2.21:26379': { ...unconnected('refused', ['192.0.2.21']), target: { kind: 'sentinel' } },
+            '192.0.2.22:26379': {
+              ...unconnected('refused', ['192.0.2.22']),
+              learned: { from: 'target', by: 'target', as: 'entry' },
+            },
+          },
+        },
+        says: 'No Sentinel is running on 192.0.2.22:26379',
+      },
+      {
+        name: 'the primary that a Sentinel names is gone',
+        facts: {
+          endpoints: {
+            '192.0.2.21:26379': { target: { kind: 'sentinel' } },
+            '192.0.2.11:6379': { ...unconnected('refused'), learned: learnedFrom('192.0.2.21:26379', 'primary') },
+          },
+        },
+        says: 'Nothing is running on 192.0.2.11:6379',
+      },
+      {
+        name: 'both addresses of localhost refuse',
+        facts: { endpoints: { 'localhost:6379': unconnected('refused', ['::1', '127.0.0.1']) } },
+      },
+      {
+        name: 'one address has no route, and the other refuses',
+        facts: {
+          connect: {
+            attempts: [
+              { address: '2001:db8::1', port: 6379, state: 'unreachable', code: 'ENETUNREACH', ms: 0.1 },
+              { address: '192.0.2.10', port: 6379, state: 'refused', code: 'ECONNREFUSED', ms: 1 },
+            ],
+            used: null,
+          },
+          speak: null,
+          auth: null,
+        },
+      },
+      {
+        name: 'another Redis runs on another port',
+        facts: {
+          endpoints: {
+            '127.0.0.1:6379': {
+              ...unconnected('refused', ['127.0.0.1']),
+              elsewhere: {
+                candidates: [{ host: '127.0.0.1', port: 6390, login: 'not-tried', configInProject: null, role: null }],
+                unknown: [],
+              },
+            },
+          },
+        },
+      },
+      {
+        name: 'a unix socket that does not exist',
+        facts: { endpoints: { '/run/redis/redis.sock': unconnected('no-socket', ['/run/redis/redis.sock'], null) } },
+      },
+    ],
+    good: [
+      { name: 'a socket outside of /tmp', files: onHost('/run/redis/redis.sock', 'PrivateTmp=yes') },
+      { name: 'a socket in a /tmp that all have', files: onHost('/tmp/redis.sock', 'PrivateTmp=no') },
+      { name: 'compose: a socket in a volume that both have', files: inCompose('run:/run/redis', 'run:/run/redis') },
+      {
+        name: 'the primary of a replica is gone: that is reported for the replica',
+        facts: {
+          endpoints: {
+            '192.0.2.12:6379': replicaAt('192.0.2.12:6379', '192.0.2.11:6379', undefined, {
+              info: { master_link_status: 'down' },
+              facts: { target: { readOnly: true } },
+            }),
+            '192.0.2.11:6379': {
+              ...primaryAt('192.0.2.11:6379', learnedFrom('192.0.2.12:6379', 'primary', 'replication')),
+              ...unconnected('refused', ['192.0.2.11']),
+            },
+          },
+        },
+      },
+      {
+        name: 'the first address refuses, but the second one answers',
+        facts: {
+          connect: {
+            attempts: [
+              { address: '::1', port: 6379, state: 'refused', code: 'ECONNREFUSED', ms: 0.1 },
+              { address: '127.0.0.1', port: 6379, state: 'connected', code: null, ms: 0.2 },
+            ],
+            used: '127.0.0.1',
+          },
+        },
+      },
+      { name: 'packets get lost', facts: unconnected('timed-out') },
+      {
+        name: 'a server that listens but refuses to talk',
+        facts: answered('DENIED Redis is running in protected mode'),
+      },
+    ],
+  },
+});

@@ -1,0 +1,428 @@
+import { addressText } from '../../../../common/address.ts';
+import { isOwnMachine } from '../../../../common/own-machine.ts';
+import { upperArticle } from '../../../../common/text/letter-case.ts';
+import { composeService, declaredConnections, declaredServers } from '../declared/connections.ts';
+import { about, inConnections, programs } from '../declared/faults.ts';
+import { isSetting, placeOf, placeText } from '../declared/places.ts';
+import { passedLiveCheck } from '../declared/purpose.ts';
+import { listed } from '../declared/server.ts';
+import {
+  type CauseFinding,
+  defineCause,
+  type EndpointView,
+  type ProgramView,
+  type ProjectView,
+  sharing,
+} from '../define.ts';
+import { containers, exampleContainer, unconnected } from '../example-parts.ts';
+import { type Action, change, composeUp, declaredStart, fix, keepingData, run, type Step } from '../fixes/index.ts';
+import { passesDataOn } from '../fixes/keep-data.ts';
+import { isCrashing, recreating } from '../fixes/new-container.ts';
+import { publishing, randomEntry, whyRandom } from '../fixes/publish.ts';
+import { publishInFile, unreadService } from '../fixes/unread-service.ts';
+import { type Container, connectFailure, containersOf, engine, hostOf, portOf } from '../live/index.ts';
+import { portOnRunner } from './on-runner.ts';
+import { randomPorts, type UnappliedPort, unappliedPort, unpublished } from './unapplied-port.ts';
+
+/** Its file publishes the port; the container was made before the file said so. */
+const madeBefore = ({ container, program, port }: UnappliedPort, at: EndpointView): CauseFinding => ({
+  summary:
+    `The container ${container.name} runs, but without port ${port.outside}, which the application needs ` +
+    `(${at.subject}): it was created before ${placeText(port.place)} published that port.`,
+  why: `${container.name} was not created again after ${port.place.file} was changed`,
+  evidence: ['containers', 'connect', programs(program)],
+  where: port.place,
+  remedies: keepingData(
+    at,
+    'new container',
+    fix(
+      'Create the container again from the current file; its volumes stay',
+      composeUp(program, 'docker', '--force-recreate'),
+      { runbook: 'recreate-container' },
+    ),
+  ),
+});
+
+/** The project's service doesn't run, and starting it as it is wouldn't help. */
+function stoppedWithoutPort(at: EndpointView, port: number): CauseFinding | null {
+  const { project, consumers, declared } = at.target;
+  if (!at.isEntry || declared?.kind !== 'server' || !consumers.some(({ runs }) => runs === 'host')) return null;
+  const hidden = hiddenServer(project, port);
+  const server = hidden ?? declaredStart(at);
+  if (server?.format !== 'compose') return null;
+  const container = containersOf(at).find(
+    ({ service, project: name }) => service === server.name && name === server.compose?.name,
+  );
+  const isStopped = container !== undefined && ['exited', 'stopped', 'created'].includes(container.state);
+  // Without a container, a default in the code or another Redis on this machine may be what is wrong.
+  const hasOther = at.get('expected') !== undefined || (at.get('listeners')?.servers.length ?? 0) > 0;
+  const isMeant = hidden !== null && isSetting(placeOf(at.target, 'port')) && !hasOther;
+  if (container === undefined ? !isMeant : !isStopped || container.published.length > 0) return null;
+  const needsCopy = container !== undefined && !passesDataOn(container, server);
+  const up = needsCopy
+    ? run('rediscue', 'run', 'recreate-container')
+    : composeUp(server, engine(at), ...(container ? ['--force-recreate'] : []));
+  const again = needsCopy
+    ? fix('Create the container again from the current file, and copy its data over', [], {
+        runbook: 'recreate-container',
+      })
+    : fix('Create the container again from the current file; its volumes stay', up);
+  const { place, exact, how } = publishing(server, port);
+  const title = `Publish the port on loopback${exact ? '' : ` (${how})`}, and start the service`;
+  return {
+    summary: container
+      ? `The container ${container.name} is not running, and doesn't publish port ${port}, ` +
+        `which the application needs (${at.subject}).${whyRandom(server, port)}`
+      : `Nothing answers on ${at.subject}: \`${server.name}\` in ${server.place.file} doesn't publish that port.` +
+        whyRandom(server, port),
+    why: `port ${port} of ${container?.name ?? server.name} is not published`,
+    evidence: ['containers', 'connect', programs(server)],
+    where: server.place,
+    remedies: hidden ? change(title, place, exact, up) : again,
+  };
+}
+
+/** A port can only be published when a container is created. */
+function publish(
+  at: EndpointView,
+  { name, service, image, mounts, command, networks }: Container,
+  port: number,
+): Step[] {
+  if (service !== null) return [composeUp({ name: service }, engine(at))];
+  const volumes = mounts.flatMap(({ source, destination }) =>
+    source === null ? [] : ['-v', `${source}:${destination}`],
+  );
+  const network = networks[0] ? ['--network', networks[0].name] : [];
+  const [program, ...words] = command;
+  // A command with a masked password isn't complete.
+  const isWhole = !command.some((word) => word.includes('***'));
+  const again = run(
+    engine(at),
+    'run',
+    '-d',
+    '--name',
+    name,
+    '-p',
+    `127.0.0.1:${port}:${port}`,
+    ...network,
+    ...volumes,
+    ...(program === undefined ? [] : ['--entrypoint', program]),
+    image,
+    ...words,
+  );
+  return isWhole ? [run(engine(at), 'stop', name), run(engine(at), 'rename', name, `${name}-before`), again] : [];
+}
+
+function publishRunning(at: EndpointView, one: Container, port: number): Action {
+  const item = `127.0.0.1:${port}:${port}`;
+  const unread = unreadService(at, one);
+  if (unread) return publishInFile(unread, item);
+  const program = composeService(at.target.project, one.service);
+  const runbook = 'publish-port';
+  if (program === undefined)
+    return fix(
+      one.service
+        ? `Publish it: set \`ports: ["${item}"]\` for the service ${one.service}, and create its container again`
+        : 'Create the container again with the port published. The old one is kept under another name',
+      publish(at, one, port),
+      { runbook },
+    );
+  const { how, place, exact } = publishing(program, port);
+  return randomEntry(program, port)
+    ? change(
+        `Publish a fixed port${exact ? '' : ` (${how})`}, and create the container again`,
+        place,
+        exact,
+        recreating(at),
+      )
+    : change(`Publish it: ${how}, and create its container again`, place, null, composeUp(program, engine(at)), {
+        runbook,
+      });
+}
+
+const guided = (steps: string): Record<string, string> => ({
+  'README.md': `# Shop\n\n${steps}`,
+  'package.json': '{"dependencies":{"ioredis":"5"}}',
+  'app.js': "new (require('ioredis'))({ host: process.env.REDIS_HOST || 'localhost' });\n",
+  'compose.yml':
+    'services:\n  redis:\n    image: redis:7.2\n  app:\n    build: .\n    environment: { REDIS_HOST: redis }\n',
+});
+
+export default defineCause({
+  code: 'network/port-not-published',
+  title: "The container's port is not published on this host",
+  meaning:
+    'The container and its server run, but only containers in the same networks can reach the port. On the ' +
+    'host, nothing listens there.',
+  detection:
+    'The container runs and exposes the port, but does not publish it on the host. The application runs on ' +
+    'the host, and its connection is refused. The same for a compose service that is stopped, and for a port ' +
+    'that the engine chooses at random, because it changes at the next start.',
+  advice: 'Publish the port, best on loopback only, and create the container again. Its volume keeps the data.',
+  needs: ['connect', 'containers'],
+  explains: ['network/nothing-listening', 'process/not-running'],
+  detect: (at) => {
+    const failure = connectFailure(at);
+    const port = portOf(at);
+    const all = containersOf(at);
+    // In a cluster nothing is published.
+    if (
+      at.get('kubernetes') !== undefined ||
+      failure !== 'refused' ||
+      port === null ||
+      !isOwnMachine(hostOf(at)) ||
+      all.some((each) => each.part === 'consumer')
+    )
+      return null;
+    // One that is, or is to be, published there and does not run is another code.
+    if (all.some((each) => each.part === 'server' && each.state !== 'running' && each.tiedBy.includes('published')))
+      return null;
+    const unapplied = unappliedPort(at);
+    if (unapplied) return madeBefore(unapplied, at);
+    const candidates = unpublished(at, port);
+    const [one] = candidates;
+    if (!one) return stoppedWithoutPort(at, port);
+    if (candidates.length > 1)
+      return {
+        undecided: `${candidates.map((each) => each.name).join(' and ')} run without a published port ${port}`,
+        needs: 'knowing which of them the application should use',
+      };
+    const random = randomPorts(at, one).find(({ containerPort }) => containerPort === port);
+    // It only runs between two crashes, and their cause comes first.
+    if (random && isCrashing(at, one)) return null;
+    return {
+      summary: random
+        ? `The application connects to ${at.subject}, but the container ${one.name} is published on the random port ` +
+          `${random.hostPort}, which changes at the next start.` +
+          whyRandom(composeService(at.target.project, one.service), port)
+        : `The container ${one.name} runs, but its port ${port} is not published on this host, where the application ` +
+          `connects to ${at.subject}.`,
+      why: `port ${port} of ${one.name} is not published`,
+      evidence: ['containers', 'connect'],
+      remedies: keepingData(at, 'new container', publishRunning(at, one, port)),
+    };
+  },
+  inFiles: inConnections((connection, project) => {
+    const { target, consumer, program, server, address } = connection;
+    if (program?.format === 'github-actions') return portOnRunner(connection, project);
+    if (server || !address || consumer.runs !== 'host' || consumer.variant !== null || !isOwnMachine(address.host))
+      return null;
+    const { port } = address;
+    const meant = target.declared?.kind === 'server' ? hiddenServer(project, port) : null;
+    if (meant === null || passedLiveCheck(project, about(target).concerns)) return null;
+    const place = placeOf(target, 'port');
+    const isByHand = meant.format === 'docker-run';
+    const { how, place: entry, exact } = publishing(meant, port);
+    const isRandom = randomEntry(meant, port) !== undefined;
+    const lacks = isRandom
+      ? `is published on a random port.${whyRandom(meant, port)}`
+      : `does not publish its port ${port} there.`;
+    return {
+      severity: !isSetting(place) && !isStartedApart(meant, project) && !isByHand && 'warning',
+      ...sharing({
+        id: [meant.subject, addressText(address)],
+        of: { apps: [consumer.name], settings: [] },
+        summary: ({ apps }) =>
+          `${upperArticle(listed(apps))} ` +
+          `${apps.length === 1 ? 'runs on the host and connects' : 'run on the host and connect'} ` +
+          `to ${addressText(address)}, but ${meant.name} in ${meant.place.file} ${lacks}`,
+      }),
+      why: `port ${port} of ${meant.name} is not published`,
+      evidence: ['target', programs(meant)],
+      where: [entry, place],
+      fix: isRandom ? `Publish a fixed port${exact ? '' : `: ${how}`}` : `Publish the port on loopback: ${how}`,
+      exact,
+    };
+  }),
+  examples: {
+    bad: [
+      {
+        name: 'docker run: a Makefile starts Redis without a port, for tests on the host',
+        files: {
+          Makefile: 'test: redis\n\tpytest\nredis:\n\tdocker run -d --name shop-redis redis:7\n',
+          'app.py': 'import redis\nredis.Redis()\n',
+        },
+        at: 'Makefile:4',
+      },
+      {
+        name: 'the port is exposed, but not published',
+        facts: {
+          endpoints: {
+            '127.0.0.1:6379': {
+              ...unconnected('refused', ['127.0.0.1']),
+              containers: containers(exampleContainer({ published: [], tiedBy: ['port'] })),
+            },
+          },
+        },
+      },
+      {
+        name: 'compose: the variable for the port of the host is empty',
+        files: {
+          '.env': 'REDIS_URL=redis://localhost:6379\nHOST_PORT=\n',
+          'compose.yml': 'services:\n  redis:\n    image: redis:7.2\n    ports:\n      - "${HOST_PORT}:6379"\n',
+        },
+        at: 'compose.yml:5',
+        says: 'HOST_PORT (compose.yml:5) is empty',
+      },
+      {
+        name: 'the env file names the host, compose publishes nothing',
+        files: {
+          '.env': 'REDIS_URL=redis://localhost:6379\n',
+          'docker-compose.yml':
+            'services:\n  redis:\n    image: redis:7.2\n    volumes: ["data:/data"]\nvolumes:\n  data: {}\n',
+        },
+        at: 'docker-compose.yml:2',
+      },
+      {
+        name: 'a guide has only Redis started in a container, and the application on the host',
+        files: guided('docker compose up -d redis\nnpm run dev\n'),
+        at: 'compose.yml:2',
+      },
+      {
+        name: 'GitHub Actions: the service of a job on the runner has no ports',
+        files: {
+          '.github/workflows/ci.yml':
+            'on: push\njobs:\n  test:\n    runs-on: ubuntu-latest\n' +
+            '    services:\n      redis:\n        image: redis:7\n    env:\n' +
+            '      REDIS_URL: redis://localhost:6379/0\n    steps:\n      - run: npm test\n',
+        },
+        at: '.github/workflows/ci.yml:7',
+      },
+    ],
+    good: [
+      {
+        name: 'a container outside the project has a random port',
+        facts: {
+          endpoints: {
+            '127.0.0.1:6379': {
+              ...unconnected('refused', ['127.0.0.1']),
+              containers: containers(
+                exampleContainer({
+                  tiedBy: ['port'],
+                  published: [{ hostAddress: '0.0.0.0', hostPort: 32774, containerPort: 6379, isRandom: true }],
+                }),
+              ),
+            },
+          },
+        },
+      },
+      { name: 'published', facts: { endpoints: { '127.0.0.1:6379': { containers: containers(exampleContainer()) } } } },
+      {
+        name: 'it does not run',
+        facts: {
+          endpoints: {
+            '127.0.0.1:6379': {
+              ...unconnected('refused', ['127.0.0.1']),
+              containers: containers(exampleContainer({ state: 'exited', published: [] })),
+            },
+          },
+        },
+      },
+      {
+        name: 'published on another port of the host',
+        facts: {
+          endpoints: {
+            '127.0.0.1:6379': {
+              ...unconnected('refused', ['127.0.0.1']),
+              containers: containers(
+                exampleContainer({
+                  tiedBy: ['port'],
+                  published: [{ hostAddress: '127.0.0.1', hostPort: 6390, containerPort: 6379 }],
+                }),
+              ),
+            },
+          },
+        },
+      },
+      {
+        name: 'published',
+        files: {
+          '.env': 'REDIS_URL=redis://localhost:6379\n',
+          'docker-compose.yml': 'services:\n  redis:\n    image: redis:7.2\n    ports: ["6379:6379"]\n',
+        },
+      },
+      {
+        name: 'a guide has Redis started before the application, in containers',
+        files: guided('docker compose up -d redis\ndocker compose up -d app\nnpm test\n'),
+      },
+      { name: 'a guide has all containers started', files: guided('docker compose up -d\nnpm test\n') },
+      {
+        name: 'GitHub Actions: the service of a job on the runner has ports',
+        files: {
+          '.github/workflows/ci.yml':
+            'on: push\njobs:\n  test:\n    runs-on: ubuntu-latest\n' +
+            '    services:\n      redis:\n        image: redis:7\n        ports: ["6379:6379"]\n    env:\n' +
+            '      REDIS_URL: redis://localhost:6379/0\n    steps:\n      - run: npm test\n',
+        },
+      },
+      {
+        name: 'published as part of a range',
+        files: {
+          '.env': 'REDIS_URL=redis://localhost:6379\n',
+          'docker-compose.yml': 'services:\n  redis:\n    image: redis:7.2\n    ports: ["6379-6380:6379-6380"]\n',
+        },
+      },
+      {
+        name: 'the compose project has its own application for that server',
+        files: {
+          '.env': 'REDIS_URL=redis://localhost:6379\n',
+          'docker-compose.yml':
+            'services:\n  app:\n    image: shop:1\n    environment:\n      REDIS_URL: redis://redis:6379\n  ' +
+            'redis:\n    image: redis:7.2\n',
+        },
+      },
+      {
+        name: 'a server of the host is declared',
+        files: {
+          '.env': 'REDIS_URL=redis://localhost:6379\n',
+          'redis.conf': 'bind 127.0.0.1\nport 6379\nappendonly yes\n',
+          'docker-compose.yml': 'services:\n  redis:\n    image: redis:7.2\n',
+        },
+      },
+      {
+        name: 'the application uses another port',
+        files: {
+          '.env': 'REDIS_URL=redis://localhost:6400\n',
+          'docker-compose.yml': 'services:\n  redis:\n    image: redis:7.2\n',
+        },
+      },
+    ],
+  },
+});
+
+/** A guide of the project has this server started by itself, for an application on the host. */
+const isStartedApart = ({ name }: ProgramView, project: ProjectView): boolean =>
+  project.objects('started-apart').some((each) => each.name === name);
+
+/**
+ * The only compose server that can be meant, and that the host can't reach. Null if something else may answer there.
+ */
+function hiddenServer(project: ProjectView, port: number): ProgramView | null {
+  const candidates = declaredServers(project).filter(
+    ({ format, variant }) => /^(?:compose|docker-run)$/.test(format) && variant === null,
+  );
+  const isInside = (server: ProgramView) => {
+    const own = ['port', 'tls-port'].flatMap((name) => server.setting(name) ?? []).map(Number);
+    return server.server?.isComplete === true && (own.length > 0 ? own.includes(port) : port === 6379);
+  };
+  const [one, ...others] = candidates.filter(isInside);
+  if (!one || others.length > 0 || one.hostNetwork || one.ports.some(({ outside }) => outside !== null)) return null;
+  const isItsFile = ({ format, place }: ProgramView) =>
+    format === 'redis-conf' && one.server?.settings.some((each) => each.place.file === place.file);
+  const rest = project.programs.filter((each) => !isItsFile(each));
+  // One that the host runs itself, or whatever else publishes that port: a proxy, a variant of the same project.
+  const mayAnswer = rest.some(
+    ({ kind, runs, hostNetwork, ports }) =>
+      ports.some(({ outside }) => outside === port) ||
+      ((runs === 'host' || hostNetwork) && (kind === 'redis' || kind === 'sentinel')),
+  );
+  // Its project has an application that uses it inside the network: the address on the host is for another way to run
+  // that.
+  const isUsedInside =
+    declaredConnections(project).some(({ server }) => server?.subject === one.subject) ||
+    project.programs.some(
+      ({ group, kind, dependsOn }) =>
+        group === one.group && kind === 'application' && dependsOn.some(({ name }) => name === one.name),
+    );
+  return mayAnswer || (isUsedInside && !isStartedApart(one, project)) ? null : one;
+}

@@ -1,0 +1,253 @@
+import { bytes } from '../../../../common/bytes.ts';
+import { defineCause, type EndpointView } from '../define.ts';
+import { logOf } from '../example-parts.ts';
+import { configFileOf, dataOf, deadServer, fileOf } from '../example-servers.ts';
+import { type Action, administer, dataDirectory, edit, fix, isRootsData, run, start } from '../fixes/index.ts';
+import { keepCopy } from '../fixes/keep-file.ts';
+import { hurt, logPlace } from '../live/index.ts';
+import { appendOnlyPath, cutAndStart } from './append-only-path.ts';
+import { explainedByUnreadableData } from './consequences.ts';
+import { startWithDataLeft } from './data-left.ts';
+import { isInContainer, restoreInContainer } from './in-container.ts';
+import { damage, hasRepeatedKey, isInNewerFormat, type LoadFault, loadFault } from './load-fault.ts';
+import { restoreBackup } from './recover.ts';
+
+const part = fileOf({ file: '/var/lib/redis/appendonlydir/appendonly.aof.1.incr.aof', version: 'incr', keys: null });
+
+/** The data directory, with this fault in the last part of the log. */
+const damagedLog = (fault: Partial<typeof part>) =>
+  dataOf({
+    appendOnly: {
+      present: true,
+      manifest: '/var/lib/redis/appendonlydir/appendonly.aof.manifest',
+      parts: [{ ...part, ...fault }],
+    },
+  });
+
+/** Describes the file's damage: `is damaged at byte 4711`. */
+function stateOf(fault: LoadFault, isGone: boolean, zeros: number): string {
+  if (isGone) return 'is missing, but the manifest names it';
+  return zeros > 0 ? `ends in ${bytes(zeros)} of zeros, as after a power cut` : `is damaged${damage(fault)}`;
+}
+
+/** Only the list of files is wrong, and redis-check-aof can't read them without it. */
+const isListWrong = ({ event, file }: LoadFault): boolean =>
+  file === undefined ? event?.kind === 'aof-manifest-bad' : file.version === 'manifest' && file.state === 'damaged';
+
+/** `redis-check-aof --fix` only cuts the commands of the last file. */
+const isBeyondTool = (at: EndpointView, { file }: LoadFault): boolean =>
+  file !== undefined &&
+  (file.isInSnapshot || file !== at.get('data')?.appendOnly?.parts.findLast(({ version }) => version !== 'manifest'));
+
+const correctList = (at: EndpointView, manifest: string): Action =>
+  fix(
+    `List each file once in ${manifest}: the base file, then the others by their numbers. Then start the server`,
+    [edit({ file: manifest }), start(at)],
+    { runbook: 'repair-log', needsRoot: isRootsData(at) },
+  );
+
+/** `lost`: what the repair loses, as a clause. */
+const inContainer = (at: EndpointView, lost: string | null): (Action | null)[] => [
+  lost === null
+    ? fix('Remove the zeros, and start the container', [], { runbook: 'repair-log' })
+    : fix(`Keep what can be read, and start the container (${lost})`, [], { runbook: 'repair-log', losesData: true }),
+  restoreInContainer(at),
+];
+
+export default defineCause({
+  code: 'persistence/log-corrupt',
+  title: 'The append-only file is damaged, so the server does not start',
+  meaning:
+    'A part of the append-only file is missing, or is damaged before its end. The server refuses to start ' +
+    "rather than skip what it can't read.",
+  detection:
+    'The log of the last start reports a bad file format, an unknown command or a bad manifest, or a check finds ' +
+    'damage before the end of the last file. If only the end is cut off, that is `persistence/log-truncated`.',
+  advice:
+    'Copy the whole folder first. `redis-check-aof --fix` removes everything after the damage. Before you ' +
+    'accept that loss, compare it with the newest backup or replica.',
+  source: 'redis.io, "Redis persistence", what should I do if my AOF gets corrupted',
+  needs: ['connect'],
+  explains: explainedByUnreadableData,
+  detect: (at) => {
+    const fault = loadFault(at);
+    if (fault?.code !== 'persistence/log-corrupt') return null;
+    const { repair, copy } = appendOnlyPath(at, fault.file?.file ?? fault.event?.detail.path);
+    const file =
+      fault.file?.file ??
+      fault.event?.detail.path ??
+      `the append-only file in ${dataDirectory(at) ?? 'its data directory'}`;
+    const loss = fault.file?.lossBytes ?? null;
+    const lost =
+      loss === null
+        ? 'everything after the damage is lost'
+        : `${bytes(loss)} after the damage ${loss === 1 ? 'is' : 'are'} lost`;
+    const isGone = fault.file?.state === 'missing';
+    // redis-check-aof finds nothing wrong with it.
+    const isRepeated = hasRepeatedKey(fault);
+    const isList = isListWrong(fault);
+    const isNewer = !isList && isInNewerFormat(at, fault);
+    const putBack = `Put ${file} back from a backup, or copy the data of a replica`;
+    // For a newer format, the runbook only has a plan if there is a replica.
+    const replace = fix(putBack, [], { runbook: 'repair-log', needsRoot: isRootsData(at) });
+    const zeros = loss === 0 ? (fault.file?.zeroBytes ?? 0) : 0;
+    const state = stateOf(fault, isGone, zeros);
+    const backup = restoreBackup(at);
+    return {
+      summary:
+        `${at.subject} ${fault.isLive ? "still runs, but can't start again" : "can't start"}: ` +
+        `${file} ${state}.${zeros > 0 ? ' No data is lost.' : ''}`,
+      why: `the append-only file ${isGone ? 'is incomplete' : state}, so the server can't start`,
+      evidence: ['data', 'log', 'connect'],
+      where: logPlace(at, fault.event, fault.file?.file ?? fault.event?.detail.path),
+      ...(fault.isLive ? { severity: 'error' } : hurt(at, 'critical')),
+      remedies: fault.isLive
+        ? [
+            fix(
+              'Write a new append-only file from memory. A copy of the damaged one is kept',
+              administer(at, 'BGREWRITEAOF'),
+              { verify: run('redis-check-aof', repair), save: [keepCopy(copy, 'damaged')] },
+            ),
+          ]
+        : [
+            isList && correctList(at, repair),
+            !isList &&
+              !isGone &&
+              !isRepeated &&
+              !isNewer &&
+              (isBeyondTool(at, fault)
+                ? fix('Keep what can be read, and start the server. Everything after the damage is lost', [], {
+                    runbook: 'repair-log',
+                    needsRoot: isRootsData(at),
+                    losesData: true,
+                  })
+                : cutAndStart(
+                    at,
+                    zeros > 0
+                      ? 'Remove the zeros, and start the server'
+                      : `Cut the file at the damage, and start the server (${lost})`,
+                    { repair, copy },
+                    zeros > 0 ? { keepsData: true } : {},
+                  )),
+            backup &&
+              fix('Restore the newest backup, and start the server. What was written after it is lost', backup, {
+                runbook: 'restore-backup',
+              }),
+            isGone && startWithDataLeft(at, copy),
+            (isGone || isRepeated) && !backup && fix(putBack),
+            isNewer && !isRepeated && replace,
+            !isList && fix('See how much of it can be read', run('redis-check-aof', repair)),
+          ],
+      ...(!fault.isLive &&
+        isInContainer(at) && {
+          remedies: isNewer ? [restoreInContainer(at), replace] : inContainer(at, zeros > 0 ? null : lost),
+        }),
+    };
+  },
+  examples: {
+    bad: [
+      {
+        name: 'bytes in the middle were overwritten',
+        facts: {
+          ...deadServer,
+          configFile: configFileOf('port 6379', 'appendonly yes'),
+          log: logOf('exited', {
+            kind: 'aof-corrupt',
+            text: 'Bad file format reading the append only file appendonly.aof.1.incr.aof',
+            detail: { path: 'appendonly.aof.1.incr.aof' },
+          }),
+          data: damagedLog({ state: 'damaged', offset: 4711, lossBytes: 2048 }),
+        },
+      },
+      {
+        name: 'zeros behind the last command',
+        says: 'No data is lost.',
+        facts: {
+          ...deadServer,
+          configFile: configFileOf('appendonly yes'),
+          data: damagedLog({ state: 'damaged', offset: 3207, lossBytes: 0, zeroBytes: 4096 }),
+        },
+      },
+      {
+        name: 'the base snapshot of the log is damaged',
+        facts: {
+          ...deadServer,
+          configFile: configFileOf('appendonly yes'),
+          log: logOf('exited', {
+            kind: 'rdb-corrupt',
+            text: 'Wrong RDB checksum',
+            detail: { how: 'checksum', path: '/var/lib/redis/appendonlydir/appendonly.aof.1.base.rdb' },
+          }),
+        },
+      },
+      {
+        name: 'the manifest names two base files',
+        says: 'a second base file',
+        facts: {
+          ...deadServer,
+          configFile: configFileOf('appendonly yes'),
+          data: dataOf({
+            appendOnly: {
+              present: true,
+              manifest: '/var/lib/redis/appendonlydir/appendonly.aof.manifest',
+              parts: [
+                {
+                  ...fileOf({ file: '/var/lib/redis/appendonlydir/appendonly.aof.manifest', keys: null }),
+                  ...{ version: 'manifest', state: 'damaged', offset: 44, reason: 'line 2: a second base file' },
+                },
+                part,
+              ],
+            },
+          }),
+        },
+      },
+      {
+        name: 'a file that the manifest names is missing',
+        facts: {
+          ...deadServer,
+          configFile: configFileOf('appendonly yes'),
+          data: damagedLog({ state: 'missing' }),
+        },
+      },
+      {
+        name: 'the server still runs, and its only file is cut inside the snapshot at its beginning',
+        says: "can't start again",
+        facts: { data: damagedLog({ state: 'truncated', version: 'single', offset: 100, isInSnapshot: true }) },
+      },
+      {
+        name: "the server finds damage in a format that Rediscue can't read",
+        offers: 'back from a backup',
+        facts: {
+          ...deadServer,
+          configFile: configFileOf('appendonly yes'),
+          log: logOf('exited', { kind: 'aof-corrupt', text: 'Error reading the RDB base file' }),
+          data: damagedLog({ state: 'not-checked', newerFormat: 'compressed' }),
+        },
+      },
+    ],
+    good: [
+      {
+        name: 'a damaged append-only file that the server does not use',
+        facts: {
+          ...deadServer,
+          configFile: configFileOf('appendonly no'),
+          data: damagedLog({ state: 'damaged', offset: 1 }),
+        },
+      },
+      {
+        name: 'the end of a file that is still being written',
+        facts: {
+          data: damagedLog({ state: 'truncated', offset: 100 }),
+        },
+      },
+      {
+        name: 'only cut off at its end',
+        facts: {
+          ...deadServer,
+          configFile: configFileOf('appendonly yes', 'aof-load-truncated no'),
+          data: damagedLog({ state: 'truncated', offset: 100 }),
+        },
+      },
+    ],
+  },
+});

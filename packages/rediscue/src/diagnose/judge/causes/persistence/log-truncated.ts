@@ -1,0 +1,94 @@
+import { bytes } from '../../../../common/bytes.ts';
+import { defineCause } from '../define.ts';
+import { logOf } from '../example-parts.ts';
+import { configFileOf, dataOf, deadServer, fileOf } from '../example-servers.ts';
+import { hurt, logPlace } from '../live/index.ts';
+import { appendOnlyPath, cutAndStart } from './append-only-path.ts';
+import { explainedByUnreadableData } from './consequences.ts';
+import { damage, loadFault } from './load-fault.ts';
+
+const part = fileOf({
+  file: '/var/lib/redis/appendonlydir/appendonly.aof.1.incr.aof',
+  state: 'truncated',
+  offset: 9900,
+  lossBytes: 31,
+  bytes: 9931,
+  version: 'incr',
+  keys: null,
+});
+const appendOnly = { present: true, manifest: '/var/lib/redis/appendonlydir/appendonly.aof.manifest', parts: [part] };
+
+export default defineCause({
+  code: 'persistence/log-truncated',
+  title: 'The append-only file is cut off, and aof-load-truncated is no',
+  meaning:
+    'The last command in the file is incomplete, as after a power loss or a full disk. With ' +
+    '`aof-load-truncated no`, the server refuses to start.',
+  detection:
+    'The log of the last start says that the file ends early, or a check finds the end cut off and the ' +
+    'configuration has `aof-load-truncated no`.',
+  advice: 'Copy the folder, then remove the incomplete end: only the last, unfinished write is lost.',
+  source: 'redis.io, "Redis persistence", what should I do if my AOF gets truncated',
+  needs: ['connect'],
+  explains: explainedByUnreadableData,
+  detect: (at) => {
+    const fault = loadFault(at);
+    if (fault?.code !== 'persistence/log-truncated') return null;
+    const file = fault.file?.file ?? fault.event?.detail.path;
+    const loss = fault.file?.lossBytes ?? null;
+    return {
+      summary:
+        `${at.subject} can't start: ${file ?? 'its append-only file'} is cut off at its end, and ` +
+        'aof-load-truncated is no.',
+      why: `the append-only file ends early${damage(fault)}, and aof-load-truncated is no`,
+      evidence: ['data', 'log', 'configFile', 'connect'],
+      where: logPlace(at, fault.event, file),
+      ...hurt(at, 'critical'),
+      remedies: cutAndStart(
+        at,
+        `Remove the incomplete end (${loss === null ? 'the last write' : bytes(loss)}), and start the server`,
+        appendOnlyPath(at, file),
+      ),
+    };
+  },
+  examples: {
+    bad: [
+      {
+        name: 'the log shows it',
+        facts: {
+          ...deadServer,
+          configFile: configFileOf('appendonly yes', 'aof-load-truncated no'),
+          log: logOf('exited', {
+            kind: 'aof-truncated',
+            text: 'Unexpected end of file reading the append only file appendonly.aof.1.incr.aof.',
+            detail: { path: 'appendonly.aof.1.incr.aof' },
+          }),
+          data: dataOf({ appendOnly }),
+        },
+      },
+      {
+        name: 'the files show it',
+        facts: {
+          ...deadServer,
+          configFile: configFileOf('appendonly yes', 'aof-load-truncated no'),
+          data: dataOf({ appendOnly }),
+        },
+      },
+    ],
+    good: [
+      {
+        name: 'cut off, but accepted by default',
+        facts: { ...deadServer, configFile: configFileOf('appendonly yes'), data: dataOf({ appendOnly }) },
+      },
+      {
+        name: 'the file was cut off, and the server started',
+        facts: {
+          log: logOf('ready', {
+            kind: 'aof-truncated-accepted',
+            text: '!!! Warning: short read while loading the AOF file',
+          }),
+        },
+      },
+    ],
+  },
+});

@@ -1,0 +1,139 @@
+import { replicatedCommands } from '../../../../common/replicated-commands.ts';
+import { defineCause, type EndpointView } from '../define.ts';
+import { logOf } from '../example-parts.ts';
+import { configFileOf, dataOf, deadServer, fileOf } from '../example-servers.ts';
+import {
+  type Action,
+  administer,
+  change,
+  dataDirectory,
+  fix,
+  run,
+  type Step,
+  serverAt,
+  start,
+} from '../fixes/index.ts';
+import { hurt, logPlace } from '../live/index.ts';
+import { explainedByUnreadableData } from './consequences.ts';
+import { loadFault } from './load-fault.ts';
+
+const part = fileOf({ file: '/var/lib/redis/appendonlydir/appendonly.aof.1.incr.aof', version: 'incr', keys: null });
+const refused = (command: string) =>
+  logOf('exited', {
+    kind: 'aof-unknown-command',
+    text: `Unknown command '${command}' reading the append only file appendonly.aof.1.incr.aof`,
+    detail: { command },
+  });
+
+/** Starts the server, and lets it write a file without the commands that it refuses. */
+function startAndRewrite(at: EndpointView): Step[] {
+  const steps = start(at);
+  return steps.length === 0
+    ? []
+    : [...steps, { do: 'wait', server: serverAt(at, 'admin') }, administer(at, 'BGREWRITEAOF')];
+}
+
+const isOfModule = (name: string): boolean => name.includes('.');
+
+/** Whose command it may be, if redis.conf doesn't say it. */
+function ownerOf(name: string): string {
+  if (isOfModule(name)) return 'It belongs to a module that is not loaded.';
+  return replicatedCommands.has(name)
+    ? 'It was turned off, or belongs to a newer version.'
+    : 'It may be the new name that `rename-command` gave to a command.';
+}
+
+const withoutLine = (name: string): Action[] =>
+  isOfModule(name)
+    ? [fix('Load the module with `loadmodule`, as before, and start the server. No data is lost')]
+    : [
+        fix('Start the server with the same `rename-command` lines and the same version as before. No data is lost'),
+        fix('See which version is installed', run('redis-server', '--version')),
+      ];
+
+export default defineCause({
+  code: 'persistence/unknown-command',
+  title: 'The append-only file has a command that this server does not have',
+  meaning:
+    'At its start, a server repeats the commands in its append-only file, and exits at the first one that it does ' +
+    'not have. The file is fine: the command was turned off in redis.conf after it was used, or belongs to a module ' +
+    'or a newer version.',
+  detection:
+    'The log of the last start names the command. If the name looks like that of a Redis command with one wrong ' +
+    'character, the file is damaged (`persistence/log-corrupt`).',
+  advice:
+    'Do not run `redis-check-aof --fix`: it finds nothing, and cutting the file would lose data. Start the server ' +
+    'once with the command, run BGREWRITEAOF, and turn the command off again. To forbid a command without this risk, ' +
+    'use an ACL user (`-flushall`) instead of `rename-command`.',
+  source: 'measured on 7.0.15: `rename-command FLUSHDB ""` after a FLUSHDB, and the server exits at its next start',
+  needs: ['connect'],
+  explains: explainedByUnreadableData,
+  detect: (at) => {
+    const fault = loadFault(at);
+    if (fault?.code !== 'persistence/unknown-command') return null;
+    const name = fault.event?.detail.command?.toUpperCase() ?? '';
+    const file = fault.event?.detail.path || `the append-only file in ${dataDirectory(at) ?? 'its data directory'}`;
+    const line = at
+      .get('configFile')
+      ?.directives.findLast((each) => each.name === 'rename-command' && each.values[0]?.toUpperCase() === name);
+    return {
+      summary:
+        `The server of ${at.subject} can't start, because ${file} has the command ${name}. ` +
+        (line ? `\`rename-command\` turns it off in ${line.place.file}.` : ownerOf(name)),
+      why: `the server does not have the command ${name}, which is in its append-only file`,
+      evidence: ['log', 'data', 'configFile', 'connect'],
+      where: [line?.place, ...logPlace(at, fault.event)],
+      ...hurt(at, 'critical'),
+      remedies: line
+        ? change(
+            `Turn ${name} on again (remove its \`rename-command\`), start the server, and let it write a new ` +
+              'append-only file. Then you can turn it off again. No data is lost',
+            line.place,
+            null,
+            startAndRewrite(at),
+          )
+        : withoutLine(name),
+    };
+  },
+  examples: {
+    bad: [
+      {
+        name: 'FLUSHDB was turned off after somebody had used it',
+        says: '`rename-command` turns it off',
+        facts: {
+          ...deadServer,
+          configFile: configFileOf('appendonly yes', 'rename-command FLUSHDB ""'),
+          log: refused('flushdb'),
+          data: dataOf({ appendOnly: { present: true, manifest: null, parts: [part] } }),
+        },
+      },
+      {
+        name: 'the server runs without its search module',
+        says: 'belongs to a module',
+        facts: { ...deadServer, configFile: configFileOf('appendonly yes'), log: refused('FT.CREATE') },
+      },
+      {
+        name: 'a command of a newer version, which differs from PEXPIRE in one character',
+        says: 'belongs to a newer version',
+        facts: { ...deadServer, configFile: configFileOf('appendonly yes'), log: refused('HEXPIRE') },
+      },
+      {
+        name: 'a command had another name',
+        says: 'new name',
+        facts: { ...deadServer, configFile: configFileOf('appendonly yes'), log: refused('flushall_b835') },
+      },
+    ],
+    good: [
+      {
+        name: 'one wrong character: the file is damaged',
+        facts: { ...deadServer, configFile: configFileOf('appendonly yes'), log: refused('QET') },
+      },
+      {
+        name: 'a later start worked',
+        facts: {
+          log: logOf('ready', { kind: 'aof-unknown-command', text: 'FLUSHDB', detail: { command: 'flushdb' } }),
+        },
+      },
+    ],
+  },
+});

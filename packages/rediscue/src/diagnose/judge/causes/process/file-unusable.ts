@@ -1,0 +1,227 @@
+import { dirname } from 'node:path/posix';
+import type { LogKind } from '../../../../facts/log-kinds.ts';
+import type { UnitFact } from '../../../../facts/unit.ts';
+import { isFailing } from '../../../../facts/unit-state.ts';
+import { isRead } from '../config/correct-directive.ts';
+import { placeOfSetting } from '../declared/server.ts';
+import { type CauseFinding, defineCause, type EndpointView, failedStart, staleReplicas } from '../define.ts';
+import { logOf } from '../example-parts.ts';
+import { deadServer } from '../example-servers.ts';
+import { failedUnit, fromDebian } from '../example-units.ts';
+import {
+  change,
+  composeUp,
+  declaredStart,
+  edit,
+  fix,
+  managerOf,
+  ownUnit,
+  run,
+  serverUser,
+  start,
+} from '../fixes/index.ts';
+import { engine, hurt, isDown, lastEvent, optionOf, placeIn, replicationNeighbours } from '../live/index.ts';
+import { blockerOf } from './blocked-path.ts';
+
+/** For each setting: what it names, and the error with which the server exits. */
+const files: Record<string, readonly [noun: string, kind: LogKind]> = {
+  configuration: ['configuration file', 'config-unreadable'],
+  include: ['included file', 'config-unreadable'],
+  logfile: ['log file', 'log-unwritable'],
+  dir: ['data folder', 'chdir-failed'],
+  unixsocket: ['socket', 'bind-failed'],
+  aclfile: ['ACL file', 'acl-fatal'],
+  loadmodule: ['module', 'module-failed'],
+  'tls-cert-file': ['TLS certificate', 'tls-unusable'],
+  'tls-key-file': ['TLS key', 'tls-unusable'],
+  'tls-ca-cert-file': ['CA certificate', 'tls-unusable'],
+};
+
+function ofUnit(at: EndpointView, unit: UnitFact): CauseFinding | null {
+  const blocked = unit.paths.flatMap((path) => {
+    const [noun, kind] = files[path.setting] ?? [];
+    const event = kind && lastEvent(at, kind);
+    // No server starts without its configuration, so that needs no journal.
+    const isShown = event ? event.detail.port === undefined : path.setting === 'configuration' && !unit.journal;
+    // The data folder itself has causes of its own, which take care of the data.
+    const isData = path.setting === 'dir' && path.obstacle?.at === path.path;
+    const blocker = isShown && !isData ? blockerOf(at, unit, path) : null;
+    return blocker === null ? [] : [{ ...path, ...blocker, noun }];
+  });
+  const [first] = blocked;
+  if (first === undefined) return null;
+  const lines = at.get('configFile')?.directives.filter(({ name }) => name === first.setting) ?? [];
+  const isOption = optionOf(unit, first.setting) === first.path;
+  const where = isOption
+    ? placeIn(unit, 'ExecStart')
+    : (lines.findLast(({ values }) => values[0] === first.path) ?? lines.at(-1))?.place;
+  // The server names only the first of its TLS files that it can't read.
+  const steps = blocked
+    .filter((each) => each === first || each.setting.startsWith('tls-'))
+    .flatMap((each) => each.steps);
+  return {
+    summary: `Redis on ${at.subject} can't start without its ${first.noun} ${first.path}: ${first.why}.`,
+    evidence: ['unit', 'log'],
+    where,
+    remedies: fix(`${first.title}, and start the server`, [
+      first.steps.length === 0 && where && edit(where),
+      steps,
+      start(at),
+    ]),
+  };
+}
+
+/** Without a unit, only the server's own error is known. */
+function ofLogFile(at: EndpointView): CauseFinding | null {
+  const event = lastEvent(at, 'log-unwritable');
+  if (event === undefined) return null;
+  const { kind } = managerOf(at);
+  // Newer servers don't name the file.
+  const declared = kind === 'container' ? declaredStart(at)?.setting('logfile') : undefined;
+  const { path = declared, errno, reason } = event.detail;
+  const summary = `Redis on ${at.subject} can't start without its log file${path ? ` ${path}` : ''}. ${reason}.`;
+  if (kind === 'container') return { summary, evidence: 'log', ...logToContainer(at, declared) };
+  if (kind !== 'process' || path === undefined) return null;
+  const user = serverUser(at);
+  const create = run('install', '-d', ...(user ? ['-o', user] : []), dirname(path));
+  return {
+    summary,
+    evidence: 'log',
+    remedies:
+      errno === 'ENOENT' && path.startsWith('/')
+        ? fix(`Create ${dirname(path)}, and start the server`, [create, start(at)])
+        : fix('Set `logfile` to a file that the server may write, and start it', start(at)),
+  };
+}
+
+function logToContainer(at: EndpointView, path?: string): Pick<CauseFinding, 'where' | 'remedies'> {
+  const service = declaredStart(at);
+  const title = "Remove `logfile`, so that Redis writes to the container's log";
+  if (service?.format !== 'compose') return { remedies: fix(title) };
+  const up = composeUp(service, engine(at));
+  if (!path) return { remedies: fix(title, up) };
+  const where = placeOfSetting(service, 'logfile');
+  // An empty value wouldn't survive the quotes of a shell, or a variable.
+  const exact = isRead(service, where.file)
+    ? { find: 'logfile', replace: '# logfile' }
+    : { find: `--logfile ${path}`, replace: '' };
+  return { where, remedies: change(title, where, exact, up) };
+}
+
+const failing = (kind: LogKind, ...paths: UnitFact['paths']) => ({
+  ...deadServer,
+  log: logOf('exited', { kind, text: 'FATAL CONFIG FILE ERROR' }),
+  unit: failedUnit({ exitCode: 1 }, { paths }),
+});
+const closed = (at: string) => ({ kind: 'denied' as const, at, owner: 'root', group: 'root', mode: '750' });
+const logfile = { setting: 'logfile', path: '/var/log/redis/redis-server.log' };
+
+const missingInclude = failing('config-unreadable', {
+  setting: 'include',
+  path: '/etc/redis/local.conf',
+  obstacle: { ...closed('/etc/redis/local.conf'), kind: 'missing' },
+});
+
+export default defineCause({
+  code: 'process/file-unusable',
+  title: "The server can't use a file that it needs to start",
+  meaning:
+    "Redis exits if it can't open its configuration, log file, socket, ACL file, module or TLS key. Under systemd, " +
+    "that also happens for a file that looks fine: the unit's sandbox hides it, or makes it read-only.",
+  detection:
+    "The last start ended with an error about such a file. The file is checked as the unit's user, and against " +
+    '`ProtectHome`, `ProtectSystem`, `PrivateTmp` and `NoExecPaths`. ACLs, SELinux and AppArmor are not checked.',
+  advice: "Create the folder, give the file to the server's user, or allow the path in a drop-in of the unit.",
+  source: 'systemd.exec(5)',
+  explains: [
+    ...failedStart,
+    ...staleReplicas,
+    'config/fatal-directive',
+    'config/cannot-listen',
+    'tls/key-unusable',
+    'persistence/permission-denied',
+    'persistence/directory-missing',
+  ],
+  detect: (at) => {
+    if (!isDown(at)) return null;
+    const unit = ownUnit(at);
+    const found = unit ? isFailing(unit) && ofUnit(at, unit) : ofLogFile(at);
+    return found && { ...found, ...hurt(at, 'critical'), ...replicationNeighbours(at) };
+  },
+  examples: {
+    bad: [
+      {
+        name: 'the folder of the log was deleted',
+        facts: failing('log-unwritable', { ...logfile, obstacle: { kind: 'missing', at: '/var/log/redis' } }),
+        recordedFrom: fromDebian,
+      },
+      {
+        name: '/var/log is a tmpfs',
+        facts: failing('log-unwritable', {
+          ...logfile,
+          obstacle: { kind: 'missing', at: '/var/log/redis', isInMemory: true },
+        }),
+        offers: 'LogsDirectory=redis',
+      },
+      {
+        name: 'the folder of the socket is on another tmpfs',
+        facts: failing('bind-failed', {
+          setting: 'unixsocket',
+          path: '/ram/redis/redis.sock',
+          obstacle: { kind: 'missing', at: '/ram/redis', isInMemory: true },
+        }),
+        offers: 'd /ram/redis 0755 redis',
+      },
+      {
+        name: 'the log is outside the folders that the unit may write to',
+        facts: failing('log-unwritable', { ...logfile, path: '/srv/redis.log', obstacle: null }),
+      },
+      {
+        name: 'the data folder is in /home',
+        facts: failing('chdir-failed', { setting: 'dir', path: '/home/redis', obstacle: null }),
+      },
+      {
+        name: 'the certificate and its key are in /home',
+        facts: failing(
+          'tls-unusable',
+          { setting: 'tls-cert-file', path: '/home/dev/r.crt', obstacle: null },
+          { setting: 'tls-key-file', path: '/home/dev/r.key', obstacle: null },
+        ),
+        offers: 'tls-key-file.pem',
+      },
+      {
+        name: 'a module is in /tmp',
+        facts: failing('module-failed', { setting: 'loadmodule', path: '/tmp/rejson.so', obstacle: null }),
+        offers: 'Copy it',
+      },
+      {
+        name: 'the socket is directly in /run',
+        facts: failing('bind-failed', { setting: 'unixsocket', path: '/run/redis.sock', obstacle: closed('/run') }),
+        offers: '/run/redis/redis.sock',
+      },
+      {
+        name: 'the log is /dev/stdout',
+        facts: failing('log-unwritable', { ...logfile, path: '/dev/stdout', obstacle: closed('/dev/stdout') }),
+        offers: 'journal',
+      },
+      {
+        name: "the log is in somebody's project",
+        facts: failing('log-unwritable', { ...logfile, path: '/home/a/redis/log', obstacle: closed('/home/a/redis') }),
+        offers: 'touch',
+      },
+      {
+        name: 'an included file is missing',
+        facts: { ...missingInclude, target: { password: { set: false } } },
+        offers: '"touch","/etc/redis/local.conf"',
+      },
+      { name: 'that file may have had the password', facts: missingInclude, offers: 'back or correct its name' },
+    ],
+    good: [
+      { name: 'the folder was made again since', facts: failing('log-unwritable', { ...logfile, obstacle: null }) },
+      {
+        name: 'the start failed for another reason',
+        facts: failing('config-fatal', { ...logfile, path: '/srv/redis.log', obstacle: null }),
+      },
+    ],
+  },
+});

@@ -1,0 +1,154 @@
+import { bytes, mebibyte } from '../../../../common/bytes.ts';
+import type { UnitFact } from '../../../../facts/unit.ts';
+import { isFailing } from '../../../../facts/unit-state.ts';
+import { defineCause, type EndpointView, failedStart, staleReplicas } from '../define.ts';
+import { deadServer } from '../example-servers.ts';
+import { debianUnit, failedUnit, fromDebian, stopOf } from '../example-units.ts';
+import { type Action, changeSettings, dropIn, fix, managerOf, ownUnit, start } from '../fixes/index.ts';
+import { ago, failsToStart, hurt, lastEvent, placeIn, replicationNeighbours, secondsSince } from '../live/index.ts';
+import { holdsDurableData, looksLikeCache } from '../memory/work.ts';
+
+const recentSeconds = 600;
+/** A smaller limit can be filled between two saves, so the data that came back says nothing. */
+const roomyBytes = 256 * mebibyte;
+
+/** Where systemd can't tell why a process was killed, a limit that Redis doesn't keep to is the likely reason. */
+function isLikely(at: EndpointView, unit: UnitFact): boolean {
+  const { memoryLimitBytes: limit, lastStop } = unit;
+  const maxmemory = at.infoNumber('maxmemory');
+  if (limit === null || (maxmemory && maxmemory <= limit * 0.9)) return false;
+  const isFarBelow = limit > roomyBytes && (at.infoNumber('used_memory_peak') ?? limit) < limit / 4;
+  if (isFarBelow && unit.restarts < 2 && at.info('loading') !== '1') return false;
+  if (lastStop === null) return unit.journal === null && maxmemory !== undefined;
+  const isKilled = lastStop.result === 'signal' && lastStop.signal === 9 && !unit.reportsMemoryKills;
+  return isKilled && (maxmemory !== undefined || unit.restarts > 1 || lastEvent(at, 'ready') === undefined);
+}
+
+/** A cache fills any limit, so a higher one only delays the next kill. The other half is for saves and buffers. */
+function limitCache(at: EndpointView, limit: number | null): Action[] {
+  if (limit === null || !looksLikeCache(at) || holdsDurableData(at)) return [];
+  const size = Math.ceil(limit / 2 / mebibyte);
+  if ((at.infoNumber('maxmemory') || limit) <= size * mebibyte) return [];
+  const title =
+    `If this server is only a cache, with no sessions or jobs, limit it to ${size} MiB, and let Redis remove ` +
+    'the least used keys';
+  return changeSettings(
+    at,
+    { 'maxmemory-policy': 'allkeys-lru', maxmemory: `${size}mb` },
+    { title, isConditional: true },
+  );
+}
+
+const killed = { result: 'signal', signal: 9 };
+const limited = { memoryLimitBytes: 64 * mebibyte };
+const restarted = { ...limited, restarts: 1, startedAt: '2026-11-20T09:59:51.000Z', lastStop: stopOf(killed) };
+
+export default defineCause({
+  code: 'process/oom-killed',
+  title: "The server's unit ran out of memory",
+  meaning:
+    'The kernel killed the server, because it used more than the `MemoryMax` of its unit, or than the machine has. ' +
+    "Writes since the last save are lost. The server's own log does not show this, and it will happen again.",
+  detection:
+    'systemd reports `oom-kill` for a unit that is down, or was restarted in the last 10 minutes. With control ' +
+    "groups version 1, or without the journal, it is a guess: from a kill, and a limit that `maxmemory` doesn't fit.",
+  advice: 'Raise `MemoryMax`, and set `maxmemory` to at most 75 % of it.',
+  source: 'systemd.resource-control(5)',
+  explains: [
+    ...failedStart,
+    ...staleReplicas,
+    'process/crashed',
+    'process/loading',
+    'network/not-redis',
+    'memory/no-limit',
+    'container/memory-limit-below-maxmemory',
+  ],
+  detect: (at) => {
+    const unit = ownUnit(at);
+    if (unit === undefined || unit.state === 'stopped') return null;
+    const isBack = unit.state === 'running';
+    const isRecent = unit.restarts > 0 && (secondsSince(at, unit.startedAt) ?? Infinity) < recentSeconds;
+    const isSure = unit.lastStop?.result === 'oom-kill';
+    if (!(isFailing(unit) || isRecent) || !(isSure || isLikely(at, unit))) return null;
+    // The limit has been changed since.
+    if (isBack && Date.parse(unit.changedAt ?? '') > Date.parse(unit.startedAt ?? '') + 1000) return null;
+    const limit = managerOf(at).memoryLimitBytes;
+    const loadedMiB = Number(lastEvent(at, 'loading')?.detail.mebibytes ?? 0);
+    // Nothing says how much it needs to load.
+    const isOpen = failsToStart(unit) && loadedMiB === 0;
+    const wanted = Math.ceil(Math.max((limit ?? 0) / mebibyte, loadedMiB) * 2);
+    const maxmemory = `${Math.floor(wanted * 0.75)}mb`;
+    // With another policy, a limit would delete keys.
+    const canLimit = isBack && at.infoNumber('maxmemory') === 0 && at.info('maxmemory_policy') === 'noeviction';
+    const title = 'Then set `maxmemory` to at most 75 % of that';
+    const [limiting] = canLimit ? changeSettings(at, { maxmemory }, { title }) : [];
+    const again = isBack ? [] : start(at);
+    return {
+      summary:
+        `Redis on ${at.subject} ${unit.lastStop ? 'was killed' : 'died'} ` +
+        `${ago(at, unit.lastStop?.at ?? unit.startedAt)}, ` +
+        `${isSure ? '' : 'probably '}because ` +
+        (limit === null ? 'the machine ran out of memory.' : `${unit.name} may use only ${bytes(limit)} of memory.`) +
+        (isBack ? ' systemd has restarted it.' : ''),
+      evidence: ['unit', 'log'],
+      where: limit !== null && (unit.places.MemoryLimit ?? placeIn(unit, 'MemoryMax')),
+      ...hurt(at, isBack ? 'error' : 'critical'),
+      ...replicationNeighbours(at),
+      remedies: [
+        limitCache(at, limit),
+        limit === null
+          ? fix('Add memory, or set `maxmemory` to at most 75 % of what other programs leave free', again)
+          : fix(
+              isOpen
+                ? 'Start it without the limit. Then set one that fits its data'
+                : `Raise the limit to ${wanted} MiB. ${limiting?.title ?? title}`,
+              [
+                dropIn(at, unit.name, 'size', `MemoryMax=${isOpen ? 'infinity' : `${wanted}M`}`),
+                again,
+                limiting?.steps,
+              ],
+            ),
+      ],
+    };
+  },
+  examples: {
+    bad: [
+      {
+        name: 'its data is larger than the limit',
+        facts: { ...deadServer, unit: failedUnit(killed, limited) },
+        recordedFrom: fromDebian,
+      },
+      {
+        name: 'killed and restarted',
+        facts: { info: { value: { maxmemory: '0' } }, unit: debianUnit(restarted) },
+        offers: '96mb',
+      },
+      {
+        name: 'a cache without `maxmemory`',
+        facts: {
+          info: { value: { maxmemory: '0' } },
+          unit: debianUnit(restarted),
+          keys: { value: { sampled: 100, prefixes: [{ prefix: 'cache:', keys: 100, withoutExpiry: 100 }] } },
+        },
+        offers: 'limit it to 32 MiB',
+      },
+    ],
+    good: [
+      {
+        name: 'one kill -9 of a server that is far below a large limit',
+        facts: {
+          info: { value: { maxmemory: '0', used_memory_peak: '1200000' } },
+          unit: debianUnit({ ...restarted, memoryLimitBytes: 4096 * mebibyte }),
+        },
+      },
+      {
+        name: 'kill -9 of a server whose `maxmemory` fits',
+        facts: { info: { value: { maxmemory: '33554432' } }, unit: debianUnit(restarted) },
+      },
+      {
+        name: 'kill -9 where systemd would report a lack of memory',
+        facts: { ...deadServer, unit: failedUnit(killed, { ...limited, reportsMemoryKills: true }) },
+      },
+    ],
+  },
+});

@@ -1,0 +1,33 @@
+import type { UnitFact } from '../../../../facts/unit.ts';
+import { isFailing } from '../../../../facts/unit-state.ts';
+import type { CauseFinding, EndpointView } from '../define.ts';
+import { askRoot, fix, managerOf, start, systemctl } from '../fixes/index.ts';
+import { ago, failsToStart, lastLinesText, placeIn, stopText } from '../live/index.ts';
+
+/** What systemd adds about a server that doesn't run. A start that has just failed is not the advice. */
+export function stoppedUnit(at: EndpointView, unit: UnitFact): Partial<CauseFinding> {
+  const { name, lastStop, failedCommand, journal } = unit;
+  const down = `Redis isn't running on ${at.subject}`;
+  if (unit.load === 'masked')
+    return {
+      summary: `${down}: somebody has masked ${name}, so nothing can start it.`,
+      remedies: fix('If it should run, unmask it and start it', [start(at), systemctl(unit, 'enable', name)]),
+    };
+  if (!isFailing(unit) || lastStop === null) return {};
+  const who = failedCommand ? `\`${failedCommand.setting}\` (${failedCommand.words[0]})` : 'Redis';
+  const how = `${who} ${stopText(lastStop)}, ${ago(at, lastStop.at)}`;
+  if (!failsToStart(unit)) return { summary: `${down}. ${how}.` };
+  const changes = [unit.changedAt, at.get('configFile')?.modifiedAt];
+  if (unit.needsReload || changes.some((time) => Date.parse(time ?? '') > Date.parse(lastStop.at ?? '') + 1000))
+    return { summary: `${down}. Its last start failed, and its settings have changed since.` };
+  const summary = `systemd can't start ${name} (${at.subject}): ${how}.`;
+  const where = placeIn(unit, failedCommand?.setting ?? 'ExecStart');
+  const read = fix('See its journal', managerOf(at).log);
+  if (journal === null)
+    return { summary, where, remedies: askRoot(at, 'This user may not read the reason. Check again with sudo') };
+  return {
+    summary: summary + lastLinesText(unit),
+    where,
+    remedies: [journal.lastLines.length > 0 && fix('Fix what these lines say, and then start it', start(at)), read],
+  };
+}

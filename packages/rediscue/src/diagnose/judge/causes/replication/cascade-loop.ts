@@ -1,0 +1,192 @@
+import { isOwnMachine } from '../../../../common/own-machine.ts';
+import { compose } from '../compose-examples.ts';
+import { declaredServers } from '../declared/connections.ts';
+import { endpointsOf, programs } from '../declared/faults.ts';
+import { isOwn } from '../declared/purpose.ts';
+import { isWhole, placeOfSetting } from '../declared/server.ts';
+import { declaredAt, sourceOfReplica } from '../declared/topology.ts';
+import {
+  type CauseFinding,
+  cite,
+  defineCause,
+  type EndpointView,
+  type ProgramView,
+  type ProjectView,
+  staleReplicas,
+} from '../define.ts';
+import { administer, change, fix, keepSettings, losingData } from '../fixes/index.ts';
+import { endpointAt, roleOf, sourceOf, standsAt } from '../live/index.ts';
+import { learnedFrom, primaryAt, replicaAt } from '../topology-examples.ts';
+
+export default defineCause({
+  code: 'replication/cascade-loop',
+  scope: 'target',
+  title: 'Servers replicate each other in a ring',
+  meaning:
+    'None of these servers is a primary: they all refuse writes, and their data never changes. Two replicas ' +
+    'of each other even report that their link is up.',
+  detection:
+    'Each replica is asked where it copies from, and so is the server at that address. This leads back to a ' +
+    'server that was already asked.',
+  advice: 'Promote the server with the newest data. The others then replicate it.',
+  source: 'Measured on Redis 7.0: two replicas of each other report `master_link_status:up`',
+  needs: ['info', 'role'],
+  explains: [...staleReplicas, 'replication/write-to-replica', 'replication/sync-in-progress'],
+  detect: (target) => ringsOf(target.endpoints, next).map(foundRing),
+  inFiles: (project) =>
+    declaredRings(project).map((ring): CauseFinding => {
+      const [first] = ring as [ProgramView];
+      const place = placeOfSetting(first, 'replicaof', 'slaveof');
+      return {
+        subject: first.place.file,
+        which: ring.map(({ name }) => name).toSorted(),
+        summary:
+          ring.length === 1
+            ? `${first.name} is set to replicate itself: there is no primary, and every write is refused.`
+            : 'These servers are set to replicate each other in a ring, so none of them is a primary: ' +
+              `${[...ring, first].map(({ name }) => name).join(' → ')}.`,
+        evidence: programs(first, ...ring.slice(1)),
+        where: ring.map((server) => placeOfSetting(server, 'replicaof', 'slaveof')),
+        concerns: ring.flatMap((server) => endpointsOf(project, server)),
+        remedies: losingData(
+          change('Remove `replicaof` from the server with the newest data', place),
+          'The others replace theirs with it',
+        ),
+      };
+    }),
+  examples: {
+    bad: [
+      {
+        name: 'two replicas of each other, and both links are up',
+        facts: {
+          endpoints: {
+            '192.0.2.11:6379': replicaAt('192.0.2.11:6379', '192.0.2.12:6379'),
+            '192.0.2.12:6379': replicaAt(
+              '192.0.2.12:6379',
+              '192.0.2.11:6379',
+              learnedFrom('192.0.2.11:6379', 'primary', 'replication'),
+            ),
+          },
+        },
+      },
+      {
+        name: 'a server replicates itself',
+        facts: {
+          endpoints: {
+            '192.0.2.11:6379': replicaAt('192.0.2.11:6379', '127.0.0.1:6379', undefined, {
+              info: { tcp_port: '6379', master_link_status: 'down' },
+            }),
+          },
+        },
+      },
+      {
+        name: 'compose: two replicas of each other',
+        files: compose({
+          one: 'command: redis-server --replicaof two 6379',
+          two: 'command: redis-server --replicaof one 6379',
+        }),
+        at: 'docker-compose.yml:4',
+      },
+      {
+        name: 'compose: a replica of itself',
+        files: compose({ one: 'command: redis-server --replicaof localhost 6379' }),
+        at: 'docker-compose.yml:4',
+      },
+      {
+        name: 'two configurations of one host',
+        files: {
+          'conf/redis-a.conf': 'port 6379\nreplicaof 127.0.0.1 6380\n',
+          'conf/redis-b.conf': 'port 6380\nreplicaof 127.0.0.1 6379\n',
+        },
+        at: 'conf/redis-a.conf:2',
+      },
+    ],
+    good: [
+      {
+        name: 'a replica of a replica',
+        facts: {
+          endpoints: {
+            '192.0.2.13:6379': replicaAt('192.0.2.13:6379', '192.0.2.12:6379', undefined, {
+              facts: { target: { readOnly: true } },
+            }),
+            '192.0.2.12:6379': replicaAt(
+              '192.0.2.12:6379',
+              '192.0.2.11:6379',
+              learnedFrom('192.0.2.13:6379', 'primary', 'replication'),
+            ),
+            '192.0.2.11:6379': primaryAt('192.0.2.11:6379', learnedFrom('192.0.2.12:6379', 'primary', 'replication')),
+          },
+        },
+      },
+      {
+        name: 'compose: a replica of a replica',
+        files: compose({
+          one: '',
+          two: 'command: redis-server --replicaof one 6379',
+          three: 'command: redis-server --replicaof two 6379',
+        }),
+      },
+      {
+        name: 'a primary and its replica on one host',
+        files: {
+          'conf/redis-a.conf': 'port 6379\n# replicaof 127.0.0.1 6380\n',
+          'conf/redis-b.conf': 'port 6380\nreplicaof 127.0.0.1 6379\n',
+        },
+      },
+    ],
+  },
+});
+
+function next(at: EndpointView): EndpointView | undefined {
+  const source = roleOf(at) === 'replica' ? sourceOf(at) : undefined;
+  if (source === undefined) return undefined;
+  // Loopback and its own port may also be a tunnel, or another loopback address. A link to itself never comes up.
+  if (standsAt(at, source) || (isOwnMachine(source.host) && at.infoNumber('tcp_port') === source.port))
+    return at.info('master_link_status') === 'up' ? undefined : at;
+  return endpointAt(at.target, source);
+}
+
+/** The cycles among the items, each once. */
+function ringsOf<T>(all: readonly T[], next: (one: T) => T | undefined): T[][] {
+  const done = new Set<T>();
+  return all.flatMap((start) => {
+    const path: T[] = [];
+    let at: T | undefined = start;
+    for (; at !== undefined && !done.has(at) && !path.includes(at); at = next(at)) path.push(at);
+    for (const each of path) done.add(each);
+    return at !== undefined && path.includes(at) ? [path.slice(path.indexOf(at))] : [];
+  });
+}
+
+function foundRing(ring: EndpointView[]): CauseFinding {
+  const newest =
+    ring.toSorted((a, b) => (b.infoNumber('slave_repl_offset') ?? -1) - (a.infoNumber('slave_repl_offset') ?? -1))[0] ??
+    (ring[0] as EndpointView);
+  const circle = [...ring, ring[0] as EndpointView].map(({ subject }) => subject).join(' → ');
+  return {
+    which: ring.map(({ subject }) => subject).toSorted(),
+    summary:
+      ring.length === 1
+        ? `${newest.subject} replicates itself: there is no primary, and every write is refused.`
+        : `These servers replicate each other in a ring, so none of them is a primary: ${circle}.`,
+    evidence: cite('info', newest, ...ring.filter((at) => at !== newest)),
+    concerns: ring.map(({ subject }) => subject),
+    remedies: fix(
+      `Promote ${newest.subject}${ring.length > 1 ? ': it has the newest data' : ''}`,
+      [administer(newest, 'REPLICAOF', 'NO', 'ONE'), keepSettings(newest)],
+      { runbook: 'promote-replica' },
+    ),
+  };
+}
+
+/** Rings of what the files say. Pods of one workload share what is written, and each has an end of its own. */
+function declaredRings(project: ProjectView): ProgramView[][] {
+  const servers = declaredServers(project).filter(
+    (server) => server.format !== 'kubernetes' && isWhole(server) && isOwn(project, server),
+  );
+  return ringsOf(servers, (server) => {
+    const source = sourceOfReplica(server);
+    const found = source && declaredAt(project, server, source.host, Number(source.port));
+    return servers.find(({ subject }) => subject === found?.subject);
+  });
+}

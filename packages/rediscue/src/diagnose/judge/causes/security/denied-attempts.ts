@@ -1,0 +1,281 @@
+import { clientHost } from '../../../../common/address.ts';
+import { isUpkeep } from '../../../../common/command-kinds.ts';
+import { daySeconds } from '../../../../common/duration.ts';
+import { isLoopback } from '../../../../common/own-machine.ts';
+import { defineCause } from '../define.ts';
+import { administer, fix } from '../fixes/index.ts';
+import { hostOf, isSentinel, sourceOf, standsAt } from '../live/index.ts';
+import { thresholds } from '../thresholds.ts';
+
+/** A client of a Unix socket has its path as the address. */
+const isLocal = (host: string): boolean => isLoopback(host) || host.startsWith('/');
+
+export default defineCause({
+  code: 'security/denied-attempts',
+  title: 'Many logins or commands are refused',
+  meaning: 'Somebody guesses passwords or scans the server, or a forgotten client uses an old password.',
+  detection:
+    'ACL LOG has five or more refused logins from the last day, or as many refused commands of users other ' +
+    "than the application's own. Entries that Rediscue caused are ignored, and so are routine commands such as " +
+    'CLIENT SETNAME. Refused logins of the application itself have a code of their own.',
+  advice:
+    'Check from which addresses they come. Close the port to them, or give the forgotten client its new password.',
+  source: 'redis.io, "ACL LOG"',
+  needs: ['acl'],
+  detect: (at) => {
+    const acl = at.get('acl');
+    if (acl?.log.state !== 'ok' || at.get('auth')?.outcome === 'rejected') return null;
+    // Failed logins of replicas have a code of their own.
+    const replicas = at.target.endpoints.filter((other) => {
+      const source = sourceOf(other);
+      return other.info('master_link_status') === 'down' && source !== undefined && standsAt(at, source);
+    });
+    const isReplica = (host: string) =>
+      replicas.some((other) => hostOf(other) === host || other.get('connect')?.used === host);
+    const own = acl.whoami.state === 'ok' ? acl.whoami.value : at.target.declared?.username;
+    const entries = acl.log.value.filter(
+      ({ ageSeconds, reason, username, client, object }) =>
+        ageSeconds < daySeconds &&
+        !(reason === 'command' && isUpkeep(object)) &&
+        (reason === 'auth' ? !isReplica(clientHost(client)) : own !== undefined && username !== own),
+    );
+    const sum = (reasons: (reason: string) => boolean) =>
+      entries.filter(({ reason }) => reasons(reason)).reduce((total, { count }) => total + count, 0);
+    const logins = sum((reason) => reason === 'auth');
+    const commands = sum((reason) => reason !== 'auth');
+    if (logins < thresholds.refusals && commands < thresholds.refusals) return null;
+    const many = entries.filter(({ reason }) => (reason === 'auth' ? logins : commands) >= thresholds.refusals);
+    // A diagnosis of that server tries its password here, and a connection can't take our name before its login.
+    const other = at.target.endpoints.find((each) => !isSentinel(each) && each.get('auth')?.outcome === 'rejected');
+    if (
+      other &&
+      many.every(({ reason, username, client }) => reason === 'auth' && username === own && isLocal(clientHost(client)))
+    )
+      return {
+        undecided: `whether the ${logins} logins that ${at.subject} refused came from checks of ${other.subject}`,
+        needs: 'the same password on both servers',
+      };
+    const users = [...new Set(many.map(({ username }) => username))]
+      .slice(0, 5)
+      .map((name) => `"${name}"`)
+      .join(', ');
+    const hosts = [...new Set(many.map(({ client }) => clientHost(client)).filter((client) => client !== ''))];
+    const clients = hosts.slice(0, 5).join(', ');
+    const remote = hosts.filter((host) => !isLocal(host)).slice(0, 5);
+    const afterLogins =
+      hosts.length > 0 && remote.length === 0
+        ? "Give that client on the server's own machine its new password, and restart it"
+        : `Close the port to ${remote.join(', ') || 'them'}, or give that client its new password`;
+    // A client whose commands are refused has logged in, so its password is right.
+    const advice = logins >= thresholds.refusals ? afterLogins : `Check whether ${users} should have these permissions`;
+    const what = [
+      logins >= thresholds.refusals ? `${logins} logins` : null,
+      commands >= thresholds.refusals ? `${commands} commands` : null,
+    ]
+      .filter(Boolean)
+      .join(' and ');
+    return {
+      summary: `${at.subject} refused ${what} as ${users}${clients ? ` from ${clients}` : ''} in the last day.`,
+      evidence: ['acl'],
+      remedies: [
+        fix(advice, [], {
+          verify: administer(at, 'ACL', 'LOG', '50'),
+        }),
+        fix('See who it was', [administer(at, 'ACL', 'LOG', '50'), administer(at, 'CLIENT', 'LIST')]),
+      ],
+    };
+  },
+  examples: {
+    bad: [
+      {
+        name: 'somebody guesses passwords',
+        facts: {
+          acl: {
+            log: {
+              state: 'ok',
+              value: [
+                {
+                  count: 240,
+                  reason: 'auth',
+                  object: 'AUTH',
+                  username: 'admin',
+                  ageSeconds: 600,
+                  client: '198.51.100.9:4711',
+                },
+              ],
+            },
+          },
+        },
+      },
+      {
+        name: 'another app lacks a permission',
+        offers: 'these permissions',
+        facts: {
+          acl: {
+            log: {
+              state: 'ok',
+              value: [
+                { count: 9, reason: 'key', object: 'jobs', username: 'web', ageSeconds: 1, client: '127.0.0.1:4711' },
+              ],
+            },
+          },
+        },
+      },
+      {
+        name: 'a local app has an old password',
+        offers: "on the server's own machine",
+        facts: {
+          acl: {
+            log: {
+              state: 'ok',
+              value: [
+                {
+                  count: 9,
+                  reason: 'auth',
+                  object: 'AUTH',
+                  username: 'default',
+                  ageSeconds: 1,
+                  client: '127.0.0.1:4711',
+                },
+              ],
+            },
+          },
+        },
+      },
+      {
+        name: 'logins over a socket, and one refused command from elsewhere',
+        offers: "on the server's own machine",
+        facts: {
+          acl: {
+            log: {
+              state: 'ok',
+              value: [
+                { count: 9, reason: 'auth', object: 'AUTH', username: 'old', ageSeconds: 9, client: '/run/r.sock:0' },
+                { count: 1, reason: 'key', object: 'jobs', username: 'web', ageSeconds: 9, client: '192.0.2.20:4711' },
+              ],
+            },
+          },
+        },
+      },
+    ],
+    good: [
+      {
+        name: 'they are of a replica whose password is wrong',
+        facts: {
+          endpoints: {
+            'redis.example:6379': {
+              acl: {
+                log: {
+                  state: 'ok',
+                  value: [
+                    {
+                      count: 240,
+                      reason: 'auth',
+                      object: 'AUTH',
+                      username: 'default',
+                      ageSeconds: 1,
+                      client: '192.0.2.11:4711',
+                    },
+                  ],
+                },
+              },
+            },
+            '192.0.2.11:6379': {
+              info: {
+                value: { role: 'slave', master_host: 'redis.example', master_port: '6379', master_link_status: 'down' },
+              },
+              role: {
+                state: 'ok',
+                value: {
+                  role: 'replica',
+                  primaryHost: 'redis.example',
+                  primaryPort: 6379,
+                  link: 'connecting',
+                  offset: -1,
+                },
+              },
+            },
+          },
+        },
+      },
+      {
+        name: 'a narrow user may not name its connections',
+        facts: {
+          acl: {
+            log: {
+              state: 'ok',
+              value: [
+                { count: 9, reason: 'command', object: 'client|setname', username: 'b', ageSeconds: 1, client: '' },
+              ],
+            },
+          },
+        },
+      },
+      {
+        name: 'one mistyped password',
+        facts: {
+          acl: {
+            log: {
+              state: 'ok',
+              value: [
+                {
+                  count: 2,
+                  reason: 'auth',
+                  object: 'AUTH',
+                  username: 'default',
+                  ageSeconds: 600,
+                  client: '192.0.2.20:4711',
+                },
+              ],
+            },
+          },
+        },
+      },
+      {
+        name: 'many refused logins last week',
+        facts: {
+          acl: {
+            log: {
+              state: 'ok',
+              value: [
+                {
+                  count: 240,
+                  reason: 'auth',
+                  object: 'AUTH',
+                  username: 'admin',
+                  ageSeconds: 700000,
+                  client: '198.51.100.9:4711',
+                },
+              ],
+            },
+          },
+        },
+      },
+      {
+        name: 'checks of a replica with another password may have caused them',
+        facts: {
+          endpoints: {
+            '127.0.0.1:6379': {
+              acl: {
+                log: {
+                  state: 'ok',
+                  value: [
+                    {
+                      count: 5,
+                      reason: 'auth',
+                      object: 'AUTH',
+                      username: 'default',
+                      ageSeconds: 9,
+                      client: '[::1]:4711',
+                    },
+                  ],
+                },
+              },
+            },
+            '127.0.0.1:6380': { auth: { outcome: 'rejected' } },
+          },
+        },
+      },
+    ],
+  },
+});

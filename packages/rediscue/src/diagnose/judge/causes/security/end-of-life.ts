@@ -1,0 +1,135 @@
+import { distinctServers } from '../../../../facts/info.ts';
+import { compose, services } from '../compose-examples.ts';
+import { serversAndSentinels } from '../declared/connections.ts';
+import { inServers } from '../declared/faults.ts';
+import { isForTrial } from '../declared/purpose.ts';
+import { type CauseFinding, cite, defineCause, type EndpointView } from '../define.ts';
+import { fix, run } from '../fixes/index.ts';
+import { hostOf, isSentinel } from '../live/index.ts';
+import { maintainedVersion, monthOf, type Support, supportAsOf, supportOf, type Version } from './support-dates.ts';
+
+export default defineCause({
+  code: 'security/end-of-life',
+  scope: 'target',
+  title: 'This version is no longer maintained',
+  meaning: 'New bugs and security holes stay open, unless your Linux distribution fixes its own package.',
+  detection:
+    `The version from INFO is compared with a table of dates (as of ${supportAsOf}). Versions that are not in the ` +
+    'table, other servers and managed services are not checked.',
+  advice:
+    'Upgrade with a replica: start one with a newer version, let it copy the data, and promote it. Or use a ' +
+    'package that your distribution still fixes.',
+  source: 'Release notes of Redis; valkey.io, "Valkey releases and versioning"',
+  needs: ['info'],
+  detect: (target) => {
+    const ended = new Map<string, { row: Support; at: EndpointView[] }>();
+    for (const at of distinctServers(target.endpoints)) {
+      const version = versionOf(at);
+      const row = version && supportOf(version.product, version.number);
+      if (!version || !row || Date.parse(`${row.ends}T23:59:59Z`) >= at.nowMs) continue;
+      const name = `${version.product} ${version.number}`;
+      ended.set(name, { row, at: [...(ended.get(name)?.at ?? []), at] });
+    }
+    return [...ended].map(([name, { row, at }]): CauseFinding => {
+      const [first, ...rest] = at.map(({ subject }) => subject);
+      return {
+        which: name,
+        summary:
+          `${name} on ${[first, ...rest].slice(0, 3).join(', ')}` +
+          `${rest.length > 2 ? ` and ${rest.length - 2} more` : ''} is no longer maintained (since ${monthOf(row)}).`,
+        why: `fixes for ${name} ended on ${row.ends}: ${row.why}`,
+        evidence: cite('info', ...at),
+        concerns: at.map(({ subject }) => subject),
+        remedies: [
+          fix('Plan an upgrade'),
+          // Debian and its relatives repair their own packages for longer.
+          fix(
+            'See which versions the distribution offers',
+            run('apt-cache', 'policy', 'redis-server', 'valkey-server'),
+          ),
+        ],
+      };
+    });
+  },
+  inFiles: inServers((server, project) => {
+    const version = versionOfImage(server.image?.value ?? '');
+    const row = version && supportOf(version.product, version.number);
+    if (
+      !server.image ||
+      !version ||
+      !row ||
+      isForTrial(server) ||
+      !/^(compose|kubernetes)$/.test(server.format) ||
+      Date.parse(`${row.ends}T23:59:59Z`) >= project.nowMs
+    )
+      return null;
+    return {
+      summary:
+        `${server.name} runs ${server.image.value}, but ${version.product} ${version.shown} is no longer ` +
+        `maintained (since ${monthOf(row)}).`,
+      where: server.image.place,
+      fix:
+        'Use a version that is still maintained, and make a backup first: a newer server reads the files of an older ' +
+        'one, but not the other way round',
+    };
+  }, serversAndSentinels),
+  examples: {
+    bad: [
+      { name: 'Redis 7.0', facts: { info: { value: { redis_version: '7.0.15' } } } },
+      {
+        name: 'compose: redis:6.0',
+        files: compose({ redis: 'image: redis:6.0.16-alpine' }),
+        at: 'docker-compose.yml:3',
+      },
+      {
+        name: 'compose: redis:5, whichever it is',
+        files: compose({ redis: 'image: redis:5-alpine' }),
+        at: 'docker-compose.yml:3',
+      },
+    ],
+    good: [
+      { name: 'Redis 8.2', facts: { info: { value: { redis_version: '8.2.2' } } } },
+      {
+        name: 'Valkey 8.1, which also names a Redis version',
+        facts: { info: { value: { redis_version: '7.2.4', server_name: 'valkey', valkey_version: '8.1.4' } } },
+      },
+      { name: 'a build from the development branch', facts: { info: { value: { redis_version: '255.255.255' } } } },
+      {
+        name: 'a managed service',
+        facts: {
+          endpoints: { 'cache.abc123.use1.cache.amazonaws.com:6379': { info: { value: { redis_version: '7.0.7' } } } },
+        },
+      },
+      {
+        name: 'compose: a version that is still maintained',
+        files: compose({ redis: 'image: redis:8.2', cache: 'image: valkey/valkey:8.1' }),
+      },
+      {
+        name: 'compose: tags that move to new versions',
+        files: compose({ redis: 'image: redis:7', cache: 'image: redis:alpine3.18', other: 'image: redis' }),
+      },
+      {
+        name: 'compose: the same version number of another image',
+        files: compose({ redis: 'image: registry.shop.io/platform/redis:5.0' }),
+      },
+      { name: 'for tests', files: { 'docker-compose.test.yml': services({ redis: 'image: redis:5' }) } },
+    ],
+  },
+});
+
+const versionOf = (at: EndpointView): Version | undefined =>
+  isSentinel(at) ? undefined : maintainedVersion((field) => at.info(field), hostOf(at));
+
+/**
+ * The version that a tag of the makers' images, or of Bitnami's, names. `redis:6` means the newest 6.x. All of 5 is out
+ * of support.
+ */
+function versionOfImage(image: string): (Version & { shown: string }) | undefined {
+  const [, path = '', major, minor] =
+    /^(?:docker\.io\/)?([^:@]+):v?(\d+)(?:\.(\d+))?(?:\.\d+)*(?:-[^@:]*)?(?:@.*)?$/.exec(image) ?? [];
+  const isValkey = /^(valkey|bitnami(legacy)?)\/valkey$/.test(path);
+  const product = /^((library|bitnami(legacy)?)\/)?redis$/.test(path) ? 'Redis' : isValkey && 'Valkey';
+  if (!product || major === undefined || (minor === undefined && (product !== 'Redis' || Number(major) > 5)))
+    return undefined;
+  return { product, number: `${major}.${minor ?? 0}`, shown: minor === undefined ? major : `${major}.${minor}` };
+}

@@ -1,0 +1,187 @@
+import { numberText } from '../../../../common/number-text.ts';
+import type { HistoryFact } from '../../../../facts/harm.ts';
+import { cite, defineCause, type EndpointView, type TargetView } from '../define.ts';
+import { logOf } from '../example-parts.ts';
+import { exampleNow } from '../examples.ts';
+import { type Action, administer, fix } from '../fixes/index.ts';
+import { isInDrill } from '../harm/drills.ts';
+import { type LogEvent, roleOf, watchersOf } from '../live/index.ts';
+import { thresholds } from '../thresholds.ts';
+import { sentinelGroup } from '../topology-examples.ts';
+import { failedOver } from './failover-examples.ts';
+import { bySentinel, type Failover, timeOf, windowMs } from './logged-failovers.ts';
+
+/** A save, a slow disk or a busy machine may keep a server from answering for this long. */
+const minPauseMs = 3000;
+const advisedMs = 5000;
+interface FailoverHistory {
+  /** Whose log shows it. */
+  at: EndpointView;
+  failovers: Failover[];
+}
+
+/** The same by the log of a server that Sentinels made a primary and a replica in turn, while it was running. */
+function byServer(at: EndpointView): Failover[] {
+  const changes = (at.get('log')?.events ?? []).filter(
+    ({ kind, afterLastStart, detail }) =>
+      afterLastStart &&
+      (kind === 'became-primary' || kind === 'became-replica') &&
+      /name=sentinel-/.test(detail.by ?? ''),
+  );
+  const turns = changes.filter(
+    (event, index) => event.kind !== changes[index - 1]?.kind && !isInDrill(at, timeOf(event)),
+  );
+  // Its log doesn't say who asked for a failover: a planned one and the way back are no fault.
+  return turns.slice(1).map((event) => ({ atMs: timeOf(event), wasAlive: true }));
+}
+
+/** The failovers of the last minutes, from the log that shows most of them. */
+function recentFailovers(target: TargetView): FailoverHistory | null {
+  const name = target.declared?.primaryName;
+  const sentinels = target.endpoints.filter((at) => roleOf(at) === 'sentinel' && at.get('log') !== undefined);
+  const seen = (sentinels.length > 0 ? sentinels : target.endpoints).map((at): FailoverHistory => {
+    const all = sentinels.length > 0 ? bySentinel(at, name ?? '') : byServer(at);
+    return { at, failovers: all.filter(({ atMs }) => atMs > at.nowMs - windowMs) };
+  });
+  const [most] = seen.toSorted((a, b) => b.failovers.length - a.failovers.length);
+  // When machines are restarted one after the other, each of them is replaced once, and for a reason.
+  return most &&
+    most.failovers.length >= thresholds.repeats &&
+    most.failovers.filter(({ wasAlive }) => wasAlive).length >= thresholds.repeats - 1
+    ? most
+    : null;
+}
+
+/** A pause that the logs show at that time. */
+function pauseOf(target: TargetView): string | null {
+  const has = (kind: LogEvent['kind']) =>
+    target.endpoints.some((at) =>
+      at.get('log')?.events.some((event) => event.kind === kind && timeOf(event) > at.nowMs - 2 * windowMs),
+    );
+  if (has('aof-fsync-slow')) return 'its disk was too slow';
+  return has('sentinel-tilt') ? 'a machine was paused, or its clock jumped' : null;
+}
+
+export default defineCause({
+  code: 'sentinel/repeated-failovers',
+  scope: 'target',
+  title: 'Sentinel fails over again and again, although the servers are running',
+  meaning:
+    'A primary that does not answer for a moment is replaced, and soon after its successor is, too. Each failover ' +
+    'interrupts the application, and loses the writes that were not copied yet.',
+  detection:
+    'The log of a Sentinel shows three or more failovers within ten minutes, and at least two of the replaced ' +
+    'servers had never stopped. Planned failovers and drills do not count. Where no log of a Sentinel can be ' +
+    'read, the log of a server must say that Sentinels changed its role four times.',
+  advice:
+    'Set `down-after-milliseconds` to 5000 on every Sentinel. If that is the case already, find out what pauses the ' +
+    'servers: a slow disk, a CPU limit, swapping, or a suspended virtual machine.',
+  source: 'redis.io, "High availability with Redis Sentinel"; measured on 7.0.15: pauses of 1.2 s with 500 ms',
+  needs: ['info'],
+  explains: ['sentinel/hasty-detection'],
+  detect: (target) => {
+    const seen = recentFailovers(target);
+    if (seen === null) return null;
+    const watchers = watchersOf(target);
+    const hasty = watchers.filter(({ primary }) => primary.downAfterMs < minPauseMs);
+    const [first] = hasty;
+    const pause = pauseOf(target);
+    const reason = first
+      ? ` Sentinel replaces a primary after only ${numberText(first.primary.downAfterMs / 1000)} s without an answer.`
+      : pause && ` Its log says that ${pause}.`;
+    const name = target.declared?.primaryName;
+    const alive = seen.failovers.filter(({ wasAlive }) => wasAlive).length;
+    const running =
+      alive === seen.failovers.length ? 'the servers were running' : `${alive} times the server was running`;
+    return {
+      summary:
+        `Sentinel failed over ${seen.failovers.length} times within the last 10 minutes` +
+        `${name ? ` for "${name}"` : ''}, although ${running}.${reason || ''}`,
+      why: 'primaries that are running are replaced',
+      evidence: [cite('log', seen.at), cite('sentinel', first?.at)],
+      concerns: watchers.map(({ at }) => at.subject),
+      remedies: first
+        ? fix(
+            `Wait ${advisedMs / 1000} s before a primary counts as dead`,
+            hasty.map(({ at, primary }) =>
+              administer(at, 'SENTINEL', 'SET', primary.name, 'down-after-milliseconds', String(advisedMs)),
+            ),
+          )
+        : findPause(target),
+    };
+  },
+  examples: {
+    bad: [
+      {
+        name: 'pauses of a second, and 500 ms until a primary counts as dead',
+        says: 'after only 0.5 s',
+        facts: { endpoints: failedOver(3, { downAfterMs: 500 }) },
+        recordedFrom: 'Redis 7.0.15, with a primary that is paused for 1.2 s; three failovers take half a minute',
+      },
+      {
+        name: 'long pauses: the disk is too slow',
+        says: 'its disk was too slow',
+        facts: {
+          endpoints: failedOver(4, {}, { kind: 'aof-fsync-slow', text: 'Asynchronous AOF fsync is taking too long' }),
+        },
+      },
+      {
+        name: 'only the log of a server can be read',
+        facts: { endpoints: { '192.0.2.11:6379': { log: turnsOf('replica', 'primary', 'replica', 'primary') } } },
+      },
+      { name: 'after a drill', facts: { endpoints: failedOver(3, {}), machine: { history: drilledUntil(4) } } },
+    ],
+    good: [
+      {
+        name: 'planned failovers, as the log of a server shows them',
+        facts: { endpoints: { '192.0.2.11:6379': { log: turnsOf('primary', 'replica', 'primary') } } },
+      },
+      { name: 'three drills', facts: { endpoints: failedOver(3, {}), machine: { history: drilledUntil(0) } } },
+      {
+        name: 'drills, as the log of a server shows them',
+        facts: {
+          endpoints: { '192.0.2.11:6379': { log: turnsOf('replica', 'primary', 'replica', 'primary') } },
+          machine: { history: drilledUntil(0) },
+        },
+      },
+      { name: 'no failover', facts: { endpoints: sentinelGroup() } },
+      { name: 'one failover and one back', facts: { endpoints: failedOver(2, { downAfterMs: 500 }) } },
+      {
+        name: 'each server was restarted once',
+        facts: { endpoints: failedOver(3, {}, undefined, ['20', '20']) },
+      },
+      {
+        name: 'servers that crash are restarted before Sentinel replaces them, as in a drill',
+        facts: { endpoints: failedOver(3, {}, undefined, ['70', '130']) },
+      },
+    ],
+  },
+});
+
+function findPause(target: TargetView): Action {
+  const primary = target.endpoints.find((at) => roleOf(at) === 'primary');
+  return fix(
+    'Find out what pauses the servers: a slow disk, a CPU limit, swapping, or a suspended virtual machine',
+    primary && administer(primary, 'LATENCY', 'DOCTOR'),
+  );
+}
+
+/** The log of a server that Sentinels gave these roles, one a minute. */
+function turnsOf(...roles: ('primary' | 'replica')[]) {
+  return logOf(
+    'ready',
+    ...roles.map((role, index) => ({
+      kind: role === 'primary' ? ('became-primary' as const) : ('became-replica' as const),
+      text: 'enabled (user request from a Sentinel)',
+      at: new Date(Date.parse(exampleNow) - (roles.length - index) * 60_000).toISOString(),
+      detail: { by: 'id=5 addr=192.0.2.21:40000 name=sentinel-0a1b2c3d-cmd' },
+    })),
+  );
+}
+
+function drilledUntil(minutesAgo: number): HistoryFact {
+  const ago = (minutes: number) => new Date(Date.parse(exampleNow) - minutes * 60_000).toISOString();
+  const refused = { '192.0.2.11:6379': {}, '192.0.2.12:6379': {} };
+  const drill = { from: ago(5), until: ago(minutesAgo), isRunning: false, refused };
+  return { isWatching: false, incidents: [], drills: [drill] };
+}

@@ -1,0 +1,37 @@
+import type { FactData } from '../../facts/index.ts';
+import type { ErrorRow } from '../../redis/errors/row.ts';
+import { explainingCodes } from './causes/app/error-kinds.ts';
+import { isFailure } from './causes/app/logged-errors.ts';
+import type { JudgedFinding } from './findings.ts';
+
+type Declared = FactData<'target'>;
+
+const isOfLogin = ({ part }: Declared['problems'][number]): boolean => part === 'password' || part === 'username';
+
+export const hasRealHost = ({ problems }: Declared): boolean =>
+  problems.every((each) => each.tolerated || isOfLogin(each));
+
+const lacksTls = (row: ErrorRow): boolean => row.id === 'connection/tls-required';
+
+/** Whether an app with these settings may get this error because of them. */
+export function fitsError(declared: Declared, row: ErrorRow, findings: readonly { finding: JudgedFinding }[]): boolean {
+  const { password, problems, sources, name } = declared;
+  const hasHost = hasRealHost(declared);
+  if (row.kind === 'tls') return hasHost && declared.tls !== lacksTls(row);
+  if (row.kind === 'no-auth') return hasHost && !password.set;
+  if (row.kind === 'wrong-password') return hasHost && (Boolean(password.placeholder) || problems.some(isOfLogin));
+  const isVague = row.kind === 'readiness-timeout' || row.level === 'vague';
+  const codes = explainingCodes(row);
+  // A wrong password keeps nobody from connecting.
+  const isLoginOnly = hasHost && (problems.some(isOfLogin) || Boolean(password.placeholder));
+  const explains = (code: string) =>
+    (isVague && !code.startsWith('app/') && !code.startsWith('security/')) ||
+    (row.kind === 'connection-lost' && code.startsWith('tls/')) ||
+    (codes.includes(code) && !isLoginOnly);
+  const isAtItsLine = ({ found }: JudgedFinding) =>
+    sources.some(({ place }) => place && found.where?.[0]?.file === place.file && found.where[0].line === place.line);
+  return findings.some(
+    ({ finding }) =>
+      isFailure(finding) && explains(finding.cause.code) && (finding.target === name || isAtItsLine(finding)),
+  );
+}

@@ -1,0 +1,94 @@
+import { daySeconds } from '../../common/duration.ts';
+import type { Facts } from '../../facts/index.ts';
+import { distinctServers } from '../../facts/info.ts';
+import { reportedFixes, withOwnTools } from '../report/build/fixes.ts';
+import { needed } from '../report/by-hand.ts';
+import type { ReportedHarm } from '../report/contract.ts';
+import { isSerious } from '../report/verdict-line.ts';
+import { catalogue } from './causes/catalogue.ts';
+import { harmAt, nameOf } from './causes/harm/account.ts';
+import type { HarmLine } from './causes/harm/line.ts';
+import type { EndpointView, ProjectView } from './causes/view.ts';
+import { keyText } from './finding-key.ts';
+import { type JudgedFinding, targetsWay } from './findings.ts';
+import { isSwitchedOff, wasLookedAt } from './unusable.ts';
+
+export interface JudgedHarm {
+  at: EndpointView;
+  line: HarmLine;
+  /** The cause that explains it. */
+  cause: JudgedFinding | null;
+  /** The finding that states it, if it decides the verdict itself. */
+  finding: JudgedFinding | null;
+}
+
+export const isHarm = ({ cause }: JudgedFinding): boolean => cause.code === 'harm/ongoing';
+
+function explains(finding: JudgedFinding, at: EndpointView, line: HarmLine): boolean {
+  const { cause, subjects, target, isRead, found } = finding;
+  const isAbout = subjects.has(at.subject) || (cause.reach === 'target' && target === at.target.name);
+  if (!isAbout || isRead || found.explainsNothing || isHarm(finding)) return false;
+  const explained: readonly string[] = catalogue[cause.code].harm ?? [];
+  if (explained.includes(line.reason ?? '')) return true;
+  const kinds = line.reason === 'MISCONF' ? [line.kind, 'save-failed'] : [line.kind];
+  // A general warning must not turn a server that loses work into a healthy one.
+  return (
+    (cause.code === line.cause || kinds.some((kind) => explained.includes(kind))) &&
+    (!line.severity || isSerious(finding))
+  );
+}
+
+/** The account of all servers, with the causes of its lines. What still goes on comes first. */
+export function judgeHarm(project: ProjectView, findings: readonly JudgedFinding[]): JudgedHarm[] {
+  const targets = project.targets.filter((target) => wasLookedAt(target) && !isSwitchedOff(target));
+  const all = targets.flatMap((target) => {
+    // The verdict is decided already, and an outage has many symptoms.
+    const isDown = findings.some(
+      (each) => each.target === target.name && each.severity === 'critical' && each.basis === 'seen' && !isHarm(each),
+    );
+    return distinctServers(target.endpoints).flatMap((at) =>
+      harmAt(at).map((line): JudgedHarm => {
+        const cause = findings.find((each) => explains(each, at, line)) ?? null;
+        const key = keyText('harm/ongoing', at.subject, nameOf(line));
+        const own = cause === null && !isDown && line.severity ? findings.find((each) => each.key === key) : undefined;
+        return { at, line, cause, finding: own ?? null };
+      }),
+    );
+  });
+  const rank = ({ line }: JudgedHarm) => Number(line.severity !== undefined) + Number(line.isOngoing === true);
+  // Several targets may use one server.
+  const alike = Map.groupBy(
+    all.sort((a, b) => rank(b) - rank(a)),
+    ({ at, line }) => `${at.subject} ${nameOf(line)}`,
+  );
+  return [...alike.values()].flatMap((same) => same.find(({ finding }) => finding === null) ?? same.slice(0, 1));
+}
+
+/** A line in the words of the contract. */
+export function reportedHarm({ at, line, cause, finding }: JudgedHarm, facts?: Facts): ReportedHarm {
+  const { kind, reason = null, count, ageSeconds, isOngoing = false, commands = [], clients = [], summary } = line;
+  const timeOf = (age: number | undefined) => {
+    const time = new Date(at.nowMs - (age ?? Number.NaN) * 1000);
+    return Number.isNaN(time.getTime()) ? null : time.toISOString();
+  };
+  const action = targetsWay(line.next, at.target);
+  const fixes = reportedFixes([action], undefined, facts?.usesSudo);
+  const [next] = facts ? withOwnTools(fixes, facts) : fixes;
+  const note = next && needed(next).join(' ');
+  return {
+    kind,
+    reason,
+    target: at.target.name,
+    server: at.subject,
+    count,
+    at: timeOf(isOngoing ? 0 : ageSeconds),
+    since: timeOf(at.infoNumber('uptime_in_seconds')),
+    isOngoing,
+    isMinor: line.isMinor === true || (!isOngoing && (ageSeconds ?? 0) > daySeconds),
+    commands,
+    clients,
+    summary,
+    next: { title: action.title, command: next?.commands[0] ?? null, ...(note && { note }) },
+    explainedBy: (cause ?? finding)?.cause.code ?? null,
+  };
+}

@@ -1,0 +1,38 @@
+import { clean, wrap } from '../../../common/text/layout.ts';
+import type { Report, ReportedHarm } from '../contract.ts';
+
+/** A cause of these kinds says that something is refused, but not how much or for whom. */
+const addsToCause = ({ kind, reason, count, explainedBy }: ReportedHarm): boolean =>
+  count !== 0 &&
+  ((kind === 'commands-refused' && reason !== 'NOPERM') ||
+    kind === 'connections-refused' ||
+    (kind === 'keys-flushed' && explainedBy !== 'memory/repeated-flush'));
+
+/** The lines that a short report shows beside its findings. `shown`: the codes of those. */
+export const notableHarm = ({ harm = [] }: Pick<Report, 'harm'>, shown: readonly string[]): ReportedHarm[] =>
+  harm.filter(
+    (line) =>
+      !line.isMinor &&
+      line.explainedBy !== 'harm/ongoing' &&
+      (!shown.includes(line.explainedBy ?? '') || addsToCause(line)),
+  );
+
+/** `limit`: how many lines are shown; the others are counted. */
+export function harmText(harm: readonly ReportedHarm[], width: number, limit = harm.length): string[] {
+  if (harm.length === 0) return [];
+  // One line of each kind comes before the same from other servers.
+  const firsts = [...Map.groupBy(harm, ({ kind, reason }) => `${kind} ${reason}`).values()].flatMap(
+    (same) => same[0] ?? [],
+  );
+  const lines = [...new Set([...firsts, ...harm])].slice(0, limit).flatMap((line) => {
+    const { summary, next, explainedBy, isOngoing } = line;
+    const hasFix = explainedBy !== null && isOngoing;
+    const text = hasFix ? summary : `${summary} ${next.title}${next.command === null ? '.' : ':'}`;
+    return [
+      ...wrap(clean(text), width - 4, '    ', '  - '),
+      ...(hasFix || next.command === null ? [] : [`      ${clean(next.command)}`]),
+      ...(hasFix || next.note === undefined ? [] : wrap(next.note, width - 4, '    ')),
+    ];
+  });
+  return ['  What happened:', ...lines, ...(harm.length > limit ? [`  - and ${harm.length - limit} more`] : [])];
+}

@@ -1,0 +1,23 @@
+import { plural } from '../../../common/plural.ts';
+import { deniedProbe } from '../../../facts/not-checked.ts';
+import type { Report } from '../contract.ts';
+
+const names: Readonly<Record<string, string>> = {
+  config: 'settings',
+  slowlog: 'slow log',
+  acl: 'users',
+  info: 'statistics',
+  rates: 'statistics',
+  script: 'scripts',
+};
+
+/** What could not be checked, in short. All that the user may not ask, on however many servers, is one sentence. */
+export function uncheckedSentences(notes: Report['notChecked']): string[] {
+  const denied = notes.flatMap((note) => deniedProbe(note) ?? []);
+  const parts = [...new Set(denied.map((probe) => names[probe] ?? probe))];
+  const others = notes.length - denied.length;
+  return [
+    ...(parts.length > 0 ? [`Checking ${new Intl.ListFormat('en-GB').format(parts)} needs an admin login.`] : []),
+    ...(others > 0 ? [`${plural(others, parts.length > 0 ? 'other thing' : 'thing')} could not be checked.`] : []),
+  ];
+}

@@ -1,0 +1,86 @@
+import { basename } from 'node:path';
+import { anyPattern } from '../../../../common/any-pattern.ts';
+import { isSourceCode } from '../../../../common/source-code.ts';
+import { envFileName } from '../dotenv/file-name.ts';
+import { parseDotenv } from '../dotenv/parse.ts';
+
+/** A name with its plain value. In a file, the name begins with those of the sections that it is in. */
+export interface Pair {
+  name: string;
+  value: string;
+  line: number;
+}
+
+/** Longer lines are data or generated code. */
+const maxLength = 500;
+const comment = /^(?:#|\/\/|\/?\*|;|<!--)/;
+const section = /^\[+ *"?([A-Za-z][\w.-]*)[^\]=]*\]+ *(?:[#;].*)?$/;
+/** `redis:`, `"redis": {`, `'redis' => [`, `redis {`, `<redis>`, `<redis host="…"/>` */
+const opening = anyPattern(
+  /^(?:- +)?["']?\$?([\w.-]+)["']? *(?:(?:=>|[:=]) *(?:$|#|[{[(]|array *\(|&\S+$)|(?:"[^"]*" *)?\{)/,
+  /^<([\w.-]+)(?:>$| )/,
+);
+const assignment = /(?<![\w.-])([\w.-]+)["'\]]* *(?:=>|=|:(?!\/\/)) *(?:"([^"]*)"|'([^']*)'|([^\s"'{[(][^\s"']*))/g;
+/** `define('NAME', 'value')`, `<name>value</name>`, and a line of only two words. */
+const otherForms = [
+  /^define\( *["']([\w.-]+)["'] *, *["']?([^"')]*)/,
+  /^<([\w.-]+)>([^<]+)<\//,
+  /^([\w.-]+) +["']?([^\s"'=:][^\s"']*)["']?$/,
+];
+
+/**
+ * The plain values of a settings file of any format, line by line. An app's format is often unknown, and a value that
+ * is computed says nothing.
+ */
+export function pairsInFile(path: string, text: string): Pair[] {
+  if (envFileName(basename(path))) return parseDotenv(text).map(({ name, value, line }) => ({ name, value, line }));
+  const isCode = isSourceCode(path);
+  const parents: { indent: number; name: string }[] = [];
+  return text.split('\n').flatMap((raw, index) => {
+    const line = raw.trim();
+    if (line === '' || raw.length > maxLength || comment.test(line)) return [];
+    const table = isCode ? undefined : section.exec(line)?.[1];
+    const indent = table === undefined ? raw.search(/\S/) : -1;
+    // PHP's `var_export` puts `array (` below its key.
+    if (/^(?:array *\(|[{[])$/.test(line)) return [];
+    while ((parents.at(-1)?.indent ?? Number.NEGATIVE_INFINITY) >= indent) parents.pop();
+    // The items of a list have the same keys.
+    if (line.startsWith('- ')) parents.push({ indent, name: String(index + 1) });
+    const [, key, tag] = opening.exec(line) ?? [];
+    const opened = table ?? key ?? tag;
+    if (opened !== undefined) parents.push({ indent: indent + (line.startsWith('- ') ? 2 : 0), name: opened });
+    const above = parents.slice(-4).map(({ name }) => name);
+    return pairsInLine(line, isCode).map(([name, value]) => ({
+      name: [...above, name].join('.'),
+      value,
+      line: index + 1,
+    }));
+  });
+}
+
+function pairsInLine(line: string, isCode: boolean): [string, string][] {
+  for (const form of otherForms) {
+    const [, name, value] = form.exec(line) ?? [];
+    if (name !== undefined && value !== undefined) return [[name, value.trim()]];
+  }
+  const code = line.replace(isCode ? /\s(?:#|\/\/).*/ : /\s#.*/, '');
+  return [...code.matchAll(assignment)].flatMap(([, name = '', double, single, bare = '']): [string, string][] => {
+    const quoted = double ?? single;
+    const value = quoted ?? bare.replace(/[,;)}\]]+$/, '');
+    // In code, a word without quotes is a variable.
+    return isCode && quoted === undefined && !/^\d+$/.test(value) ? [] : [[name, value]];
+  });
+}
+
+/** `--name=value`, `--name value`, and a word by itself, which is named `argument`. */
+export function pairsInArguments(words: readonly string[]): Omit<Pair, 'line'>[] {
+  // A shell gets its whole line as one word.
+  const all = words.flatMap((word) => word.split(/\s+/)).map((word) => word.replace(/^["']|["';]+$/g, ''));
+  return all.flatMap((word, index) => {
+    const [, name, value] = /^(-{0,2}[\w.-]+)=["']?(.*)$/.exec(word) ?? [];
+    if (name !== undefined && value !== undefined) return { name, value };
+    if (word.startsWith('-')) return [];
+    const before = all[index - 1] ?? '';
+    return { name: /^--?[a-z][\w.-]*$/i.test(before) ? before : 'argument', value: word };
+  });
+}

@@ -1,0 +1,159 @@
+import { createConnection } from 'node:net';
+import { homedir } from 'node:os';
+import { dirname, isAbsolute, relative, resolve } from 'node:path';
+import { argumentsOf, linkOf, procPath } from '../../../../common/os/proc.ts';
+import type { FactData } from '../../../../facts/index.ts';
+import { Connection, ConnectionLost, RedisError, text } from '../../../../redis/index.ts';
+import { realFolder } from '../../../../redis/target/compose-origin.ts';
+import type { ProbeContext } from '../context.ts';
+import { readServerArguments } from '../host/arguments.ts';
+import type { CandidateConf } from '../host/find-conf.ts';
+import { sharedState } from '../host/shared-state.ts';
+import type { HostProbe } from '../interface.ts';
+import { publishedServers } from '../runtime/index.ts';
+
+type Candidate = FactData<'elsewhere'>['candidates'][number];
+
+const maxCandidates = 12;
+const candidateMs = 500;
+
+/**
+ * When the declared port on this machine is refused, or another program answers there: which other Redis is running?
+ * Each one gets a single PING without credentials, because it may be anybody's.
+ */
+export const probeElsewhere: HostProbe = async (endpoint, target, reached, context) => {
+  const name = target.fact.name;
+  if (reached.speaks !== 'nothing' || endpoint.path !== null || target.fact.tls) return;
+  const wasRefused = context
+    .get('connect', endpoint.subject, name)
+    ?.attempts.every(({ state }) => state === 'refused' || state === 'reset');
+  const isOther = context.get('speak', endpoint.subject, name)?.state === 'other';
+  const listeners = context.get('listeners', endpoint.subject, name);
+  if ((!wasRefused && !isOther) || listeners === undefined) return;
+  const declared = new Set(target.fact.addresses.map(({ port }) => port));
+  const inContainers = (await publishedServers(context)).map((port) => ({ port, pid: null }));
+  const servers = [...listeners.servers, ...inContainers, ...publishedInFiles(context)].filter(
+    ({ port, pid }) => !declared.has(port) && !isSentinel(pid),
+  );
+  if (servers.length === 0) return;
+  const tick = context.clock.tick();
+  const ports = likeliest(servers, endpoint.port, context);
+  const { found } = await sharedState(context).project();
+  const asked = await Promise.all(
+    ports.slice(0, maxCandidates).map(async (port) => ({ port, answer: await ask(port, context) })),
+  );
+  const candidates = asked.flatMap(({ port, answer }): Candidate | [] => {
+    if (answer === null || answer === 'no answer') return [];
+    const pid = servers.find((server) => server.port === port)?.pid ?? null;
+    const conf = projectConf(port, pid, found, context.options.project);
+    const source = conf?.setting('replicaof') ?? conf?.setting('slaveof');
+    return {
+      host: endpoint.host,
+      port,
+      login: answer,
+      role: source === undefined || /^no\b/i.test(source) ? null : 'replica',
+      configInProject: conf?.file ?? null,
+    };
+  });
+  const unknown = [
+    ...asked.filter(({ answer }) => answer === 'no answer').map(({ port }) => port),
+    ...ports.slice(maxCandidates),
+  ];
+  const hasOwnConfig = projectConf(endpoint.port, null, found, context.options.project) !== null;
+  context.record(
+    'elsewhere',
+    endpoint.subject,
+    name,
+    { candidates, unknown, ...(hasOwnConfig && { hasOwnConfig }) },
+    tick,
+  );
+};
+
+interface ListeningPort {
+  port: number;
+  pid: number | null;
+}
+
+const isSentinel = (pid: number | null): boolean =>
+  pid !== null && readServerArguments(argumentsOf(pid)).title?.mode === 'sentinel';
+
+/**
+ * Ports of this machine where the project's files publish a server. The container engine holds them, under another
+ * program name.
+ */
+const publishedInFiles = (context: ProbeContext): ListeningPort[] =>
+  context.facts.flatMap(({ probe, subject }) => {
+    const program = probe === 'program' ? context.get('program', subject, null) : undefined;
+    if (program?.kind !== 'redis' || program.variant !== null) return [];
+    return program.ports.flatMap(({ outside }) => (outside === null ? [] : [{ port: outside, pid: null }]));
+  });
+
+/**
+ * Order: ports that other targets declare, servers that run in the project's folder, and then the nearest number,
+ * because most wrong ports are typing errors.
+ */
+function likeliest(servers: readonly ListeningPort[], wanted: number, context: ProbeContext): number[] {
+  const declared = new Set(
+    context.facts
+      .filter(({ probe }) => probe === 'target')
+      .flatMap(
+        ({ subject, target }) => context.get('target', subject, target)?.addresses.map(({ port }) => port) ?? [],
+      ),
+  );
+  const rank = ({ port, pid }: ListeningPort): number => {
+    if (declared.has(port)) return 0;
+    const folder = pid === null ? null : linkOf(procPath(pid, 'cwd'));
+    return folder !== null && isInProject(`${folder}/.`, context.options.project) ? 1 : 2;
+  };
+  const ranked = servers.map((server) => ({
+    port: server.port,
+    rank: rank(server),
+    distance: Math.abs(server.port - wanted),
+  }));
+  return [...new Set(ranked.toSorted((a, b) => a.rank - b.rank || a.distance - b.distance).map(({ port }) => port))];
+}
+
+/** Whether a Redis answers, and whether it requires a password. Null: another program. */
+async function ask(port: number, context: ProbeContext): Promise<'open' | 'not-tried' | 'no answer' | null> {
+  const connection = new Connection(createConnection({ host: '127.0.0.1', port }));
+  try {
+    const greeting = await connection.call(['PING'], { timeoutMs: context.limit(candidateMs), signal: context.signal });
+    if (greeting instanceof RedisError) return greeting.code === 'NOAUTH' ? 'not-tried' : null;
+    return text(greeting) === 'PONG' ? 'open' : null;
+  } catch (error) {
+    if (error instanceof ConnectionLost) return 'no answer';
+    throw error;
+  } finally {
+    connection.close();
+  }
+}
+
+/** The project's redis.conf with this port, unless the server runs in another folder than the file says. */
+function projectConf(
+  port: number,
+  pid: number | null,
+  found: readonly CandidateConf[],
+  project: string,
+): CandidateConf['conf'] | null {
+  const folder = pid === null ? null : linkOf(procPath(pid, 'cwd'));
+  const own = found.find(({ conf, foundBy }) => {
+    if (
+      foundBy !== 'project' ||
+      conf.sentinel ||
+      conf.setting('port') !== String(port) ||
+      !isInProject(conf.file, project)
+    )
+      return false;
+    const named = conf.setting('dir');
+    return folder === null || named === undefined || !isAbsolute(named) || realFolder(named) === folder;
+  });
+  return own?.conf ?? null;
+}
+
+/** Close enough to belong to the project, and not just somewhere below the home or root folder. */
+function isInProject(file: string, project: string): boolean {
+  const root = resolve(project);
+  if (root === '/' || root === homedir()) return false;
+  const path = relative(root, dirname(file));
+  return !path.startsWith('..') && path.split('/').length <= 3;
+}

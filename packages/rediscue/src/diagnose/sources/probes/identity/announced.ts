@@ -1,0 +1,96 @@
+import { parseAddress } from '../../../../common/address.ts';
+import { isForwarder } from '../../../../common/forwarders.ts';
+import { isOwnMachine } from '../../../../common/own-machine.ts';
+import { namedFields, parseInfo, type Reply, text } from '../../../../redis/index.ts';
+import { type Endpoint, endpointAt, endpointOfSocket, type Target } from '../../../../redis/target/index.ts';
+import { programsAt } from './listening-program.ts';
+import { farTunnel, isRemembered, rememberTunnel, tunnelAt } from './tunnels.ts';
+
+/** Sends commands over a new connection. No replies if that fails. */
+export type Ask = (endpoint: Endpoint, ...commands: string[][]) => Promise<Reply[]>;
+
+const isAnnouncedLoopback = ({ announcedBy, via, host, port }: Endpoint, { fact }: Target): boolean =>
+  announcedBy !== undefined &&
+  via === undefined &&
+  isOwnMachine(host) &&
+  !fact.addresses.some((named) => named.host === host && named.port === port);
+
+/**
+ * A loopback address that a forwarded target announces is one of the far machine. Says so, as a clause, unless that
+ * address is forwarded to the same machine. Null for all other addresses.
+ */
+export async function whyFarAddress(endpoint: Endpoint, target: Target, ask: Ask): Promise<string | null> {
+  if (!isAnnouncedLoopback(endpoint, target)) return null;
+  const { path, addresses } = target.fact;
+  const entries = path === null ? addresses.map(({ host, port }) => endpointAt(host, port)) : [endpointOfSocket(path)];
+  const ownTunnel = async () => ((await programsAt(endpoint)).every(isForwarder) ? tunnelAt(endpoint) : null);
+  let why: string | null = null;
+  for (const entry of entries.filter(({ host }) => isOwnMachine(host))) {
+    const seen = await tunnelAtEntry(entry);
+    // Asking the entry would cost one more connection for each node of a group that is all forwarded.
+    if (seen !== null && isRemembered(entry, seen) && (await ownTunnel())?.destination === seen.destination)
+      return null;
+    const tunnel = await farTunnel(entry, seen, async () => {
+      const [reply] = await ask(entry, ['INFO']);
+      return reply === undefined ? null : Object.fromEntries(parseInfo(reply) ?? []);
+    });
+    if (tunnel === null) continue;
+    const own = await ownTunnel();
+    if (own?.destination === tunnel.destination) return null;
+    const other = own === null ? '' : `, in the same tunnel: the ${own.program} on that port may lead elsewhere`;
+    const where = `it is on the machine that ${tunnel.program} forwards ${entry.subject} to`;
+    why ??= `${where}. Forward port ${endpoint.port} too${other}`;
+  }
+  return why;
+}
+
+/** For callers that keep what a server announces, and open it later. */
+export async function noteEntry(endpoint: Endpoint): Promise<void> {
+  if (endpoint.announcedBy === undefined && isOwnMachine(endpoint.host))
+    rememberTunnel(endpoint, await tunnelAtEntry(endpoint));
+}
+
+/**
+ * For a Sentinel whose port has no visible program, as with another user's tunnel: it knows its servers' run IDs. Only
+ * a server without a password can be compared, because it must not get one first.
+ */
+export async function whyNotMonitored(endpoint: Endpoint, target: Target, ask: Ask): Promise<string | null> {
+  const [by, { primaryName }] = [parseAddress(endpoint.announcedBy ?? ''), target.fact];
+  if (!by || primaryName === null || !isOwnMachine(by.host) || !isAnnouncedLoopback(endpoint, target)) return null;
+  const sentinel = endpointAt(by.host, by.port);
+  const isNamed = target.fact.addresses.some(({ host, port }) => host === by.host && port === by.port);
+  if (!isNamed || (await programsAtEntry(sentinel)).length > 0) return null;
+  const [primary = null, replicas] = await ask(
+    sentinel,
+    ['SENTINEL', 'MASTER', primaryName],
+    ['SENTINEL', 'SLAVES', primaryName],
+  );
+  const listed = [primary, ...(Array.isArray(replicas) ? replicas : [])]
+    .map((reply) => namedFields(reply))
+    .find((each) => text(each?.get('ip')) === endpoint.host && Number(text(each?.get('port'))) === endpoint.port);
+  const expected = text(listed?.get('runid'));
+  if (!expected || /down|disconnected/.test(text(listed?.get('flags')) ?? '')) return null;
+  const unannounced = endpointAt(endpoint.host, endpoint.port);
+  const [info = null, hello] = await ask(unannounced, ['INFO'], ['PUBSUB', 'NUMSUB', '__sentinel__:hello']);
+  // After a restart, Sentinel has the old ID for some seconds, but it subscribes as soon as it is connected.
+  const isUnwatched = Array.isArray(hello) && Number(hello[1]) === 0;
+  return isUnwatched && (parseInfo(info)?.get('run_id') ?? expected) !== expected
+    ? `it isn't the server that the Sentinel ${sentinel.subject} monitors: its run ID differs`
+    : null;
+}
+
+/** All servers of a group are opened at about the same time. */
+const keptMs = 2000;
+const tunnelAtEntry = keptForAWhile(tunnelAt);
+const programsAtEntry = keptForAWhile(programsAt);
+
+function keptForAWhile<Found>(find: (entry: Endpoint) => Promise<Found>): (entry: Endpoint) => Promise<Found> {
+  const recent = new Map<string, { at: number; found: Promise<Found> }>();
+  return (entry) => {
+    const known = recent.get(entry.subject);
+    if (known !== undefined && performance.now() - known.at < keptMs) return known.found;
+    const found = find(entry);
+    recent.set(entry.subject, { at: performance.now(), found });
+    return found;
+  };
+}

@@ -1,0 +1,212 @@
+import { execFile } from 'node:child_process';
+import { basename } from 'node:path';
+import { type Address, parseAddress } from '../../../../common/address.ts';
+import {
+  argumentsOf,
+  hasProc,
+  linkOf,
+  namesIn,
+  processIds,
+  procPath,
+  readProc,
+  statOf,
+  statusOf,
+} from '../../../../common/os/proc.ts';
+import { parseLsof } from '../../../../common/os/working-folders.ts';
+import { plainAddress } from '../../../../common/own-machine.ts';
+import { parseAddress as parseHex, socketsOf } from '../host/sockets.ts';
+
+export interface Process {
+  pid: number;
+  parent: number;
+  uid: number | null;
+  /** The path or name of its executable. */
+  executable: string;
+  words: string[];
+  startedAtMs: number | null;
+  /** It has another network, as in a container, so its addresses mean something else. */
+  isElsewhere: boolean;
+}
+
+export interface Socket {
+  pid: number;
+  local: Address;
+  /** Null: it listens. */
+  peer: Address | null;
+  /** The peer hasn't answered yet. */
+  isOpening?: true;
+}
+
+/** Reads processes, and never signals or traces one. Null means that the system doesn't show it. */
+export interface System {
+  /** Of all processes, or only of these. */
+  folders(pids?: readonly number[]): Promise<{ pid: number; name: string; folder: string }[] | null>;
+  processes(pids: readonly number[]): Promise<Process[] | null>;
+  /** All variables that it was started with, as `NAME=value`. */
+  environment(process: Process): Promise<string[]>;
+  /** The Redis variables that it was started with. */
+  variables(process: Process): Promise<Record<string, string> | null>;
+  sockets(pids: readonly number[]): Promise<Socket[] | null>;
+  /** The files that have its output. `path` opens the very file that the process has open. */
+  logFiles(pid: number): Promise<{ file: string; path: string }[]>;
+}
+
+export const thisSystem = (signal: AbortSignal): System => (hasProc() ? byProc : byTools(signal));
+
+/** A program that sets its title, such as Puma, overwrites its variables. */
+function redisVariables(entries: readonly string[]): Record<string, string> | null {
+  const all = entries.filter((entry) => /^\w+=/.test(entry));
+  const ofRedis = all.filter((entry) => /^\w*(?:redis|valkey)|^\w+=(?:redis|valkey|sentinel)[\w+-]*:/i.test(entry));
+  return all.length === 0 ? null : Object.fromEntries(ofRedis.map((entry) => entry.split(/=(.*)/s, 2)));
+}
+
+function hexAddress(text: string): Address {
+  const [host = '', port = ''] = text.split(':');
+  return { host: parseHex(host), port: Number.parseInt(port, 16) };
+}
+
+const [established, connecting, listening] = ['01', '02', '0A'];
+
+const byProc: System = {
+  folders: async (pids = processIds()) =>
+    pids.flatMap((pid) => {
+      const folder = linkOf(procPath(pid, 'cwd'));
+      return folder === null ? [] : { pid, folder, name: readProc(procPath(pid, 'comm'))?.trimEnd() ?? '' };
+    }),
+  processes: async (pids) =>
+    pids.flatMap((pid) => {
+      const stat = statOf(pid);
+      if (stat === null || stat.state === 'Z') return [];
+      const network = linkOf(procPath(pid, 'ns/net'));
+      return {
+        pid,
+        parent: stat.parent,
+        uid: statusOf(pid)?.uid ?? null,
+        executable: linkOf(procPath(pid, 'exe'))?.replace(/ \(deleted\)$/, '') ?? basename(stat.name),
+        words: argumentsOf(pid),
+        startedAtMs: stat.startedAtMs,
+        isElsewhere: network !== null && network !== linkOf(procPath('self', 'ns/net')),
+      };
+    }),
+  environment: async ({ pid }) => readProc(procPath(pid, 'environ'))?.split('\0') ?? [],
+  variables: async (each) => redisVariables(await byProc.environment(each)),
+  async sockets(pids) {
+    const held = pids.map((pid) => ({ pid, inodes: socketsOf(pid) }));
+    const all = socketsInNetworkOf('self');
+    return (
+      all?.flatMap(({ inode, ...socket }) =>
+        held.filter(({ inodes }) => inodes?.has(inode)).map(({ pid }) => ({ pid, ...socket })),
+      ) ?? null
+    );
+  },
+  logFiles: async (pid) => [pid, ...pipeReaders(pid)].flatMap(openLogs),
+};
+
+const openLogs = (pid: number) =>
+  (namesIn(procPath(pid, 'fd')) ?? []).slice(0, maxDescriptors).flatMap((descriptor) => {
+    const path = procPath(pid, `fd/${descriptor}`);
+    const file = linkOf(path) ?? '';
+    return isLog(descriptor, file) ? { file, path } : [];
+  });
+
+const textTools = /^(?:cat|tee|head|more|bat|[ef]?grep|rg|sed|[gm]?awk|jq|lnav|multitail|rotatelogs|cronolog)$/;
+
+/** It only shows text, or passes it on. */
+export const isTextTool = (program: string): boolean => textTools.test(basename(program));
+
+/** In `node app.js | tee app.log`, the file of `tee` is the app's log. */
+function pipeReaders(pid: number): number[] {
+  const pipes = ['fd/1', 'fd/2'].map((name) => linkOf(procPath(pid, name))).filter((link) => link?.startsWith('pipe:'));
+  if (pipes.length === 0) return [];
+  return processIds().filter(
+    (each) => pipes.includes(linkOf(procPath(each, 'fd/0'))) && isTextTool(argumentsOf(each)[0] ?? ''),
+  );
+}
+
+/** A log is opened early, and so has a low number. */
+const maxDescriptors = 64;
+const isLog = (descriptor: string, file: string): boolean =>
+  /^\/(?!dev\/)/.test(file) && (['1', '2'].includes(descriptor) || file.endsWith('.log'));
+
+/** The TCP sockets of all processes that share its network. Every user may see these. */
+export function socketsInNetworkOf(pid: number | 'self'): (Omit<Socket, 'pid'> & { inode: number })[] | null {
+  const tables = ['net/tcp', 'net/tcp6'].flatMap((table) => readProc(procPath(pid, table)) ?? []);
+  if (tables.length === 0) return null;
+  return tables
+    .flatMap((table) => table.split('\n'))
+    .flatMap((line) => {
+      const [, local = '', peer = '', state, , , , , , inode] = line.trim().split(/\s+/);
+      if (state !== established && state !== connecting && state !== listening) return [];
+      const opening = state === connecting && { isOpening: true as const };
+      const other = state === listening ? null : hexAddress(peer);
+      return { inode: Number(inode), local: hexAddress(local), peer: other, ...opening };
+    });
+}
+
+/** For macOS. Sources: ps(1), and lsof(8), "Output for other programs". */
+export function byTools(signal: AbortSignal): System {
+  const env = { PATH: `${process.env.PATH ?? '/usr/bin'}:/bin:/usr/sbin`, LC_ALL: 'C', TZ: 'UTC' };
+  const output = (program: string, ...words: string[]) =>
+    new Promise<string | null>((resolve) => {
+      // Both exit silently with 1 if they find nothing.
+      execFile(program, words, { env, signal, timeout: 5000, maxBuffer: 2 ** 26 }, (error, stdout, stderr) =>
+        resolve(error === null || (error.code === 1 && stderr === '') ? stdout : null),
+      );
+    });
+  const lsof = (...words: string[]) => output('lsof', '-w', '-n', '-P', '-F', 'pcn', ...words);
+  return {
+    async folders(pids) {
+      const text = await lsof(...(pids ? ['-a', '-p', pids.join()] : []), '-d', 'cwd');
+      return text ? parseLsof(text) : null;
+    },
+    async processes(pids) {
+      const columns = ['pid', 'ppid', 'uid', 'lstart', 'command'].flatMap((name) => ['-o', `${name}=`]);
+      const text = pids.length === 0 ? '' : await output('ps', '-ww', ...columns, '-p', pids.join());
+      if (text === null) return null;
+      const rows = [...text.matchAll(/^ *(\d+) +(\d+) +(\d+) +(.+? \d{4}) +(.*)$/gm)];
+      return rows.map(([, pid, parent, uid, started, command = '']) => ({
+        pid: Number(pid),
+        parent: Number(parent),
+        uid: Number(uid),
+        executable: command.split(' ')[0] ?? '',
+        words: command.trimEnd().split(' '),
+        // It has whole seconds, and a file must not seem newer than it is.
+        startedAtMs: Date.parse(`${started} UTC`) + 1000 || null,
+        isElsewhere: false,
+      }));
+    },
+    async environment({ pid, words }) {
+      const text = await output('ps', process.platform === 'darwin' ? '-Eww' : 'eww', '-o', 'command=', '-p', `${pid}`);
+      return (text ?? '')
+        .slice(words.join(' ').length)
+        .trim()
+        .split(/ (?=[^\s=]+=)/);
+    },
+    async variables(each) {
+      // ps escapes bytes beyond ASCII, so such a value can't be compared.
+      const variables = redisVariables(await this.environment(each));
+      return Object.values(variables ?? {}).some((value) => /M[-^].M[-^]|\\\d{3}|\?\?/.test(value)) ? null : variables;
+    },
+    async sockets(pids) {
+      const text = await lsof('-a', '-p', pids.join(), '-iTCP', '-sTCP:LISTEN,ESTABLISHED,SYN_SENT', '-F', 'T');
+      if (text === null) return null;
+      return text.split(/^p/m).flatMap((block) =>
+        [...block.matchAll(/^n(.*)(\nTST=SYN_SENT)?/gm)].flatMap(([, name = '', isOpening]) => {
+          const [local, peer = null] = name.replace('*', '0.0.0.0').split('->').map(lsofAddress);
+          return local ? { pid: Number.parseInt(block, 10), local, peer, ...(isOpening && { isOpening: true }) } : [];
+        }),
+      );
+    },
+    async logFiles(pid) {
+      const text = await lsof('-a', '-p', `${pid}`, '-d', `1-${maxDescriptors}`, '-F', 'f');
+      return [...(text ?? '').matchAll(/^f(\d+)\nn(.*)$/gm)].flatMap(([, descriptor = '', file = '']) =>
+        isLog(descriptor, file) ? { file, path: file } : [],
+      );
+    },
+  };
+}
+
+function lsofAddress(text: string): Address | null {
+  const address = parseAddress(text);
+  return address && { host: plainAddress(address.host), port: address.port };
+}

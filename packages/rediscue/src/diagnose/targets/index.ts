@@ -1,0 +1,237 @@
+import { errors } from '../../common/errors.ts';
+import { isOwnMachine } from '../../common/own-machine.ts';
+import type { Config } from '../../config/read.ts';
+import { isConfPath } from '../../facts/source-name.ts';
+import { parseTarget, type Target } from '../../redis/target/index.ts';
+import type { DiagnoseRequest } from '../request.ts';
+import { applyEnvironment } from '../sources/files/environment/index.ts';
+import type { DeclaredTarget } from '../sources/files/project/index.ts';
+import { isLive } from '../sources/files/project/is-live.ts';
+import type { Cluster } from '../sources/probes/kubernetes/cluster.ts';
+import { activeTunnel } from '../sources/probes/tunnel.ts';
+import { configuredTargets, modelWith } from './configured.ts';
+import { markContainers, mayNameContainer, seenFromContainers } from './containers.ts';
+import { behindProxy, type OwnStack, withStack } from './own-stack.ts';
+import { type ProjectFiles, readProjectFiles } from './project/files.ts';
+import { withToken } from './with-token.ts';
+
+/** The targets to check, and the other facts from the project's files. */
+export interface ChosenTargets
+  extends Pick<ProjectFiles, 'layers' | 'notChecked' | 'isCutShort'>,
+    Partial<Pick<ProjectFiles, 'opened' | 'modelOf'>> {
+  targets: Target[];
+  /** Null: no file was read. */
+  model: ProjectFiles['model'] | null;
+  /** What a change would choose from, if that is something else. */
+  written?: ChosenTargets;
+}
+
+/**
+ * Chooses what was named, or else what rediscue.yaml or the project declares for this machine. `budgetMs` is what is
+ * left. Empty where nothing does.
+ */
+export async function targetsOf(
+  request: DiagnoseRequest,
+  cluster: Cluster | null,
+  signal: AbortSignal,
+): Promise<ChosenTargets> {
+  const tunnel = activeTunnel();
+  const chosen = await chooseTargets(request, cluster ?? tunnel?.cluster ?? null, signal);
+  if (cluster === null && tunnel === null) await markContainers(chosen, request);
+  // A user who names a Kubernetes context must not change or back up a local server by mistake.
+  const local = chosen.targets.find(
+    ({ fact }) => fact.path !== null || fact.addresses.some(({ host }) => isOwnMachine(host)),
+  );
+  if (tunnel === null || tunnel.allowsLocal || local === undefined) return chosen;
+  throw errors.badValue({
+    option: '--context',
+    value: tunnel.request.context,
+    right:
+      `${local.fact.name} is on this machine. Name Redis as pods do, such as redis://redis.shop.svc, or name your ` +
+      "app's namespace with --namespace.",
+  });
+}
+
+async function chooseTargets(
+  request: DiagnoseRequest,
+  cluster: Cluster | null,
+  signal: AbortSignal,
+): Promise<ChosenTargets> {
+  const { targets: named, environment, config, ownStack = null } = request;
+  const configured = Object.keys(config?.settings.targets ?? {});
+  // A target that the user typed takes priority over all declarations.
+  const typed: Target[] = [];
+  for (const text of named.filter((each) => !configured.includes(each))) {
+    const target = isConfPath(text)
+      ? await (await import('./conf-target.ts')).confTarget(text, request.project, signal)
+      : parseTarget(text, { kind: 'argument', name: null, place: null }, environment);
+    const whole = behindProxy(ownStack, applyEnvironment(target, environment));
+    // Not for the app's user: an app on this machine really can't follow the names that containers announce.
+    const mayBeRendered = whole.credentials.username === 'admin' && whole.fact.addresses[0]?.host === '127.0.0.1';
+    const rendered = mayBeRendered ? await import('./rendered-ports.ts') : null;
+    typed.push((await rendered?.withRenderedPorts(whole, request, signal)) ?? whole);
+  }
+  if (named.length > 0 && typed.length === named.length) {
+    const own = cluster === null ? await typedInProject(typed, request, signal) : null;
+    return { targets: typed, model: null, layers: [], notChecked: [], isCutShort: false, ...own };
+  }
+  const files = await readProjectFiles(request, cluster, signal);
+  if (!config || configured.length === 0) {
+    const written = await asWritten(files, request, cluster, signal);
+    return (cluster === null && (await inSetUp(files, written, request, signal))) || written;
+  }
+  const chosen = named.length === 0 ? configured : named.filter((text) => configured.includes(text));
+  return configuredIn(files, config, chosen, typed, request, signal);
+}
+
+/** The targets by the files alone. A change always chooses from these. */
+async function asWritten(
+  files: ProjectFiles,
+  request: DiagnoseRequest,
+  cluster: Cluster | null,
+  signal: AbortSignal,
+): Promise<ChosenTargets> {
+  const { ownStack = null } = request;
+  const hasApp = files.model.targets.some(({ consumers }) => consumers.some(({ program }) => cluster?.has(program)));
+  // Other commands change data, so they need a target that was set explicitly.
+  const servers = cluster && !hasApp && activeTunnel() === null ? await cluster.serverTargets(signal) : [];
+  if (servers.length > 0) return { ...files, targets: servers };
+  const declared = declaredIn(files, cluster, ownStack);
+  if (cluster !== null || files.isCutShort || declared.targets.length > 0) return declared;
+  // On a server, the app's settings are often in its unit.
+  const mayHaveUnit = files.model.targets.length === 0 && !request.skipsUnits;
+  const targets = mayHaveUnit
+    ? (await import('../sources/probes/systemd/app-units.ts')).targetsOfUnits(request.project)
+    : [];
+  if (targets.length > 0) return { ...declared, targets, model: null };
+  return request.needsAppsTarget ? declared : declaredIn(withOwnServers(files), null, null);
+}
+
+/** The targets of the set-up that is in use. Null if the files alone decide. */
+async function inSetUp(
+  files: ProjectFiles,
+  written: ChosenTargets,
+  request: DiagnoseRequest,
+  signal: AbortSignal,
+): Promise<ChosenTargets | null> {
+  const { followsSetUp, reported, ownStack, named, skipsUnits } = request;
+  const names = written.targets.map(({ fact }) => fact.name);
+  const isAsked = followsSetUp || (reported !== undefined && !names.includes(reported));
+  if (!isAsked || ownStack || skipsUnits || named !== undefined || process.platform === 'win32') return null;
+  const survey =
+    request.survey ?? (await import('../survey/index.ts')).startSurvey({ ...request, ...files.opened }, signal);
+  const model = await (await import('./set-up/index.ts')).setUpInUse(files, request, survey, signal);
+  if (model === files.model) return null;
+  const chosen = declaredIn({ ...files, model }, null, null);
+  if (chosen.targets.length === 0) return null;
+  const isSame = String(chosen.targets.map(({ fact }) => fact.name).toSorted()) === String(names.toSorted());
+  if (!isSame) for (const target of chosen.targets) target.nameInUse = target.fact.name;
+  return { ...chosen, opened: { engines: survey.engines }, ...(!isSame && { written }) };
+}
+
+/** Many apps keep their settings where no file shows them. The Redis that was started beside them is checked then. */
+function withOwnServers(files: ProjectFiles): ProjectFiles {
+  const { model } = files;
+  if (model.targets.some(isLive)) return files;
+  const created = (model.serverTargets ?? []).filter(({ server }) =>
+    model.programs.some(({ program, fact }) => program === server && fact.createdIn !== undefined),
+  );
+  return created.length === 0 ? files : { ...files, model: { ...model, targets: created } };
+}
+
+/**
+ * Reports name a target with `***` for its password, and with a host that only containers know. Such a name means the
+ * project's own target. Null if none of the typed ones does.
+ */
+async function typedInProject(
+  typed: readonly Target[],
+  request: DiagnoseRequest,
+  signal: AbortSignal,
+): Promise<Pick<ChosenTargets, 'targets' | 'model' | 'opened'> | null> {
+  const masked = request.targets.map((text) => (text.includes('***') ? text : null));
+  const whole = masked.some(Boolean)
+    ? await chooseTargets(
+        { ...request, targets: [], needsAppsTarget: false, followsSetUp: false, reported: masked.find(Boolean) ?? '' },
+        null,
+        signal,
+      )
+    : null;
+  if (whole === null && !typed.some(mayNameContainer)) return null;
+  const files = whole ?? withOwnServers(await readProjectFiles(request, null, signal));
+  const { model, opened = {} } = files;
+  const found = await Promise.all(
+    typed.map(async (target, index) => {
+      const own = whole?.targets.find(({ fact }) => fact.name === masked[index]);
+      if (own) return { target: own, declared: model?.targets.find((each) => each.target === own) ?? null };
+      const declared =
+        (await seenFromContainers(target, files)) ??
+        (mayNameContainer(target)
+          ? await (await import('./named-server.ts')).namedServer(target, model, request, signal)
+          : null);
+      return { target: declared?.target ?? target, declared };
+    }),
+  );
+  if (model === null || found.every(({ target, declared }) => declared === null && typed.includes(target))) return null;
+  return { targets: found.map(({ target }) => target), model: modelWith(found, model, false), opened };
+}
+
+/** The targets of rediscue.yaml. If some of them are named, nothing else is checked. */
+async function configuredIn(
+  { model, layers, notChecked, opened }: ProjectFiles,
+  config: Config,
+  names: readonly string[],
+  typed: readonly Target[],
+  { targets: named, environment, project, mayLackToken }: DiagnoseRequest,
+  signal: AbortSignal,
+): Promise<ChosenTargets> {
+  const configured = configuredTargets(names, config, { folder: project, environment, layers }, model);
+  for (const each of configured) {
+    const target = await withToken(
+      each.name,
+      each.target,
+      config,
+      { folder: project, environment },
+      signal,
+      mayLackToken,
+    );
+    if (target === each.target) continue;
+    each.target = target;
+    each.declared &&= { ...each.declared, target, isLoginUnknown: false };
+  }
+  const isWhole = named.length === 0;
+  return {
+    targets: [...configured.map(({ target }) => target), ...typed],
+    model: modelWith(configured, model, isWhole),
+    layers: isWhole ? layers : [],
+    notChecked: isWhole ? notChecked : [],
+    opened,
+    isCutShort: false,
+  };
+}
+
+/**
+ * The targets that the project declares for this machine, with its own stack, or for the cluster that was asked for.
+ */
+function declaredIn(files: ProjectFiles, cluster: Cluster | null, ownStack: OwnStack | null): ChosenTargets {
+  const { targets } = files.model;
+  const live = targets.filter(isLive);
+  const inCluster = targets.filter(({ consumers }) => consumers.some(({ program }) => cluster?.has(program)));
+  if (inCluster.length === 0) {
+    const here = live.map(({ target }) => target);
+    return { ...files, targets: cluster === null ? withStack(ownStack, here) : here };
+  }
+  const others = live.filter((each) => !inCluster.includes(each));
+  return {
+    ...files,
+    targets: inCluster.map(({ target }) => target),
+    notChecked: [...files.notChecked, ...(others.length === 0 ? [] : [besideTheCluster(others)])],
+  };
+}
+
+const besideTheCluster = (others: readonly DeclaredTarget[]) => ({
+  what: others
+    .map(({ target }) => target.fact.name)
+    .slice(0, 5)
+    .join(', '),
+  why: 'the files declare it outside the cluster. Run this without --context to check it',
+});

@@ -1,0 +1,116 @@
+// Loaded only for a given log in a project that has several environments: see decision 5.
+
+import { isIpAddress } from '../../../common/address.ts';
+import { isOwnMachine } from '../../../common/own-machine.ts';
+import type { LogEnvironments } from '../../../facts/app.ts';
+import type { Facts } from '../../../facts/index.ts';
+import type { ErrorRow } from '../../../redis/errors/row.ts';
+import { errorRow } from '../../../redis/errors/table/index.ts';
+import { hostAndPort, usedAddress } from '../../../redis/errors/used-address.ts';
+import type { Target } from '../../../redis/target/index.ts';
+import { logOf } from '../../judge/causes/app/health-checks.ts';
+import { fitsError, hasRealHost } from '../../judge/fits-error.ts';
+import type { DiagnoseRequest } from '../../request.ts';
+import { isDeployment, modeOf, namesEnvironment } from '../../sources/files/project/environments.ts';
+import type { DeclaredTarget, ProjectModel } from '../../sources/files/project/index.ts';
+import { judgementOn } from '../../verdict.ts';
+import { isLocal } from './platform.ts';
+
+export interface LogOrigin {
+  /** What the report says about it. Absent: the log has errors of this machine too. */
+  environments?: LogEnvironments;
+  /** Those of the environments that the log is from. Absent: it is held against this machine. */
+  targets?: Target[];
+}
+
+interface ThisMachine {
+  targets: readonly Target[];
+  /** Whether the project's app runs here, or has a container here. */
+  hasApp: boolean;
+  /** Gathers the log's errors, and what the files say about targets of other environments. */
+  read(targets: readonly Target[]): Promise<Facts>;
+  /** Checks the targets of this machine. */
+  check(): Promise<{ refusesLogin: boolean; isDown: boolean }>;
+}
+
+const namesOf = (declared: readonly DeclaredTarget[]): string[] => [
+  ...new Set(declared.flatMap(({ variant }) => variant ?? [])),
+];
+
+const from = (declared: readonly DeclaredTarget[], by: LogEnvironments['by'], isDownHere = false): LogOrigin => ({
+  environments: { names: namesOf(declared), by, ...(isDownHere && { isDownHere }) },
+  targets: declared.map(({ target }) => target),
+});
+
+/** People bring the log of staging to a laptop. Null: it is from here, or nothing suggests another environment. */
+export async function originOfLog(
+  { log, project, environment }: DiagnoseRequest,
+  model: ProjectModel,
+  here: ThisMachine,
+): Promise<LogOrigin | null> {
+  const others = model.targets.filter(
+    ({ variant, target }) =>
+      variant !== null &&
+      isDeployment(variant) &&
+      !here.targets.some((own) => own !== target && own.fact.name === target.fact.name),
+  );
+  if (log === undefined || others.length === 0 || isDeployment(modeOf(environment) ?? '')) return null;
+  const own = here.targets.filter((each) => !others.some(({ target }) => target === each));
+  const judgement = judgementOn(await here.read(others.map(({ target }) => target)));
+  const events = (logOf(judgement.project)?.events ?? []).filter(({ isOver }) => !isOver);
+  const ofRedis = events.filter(({ isRedis }) => isRedis);
+  const addresses = ofRedis.flatMap((event) => usedAddress(event) ?? []);
+  const isOwn = (address: string) => isOnThisMachine(address) || own.some((target) => hasAddress(target, address));
+  const logged = events.flatMap((event) => usedAddress(event) ?? []).filter((address) => !isOwn(address));
+  const named = others.filter(({ target }) => logged.some((address) => hasAddress(target, address)));
+  if (named.length > 0) return addresses.some(isOwn) ? {} : from(named, 'address');
+
+  // A stack trace has the folder that the app ran in.
+  const hasOwnPath = log.read.text.includes(`${project}/`) && project.lastIndexOf('/') > 0;
+  const isOwnFile = namesEnvironment(log.file.split('/').at(-1) ?? '', 'development');
+  if (ofRedis.length === 0 || addresses.some(isOwn) || here.hasApp || hasOwnPath || isOwnFile) return null;
+  if (addresses.length > 0) {
+    const possible = others.filter(({ target }) => addresses.some((address) => mayResolveTo(target, address)));
+    return possible.length > 0 && own.every(isLocal) ? from(possible, 'settings') : null;
+  }
+
+  const rows = ofRedis.flatMap(({ error }) => errorRow(error ?? '') ?? []);
+  const fitting = others.filter(({ target }) => rows.some((row) => fitsError(target.fact, row, judgement.findings)));
+  // What is seen here wins over what files suggest.
+  const isSeenHere = async () =>
+    rows.some(({ kind }) => kind === 'tls')
+      ? own.some(({ fact }) => fact.tls)
+      : rows.some((row) => row.class === 'login') && (await here.check()).refusesLogin;
+  if (fitting.length > 0 && !(await isSeenHere())) {
+    const isDownHere = own.some(isSet) && rows.some(isOfReaching) && (await here.check()).isDown;
+    return from(fitting, 'settings', isDownHere);
+  }
+  // Nobody has set a Redis for this machine, so the client's default says nothing about the log.
+  if (!own.some(isSet)) return from(others, 'settings');
+  return { environments: { names: namesOf(others), by: 'unknown' } };
+}
+
+/** A server that is down gives this error too. */
+const isOfReaching = (row: ErrorRow): boolean => row.class !== 'login' && row.kind !== 'tls';
+
+const isSet = ({ fact }: Target): boolean =>
+  fact.sources.some(({ part = 'host', implicit }) => part === 'host' && implicit !== 'address');
+
+function isOnThisMachine(address: string): boolean {
+  const host = hostAndPort(address)?.host;
+  return host === undefined || isOwnMachine(host);
+}
+
+function hasAddress({ fact }: Target, address: string): boolean {
+  const logged = hostAndPort(address);
+  return fact.addresses.some(
+    ({ host, port }) => host.toLowerCase() === logged?.host.toLowerCase() && port === (logged.port ?? port),
+  );
+}
+
+/** Clients often log the IP address of a name. */
+function mayResolveTo({ fact }: Target, address: string): boolean {
+  const logged = hostAndPort(address);
+  if (logged === null || !isIpAddress(logged.host) || !hasRealHost(fact)) return false;
+  return fact.addresses.some(({ host, port }) => !isIpAddress(host) && !isOwnMachine(host) && port === logged.port);
+}
