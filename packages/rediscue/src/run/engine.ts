@@ -5,6 +5,7 @@ import { runErrors } from './errors.ts';
 import { allOf, noVerdict, type Verdict } from './guard/after.ts';
 import { checkAhead, checkUndo, stepsToUndo } from './guard/before.ts';
 import { watchSteps, writesLeftStopped } from './guard/index.ts';
+import { watchLogins } from './guard/logins/index.ts';
 import { NotCopied, saveFirst } from './guard/save-first.ts';
 import { afterRestart } from './guard/saving.ts';
 import type { Journal } from './journal.ts';
@@ -55,7 +56,12 @@ export async function perform(journal: Journal, tools: Tools, onStep: OnStep): P
   }
   const { checked, harms } = allOf(...seen);
   const areKeysCompared = checked?.includes('key-counts') || harms.some(({ key }) => key === 'run/keys-lost');
-  const verdict = allOf(...seen, await judge({ areKeysCompared }), afterRestart(journal.record));
+  const { record } = journal;
+  const { areLoggedIn, ...ofLogins } = record.logins
+    ? await watchLogins(record, record.logins, tools)
+    : { ...noVerdict, areLoggedIn: true };
+  const judged = await judge({ areKeysCompared, areLoginsUnknown: !areLoggedIn });
+  const verdict = allOf(...seen, ofLogins, judged, afterRestart(record));
   const changes = journal.record.operations.filter((operation) => describe(operation).effect !== 'none');
   const areRead = changes.length > 0 && changes.every((operation) => isObservable(operation, 'do', tools));
   return { ...ending, verdict: withSteps(verdict, areRead) };

@@ -34,10 +34,26 @@ export interface RunStart {
   next?: readonly NextStep[];
   /** Notes of the plan that the result repeats. */
   caveats?: readonly string[];
+  logins?: Logins;
   /** It is undone unless somebody confirms it in this time after its end. */
   confirmWithinMs?: number;
   /** It is done completely or not at all: if it is interrupted, the next one undoes it first. */
   isWhole?: true;
+}
+
+/** Who has to log in with a new password, before the run may say that clients work. */
+export interface Logins {
+  servers: readonly string[];
+  /** Empty: a person restarts the apps later, so there is nobody to wait for. */
+  apps: readonly LoginApp[];
+  /** The variable that has only the password, if the apps don't get it in a URL. */
+  variable?: string;
+}
+
+export interface LoginApp {
+  /** Absent for the app that `app.restart` restarts. */
+  compose?: { project: string; service: string };
+  usesOtherRedis?: boolean;
 }
 
 /** The command that replaces the container of a server. */

@@ -3,7 +3,7 @@ import type { ProjectView, TargetView } from '../diagnose/judge/causes/view.ts';
 import type { SettingsOfServers } from '../diagnose/judge/with-settings.ts';
 import type { Target } from '../redis/target/index.ts';
 import type { Operation } from './operation.ts';
-import type { NextStep } from './records.ts';
+import type { Logins, NextStep } from './records.ts';
 import type { Tools } from './tools.ts';
 
 /** A value that a person may give: `rediscue run delete-keys 'cache:*'`, or `--set to=512mb`. */
@@ -63,6 +63,8 @@ export interface Plan {
   diff?: readonly string[];
   /** Containers that keep their old options until they are replaced. */
   next?: readonly NextStep[];
+  /** The guard waits for these after the last step. */
+  logins?: Logins | undefined;
   /** Names of the runbooks whose steps it has. */
   included?: readonly string[];
 }

@@ -243,6 +243,7 @@ async function doRun(
     ...(saved !== null && { plan: saved }),
     causes: plan.needsNextSteps ? [] : causes,
     ...(plan.caveats?.length && { caveats: plan.caveats }),
+    ...(plan.logins && { logins: plan.logins }),
     ...(plan.unsaved?.length && { unsaved: plan.unsaved }),
     ...(plan.diff?.length && { diff: plan.diff }),
     ...(plan.next?.length && { next: plan.next }),

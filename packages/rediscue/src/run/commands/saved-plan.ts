@@ -40,8 +40,8 @@ export async function runSavedPlan(request: StartRequest & { plan: string }, con
     return runSavedFix(saved, request, context);
   const present = await presentPlan(saved, runbooks, request.target, context);
   // The file of a plan doesn't say what a person has to save, or what the result repeats.
-  const { unsaved = [], diff = [], next = [], caveats = [], needsNextSteps = false } = present.plan;
-  const run = { ...present, plan: { ...saved, unsaved, diff, next, caveats, needsNextSteps } };
+  const { unsaved = [], diff = [], next = [], caveats = [], needsNextSteps = false, logins } = present.plan;
+  const run = { ...present, plan: { ...saved, unsaved, diff, next, caveats, needsNextSteps, logins } };
   if (dryRun) return planOnly(run, id);
   const refusal = runErrors.noConsent({ runbook: saved.runbook });
   // The target may have been named when the plan was saved.

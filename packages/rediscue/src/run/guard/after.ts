@@ -87,7 +87,7 @@ async function judge(before: readonly Reading[], away: Unread, access: Access, e
   const checks: [Check, boolean][] = [
     ['key-counts', counts !== null && counts.is !== 'unsure'],
     ['evictions', !evictions && after.every(({ info }) => info.has('evicted_keys'))],
-    ['client-errors', errors !== 'all' && after.every(countsErrors)],
+    ['client-errors', errors !== 'all' && !expected.areLoginsUnknown && after.every(countsErrors)],
   ];
   return {
     checked: checks.flatMap(([check, isDone]) => (isComplete && isDone ? [check] : [])),

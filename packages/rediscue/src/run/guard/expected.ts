@@ -13,6 +13,8 @@ export interface Expected {
   addsData?: boolean;
   /** The keys were compared right around a restart, which is more exact. */
   areKeysCompared?: boolean;
+  /** An app hasn't logged in with its new password, so its errors may be still to come. */
+  areLoginsUnknown?: boolean;
 }
 
 const logins = { errors: ['NOAUTH', 'WRONGPASS', 'NOPERM'] };

@@ -1,8 +1,9 @@
 /**
  * The guard around every change. Before: is this production (`production.ts`), will it evict keys or lock somebody out
  * (`before.ts`, `harms.ts`, `eviction.ts`), can it be saved (`saving.ts`)? After: did keys vanish, do clients get new
- * errors (`after.ts`), does it survive a restart (`saving.ts`, `saved-data.ts`)? The engine calls it for every run
- * and every undo, and first saves the keys that a step would take away (`save-first.ts`).
+ * errors (`after.ts`), do apps log in with a new password (`logins/`), does it survive a restart (`saving.ts`,
+ * `saved-data.ts`)? The engine calls it for every run and every undo, and first saves the keys that a step would take
+ * away (`save-first.ts`).
  */
 
 import { isRediscueError } from '../../common/errors.ts';

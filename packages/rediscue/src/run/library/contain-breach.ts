@@ -68,6 +68,8 @@ export const containBreach = defineRunbook({
         ...names.map((server) => closeConnections({ server })),
         ...names.map((server) => tryOldPasswords({ server, isForAll: true })),
       ],
+      // A refused login may be the attacker's, and is no reason for an undo.
+      logins: { servers: names, apps: [] },
       unsaved: [...(written.unsaved ?? []), ...withOldUsers.map(oldUsersText)],
       next: servers
         .filter(

@@ -90,6 +90,8 @@ export const rotatePasswords = defineRunbook({
           ? []
           : [withdrawPasswords(withdrawn), ...names.map((server) => tryOldPasswords({ server, isForAll: false }))]),
       ],
+      // While the old password is valid, a login doesn't show which one an app sends.
+      logins: withdrawn === false ? undefined : { servers: names, apps: isRestarted ? [{}] : [] },
       needsNextSteps: reload !== null && withdrawn === false,
       caveats: [
         ...forgottenServers(situation).map(

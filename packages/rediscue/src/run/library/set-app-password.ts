@@ -67,7 +67,7 @@ export const setAppPassword = defineRunbook({
         ? { operations: [], notes: [], savedInProject: [] }
         : writtenToFiles(situation, source, [user]);
     };
-    const { operations, notes, savedInProject, unsaved = [] } = await written();
+    const { operations, notes, savedInProject, unsaved = [], apps = [] } = await written();
     // A container keeps its command, so a restart would take the password away again.
     const hasNewCommand = shared?.command && savedInProject.length > 0;
     const renewal = hasNewCommand ? await recreateContainer.plan({ ...situation, causes: [] }, {}) : null;
@@ -95,6 +95,7 @@ export const setAppPassword = defineRunbook({
         ...(renewal?.operations ?? []),
       ],
       unsaved,
+      logins: { servers: names, apps, ...(setting && { variable: setting }) },
       notes: isOpen ? [...notes, 'Other applications that use this Redis need the password, too.', ...unsent] : notes,
     };
   },

@@ -13,7 +13,7 @@ import { askedDuring, saveOrEdit, unsavedText } from '../rotation/saved-by-hand.
 import { followerOf, savePasswords } from '../save-passwords.ts';
 import { noteStart } from '../saving/arguments.ts';
 import { isInGroup } from '../saving/save.ts';
-import { type RunServer, textsOf } from '../server.ts';
+import { type RunServer, refusalIn, textsOf } from '../server.ts';
 import type { Tools } from '../tools.ts';
 import { inTransaction } from '../transaction.ts';
 import { replacedAhead, usersUnsavedAhead } from '../users/save.ts';
@@ -104,7 +104,10 @@ export const setPasswords = defineOperation('set-passwords', Input, {
     }
     const follower = await followerOf(at, names);
     if (follower !== null) await at.call('CONFIG', 'SET', 'masterauth', newPassword(tools, follower, source));
-    if (old === 'stay') await saveMark(tools.folder, at);
+    // A rotation needs the mark. A server that lists no clients can take a first password all the same.
+    await saveMark(tools.folder, at).catch((error: unknown) => {
+      if (old === 'stay' || refusalIn(error) === '') throw error;
+    });
     const [first = '', ...more] = names;
     const file = more.length === 0 ? passwordFileOf(tools.folder, first) : tools.folder;
     const where = source === 'made' ? `. The new one is in ${relative(tools.project, file)}` : '';

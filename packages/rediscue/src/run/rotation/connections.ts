@@ -48,10 +48,16 @@ export async function saveMark(folder: string, at: RunServer): Promise<void> {
   writePrivately(folder, fileOf(at.name), JSON.stringify(await markNow(at)));
 }
 
+/** Null if this run hasn't changed a password of the server. */
+export function readMark(folder: string, server: string): Mark | null {
+  const file = join(folder, fileOf(server));
+  return existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')) : null;
+}
+
 /** Without an earlier mark, whoever is connected now may have the old password. */
 export async function savedMark(folder: string, at: RunServer): Promise<Mark> {
-  if (!existsSync(join(folder, fileOf(at.name)))) await saveMark(folder, at);
-  const mark: Mark = JSON.parse(readFileSync(join(folder, fileOf(at.name)), 'utf8'));
+  if (readMark(folder, at.name) === null) await saveMark(folder, at);
+  const mark = readMark(folder, at.name);
   const run = (await at.info()).get('run_id') ?? '';
-  return mark.run === run ? mark : { run, id: 0 };
+  return mark?.run === run ? mark : { run, id: 0 };
 }

@@ -13,6 +13,7 @@ import { guessedVariables, guessText } from '../../password-edits/guessed.ts';
 import { trackedObstacle } from '../../password-edits/out-of-git.ts';
 import { type ChangedFile, filesWith, neededElsewhere, othersText, referringFiles } from '../../password-in-files.ts';
 import { knownPasswords, type PasswordSource } from '../../passwords.ts';
+import type { LoginApp } from '../../records.ts';
 import type { Situation } from '../../runbook.ts';
 import { filesOf, otherReaders } from '../../saving/readers.ts';
 import { lastingOf, startOf } from '../../settings/lasting.ts';
@@ -27,6 +28,8 @@ export interface Written {
   unsaved?: string[];
   /** Servers that start from one of these files, so they need not save the password themselves. */
   savedInProject: string[];
+  /** The apps that run with the new password afterwards. */
+  apps?: LoginApp[];
 }
 
 export const restartAfterwards = 'Restart your application afterwards, so that it reads the new password.';
@@ -111,6 +114,7 @@ export async function writtenToFiles(
       ...(restart === null ? [restartAfterwards] : []),
     ],
     savedInProject: startedFrom(places, situation),
+    apps: restart === null ? [] : [{}],
   };
 }
 

@@ -15,6 +15,7 @@ import { refuseTracked } from '../../password-edits/out-of-git.ts';
 import { filesWith, neededElsewhere, othersText, referringFiles } from '../../password-in-files.ts';
 import { takesNoPassword } from '../../password-in-git.ts';
 import type { PasswordSource } from '../../passwords.ts';
+import type { LoginApp } from '../../records.ts';
 import type { Situation } from '../../runbook.ts';
 import { filesOf } from '../../saving/readers.ts';
 import { inOptions, lastingOf, startOf } from '../../settings/lasting.ts';
@@ -126,13 +127,14 @@ async function written(
       instead: 'Set the password there by hand. Then check again: rediscue diagnose',
     });
   const defaults = [...defaultNotes(model, shared, next), ...neededElsewhere(files)];
-  if (files.length === 0) return { operations: [], notes: defaults, savedInProject: [] };
   const clients = declaredConnections(all).filter(({ server }) => server?.subject === shared.subject);
   const services = [...new Set(clients.flatMap(({ program }) => program ?? []))].filter(
     (each) => each.createdIn !== undefined && !runsOnce(each, all.programs),
   );
   const stopped = services.filter((each) => !each.activeContainers);
   const active = services.filter((each) => each.activeContainers);
+  const apps = active.flatMap((each) => loginApp(each, shared, all));
+  if (files.length === 0) return { operations: [], notes: defaults, savedInProject: [], apps };
   const recreate = shellLines(active.map((each) => composeUp(each, each.createdIn, '--no-deps'))).join(' && ');
   const configured = await restartCommand(project);
   if (source !== 'own') refuseCachedSettings(situation, renewsCache(configured));
@@ -165,5 +167,13 @@ async function written(
       ...(isOnHost && source !== 'own' ? [restartAfterwards] : []),
     ],
     savedInProject: shared.command === null ? [] : view.entries.map(({ subject }) => subject),
+    apps: apps.length === 0 && configured !== null ? [{}] : apps,
   };
+}
+
+function loginApp({ subject, name, compose }: ProgramView, shared: SharedServer, all: Situation['all']): LoginApp[] {
+  const usesOtherRedis = declaredConnections(all).some(
+    ({ program, server }) => program?.subject === subject && server?.subject !== shared.subject,
+  );
+  return compose ? [{ compose: { project: compose.name, service: name }, usesOtherRedis }] : [];
 }
