@@ -108,6 +108,22 @@ spec:
     });
   });
 
+  it.runIf(can('namespaces'))("is 3 for a deployment's files, and the hint names this machine's Redis", async () => {
+    const container = "{ name: web, image: shop, env: [{ name: REDIS_URL, value: 'redis://cache.shop.internal' }] }";
+    const pod = `apiVersion: v1\nkind: Pod\nmetadata: { name: web }\nspec:\n  containers:\n    - ${container}\n`;
+    writeFileSync(join(world.folder, 'pod.yaml'), pod);
+    const diagnoseBeside = async (port: number) => {
+      const start = `redis-server --port ${port} --save '' --dir / >/dev/null &
+        until redis-cli -p ${port} ping >/dev/null 2>&1; do sleep 0.05; done; "$@"`;
+      const run = await rediscue(world, ['diagnose', '--json'], { through: [...apart, 'sh', '-c', start, 'sh'] });
+      expect(run.status).toBe(3);
+      return ErrorDocument.parse(JSON.parse(run.stdout)).error.hint;
+    };
+    expect(await diagnoseBeside(6379)).toContain('Redis is running on this machine. If your app runs on the host');
+    // No client uses this port by default.
+    expect(await diagnoseBeside(6380)).not.toContain('on this machine');
+  });
+
   it('is 3 when the report cannot be written', async () => {
     const port = await freePort();
     const run = await rediscue(world, [
