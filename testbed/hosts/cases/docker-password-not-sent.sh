@@ -56,8 +56,12 @@ row_older_connection() {
 }
 
 row_good_app() {
+  cache+=('    ports: ["127.0.0.1:6379:6379"]')
+  mkdir -p .github/workflows && printf '%s\n' 'on: push' jobs: '  test:' '    env: { REDIS_HOST: localhost }' \
+    '    steps: [{ run: npm test }]' >.github/workflows/ci.yml
   set_password EVERY=0.3 SENDS=1 && saves || wrong "the run fails"
   says 'Checked: .*client errors' && ! says 'Not checked' || wrong "the login isn't seen"
+  says "CI job test in .* doesn't get the password" || wrong "a job is left out silently"
 }
 
 "row_$(tr - _ </opt/hosts/row)"

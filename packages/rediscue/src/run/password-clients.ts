@@ -51,6 +51,15 @@ export async function savedModel(project: string): Promise<ProjectModel> {
 export const serverPassword = async (project: string, server: SharedServer): Promise<string | null> =>
   clientsOf(await savedModel(project), server, 'default')[0]?.serverPassword || null;
 
+/** The jobs of pipelines that use this server, and that the files don't give the password. */
+export const jobsWithout = (model: ProjectModel, server: SharedServer, user: string, next: string): string[] =>
+  clientsOf(model, server, user)
+    .filter(({ target, format }) => isPipeline(format) && target.credentials.password !== next)
+    .flatMap(({ consumers }) => consumers.map(({ name }) => name));
+
+export const jobText = (job: string): string =>
+  `The CI job ${job} doesn't get the password. If it uses this Redis, give it the password as a secret.`;
+
 /** The names of the clients, and of the server, that the changed files don't give the password. */
 export function lackingIn(
   before: ProjectModel,

@@ -323,6 +323,32 @@ test("the server's secret goes neither into code nor over a wrong password in th
   expect(lacking).toEqual([]);
 });
 
+test("a pipeline's job that gets no password is named, and is no reason to refuse", async () => {
+  await using world = new World();
+  mkdirSync(join(world.folder, '.github/workflows'), { recursive: true });
+  const texts = {
+    'compose.yaml':
+      'services:\n  api:\n    image: shop\n    environment:\n      - REDIS_URL=redis://redis:6379\n' +
+      '  redis:\n    image: redis:8\n    ports: ["6379:6379"]\n',
+    '.github/workflows/ci.yml':
+      'on: push\njobs:\n  test:\n    env: { REDIS_HOST: localhost }\n    steps:\n      - run: npm test\n',
+  };
+  for (const [path, text] of Object.entries(texts)) writeFileSync(join(world.folder, path), text);
+  const [first] = (await savedModel(world.folder)).targets;
+  if (first === undefined) throw new Error('no target is declared');
+  const changed = await filesWith(
+    [{ user: 'default', old: null, next }],
+    world.folder,
+    { target: first.target, servers: [] },
+    { subject: 'redis in compose.yaml', command: null },
+  );
+  expect(changed).toMatchObject({
+    files: [{ file: 'compose.yaml' }],
+    lacking: [],
+    jobs: ['test in .github/workflows/ci.yml'],
+  });
+});
+
 test("a service in the host's network gets the password, also behind the option of another user", async () => {
   const files = (password: string) => ({
     '.env': `REDIS_URL=redis://app:${password}@127.0.0.1:7001\n`,

@@ -1,6 +1,6 @@
 import { isSourceCode } from '../common/source-code.ts';
 import type { Target } from '../redis/target/index.ts';
-import { declaredAt, lackingIn, type SharedServer, savedModel } from './password-clients.ts';
+import { declaredAt, jobsWithout, lackingIn, type SharedServer, savedModel } from './password-clients.ts';
 import { addedOrRemoved, type PasswordChange } from './password-edits/add-or-remove.ts';
 import { giveToAll } from './password-edits/compose.ts';
 import { draftsOf, readDrafts } from './password-edits/drafts.ts';
@@ -25,8 +25,9 @@ type Place = { file: string; lines: number[] };
 /**
  * Works out how the project's files change for these passwords, and writes nothing. `others`: lines that use the old
  * password for something else, and keep it. With `shared`, all clients of that server get the password, and `lacking`
- * names those that have no line for it. Throws `run/not-possible` if one line serves this Redis and another server.
- * With `tools`, a new password stays out of git. A file has `tracked` if that isn't possible.
+ * names those that have no line for it, except for the `jobs` of pipelines. Throws `run/not-possible` if one line
+ * serves this Redis and another server. With `tools`, a new password stays out of git. A file has `tracked` if that
+ * isn't possible.
  */
 export async function filesWith(
   changes: readonly PasswordChange[],
@@ -34,18 +35,19 @@ export async function filesWith(
   group: Group,
   shared?: SharedServer,
   tools?: GitTools,
-): Promise<{ files: ChangedFile[]; others: Place[]; lacking: string[] }> {
+): Promise<{ files: ChangedFile[]; others: Place[]; lacking: string[]; jobs: string[] }> {
   const { target } = group;
   const drafts = await draftsOf(project, target);
   let left: Occurrence[] = [];
   const lacking: string[] = [];
+  const jobs: string[] = [];
   for (const { user, old, next } of changes)
     if (shared !== undefined && next !== null) {
       const settings = drafts.filter(({ file }) => !isSourceCode(file));
       left = await giveToAll(settings, { user, next }, project, group, shared);
-      lacking.push(
-        ...lackingIn(await savedModel(project), (await readDrafts(drafts, project)).model, shared, { user, next }),
-      );
+      const { model } = await readDrafts(drafts, project);
+      lacking.push(...lackingIn(await savedModel(project), model, shared, { user, next }));
+      jobs.push(...jobsWithout(model, shared, user, next));
     } else if (old && next !== null) {
       const { own, others } = await replaceOwn(drafts, { user, old, next }, project, group);
       // Two users may have the same password.
@@ -72,7 +74,7 @@ export async function filesWith(
     file,
     lines: [...new Set(some.map(({ line }) => line))],
   }));
-  return { files, others, lacking: [...new Set(lacking)] };
+  return { files, others, lacking: [...new Set(lacking)], jobs: [...new Set(jobs)] };
 }
 
 /** The files that change without getting the password, because they refer to a variable. */

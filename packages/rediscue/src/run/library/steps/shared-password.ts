@@ -9,7 +9,7 @@ import type { EndpointView, ProgramView } from '../../../diagnose/judge/causes/v
 import type { ProjectModel } from '../../../diagnose/sources/files/project/index.ts';
 import { runErrors } from '../../errors.ts';
 import { writePasswords } from '../../operations/write-passwords.ts';
-import { cliAuth, type SharedServer, savedModel } from '../../password-clients.ts';
+import { cliAuth, jobText, type SharedServer, savedModel } from '../../password-clients.ts';
 import { guessedVariables, guessText } from '../../password-edits/guessed.ts';
 import { refuseTracked } from '../../password-edits/out-of-git.ts';
 import { filesWith, neededElsewhere, othersText, referringFiles } from '../../password-in-files.ts';
@@ -108,7 +108,7 @@ async function written(
   const envFile = unreadEnvFile(situation, model, shared);
   const servers = addressesOf(situation);
   const old = target.credentials.password;
-  const { files, others, lacking } = await filesWith(
+  const { files, others, lacking, jobs } = await filesWith(
     [{ user: 'default', old, next }],
     project,
     { target, servers },
@@ -126,7 +126,7 @@ async function written(
       why: `Rediscue finds no line where it can give ${listed(lacking)} the password`,
       instead: 'Set the password there by hand. Then check again: rediscue diagnose',
     });
-  const defaults = [...defaultNotes(model, shared, next), ...neededElsewhere(files)];
+  const defaults = [...defaultNotes(model, shared, next), ...neededElsewhere(files), ...jobs.map(jobText)];
   const clients = declaredConnections(all).filter(({ server }) => server?.subject === shared.subject);
   const services = [...new Set(clients.flatMap(({ program }) => program ?? []))].filter(
     (each) => each.createdIn !== undefined && !runsOnce(each, all.programs),
@@ -139,9 +139,11 @@ async function written(
   const configured = await restartCommand(project);
   if (source !== 'own') refuseCachedSettings(situation, renewsCache(configured));
   const restart = [configured, recreate].filter(Boolean).join(' && ') || null;
+  const names = clients.map(({ consumer }) => consumer.name).filter((name) => !jobs.includes(name));
   const places = files.map(({ file, lines }) => ({ file, lines }));
   const guessed = guessedVariables(files, all);
-  const isOnHost = configured === null && clients.some(({ consumer }) => consumer.runs === 'host');
+  const isOnHost =
+    configured === null && clients.some(({ consumer }) => consumer.runs === 'host' && !jobs.includes(consumer.name));
   return {
     operations: [
       writePasswords({
@@ -159,7 +161,7 @@ async function written(
       }),
     ],
     notes: [
-      `The password is for ${listed([...new Set(clients.map(({ consumer }) => consumer.name))])}.`,
+      ...(names.length === 0 ? [] : [`The password is for ${listed([...new Set(names)])}.`]),
       ...stopped.map(({ name }) => `\`${name}\` stays stopped, and gets the password with its next \`compose up\`.`),
       ...guessed.map(guessText),
       ...defaults,
