@@ -1,5 +1,5 @@
 import { clientHost } from '../../../common/address.ts';
-import { isApplication } from '../../../diagnose/probes/server/own-traces.ts';
+import { isApplication } from '../../../diagnose/sources/probes/server/own-traces.ts';
 import { type ClientLine, parseClientList, parseInfo } from '../../../redis/index.ts';
 import type { Mark } from '../../rotation/connections.ts';
 import type { RunServer } from '../../server.ts';

@@ -1,7 +1,7 @@
 import { duration } from '../../../common/duration.ts';
 import { plural } from '../../../common/plural.ts';
 import { until } from '../../../common/wait.ts';
-import { listed } from '../../../diagnose/causes/declared/server.ts';
+import { listed } from '../../../diagnose/judge/causes/declared/server.ts';
 import type { LoginApp, Logins, RunRecord } from '../../records.ts';
 import { readMark } from '../../rotation/connections.ts';
 import type { Tools } from '../../tools.ts';
