@@ -391,6 +391,15 @@ export const ElsewhereFact = z.object({
       configInProject: z.string().nullable(),
       /** As that file says; null if it doesn't. */
       role: z.enum(['primary', 'replica']).nullable(),
+      /** The container that publishes this port. */
+      container: z
+        .object({
+          name: z.string(),
+          /** The engine chose the port, and chooses another one at the next start. */
+          isRandom: z.boolean(),
+          composeProject: z.object({ name: z.string(), folder: z.string() }).nullable(),
+        })
+        .optional(),
     }),
   ),
   /** A redis.conf of the project names the refused port too. */

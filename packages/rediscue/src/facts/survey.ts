@@ -1,6 +1,12 @@
 import { z } from 'zod';
 import { FilePlace } from './shared.ts';
 
+const Listener = z.object({
+  address: z.string(),
+  port: z.number(),
+  isRandom: z.literal(true).optional().meta({ description: 'The container gets another port at its next start.' }),
+});
+
 export const RunningServer = z.object({
   runner: z.enum(['process', 'unit', 'container']),
   name: z.string().meta({ description: 'Of its container, its unit or its program.' }),
@@ -11,9 +17,7 @@ export const RunningServer = z.object({
   isOfProject: z.boolean().meta({ description: 'By its compose labels, its mounts or its working folder.' }),
   isInApp: z.boolean().meta({ description: 'It shares its container with an app of the project.' }),
   identity: z.object({ pid: z.number().nullable(), container: z.string().nullable() }),
-  listeners: z.array(z.object({ address: z.string(), port: z.number() })).meta({
-    description: 'Where this machine reaches it, or would if it ran.',
-  }),
+  listeners: z.array(Listener).meta({ description: 'Where this machine reaches it, or would if it ran.' }),
   port: z.number().nullable().meta({ description: 'The port that the server itself opens. Null: none, or unknown.' }),
   socket: z.string().nullable(),
   names: z.array(z.string()).meta({ description: 'Its names in container networks.' }),

@@ -124,7 +124,11 @@ function serverIn(
   const port = title?.socket ? null : (title?.port ?? planned);
   const published = entry.published
     .filter(({ containerPort }) => containerPort === port)
-    .map(({ hostAddress, hostPort }) => ({ address: hostAddress, port: hostPort }));
+    .map(({ hostAddress, hostPort, isRandom }) => ({
+      address: hostAddress,
+      port: hostPort,
+      ...(isRandom && { isRandom }),
+    }));
   const bound = title?.bind === undefined || title.bind === '*' ? '0.0.0.0' : title.bind;
   const listeners = networkMode === 'host' && port !== null ? [{ address: bound, port }] : published;
   const fact: RunningServer = {

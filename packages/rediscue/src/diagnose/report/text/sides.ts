@@ -20,7 +20,7 @@ export function sideRows({ app, server }: Sides): [Row, ...Row[]] {
   });
   const more: Row[] = settings.length > maxSettings ? [['', `and ${settings.length - maxSettings} more`, '']] : [];
   const ofServer =
-    server.address === null ? 'no published port' : `${server.address}${server.answers ? ', which answers' : ''}`;
+    server.address === null ? 'no fixed host port' : `${server.address}${server.answers ? ', which answers' : ''}`;
   const networks: Row[] = server.otherNetworks ? [['network', 'none in common', server.otherNetworks.join(', ')]] : [];
   const ofApp = isSame ? addresses[0] : logged && `${logged}, by its error`;
   return [

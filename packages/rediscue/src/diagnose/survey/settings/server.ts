@@ -56,7 +56,7 @@ export function candidatesFor(app: Surroundings, checked: Checked): Candidate[] 
     .filter(({ fact }) => app.program?.program.runs !== 'pod' && !(isForeign(fact) && hasOwnNetwork(app)))
     .flatMap((server): Candidate | [] => {
       const { fact, container } = server;
-      const way = wayTo(server, app);
+      const way = wayTo(server, app, checked);
       if (way === null) return [];
       const own = logins.filter(({ subject }) => fact.checkedAt.includes(subject));
       const { passwords, answers, hasPassword } = byLogins(own, checked);
@@ -72,7 +72,7 @@ export function candidatesFor(app: Surroundings, checked: Checked): Candidate[] 
         hasPassword: hasPassword ?? (fact.passwordSetAt ? true : null),
         passwordAt: hasPassword === false ? null : (declared?.place ?? fact.passwordSetAt),
       };
-      const meant = { name: service ?? fact.name, service, ...way, ...login, answers };
+      const meant = { name: (!isForeign(fact) && service) || fact.name, service, ...way, ...login, answers };
       return { passwords, fact: meant, isForeign: isForeign(fact) };
     });
   const others = logins.filter(
@@ -108,14 +108,17 @@ export const hasOwnNetwork = ({ container, program }: Surroundings): boolean =>
 type Way = Pick<MeantServer, 'hosts' | 'port' | 'published' | 'otherNetworks'>;
 
 /** Null: it isn't known how the app gets there. */
-function wayTo({ fact, container }: SurveyedServer, app: Surroundings): Way | null {
+function wayTo({ fact, container }: SurveyedServer, app: Surroundings, { targets }: Checked): Way | null {
   const own = app.container;
   if (fact.port === null || own?.networkMode.startsWith('container:')) return null;
   if (own && own.entry.id === fact.identity.container) return { hosts: ['localhost'], port: fact.port, published: [] };
   if (!hasOwnNetwork(app)) {
-    const [{ address = '', port = fact.port } = {}] = fact.listeners;
+    const used = targets.flatMap((each) => (each.fact.isSurveyed ? [] : each.fact.addresses.map(({ port }) => port)));
+    // A random port changes at the next start, so it must not go into a setting.
+    const listeners = fact.listeners.filter(({ port, isRandom }) => !isRandom || used.includes(port));
+    const [{ address = '', port = fact.port } = {}] = listeners;
     const host = isEveryAddress(address) || isLoopback(address) ? 'localhost' : address;
-    return { hosts: fact.listeners.length === 0 ? [] : [host], port, published: [] };
+    return { hosts: listeners.length === 0 ? [] : [host], port, published: [] };
   }
   if (!container?.inspected.hasOwnNetwork) return null;
   const { knownAs, entry } = container.inspected;

@@ -16,7 +16,7 @@ import {
 } from '../live/index.ts';
 import { learnedFrom, primaryAt, replicaAt } from '../topology-examples.ts';
 import { hiddenSocket } from './hidden-socket.ts';
-import { didYouMean } from './other-ports.ts';
+import { didYouMean, otherProjectsServer } from './other-ports.ts';
 import { addService, hasRunningContainer, useOwnServer } from './own-server.ts';
 
 /** The application asks Sentinels for the primary: no other Redis could answer in their place. */
@@ -104,8 +104,9 @@ export default defineCause({
   detection:
     'Every address refuses the connection, or no server uses the unix socket. If a container, a log, a ' +
     'configuration or another port shows why, that cause is reported first. If another Redis runs on this ' +
-    'machine, the report asks whether you mean that one. Silence instead of a refusal is network/filtered, ' +
-    'unless the container behind the port keeps restarting.',
+    'machine, the report asks whether you mean that one. It never offers a random port of a container, or the ' +
+    'Redis of another Compose project. Silence instead of a refusal is network/filtered, unless the ' +
+    'container behind the port keeps restarting.',
   advice: 'Start the server, or correct the host and port where they are set.',
   source: 'connect(2): ECONNREFUSED',
   needs: ['connect'],
@@ -126,12 +127,18 @@ export default defineCause({
         : `${isOfSentinel(at) ? 'No Sentinel' : 'Nothing'} is running on ${at.subject}${seenFrom(at, 'connect')}.`;
     const shared = at.get('socket')?.shared;
     const question = isOfSentinel(at) ? null : didYouMean(at);
+    const others = isOfSentinel(at) || question ? null : otherProjectsServer(at);
     return {
       ...hurt(at, 'critical'),
       ...(question !== null && { question }),
-      summary,
+      summary: others ? `${summary} ${others}` : summary,
       why: `nothing is running on ${at.subject}${seenFrom(at, 'connect')}`,
-      evidence: ['connect', cite('connect', ...goneSentinels(at)), listeners && 'listeners', question && 'elsewhere'],
+      evidence: [
+        'connect',
+        cite('connect', ...goneSentinels(at)),
+        listeners && 'listeners',
+        (question || others) && 'elsewhere',
+      ],
       remedies: shared
         ? fix(`Start Redis. Its \`unixsocket\` has to be the file that \`${shared.app}\` sees at this path`)
         : [

@@ -4,9 +4,15 @@ import { projectView } from '../../view.ts';
 import { configFile, logOf, unconnected } from '../example-parts.ts';
 import { deadServer, expectedByFile } from '../example-servers.ts';
 import { type ExampleFacts, exampleFacts } from '../examples.ts';
-import { didYouMean, rightPort } from './other-ports.ts';
+import { didYouMean, otherProjectsServer, rightPort } from './other-ports.ts';
 
 const refused = '127.0.0.1:6379';
+const blog = { name: 'blog', folder: '/srv/blog' };
+const containers: Record<number, { name: string; isRandom: boolean; composeProject: typeof blog | null }> = {
+  32768: { name: 'tests', isRandom: true, composeProject: null },
+  32769: { name: 'blog-redis-1', isRandom: true, composeProject: blog },
+  6380: { name: 'blog-cache-1', isRandom: false, composeProject: blog },
+};
 /** An application whose port is refused, beside servers of unknown people. */
 function beside(ports: number[], others: Extract<ExampleFacts, { targets: unknown }>['targets'] = {}) {
   const candidates = ports.map((port) => ({
@@ -15,6 +21,7 @@ function beside(ports: number[], others: Extract<ExampleFacts, { targets: unknow
     login: 'not-tried' as const,
     configInProject: null,
     role: null,
+    ...(containers[port] && { container: containers[port] }),
   }));
   const own = {
     endpoints: { [refused]: { ...unconnected('refused', ['127.0.0.1']), elsewhere: { candidates, unknown: [] } } },
@@ -44,6 +51,19 @@ test('of several none can be chosen by a yes', () => {
   expect(didYouMean(beside([1, 2, 3, 4, 5]))?.text).toBe(
     'Redis is running on the ports 1, 2, 3 and 2 more. Did you mean one of them?',
   );
+});
+
+test('a random port is never offered', () => {
+  expect(didYouMean(beside([32768]))).toMatchObject({ text: expect.stringContaining('random port'), port: null });
+  expect(didYouMean(beside([32768, 33000]))).toMatchObject({ port: 33000 });
+});
+
+test.each([32769, 6380])("another Compose project's port %i is named, and not offered", (port) => {
+  expect(didYouMean(beside([port]))).toBeNull();
+  expect(otherProjectsServer(beside([port]))).toBe(
+    `The Redis on port ${port} belongs to the Compose project \`blog\` in /srv/blog.`,
+  );
+  expect(didYouMean(beside([port, 33000]))).toMatchObject({ port: 33000 });
 });
 
 test('without another server, and where another declaration names it, nothing is asked', () => {

@@ -1,4 +1,5 @@
 import { isOwnMachine } from '../../../../common/own-machine.ts';
+import type { FactData } from '../../../../facts/index.ts';
 import { declaredServers } from '../declared/connections.ts';
 import type { Citation, EndpointView, Question } from '../define.ts';
 import { correct, fullReplicaOf } from '../fixes/index.ts';
@@ -12,11 +13,13 @@ interface Right {
   evidence: Citation;
 }
 
+type Candidate = FactData<'elsewhere'>['candidates'][number];
+
 /**
  * Ports of this machine at which another Redis answers, without those that another declaration of the application
  * names.
  */
-function answering(at: EndpointView) {
+function answering(at: EndpointView): Candidate[] {
   const taken = new Set(
     at.target.project.targets.flatMap((target) => (target === at.target ? [] : target.entries)).map(portOf),
   );
@@ -27,6 +30,26 @@ function answering(at: EndpointView) {
     return !(at.isEntry && taken.has(port)) && (!isReplica || at.target.declared?.readOnly);
   });
 }
+
+/** Its Compose project, unless that is the application's own. */
+function otherProjectOf({ machine, target }: EndpointView, { container }: Candidate) {
+  const project = container?.composeProject;
+  if (!project) return null;
+  const isOwn =
+    machine.get('survey')?.servers.some(({ name, isOfProject }) => isOfProject && name === container.name) ||
+    target.project.programs.some(({ createdIn, compose }) => createdIn && compose?.name === project.name);
+  return isOwn ? null : project;
+}
+
+/** The name of its container, if its port changes at the next start. */
+const withRandomPort = (at: EndpointView, { port, container }: Candidate): string | undefined =>
+  container?.isRandom
+    ? container.name
+    : containersOf(at).find((each) => randomPorts(at, each).some(({ hostPort }) => hostPort === port))?.name;
+
+/** Only these may be written into the application's settings, which also sends its password there. */
+const offerable = (at: EndpointView): Candidate[] =>
+  answering(at).filter((each) => otherProjectOf(at, each) === null && withRandomPort(at, each) === undefined);
 
 /** The port of the intended server, where the project's files, a port mapping or another declared address prove it. */
 export const rightPort = (at: EndpointView): Right | null =>
@@ -51,7 +74,7 @@ function byPromotedReplica(at: EndpointView): Right | null {
 function byConfiguration(at: EndpointView): Right | null {
   // With a file for each port, the project has two servers, and this one is down.
   if (at.get('elsewhere')?.hasOwnConfig) return null;
-  const [own, ...others] = answering(at).filter(({ configInProject }) => configInProject !== null);
+  const [own, ...others] = offerable(at).filter(({ configInProject }) => configInProject !== null);
   return own === undefined || others.length > 0
     ? null
     : { port: own.port, because: `it runs there on the project's own ${own.configInProject}`, evidence: 'elsewhere' };
@@ -63,7 +86,7 @@ function byPublishedPort(at: EndpointView): Right | null {
     return null;
   const servers = declaredServers(at.target.project).filter(({ variant }) => variant === null);
   const isSecondServer = (file: string | null) => file !== null && at.get('elsewhere')?.hasOwnConfig;
-  const others = answering(at).filter(({ configInProject }) => !isSecondServer(configInProject));
+  const others = offerable(at).filter(({ configInProject }) => !isSecondServer(configInProject));
   const found = others.flatMap(({ port }) =>
     servers.flatMap((server) =>
       server.ports
@@ -80,7 +103,10 @@ function byPublishedPort(at: EndpointView): Right | null {
 
 function byContainer(at: EndpointView): Right | null {
   const port = portOf(at);
-  const [one, ...others] = containersOf(at).filter((each) => each.part === 'server' && each.state === 'running');
+  const foreign = answering(at).flatMap((each) => (otherProjectOf(at, each) ? each.container?.name : []));
+  const [one, ...others] = containersOf(at).filter(
+    ({ part, state, name }) => part === 'server' && state === 'running' && !foreign.includes(name),
+  );
   if (
     one === undefined ||
     others.length > 0 ||
@@ -131,25 +157,36 @@ function wasNeverUp(at: EndpointView, by: string): boolean {
   return announcer?.info('role') !== 'slave' || announcer.infoNumber('master_link_down_since_seconds') === -1;
 }
 
+/** A replica that has copied data from this address shows that it is the right one. */
+const mayBeWrongPort = (at: EndpointView): boolean =>
+  at.isEntry && connectFailure(at) === 'refused' && rightPort(at) === null && fullReplicaOf(at) === undefined;
+
+/** A sentence for somebody who sees a Redis in `docker ps`, and wonders why it isn't offered. */
+export function otherProjectsServer(at: EndpointView): string | null {
+  const [first, ...others] = (mayBeWrongPort(at) ? answering(at) : []).flatMap((each) => {
+    const project = otherProjectOf(at, each);
+    return project ? { ...project, port: each.port } : [];
+  });
+  if (first === undefined) return null;
+  return others.some(({ name }) => name !== first.name)
+    ? `Other Compose projects run a Redis on other ports, such as \`${first.name}\` on ${first.port}.`
+    : `The Redis on port ${first.port} belongs to the Compose project \`${first.name}\` in ${first.folder}.`;
+}
+
 /** Another Redis runs on this machine, and nothing proves that it is the application's: only a person knows. */
 export function didYouMean(at: EndpointView): Question | null {
-  if (!at.isEntry || connectFailure(at) !== 'refused' || rightPort(at) !== null) return null;
-  // A replica has copied data from this address, so it is the right one.
-  if (fullReplicaOf(at) !== undefined) return null;
-  const ports = answering(at).map(({ port }) => port);
+  if (!mayBeWrongPort(at)) return null;
+  const ports = offerable(at).map(({ port }) => port);
   const [first, ...others] = ports;
-  if (first === undefined) return null;
   const sendsPassword = at.target.declared?.password.set === true;
-  const random = containersOf(at).find((each) => randomPorts(at, each).some(({ hostPort }) => hostPort === first));
-  if (random && others.length === 0)
-    return {
-      text:
-        `Redis is running in the container ${random.name}, on the random port ${first}, which changes at the next ` +
-        'start. If you mean that one, publish a fixed port for it.',
-      port: null,
-      edits: [],
-      sendsPassword,
-    };
+  if (first === undefined) {
+    const random = answering(at).find((each) => otherProjectOf(at, each) === null);
+    if (random === undefined) return null;
+    const text =
+      `Redis is running in the container ${withRandomPort(at, random)}, on the random port ${random.port}, which ` +
+      'changes at the next start. If you mean that one, publish a fixed port for it.';
+    return { text, port: null, edits: [], sendsPassword };
+  }
   if (others.length === 0)
     return {
       text: `Redis is running on port ${first}. Did you mean that one?`,

@@ -13,14 +13,17 @@ export function useOwnServer(at: EndpointView): Action | null {
   const service = declaredServers(at.target.project).find(
     ({ format, variant }) => format === 'compose' && variant === null,
   );
-  const other = seen?.listeners[0]?.port ?? service?.ports.find(({ outside }) => outside !== null)?.outside;
+  const listener = seen?.listeners.find(({ isRandom }) => !isRandom) ?? seen?.listeners[0];
+  const other = listener?.port ?? service?.ports.find(({ outside }) => outside !== null)?.outside;
   const name = seen ? runnerName(seen) : service && `the service \`${service.name}\``;
   if (name === undefined) return null;
   const has = `This project has its Redis in ${name}`;
   if (seen?.isInApp) return fix(`${has}. Run your app there too`);
   const start = service && seen?.state !== 'running' ? composeUp(service, engine(at)) : [];
   if (other === port) return fix(`${has}. Start it, and see that it listens on this address`, start);
-  const isRandom = containersOf(at).some((each) => randomPorts(at, each).some(({ hostPort }) => hostPort === other));
+  const isRandom =
+    listener?.isRandom ||
+    containersOf(at).some((each) => randomPorts(at, each).some(({ hostPort }) => hostPort === other));
   if (other && !isRandom)
     return fix(`${has}, on port ${other}. ${seen?.state === 'running' ? 'Use' : 'Start it, and use'} that port`, start);
   if (seen?.port === null && seen.socket) return fix(`${has}, which only has the socket ${seen.socket}. Use that`);

@@ -10,7 +10,8 @@ import { readServerArguments } from '../host/arguments.ts';
 import type { CandidateConf } from '../host/find-conf.ts';
 import { sharedState } from '../host/shared-state.ts';
 import type { HostProbe } from '../interface.ts';
-import { publishedServers } from '../runtime/index.ts';
+import { publishedPorts } from '../runtime/index.ts';
+import type { InspectedContainer } from '../runtime/inspect.ts';
 
 type Candidate = FactData<'elsewhere'>['candidates'][number];
 
@@ -31,7 +32,8 @@ export const probeElsewhere: HostProbe = async (endpoint, target, reached, conte
   const listeners = context.get('listeners', endpoint.subject, name);
   if ((!wasRefused && !isOther) || listeners === undefined) return;
   const declared = new Set(target.fact.addresses.map(({ port }) => port));
-  const inContainers = (await publishedServers(context)).map((port) => ({ port, pid: null }));
+  const published = await publishedPorts(context);
+  const inContainers = published.flatMap(({ port, isOfServer }) => (isOfServer ? { port, pid: null } : []));
   const servers = [...listeners.servers, ...inContainers, ...publishedInFiles(context)].filter(
     ({ port, pid }) => !declared.has(port) && !isSentinel(pid),
   );
@@ -40,9 +42,14 @@ export const probeElsewhere: HostProbe = async (endpoint, target, reached, conte
   const ports = likeliest(servers, endpoint.port, context);
   const { found } = await sharedState(context).project();
   const asked = await Promise.all(
-    ports.slice(0, maxCandidates).map(async (port) => ({ port, answer: await ask(port, context) })),
+    ports.slice(0, maxCandidates).map(async (port) => {
+      const holder = published.find((each) => each.port === port);
+      const [answer, container] = await Promise.all([ask(port, context), holder?.inspect()]);
+      // Its port may be random, or another project's.
+      return { port, container, answer: container === null ? ('no answer' as const) : answer };
+    }),
   );
-  const candidates = asked.flatMap(({ port, answer }): Candidate | [] => {
+  const candidates = asked.flatMap(({ port, answer, container }): Candidate | [] => {
     if (answer === null || answer === 'no answer') return [];
     const pid = servers.find((server) => server.port === port)?.pid ?? null;
     const conf = projectConf(port, pid, found, context.options.project);
@@ -53,6 +60,7 @@ export const probeElsewhere: HostProbe = async (endpoint, target, reached, conte
       login: answer,
       role: source === undefined || /^no\b/i.test(source) ? null : 'replica',
       configInProject: conf?.file ?? null,
+      ...(container && { container: publisherOf(port, container) }),
     };
   });
   const unknown = [
@@ -68,6 +76,13 @@ export const probeElsewhere: HostProbe = async (endpoint, target, reached, conte
     tick,
   );
 };
+
+const publisherOf = (port: number, { entry, origin }: InspectedContainer): NonNullable<Candidate['container']> => ({
+  name: entry.name,
+  isRandom: entry.published.some(({ hostPort, isRandom }) => hostPort === port && isRandom),
+  // An image that Compose has built passes the project's name on to any container, but not its folder.
+  composeProject: origin.project && origin.folder ? { name: origin.project, folder: origin.folder } : null,
+});
 
 interface ListeningPort {
   port: number;

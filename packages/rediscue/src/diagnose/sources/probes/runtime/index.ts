@@ -2,4 +2,4 @@ export { ContainerOutput, type OutputPosition, type SeenContainer } from './cont
 export { openEngines } from './engines.ts';
 export { probeRuntime } from './probe.ts';
 export { findRoute, isHeldByOthers } from './route.ts';
-export { publishedServers, runningServices } from './running.ts';
+export { publishedPorts, runningServices } from './running.ts';

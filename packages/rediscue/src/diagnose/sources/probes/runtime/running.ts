@@ -14,16 +14,26 @@ interface RunningService {
   variables: ReadonlyMap<string, string>;
 }
 
-/** Ports of this machine where any container publishes a Redis. */
-export async function publishedServers(context: ProbeContext): Promise<number[]> {
+/** A port of this machine that a running container publishes. */
+export interface PublishedPort {
+  port: number;
+  isOfServer: boolean;
+  /** Null if the engine doesn't answer in time. */
+  inspect(): Promise<InspectedContainer | null>;
+}
+
+export async function publishedPorts(context: ProbeContext): Promise<PublishedPort[]> {
   const limit = signalWithin(context.limit(timeoutMs), context.signal);
   const over = new Promise<null>((resolve) => limit.addEventListener('abort', () => resolve(null), { once: true }));
   const found = await Promise.race([over, enginesFor(context).catch(() => null)]);
   const here = (found?.engines ?? []).filter(({ address }) => address.socketPath !== undefined);
-  return here.flatMap(({ listed }) =>
-    listed
-      .filter(({ image, state }) => state === 'running' && isServerByImage(image))
-      .flatMap(({ hostPorts }) => hostPorts),
+  return here.flatMap((engine) =>
+    engine.listed
+      .filter(({ state }) => state === 'running')
+      .flatMap(({ id, image, hostPorts }) => {
+        const inspect = () => engine.inspect(id, signalWithin(context.limit(timeoutMs), context.signal));
+        return hostPorts.map((port) => ({ port, isOfServer: isServerByImage(image), inspect }));
+      }),
   );
 }
 
