@@ -15,6 +15,8 @@ const stages = ['sources', 'survey', 'targets', 'checks', 'judge', 'report'].map
 const diagnose: Rules = {
   'diagnose/sources/clients': [],
   'diagnose/sources/files': ['facts', 'redis', 'diagnose/sources/clients'],
+  'diagnose/sources/cloud': ['facts', 'config', 'diagnose/sources/files', 'diagnose/sources/index.ts'],
+  'diagnose/sources/watched-app': ['facts', 'redis', 'diagnose/sources/files', 'diagnose/sources/probes'],
   'diagnose/sources/tokens': ['redis', 'diagnose/sources/cloud'],
   'diagnose/sources/probes': ['facts', 'redis', 'diagnose/sources/files', 'diagnose/sources/tokens'],
   'diagnose/sources/error-text': ['facts', 'redis'],
@@ -74,8 +76,38 @@ describe('rediscue', () => {
     expect(paths).toEqual(['watch/b.ts', 'stack/c.ts', 'run/d.ts', 'cli/e.ts']);
   });
 
-  test('diagnose/ has only the folders of its stages, and their parts keep their rules', () => {
+  test('diagnose/ has only its stages and its entry points', () => {
     expect(foldersIn('rediscue', 'diagnose')).toEqual(stages.toSorted());
+    const loose = filesOf('rediscue').filter((file) => dirname(file) === 'diagnose');
+    const calledFromOutside = imports.filter(({ file }) => !isIn(file, 'diagnose')).map(({ path }) => path);
+    expect(loose.filter((file) => !calledFromOutside.includes(file))).toEqual([]);
+  });
+
+  test('each stage imports only those before it, and no entry point', () => {
+    const inStages = imports.filter(
+      ({ file, path }) => dirname(file) !== 'diagnose' && [file, path].every((each) => isIn(each, 'diagnose')),
+    );
+    expect(inStages.length).toBeGreaterThan(1000);
+    expect(againstOrder(inStages, stages)).toEqual([]);
+  });
+
+  test('a stage that imports a later one or an entry point is found', () => {
+    const text = ['../survey/a.ts', './b.ts', '../judge/c.ts', '../index.ts']
+      .map((path) => `import '${path}';`)
+      .join('\n');
+    const paths = againstOrder(importsIn('diagnose/targets/plan.ts', text), stages).map(({ path }) => path);
+    expect(paths).toEqual(['diagnose/judge/c.ts', 'diagnose/index.ts']);
+  });
+
+  test("a report's text reads a cause's row of the catalogue, and none of its rules", () => {
+    const allowed = ['actions', 'urgency.ts', 'causes/row.ts', 'causes/traits.ts'].map(
+      (name) => `diagnose/judge/${name}`,
+    );
+    const printing = imports.filter(({ file }) => !isIn(file, 'diagnose/report/build'));
+    expect(againstRules(printing, { 'diagnose/report': ['facts', ...allowed] })).toEqual([]);
+  });
+
+  test('the parts of a stage keep their rules', () => {
     expect(againstRules(imports, diagnose)).toEqual([]);
   });
 
@@ -106,8 +138,8 @@ test('each folder of the client has its rule, and keeps it', () => {
   expect(againstRules(importsOf('client'), client)).toEqual([]);
 });
 
-function againstOrder(imports: readonly Import[]): Import[] {
-  const rank = (file: string): number => order.findIndex((folder) => isIn(file, folder));
+function againstOrder(imports: readonly Import[], folders: readonly string[] = order): Import[] {
+  const rank = (file: string): number => folders.findIndex((folder) => isIn(file, folder));
   return imports.filter(({ file, path }) => rank(path) === -1 || rank(path) > rank(file));
 }
 

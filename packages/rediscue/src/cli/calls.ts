@@ -39,7 +39,7 @@ export const handlers: Handlers = {
     },
   },
   audit: {
-    run: async (_, context) => (await (await import('../diagnose/audit-project.ts')).auditProject({}, context)).report,
+    run: async (_, context) => (await (await import('../diagnose/audit.ts')).auditProject({}, context)).report,
   },
   keys: { run: async (request, context) => (await import('../data/commands/keys.ts')).keysReport(request, context) },
   'backup create': {

@@ -1,18 +1,17 @@
 // Loaded only when a container or a compose service is named: see decision 5.
 
 import { existsSync } from 'node:fs';
-import { join } from 'node:path';
 import { addressText } from '../common/address.ts';
-import { bytesOf } from '../common/bytes-of.ts';
 import { signalWithin } from '../common/deadline.ts';
 import { isRediscueError } from '../common/errors.ts';
 import { nearestWord } from '../common/nearest-word.ts';
+import { addFact } from '../facts/add-fact.ts';
 import type { AppContainersFact } from '../facts/app-containers.ts';
 import type { AppLogFact, Facts, NotChecked } from '../facts/index.ts';
 import { appParts, logPart } from '../facts/not-checked.ts';
 import { thisMachine } from '../facts/subjects.ts';
 import type { Environment, Target } from '../redis/target/index.ts';
-import { addFact, factsFor } from './index.ts';
+import { factsFor, filesOf } from './index.ts';
 import type { Report } from './report/contract.ts';
 import type { DiagnoseRequest } from './request.ts';
 import { appServiceOf, composePrograms } from './sources/files/project/app-services.ts';
@@ -154,18 +153,13 @@ export async function diagnoseContainer(
 ): Promise<{ report: Report; facts: Facts }> {
   const started = performance.now();
   const { said, notChecked } = await logOf(app, signal);
-  const facts = await factsFor(
-    { ...request, ownStack: null, isAppKnown: true, ...(said && { said }) },
-    signal,
-    app.chosen,
-  );
+  const facts = await factsFor(app.chosen, { ...request, ownStack: null, watched: said ? { said } : {} }, signal);
   addFact(facts, 'appContainers', thisMachine, app.fact);
   if (app.chosen.targets.length === 0)
     notChecked.push({ what: appParts.redis, why: "neither the container's variables nor a file here names one" });
   facts.notChecked.unshift(...notChecked);
   const { verdictOn } = await import('./verdict.ts');
-  const read = (file: string) => bytesOf(join(request.project, file));
-  return { report: verdictOn(facts, performance.now() - started, read), facts };
+  return { report: verdictOn(facts, performance.now() - started, filesOf(request)), facts };
 }
 
 async function logOf(

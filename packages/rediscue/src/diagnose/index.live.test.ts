@@ -1,9 +1,10 @@
 import { readFileSync, symlinkSync, utimesSync, writeFileSync } from 'node:fs';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { freePort, projectFolder, type Server, startServer, World } from '../../../../testbed/index.ts';
-import { diagnose, NoTarget } from './index.ts';
+import { diagnose } from './index.ts';
 import type { DiagnoseRequest } from './request.ts';
 import { targetsOf } from './targets/index.ts';
+import { NoTarget } from './targets/no-target.ts';
 
 let world: World;
 beforeEach(() => {

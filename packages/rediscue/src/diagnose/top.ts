@@ -15,6 +15,7 @@ import { QueueMeter } from './checks/traffic/queues/meter.ts';
 import { ServerMeter } from './checks/traffic/server-meter.ts';
 import { type DataServers, dataServersOf, patiently } from './checks/traffic/servers.ts';
 import { type JudgedWindow, judgeWindows, type TopFinding } from './judge/windows.ts';
+import { reportedHarm } from './report/build/harm.ts';
 import type { ReportedHarm } from './report/contract.ts';
 import { probeErrors } from './sources/probes/errors.ts';
 import type { ClusterRequest } from './sources/probes/kubernetes/cluster.ts';
@@ -134,7 +135,8 @@ export class TargetMeter implements Disposable {
     );
     if (!this.#hasMeasured && failures.length === servers.length) throw failures[0];
     this.#hasMeasured = true;
-    const { findings, harm } = judgeWindows(this.#target, windows, history);
+    const { findings, harm: judged } = judgeWindows(this.#target, windows, history);
+    const harm = judged.map((line) => reportedHarm(line));
     const [first] = servers.flatMap(({ traffic }) => traffic ?? []);
     if (history?.unreadable) notChecked.set('history', { what: "the agent's incidents", why: history.unreadable });
     if (this.#unlisted !== null) notChecked.set('unlisted', this.#unlisted);

@@ -1,11 +1,11 @@
 // Loaded only when an app is watched: see decision 5.
 
 import { realpathSync } from 'node:fs';
-import { join, relative, resolve } from 'node:path';
+import { relative, resolve } from 'node:path';
 import { addressText } from '../common/address.ts';
-import { bytesOf } from '../common/bytes-of.ts';
 import { withSlashes } from '../common/os/windows.ts';
 import { isSourceCode } from '../common/source-code.ts';
+import { addFact } from '../facts/add-fact.ts';
 import type { AppTraceFact } from '../facts/app-trace.ts';
 import { neverConnected } from '../facts/connection-state.ts';
 import type { AppLogFact, Fact, Facts, FilePlace } from '../facts/index.ts';
@@ -13,7 +13,7 @@ import type { ObservedFact } from '../facts/observed.ts';
 import type { IgnoredOption } from '../facts/project.ts';
 import { thisMachine } from '../facts/subjects.ts';
 import type { Target } from '../redis/target/index.ts';
-import { addFact, factsFor } from './index.ts';
+import { factsFor, filesOf } from './index.ts';
 import type { Report } from './report/contract.ts';
 import type { DiagnoseRequest } from './request.ts';
 import { isGenerated } from './sources/watched-app/call-site.ts';
@@ -74,8 +74,7 @@ export async function watchAndJudge(
   if (run.isCancelled?.()) return null;
   const facts = await checkOnce(observation);
   addFact(facts, 'observed', thisMachine, observation.fact);
-  const read = (file: string) => bytesOf(join(project, file));
-  return { report: (await judging).verdictOn(facts, performance.now() - started, read), facts };
+  return { report: (await judging).verdictOn(facts, performance.now() - started, filesOf({ project })), facts };
 }
 
 /** Share of the budget in which the project is searched. */
@@ -89,8 +88,9 @@ async function factsOfObservation(
   signal: AbortSignal,
 ): Promise<Facts> {
   const { fact } = observation;
-  const asked = { ...request, said: outputAsLog(fact, request.project) };
-  if (fact.connections.length === 0) return factsFor(asked, signal, withoutPredicted(chosen, fact));
+  const said = outputAsLog(fact, request.project);
+  if (fact.connections.length === 0)
+    return factsFor(withoutPredicted(chosen, fact), { ...request, watched: { said } }, signal);
   const { filesIn, targetsOfVariables } = await import('./targets/project/model.ts');
   const { project, environment } = request;
   const until = performance.now() + request.budgetMs * searchShare;
@@ -107,8 +107,8 @@ async function factsOfObservation(
     environment,
     defaultsIn(chosen),
   );
-  const channels = publishedChannels(fact, chosen);
-  const facts = await factsFor({ ...asked, channels, mayPingLogged: false }, signal, withTraced(chosen, traced));
+  const watched = { said, channels: publishedChannels(fact, chosen) };
+  const facts = await factsFor(withTraced(chosen, traced), { ...request, watched, mayPingLogged: false }, signal);
   addFact(facts, 'appTrace', thisMachine, {
     connections: traced.connections,
     clientsAt: traced.clientsAt,

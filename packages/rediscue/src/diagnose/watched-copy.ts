@@ -3,13 +3,14 @@
 import { addressText } from '../common/address.ts';
 import { signalWithin } from '../common/deadline.ts';
 import { bindAddresses, isLoopback } from '../common/own-machine.ts';
+import { addFact } from '../facts/add-fact.ts';
 import type { AppTraceFact } from '../facts/app-trace.ts';
 import type { Facts } from '../facts/index.ts';
 import type { ObservedFact } from '../facts/observed.ts';
 import { thisMachine } from '../facts/subjects.ts';
 import type { Target } from '../redis/target/index.ts';
 import type { ContainerApp } from './app-in-container.ts';
-import { addFact, factsFor } from './index.ts';
+import { factsFor } from './index.ts';
 import type { Report } from './report/contract.ts';
 import type { DiagnoseRequest } from './request.ts';
 import type { DeclaredTarget } from './sources/files/project/index.ts';
@@ -120,8 +121,8 @@ async function factsOfCopy(
     const file = event.source && paths.inProject(event.source.file);
     return { ...event, source: event.source && file ? { ...event.source, file } : null };
   });
-  const asked = { ...request, said: outputAsLog({ ...fact, said: { ...fact.said, events } }, project) };
-  if (fact.connections.length === 0) return factsFor(asked, signal, withoutPredicted(chosen, fact));
+  const asked = { ...request, watched: { said: outputAsLog({ ...fact, said: { ...fact.said, events } }, project) } };
+  if (fact.connections.length === 0) return factsFor(withoutPredicted(chosen, fact), asked, signal);
 
   const { filesIn, targetsOfVariables } = await import('./targets/project/model.ts');
   const until = performance.now() + request.budgetMs * searchShare;
@@ -144,11 +145,8 @@ async function factsOfCopy(
     ...[...traced.unused].map(([original, target]) => inContainer(target, original)),
     // A socket file of the container is not the one with that path on this machine.
   ].filter(({ target }) => target.fact.path === null);
-  const facts = await factsFor(asked, signal, {
-    ...chosen,
-    targets: targets.map(({ target }) => target),
-    model: { ...chosen.model, targets },
-  });
+  const used = { ...chosen, targets: targets.map(({ target }) => target), model: { ...chosen.model, targets } };
+  const facts = await factsFor(used, asked, signal);
   addFact(facts, 'appTrace', thisMachine, {
     connections: traced.connections,
     clientsAt: traced.clientsAt,

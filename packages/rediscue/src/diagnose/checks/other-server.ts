@@ -1,10 +1,10 @@
 import { isOwnMachine } from '../../common/own-machine.ts';
 import type { Target } from '../../redis/target/index.ts';
-import type { DiagnoseRequest } from '../request.ts';
 import type { ProjectModel } from '../sources/files/project/index.ts';
 import { ProbeContext } from '../sources/probes/context.ts';
 import { endpointsOf } from '../sources/probes/open-server.ts';
 import { guessedPart } from '../sources/probes/wire/entitled.ts';
+import type { TargetRequest } from '../targets/request.ts';
 import { declaredServerOf } from '../targets/routes/declared-server.ts';
 import { isOthers } from '../targets/routes/route.ts';
 
@@ -15,7 +15,7 @@ import { isOthers } from '../targets/routes/route.ts';
 export async function whyOtherServer(
   target: Target,
   model: ProjectModel | null,
-  request: DiagnoseRequest,
+  request: TargetRequest,
   signal: AbortSignal,
 ): Promise<string | null> {
   if (target.otherServer !== undefined) return target.otherServer;

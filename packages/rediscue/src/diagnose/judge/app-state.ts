@@ -1,6 +1,6 @@
+import type { LogEnvironments } from '../../facts/app.ts';
 import { gotGoodReply } from '../../facts/connection-state.ts';
 import type { AppLogFact, NotChecked } from '../../facts/index.ts';
-import type { Report } from '../report/contract.ts';
 import { brief, isGiven, lineText, logOf, reportsRedisWorks } from './causes/app/health-checks.ts';
 import { hostedErrors } from './causes/app/hosted-errors.ts';
 import { isFailure, loggedErrors } from './causes/app/logged-errors.ts';
@@ -20,11 +20,21 @@ const symptoms: readonly string[] = [
   'app/running-with-other-settings',
 ];
 
+interface AppState {
+  app: 'works' | 'fails' | 'not-seen';
+  loggedError?: {
+    by: 'app' | 'server';
+    error: string;
+    text: string;
+    log: string;
+    line: number | null;
+    count: number;
+    environments?: LogEnvironments;
+  };
+}
+
 /** The observed state of the application, and the error that a report begins with. */
-export function appState(
-  project: ProjectView,
-  findings: readonly { finding: JudgedFinding }[],
-): Pick<Report, 'app' | 'loggedError'> {
+export function appState(project: ProjectView, findings: readonly { finding: JudgedFinding }[]): AppState {
   const serious = findings.map(({ finding }) => finding).filter(isFailure);
   const has = (code: string) => serious.some(({ cause }) => cause.code === code);
   const errors = has('app/logged-error') ? [...loggedErrors(project), ...hostedErrors(project)].filter(isFailure) : [];

@@ -1,16 +1,11 @@
-import { daySeconds } from '../../common/duration.ts';
-import type { Facts } from '../../facts/index.ts';
 import { distinctServers } from '../../facts/info.ts';
-import { reportedFixes, withOwnTools } from '../report/build/fixes.ts';
-import { needed } from '../report/by-hand.ts';
-import type { ReportedHarm } from '../report/contract.ts';
-import { isSerious } from '../report/verdict-line.ts';
+import { isFailure } from './causes/app/logged-errors.ts';
 import { catalogue } from './causes/catalogue.ts';
 import { harmAt, nameOf } from './causes/harm/account.ts';
 import type { HarmLine } from './causes/harm/line.ts';
 import type { EndpointView, ProjectView } from './causes/view.ts';
 import { keyText } from './finding-key.ts';
-import { type JudgedFinding, targetsWay } from './findings.ts';
+import type { JudgedFinding } from './findings.ts';
 import { isSwitchedOff, wasLookedAt } from './unusable.ts';
 
 export interface JudgedHarm {
@@ -34,7 +29,7 @@ function explains(finding: JudgedFinding, at: EndpointView, line: HarmLine): boo
   // A general warning must not turn a server that loses work into a healthy one.
   return (
     (cause.code === line.cause || kinds.some((kind) => explained.includes(kind))) &&
-    (!line.severity || isSerious(finding))
+    (!line.severity || isFailure(finding))
   );
 }
 
@@ -62,33 +57,4 @@ export function judgeHarm(project: ProjectView, findings: readonly JudgedFinding
     ({ at, line }) => `${at.subject} ${nameOf(line)}`,
   );
   return [...alike.values()].flatMap((same) => same.find(({ finding }) => finding === null) ?? same.slice(0, 1));
-}
-
-/** A line in the words of the contract. */
-export function reportedHarm({ at, line, cause, finding }: JudgedHarm, facts?: Facts): ReportedHarm {
-  const { kind, reason = null, count, ageSeconds, isOngoing = false, commands = [], clients = [], summary } = line;
-  const timeOf = (age: number | undefined) => {
-    const time = new Date(at.nowMs - (age ?? Number.NaN) * 1000);
-    return Number.isNaN(time.getTime()) ? null : time.toISOString();
-  };
-  const action = targetsWay(line.next, at.target);
-  const fixes = reportedFixes([action], undefined, facts?.usesSudo);
-  const [next] = facts ? withOwnTools(fixes, facts) : fixes;
-  const note = next && needed(next).join(' ');
-  return {
-    kind,
-    reason,
-    target: at.target.name,
-    server: at.subject,
-    count,
-    at: timeOf(isOngoing ? 0 : ageSeconds),
-    since: timeOf(at.infoNumber('uptime_in_seconds')),
-    isOngoing,
-    isMinor: line.isMinor === true || (!isOngoing && (ageSeconds ?? 0) > daySeconds),
-    commands,
-    clients,
-    summary,
-    next: { title: action.title, command: next?.commands[0] ?? null, ...(note && { note }) },
-    explainedBy: (cause ?? finding)?.cause.code ?? null,
-  };
 }

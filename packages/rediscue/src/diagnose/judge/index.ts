@@ -1,7 +1,6 @@
 import { plural } from '../../common/plural.ts';
 import { neverConnected } from '../../facts/connection-state.ts';
 import type { Facts, NotChecked } from '../../facts/index.ts';
-import type { Report } from '../report/contract.ts';
 import { appState, hasOtherFailure, unclearInLog } from './app-state.ts';
 import { observedOf } from './causes/app/watched/attempts.ts';
 import type { Cause, Severity } from './causes/define.ts';
@@ -29,6 +28,8 @@ import { doubted, unusable } from './unusable.ts';
 import { urgencyOf, urgencyRank } from './urgency.ts';
 import { projectView } from './view.ts';
 
+type Status = 'healthy' | 'degraded' | 'down' | 'unknown';
+
 interface JudgedRoot {
   finding: JudgedFinding;
   /** The worse of its own and of what it does to the endpoint that the application uses. */
@@ -39,7 +40,7 @@ interface JudgedRoot {
 
 export interface Judgement {
   project: ProjectView;
-  status: Report['status'];
+  status: Status;
   /** Targets whose primary didn't answer, for no known reason. */
   unanswered: string[];
   roots: JudgedRoot[];
@@ -145,7 +146,7 @@ function statusOf(
   isUnusable: boolean,
   project: ProjectView,
   isIncomplete: boolean,
-): Report['status'] {
+): Status {
   if (worst === 'critical' || isUnusable) return 'down';
   if (worst === 'error') return 'degraded';
   return isJudged(project) && !isIncomplete ? 'healthy' : 'unknown';

@@ -5,7 +5,6 @@ import { thisMachine } from '../../facts/subjects.ts';
 import { factWithoutTokens } from '../../facts/without-tokens.ts';
 import type { Target } from '../../redis/target/index.ts';
 import type { ServerMeasurement } from '../checks/traffic/server-meter.ts';
-import type { ReportedHarm } from '../report/contract.ts';
 import type { Cause, Severity } from './causes/define.ts';
 import ongoing from './causes/harm/ongoing.ts';
 import busyCommand from './causes/latency/busy-command.ts';
@@ -17,7 +16,7 @@ import backlog from './causes/queue/backlog.ts';
 import jobsPileUp from './causes/queue/jobs-pile-up.ts';
 import noWorker from './causes/queue/no-worker.ts';
 import unacknowledged from './causes/queue/unacknowledged.ts';
-import { reportedHarm } from './harm.ts';
+import type { JudgedHarm } from './harm.ts';
 import { judge } from './index.ts';
 
 /** A finding of `diagnose` about one window of traffic. */
@@ -51,7 +50,7 @@ export function judgeWindows(
   { fact: target }: Target,
   windows: ReadonlyMap<string, JudgedWindow>,
   history?: HistoryFact,
-): { findings: TopFinding[]; harm: ReportedHarm[] } {
+): { findings: TopFinding[]; harm: JudgedHarm[] } {
   const at = new Date().toISOString();
   const facts = [...windows].flatMap(([subject, { facts: own, queues }]) =>
     Object.entries({ target, ...own, ...(queues && { queues: { state: 'ok', value: queues } }) }).map(
@@ -83,5 +82,5 @@ export function judgeWindows(
       ? 'For the cause and its fix, run `rediscue diagnose`'
       : (finding.found.remedies?.[0]?.title ?? null),
   }));
-  return { findings, harm: harm.map((line) => reportedHarm(line)) };
+  return { findings, harm };
 }

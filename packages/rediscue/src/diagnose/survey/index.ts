@@ -8,7 +8,7 @@ import { openEngines } from '../sources/probes/runtime/engines.ts';
 import { type ProjectFolder, projectFolder } from './project-folder.ts';
 import type { SurveyedServer } from './server.ts';
 
-/** What runs on this machine. A survey connects to no server, and starts nothing. Each part is read once. */
+/** What runs on this machine. It connects to no server, and starts nothing. Each part is read once, when needed. */
 export interface Survey {
   project: ProjectFolder;
   engines: Promise<Engines>;
@@ -35,11 +35,16 @@ export function startSurvey(
   const project = projectFolder(folder);
   const notChecked: NotChecked[] = [];
   const shareOf = (share: number): number => budgetMs * Math.min(0.4, share * patience());
-  const engines = open ?? openEngines(environment, shareOf(openingShare), signal);
-  const opened = Promise.race([engines, sleep(shareOf(waitingShare), null, { ref: false })]);
+
+  function openNow(): { engines: Promise<Engines>; inTime: Promise<Engines | null> } {
+    const engines = open ?? openEngines(environment, shareOf(openingShare), signal);
+    return { engines, inTime: Promise.race([engines, sleep(shareOf(waitingShare), null, { ref: false })]) };
+  }
+  let opening: ReturnType<typeof openNow> | undefined;
+  const opened = () => (opening ??= openNow());
 
   async function readContainers(): Promise<SurveyedServer[]> {
-    const found = await opened;
+    const found = await opened().inTime;
     for (const { address, why } of found?.failed ?? [])
       notChecked.push({ what: `containers of the engine at ${address}`, why });
     const limit = signalWithin(shareOf(inspectingShare), signal);
@@ -71,7 +76,16 @@ export function startSurvey(
   let containers: Promise<SurveyedServer[]> | undefined;
   let all: Promise<SurveyedServer[]> | undefined;
   const inContainers = () => (containers ??= readContainers());
-  return { project, engines, notChecked, inContainers, processes, servers: () => (all ??= readAll()) };
+  return {
+    project,
+    get engines() {
+      return opened().engines;
+    },
+    notChecked,
+    inContainers,
+    processes,
+    servers: () => (all ??= readAll()),
+  };
 }
 
 const rankOf = ({ fact, url, isExpected }: SurveyedServer): number =>

@@ -1,6 +1,5 @@
 import type { Target } from '../../redis/target/index.ts';
 import { passwordsOf } from '../../redis/target/passwords-of.ts';
-import type { DiagnoseRequest } from '../request.ts';
 import {
   type AppSettings,
   appSettings,
@@ -11,6 +10,7 @@ import {
 } from '../sources/files/app/index.ts';
 import { appServices } from '../sources/files/project/app-services.ts';
 import type { ProjectModel } from '../sources/files/project/index.ts';
+import type { TargetRequest } from './request.ts';
 
 /**
  * The settings for checking the application: its URLs, its log and its other servers. Null if none are set. `strongest`
@@ -25,7 +25,7 @@ export async function settingsOf(
     log,
     project: root,
     targets: named,
-  }: Pick<DiagnoseRequest, 'environment' | 'log' | 'project' | 'targets'>,
+  }: Pick<TargetRequest, 'environment' | 'log' | 'project' | 'targets'>,
   model: ProjectModel | null = null,
   podLogs: (() => Promise<FoundLog[]>) | null = null,
 ): Promise<AppSettings | null> {

@@ -1,12 +1,12 @@
 import { isInContainer } from '../../common/os/proc.ts';
 import { isOwnMachine } from '../../common/own-machine.ts';
 import type { Target } from '../../redis/target/index.ts';
-import type { DiagnoseRequest } from '../request.ts';
 import type { DeclaredTarget } from '../sources/files/project/index.ts';
 import { isLive } from '../sources/files/project/is-live.ts';
 import { mountsOf } from '../sources/probes/host/mounts.ts';
 import { isSame } from './configured.ts';
 import type { ProjectFiles } from './project/files.ts';
+import type { TargetRequest } from './request.ts';
 import { declaredServerOf } from './routes/declared-server.ts';
 import { isMountedFromElsewhere } from './routes/route.ts';
 
@@ -19,7 +19,7 @@ const hasEngine = async ({ opened }: Files): Promise<boolean> => ((await opened?
 const isInNetwork = ({ runs, hostNetwork }: DeclaredTarget): boolean => runs !== 'host' && !hostNetwork;
 
 /** Records in each declared target which containers may serve it, so that every connection finds the same server. */
-export async function markContainers(files: Files, request: DiagnoseRequest): Promise<void> {
+export async function markContainers(files: Files, request: TargetRequest): Promise<void> {
   const environment = Object.fromEntries(
     Object.entries(request.environment).filter(([name]) => engineVariable.test(name)),
   );

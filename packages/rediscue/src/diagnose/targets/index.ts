@@ -3,7 +3,6 @@ import { isOwnMachine } from '../../common/own-machine.ts';
 import type { Config } from '../../config/read.ts';
 import { isConfPath } from '../../facts/source-name.ts';
 import { parseTarget, type Target } from '../../redis/target/index.ts';
-import type { DiagnoseRequest } from '../request.ts';
 import { applyEnvironment } from '../sources/files/environment/index.ts';
 import type { DeclaredTarget } from '../sources/files/project/index.ts';
 import { isLive } from '../sources/files/project/is-live.ts';
@@ -13,6 +12,7 @@ import { configuredTargets, modelWith } from './configured.ts';
 import { markContainers, mayNameContainer, seenFromContainers } from './containers.ts';
 import { behindProxy, type OwnStack, withStack } from './own-stack.ts';
 import { type ProjectFiles, readProjectFiles } from './project/files.ts';
+import type { TargetRequest } from './request.ts';
 import { withToken } from './with-token.ts';
 
 /** The targets to check, and the other facts from the project's files. */
@@ -26,12 +26,21 @@ export interface ChosenTargets
   written?: ChosenTargets;
 }
 
+/** These targets, with nothing from the project's files. */
+export const onlyTargets = (targets: Target[]): ChosenTargets => ({
+  targets,
+  model: null,
+  layers: [],
+  notChecked: [],
+  isCutShort: false,
+});
+
 /**
  * Chooses what was named, or else what rediscue.yaml or the project declares for this machine. `budgetMs` is what is
  * left. Empty where nothing does.
  */
 export async function targetsOf(
-  request: DiagnoseRequest,
+  request: TargetRequest,
   cluster: Cluster | null,
   signal: AbortSignal,
 ): Promise<ChosenTargets> {
@@ -53,7 +62,7 @@ export async function targetsOf(
 }
 
 async function chooseTargets(
-  request: DiagnoseRequest,
+  request: TargetRequest,
   cluster: Cluster | null,
   signal: AbortSignal,
 ): Promise<ChosenTargets> {
@@ -73,7 +82,7 @@ async function chooseTargets(
   }
   if (named.length > 0 && typed.length === named.length) {
     const own = cluster === null ? await typedInProject(typed, request, signal) : null;
-    return { targets: typed, model: null, layers: [], notChecked: [], isCutShort: false, ...own };
+    return { ...onlyTargets(typed), ...own };
   }
   const files = await readProjectFiles(request, cluster, signal);
   if (!config || configured.length === 0) {
@@ -87,7 +96,7 @@ async function chooseTargets(
 /** The targets by the files alone. A change always chooses from these. */
 async function asWritten(
   files: ProjectFiles,
-  request: DiagnoseRequest,
+  request: TargetRequest,
   cluster: Cluster | null,
   signal: AbortSignal,
 ): Promise<ChosenTargets> {
@@ -111,7 +120,7 @@ async function asWritten(
 async function inSetUp(
   files: ProjectFiles,
   written: ChosenTargets,
-  request: DiagnoseRequest,
+  request: TargetRequest,
   signal: AbortSignal,
 ): Promise<ChosenTargets | null> {
   const { followsSetUp, reported, ownStack, named, skipsUnits } = request;
@@ -145,7 +154,7 @@ function withOwnServers(files: ProjectFiles): ProjectFiles {
  */
 async function typedInProject(
   typed: readonly Target[],
-  request: DiagnoseRequest,
+  request: TargetRequest,
   signal: AbortSignal,
 ): Promise<Pick<ChosenTargets, 'targets' | 'model' | 'opened'> | null> {
   const masked = request.targets.map((text) => (text.includes('***') ? text : null));
@@ -181,7 +190,7 @@ async function configuredIn(
   config: Config,
   names: readonly string[],
   typed: readonly Target[],
-  { targets: named, environment, project, mayLackToken }: DiagnoseRequest,
+  { targets: named, environment, project, mayLackToken }: TargetRequest,
   signal: AbortSignal,
 ): Promise<ChosenTargets> {
   const configured = configuredTargets(names, config, { folder: project, environment, layers }, model);

@@ -4,15 +4,15 @@ import { errors } from '../../common/errors.ts';
 import { isOwnMachine } from '../../common/own-machine.ts';
 import { printable } from '../../common/printable.ts';
 import type { Target } from '../../redis/target/index.ts';
-import type { DiagnoseRequest } from '../request.ts';
 import { adminVariables } from '../sources/files/environment/complete.ts';
 import { processLayer, targetsFromLayers } from '../sources/files/environment/index.ts';
 import { isSameServer } from '../sources/files/environment/same-server.ts';
 import { environmentNamed, namesEnvironment } from '../sources/files/project/environments.ts';
 import { partsOfName } from '../sources/files/settings/name-parts.ts';
 import type { ChosenTargets } from './index.ts';
-import { isLocal } from './log/platform.ts';
+import { isLocal } from './platform-log.ts';
 import { type ProjectFiles, readProjectFiles } from './project/files.ts';
+import type { TargetRequest } from './request.ts';
 
 /** A section `staging:`, or a line such as `APP_ENV=staging` and `on-profile: staging`. */
 const environmentLine =
@@ -30,9 +30,9 @@ const settingOf = (name: string, value = ''): string =>
  */
 export async function withoutShellsRedis(
   name: string,
-  request: DiagnoseRequest,
+  request: TargetRequest,
   signal: AbortSignal,
-): Promise<DiagnoseRequest> {
+): Promise<TargetRequest> {
   const shell = Object.entries(request.environment);
   const hasAddress = shell.some((each) => /^(?:URL|HOST|SENTINELS|CLUSTER_NODES)$/.test(settingOf(...each)));
   if (!hasAddress || request.targets.length > 0 || request.config?.settings.targets) return request;
@@ -61,7 +61,7 @@ const isInShell = ({ targets }: ChosenTargets): boolean =>
 export async function inEnvironment(
   environment: string,
   chosen: ChosenTargets,
-  request: DiagnoseRequest,
+  request: TargetRequest,
   signal: AbortSignal,
 ): Promise<ChosenTargets> {
   if (request.targets.length > 0 || request.config?.settings.targets) return chosen;
@@ -78,7 +78,7 @@ export async function inEnvironment(
 export async function withItsEnvFile(
   environment: string,
   chosen: ChosenTargets,
-  request: DiagnoseRequest,
+  request: TargetRequest,
   signal: AbortSignal,
 ): Promise<ChosenTargets> {
   const isChosen = request.targets.length > 0 || request.config?.settings.targets || request.ownStack;
@@ -89,14 +89,14 @@ export async function withItsEnvFile(
 }
 
 /** Without the variables that select an environment, the files of each one are read as a variant. */
-function withAllVariants(request: DiagnoseRequest, signal: AbortSignal): Promise<ProjectFiles> {
+function withAllVariants(request: TargetRequest, signal: AbortSignal): Promise<ProjectFiles> {
   const selecting = environmentNamed('');
   const environment = Object.fromEntries(Object.entries(request.environment).filter(([key]) => !(key in selecting)));
   return readProjectFiles({ ...request, environment }, null, signal);
 }
 
 /** No variable selects a compose file, a file that is spelled otherwise, or one that a deployment copies to `.env`. */
-async function ofVariant(name: string, request: DiagnoseRequest, signal: AbortSignal): Promise<ChosenTargets | null> {
+async function ofVariant(name: string, request: TargetRequest, signal: AbortSignal): Promise<ChosenTargets | null> {
   const files = await withAllVariants(request, signal);
   const targets = files.model.targets
     .filter(({ variant }) => variant !== null && namesEnvironment(variant, name))
@@ -110,7 +110,7 @@ async function ofVariant(name: string, request: DiagnoseRequest, signal: AbortSi
 export function requireEnvironment(
   environment: string,
   { targets, layers, model }: Pick<ChosenTargets, 'targets' | 'layers' | 'model'>,
-  { config, project, cloud }: DiagnoseRequest,
+  { config, project, cloud }: TargetRequest,
 ): void {
   if (runsHere(environment) || Object.keys(config?.settings.targets ?? {}).length > 0) return;
   const isNamed = (text = '') => namesEnvironment(text, environment);

@@ -1,11 +1,11 @@
 import { buildTarget, partsOfTarget } from '../../redis/target/index.ts';
 import type { Target } from '../../redis/target/types.ts';
-import type { DiagnoseRequest } from '../request.ts';
 import type { DeclaredTarget, ProjectModel } from '../sources/files/project/declared-target.ts';
 import { startSurvey } from '../survey/index.ts';
 import { isSame } from './configured.ts';
 import { hostsOfServer, isKnownHost } from './found/server-host.ts';
 import { serverTarget } from './found/server-target.ts';
+import type { TargetRequest } from './request.ts';
 
 /**
  * The project's container that a typed target means, as reports name one that only the survey has found. Without a
@@ -14,7 +14,7 @@ import { serverTarget } from './found/server-target.ts';
 export async function namedServer(
   typed: Target,
   model: ProjectModel | null,
-  request: DiagnoseRequest,
+  request: TargetRequest,
   signal: AbortSignal,
 ): Promise<DeclaredTarget | null> {
   const [at] = typed.fact.addresses;

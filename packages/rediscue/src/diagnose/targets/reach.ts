@@ -1,18 +1,18 @@
 import type { ReachedTarget } from '../../redis/target/index.ts';
-import type { DiagnoseRequest } from '../request.ts';
 import type { DeclaredTarget } from '../sources/files/project/index.ts';
 import { ProbeContext } from '../sources/probes/context.ts';
 import { endpointsOf } from '../sources/probes/open-server.ts';
 import { activeTunnel, throughTunnel } from '../sources/probes/tunnel.ts';
 import { isServerAt } from './configured.ts';
 import { type ChosenTargets, targetsOf } from './index.ts';
+import type { TargetRequest } from './request.ts';
 import { declaredServerOf } from './routes/declared-server.ts';
 import { memberRoutes } from './routes/members.ts';
 import { routeTo } from './routes/route.ts';
 
 /** The servers that `diagnose` checks, without contacting them. */
 export async function reachTargets(
-  request: DiagnoseRequest,
+  request: TargetRequest,
   signal: AbortSignal,
 ): Promise<Omit<ChosenTargets, 'targets'> & { reached: ReachedTarget[] }> {
   const usual = await targetsOf({ ...request, needsAppsTarget: true }, null, signal);

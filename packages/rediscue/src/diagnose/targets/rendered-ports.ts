@@ -1,6 +1,6 @@
 import type { Target } from '../../redis/target/index.ts';
-import type { DiagnoseRequest } from '../request.ts';
 import { openEngines } from '../sources/probes/runtime/engines.ts';
+import type { TargetRequest } from './request.ts';
 
 /**
  * The servers of `render compose` announce names that only their containers know. If the target is such a stack, it
@@ -8,7 +8,7 @@ import { openEngines } from '../sources/probes/runtime/engines.ts';
  */
 export async function withRenderedPorts(
   target: Target,
-  { environment, budgetMs }: DiagnoseRequest,
+  { environment, budgetMs }: TargetRequest,
   signal: AbortSignal,
 ): Promise<Target> {
   const { engines } = await openEngines(environment, budgetMs / 4, signal);

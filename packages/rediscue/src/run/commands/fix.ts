@@ -1,7 +1,8 @@
 import { isDeepStrictEqual } from 'node:util';
 import { errors } from '../../common/errors.ts';
-import { diagnose, NoTarget } from '../../diagnose/index.ts';
+import { diagnose } from '../../diagnose/index.ts';
 import type { Report } from '../../diagnose/report/contract.ts';
+import { NoTarget } from '../../diagnose/targets/no-target.ts';
 import { runErrors } from '../errors.ts';
 import { fileFix } from '../file-fix.ts';
 import { correction } from '../fix/correction.ts';

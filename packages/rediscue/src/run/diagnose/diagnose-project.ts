@@ -4,15 +4,15 @@ import { errors, type RediscueError } from '../../common/errors.ts';
 import { isRoot } from '../../common/os/root.ts';
 import { documentInUse } from '../../common/printed-command.ts';
 import { milliseconds, plural } from '../../common/text/layout.ts';
-import { diagnose, NoTarget } from '../../diagnose/index.ts';
+import { type Diagnosed, diagnose } from '../../diagnose/index.ts';
 import type { Report } from '../../diagnose/report/contract.ts';
 import { containersIn } from '../../diagnose/report/text/container.ts';
 import { isAppUnknown } from '../../diagnose/report/verdict-line.ts';
 import type { DiagnoseRequest } from '../../diagnose/request.ts';
 import { startCommandIn } from '../../diagnose/sources/files/start-command.ts';
 import { saveFacts } from '../../diagnose/sources/saved-facts.ts';
+import { NoTarget } from '../../diagnose/targets/no-target.ts';
 import type { AppRun } from '../../diagnose/watched-app.ts';
-import { diagnoseWithSurvey, type SurveyedDiagnosis } from '../../diagnose/with-survey.ts';
 import type { NotChecked } from '../../facts/index.ts';
 import { serverStateText } from '../../facts/server-name.ts';
 import { offered } from '../fix/offered.ts';
@@ -27,7 +27,7 @@ export interface CheckOptions extends DiagnoseOptions, Pick<Progress, 'progress'
   running?: { pid: string | undefined; staysInProject?: boolean };
 }
 
-export type Checked = SurveyedDiagnosis;
+export type Checked = Diagnosed;
 
 export interface Diagnosis {
   report: Report;
@@ -65,7 +65,7 @@ export async function diagnoseServers(options: CheckOptions, context: Context & 
   const request = await withRunningApps(options, context);
   const checked = await checkTargets(request, options, context);
   const next = isLogAnswered(checked.report) ? withoutGivenLog(request) : request;
-  const again = async () => finished(await check(next, context.signal), next, context);
+  const again = async () => finished(await diagnose(next, context.signal), next, context);
   const diagnosis = await diagnosisOf(checked, request, options, context);
   if (checked.missing === undefined) return { ...diagnosis, again };
   const { error, isInProject, closed } = checked.missing;
@@ -101,9 +101,11 @@ async function withRunningApps(options: CheckOptions, context: Context): Promise
       if (!runsHere(named)) return { ...request, isOnlyNamed: true };
     }
     if (process.platform === 'win32') return request;
-    return request.targets.length === 0
-      ? { ...request, findsRunningApps: true, staysInProject: running.staysInProject === true }
-      : { ...request, findsServices: true };
+    return {
+      ...request,
+      surveys: true,
+      staysInProject: request.targets.length === 0 && running.staysInProject === true,
+    };
   }
   const windowMs = durationOf('--window', options.window ?? '10s', 10, 600_000);
   const { namedProcess } = await import('../../diagnose/sources/probes/running/find.ts');
@@ -154,15 +156,10 @@ export async function checkTargets(
 
 /** Throws `diagnose/no-target`, after a note on what wasn't checked. */
 export function diagnoseTargets(request: DiagnoseRequest, context: Context & Progress): Promise<Checked> {
-  return check(request, context.signal).catch((thrown: unknown) => {
+  return diagnose(request, context.signal).catch((thrown: unknown) => {
     throw thrown instanceof NoTarget ? noTargetError(thrown, request, context) : thrown;
   });
 }
-
-const check = (request: DiagnoseRequest, signal: AbortSignal): Promise<Checked> =>
-  (request.findsRunningApps || request.findsServices) && !request.facts
-    ? diagnoseWithSurvey(request, signal)
-    : diagnose(request, signal);
 
 function noTargetError(
   cause: NoTarget,

@@ -1,11 +1,11 @@
 import type { Context, Progress } from '../../common/context.ts';
 import { errors } from '../../common/errors.ts';
 import { printable } from '../../common/printable.ts';
-import { diagnose, factsFor } from '../../diagnose/index.ts';
+import { diagnoseFacts, factsFor } from '../../diagnose/index.ts';
 import type { EndpointView } from '../../diagnose/judge/causes/define.ts';
 import { projectView } from '../../diagnose/judge/view.ts';
 import type { Report } from '../../diagnose/report/contract.ts';
-import { targetsOf } from '../../diagnose/targets/index.ts';
+import { onlyTargets, targetsOf } from '../../diagnose/targets/index.ts';
 import type { HistoryFact } from '../../facts/harm.ts';
 import type { Facts } from '../../facts/index.ts';
 import { distinctServers } from '../../facts/info.ts';
@@ -58,8 +58,7 @@ export async function inspectStack(
   if (ownStack === null) return null;
   const probing = { budgetMs, windowMs: 200, write: false };
   const request = { ...probing, targets: [], project, environment, config: null, ownStack, history };
-  const chosen = { targets: [ownStack.target], model: null, layers: [], notChecked: [], isCutShort: false };
-  const { report, facts } = await diagnose({ ...request, facts: await factsFor(request, signal, chosen) }, signal);
+  const { report, facts } = await diagnoseFacts(await factsFor(onlyTargets([ownStack.target]), request, signal));
   if (signal.aborted) throw errors.interrupted({});
   return projectView(facts).targets[0]?.endpoints.some((at) => at.info('role') === 'master') ? report : null;
 }
@@ -74,6 +73,5 @@ async function diagnoseMasked(
   const chosen = await targetsOf({ ...request, reported: name }, null, context.signal);
   const targets = chosen.targets.filter(({ fact }) => fact.name === name);
   if (targets.length === 0) throw errors.noTarget({ masked: printable(name) });
-  const facts = await factsFor(request, context.signal, { ...chosen, targets });
-  return diagnose({ ...request, facts }, context.signal);
+  return diagnoseFacts(await factsFor({ ...chosen, targets }, request, context.signal));
 }

@@ -1,7 +1,7 @@
 import type { Context } from '../../common/context.ts';
+import type { Diagnosed } from '../../diagnose/index.ts';
 import type { Report } from '../../diagnose/report/contract.ts';
 import type { DiagnoseRequest } from '../../diagnose/request.ts';
-import type { SurveyedDiagnosis } from '../../diagnose/with-survey.ts';
 import { withAnswers } from './answers.ts';
 import { withUnfinishedRun } from './unfinished.ts';
 
@@ -14,7 +14,7 @@ const reservedMs = 1000;
 
 /** The report, with what the plan of each of its runbooks says. A healthy one loads no code for that. */
 export async function withCheckedOffers(
-  { report, facts, chosen }: SurveyedDiagnosis,
+  { report, facts, chosen }: Diagnosed,
   request: DiagnoseRequest,
   context: Context,
 ): Promise<Report> {

@@ -1,5 +1,5 @@
 import { plural } from '../../../common/text/layout.ts';
-import { auditProject } from '../../../diagnose/audit-project.ts';
+import { auditProject } from '../../../diagnose/audit.ts';
 import type { Call, Outcome, World } from '../../command.ts';
 import { repeatedCall } from '../../repeated-call.ts';
 import { fixAndShow, formatOf, showReport } from '../../show-report.ts';

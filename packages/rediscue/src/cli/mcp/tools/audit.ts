@@ -9,7 +9,7 @@ export default defineTool({
   input: z.strictObject({}),
   output: ReportAnswer,
   run: async (_, { kept, context }) => {
-    const { auditProject } = await import('../../../diagnose/audit-project.ts');
+    const { auditProject } = await import('../../../diagnose/audit.ts');
     const { report, project } = await auditProject({}, context);
     return answerOf(kept(await offered(report, project, context.environment)));
   },

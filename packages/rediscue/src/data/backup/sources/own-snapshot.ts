@@ -54,16 +54,10 @@ export async function assertNoneLost(
 
 /** An app soon writes new keys. Then only the server's files show what it hasn't loaded. */
 async function hasIgnoredSnapshot(target: Target, signal: AbortSignal): Promise<boolean> {
-  const { diagnose, factsFor } = await import('../../../diagnose/index.ts');
+  const { diagnoseFacts, factsFor } = await import('../../../diagnose/index.ts');
+  const { onlyTargets } = await import('../../../diagnose/targets/index.ts');
   const request = { targets: [], project: process.cwd(), budgetMs: 20_000, windowMs: 0, write: false, environment: {} };
-  const facts = await factsFor(request, signal, {
-    targets: [target],
-    model: null,
-    layers: [],
-    notChecked: [],
-    isCutShort: false,
-  });
-  const { report } = await diagnose({ ...request, facts }, signal);
+  const { report } = await diagnoseFacts(await factsFor(onlyTargets([target]), request, signal));
   return report.findings.some(({ code }) => code === 'persistence/restore-shadowed');
 }
 

@@ -3,12 +3,12 @@ import { writtenAt } from '../../../facts/source-name.ts';
 import { appState } from '../../judge/app-state.ts';
 import { worded } from '../../judge/basis.ts';
 import type { JudgedFinding } from '../../judge/findings.ts';
-import { reportedHarm } from '../../judge/harm.ts';
 import type { Judgement } from '../../judge/index.ts';
 import { isOfWatchedApp } from '../../judge/seen-wins.ts';
 import { wasLookedAt } from '../../judge/unusable.ts';
 import type { Report, RootCause } from '../contract.ts';
 import { type ReadFile, reportedFixes, withOwnTools } from './fixes.ts';
+import { reportedHarm } from './harm.ts';
 import { oneForEachMistake } from './same-mistake.ts';
 
 /** The judgement in the words of the contract. */

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import type { Context } from '../../../common/context.ts';
-import { auditProject } from '../../audit-project.ts';
+import { auditProject } from '../../audit.ts';
 import { edited } from '../../judge/actions/edit.ts';
 import { withOneUp } from '../../judge/actions/one-up.ts';
 import { filesOf } from '../../sources/files/files.fixture.ts';

@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
 import type { Context } from '../../../common/context.ts';
 import type { Config } from '../../../config/read.ts';
-import type { DiagnoseRequest } from '../../request.ts';
+import type { SourceRequest } from '../index.ts';
 import { readCloud } from './facts-file.ts';
 import type { CloudName, Scope } from './index.ts';
 
@@ -26,7 +26,7 @@ interface CloudCall {
  * Collects cloud facts from files and from providers' APIs. Empty if there are neither. Throws
  * `cloud/facts-unreadable`, `cloud/facts-invalid`.
  */
-export async function cloudsOf(call: CloudCall, context: Context): Promise<Pick<DiagnoseRequest, 'cloud'>> {
+export async function cloudsOf(call: CloudCall, context: Context): Promise<Pick<SourceRequest, 'cloud'>> {
   const files = filesOf(call);
   const scopes = scopesOf(call);
   if (files.length === 0 && scopes.size === 0) return {};

@@ -7,7 +7,7 @@ import type { DeclaredTarget, ProjectModel } from '../../sources/files/project/d
 import { isWithin } from '../../sources/probes/running/programs.ts';
 import type { Survey } from '../../survey/index.ts';
 import type { SurveyedServer } from '../../survey/server.ts';
-import type { ChosenTargets } from '../index.ts';
+import { type ChosenTargets, onlyTargets } from '../index.ts';
 import type { ServerTarget } from './server-target.ts';
 
 /** Targets, and the servers among them that only the survey has found. */
@@ -130,8 +130,7 @@ export async function machineServers(survey: Survey, project: string, signal: Ab
     all.some((other) => other.fact.state === 'running' && other.url === url);
   const isOfOthers = ({ container }: SurveyedServer) => survey.project.isProject && container?.inspected.origin.project;
   const servers = all.filter((each) => each.isExpected && !isReplaced(each) && !isOfOthers(each));
-  const none = { targets: [], model: null, layers: [], notChecked: [], isCutShort: false };
-  return adding(none, servers, survey, project, signal);
+  return adding(onlyTargets([]), servers, survey, project, signal);
 }
 
 async function adding(

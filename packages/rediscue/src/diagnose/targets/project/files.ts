@@ -1,5 +1,4 @@
 import type { NotChecked } from '../../../facts/index.ts';
-import type { DiagnoseRequest } from '../../request.ts';
 import type { SettingsLayer } from '../../sources/files/app/index.ts';
 import type { RunningContainer } from '../../sources/files/project/consumers.ts';
 import type { ProjectModel } from '../../sources/files/project/index.ts';
@@ -9,6 +8,7 @@ import { type ProbeOptions, patience } from '../../sources/probes/context.ts';
 import type { Cluster } from '../../sources/probes/kubernetes/cluster.ts';
 import type { Engines } from '../../sources/probes/runtime/engine.ts';
 import { withStackOf } from '../own-stack.ts';
+import type { TargetRequest } from '../request.ts';
 
 /** Share of the budget in which the project's files may be read: the rest is for checking what they declare. */
 const readingShare = 0.4;
@@ -36,7 +36,7 @@ export interface ProjectFiles {
  * person asked about, whose variables count although it has stopped.
  */
 export async function readProjectFiles(
-  request: DiagnoseRequest,
+  request: TargetRequest,
   cluster: Cluster | null,
   signal: AbortSignal,
   named?: { engines: Engines; running: RunningContainer[] },
@@ -105,7 +105,7 @@ export async function withTimeToRead<T extends Pick<ProjectFiles, 'isCutShort'>>
 }
 
 /** Engines are opened once a run; what their containers really have is read before the files are judged. */
-async function openedEngines({ environment, budgetMs, engines: open }: DiagnoseRequest, signal: AbortSignal) {
+async function openedEngines({ environment, budgetMs, engines: open }: TargetRequest, signal: AbortSignal) {
   const { openEngines, runningServices } = await import('../../sources/probes/machine.ts');
   const ms = Math.min(Math.max(engineMs, budgetMs * engineShare) * patience(), budgetMs * readingShare);
   const engines = open ?? openEngines(environment, ms, signal);

@@ -8,7 +8,6 @@ import { idleServices } from '../../../facts/app-container-state.ts';
 import { hasCodeOf } from '../../../facts/own-code.ts';
 import type { SetUpFact } from '../../../facts/set-up.ts';
 import { realFolder } from '../../../redis/target/compose-origin.ts';
-import type { DiagnoseRequest } from '../../request.ts';
 import { isManifest, isWithin } from '../../sources/files/project/app-root.ts';
 import { appServiceOf } from '../../sources/files/project/app-services.ts';
 import { modeOf } from '../../sources/files/project/environments.ts';
@@ -23,6 +22,7 @@ import { projectApps, type SeenApp, type SeenContainer, type SeenOnHost } from '
 import { isSame } from '../configured.ts';
 import type { ProjectFiles } from '../project/files.ts';
 import { pathIn } from '../project/started-projects.ts';
+import type { TargetRequest } from '../request.ts';
 import { answersHere, hasOwnEnvFile, isServiceName, isSetUpByFiles } from './host.ts';
 
 /** The share of the budget in which engines and systemd have to describe the project's apps. */
@@ -49,7 +49,7 @@ const byHand: HostApp = { folder: '.', layers: null, envFiles: [], isConnectedTo
 /** The project as it is in use. `files.model` has all that its files describe. */
 export async function setUpInUse(
   files: ProjectFiles,
-  request: DiagnoseRequest,
+  request: TargetRequest,
   survey: Survey,
   signal: AbortSignal,
 ): Promise<ProjectModel> {
@@ -91,10 +91,10 @@ function byState(seen: readonly SeenApp[]): SeenApp[][] {
 
 class Project {
   readonly #files: ProjectFiles;
-  readonly #request: DiagnoseRequest;
+  readonly #request: TargetRequest;
   #host: ProjectModel | undefined;
 
-  constructor(files: ProjectFiles, request: DiagnoseRequest) {
+  constructor(files: ProjectFiles, request: TargetRequest) {
     this.#files = files;
     this.#request = request;
   }

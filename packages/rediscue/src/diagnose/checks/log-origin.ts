@@ -1,22 +1,24 @@
 // Loaded only for a given log in a project that has several environments: see decision 5.
 
-import { isIpAddress } from '../../../common/address.ts';
-import { isOwnMachine } from '../../../common/own-machine.ts';
-import type { LogEnvironments } from '../../../facts/app.ts';
-import type { Facts } from '../../../facts/index.ts';
-import type { ErrorRow } from '../../../redis/errors/row.ts';
-import { errorRow } from '../../../redis/errors/table/index.ts';
-import { hostAndPort, usedAddress } from '../../../redis/errors/used-address.ts';
-import type { Target } from '../../../redis/target/index.ts';
-import { logOf } from '../../judge/causes/app/health-checks.ts';
-import { fitsError, hasRealHost } from '../../judge/fits-error.ts';
-import type { DiagnoseRequest } from '../../request.ts';
-import { isDeployment, modeOf, namesEnvironment } from '../../sources/files/project/environments.ts';
-import type { DeclaredTarget, ProjectModel } from '../../sources/files/project/index.ts';
-import { judgementOn } from '../../verdict.ts';
-import { isLocal } from './platform.ts';
+import { isIpAddress } from '../../common/address.ts';
+import { isOwnMachine } from '../../common/own-machine.ts';
+import type { LogEnvironments } from '../../facts/app.ts';
+import type { Fact } from '../../facts/index.ts';
+import { hasRealHost } from '../../facts/real-host.ts';
+import type { ErrorRow } from '../../redis/errors/row.ts';
+import { errorRow } from '../../redis/errors/table/index.ts';
+import { hostAndPort, usedAddress } from '../../redis/errors/used-address.ts';
+import type { Target } from '../../redis/target/index.ts';
+import { isDeployment, modeOf, namesEnvironment } from '../sources/files/project/environments.ts';
+import type { DeclaredTarget } from '../sources/files/project/index.ts';
+import { appElsewhere } from '../targets/app-side.ts';
+import { isRefusedLogin } from '../targets/choose-again.ts';
+import type { Plan } from '../targets/plan.ts';
+import { isLocal } from '../targets/platform-log.ts';
+import type { JudgedLog, LoadJudge } from './early-judge.ts';
+import { gather } from './gather.ts';
 
-export interface LogOrigin {
+interface LogOrigin {
   /** What the report says about it. Absent: the log has errors of this machine too. */
   environments?: LogEnvironments;
   /** Those of the environments that the log is from. Absent: it is held against this machine. */
@@ -27,8 +29,8 @@ interface ThisMachine {
   targets: readonly Target[];
   /** Whether the project's app runs here, or has a container here. */
   hasApp: boolean;
-  /** Gathers the log's errors, and what the files say about targets of other environments. */
-  read(targets: readonly Target[]): Promise<Facts>;
+  /** Judges the log's errors, and what the files say about targets of other environments. */
+  read(targets: readonly Target[]): Promise<JudgedLog>;
   /** Checks the targets of this machine. */
   check(): Promise<{ refusesLogin: boolean; isDown: boolean }>;
 }
@@ -42,13 +44,47 @@ const from = (declared: readonly DeclaredTarget[], by: LogEnvironments['by'], is
   targets: declared.map(({ target }) => target),
 });
 
-/** People bring the log of staging to a laptop. Null: it is from here, or nothing suggests another environment. */
-export async function originOfLog(
-  { log, project, environment }: DiagnoseRequest,
-  model: ProjectModel,
+/** People bring the log of staging to a laptop. The plan is then about the targets of that environment. */
+export async function forOriginOfLog(plan: Plan, loadJudge: LoadJudge): Promise<Plan> {
+  const origin = await originOfLog(plan, await thisMachine(plan, loadJudge));
+  if (origin === null) return plan;
+  const { targets, environments } = origin;
+  const log = { ...plan.app.log, logEnvironments: environments, mayPingLogged: false };
+  if (targets === undefined) return { ...plan, app: { ...plan.app, log } };
+  const why = 'the log seems to be from another environment';
+  const leftOut = plan.targets.filter((each) => !targets.includes(each)).map(({ fact }) => ({ what: fact.name, why }));
+  const app = { ...appElsewhere(plan.request, plan.sources), log };
+  return { ...plan, targets, app, notChecked: [...plan.notChecked, ...leftOut] };
+}
+
+async function thisMachine(plan: Plan, loadJudge: LoadJudge): Promise<ThisMachine> {
+  const { request, sources, budget, project, targets, app } = plan;
+  const { model } = project;
+  const options = { ...request, budgetMs: budget.leftMs() / 4, write: false, mayPingLogged: false };
+  const hasContainer = model?.programs.some(({ fact }) => fact.kind === 'application' && fact.createdIn !== undefined);
+  const hasProcess = async () => !app.log?.logPlatform && ((await app.search.processes)?.processes.length ?? 0) > 0;
+  return {
+    targets,
+    hasApp: hasContainer || (await hasProcess()),
+    async read(others) {
+      const settings = await appElsewhere(request, sources).settings(others);
+      const facts = await gather(others, { ...options, app: settings }, budget.signal, model);
+      return (await loadJudge()).judgeLog(facts);
+    },
+    async check() {
+      const { facts } = await gather(targets, options, budget.signal, model);
+      const isDown = facts.some((fact) => fact.probe === 'connect' && (fact as Fact<'connect'>).data.used === null);
+      return { refusesLogin: facts.some(isRefusedLogin), isDown };
+    },
+  };
+}
+
+/** Null: the log is from here, or nothing suggests another environment. */
+async function originOfLog(
+  { request: { project, environment }, sources: { log }, project: { model } }: Plan,
   here: ThisMachine,
 ): Promise<LogOrigin | null> {
-  const others = model.targets.filter(
+  const others = (model?.targets ?? []).filter(
     ({ variant, target }) =>
       variant !== null &&
       isDeployment(variant) &&
@@ -56,8 +92,7 @@ export async function originOfLog(
   );
   if (log === undefined || others.length === 0 || isDeployment(modeOf(environment) ?? '')) return null;
   const own = here.targets.filter((each) => !others.some(({ target }) => target === each));
-  const judgement = judgementOn(await here.read(others.map(({ target }) => target)));
-  const events = (logOf(judgement.project)?.events ?? []).filter(({ isOver }) => !isOver);
+  const { events, fits } = await here.read(others.map(({ target }) => target));
   const ofRedis = events.filter(({ isRedis }) => isRedis);
   const addresses = ofRedis.flatMap((event) => usedAddress(event) ?? []);
   const isOwn = (address: string) => isOnThisMachine(address) || own.some((target) => hasAddress(target, address));
@@ -75,7 +110,7 @@ export async function originOfLog(
   }
 
   const rows = ofRedis.flatMap(({ error }) => errorRow(error ?? '') ?? []);
-  const fitting = others.filter(({ target }) => rows.some((row) => fitsError(target.fact, row, judgement.findings)));
+  const fitting = others.filter(({ target }) => rows.some((row) => fits(target.fact, row)));
   // What is seen here wins over what files suggest.
   const isSeenHere = async () =>
     rows.some(({ kind }) => kind === 'tls')

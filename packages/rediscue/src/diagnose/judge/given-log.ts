@@ -1,20 +1,24 @@
 import type { FactData } from '../../facts/index.ts';
+import { hasRealHost, isOfLogin } from '../../facts/real-host.ts';
 import type { ErrorRow } from '../../redis/errors/row.ts';
+import type { JudgedLog } from '../checks/early-judge.ts';
 import { explainingCodes } from './causes/app/error-kinds.ts';
+import { logOf } from './causes/app/health-checks.ts';
 import { isFailure } from './causes/app/logged-errors.ts';
 import type { JudgedFinding } from './findings.ts';
+import type { Judgement } from './index.ts';
 
 type Declared = FactData<'target'>;
 
-const isOfLogin = ({ part }: Declared['problems'][number]): boolean => part === 'password' || part === 'username';
-
-export const hasRealHost = ({ problems }: Declared): boolean =>
-  problems.every((each) => each.tolerated || isOfLogin(each));
-
 const lacksTls = (row: ErrorRow): boolean => row.id === 'connection/tls-required';
 
-/** Whether an app with these settings may get this error because of them. */
-export function fitsError(declared: Declared, row: ErrorRow, findings: readonly { finding: JudgedFinding }[]): boolean {
+/** What a judgement says about the given log. */
+export const judgedLog = ({ project, findings }: Judgement): JudgedLog => ({
+  events: (logOf(project)?.events ?? []).filter(({ isOver }) => !isOver),
+  fits: (declared, row) => fitsError(declared, row, findings),
+});
+
+function fitsError(declared: Declared, row: ErrorRow, findings: readonly { finding: JudgedFinding }[]): boolean {
   const { password, problems, sources, name } = declared;
   const hasHost = hasRealHost(declared);
   if (row.kind === 'tls') return hasHost && declared.tls !== lacksTls(row);

@@ -1,10 +1,10 @@
-import { isOwnMachine } from '../../../common/own-machine.ts';
-import type { AppLogFact, CloudFact, NotChecked } from '../../../facts/index.ts';
-import { writtenName } from '../../../facts/source-name.ts';
-import { platformOf } from '../../../redis/errors/read/entries.ts';
-import { readErrors } from '../../../redis/errors/read/index.ts';
-import type { Target } from '../../../redis/target/index.ts';
-import type { DiagnoseRequest } from '../../request.ts';
+import { isOwnMachine } from '../../common/own-machine.ts';
+import type { AppLogFact, CloudFact, NotChecked } from '../../facts/index.ts';
+import { writtenName } from '../../facts/source-name.ts';
+import { platformOf } from '../../redis/errors/read/entries.ts';
+import { readErrors } from '../../redis/errors/read/index.ts';
+import type { Target } from '../../redis/target/index.ts';
+import type { GivenLog, Sources } from '../sources/index.ts';
 
 interface PlatformLog {
   platform: NonNullable<AppLogFact['platform']>;
@@ -28,13 +28,9 @@ function serviceOfLog(text: string, { services }: CloudFact, targets: readonly T
 
 /**
  * A log that a platform's client printed is of an app that runs there. A Redis on this machine or in its containers is
- * for development, and says nothing about it. Null: the log is not of a platform, or targets were typed.
+ * for development, and says nothing about it. Null: the log is not of a platform.
  */
-export function platformLog(
-  { log, cloud, targets: typed }: DiagnoseRequest,
-  targets: readonly Target[],
-): PlatformLog | null {
-  if (log === undefined || typed.length > 0) return null;
+export function platformLog(log: GivenLog, cloud: Sources['cloud'], targets: readonly Target[]): PlatformLog | null {
   const { text } = log.read;
   const name = platformOf(text) ?? (typeof cloud === 'object' ? serviceOfLog(text, cloud, targets) : null);
   if (name === null) return null;

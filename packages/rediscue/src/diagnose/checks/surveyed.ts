@@ -1,0 +1,25 @@
+import { addFact } from '../../facts/add-fact.ts';
+import type { Fact, Facts } from '../../facts/index.ts';
+import { thisMachine } from '../../facts/subjects.ts';
+import { withAnswers } from '../survey/identity.ts';
+import type { Plan } from '../targets/plan.ts';
+
+/** Adds the servers of this machine, with what the checks have learned about them. */
+export async function addSurvey(facts: Facts, { survey, request, chosen, closed }: Plan): Promise<void> {
+  if (survey === undefined) return;
+  const servers = (await survey.servers()).map(({ fact }) => fact);
+  addFact(facts, 'survey', thisMachine, { servers: withAnswers(servers, facts) });
+  if (request.staysInProject) dropOtherProjects(facts);
+  // Beside a Redis that the project names, the gaps of the survey would only be noise.
+  const gaps = chosen.targets.length === chosen.found.length ? survey.notChecked : [];
+  const notes = [...new Set([...closed, ...gaps])];
+  facts.notChecked.push(...notes.filter(({ what }) => !facts.notChecked.some((each) => each.what === what)));
+}
+
+/** A server that the project uses stays, whoever has started it. */
+function dropOtherProjects({ facts }: Facts): void {
+  for (const { data } of facts.filter((fact): fact is Fact<'survey'> => fact.probe === 'survey'))
+    data.servers = data.servers.filter(({ isOfProject, checkedAt }) => isOfProject || checkedAt.length > 0);
+  for (const { data } of facts.filter((fact): fact is Fact<'apps'> => fact.probe === 'apps'))
+    data.apps = data.apps.filter(({ isOfProject }) => isOfProject);
+}

@@ -1,0 +1,46 @@
+import type { Target } from '../../redis/target/index.ts';
+import type { AppSettings } from '../sources/files/app/index.ts';
+import type { Sources } from '../sources/index.ts';
+import type { ProbeOptions } from '../sources/probes/context.ts';
+import type { AppSearch } from '../survey/apps.ts';
+import type { Survey } from '../survey/index.ts';
+import { settingsOf } from './app-settings.ts';
+import { configuredApp } from './configured.ts';
+import type { ChosenTargets } from './index.ts';
+import type { TargetRequest } from './request.ts';
+
+/** Where the checks read the app's side. */
+export interface AppSide {
+  /** Its URLs, its log and its other servers. */
+  settings(targets: readonly Target[]): Promise<AppSettings | null>;
+  /** Where its containers, units and processes are searched. */
+  search: AppSearch;
+  /** What is known about the origin of its given log. */
+  log?: Pick<ProbeOptions, 'logPlatform' | 'logEnvironments' | 'mayPingLogged'>;
+}
+
+/** Nothing is read, as for a watched app: all of it has been seen already. */
+export const noApp: AppSide = { settings: async () => null, search: {} };
+
+/** An app of this machine, or of the cluster. */
+export function appHere(
+  { layers, model }: ChosenTargets,
+  request: TargetRequest,
+  { cluster, process: named }: Sources,
+  survey: Survey | undefined,
+): AppSide {
+  const podLogs = cluster && model && (() => cluster.appLogs(model.targets));
+  // A typed target may be used by an app of any project.
+  const ofProject = survey &&
+    request.targets.length === 0 && { scope: 'project' as const, processes: survey.processes() };
+  return {
+    settings: (targets) => settingsOf(configuredApp(request.config), layers, targets, request, model, podLogs),
+    search: { ...(survey && { survey }), ...ofProject, ...(named && { processes: Promise.resolve(named) }) },
+  };
+}
+
+/** Of an app that runs elsewhere, only a given log is known. */
+export const appElsewhere = (request: TargetRequest, { log }: Sources): AppSide => ({
+  settings: async (targets) => (log ? settingsOf([], [], targets, { ...request, log, environment: {} }) : null),
+  search: {},
+});
