@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { errorsIn, plainApp } from '../../../../facts/app-entry.ts';
 import type { AppLogFact } from '../../../../facts/index.ts';
 import { readAppLog } from '../../../sources/probes/app/log/index.ts';
+import { verdictOn } from '../../../verdict.ts';
 import { projectView } from '../../view.ts';
 import { type ExampleFacts, exampleFacts, exampleNow } from '../examples.ts';
 import { loggedErrors } from './logged-errors.ts';
@@ -24,6 +25,7 @@ interface Scene {
   connected?: number;
   command?: string;
   isLooping?: boolean;
+  maxmemory?: string;
 }
 
 const ago = (seconds: number): string => new Date(Date.parse(exampleNow) - seconds * 1000).toISOString();
@@ -59,10 +61,10 @@ function machineOf(
   return { apps, foundLogs: { logs: [found], editedMs: 0 } };
 }
 
-function verdict(runner: (typeof runners)[number], fault: keyof typeof faults, scene: Scene): string {
+function factsOf(runner: (typeof runners)[number], fault: keyof typeof faults, scene: Scene) {
   const tail = { text: faults[fault], times: [ago(scene.age)], skippedBytes: 0, skippedLines: 0 };
   const log = readAppLog('app.log', tail, {});
-  const { connected, command = 'incr' } = scene;
+  const { connected, command = 'incr', maxmemory = '1000' } = scene;
   const client = {
     ...{ id: 7, address: '10.0.0.7:41000', name: '', user: 'default', ageSeconds: connected, idleSeconds: 0, command },
     ...{ outputBufferBytes: 0, queryBufferBytes: 0, totalBytes: 0, flags: 'N', library: '' },
@@ -72,12 +74,16 @@ function verdict(runner: (typeof runners)[number], fault: keyof typeof faults, s
   const server = {
     auth: { openWithoutLogin: false },
     info: {
-      value: { uptime_in_seconds: '9000', maxmemory: '1000', used_memory: '999', maxmemory_policy: 'noeviction' },
+      value: { uptime_in_seconds: '9000', maxmemory, used_memory: '999', maxmemory_policy: 'noeviction' },
     },
     clients: { state: 'ok', value: { total: entries.length, entries, byAddress, byUser: [] } },
   };
   const facts = { endpoints: { 'redis.example:6379': server }, machine: machineOf(runner, log, scene) };
-  const project = projectView(exampleFacts(facts as ExampleFacts));
+  return exampleFacts(facts as ExampleFacts);
+}
+
+function verdict(...scene: Parameters<typeof factsOf>): string {
+  const project = projectView(factsOf(...scene));
   const found = [
     ...loggedErrors(project).map(({ severity }) => severity),
     ...unconnectedApps(project).map(() => 'no tick'),
@@ -103,6 +109,12 @@ describe.each(runners)('%s', (runner) => {
   test('a restart loop ends when the new run is connected', () => {
     expect(verdict(runner, 'refused', { age: 15, uptime: 3, isLooping: true })).toBe('critical');
     expect(verdict(runner, 'refused', { age: 15, uptime: 3, connected: 3, isLooping: true })).toBe('none');
+  });
+
+  test("the memory isn't called full after the limit was raised, although the app has crashed", () => {
+    const facts = factsOf(runner, 'OOM', { age: 5, uptime: 3, connected: 3, isLooping: true, maxmemory: '9000' });
+    const summaries = verdictOn(facts, 0).rootCauses.map(({ summary }) => summary);
+    expect(summaries).toContain('Redis refused a write because its memory was full. It has room now.');
   });
 
   test('a connection proves no login', () => {

@@ -40,7 +40,7 @@ const diedOfIt = (error: ReadError, { nowMs }: ProjectView): boolean =>
   !(nowMs - timeOf(error) > dayMs) &&
   !((error.found?.untilMs ?? 0) - timeOf(error) > dyingMs);
 
-function recurs(error: ReadError, { nowMs }: ProjectView): boolean {
+export function recurs(error: ReadError, { nowMs }: ProjectView): boolean {
   const { event, targets, found } = error;
   const refuses = (at: EndpointView) => isAbove(at.value('rates')?.errors?.codes.OOM, 0);
   return (

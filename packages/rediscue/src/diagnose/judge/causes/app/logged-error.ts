@@ -12,15 +12,17 @@ import { startFailedService } from '../fixes/manager.ts';
 import { hasNoReadyPod } from '../live/index.ts';
 import { closedToService } from '../network/closed-socket.ts';
 import { loadFault } from '../persistence/load-fault.ts';
+import { recurs } from './error-course.ts';
 import { explainingCodes, isOfConnection, type LoggedError } from './error-kinds.ts';
 import { event, withLog } from './example-looks.ts';
 import { explainError } from './explanation.ts';
-import { eventPlaces, eventText, follow, lineText, stateOf, usedEndpoints } from './health-checks.ts';
+import { eventPlaces, eventText, follow, isGiven, lineText, stateOf, usedEndpoints } from './health-checks.ts';
 import { hostedErrors, hostedFinding } from './hosted-errors.ts';
 import { isFailure, loggedErrors, namesOf, wentToDefaultBroker } from './logged-errors.ts';
 import { difference, isClientDefault, pingText, sentences } from './logged-words.ts';
 import { checkInItsFolder } from './not-connected.ts';
 import { inOtherEnvironment } from './other-environment.ts';
+import { pastState } from './server-since.ts';
 import { isStillDenied } from './service-errors.ts';
 import { compared } from './settings/compare.ts';
 import { startedAt, startedTooEarly } from './started-too-early.ts';
@@ -146,6 +148,16 @@ function deniedSocket(error: LoggedError): Partial<CauseFinding> | null {
   return at && error.found && isStillDenied(error, error.found) ? closedToService(at, error.found) : null;
 }
 
+/** The app has crashed on a state of the server that is over. A log that was given may be about another server. */
+function repairedSince(error: LoggedError, project: ProjectView): Partial<CauseFinding> | null {
+  const { writer, log, found } = error;
+  const past = writer?.state === 'crashed' && !isGiven(log) && !recurs(error, project) && pastState(error);
+  if (!past) return null;
+  const step = found?.unit?.hasFailed ? startFailedService(found.unit.name) : (log.container ?? log.pod) && follow(log);
+  const title = "Start the app if it doesn't restart by itself, and check that the error has stopped";
+  return { summary: past, where: [], likely: false, remedies: fix(title, step) };
+}
+
 function findingOf(error: LoggedError, project: ProjectView): CauseFinding {
   const { log, event, row, severity, address, looked, targets, isOtherAddress, doubt } = error;
   const [working] = targets.filter((target) => stateOf(target) === 'healthy');
@@ -194,6 +206,7 @@ function findingOf(error: LoggedError, project: ProjectView): CauseFinding {
         inOtherEnvironment(error) ??
         localhostInService(error, project) ??
         deniedSocket(error) ??
+        repairedSince(error, project) ??
         (evidence ? null : ownReadTimeout(error, project)) ??
         unaskedPassword(error) ??
         startedTooEarly(error) ??

@@ -84,11 +84,22 @@ function overlapMs({ log, row, targets }: ReadError): number {
   return isOfOldPod ? 120_000 : 0;
 }
 
+const hasFreeMemory = (at: EndpointView): boolean =>
+  at.infoNumber('maxmemory') === 0 ||
+  isAbove(at.infoNumber('maxmemory'), (at.infoNumber('used_memory') ?? Number.NaN) * 1.25);
+
 /** It has room now, or may make it. */
 const hasRoom = (at: EndpointView): boolean =>
-  at.infoNumber('maxmemory') === 0 ||
-  at.info('maxmemory_policy')?.startsWith('allkeys-') ||
-  isAbove(at.infoNumber('maxmemory'), (at.infoNumber('used_memory') ?? Number.NaN) * 1.25);
+  hasFreeMemory(at) || at.info('maxmemory_policy')?.startsWith('allkeys-') === true;
+
+/** What to say in place of an error's own words, if the state of the server that they describe is over. */
+export function pastState(error: ReadError): string | null {
+  if (hasSavedSince(error)) return "Redis refused a write because it couldn't save. It has saved since.";
+  const servers = working(error).flatMap(({ endpoints }) => endpoints);
+  if (error.event.kind !== 'out-of-memory' || !areAll(servers, hasRoom)) return null;
+  const now = servers.every(hasFreeMemory) ? 'It has room now' : 'It can evict keys now';
+  return `Redis refused a write because its memory was full. ${now}.`;
+}
 
 /** `bind` changes without a restart. */
 function isBoundTo(at: EndpointView, address: string | null): boolean {
