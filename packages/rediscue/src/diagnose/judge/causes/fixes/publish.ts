@@ -1,7 +1,11 @@
+import { composeService } from '../declared/connections.ts';
 import { placeText } from '../declared/places.ts';
 import { hasOwnLines } from '../declared/server.ts';
-import type { FilePlace, ProgramView } from '../define.ts';
-import type { ExactChange } from './steps.ts';
+import type { EndpointView, FilePlace, ProgramView } from '../define.ts';
+import { type Container, engine } from '../live/containers.ts';
+import { recreating } from './new-container.ts';
+import { type Action, change, composeUp, type ExactChange, fix, run, type Step } from './steps.ts';
+import { publishInFile, unreadService } from './unread-service.ts';
 
 /** The change of a file that publishes a server's port on loopback, under the same number. */
 interface Publishing {
@@ -52,4 +56,62 @@ export function publishing(server: ProgramView, port: number): Publishing {
   if (other) return { how: `add \`"${item}"\` to the \`ports\` of ${name}`, place: other.place, exact: null };
   const exact = ports.length === 0 && hasOwnLines(server) ? { insertBelow: `  ports: ["${item}"]` } : null;
   return { how: `add \`ports: ["${item}"]\` to ${name}`, place, exact };
+}
+
+/** A port can only be published when a container is created. */
+function runAgain(
+  at: EndpointView,
+  { name, service, image, mounts, command, networks }: Container,
+  port: number,
+): Step[] {
+  if (service !== null) return [composeUp({ name: service }, engine(at))];
+  const volumes = mounts.flatMap(({ source, destination }) =>
+    source === null ? [] : ['-v', `${source}:${destination}`],
+  );
+  const network = networks[0] ? ['--network', networks[0].name] : [];
+  const [program, ...words] = command;
+  // A command with a masked password isn't complete.
+  const isWhole = !command.some((word) => word.includes('***'));
+  const again = run(
+    engine(at),
+    'run',
+    '-d',
+    '--name',
+    name,
+    '-p',
+    `127.0.0.1:${port}:${port}`,
+    ...network,
+    ...volumes,
+    ...(program === undefined ? [] : ['--entrypoint', program]),
+    image,
+    ...words,
+  );
+  return isWhole ? [run(engine(at), 'stop', name), run(engine(at), 'rename', name, `${name}-before`), again] : [];
+}
+
+export function publishRunning(at: EndpointView, one: Container, port: number): Action {
+  const item = `127.0.0.1:${port}:${port}`;
+  const unread = unreadService(at, one);
+  if (unread) return publishInFile(unread, item);
+  const program = composeService(at.target.project, one.service);
+  const runbook = 'publish-port';
+  if (program === undefined)
+    return fix(
+      one.service
+        ? `Publish it: set \`ports: ["${item}"]\` for the service ${one.service}, and create its container again`
+        : 'Create the container again with the port published. The old one is kept under another name',
+      runAgain(at, one, port),
+      { runbook },
+    );
+  const { how, place, exact } = publishing(program, port);
+  return randomEntry(program, port)
+    ? change(
+        `Publish a fixed port${exact ? '' : ` (${how})`}, and create the container again`,
+        place,
+        exact,
+        recreating(at),
+      )
+    : change(`Publish it: ${how}, and create its container again`, place, null, composeUp(program, engine(at)), {
+        runbook,
+      });
 }

@@ -15,12 +15,11 @@ import {
   sharing,
 } from '../define.ts';
 import { containers, exampleContainer, unconnected } from '../example-parts.ts';
-import { type Action, change, composeUp, declaredStart, fix, keepingData, run, type Step } from '../fixes/index.ts';
+import { change, composeUp, declaredStart, fix, keepingData, run } from '../fixes/index.ts';
 import { passesDataOn } from '../fixes/keep-data.ts';
-import { isCrashing, recreating } from '../fixes/new-container.ts';
-import { publishing, randomEntry, whyRandom } from '../fixes/publish.ts';
-import { publishInFile, unreadService } from '../fixes/unread-service.ts';
-import { type Container, connectFailure, containersOf, engine, hostOf, portOf } from '../live/index.ts';
+import { isCrashing } from '../fixes/new-container.ts';
+import { publishing, publishRunning, randomEntry, whyRandom } from '../fixes/publish.ts';
+import { connectFailure, containersOf, engine, hostOf, portOf } from '../live/index.ts';
 import { portOnRunner } from './on-runner.ts';
 import { randomPorts, type UnappliedPort, unappliedPort, unpublished } from './unapplied-port.ts';
 
@@ -80,64 +79,6 @@ function stoppedWithoutPort(at: EndpointView, port: number): CauseFinding | null
     where: server.place,
     remedies: hidden ? change(title, place, exact, up) : again,
   };
-}
-
-/** A port can only be published when a container is created. */
-function publish(
-  at: EndpointView,
-  { name, service, image, mounts, command, networks }: Container,
-  port: number,
-): Step[] {
-  if (service !== null) return [composeUp({ name: service }, engine(at))];
-  const volumes = mounts.flatMap(({ source, destination }) =>
-    source === null ? [] : ['-v', `${source}:${destination}`],
-  );
-  const network = networks[0] ? ['--network', networks[0].name] : [];
-  const [program, ...words] = command;
-  // A command with a masked password isn't complete.
-  const isWhole = !command.some((word) => word.includes('***'));
-  const again = run(
-    engine(at),
-    'run',
-    '-d',
-    '--name',
-    name,
-    '-p',
-    `127.0.0.1:${port}:${port}`,
-    ...network,
-    ...volumes,
-    ...(program === undefined ? [] : ['--entrypoint', program]),
-    image,
-    ...words,
-  );
-  return isWhole ? [run(engine(at), 'stop', name), run(engine(at), 'rename', name, `${name}-before`), again] : [];
-}
-
-function publishRunning(at: EndpointView, one: Container, port: number): Action {
-  const item = `127.0.0.1:${port}:${port}`;
-  const unread = unreadService(at, one);
-  if (unread) return publishInFile(unread, item);
-  const program = composeService(at.target.project, one.service);
-  const runbook = 'publish-port';
-  if (program === undefined)
-    return fix(
-      one.service
-        ? `Publish it: set \`ports: ["${item}"]\` for the service ${one.service}, and create its container again`
-        : 'Create the container again with the port published. The old one is kept under another name',
-      publish(at, one, port),
-      { runbook },
-    );
-  const { how, place, exact } = publishing(program, port);
-  return randomEntry(program, port)
-    ? change(
-        `Publish a fixed port${exact ? '' : ` (${how})`}, and create the container again`,
-        place,
-        exact,
-        recreating(at),
-      )
-    : change(`Publish it: ${how}, and create its container again`, place, null, composeUp(program, engine(at)), {
-        runbook,
-      });
 }
 
 const guided = (steps: string): Record<string, string> => ({
