@@ -62,7 +62,9 @@ function findingOf(app: SurveyedApp, own: ComparedApp | undefined, project: Proj
   const set = app.uses.find(({ seenBy }) => seenBy === 'variable');
   const uses = set ? `is set to use Redis at ${set.address} (${set.setAt[0]})` : 'should use Redis';
   const crashes = app.restarts === 1 ? 'has just crashed' : 'keeps crashing';
-  const unread = set?.setAt[0] ? `It may not read ${set.setAt[0]}, or the ` : 'The ';
+  const otherReason = set?.setAt[0]
+    ? `Perhaps the app ignores ${set.setAt[0]}. It may also fail for a reason other than Redis.`
+    : 'It may fail for a reason other than Redis.';
   return {
     which: app.runner === 'process' ? app.name.replace(/ \(PID \d+\)$/, '') : app.name,
     basis: 'seen',
@@ -71,7 +73,7 @@ function findingOf(app: SurveyedApp, own: ComparedApp | undefined, project: Proj
       `${upperArticle(appName(app))} ${uses}, but ` +
         `${app.keepsCrashing ? `${crashes}, and has no connection` : 'has no connection to it'}.`,
       error && `Its last error is ${quoted(brief(error.text, 160))}.`,
-      !error?.namesRedis && `${unread}reason may have nothing to do with Redis.`,
+      !error?.namesRedis && otherReason,
     ),
     why: `${appName(app)} has no connection to Redis`,
     evidence: project.machine.get('apps') ? 'apps' : 'appLog',
