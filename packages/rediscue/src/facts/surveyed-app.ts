@@ -48,4 +48,8 @@ export const SurveyedApp = z.object({
 export type SurveyedApp = z.infer<typeof SurveyedApp>;
 
 /** Subject: this machine. */
-export const AppsFact = z.object({ apps: z.array(SurveyedApp) });
+export const AppsFact = z.object({
+  apps: z.array(SurveyedApp),
+  /** The real path of the folder that was checked. */
+  project: z.string().optional(),
+});

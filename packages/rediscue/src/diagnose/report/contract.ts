@@ -256,7 +256,7 @@ export const Report = z
     look: z.enum(['live', 'files']).meta({ description: 'files: only files were read, as `rediscue audit` does.' }),
     budgetMs: z.number().nonnegative().meta({ description: 'Milliseconds; 0 where nothing was contacted.' }),
     targets: z.array(ReportTarget),
-    running: SurveyFact.extend(AppsFact.shape).optional().meta({
+    running: SurveyFact.extend({ apps: AppsFact.shape.apps }).optional().meta({
       description: 'What runs on this machine. Not from the agent, and not for a typed URL of another machine.',
     }),
     rootCauses: z.array(RootCause).meta({

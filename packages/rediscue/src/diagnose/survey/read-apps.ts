@@ -9,6 +9,7 @@ import type { RecentLog } from '../../facts/app.ts';
 import { errorsIn, plainApp } from '../../facts/app-entry.ts';
 import type { AppUse, SurveyedApp } from '../../facts/surveyed-app.ts';
 import { usedAddress } from '../../redis/errors/used-address.ts';
+import { realFolder } from '../../redis/target/compose-origin.ts';
 import { passwordsOf } from '../../redis/target/passwords-of.ts';
 import type { Target } from '../../redis/target/types.ts';
 import { envFileName } from '../sources/files/dotenv/file-name.ts';
@@ -189,5 +190,6 @@ async function recordApps(
       : [],
   );
   const apps = [...found.map(({ fact }) => fact).filter(isApp), ...missing];
-  if (apps.length > 0) context.record('apps', thisMachine, null, { apps }, tick);
+  const project = realFolder(context.options.project);
+  if (apps.length > 0) context.record('apps', thisMachine, null, { apps, project }, tick);
 }

@@ -1,5 +1,7 @@
+import { join } from 'node:path/posix';
 import { parseAddress } from '../../../../common/address.ts';
 import type { SurveyedApp } from '../../../../facts/surveyed-app.ts';
+import { containerOf } from '../declared/seen-working.ts';
 import type { EndpointView, TargetView } from '../define.ts';
 import { isConnected } from '../live/index.ts';
 
@@ -32,19 +34,15 @@ export const isLoggedIn = ({ user, name, library, database = 0, flags }: Client)
   !['default', ''].includes(user) || name !== '' || library !== '' || database > 0 || /[bPx]/.test(flags);
 
 /** The running apps that the files give this target. */
-export function appsBehind({ consumers, project }: TargetView): SurveyedApp[] {
-  const services = project.programs.filter(({ subject }) => consumers.some(({ program }) => program === subject));
-  const containers = (project.machine.get('appContainers')?.containers ?? []).filter(({ service }) =>
-    services.some(({ format, name }) => format === 'compose' && name === service),
-  );
-  const folders = consumers.filter(({ runs }) => runs === 'host').map(({ folder }) => folder);
-  const isBehind = ({ runner, name, folder }: SurveyedApp): boolean =>
-    runner === 'container'
-      ? containers.some((each) => each.name === name)
-      : folders.some((each) => each === '.' || `${folder}/`.includes(`/${each}/`));
-  return (project.machine.get('apps')?.apps ?? []).filter(
-    (app) => app.isOfProject && app.state === 'running' && isBehind(app),
-  );
+export function appsBehind(target: TargetView): SurveyedApp[] {
+  const { apps = [], project } = target.machine.get('apps') ?? {};
+  const containers = target.consumers.map((consumer) => containerOf(target, consumer)?.name);
+  const folders = target.consumers.filter(({ runs }) => runs === 'host').map(({ folder }) => folder);
+  const runsIn = (app: SurveyedApp, folder: string): boolean =>
+    folder === '.' || (project !== undefined && `${app.folder}/`.startsWith(join(project, folder, '/')));
+  const isBehind = (app: SurveyedApp): boolean =>
+    app.runner === 'container' ? containers.includes(app.name) : folders.some((folder) => runsIn(app, folder));
+  return apps.filter((app) => app.isOfProject && app.state === 'running' && isBehind(app));
 }
 
 /** It has got past its greeting there. */

@@ -7,7 +7,8 @@ import type { TargetView } from '../view.ts';
 
 type Consumer = TargetView['consumers'][number];
 
-function containerOf({ project, machine }: TargetView, consumer: Consumer): AppContainer | undefined {
+/** The container of its compose service. */
+export function containerOf({ project, machine }: TargetView, consumer: Consumer): AppContainer | undefined {
   const program = project.programs.find(({ subject }) => subject === consumer.program);
   if (program?.format !== 'compose') return undefined;
   return machine.get('appContainers')?.containers.find(({ service }) => service === program.name);
