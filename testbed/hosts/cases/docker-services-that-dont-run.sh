@@ -127,6 +127,56 @@ END
   ! diagnose && says 'up -d --no-deps job app' || wrong "the app would start without its interrupted job"
 }
 
+# waiting_with_fault: the app has a wrong address, and waits for a job that exits with the code in /tmp/job/code.
+waiting_with_fault() {
+  mkdir /tmp/job && cat >compose.yaml <<'END'
+services:
+  redis: { image: "redis:8" }
+  job:
+    image: node
+    command: sh -c 'until [ -s /job/code ]; do sleep 0.2; done; echo saved; exit $$(cat /job/code)'
+    volumes: [/tmp/job:/job]
+  app:
+    image: shop-app
+    depends_on: { redis: { condition: service_started }, job: { condition: service_completed_successfully } }
+    environment:
+      - REDIS_HOST=localhost
+END
+  chown -R dev: . && ! timeout 8 docker compose up -d || broken "it doesn't wait"
+  diagnose
+  first_fix | grep -q wait || wrong "the fix doesn't wait for the job"
+}
+app_never_ran() { [ "$(docker inspect -f '{{.State.Status}}' shop-app-1)" = created ]; }
+# paste_until_job_exits CODE
+paste_until_job_exits() {
+  (sleep 6; app_never_ran && touch /tmp/waited; echo "$1" >/tmp/job/code) &
+  paste_fix
+  wait $! && [ -f /tmp/waited ] || wrong "the app started before its job had finished"
+}
+row_waited_job_succeeds() { waiting_with_fault && paste_until_job_exits 0 && works "after the job"; }
+row_waited_job_fails() {
+  waiting_with_fault && paste_until_job_exits 3
+  app_never_ran || wrong "the app started after its job had failed"
+}
+
+row_crashed_app_stopped_redis() {
+  cat >compose.yaml <<'END'
+services:
+  redis: { image: "redis:8", healthcheck: { test: redis-cli ping, interval: 1s } }
+  app:
+    image: shop-app
+    command: node /main.js 1
+    depends_on: { redis: { condition: service_healthy } }
+    environment:
+      - REDIS_HOST=localhost
+END
+  chown -R dev: . && docker compose up -d && docker compose stop redis && sleep 4 || broken "it doesn't start"
+  diagnose
+  says 'no-recreate app' && wrong "the app's old container is started"
+  paste_fix
+  within 20 saves app || wrong "the app doesn't work"
+}
+
 row_job_needs_no_redis() {
   cat >compose.yaml <<END
 services:

@@ -39,8 +39,8 @@ export const ProgramFact = z.object({
   activeContainers: z.number().optional(),
   /** Compose has created its containers, with the settings of that time, but has started none. */
   isNeverStarted: z.literal(true).optional(),
-  /** One of its containers runs now. */
-  isRunning: z.literal(true).optional(),
+  /** The names of its containers that run now, if any do. */
+  runningContainers: z.array(z.string()).optional(),
   /** One of its containers has crashed, or was interrupted. */
   isUnfinished: z.literal(true).optional(),
   runs: z.enum(['host', 'container', 'pod']),

@@ -52,6 +52,8 @@ export type Step =
       viaFile?: Filters;
       /** It logs in as the application, with the password in REDISCLI_AUTH. */
       needsPassword?: true;
+      /** For a command of an engine: it waits for these containers, and runs only if each exits with 0. */
+      afterJobs?: readonly string[];
     }
   /** A call of a provider's API, for what its own client can't do or where it has none. */
   | {

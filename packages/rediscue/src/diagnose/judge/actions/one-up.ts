@@ -1,5 +1,7 @@
-/** The call with its flags, the `--scale` options, and the services. */
-const upAlone = /^([^&|;]* compose [^&|;]*?up -d(?: --(?!scale)[\w-]+)+)((?: --scale \S+)*)((?: \w[\w.-]*)+)$/;
+const waits = /(?:\w+ wait \S+ \| grep -qx 0 && )*/.source;
+const upCall = /[^&|;]* compose [^&|;]*?up -d(?: --(?!scale)[\w-]+)+/.source;
+/** The call with its flags and the jobs that it waits for, the `--scale` options, and the services. */
+const upAlone = new RegExp(String.raw`^(${waits}${upCall})((?: --scale \S+)*)((?: \w[\w.-]*)+)$`);
 
 /** Commands that follow each other, and differ only in their compose service, become one command for all of them. */
 export function withOneUp(lines: readonly string[]): string[] {

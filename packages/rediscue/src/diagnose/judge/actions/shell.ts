@@ -38,7 +38,7 @@ export function shellLine(step: Step): string | null {
       return `${step.secret === undefined ? '' : `${printSecret(step.secret)} | `}${client}${piped(step.into)}`;
     }
     case 'run': {
-      const line = `${callOf(step.argv)}${piped(step.into)}`;
+      const line = `${waitingFor(step)}${callOf(step.argv)}${piped(step.into)}`;
       return step.viaFile === undefined ? line : viaFileLine(line, step.viaFile);
     }
     case 'request':
@@ -64,6 +64,10 @@ export function shellLine(step: Step): string | null {
 }
 
 const callOf = (argv: readonly string[]): string => argv.map(pastable).join(' ');
+
+/** `wait` succeeds whatever the exit code that it prints. Older versions of Compose have no `compose wait`. */
+const waitingFor = ({ argv: [engine = ''], afterJobs = [] }: Extract<Step, { do: 'run' }>): string =>
+  afterJobs.map((name) => `${callOf([engine, 'wait', name])} | grep -qx 0 && `).join('');
 
 export const printLines = (text: string): string => `printf '%s\\n' ${callOf(text.split('\n'))}`;
 

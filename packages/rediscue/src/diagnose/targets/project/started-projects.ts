@@ -21,7 +21,7 @@ export function asStarted(
   const own = originOf(fact.group, root);
   const top = realFolder(root);
   const candidates = engines.flatMap(({ listed, runtime }) =>
-    listed.flatMap(({ call, service, state, status = '', createdMs = 0 }) => {
+    listed.flatMap(({ names, call, service, state, status = '', createdMs = 0 }) => {
       if (call?.origin.project == null || !isFrom(call.origin, own)) return [];
       const folder = call.origin.folder ?? own.folder;
       const shown = (file: string) => pathIn(top, folder, file);
@@ -42,7 +42,7 @@ export function asStarted(
       const isActive = isUp || hasCrashed(status);
       const envFiles = call.envFiles.map(shown).filter(exists).toReversed();
       return fits
-        ? [{ name, files, envFiles, folder, runtime, isSame, isActive, state, status, projectRank, rank }]
+        ? [{ name, names, files, envFiles, folder, runtime, isSame, isActive, state, status, projectRank, rank }]
         : [];
     }),
   );
@@ -61,12 +61,13 @@ export function asStarted(
   });
   const created = ofProject.filter(({ isSame }) => isSame);
   const activeContainers = created.filter(({ isActive }) => isActive).length;
+  const runningContainers = created.flatMap(({ state, names }) => (state === 'running' ? names.slice(0, 1) : []));
   return {
     ...fact,
     compose: { name, files, options },
     ...(created.length > 0 && { createdIn: runtime, activeContainers }),
     ...(created.length > 0 && created.every(({ state }) => state === 'created') && { isNeverStarted: true }),
-    ...(created.some(({ state }) => state === 'running') && { isRunning: true }),
+    ...(runningContainers.length > 0 && { runningContainers }),
     ...(created.some(({ status }) => /^Exited \((?!0\))/.test(status)) && { isUnfinished: true }),
   };
 }

@@ -9,7 +9,7 @@ import type { AppContainer, AppContainersFact } from '../../../../facts/app-cont
 import { type CauseCode, catalogue } from '../catalogue.ts';
 import { listed } from '../declared/server.ts';
 import { type CauseFinding, type ProjectView, sharing } from '../define.ts';
-import { runningJobOf } from '../fixes/spare-redis.ts';
+import { runningJobsOf } from '../fixes/spare-redis.ts';
 import { type Action, composeUp, fix, run } from '../fixes/steps.ts';
 import { stopsApplications } from '../symptoms.ts';
 import { logOf, stateOf } from './health-checks.ts';
@@ -64,7 +64,7 @@ function neverStarted(container: AppContainer, fact: AppContainersFact, project:
   const isInUse = isOfSetUp(container, project);
   if (!fact.isNamed && error === null && !isInUse) return [];
   const own = project.programs.find((each) => each.name === service && each.place.file === place?.file);
-  const job = own && runningJobOf(own, project.programs);
+  const [job] = own ? runningJobsOf(own, project.programs) : [];
   if (job)
     return [
       {

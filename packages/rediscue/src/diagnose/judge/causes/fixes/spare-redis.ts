@@ -5,26 +5,31 @@ import { type Action, composeCall, composeUp, type Step } from './steps.ts';
 
 const isJob = (condition: string | null): boolean => condition === 'service_completed_successfully';
 
-/** The job that Compose still waits for before it starts this app. */
-export const runningJobOf = ({ dependsOn, group }: ProgramView, all: readonly ProgramView[]): ProgramView | undefined =>
-  all.find(
-    (each) =>
-      each.isRunning && each.group === group && dependsOn.some((one) => one.name === each.name && isJob(one.condition)),
+/** The jobs that Compose still waits for before it starts this app. */
+export const runningJobsOf = ({ dependsOn, group }: ProgramView, all: readonly ProgramView[]): ProgramView[] =>
+  all.filter(
+    ({ name, runningContainers, group: own }) =>
+      runningContainers && own === group && dependsOn.some((one) => one.name === name && isJob(one.condition)),
   );
 
+type Up = ReturnType<typeof composeUp>;
+
 /**
- * Starts what an app depends on, and not the app's old container, which may have old settings. So may the others that
- * have never run, and a job that hasn't finished. In one command with the app, Compose still keeps their order.
+ * Starts what an app depends on before its `up`, and not the app's old container, which may have old settings. So may
+ * the others that have never run, and a job that hasn't finished. In one command with the app, Compose still keeps
+ * their order.
  */
-function startDependencies(app: ProgramView, all: readonly ProgramView[], engine: string | undefined): Step[] {
+function withDependencies(up: Up, app: ProgramView, all: readonly ProgramView[]): Up[] {
+  const [engine] = up.argv;
   const seen = new Set([app]);
-  const [first, waiting]: [Step[], Step[]] = [[], []];
+  const jobs = new Set<string>();
+  const [first, waiting]: [Up[], Up[]] = [[], []];
+  const afterJobs = (step: Up): Up => (jobs.size === 0 ? step : { ...step, afterJobs: [...jobs] });
   function visit(program: ProgramView): void {
-    const running = runningJobOf(program, all);
-    if (running) first.push({ do: 'run', argv: [...composeCall(running, engine), 'wait', running.name] });
+    for (const name of runningJobsOf(program, all).flatMap((job) => job.runningContainers ?? [])) jobs.add(name);
     for (const { name, condition } of program.dependsOn) {
       const needed = all.find((each) => each.name === name && each.group === program.group);
-      if (needed === undefined || needed.isRunning || seen.has(needed)) continue;
+      if (needed === undefined || needed.runningContainers || seen.has(needed)) continue;
       seen.add(needed);
       const isOnce = isJob(condition) || runsOnce(needed, all);
       if (needed.isNeverStarted || needed.createdIn === undefined || (isJob(condition) && needed.isUnfinished)) {
@@ -33,12 +38,17 @@ function startDependencies(app: ProgramView, all: readonly ProgramView[], engine
       } else if (!isOnce && !needed.activeContainers) {
         visit(needed);
         // Compose would run its finished jobs again.
-        first.push(composeUp(needed, engine, '--no-recreate', ...(needed.dependsOn.length > 0 ? ['--no-deps'] : [])));
+        const isAlone = needed.dependsOn.length > 0;
+        // Older versions of podman-compose have no `--wait`.
+        const waits = condition === 'service_healthy' && engine === 'docker';
+        const options = ['--no-recreate', ...(isAlone ? ['--no-deps'] : []), ...(waits ? ['--wait'] : [])];
+        const start = composeUp(needed, engine, ...options);
+        first.push(isAlone ? afterJobs(start) : start);
       }
     }
   }
   visit(app);
-  return [...first, ...waiting];
+  return [...first, ...[...waiting, up].map(afterJobs)];
 }
 
 /**
@@ -54,10 +64,12 @@ export function sparingRedis(action: Action, { programs, look }: ProjectView): A
       // A job that has finished, such as a migration, isn't run again.
       return isJob(condition) ? needed.createdIn === undefined : !needed.activeContainers;
     });
-  function startFor(app: ProgramView, engine: string | undefined): Step[] {
+  function withStart(up: Up, app: ProgramView): Up[] {
+    // Without a container, the app has no old settings.
+    if (app.createdIn === undefined)
+      return lacksDependency(app) ? [composeUp(app, up.argv[0], '--no-recreate'), up] : [up];
     const others = programs.filter((each) => !action.steps.some((step) => isUpOf(step, each)));
-    if (app.createdIn !== undefined && !app.activeContainers) return startDependencies(app, others, engine);
-    return lacksDependency(app) ? [composeUp(app, engine, '--no-recreate')] : [];
+    return !app.activeContainers || lacksDependency(app) ? withDependencies(up, app, others) : [up];
   }
   const steps = action.steps.flatMap((step): Step[] => {
     if (step.do !== 'run' || step.argv.includes('--no-recreate')) return [step];
@@ -68,7 +80,8 @@ export function sparingRedis(action: Action, { programs, look }: ProjectView): A
     const app = named.find((each) => composeCall(each, engine).join(' ') === call) ?? named[0];
     if (app === undefined) return [step];
     const alone = argv.includes('--no-deps') ? argv : argv.toSpliced(argv.indexOf('-d') + 1, 0, '--no-deps');
-    return [...(look === 'live' ? startFor(app, engine) : []), { ...step, argv: alone }];
+    const up = { ...step, argv: alone };
+    return look === 'live' ? withStart(up, app) : [up];
   });
   return { ...action, steps };
 }

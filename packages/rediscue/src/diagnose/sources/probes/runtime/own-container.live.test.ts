@@ -56,6 +56,19 @@ test('of two copies of the project under other names, none is chosen', async () 
   await expect(open([], copy('staging'), copy('review'))).rejects.toThrow('could both be meant');
 });
 
+test('the advice to publish a port also fits a service that has `ports`', async () => {
+  const project = projectFolder(world, { 'docker-compose.yml': `${compose}    ports: ["8001:8001"]\n` });
+  const labels = Object.fromEntries(composeLabels(world, 'redis').map((label) => label.split('=')));
+  const unpublished = { name: 'redis', port: 0, pid: redis.server.pid, labels };
+  const environment = { DOCKER_HOST: await startEngineDouble(world, [unpublished]) };
+  const request = { targets: [], project, environment, budgetMs: 60_000, windowMs: 0, write: false };
+  const { signal } = new AbortController();
+  const [target] = (await targetsOf(request, null, signal)).targets;
+  await expect(target && openAny(target, signal)).rejects.toMatchObject({
+    hint: expect.stringContaining('`"127.0.0.1:6379:6379"` in its list of `ports`'),
+  });
+});
+
 test('each address of a group leads to its own container', async () => {
   const group = compose.replace(/redis:\/\/.*/, 'cluster://redis:6379,second:6379');
   const project = projectFolder(world, { 'docker-compose.yml': `${group}  second:\n    image: redis:7.2\n` });

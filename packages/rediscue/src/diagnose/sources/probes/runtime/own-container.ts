@@ -43,7 +43,8 @@ export async function throughEngine(
   if (route === 'apart')
     throw unusable(
       "this machine can't reach its container's network, and its port isn't published",
-      `Add \`ports: ["127.0.0.1:${port}:${port}"]\` to its service in the compose file, and run ` +
+      // The service may have `ports` already, and a second key would break the file.
+      `In the compose file, its service needs \`"127.0.0.1:${port}:${port}"\` in its list of \`ports\`. Then run ` +
         '`docker compose up -d`. That restarts Redis, which keeps only what it saves to a volume.',
     );
   if (route === 'here' || !isDeclared) return endpoint;
