@@ -9,7 +9,7 @@ import { clean } from '../../common/text/layout.ts';
 import { appList, serverList } from '../../diagnose/report/text/running.ts';
 import { appUnits } from '../../diagnose/sources/probes/systemd/app-units.ts';
 import { startSurvey } from '../../diagnose/survey/index.ts';
-import { otherApps } from '../../diagnose/survey/other-apps.ts';
+import { otherApps } from '../../diagnose/survey/apps/of-other-projects.ts';
 import { type LocalServer, offeredServers } from '../../diagnose/targets/found/offers.ts';
 import { runningStacks } from '../../stack/render/running.ts';
 import type { World } from '../command.ts';

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { projectFolder, World as TestWorld } from '../../../../../testbed/index.ts';
 import type { Report, RootCause } from '../../diagnose/report/contract.ts';
-import { sample } from '../../diagnose/report/sample-report.ts';
+import { sample } from '../../diagnose/report/sample.fixture.ts';
 import type { World } from '../command.ts';
 import { fix } from './index.ts';
 import type { FixOptions } from './options.ts';

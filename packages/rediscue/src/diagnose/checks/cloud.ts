@@ -20,6 +20,6 @@ export async function askCloud({ cloud }: Sources, targets: readonly Target[]): 
 export async function addCloud(facts: Facts, { fact, logs }: CloudAnswer, { request, sources }: Plan): Promise<void> {
   addFact(facts, 'cloud', theCloud, fact);
   if (fact === undefined || logs.length === 0 || sources.watched) return;
-  const { readHostedLogs } = await import('./hosted-logs.ts');
+  const { readHostedLogs } = await import('./apps/hosted-logs.ts');
   addFact(facts, 'hostedLogs', thisMachine, readHostedLogs(logs, fact, request.project));
 }

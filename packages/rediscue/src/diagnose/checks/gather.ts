@@ -11,9 +11,9 @@ import type { DeclaredTarget, ProjectModel } from '../sources/files/project/inde
 import { ProbeContext, type ProbeOptions } from '../sources/probes/context.ts';
 import type { Cluster } from '../sources/probes/kubernetes/cluster.ts';
 import { endpointsOf } from '../sources/probes/open-server.ts';
-import type { FoundApp } from '../survey/app.ts';
-import type { AppSearch } from '../survey/apps.ts';
-import { failingOf } from '../survey/settings/failing.ts';
+import type { FoundApp } from '../survey/apps/app.ts';
+import type { AppSearch } from '../survey/apps/index.ts';
+import { failingOf } from './apps/settings/failing.ts';
 import { recordDeclared } from '../targets/project/declared-facts.ts';
 import type { Run } from './run.ts';
 import { checkTarget } from './target.ts';
@@ -161,7 +161,7 @@ async function checkApps(
   const what = "the application's logs";
   unfinished.add(what);
   await Promise.race([checked, window, sleep(windowStartMs, null, { ref: false })]);
-  const apps = await (await import('../survey/read-apps.ts')).readApps(targets, checked, where, context);
+  const apps = await (await import('./apps/logs.ts')).readApps(targets, checked, where, context);
   unfinished.delete(what);
   return apps;
 }
@@ -177,7 +177,7 @@ async function searchSettings(
   const what = "the application's settings";
   unfinished.add(what);
   const [{ findSettings }, servers = []] = await Promise.all([
-    import('../survey/settings/index.ts'),
+    import('./apps/settings/index.ts'),
     survey?.servers(),
   ]);
   await findSettings(failing, { targets, facts: context.facts, servers, model }, context);

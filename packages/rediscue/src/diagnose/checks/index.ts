@@ -42,7 +42,7 @@ interface Gathered extends Pick<Checked, 'plan' | 'facts'> {
 
 async function checkOnce(given: Plan, loadJudge: LoadJudge): Promise<Gathered> {
   const plan = mayBeOtherEnvironment(given)
-    ? await (await import('./log-origin.ts')).forOriginOfLog(given, loadJudge)
+    ? await (await import('./apps/log-origin.ts')).forOriginOfLog(given, loadJudge)
     : given;
   requireSomethingToCheck(plan);
   const { request, sources, survey, budget, project, targets, app } = plan;
@@ -96,7 +96,7 @@ async function completed({ plan, facts, cloud }: Gathered): Promise<Checked> {
   if (project.isCutShort) facts.isCutShort = true;
   facts.notChecked.unshift(...plan.notChecked, ...sources.notChecked);
   if (app.search.processes) {
-    const [{ runningApps }, candidates] = await Promise.all([import('./running-apps.ts'), app.search.processes]);
+    const [{ runningApps }, candidates] = await Promise.all([import('./apps/running.ts'), app.search.processes]);
     const windowMs = request.process?.windowMs ?? null;
     addFact(facts, 'runningApps', thisMachine, await runningApps(candidates, windowMs, project, facts));
   }

@@ -8,7 +8,7 @@ import { probeServer } from '../sources/probes/server/index.ts';
 import { noteStall, provesNothing } from '../sources/probes/stall.ts';
 import { probeWire } from '../sources/probes/wire/index.ts';
 import { answerMs } from '../sources/probes/wire/stage.ts';
-import { recordApplicationView } from './application-view.ts';
+import { recordApplicationView } from './from-app.ts';
 import type { Run } from './run.ts';
 import { sampleFor } from './sampled-traffic.ts';
 import { trafficBetween } from './traffic/between.ts';

@@ -1,7 +1,7 @@
 import { addFact } from '../../facts/add-fact.ts';
 import type { Fact, Facts } from '../../facts/index.ts';
 import { thisMachine } from '../../facts/subjects.ts';
-import { withAnswers } from '../survey/identity.ts';
+import { withAnswers } from '../survey/servers/identity.ts';
 import type { Plan } from '../targets/plan.ts';
 
 /** Adds the servers of this machine, with what the checks have learned about them. */

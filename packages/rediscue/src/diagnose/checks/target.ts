@@ -15,7 +15,7 @@ import { type ClusterRoutes, clusterRoutes } from '../targets/routes/cluster.ts'
 import { declaredServerOf } from '../targets/routes/declared-server.ts';
 import { type MemberRoutes, memberRoutes } from '../targets/routes/members.ts';
 import { lookedBy, type Route, routeTo, skipPlace } from '../targets/routes/route.ts';
-import { consumersOf } from './application-view.ts';
+import { consumersOf } from './from-app.ts';
 import type { Run } from './run.ts';
 import { checkInPlace, checkServer } from './server.ts';
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { areas } from './areas.ts';
 import { endpointsOf } from './endpoint-facts.ts';
-import { sample } from './sample-report.ts';
+import { sample } from './sample.fixture.ts';
 
 const measurementsOf = (subject: string) => {
   const at = sample.targets.flatMap(({ name }) => endpointsOf(sample, name)).find((each) => each.subject === subject);

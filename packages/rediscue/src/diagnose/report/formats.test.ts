@@ -10,7 +10,7 @@ import { renderJson } from './json.ts';
 import { renderJunit } from './junit.ts';
 import { renderMarkdown } from './markdown.ts';
 import { plain } from './options.ts';
-import { healthySample, sample } from './sample-report.ts';
+import { healthySample, sample } from './sample.fixture.ts';
 import { renderSarif } from './sarif.ts';
 
 interface Sarif {

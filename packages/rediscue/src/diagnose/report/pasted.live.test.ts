@@ -4,7 +4,7 @@ import { World } from '../../../../../testbed/index.ts';
 import { fix, run, type Step } from '../judge/causes/fixes/index.ts';
 import { reportedFixes } from './build/fixes.ts';
 import { plain } from './options.ts';
-import { sample } from './sample-report.ts';
+import { sample } from './sample.fixture.ts';
 import { renderText } from './text.ts';
 
 const world = new World();

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { Report, RootCause } from './contract.ts';
 import { plain } from './options.ts';
 import { needsPassword, runCommand } from './run-command.ts';
-import { sample } from './sample-report.ts';
+import { sample } from './sample.fixture.ts';
 
 /** A cause of a target that was declared like this. */
 function declared(kind: 'argument' | 'file', name: string): [Report, RootCause] {

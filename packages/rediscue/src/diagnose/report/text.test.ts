@@ -5,7 +5,7 @@ import type { Report, RootCause } from './contract.ts';
 import { renderJunit } from './junit.ts';
 import { renderMarkdown } from './markdown.ts';
 import { plain } from './options.ts';
-import { healthySample, sample } from './sample-report.ts';
+import { healthySample, sample } from './sample.fixture.ts';
 import { renderText } from './text.ts';
 
 describe('the text of a report', () => {

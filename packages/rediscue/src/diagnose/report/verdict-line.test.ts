@@ -3,7 +3,7 @@ import type { Finding, Report } from './contract.ts';
 import { renderJunit } from './junit.ts';
 import { renderMarkdown } from './markdown.ts';
 import { plain } from './options.ts';
-import { healthySample, sample } from './sample-report.ts';
+import { healthySample, sample } from './sample.fixture.ts';
 import { verdictLine } from './verdict-line.ts';
 
 const [{ name: target }] = healthySample.targets as [Report['targets'][number]];

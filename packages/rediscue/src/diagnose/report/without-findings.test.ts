@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Finding, RootCause } from './contract.ts';
-import { sample } from './sample-report.ts';
+import { sample } from './sample.fixture.ts';
 import { withoutFindings } from './without-findings.ts';
 
 const [root, ...others] = sample.rootCauses as [RootCause, ...RootCause[]];

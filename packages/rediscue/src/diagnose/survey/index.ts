@@ -6,7 +6,7 @@ import type { Candidates } from '../sources/probes/running/find.ts';
 import type { Engines } from '../sources/probes/runtime/engine.ts';
 import { openEngines } from '../sources/probes/runtime/engines.ts';
 import { type ProjectFolder, projectFolder } from './project-folder.ts';
-import type { SurveyedServer } from './server.ts';
+import type { SurveyedServer } from './servers/server.ts';
 
 /** What runs on this machine. It connects to no server, and starts nothing. Each part is read once, when needed. */
 export interface Survey {
@@ -52,7 +52,7 @@ export function startSurvey(
     const here = found?.engines.filter(({ address, listed }) => address.socketPath && listed.length > 0) ?? [];
     const servers = await Promise.all(
       here.map(async (engine) =>
-        (await import('./container-servers.ts')).serversOfEngine(engine, project, notChecked, limit),
+        (await import('./servers/containers.ts')).serversOfEngine(engine, project, notChecked, limit),
       ),
     );
     if (found === null || limit.aborted)
@@ -61,7 +61,7 @@ export function startSurvey(
   }
 
   async function readAll(): Promise<SurveyedServer[]> {
-    const [first, { hostServers }] = await Promise.all([inContainers(), import('./host-servers.ts')]);
+    const [first, { hostServers }] = await Promise.all([inContainers(), import('./servers/host.ts')]);
     const limit = signalWithin(shareOf(inspectingShare), signal);
     return [...first, ...(await hostServers(project, first, notChecked, limit))].toSorted(byLikelihood);
   }

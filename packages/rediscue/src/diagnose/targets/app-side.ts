@@ -2,7 +2,7 @@ import type { Target } from '../../redis/target/index.ts';
 import type { AppSettings } from '../sources/files/app/index.ts';
 import type { Sources } from '../sources/index.ts';
 import type { ProbeOptions } from '../sources/probes/context.ts';
-import type { AppSearch } from '../survey/apps.ts';
+import type { AppSearch } from '../survey/apps/index.ts';
 import type { Survey } from '../survey/index.ts';
 import { settingsOf } from './app-settings.ts';
 import { configuredApp } from './configured.ts';

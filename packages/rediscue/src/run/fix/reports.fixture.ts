@@ -1,6 +1,6 @@
 import type { Edit } from '../../diagnose/judge/actions/action.ts';
 import type { Report, RootCause } from '../../diagnose/report/contract.ts';
-import { sample } from '../../diagnose/report/sample-report.ts';
+import { sample } from '../../diagnose/report/sample.fixture.ts';
 
 export const compose =
   'services:\r\n  app: # the shop\r\n    environment:\r\n      REDIS_HOST: localhost # here\r\n      ' +

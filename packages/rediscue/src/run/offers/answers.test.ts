@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { RootCause } from '../../diagnose/report/contract.ts';
-import { sample } from '../../diagnose/report/sample-report.ts';
+import { sample } from '../../diagnose/report/sample.fixture.ts';
 import { withAnswers } from './answers.ts';
 
 function offeredFor(...targets: string[]): unknown[] {

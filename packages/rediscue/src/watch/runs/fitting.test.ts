@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Report, RootCause } from '../../diagnose/report/contract.ts';
-import { sample } from '../../diagnose/report/sample-report.ts';
+import { sample } from '../../diagnose/report/sample.fixture.ts';
 import type { RunbooksDocument } from '../../run/contract.ts';
 import { fileFix } from '../../run/file-fix.ts';
 import { member } from '../overview/seen.fixture.ts';

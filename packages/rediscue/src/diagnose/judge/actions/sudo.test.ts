@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { reportedFixes } from '../../report/build/fixes.ts';
 import { plain } from '../../report/options.ts';
-import { sample } from '../../report/sample-report.ts';
+import { sample } from '../../report/sample.fixture.ts';
 import { renderText } from '../../report/text.ts';
 import { fix, run, type Step, through } from '../causes/fixes/index.ts';
 

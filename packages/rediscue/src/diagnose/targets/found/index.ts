@@ -6,7 +6,7 @@ import type { Target } from '../../../redis/target/types.ts';
 import type { DeclaredTarget, ProjectModel } from '../../sources/files/project/declared-target.ts';
 import { isWithin } from '../../sources/probes/running/programs.ts';
 import type { Survey } from '../../survey/index.ts';
-import type { SurveyedServer } from '../../survey/server.ts';
+import type { SurveyedServer } from '../../survey/servers/server.ts';
 import { type ChosenTargets, onlyTargets } from '../index.ts';
 import type { ServerTarget } from './server-target.ts';
 

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { serverStateText } from '../../../facts/server-name.ts';
-import type { SurveyedServer } from '../../survey/server.ts';
+import type { SurveyedServer } from '../../survey/servers/server.ts';
 import { hostsOfServer } from './server-host.ts';
 
 /** A Redis of this machine that a command without a target offers. */

@@ -1,5 +1,5 @@
 import { resolveHost } from '../../sources/probes/wire/resolve.ts';
-import type { SurveyedServer } from '../../survey/server.ts';
+import type { SurveyedServer } from '../../survey/servers/server.ts';
 
 const lookupMs = 1000;
 

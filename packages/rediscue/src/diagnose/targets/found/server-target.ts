@@ -8,7 +8,7 @@ import { containerOf } from '../../sources/probes/host/process-fact.ts';
 import { commandOfContainer } from '../../sources/probes/runtime/container-start.ts';
 import { type OwnSettings, ownSettings } from '../../sources/probes/runtime/own-settings.ts';
 import { isAttachedTo } from '../../sources/probes/runtime/route.ts';
-import type { SurveyedServer } from '../../survey/server.ts';
+import type { SurveyedServer } from '../../survey/servers/server.ts';
 import { confTarget } from '../conf-target.ts';
 import { hostOfServer } from './server-host.ts';
 

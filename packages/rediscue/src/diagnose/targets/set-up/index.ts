@@ -18,7 +18,7 @@ import type { Program } from '../../sources/files/reading.ts';
 import { isOfService } from '../../sources/probes/runtime/app-containers.ts';
 import { targetsInEnvironment, usedIn } from '../../sources/watched-app/container/targets.ts';
 import type { Survey } from '../../survey/index.ts';
-import { projectApps, type SeenApp, type SeenContainer, type SeenOnHost } from '../../survey/project-apps.ts';
+import { projectApps, type SeenApp, type SeenContainer, type SeenOnHost } from '../../survey/apps/of-project.ts';
 import { isSame } from '../configured.ts';
 import type { ProjectFiles } from '../project/files.ts';
 import { pathIn } from '../project/started-projects.ts';

@@ -1,9 +1,9 @@
-import { addressText } from '../../common/address.ts';
-import type { CloudFact, HostedLogsFact } from '../../facts/index.ts';
-import { usedAddress } from '../../redis/errors/used-address.ts';
-import type { HostedLog } from '../sources/cloud/hosted-log.ts';
-import { findAddresses } from '../sources/files/find-address.ts';
-import { readAppLog } from '../sources/probes/app/log/index.ts';
+import { addressText } from '../../../common/address.ts';
+import type { CloudFact, HostedLogsFact } from '../../../facts/index.ts';
+import { usedAddress } from '../../../redis/errors/used-address.ts';
+import type { HostedLog } from '../../sources/cloud/hosted-log.ts';
+import { findAddresses } from '../../sources/files/find-address.ts';
+import { readAppLog } from '../../sources/probes/app/log/index.ts';
 
 const maxAddresses = 5;
 const searchMs = 1000;

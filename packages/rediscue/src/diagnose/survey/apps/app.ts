@@ -1,14 +1,14 @@
-import { addressText } from '../../common/address.ts';
-import type { RecentLog } from '../../facts/app.ts';
-import type { FilePlace } from '../../facts/index.ts';
-import type { AppUse, SurveyedApp } from '../../facts/surveyed-app.ts';
-import type { Target } from '../../redis/target/types.ts';
-import { processLayer, targetsFromLayers } from '../sources/files/environment/index.ts';
-import type { Variable } from '../sources/files/reading.ts';
-import type { Search } from '../sources/probes/app/found-logs.ts';
-import type { ProbeContext } from '../sources/probes/context.ts';
-import type { Socket } from '../sources/probes/running/system.ts';
-import type { InspectedContainer } from '../sources/probes/runtime/inspect.ts';
+import { addressText } from '../../../common/address.ts';
+import type { RecentLog } from '../../../facts/app.ts';
+import type { FilePlace } from '../../../facts/index.ts';
+import type { AppUse, SurveyedApp } from '../../../facts/surveyed-app.ts';
+import type { Target } from '../../../redis/target/types.ts';
+import { processLayer, targetsFromLayers } from '../../sources/files/environment/index.ts';
+import type { Variable } from '../../sources/files/reading.ts';
+import type { Search } from '../../sources/probes/app/found-logs.ts';
+import type { ProbeContext } from '../../sources/probes/context.ts';
+import type { Socket } from '../../sources/probes/running/system.ts';
+import type { InspectedContainer } from '../../sources/probes/runtime/inspect.ts';
 
 /** What an app's runner knows about its settings. It holds secrets. */
 export interface GivenByRunner {

@@ -1,18 +1,18 @@
 import { existsSync } from 'node:fs';
 import { basename } from 'node:path';
-import { argumentsOf, hasProc, linkOf, procPath, readProc } from '../../common/os/proc.ts';
-import { commandsFromPs } from '../../common/os/process-table.ts';
-import { bindAddresses } from '../../common/own-machine.ts';
-import type { NotChecked } from '../../facts/index.ts';
-import type { RunningServer } from '../../facts/survey.ts';
-import { isFailing, workingFolderOf } from '../../facts/unit-state.ts';
-import { lastLine, urlBySettings } from '../sources/files/redis-conf/server-url.ts';
-import { readServerArguments } from '../sources/probes/host/arguments.ts';
-import { containerOf } from '../sources/probes/host/process-fact.ts';
-import { readMachine, type ServerProcess } from '../sources/probes/host/processes.ts';
-import { byTools } from '../sources/probes/running/system.ts';
-import { type RedisUnit, redisUnits } from '../sources/probes/systemd/units.ts';
-import type { ProjectFolder } from './project-folder.ts';
+import { argumentsOf, hasProc, linkOf, procPath, readProc } from '../../../common/os/proc.ts';
+import { commandsFromPs } from '../../../common/os/process-table.ts';
+import { bindAddresses } from '../../../common/own-machine.ts';
+import type { NotChecked } from '../../../facts/index.ts';
+import type { RunningServer } from '../../../facts/survey.ts';
+import { isFailing, workingFolderOf } from '../../../facts/unit-state.ts';
+import { lastLine, urlBySettings } from '../../sources/files/redis-conf/server-url.ts';
+import { readServerArguments } from '../../sources/probes/host/arguments.ts';
+import { containerOf } from '../../sources/probes/host/process-fact.ts';
+import { readMachine, type ServerProcess } from '../../sources/probes/host/processes.ts';
+import { byTools } from '../../sources/probes/running/system.ts';
+import { type RedisUnit, redisUnits } from '../../sources/probes/systemd/units.ts';
+import type { ProjectFolder } from '../project-folder.ts';
 import { readTitle, type ServerTitle, type SurveyedServer, unknownServer, urlOfTitle } from './server.ts';
 
 /** The servers outside containers: processes, and units in any state. */

@@ -1,12 +1,12 @@
 import { join } from 'node:path';
-import { procPath, readProc } from '../../../common/os/proc.ts';
-import type { AppLogFact, FilePlace } from '../../../facts/index.ts';
-import { isFrom, originOf } from '../../../redis/target/compose-origin.ts';
-import type { ProjectModel } from '../../sources/files/project/index.ts';
-import type { Program, Variable } from '../../sources/files/reading.ts';
-import type { ProbeContext } from '../../sources/probes/context.ts';
-import { showUnits } from '../../sources/probes/systemd/units.ts';
-import type { FoundApp, GivenByRunner } from '../app.ts';
+import { procPath, readProc } from '../../../../common/os/proc.ts';
+import type { AppLogFact, FilePlace } from '../../../../facts/index.ts';
+import { isFrom, originOf } from '../../../../redis/target/compose-origin.ts';
+import type { ProjectModel } from '../../../sources/files/project/index.ts';
+import type { Program, Variable } from '../../../sources/files/reading.ts';
+import type { ProbeContext } from '../../../sources/probes/context.ts';
+import { showUnits } from '../../../sources/probes/systemd/units.ts';
+import type { FoundApp, GivenByRunner } from '../../../survey/apps/app.ts';
 
 /** All that an app may take its settings from, whatever runs it. It holds secrets. */
 export interface Surroundings extends GivenByRunner {

@@ -1,5 +1,5 @@
-import { isSentinelImage, isServerImage } from '../../common/image-name.ts';
-import { startsServer } from '../sources/probes/host/arguments.ts';
+import { isSentinelImage, isServerImage } from '../../../common/image-name.ts';
+import { startsServer } from '../../sources/probes/host/arguments.ts';
 
 /** What comes before the program: variables, entry points, and programs that only start another. */
 const starter = /^(?:\w+=\S*|\S*entrypoint\S*|(?:\S*\/)?(?:exec|env|tini\S*|dumb-init|--|(?:gosu|su-exec) \S+))\s+/;

@@ -1,22 +1,22 @@
 import { existsSync } from 'node:fs';
-import { dayMs, minuteMs } from '../../common/duration.ts';
-import { imageName, isBystander, isRedisTool, isSentinelImage, isServerImage } from '../../common/image-name.ts';
-import { exitedCleanly, hasCrashed, keepsRestarting, repeatedRestarts } from '../../facts/app-container-state.ts';
-import { appStateOf, plainApp } from '../../facts/app-entry.ts';
-import type { NotChecked } from '../../facts/index.ts';
-import { isNeighbour } from '../sources/files/project/kind-of-program.ts';
-import { readContainerLog } from '../sources/probes/app/container-logs.ts';
-import { containerOf } from '../sources/probes/host/process-fact.ts';
-import { socketsInNetworkOf } from '../sources/probes/running/system.ts';
-import type { FoundContainer } from '../sources/probes/runtime/app-containers.ts';
-import type { Engine, ListedContainer } from '../sources/probes/runtime/engine.ts';
-import { logIfReadable } from '../sources/probes/runtime/service-logs.ts';
+import { dayMs, minuteMs } from '../../../common/duration.ts';
+import { imageName, isBystander, isRedisTool, isSentinelImage, isServerImage } from '../../../common/image-name.ts';
+import { exitedCleanly, hasCrashed, keepsRestarting, repeatedRestarts } from '../../../facts/app-container-state.ts';
+import { appStateOf, plainApp } from '../../../facts/app-entry.ts';
+import type { NotChecked } from '../../../facts/index.ts';
+import { isNeighbour } from '../../sources/files/project/kind-of-program.ts';
+import { readContainerLog } from '../../sources/probes/app/container-logs.ts';
+import { containerOf } from '../../sources/probes/host/process-fact.ts';
+import { socketsInNetworkOf } from '../../sources/probes/running/system.ts';
+import type { FoundContainer } from '../../sources/probes/runtime/app-containers.ts';
+import type { Engine, ListedContainer } from '../../sources/probes/runtime/engine.ts';
+import { logIfReadable } from '../../sources/probes/runtime/service-logs.ts';
 import { byVariables, type FoundApp } from './app.ts';
-import { secretsIn } from './app-files.ts';
-import type { Survey } from './index.ts';
+import { secretsIn } from './secrets.ts';
+import type { Survey } from '../index.ts';
 import { hasJustCrashed } from './just-crashed.ts';
-import { type ProjectFolder, projectFolder } from './project-folder.ts';
-import { isServerByCommand } from './server-command.ts';
+import { type ProjectFolder, projectFolder } from '../project-folder.ts';
+import { isServerByCommand } from '../servers/command.ts';
 
 export interface ContainerApp extends FoundApp {
   found: FoundContainer;

@@ -1,11 +1,11 @@
 import { isAbsolute, join, posix, relative, resolve } from 'node:path';
-import { bytesOf } from '../../../common/bytes-of.ts';
-import { withSlashes } from '../../../common/os/windows.ts';
-import { decodeText } from '../../../common/text-file.ts';
-import type { FoundSetting } from '../../../facts/found-settings.ts';
-import type { FilePlace } from '../../../facts/index.ts';
-import { pairsInArguments, pairsInFile } from '../../sources/files/by-value/pairs.ts';
-import type { Variable } from '../../sources/files/reading.ts';
+import { bytesOf } from '../../../../common/bytes-of.ts';
+import { withSlashes } from '../../../../common/os/windows.ts';
+import { decodeText } from '../../../../common/text-file.ts';
+import type { FoundSetting } from '../../../../facts/found-settings.ts';
+import type { FilePlace } from '../../../../facts/index.ts';
+import { pairsInArguments, pairsInFile } from '../../../sources/files/by-value/pairs.ts';
+import type { Variable } from '../../../sources/files/reading.ts';
 import { isSmallFile, settingsFilesIn } from './files.ts';
 import type { Surroundings } from './surroundings.ts';
 

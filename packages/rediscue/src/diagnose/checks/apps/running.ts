@@ -1,8 +1,8 @@
-import type { Fact, Facts } from '../../facts/index.ts';
-import type { RunningAppsFact } from '../../facts/running-apps.ts';
-import type { Candidate, Candidates } from '../sources/probes/running/find.ts';
-import type { ChosenTargets } from '../targets/index.ts';
-import { compare } from './running-compare.ts';
+import type { Fact, Facts } from '../../../facts/index.ts';
+import type { RunningAppsFact } from '../../../facts/running-apps.ts';
+import type { Candidate, Candidates } from '../../sources/probes/running/find.ts';
+import type { ChosenTargets } from '../../targets/index.ts';
+import { compare } from './compare.ts';
 
 /**
  * Compares the apps that already run with the files, and adds to `notChecked` what the system doesn't show.

@@ -1,15 +1,15 @@
 import { existsSync, statSync } from 'node:fs';
 import { basename, dirname, join, relative } from 'node:path';
-import { plainApp } from '../../facts/app-entry.ts';
-import { errorsInFile } from '../sources/probes/app/found-logs.ts';
-import { ifThere } from '../sources/probes/app/usual-logs.ts';
-import { serviceAround } from '../sources/probes/host/service-processes.ts';
-import type { Candidate, Candidates } from '../sources/probes/running/find.ts';
-import { isWithin, programOf } from '../sources/probes/running/programs.ts';
-import { hasClient } from '../sources/probes/systemd/app-units.ts';
+import { plainApp } from '../../../facts/app-entry.ts';
+import { errorsInFile } from '../../sources/probes/app/found-logs.ts';
+import { ifThere } from '../../sources/probes/app/usual-logs.ts';
+import { serviceAround } from '../../sources/probes/host/service-processes.ts';
+import type { Candidate, Candidates } from '../../sources/probes/running/find.ts';
+import { isWithin, programOf } from '../../sources/probes/running/programs.ts';
+import { hasClient } from '../../sources/probes/systemd/app-units.ts';
 import { byVariables, type FoundApp, withSecrets } from './app.ts';
-import { envFileLines, secretsIn } from './app-files.ts';
-import { projectFolder } from './project-folder.ts';
+import { envFileLines, secretsIn } from './secrets.ts';
+import { projectFolder } from '../project-folder.ts';
 
 const maxApps = 20;
 const maxFiles = 3;

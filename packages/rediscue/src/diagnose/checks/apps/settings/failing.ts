@@ -1,9 +1,9 @@
-import { parseAddress } from '../../../common/address.ts';
-import { isOwnMachine } from '../../../common/own-machine.ts';
-import type { RecentLog } from '../../../facts/app.ts';
-import type { Fact } from '../../../facts/index.ts';
-import type { ProbeContext } from '../../sources/probes/context.ts';
-import type { FoundApp } from '../app.ts';
+import { parseAddress } from '../../../../common/address.ts';
+import { isOwnMachine } from '../../../../common/own-machine.ts';
+import type { RecentLog } from '../../../../facts/app.ts';
+import type { Fact } from '../../../../facts/index.ts';
+import type { ProbeContext } from '../../../sources/probes/context.ts';
+import type { FoundApp } from '../../../survey/apps/app.ts';
 
 /** Whose settings are searched. */
 export interface Failing {

@@ -1,14 +1,14 @@
 import { statSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
-import { bytesOf } from '../../common/bytes-of.ts';
-import { namesIn } from '../../common/os/proc.ts';
-import { secretsInText } from '../../common/secrets/secrets-in-text.ts';
-import { decodeText } from '../../common/text-file.ts';
-import { envFileName } from '../sources/files/dotenv/file-name.ts';
-import { parseDotenv } from '../sources/files/dotenv/parse.ts';
-import { type EnvSyntax, syntaxes, usual } from '../sources/files/dotenv/syntax.ts';
-import { ifThere } from '../sources/probes/app/usual-logs.ts';
-import { secretsOf } from '../sources/probes/runtime/service-logs.ts';
+import { bytesOf } from '../../../common/bytes-of.ts';
+import { namesIn } from '../../../common/os/proc.ts';
+import { secretsInText } from '../../../common/secrets/secrets-in-text.ts';
+import { decodeText } from '../../../common/text-file.ts';
+import { envFileName } from '../../sources/files/dotenv/file-name.ts';
+import { parseDotenv } from '../../sources/files/dotenv/parse.ts';
+import { type EnvSyntax, syntaxes, usual } from '../../sources/files/dotenv/syntax.ts';
+import { ifThere } from '../../sources/probes/app/usual-logs.ts';
+import { secretsOf } from '../../sources/probes/runtime/service-logs.ts';
 
 const maxBytes = 256 * 1024;
 const settingsFile = /\.(?:ya?ml|json|toml|ini|conf|cfg|properties|xml|env)$|(?:settings|config)\w*\.\w+$/i;

@@ -1,9 +1,9 @@
-import { type Address, addressText, parseAddress } from '../../common/address.ts';
-import { acceptsAddress, isOwnMachine, plainAddress } from '../../common/own-machine.ts';
-import type { Fact, ProbeName } from '../../facts/index.ts';
-import type { AppUse, SurveyedApp } from '../../facts/surveyed-app.ts';
-import type { FoundApp } from './app.ts';
-import type { SurveyedServer } from './server.ts';
+import { type Address, addressText, parseAddress } from '../../../common/address.ts';
+import { acceptsAddress, isOwnMachine, plainAddress } from '../../../common/own-machine.ts';
+import type { Fact, ProbeName } from '../../../facts/index.ts';
+import type { AppUse, SurveyedApp } from '../../../facts/surveyed-app.ts';
+import type { FoundApp } from '../../survey/apps/app.ts';
+import type { SurveyedServer } from '../../survey/servers/server.ts';
 
 type Connections = SurveyedApp['connections'];
 

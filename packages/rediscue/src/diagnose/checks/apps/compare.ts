@@ -1,15 +1,15 @@
 import { statSync } from 'node:fs';
 import { isIP } from 'node:net';
 import { basename, resolve } from 'node:path';
-import { type Address, addressText, parseAddress } from '../../common/address.ts';
-import { isOwnMachine, plainAddress } from '../../common/own-machine.ts';
-import type { Fact, FilePlace } from '../../facts/index.ts';
-import type { Difference, RunningApp } from '../../facts/running-apps.ts';
-import type { Target } from '../../redis/target/index.ts';
-import type { Candidate, Candidates } from '../sources/probes/running/find.ts';
-import { isWithin, programOf } from '../sources/probes/running/programs.ts';
-import type { ChosenTargets } from '../targets/index.ts';
-import { targetsIn } from '../targets/of-process.ts';
+import { type Address, addressText, parseAddress } from '../../../common/address.ts';
+import { isOwnMachine, plainAddress } from '../../../common/own-machine.ts';
+import type { Fact, FilePlace } from '../../../facts/index.ts';
+import type { Difference, RunningApp } from '../../../facts/running-apps.ts';
+import type { Target } from '../../../redis/target/index.ts';
+import type { Candidate, Candidates } from '../../sources/probes/running/find.ts';
+import { isWithin, programOf } from '../../sources/probes/running/programs.ts';
+import type { ChosenTargets } from '../../targets/index.ts';
+import { targetsIn } from '../../targets/of-process.ts';
 
 const isSameAddress = (a: Address, b: Address): boolean =>
   a.port === b.port && (plainAddress(a.host) === plainAddress(b.host) || [a.host, b.host].every(isOwnMachine));

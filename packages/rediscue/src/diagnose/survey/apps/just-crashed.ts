@@ -1,8 +1,8 @@
-import { signalWithin } from '../../common/deadline.ts';
-import type { AppLogFact } from '../../facts/app.ts';
-import { exitedCleanly, recoveredMs } from '../../facts/app-container-state.ts';
-import type { FoundContainer } from '../sources/probes/runtime/app-containers.ts';
-import { EngineUnavailable, lastExitCode } from '../sources/probes/runtime/engine-api.ts';
+import { signalWithin } from '../../../common/deadline.ts';
+import type { AppLogFact } from '../../../facts/app.ts';
+import { exitedCleanly, recoveredMs } from '../../../facts/app-container-state.ts';
+import type { FoundContainer } from '../../sources/probes/runtime/app-containers.ts';
+import { EngineUnavailable, lastExitCode } from '../../sources/probes/runtime/engine-api.ts';
 
 const eventsMs = 500;
 /** An error counts as the reason for an exit that follows within this time. */

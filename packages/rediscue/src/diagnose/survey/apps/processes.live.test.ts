@@ -3,9 +3,9 @@ import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { hasProc } from '../../common/os/proc.ts';
-import { candidatesIn } from '../sources/probes/running/find.ts';
-import { processApps } from './process-apps.ts';
+import { hasProc } from '../../../common/os/proc.ts';
+import { candidatesIn } from '../../sources/probes/running/find.ts';
+import { processApps } from './processes.ts';
 
 test.runIf(hasProc()).each(['cat >out.log', 'tee out.log >/dev/null'])(
   'in `node app.js | %s`, the log is of the app, and the reader is no app',

@@ -1,15 +1,15 @@
 import { existsSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join, resolve } from 'node:path';
-import type { FoundSetting, SettingsOfApp, Written } from '../../../facts/found-settings.ts';
-import type { FilePlace } from '../../../facts/index.ts';
-import { hostAndPort, usedAddress } from '../../../redis/errors/used-address.ts';
-import { realFolder } from '../../../redis/target/compose-origin.ts';
-import { type Clues, settingsByValue, type ValueSetting } from '../../sources/files/by-value/settings.ts';
-import { writtenIn } from '../../sources/files/by-value/written.ts';
-import { envFileName } from '../../sources/files/dotenv/file-name.ts';
-import { readingOfImage } from '../../sources/files/images/index.ts';
-import { changedMs } from '../../sources/probes/app/last-edit.ts';
-import type { ProbeContext } from '../../sources/probes/context.ts';
+import type { FoundSetting, SettingsOfApp, Written } from '../../../../facts/found-settings.ts';
+import type { FilePlace } from '../../../../facts/index.ts';
+import { hostAndPort, usedAddress } from '../../../../redis/errors/used-address.ts';
+import { realFolder } from '../../../../redis/target/compose-origin.ts';
+import { type Clues, settingsByValue, type ValueSetting } from '../../../sources/files/by-value/settings.ts';
+import { writtenIn } from '../../../sources/files/by-value/written.ts';
+import { envFileName } from '../../../sources/files/dotenv/file-name.ts';
+import { readingOfImage } from '../../../sources/files/images/index.ts';
+import { changedMs } from '../../../sources/probes/app/last-edit.ts';
+import type { ProbeContext } from '../../../sources/probes/context.ts';
 import type { Failing } from './failing.ts';
 import { type Candidate, type Checked, candidatesFor, hasOwnNetwork, meantBy } from './server.ts';
 import {

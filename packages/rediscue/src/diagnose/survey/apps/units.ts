@@ -1,21 +1,21 @@
-import { dayMs } from '../../common/duration.ts';
-import { processIds, procPath, readProc } from '../../common/os/proc.ts';
-import { isRoot } from '../../common/os/root.ts';
-import type { FailedService } from '../../facts/app.ts';
-import { recoveredMs, repeatedRestarts } from '../../facts/app-container-state.ts';
-import { appStateOf, plainApp } from '../../facts/app-entry.ts';
-import type { Unit } from '../../facts/unit.ts';
-import { passwordsOf } from '../../redis/target/passwords-of.ts';
-import { failedService } from '../sources/probes/app/failed-service.ts';
-import { errorsOfUnit, hasFailed, startMs } from '../sources/probes/app/found-logs.ts';
-import { mayBeApp, serviceAround } from '../sources/probes/host/service-processes.ts';
-import { socketsOf } from '../sources/probes/host/sockets.ts';
-import { thisSystem } from '../sources/probes/running/system.ts';
-import { type InstalledService, installedServices } from '../sources/probes/systemd/app-units.ts';
-import { readJournal, sinceLastRun, sinceStart, stopsIn } from '../sources/probes/systemd/journal.ts';
-import { showUnits } from '../sources/probes/systemd/units.ts';
+import { dayMs } from '../../../common/duration.ts';
+import { processIds, procPath, readProc } from '../../../common/os/proc.ts';
+import { isRoot } from '../../../common/os/root.ts';
+import type { FailedService } from '../../../facts/app.ts';
+import { recoveredMs, repeatedRestarts } from '../../../facts/app-container-state.ts';
+import { appStateOf, plainApp } from '../../../facts/app-entry.ts';
+import type { Unit } from '../../../facts/unit.ts';
+import { passwordsOf } from '../../../redis/target/passwords-of.ts';
+import { failedService } from '../../sources/probes/app/failed-service.ts';
+import { errorsOfUnit, hasFailed, startMs } from '../../sources/probes/app/found-logs.ts';
+import { mayBeApp, serviceAround } from '../../sources/probes/host/service-processes.ts';
+import { socketsOf } from '../../sources/probes/host/sockets.ts';
+import { thisSystem } from '../../sources/probes/running/system.ts';
+import { type InstalledService, installedServices } from '../../sources/probes/systemd/app-units.ts';
+import { readJournal, sinceLastRun, sinceStart, stopsIn } from '../../sources/probes/systemd/journal.ts';
+import { showUnits } from '../../sources/probes/systemd/units.ts';
 import { type FoundApp, usesOf, withSecrets } from './app.ts';
-import { secretsIn } from './app-files.ts';
+import { secretsIn } from './secrets.ts';
 
 export interface UnitApp extends FoundApp {
   service: InstalledService;

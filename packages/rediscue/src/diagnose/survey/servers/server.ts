@@ -1,8 +1,8 @@
-import type { RunningServer } from '../../facts/survey.ts';
-import { urlBySettings } from '../sources/files/redis-conf/server-url.ts';
-import { readServerArguments, startsServer } from '../sources/probes/host/arguments.ts';
-import type { Engine } from '../sources/probes/runtime/engine.ts';
-import type { InspectedContainer } from '../sources/probes/runtime/inspect.ts';
+import type { RunningServer } from '../../../facts/survey.ts';
+import { urlBySettings } from '../../sources/files/redis-conf/server-url.ts';
+import { readServerArguments, startsServer } from '../../sources/probes/host/arguments.ts';
+import type { Engine } from '../../sources/probes/runtime/engine.ts';
+import type { InspectedContainer } from '../../sources/probes/runtime/inspect.ts';
 
 /** A server of the survey. Only `fact` leaves memory. */
 export interface SurveyedServer {

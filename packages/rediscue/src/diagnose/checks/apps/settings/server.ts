@@ -1,12 +1,12 @@
-import { parseAddress } from '../../../common/address.ts';
-import { isEveryAddress, isLoopback, isOwnMachine, isSameHost } from '../../../common/own-machine.ts';
-import type { MeantServer } from '../../../facts/found-settings.ts';
-import type { Fact } from '../../../facts/index.ts';
-import type { Target } from '../../../redis/target/types.ts';
-import type { ProjectModel } from '../../sources/files/project/index.ts';
-import { visibleLines } from '../../sources/probes/runtime/container-start.ts';
-import { withAnswers } from '../identity.ts';
-import type { SurveyedServer } from '../server.ts';
+import { parseAddress } from '../../../../common/address.ts';
+import { isEveryAddress, isLoopback, isOwnMachine, isSameHost } from '../../../../common/own-machine.ts';
+import type { MeantServer } from '../../../../facts/found-settings.ts';
+import type { Fact } from '../../../../facts/index.ts';
+import type { Target } from '../../../../redis/target/types.ts';
+import type { ProjectModel } from '../../../sources/files/project/index.ts';
+import { visibleLines } from '../../../sources/probes/runtime/container-start.ts';
+import { withAnswers } from '../../../survey/servers/identity.ts';
+import type { SurveyedServer } from '../../../survey/servers/server.ts';
 import type { Surroundings } from './surroundings.ts';
 
 /** It holds a secret. */

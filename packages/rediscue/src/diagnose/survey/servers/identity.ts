@@ -1,6 +1,6 @@
-import { acceptsAddress, isOwnMachine } from '../../common/own-machine.ts';
-import type { Fact, ProbeName } from '../../facts/index.ts';
-import type { RunningServer } from '../../facts/survey.ts';
+import { acceptsAddress, isOwnMachine } from '../../../common/own-machine.ts';
+import type { Fact, ProbeName } from '../../../facts/index.ts';
+import type { RunningServer } from '../../../facts/survey.ts';
 
 /** Each server with the checked addresses that lead to it. A port proves nothing: two servers may share one. */
 export function withAnswers(servers: readonly RunningServer[], { facts }: { facts: readonly Fact[] }): RunningServer[] {

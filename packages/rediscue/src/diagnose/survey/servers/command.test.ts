@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { isServerByCommand } from './server-command.ts';
+import { isServerByCommand } from './command.ts';
 
 const bitnami = '/opt/bitnami/scripts/redis';
 

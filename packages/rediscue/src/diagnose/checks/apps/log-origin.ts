@@ -1,22 +1,22 @@
 // Loaded only for a given log in a project that has several environments: see decision 5.
 
-import { isIpAddress } from '../../common/address.ts';
-import { isOwnMachine } from '../../common/own-machine.ts';
-import type { LogEnvironments } from '../../facts/app.ts';
-import type { Fact } from '../../facts/index.ts';
-import { hasRealHost } from '../../facts/real-host.ts';
-import type { ErrorRow } from '../../redis/errors/row.ts';
-import { errorRow } from '../../redis/errors/table/index.ts';
-import { hostAndPort, usedAddress } from '../../redis/errors/used-address.ts';
-import type { Target } from '../../redis/target/index.ts';
-import { isDeployment, modeOf, namesEnvironment } from '../sources/files/project/environments.ts';
-import type { DeclaredTarget } from '../sources/files/project/index.ts';
-import { appElsewhere } from '../targets/app-side.ts';
-import { isRefusedLogin } from '../targets/choose-again.ts';
-import type { Plan } from '../targets/plan.ts';
-import { isLocal } from '../targets/platform-log.ts';
-import type { JudgedLog, LoadJudge } from './early-judge.ts';
-import { gather } from './gather.ts';
+import { isIpAddress } from '../../../common/address.ts';
+import { isOwnMachine } from '../../../common/own-machine.ts';
+import type { LogEnvironments } from '../../../facts/app.ts';
+import type { Fact } from '../../../facts/index.ts';
+import { hasRealHost } from '../../../facts/real-host.ts';
+import type { ErrorRow } from '../../../redis/errors/row.ts';
+import { errorRow } from '../../../redis/errors/table/index.ts';
+import { hostAndPort, usedAddress } from '../../../redis/errors/used-address.ts';
+import type { Target } from '../../../redis/target/index.ts';
+import { isDeployment, modeOf, namesEnvironment } from '../../sources/files/project/environments.ts';
+import type { DeclaredTarget } from '../../sources/files/project/index.ts';
+import { appElsewhere } from '../../targets/app-side.ts';
+import { isRefusedLogin } from '../../targets/choose-again.ts';
+import type { Plan } from '../../targets/plan.ts';
+import { isLocal } from '../../targets/platform-log.ts';
+import type { JudgedLog, LoadJudge } from '../early-judge.ts';
+import { gather } from '../gather.ts';
 
 interface LogOrigin {
   /** What the report says about it. Absent: the log has errors of this machine too. */
