@@ -1,26 +1,19 @@
 // Loaded only when an app is watched: see decision 5.
 
-import { realpathSync } from 'node:fs';
-import { relative, resolve } from 'node:path';
 import { addressText } from '../common/address.ts';
-import { withSlashes } from '../common/os/windows.ts';
-import { isSourceCode } from '../common/source-code.ts';
-import { addFact } from '../facts/add-fact.ts';
-import type { AppTraceFact } from '../facts/app-trace.ts';
-import { neverConnected } from '../facts/connection-state.ts';
-import type { AppLogFact, Fact, Facts, FilePlace } from '../facts/index.ts';
-import type { ObservedFact } from '../facts/observed.ts';
-import type { IgnoredOption } from '../facts/project.ts';
+import type { Facts } from '../facts/index.ts';
+import { addFact } from '../facts/list.ts';
 import { thisMachine } from '../facts/subjects.ts';
-import type { Target } from '../redis/target/index.ts';
+import { dotenvImports, ignoredOptionsIn, otherServers, publishedChannels } from './checks/apps/trace.ts';
 import { factsFor, filesOf } from './index.ts';
 import type { Report } from './report/contract.ts';
 import type { DiagnoseRequest } from './request.ts';
-import { isGenerated } from './sources/watched-app/call-site.ts';
 import { type Observation, type ObserveRequest, observeApp } from './sources/watched-app/observe.ts';
+import { outputAsLog } from './sources/watched-app/output-as-log.ts';
 import { ProjectSearch } from './sources/watched-app/project-search.ts';
-import { type TracedTargets, traceConnections } from './sources/watched-app/trace.ts';
+import { traceConnections } from './sources/watched-app/trace.ts';
 import { type ChosenTargets, targetsOf } from './targets/index.ts';
+import { declaredHere, defaultsIn, withoutPredicted, withTraced } from './targets/of-watched-app.ts';
 
 /** How to run the app. Only a command that a person has typed may be given. */
 export interface AppRun extends Omit<ObserveRequest, 'cwd' | 'project' | 'environment' | 'redisAddresses' | 'secrets'> {
@@ -118,80 +111,3 @@ async function factsOfObservation(
   });
   return facts;
 }
-
-/** If the app has published: the channels in its code, each without and with the prefix that Laravel adds. */
-function publishedChannels({ connections }: ObservedFact, { model }: ChosenTargets): string[] {
-  if (!connections.some(({ commands }) => commands?.includes('PUBLISH'))) return [];
-  const names = (model?.objects ?? []).flatMap(({ kind, name, data }) =>
-    kind === 'prefixed-channel' ? [name, data.prefix + name] : [],
-  );
-  return [...new Set(names)];
-}
-
-export function dotenvImports({ variables }: ObservedFact, search: ProjectSearch): AppTraceFact['dotenvImports'] {
-  const setters = variables.flatMap(({ action, at }) => (action === 'set' ? (at.frames[0]?.file ?? []) : []));
-  const readers = variables.flatMap(({ action, wasSet, at }) =>
-    action === 'read' && !wasSet ? (at.frames[0]?.file ?? []) : [],
-  );
-  // An app that awaits its connection in a module can crash before it gets to dotenv.
-  const loaders = setters.length > 0 ? setters : search.runningDotenvAfter([...new Set(readers)]);
-  return [...new Set(loaders)].flatMap((file) => search.dotenvImport(file) ?? []);
-}
-
-export const ignoredOptionsIn = ({ model }: ChosenTargets): IgnoredOption[] =>
-  (model?.targets ?? []).flatMap(({ consumers }) => consumers.flatMap(({ client }) => client?.ignored ?? []));
-
-/** An address that source code only predicts is not checked if the app was seen to try none. */
-export function withoutPredicted(chosen: ChosenTargets, fact: ObservedFact): ChosenTargets {
-  if (!neverConnected(fact) || fact.said.events.length > 0) return chosen;
-  const isPredicted = (target: Target) => isSourceCode(target.fact.sources[0]?.place?.file ?? '');
-  return { ...chosen, targets: chosen.targets.filter((target) => !isPredicted(target)) };
-}
-
-/** The output is no file, so its lines are no places. Neither are the lines of libraries outside the project. */
-export function outputAsLog({ said, run }: ObservedFact, project: string): AppLogFact {
-  const root = realpathSync(project);
-  const events = said.events.map(({ source, ...event }) => {
-    const file = source && withSlashes(relative(root, resolve(root, source.file)));
-    return {
-      ...event,
-      source: file === null || file.startsWith('..') || isGenerated(file) ? null : { ...source, file },
-    };
-  });
-  const fromMs = Date.parse(run.startedAt);
-  return { ...said, events, file: '-', from: 'argument', written: { fromMs, untilMs: fromMs + run.durationMs } };
-}
-
-/** The targets that are set for an app on this machine. A client's default is only a prediction, not a setting. */
-const declaredHere = ({ targets, model }: ChosenTargets): Target[] =>
-  targets.filter(
-    (target) =>
-      target.fact.sources[0]?.implicit !== 'address' &&
-      !model?.targets.some((each) => each.target === target && (each.runs !== 'host' || each.isLoginUnknown)),
-  );
-
-/** The lines of source code that give a client no address. */
-const defaultsIn = ({ targets }: ChosenTargets): FilePlace[] =>
-  targets
-    .flatMap(({ fact }) => fact.sources)
-    .flatMap(({ implicit, place }) => (implicit === 'address' && place && isSourceCode(place.file) ? [place] : []));
-
-/** An unused target keeps what the files say about it, as that decides whether its server may get its password. */
-const withTraced = (chosen: ChosenTargets, { used, unused }: TracedTargets): ChosenTargets => ({
-  ...chosen,
-  targets: [...used, ...unused.values()],
-  model: chosen.model && {
-    ...chosen.model,
-    targets: chosen.model.targets.map((each) => ({ ...each, target: unused.get(each.target) ?? each.target })),
-  },
-});
-
-/** The servers found on other ports that the project mentions. */
-const otherServers = ({ facts }: Facts, search: ProjectSearch): AppTraceFact['otherServers'] =>
-  facts
-    .filter((fact): fact is Fact<'elsewhere'> => fact.probe === 'elsewhere')
-    .flatMap(({ data }) => data.candidates)
-    .flatMap(({ host, port }) => {
-      const [place] = search.withAddress(addressText({ host, port }), port === 6379);
-      return place ? [{ host, port, place }] : [];
-    });

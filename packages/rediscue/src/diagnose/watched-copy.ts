@@ -1,39 +1,28 @@
 // Loaded only when a copy of a container is watched: see decision 5.
 
 import { addressText } from '../common/address.ts';
-import { signalWithin } from '../common/deadline.ts';
-import { bindAddresses, isLoopback } from '../common/own-machine.ts';
-import { addFact } from '../facts/add-fact.ts';
 import type { AppTraceFact } from '../facts/app-trace.ts';
 import type { Facts } from '../facts/index.ts';
-import type { ObservedFact } from '../facts/observed.ts';
+import { addFact } from '../facts/list.ts';
 import { thisMachine } from '../facts/subjects.ts';
 import type { Target } from '../redis/target/index.ts';
-import type { ContainerApp } from './app-in-container.ts';
+import { dotenvImports, ignoredOptionsIn } from './checks/apps/trace.ts';
 import { factsFor } from './index.ts';
 import type { Report } from './report/contract.ts';
 import type { DiagnoseRequest } from './request.ts';
 import type { DeclaredTarget } from './sources/files/project/index.ts';
-import type { FoundContainer } from './sources/probes/runtime/app-containers.ts';
 import { variablesOf } from './sources/probes/runtime/inspect.ts';
 import { secretsOf } from './sources/probes/runtime/service-logs.ts';
-import { looksLikeRedis } from './sources/probes/runtime/tie.ts';
 import { startCopy } from './sources/watched-app/container/copy.ts';
-import { engineMs } from './sources/watched-app/container/find.ts';
 import { usedIn } from './sources/watched-app/container/targets.ts';
 import { type Observation, observe } from './sources/watched-app/observe.ts';
+import { outputAsLog } from './sources/watched-app/output-as-log.ts';
 import { ProjectSearch } from './sources/watched-app/project-search.ts';
 import { traceConnections } from './sources/watched-app/trace.ts';
-import {
-  type AppRun,
-  type BeforeStop,
-  dotenvImports,
-  ignoredOptionsIn,
-  outputAsLog,
-  searchShare,
-  watchAndJudge,
-  withoutPredicted,
-} from './watched-app.ts';
+import { type Server, serversBeside } from './survey/servers/beside-container.ts';
+import type { ContainerApp } from './targets/of-container.ts';
+import { withoutPredicted } from './targets/of-watched-app.ts';
+import { type AppRun, type BeforeStop, searchShare, watchAndJudge } from './watched-app.ts';
 
 export type CopiedApp = ContainerApp & { found: NonNullable<ContainerApp['found']> };
 
@@ -82,30 +71,6 @@ export async function diagnoseCopy(
     return facts;
   };
   return watchAndJudge({ watch, check, project: request.project, started }, run);
-}
-
-type Server = NonNullable<ObservedFact['run']['container']>['servers'][number];
-
-/** The Redis servers that run in one of the container's networks, as it would call them. */
-async function serversBeside({ engine, container }: FoundContainer, signal: AbortSignal): Promise<Server[]> {
-  const limit = signalWithin(engineMs, signal);
-  const running = engine.listed.filter(
-    ({ state, image, command }) => state === 'running' && /redis|valkey/i.test(image + command),
-  );
-  const others = await Promise.all(running.slice(0, 24).map(({ id }) => engine.inspect(id, limit)));
-  // The engines' default networks have no names.
-  const own = container.knownAs.map(({ network }) => network).filter((name) => !['bridge', 'podman'].includes(name));
-  return others.flatMap((other) => {
-    if (other === null || !looksLikeRedis(other)) return [];
-    const { id, service, name, command, exposed } = other.entry;
-    const line = command.join(' ');
-    const port = Number(/--(?:tls-)?port[ =]([1-9]\d*)/.exec(line)?.[1] ?? exposed[0] ?? 6379);
-    if (container.networkMode !== `container:${id}`)
-      return other.knownAs.some(({ network }) => own.includes(network)) ? [{ host: service ?? name, port }] : [];
-    // The two containers have the same loopback addresses.
-    const bound = bindAddresses(/--bind (.*?)(?: --|$)/.exec(line)?.[1]);
-    return bound.every(isLoopback) ? bound.map((host) => ({ host, port })) : [];
-  });
 }
 
 /** The copy's connections replace the declared targets. All of them mean what they do in the container. */

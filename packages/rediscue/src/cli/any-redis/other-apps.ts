@@ -1,7 +1,7 @@
 import { quoted } from '../../common/quoted.ts';
 import { clean } from '../../common/text/layout.ts';
-import { startSurvey } from '../../diagnose/survey/index.ts';
 import { type OtherApps, otherApps } from '../../diagnose/survey/apps/of-other-projects.ts';
+import { startSurvey } from '../../diagnose/survey/index.ts';
 import type { World } from '../command.ts';
 
 const maxShown = 5;

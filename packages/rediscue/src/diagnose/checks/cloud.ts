@@ -1,5 +1,5 @@
-import { addFact } from '../../facts/add-fact.ts';
 import type { CloudFact, Facts } from '../../facts/index.ts';
+import { addFact } from '../../facts/list.ts';
 import { theCloud, thisMachine } from '../../facts/subjects.ts';
 import type { Target } from '../../redis/target/index.ts';
 import type { HostedLog } from '../sources/cloud/hosted-log.ts';

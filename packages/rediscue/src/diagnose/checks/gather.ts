@@ -13,8 +13,8 @@ import type { Cluster } from '../sources/probes/kubernetes/cluster.ts';
 import { endpointsOf } from '../sources/probes/open-server.ts';
 import type { FoundApp } from '../survey/apps/app.ts';
 import type { AppSearch } from '../survey/apps/index.ts';
-import { failingOf } from './apps/settings/failing.ts';
 import { recordDeclared } from '../targets/project/declared-facts.ts';
+import { failingOf } from './apps/settings/failing.ts';
 import type { Run } from './run.ts';
 import { checkTarget } from './target.ts';
 
@@ -176,10 +176,7 @@ async function searchSettings(
   if (failing === null) return;
   const what = "the application's settings";
   unfinished.add(what);
-  const [{ findSettings }, servers = []] = await Promise.all([
-    import('./apps/settings/index.ts'),
-    survey?.servers(),
-  ]);
+  const [{ findSettings }, servers = []] = await Promise.all([import('./apps/settings/index.ts'), survey?.servers()]);
   await findSettings(failing, { targets, facts: context.facts, servers, model }, context);
   unfinished.delete(what);
 }

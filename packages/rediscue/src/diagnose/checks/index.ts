@@ -1,5 +1,5 @@
-import { addFact } from '../../facts/add-fact.ts';
-import type { Fact, Facts, ProbeName } from '../../facts/index.ts';
+import type { Facts } from '../../facts/index.ts';
+import { addFact, factsOf } from '../../facts/list.ts';
 import { thisMachine } from '../../facts/subjects.ts';
 import {
   beyondProject,
@@ -83,10 +83,9 @@ async function nextPlan({ plan, facts }: Gathered, loadJudge: LoadJudge): Promis
 
 /** An app has an error of Redis that isn't over, or keeps crashing. */
 async function hasFailingApp(all: Facts, loadJudge: LoadJudge): Promise<boolean> {
-  const dataOf = <K extends ProbeName>(probe: K) =>
-    all.facts.find((fact): fact is Fact<K> => fact.probe === probe)?.data;
-  if (dataOf('appLog')?.events.some(({ isRedis, isOver }) => isRedis && !isOver)) return true;
-  return dataOf('apps') !== undefined && (await loadJudge()).judgementOn(all).status !== 'unknown';
+  const [log] = factsOf(all.facts, 'appLog');
+  if (log?.data.events.some(({ isRedis, isOver }) => isRedis && !isOver)) return true;
+  return factsOf(all.facts, 'apps').length > 0 && (await loadJudge()).judgementOn(all).status !== 'unknown';
 }
 
 /** Adds the evidence that no probe has measured, and what was left out. */

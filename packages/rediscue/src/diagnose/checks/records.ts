@@ -1,5 +1,5 @@
-import { addFact } from '../../facts/add-fact.ts';
 import type { Facts } from '../../facts/index.ts';
+import { addFact } from '../../facts/list.ts';
 import { thisMachine } from '../../facts/subjects.ts';
 import type { Records } from '../sources/index.ts';
 

@@ -1,5 +1,5 @@
-import { addFact } from '../../facts/add-fact.ts';
-import type { Fact, Facts } from '../../facts/index.ts';
+import type { Facts } from '../../facts/index.ts';
+import { addFact, factsOf } from '../../facts/list.ts';
 import { thisMachine } from '../../facts/subjects.ts';
 import { withAnswers } from '../survey/servers/identity.ts';
 import type { Plan } from '../targets/plan.ts';
@@ -18,8 +18,7 @@ export async function addSurvey(facts: Facts, { survey, request, chosen, closed 
 
 /** A server that the project uses stays, whoever has started it. */
 function dropOtherProjects({ facts }: Facts): void {
-  for (const { data } of facts.filter((fact): fact is Fact<'survey'> => fact.probe === 'survey'))
+  for (const { data } of factsOf(facts, 'survey'))
     data.servers = data.servers.filter(({ isOfProject, checkedAt }) => isOfProject || checkedAt.length > 0);
-  for (const { data } of facts.filter((fact): fact is Fact<'apps'> => fact.probe === 'apps'))
-    data.apps = data.apps.filter(({ isOfProject }) => isOfProject);
+  for (const { data } of factsOf(facts, 'apps')) data.apps = data.apps.filter(({ isOfProject }) => isOfProject);
 }

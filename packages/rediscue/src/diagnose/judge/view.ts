@@ -11,6 +11,7 @@ import type {
   ProbeName,
 } from '../../facts/index.ts';
 import { isPlaceholder } from '../../facts/info.ts';
+import { factsOf } from '../../facts/list.ts';
 import { thisMachine } from '../../facts/subjects.ts';
 import { outsideOf } from './causes/cloud/cloud.ts';
 import type { EndpointView, ProgramView, ProjectView, TargetView } from './causes/view.ts';
@@ -60,12 +61,9 @@ function endpointView(subject: string, target: TargetView, get: Getter): Endpoin
 /** For a server that this machine can't reach, only the declared facts count. */
 const declaredProbes = new Set<ProbeName>(['target', 'rivals', 'learned', 'consumers']);
 
-const dataOf = <K extends ProbeName>(facts: Facts, probe: K) =>
-  facts.facts.filter((fact): fact is Fact<K> => fact.probe === probe);
-
 /** Merges all cloud facts of a run. */
 function cloudOf(facts: Facts): CloudFact {
-  const all = dataOf(facts, 'cloud').map(({ data }) => data);
+  const all = factsOf(facts.facts, 'cloud').map(({ data }) => data);
   const joined = <K extends keyof CloudFact>(key: K) =>
     all.flatMap((one) => one[key] as CloudFact[K][number][]) as CloudFact[K];
   return {
@@ -114,14 +112,14 @@ export function projectView(facts: Facts): ProjectView {
   const nowMs = Date.parse(facts.takenAt);
   const targets: TargetView[] = [];
   const unused: TargetView[] = [];
-  const objects = dataOf(facts, 'objects').flatMap(({ data }) => data.objects);
+  const objects = factsOf(facts.facts, 'objects').flatMap(({ data }) => data.objects);
   const project: ProjectView = {
     look: facts.look,
     isOutOfTime: facts.outOfTime !== undefined,
     targets,
     unused,
-    programs: dataOf(facts, 'program').map(({ subject, data }) => programView(subject, data, targets)),
-    dangling: dataOf(facts, 'dangling').flatMap(({ data }) => data.names),
+    programs: factsOf(facts.facts, 'program').map(({ subject, data }) => programView(subject, data, targets)),
+    dangling: factsOf(facts.facts, 'dangling').flatMap(({ data }) => data.names),
     objects: <K extends ObjectKind>(kind: K) => objects.filter((each): each is ObjectOf<K> => each.kind === kind),
     cloud: cloudOf(facts),
     nowMs,
@@ -149,7 +147,7 @@ export function projectView(facts: Facts): ProjectView {
         return endpoints.filter((endpoint) => endpoint.isEntry);
       },
       endpoint: (subject) => endpoints.find((endpoint) => endpoint.subject === subject),
-      consumers: dataOf(facts, 'consumers').find((fact) => fact.target === name)?.data.consumers ?? [],
+      consumers: factsOf(facts.facts, 'consumers').find((fact) => fact.target === name)?.data.consumers ?? [],
       get shadows() {
         return all.filter((other) => other.declared?.shadowOf === name);
       },

@@ -1,6 +1,7 @@
 // A check can show that other targets should have been chosen. Each rule here gives the next plan.
 
 import type { Fact, Facts, NotChecked } from '../../facts/index.ts';
+import { factsOf } from '../../facts/list.ts';
 import { stopsProject } from '../../facts/stops-project.ts';
 import { appServices } from '../sources/files/project/app-services.ts';
 import type { ProjectModel } from '../sources/files/project/index.ts';
@@ -84,7 +85,7 @@ function surveyAlone(plan: Plan, survey: Survey, missing: Missing): Plan {
 }
 
 function servicesToName({ facts }: Facts): NotChecked[] {
-  const found = facts.find((fact): fact is Fact<'appContainers'> => fact.probe === 'appContainers');
+  const [found] = factsOf(facts, 'appContainers');
   return (found?.data.containers ?? []).flatMap(({ name, service }) =>
     name === null ? [] : { what: name, why: `to see which Redis it uses, run: rediscue diagnose --service ${service}` },
   );

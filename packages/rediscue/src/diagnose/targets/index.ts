@@ -1,8 +1,8 @@
 import { errors } from '../../common/errors.ts';
-import { isOwnMachine } from '../../common/own-machine.ts';
 import type { Config } from '../../config/read.ts';
 import { isConfPath } from '../../facts/source-name.ts';
 import { parseTarget, type Target } from '../../redis/target/index.ts';
+import { isOnThisMachine } from '../../redis/target/on-this-machine.ts';
 import { applyEnvironment } from '../sources/files/environment/index.ts';
 import type { DeclaredTarget } from '../sources/files/project/index.ts';
 import { isLive } from '../sources/files/project/is-live.ts';
@@ -48,9 +48,7 @@ export async function targetsOf(
   const chosen = await chooseTargets(request, cluster ?? tunnel?.cluster ?? null, signal);
   if (cluster === null && tunnel === null) await markContainers(chosen, request);
   // A user who names a Kubernetes context must not change or back up a local server by mistake.
-  const local = chosen.targets.find(
-    ({ fact }) => fact.path !== null || fact.addresses.some(({ host }) => isOwnMachine(host)),
-  );
+  const local = chosen.targets.find(isOnThisMachine);
   if (tunnel === null || tunnel.allowsLocal || local === undefined) return chosen;
   throw errors.badValue({
     option: '--context',

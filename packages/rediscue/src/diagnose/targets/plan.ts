@@ -2,11 +2,12 @@
 
 import type { NotChecked } from '../../facts/index.ts';
 import type { Target } from '../../redis/target/index.ts';
+import { isOnThisMachine } from '../../redis/target/on-this-machine.ts';
 import type { Budget } from '../sources/budget.ts';
 import type { Sources } from '../sources/index.ts';
 import type { Survey } from '../survey/index.ts';
 import { type AppSide, appElsewhere, appHere, noApp } from './app-side.ts';
-import { isOnThisMachine, type SurveyedTargets, withProjectServers } from './found/index.ts';
+import { type SurveyedTargets, withProjectServers } from './found/index.ts';
 import { type ChosenTargets, targetsOf } from './index.ts';
 import type { NoTarget } from './no-target.ts';
 import { withOwnTargets } from './of-process.ts';

@@ -2,18 +2,18 @@ import type { Questions } from '../../common/consent.ts';
 import type { Context } from '../../common/context.ts';
 import { errors } from '../../common/errors.ts';
 import { loadConfig } from '../../config/load.ts';
-import {
-  type ContainerApp,
-  type ContainerChoice,
-  diagnoseContainer,
-  findContainerApp,
-  folderOfContainer,
-  whyNoCopy,
-} from '../../diagnose/app-in-container.ts';
+import { diagnoseContainer } from '../../diagnose/app-in-container.ts';
 import type { Report } from '../../diagnose/report/contract.ts';
 import { needsNoCopy } from '../../diagnose/report/text/container.ts';
 import type { DiagnoseRequest } from '../../diagnose/request.ts';
 import { containerErrors } from '../../diagnose/sources/watched-app/container/errors.ts';
+import {
+  type ContainerApp,
+  type ContainerChoice,
+  findContainerApp,
+  folderOfContainer,
+  whyNoCopy,
+} from '../../diagnose/targets/of-container.ts';
 import type { AppContainersFact } from '../../facts/app-containers.ts';
 import {
   type AppControls,

@@ -1,6 +1,6 @@
 import { basename, dirname } from 'node:path';
 import { errors } from '../../../common/errors.ts';
-import type { ContainerChoice } from '../../../diagnose/app-in-container.ts';
+import type { ContainerChoice } from '../../../diagnose/targets/of-container.ts';
 import type { DiagnoseCall } from './options.ts';
 
 /** The container that a call is about. `project`: the folder that a typed compose command names. */

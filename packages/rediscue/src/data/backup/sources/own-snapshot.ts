@@ -1,9 +1,9 @@
 import { isRediscueError } from '../../../common/errors.ts';
-import { isOwnMachine } from '../../../common/own-machine.ts';
 import { isPlanted } from '../../../diagnose/judge/causes/security/planted-names.ts';
 import { infoNumber, isAbove } from '../../../facts/info.ts';
 import { ConnectionLost, parseConfig, parseInfo } from '../../../redis/index.ts';
 import type { Target } from '../../../redis/target/index.ts';
+import { isOnThisMachine } from '../../../redis/target/on-this-machine.ts';
 import { backupErrors } from '../errors.ts';
 import { diskOf } from '../server-disk.ts';
 import { askPrimaries } from './ask-primaries.ts';
@@ -22,7 +22,7 @@ export async function assertNoneLost(
   groups: readonly SourceGroup[],
   signal: AbortSignal,
 ): Promise<void> {
-  const isHere = target.fact.path !== null || target.fact.addresses.some(({ host }) => isOwnMachine(host));
+  const isHere = isOnThisMachine(target);
   if (!isHere && groups.some(({ holdsKeys }) => holdsKeys)) return;
   let isEmpty = true;
   let endangered: string | null = null;

@@ -1,6 +1,7 @@
 import { type Address, addressText, parseAddress } from '../../../common/address.ts';
 import { acceptsAddress, isOwnMachine, plainAddress } from '../../../common/own-machine.ts';
-import type { Fact, ProbeName } from '../../../facts/index.ts';
+import type { Fact } from '../../../facts/index.ts';
+import { factsOf } from '../../../facts/list.ts';
 import type { AppUse, SurveyedApp } from '../../../facts/surveyed-app.ts';
 import type { FoundApp } from '../../survey/apps/app.ts';
 import type { SurveyedServer } from '../../survey/servers/server.ts';
@@ -9,8 +10,6 @@ type Connections = SurveyedApp['connections'];
 
 const maxConnections = 20;
 const plain = ({ host, port }: Address): string => addressText({ host: plainAddress(host), port });
-const all = <K extends ProbeName>(facts: readonly Fact[], probe: K) =>
-  facts.filter((fact): fact is Fact<K> => fact.probe === probe);
 
 /** By the app's sockets. Where those can't be seen, as in a virtual machine, by the servers' lists of clients. */
 export async function connectionsOf(
@@ -21,7 +20,7 @@ export async function connectionsOf(
   const sockets = await app.sockets();
   if (sockets === null) return byClientLists(app.fact, facts);
   const addresses = [
-    ...all(facts, 'connect').map(({ subject }) => subject),
+    ...factsOf(facts, 'connect').map(({ subject }) => subject),
     ...app.fact.uses.map((use) => use.address),
   ];
   const ports = new Set([
@@ -39,7 +38,7 @@ export async function connectionsOf(
 
 /** A server only sees a container's own address in their common network. */
 function byClientLists({ network }: SurveyedApp, facts: readonly Fact[]): Connections {
-  const lists = all(facts, 'clients').flatMap(({ subject, data }) =>
+  const lists = factsOf(facts, 'clients').flatMap(({ subject, data }) =>
     data.state === 'ok' ? { subject, ...data.value } : [],
   );
   const found = lists.flatMap(({ subject, entries, byAddress }) => {
@@ -49,9 +48,9 @@ function byClientLists({ network }: SurveyedApp, facts: readonly Fact[]): Connec
     const hosts = byAddress.map(({ address }) => address).filter((host) => network.includes(host));
     return (own.length > 0 ? own : hosts).map((from) => ({ from, to: subject }));
   });
-  const isComplete = all(facts, 'target').every(({ subject }) => lists.some((each) => each.subject === subject));
+  const isComplete = factsOf(facts, 'target').every(({ subject }) => lists.some((each) => each.subject === subject));
   const areInContainers = lists.every(({ subject }) =>
-    all(facts, 'containers').some(
+    factsOf(facts, 'containers').some(
       (each) => each.subject === subject && each.data.containers.some(({ part }) => part === 'server'),
     ),
   );

@@ -2,14 +2,15 @@ import { isAbsolute, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { addressText } from '../../../common/address.ts';
 import { dayMs, minuteMs } from '../../../common/duration.ts';
-import { isOwnMachine } from '../../../common/own-machine.ts';
 import { plural } from '../../../common/plural.ts';
 import { masker } from '../../../common/secrets/mask-log.ts';
 import type { RecentLog } from '../../../facts/app.ts';
 import { errorsIn, plainApp } from '../../../facts/app-entry.ts';
+import { thisMachine } from '../../../facts/subjects.ts';
 import type { AppUse, SurveyedApp } from '../../../facts/surveyed-app.ts';
 import { usedAddress } from '../../../redis/errors/used-address.ts';
 import { realFolder } from '../../../redis/target/compose-origin.ts';
+import { isOnThisMachine } from '../../../redis/target/on-this-machine.ts';
 import { passwordsOf } from '../../../redis/target/passwords-of.ts';
 import type { Target } from '../../../redis/target/types.ts';
 import { envFileName } from '../../sources/files/dotenv/file-name.ts';
@@ -20,12 +21,11 @@ import { serviceJournals } from '../../sources/probes/app/service-journals.ts';
 import type { ProbeContext } from '../../sources/probes/context.ts';
 import { describeContainer } from '../../sources/probes/runtime/app-containers.ts';
 import type { FoundApp } from '../../survey/apps/app.ts';
-import { connectionsOf, usesByConnections } from './connections.ts';
-import { secretsOfEnvFiles, secretsOfSettings } from '../../survey/apps/secrets.ts';
 import { type AppSearch, type FoundApps, findApps } from '../../survey/apps/index.ts';
+import { secretsOfEnvFiles, secretsOfSettings } from '../../survey/apps/secrets.ts';
 import type { SurveyedServer } from '../../survey/servers/server.ts';
+import { connectionsOf, usesByConnections } from './connections.ts';
 
-const thisMachine = 'this machine';
 const maxRead = 24;
 /** A server that hangs must not cost us the logs. */
 const serversMs = 600;
@@ -40,9 +40,7 @@ export async function readApps(
   const [{ app: settings, windowMs }, { scope, survey }] = [context.options, where];
   const tick = context.clock.tick();
   const hasLog = Boolean(settings?.log || settings?.podLogs);
-  const local = targets.filter(
-    ({ fact }) => fact.path !== null || fact.addresses.some(({ host }) => isOwnMachine(host)),
-  );
+  const local = targets.filter(isOnThisMachine);
   const ports = local.flatMap(({ fact }) => fact.addresses.map(({ port }) => port));
   const isOfAny = scope !== 'project' && survey && !hasLog && local.length > 0;
   const [found, ofAny] = await Promise.all([

@@ -11,12 +11,12 @@ import { socketsInNetworkOf } from '../../sources/probes/running/system.ts';
 import type { FoundContainer } from '../../sources/probes/runtime/app-containers.ts';
 import type { Engine, ListedContainer } from '../../sources/probes/runtime/engine.ts';
 import { logIfReadable } from '../../sources/probes/runtime/service-logs.ts';
-import { byVariables, type FoundApp } from './app.ts';
-import { secretsIn } from './secrets.ts';
 import type { Survey } from '../index.ts';
-import { hasJustCrashed } from './just-crashed.ts';
 import { type ProjectFolder, projectFolder } from '../project-folder.ts';
 import { isServerByCommand } from '../servers/command.ts';
+import { byVariables, type FoundApp } from './app.ts';
+import { hasJustCrashed } from './just-crashed.ts';
+import { secretsIn } from './secrets.ts';
 
 export interface ContainerApp extends FoundApp {
   found: FoundContainer;

@@ -5,11 +5,11 @@ import { Candidates } from '../../sources/probes/running/find.ts';
 import { thisSystem } from '../../sources/probes/running/system.ts';
 import { engineLimit, enginesFor } from '../../sources/probes/runtime/engines.ts';
 import { serviceContainers } from '../../sources/probes/runtime/service-logs.ts';
+import type { Survey } from '../index.ts';
+import { projectFolder } from '../project-folder.ts';
 import type { FoundApp } from './app.ts';
 import { type ContainerApp, containerApp, containerApps } from './containers.ts';
-import type { Survey } from '../index.ts';
 import { processApps } from './processes.ts';
-import { projectFolder } from '../project-folder.ts';
 import { type UnitApp, unitApps } from './units.ts';
 
 /** Where apps are searched. */

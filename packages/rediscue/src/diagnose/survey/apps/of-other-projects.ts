@@ -2,8 +2,8 @@ import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { signalWithin } from '../../../common/deadline.ts';
 import { installedServices } from '../../sources/probes/systemd/app-units.ts';
-import { containerApps } from './containers.ts';
 import type { Survey } from '../index.ts';
+import { containerApps } from './containers.ts';
 
 export interface OtherApps {
   apps: { name: string; folder: string }[];

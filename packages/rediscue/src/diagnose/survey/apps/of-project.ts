@@ -18,8 +18,8 @@ import { EngineUnavailable } from '../../sources/probes/runtime/engine-api.ts';
 import type { InspectedContainer } from '../../sources/probes/runtime/inspect.ts';
 import { containerLog } from '../../sources/probes/runtime/service-logs.ts';
 import { resolveHost } from '../../sources/probes/wire/resolve.ts';
-import { containerApps } from './containers.ts';
 import type { Survey } from '../index.ts';
+import { containerApps } from './containers.ts';
 import { runsInProject } from './processes.ts';
 import { type UnitApp, unitApps } from './units.ts';
 
@@ -139,8 +139,7 @@ async function ofProcess(
   const ofVariables = targetsFromLayers([processLayer(each.variables ?? {})]).flatMap(({ fact }) => fact.addresses);
   const addresses = [...named, ...ofVariables];
   const redisPorts = [6379, ...addresses.map(({ port }) => port), ...all.serverPorts()];
-  // What listens on a port of Redis is a proxy or a server, whatever it is called.
-  if (sockets.some(({ local, peer }) => peer === null && redisPorts.includes(local.port))) return null;
+  if (all.serves(each.pid, redisPorts)) return null;
   const peers = sockets.flatMap(({ peer }) => (peer && redisPorts.includes(peer.port) ? peer : []));
   const program = programOf(each, each.folder, all.project);
   const isClient = peers.length > 0 || program.usesRedis;

@@ -7,9 +7,9 @@ import { serviceAround } from '../../sources/probes/host/service-processes.ts';
 import type { Candidate, Candidates } from '../../sources/probes/running/find.ts';
 import { isWithin, programOf } from '../../sources/probes/running/programs.ts';
 import { hasClient } from '../../sources/probes/systemd/app-units.ts';
+import { projectFolder } from '../project-folder.ts';
 import { byVariables, type FoundApp, withSecrets } from './app.ts';
 import { envFileLines, secretsIn } from './secrets.ts';
-import { projectFolder } from '../project-folder.ts';
 
 const maxApps = 20;
 const maxFiles = 3;
@@ -27,10 +27,9 @@ export async function processApps(
   redisPorts: readonly number[],
 ): Promise<FoundApp[]> {
   const { processes, parents, system } = candidates;
-  // What listens on a port of Redis is a proxy or a server, whatever it is called.
-  const serves = (pid: number) =>
-    candidates.socketsOf(pid).some(({ local, peer }) => peer === null && redisPorts.includes(local.port));
-  const all = processes.filter(({ pid }) => !units.includes(serviceAround(pid) ?? '') && !serves(pid));
+  const all = processes.filter(
+    ({ pid }) => !units.includes(serviceAround(pid) ?? '') && !candidates.serves(pid, redisPorts),
+  );
   const topOf = (each: Candidate): Candidate => {
     let top = each;
     for (let pid = parents.get(each.pid); pid; pid = parents.get(pid)) top = all.find((one) => one.pid === pid) ?? top;

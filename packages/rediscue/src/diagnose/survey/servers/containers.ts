@@ -19,8 +19,8 @@ import { getLogs } from '../../sources/probes/runtime/engine-api.ts';
 import type { InspectedContainer } from '../../sources/probes/runtime/inspect.ts';
 import { isServerByImage } from '../../sources/probes/runtime/tie.ts';
 import type { ProjectFolder } from '../project-folder.ts';
-import { readTitle, type ServerTitle, type SurveyedServer, unknownServer, urlOfTitle } from './server.ts';
 import { isServerByCommand, namesServer } from './command.ts';
+import { readTitle, type ServerTitle, type SurveyedServer, unknownServer, urlOfTitle } from './server.ts';
 
 const maxInspected = 40;
 const logLines = 60;

@@ -1,11 +1,11 @@
 import { acceptsAddress, isOwnMachine } from '../../../common/own-machine.ts';
-import type { Fact, ProbeName } from '../../../facts/index.ts';
+import type { Fact } from '../../../facts/index.ts';
+import { factsOf } from '../../../facts/list.ts';
 import type { RunningServer } from '../../../facts/survey.ts';
 
 /** Each server with the checked addresses that lead to it. A port proves nothing: two servers may share one. */
 export function withAnswers(servers: readonly RunningServer[], { facts }: { facts: readonly Fact[] }): RunningServer[] {
-  const all = <K extends ProbeName>(probe: K) => facts.filter((fact): fact is Fact<K> => fact.probe === probe);
-  const byContainer = all('containers').flatMap(({ subject, data }) =>
+  const byContainer = factsOf(facts, 'containers').flatMap(({ subject, data }) =>
     data.containers
       .filter(({ part, tiedBy }) => part === 'server' && tiedBy.some((tie) => tie !== 'port' && tie !== 'image'))
       .map(({ id, state }) => ({ subject, id, state })),
@@ -13,7 +13,7 @@ export function withAnswers(servers: readonly RunningServer[], { facts }: { fact
   // Without /proc, no process is inspected. No container answered there, so the listener is the server's own.
   const isAtListener = ({ state, listeners }: RunningServer, { subject, data }: Fact<'connect'>): boolean =>
     state === 'running' &&
-    !all('process').some((each) => each.subject === subject) &&
+    !factsOf(facts, 'process').some((each) => each.subject === subject) &&
     !byContainer.some((each) => each.subject === subject && each.state === 'running') &&
     !data.forwardedBy &&
     data.attempts.some(
@@ -28,9 +28,9 @@ export function withAnswers(servers: readonly RunningServer[], { facts }: { fact
       runner === 'container'
         ? byContainer.filter(({ id }) => id === identity.container)
         : [
-            ...all('process').filter(({ data }) => data.pid === identity.pid),
-            ...all('unit').filter(({ data }) => data.name === name && !data.isDisplaced),
-            ...all('connect').filter((each) => isAtListener(server, each)),
+            ...factsOf(facts, 'process').filter(({ data }) => data.pid === identity.pid),
+            ...factsOf(facts, 'unit').filter(({ data }) => data.name === name && !data.isDisplaced),
+            ...factsOf(facts, 'connect').filter((each) => isAtListener(server, each)),
           ];
     return { ...server, checkedAt: [...new Set(own.map(({ subject }) => subject))] };
   });

@@ -1,6 +1,8 @@
 import type { Fact, Facts, NotChecked, ProbeName } from '../../../facts/index.ts';
+import { factsOf } from '../../../facts/list.ts';
 import { runnerName } from '../../../facts/server-name.ts';
 import type { ServerTarget } from './server-target.ts';
+
 // The address and the login of a server that only the survey has found are ours, so their faults are not the app's.
 
 /** Why we didn't get into a running server. Null if we did, or if it would fail every client. */
@@ -28,7 +30,7 @@ export function withReplicasReadOnly(all: Facts): Facts {
     all.facts
       .filter((fact): fact is Fact<'info'> => fact.probe === 'info' && fact.target === name)
       .some(({ data }) => data.state === 'ok' && data.value.role === 'slave');
-  for (const { target, data } of all.facts.filter((fact): fact is Fact<'target'> => fact.probe === 'target'))
+  for (const { target, data } of factsOf(all.facts, 'target'))
     if (data.isSurveyed && isReplica(target)) data.readOnly = true;
   return all;
 }

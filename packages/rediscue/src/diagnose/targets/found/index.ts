@@ -2,6 +2,7 @@ import { resolve } from 'node:path';
 import { isOwnMachine } from '../../../common/own-machine.ts';
 import { plural } from '../../../common/plural.ts';
 import { realFolder } from '../../../redis/target/compose-origin.ts';
+import { isOnThisMachine } from '../../../redis/target/on-this-machine.ts';
 import type { Target } from '../../../redis/target/types.ts';
 import type { DeclaredTarget, ProjectModel } from '../../sources/files/project/declared-target.ts';
 import { isWithin } from '../../sources/probes/running/programs.ts';
@@ -91,9 +92,6 @@ const connectsAlike = ({ fact, credentials: { username, password } }: Target, ow
   fact.kind === own.fact.kind &&
   fact.tls === own.fact.tls &&
   (fact.database ?? 0) < defaultDatabases;
-
-export const isOnThisMachine = ({ fact }: Target): boolean =>
-  fact.path !== null || fact.addresses.some(({ host }) => isOwnMachine(host));
 
 /** The app's `localhost` is a container that has its code, and a Redis on that port. */
 function meansOwnContainer(

@@ -1,6 +1,6 @@
 import type { NotChecked } from '../../../facts/index.ts';
 import type { SettingsLayer } from '../../sources/files/app/index.ts';
-import type { RunningContainer } from '../../sources/files/project/consumers.ts';
+import type { RunningContainer } from '../../sources/files/project/consumer.ts';
 import type { ProjectModel } from '../../sources/files/project/index.ts';
 import type { SetUp } from '../../sources/files/project/set-up.ts';
 import type { Files, Reader } from '../../sources/files/reading.ts';

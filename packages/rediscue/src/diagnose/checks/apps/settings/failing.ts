@@ -2,6 +2,7 @@ import { parseAddress } from '../../../../common/address.ts';
 import { isOwnMachine } from '../../../../common/own-machine.ts';
 import type { RecentLog } from '../../../../facts/app.ts';
 import type { Fact } from '../../../../facts/index.ts';
+import { thisMachine } from '../../../../facts/subjects.ts';
 import type { ProbeContext } from '../../../sources/probes/context.ts';
 import type { FoundApp } from '../../../survey/apps/app.ts';
 
@@ -31,9 +32,9 @@ export function failingOf(all: readonly FoundApp[], context: ProbeContext): Fail
       ? errors.length > 0 || keepsCrashing || (isCutOff && state === 'running')
       : errors.length > 0 && runner === 'unit',
   );
-  const main = context.get('appLog', 'this machine', null);
+  const main = context.get('appLog', thisMachine, null);
   const isUnsurveyed = main && !isForeign && !all.some(({ fact }) => fact.name === main.container?.name);
-  const found = context.get('foundLogs', 'this machine', null)?.logs.filter(({ app }) => app === undefined) ?? [];
+  const found = context.get('foundLogs', thisMachine, null)?.logs.filter(({ app }) => app === undefined) ?? [];
   const logs = [...(isUnsurveyed ? [{ log: main }] : []), ...found]
     .filter(({ log }) => log.events.some(({ isRedis, isOver }) => isRedis && !isOver))
     .slice(0, maxLogs);

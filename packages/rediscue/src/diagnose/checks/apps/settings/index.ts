@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join, resolve } from 'node:path';
 import type { FoundSetting, SettingsOfApp, Written } from '../../../../facts/found-settings.ts';
 import type { FilePlace } from '../../../../facts/index.ts';
+import { thisMachine } from '../../../../facts/subjects.ts';
 import { hostAndPort, usedAddress } from '../../../../redis/errors/used-address.ts';
 import { realFolder } from '../../../../redis/target/compose-origin.ts';
 import { type Clues, settingsByValue, type ValueSetting } from '../../../sources/files/by-value/settings.ts';
@@ -52,7 +53,7 @@ export async function findSettings(
     if (app && !found.some((each) => each.app === app.app)) found.push(search(app, logged));
   }
   if (isCutOff && found.length === 0) found.push(search(surroundingsOfFolder(context), []));
-  if (found.length > 0) context.record('foundSettings', 'this machine', null, { apps: found }, tick);
+  if (found.length > 0) context.record('foundSettings', thisMachine, null, { apps: found }, tick);
 }
 
 function settingsOf(

@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import { procPath, readProc } from '../../../../common/os/proc.ts';
 import type { AppLogFact, FilePlace } from '../../../../facts/index.ts';
+import { thisMachine } from '../../../../facts/subjects.ts';
 import { isFrom, originOf } from '../../../../redis/target/compose-origin.ts';
 import type { ProjectModel } from '../../../sources/files/project/index.ts';
 import type { Program, Variable } from '../../../sources/files/reading.ts';
@@ -67,7 +68,7 @@ export function surroundingsOfLog(
 ): Surroundings | null {
   if (!pod && !container) return surroundingsOfFolder(context);
   const root = context.options.project;
-  const containers = context.get('appContainers', 'this machine', null)?.containers;
+  const containers = context.get('appContainers', thisMachine, null)?.containers;
   const service = containers?.find(({ name }) => name === container?.name)?.service;
   const isIts = ({ runs, format, name }: Program): boolean => {
     if (!pod) return format === 'compose' && name === service;

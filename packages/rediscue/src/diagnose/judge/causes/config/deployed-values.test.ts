@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { addFact } from '../../../../facts/add-fact.ts';
+import { addFact } from '../../../../facts/list.ts';
 import { theCloud } from '../../../../facts/subjects.ts';
 import { readCloudFacts } from '../../../sources/cloud/facts/index.ts';
 import { filesOf } from '../../../sources/files/files.fixture.ts';

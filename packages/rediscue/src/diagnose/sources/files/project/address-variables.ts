@@ -2,7 +2,7 @@ import type { DeclaredObject, FilePlace, ObjectOf } from '../../../../facts/inde
 import type { Files } from '../reading.ts';
 import { searchedOnce } from './cached-search.ts';
 import { clientsOf, tools } from './clients-of-code.ts';
-import type { Consumer } from './consumers.ts';
+import type { Consumer } from './consumer.ts';
 
 const code = /\.(?:[cm]?[jt]sx?|py|rb|go|java|kt|php|rs|cs|exs?|scala|md)$/;
 

@@ -3,7 +3,7 @@ import type { ObjectOf } from '../../../../facts/index.ts';
 import type { Files } from '../reading.ts';
 import { isWithin } from './app-root.ts';
 import { platformsIn } from './clients-of-code.ts';
-import type { Consumer } from './consumers.ts';
+import type { Consumer } from './consumer.ts';
 
 /** Settings that say how Celery checks the certificate. */
 const checked = /ssl_cert_reqs|redis_backend_use_ssl/i;

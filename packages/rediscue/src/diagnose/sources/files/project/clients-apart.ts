@@ -8,7 +8,8 @@ import { isWithin } from './app-root.ts';
 import { aboutOf } from './beside-variables.ts';
 import { searchedOnce } from './cached-search.ts';
 import { type Client, clientsOf, platformsIn, tools } from './clients-of-code.ts';
-import { type Consumer, lacksEnvFile } from './consumers.ts';
+import type { Consumer } from './consumer.ts';
+import { lacksEnvFile } from './consumer-of-program.ts';
 
 /** A target from the files, with its declared server and its consumers. */
 interface DeclaredConnection {

@@ -3,7 +3,7 @@ import type { DeclaredObject, FilePlace } from '../../../../facts/index.ts';
 import type { Target } from '../../../../redis/target/index.ts';
 import type { Files, Use } from '../reading.ts';
 import { aboutOf } from './beside-variables.ts';
-import type { Consumer } from './consumers.ts';
+import type { Consumer } from './consumer.ts';
 
 /** One client, with the variables or texts that give it a host, or a host and a port. */
 interface Client {

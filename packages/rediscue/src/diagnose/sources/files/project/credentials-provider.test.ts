@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Files } from '../reading.ts';
-import type { Consumer } from './consumers.ts';
+import type { Consumer } from './consumer.ts';
 import { credentialsProviderOf } from './credentials-provider.ts';
 
 const lineIn = (file: string, text: string): number | null =>

@@ -1,7 +1,7 @@
 import type { FilePlace } from '../../../../facts/index.ts';
 import type { Files } from '../reading.ts';
 import { isWithin } from './app-root.ts';
-import type { Consumer } from './consumers.ts';
+import type { Consumer } from './consumer.ts';
 
 /**
  * Names of credential providers that only Redis clients have: Lettuce, Jedis, go-redis, StackExchange.Redis, GLIDE,

@@ -6,7 +6,7 @@ import { misfitOf } from '../settings/form.ts';
 import { isWithin } from './app-root.ts';
 import { isSetIn } from './clients-apart.ts';
 import { platformsIn } from './clients-of-code.ts';
-import type { Consumer } from './consumers.ts';
+import type { Consumer } from './consumer.ts';
 
 type AddressForm = ObjectOf<'address-form'>;
 

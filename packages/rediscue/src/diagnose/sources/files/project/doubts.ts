@@ -8,7 +8,7 @@ import { isBuiltIn } from './built-in-defaults.ts';
 import { readersOf } from './clients-of-target.ts';
 import { settingsFile } from './code-of-program.ts';
 import { type Condition, conditionsAround, isUsuallyMet } from './conditions.ts';
-import type { Consumer } from './consumers.ts';
+import type { Consumer } from './consumer.ts';
 import { hostIn } from './given-servers.ts';
 import { isLibraryModule } from './library-modules.ts';
 

@@ -2,7 +2,7 @@ import type { FilePlace, ObjectOf } from '../../../../facts/index.ts';
 import type { Target } from '../../../../redis/target/index.ts';
 import type { Files, Program, Use } from '../reading.ts';
 import { isWithin } from './app-root.ts';
-import type { Consumer } from './consumers.ts';
+import type { Consumer } from './consumer.ts';
 import { subjectOf } from './program-fact.ts';
 import { compareLogin, type ServerSettings } from './server-settings.ts';
 

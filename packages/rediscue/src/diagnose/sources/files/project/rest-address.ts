@@ -1,5 +1,5 @@
 import { problem, type Target } from '../../../../redis/target/index.ts';
-import type { Consumer } from './consumers.ts';
+import type { Consumer } from './consumer.ts';
 
 /** `UPSTASH_REDIS_REST_URL`, `KV_REST_API_URL`: the address of a web service in front of Redis. */
 const isRest = /_REST(?:_API)?_UR[IL]$/;

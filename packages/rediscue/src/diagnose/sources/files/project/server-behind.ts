@@ -2,7 +2,7 @@ import { isIpAddress } from '../../../../common/address.ts';
 import { isHostOfContainers, isOwnMachine } from '../../../../common/own-machine.ts';
 import type { Target } from '../../../../redis/target/index.ts';
 import type { Program } from '../reading.ts';
-import type { Consumer } from './consumers.ts';
+import type { Consumer } from './consumer.ts';
 import { compareLogin, type ServerSettings } from './server-settings.ts';
 
 interface ServerBehind {

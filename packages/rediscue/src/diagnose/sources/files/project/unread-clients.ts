@@ -2,7 +2,7 @@ import type { Files, ReadingProblem, Use } from '../reading.ts';
 import { meaningOf } from '../settings/meaning.ts';
 import { appRoots, isWithin } from './app-root.ts';
 import { aboutOf } from './beside-variables.ts';
-import type { Consumer } from './consumers.ts';
+import type { Consumer } from './consumer.ts';
 import type { ProjectReading } from './read-project.ts';
 
 /**

@@ -3,7 +3,7 @@ import type { ConsumerFact } from '../../../../facts/index.ts';
 import type { Target } from '../../../../redis/target/index.ts';
 import type { Use } from '../reading.ts';
 import { settingsFile } from './code-of-program.ts';
-import type { Consumer } from './consumers.ts';
+import type { Consumer } from './consumer.ts';
 import { unsetHostOf } from './without-host.ts';
 
 /** The variables that would replace an address that is the default of a published image or of code. */

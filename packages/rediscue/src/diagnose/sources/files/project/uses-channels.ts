@@ -1,6 +1,6 @@
 import type { Files } from '../reading.ts';
 import { isWithin } from './app-root.ts';
-import type { Consumer } from './consumers.ts';
+import type { Consumer } from './consumer.ts';
 
 /** Calls of the clients for Pub/Sub, and libraries that use it by themselves. */
 const calls = new RegExp(

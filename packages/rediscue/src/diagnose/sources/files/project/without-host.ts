@@ -1,7 +1,7 @@
 import type { Source, Target } from '../../../../redis/target/index.ts';
 import type { Use } from '../reading.ts';
 import { readersOf } from './clients-of-target.ts';
-import type { Consumer } from './consumers.ts';
+import type { Consumer } from './consumer.ts';
 
 const lacksHost = ({ fact }: Target): boolean =>
   fact.sources.every(({ part }) => part !== undefined && part !== 'host');

@@ -3,6 +3,7 @@ import { addressText } from '../../../../common/address.ts';
 import { cutEnd } from '../../../../common/cut.ts';
 import { masker } from '../../../../common/secrets/mask-log.ts';
 import type { AppLogFact, AppLook } from '../../../../facts/app.ts';
+import { thisMachine } from '../../../../facts/subjects.ts';
 import type { AppSettings, AppUrl, FoundLog } from '../../files/app/index.ts';
 import type { ProbeContext } from '../context.ts';
 import { healthOf } from './health-body.ts';
@@ -53,7 +54,7 @@ async function checkUrls(urls: readonly AppUrl[], mask: Mask, context: ProbeCont
       return [first, ...further.filter(isInformative)];
     }),
   );
-  context.record('app', 'this machine', null, { looks: answers.flat() }, tick);
+  context.record('app', thisMachine, null, { looks: answers.flat() }, tick);
 }
 
 /** A URL without its login and without its query. */
@@ -150,7 +151,7 @@ async function checkNeighbours({ neighbours }: AppSettings, mask: Mask, context:
       };
     }),
   );
-  context.record('neighbours', 'this machine', null, { neighbours: seen }, tick);
+  context.record('neighbours', thisMachine, null, { neighbours: seen }, tick);
 }
 
 /** Uses the log with the latest failure of Redis: those of other pods may be over. */
@@ -169,7 +170,7 @@ function checkPodLogs(
   const [most] = logs
     .map(({ file, read, from, pod }) => ({ ...readAppLog(file, read, { secrets, redisAddresses, from }), pod }))
     .toSorted((a, b) => rank(b) - rank(a));
-  if (most !== undefined) context.record('appLog', 'this machine', null, most, tick);
+  if (most !== undefined) context.record('appLog', thisMachine, null, most, tick);
 }
 
 async function checkLog(
@@ -185,7 +186,7 @@ async function checkLog(
     const fact = readAppLog(log.file, tail, { secrets, redisAddresses, from: log.from ?? 'setting' });
     const own = `${context.options.project}/`;
     for (const { source } of fact.events) if (source?.file.startsWith(own)) source.file = source.file.slice(own.length);
-    context.record('appLog', 'this machine', null, fact, tick);
+    context.record('appLog', thisMachine, null, fact, tick);
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
     if (code === undefined) throw error;

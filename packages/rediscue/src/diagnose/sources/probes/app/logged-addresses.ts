@@ -1,5 +1,6 @@
 import { BlockList, isIP } from 'node:net';
 import type { AppLogFact, LoggedAddress } from '../../../../facts/app.ts';
+import { thisMachine } from '../../../../facts/subjects.ts';
 import { hostAndPort, usedAddress } from '../../../../redis/errors/used-address.ts';
 import type { ProbeContext } from '../context.ts';
 import { ping, tryTls } from '../wire/counter-check.ts';
@@ -39,7 +40,7 @@ export async function probeLoggedAddresses(log: AppLogFact, context: ProbeContex
   const until = context.clock.tick() + Math.min(context.limit(searchMs), context.remaining() / 2);
   const lines = findAddresses(context.options.project, addresses, log.file, () => context.clock.tick() > until);
   const found = addresses.map((address, at) => ({ address, ping: pings[at] ?? null, lines: lines[at] ?? null }));
-  context.record('loggedAddresses', 'this machine', null, { addresses: found }, tick);
+  context.record('loggedAddresses', thisMachine, null, { addresses: found }, tick);
 }
 
 /** Link-local addresses, and the others where clouds serve a machine's credentials. */

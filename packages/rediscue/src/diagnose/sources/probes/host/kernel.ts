@@ -1,6 +1,7 @@
 import { cpus, freemem, loadavg, platform, totalmem } from 'node:os';
 import { procPath, readProc, sysPath } from '../../../../common/os/proc.ts';
 import type { FactData } from '../../../../facts/index.ts';
+import { thisMachine } from '../../../../facts/subjects.ts';
 import type { ProbeContext } from '../context.ts';
 
 const settingOf = (path: string): number | null => {
@@ -34,8 +35,6 @@ function readKernel(): FactData<'kernel'> {
     ...(settingOf(sysPath('fs/selinux/enforce')) === 1 && { enforcesSelinux: true as const }),
   };
 }
-
-const thisMachine = 'this machine';
 
 /** Recorded once a run, and only when a server on this machine is checked. Another machine's kernel is different. */
 export function recordKernel(context: ProbeContext): void {

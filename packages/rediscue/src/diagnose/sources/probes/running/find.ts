@@ -31,6 +31,11 @@ export class Candidates {
     this.system = system;
   }
 
+  /** What listens on a port of Redis is a proxy or a server, whatever it is called. */
+  serves(pid: number, redisPorts: readonly number[]): boolean {
+    return this.socketsOf(pid).some(({ local, peer }) => peer === null && redisPorts.includes(local.port));
+  }
+
   /** Finds the named process, or else those in these folders. Only root sees those of other users. */
   async find(pid?: number, isWanted = (folder: string) => isWithin(folder, this.project)): Promise<void> {
     const all = await this.system.folders();

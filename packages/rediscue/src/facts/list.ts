@@ -1,5 +1,8 @@
 import type { Fact, FactData, Facts, ProbeName } from './index.ts';
 
+export const factsOf = <K extends ProbeName>(facts: readonly Fact[], probe: K): Fact<K>[] =>
+  facts.filter((fact): fact is Fact<K> => fact.probe === probe);
+
 /** Adds a fact that no probe has measured. Without data, it does nothing. */
 export function addFact<K extends ProbeName>(
   facts: Facts,
