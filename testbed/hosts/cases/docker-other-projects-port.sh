@@ -18,5 +18,11 @@ beside() {
 row_random() { beside 6379; }
 row_fixed() { beside 6380:6379; }
 
+# The project's own file publishes the port that the other project holds.
+row_port_of_own_file() {
+  printf '%s\n' services: '  redis: { image: redis, ports: ["6380:6379"] }' >compose.yaml && chown dev compose.yaml
+  beside 6380:6379
+}
+
 "row_$(tr - _ </opt/hosts/row)"
 right "the other project's Redis is named, and not offered"
