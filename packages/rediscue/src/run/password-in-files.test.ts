@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { World } from '../../../../testbed/index.ts';
 import { filesIn, projectModel, readersFor } from '../diagnose/sources/files/project/index.ts';
 import { savedModel } from './password-clients.ts';
-import { filesWith, referringFiles } from './password-in-files.ts';
+import { filesWith, passwordsInFiles, referringFiles } from './password-in-files.ts';
 
 const random = 'u8Zr2Kq0pLw5xT';
 const next = 'n3wPassw0rdQx7';
@@ -348,6 +348,50 @@ test("a pipeline's job that gets no password is named, and is no reason to refus
     jobs: ['test in .github/workflows/ci.yml'],
   });
 });
+
+const job = (url: string) =>
+  `on: push\njobs:\n  test:\n    env:\n      REDIS_URL: ${url}\n    steps:\n      - run: npm test\n`;
+
+test("a first password doesn't go into a pipeline's file, also without git", async () => {
+  await using world = new World();
+  mkdirSync(join(world.folder, '.github/workflows'), { recursive: true });
+  const texts = {
+    'compose.yaml':
+      'services:\n  api:\n    image: shop\n    environment:\n      - REDIS_URL=redis://redis:6379\n' +
+      '  redis:\n    image: redis:8\n    ports: ["6379:6379"]\n',
+    '.github/workflows/ci.yml': job('redis://localhost:6379'),
+  };
+  for (const [path, text] of Object.entries(texts)) writeFileSync(join(world.folder, path), text);
+  const { targets } = await savedModel(world.folder);
+  const [ofService, ofJob] = ['compose', 'github-actions'].map((name) => targets.find(({ format }) => format === name));
+  if (!ofService || !ofJob) throw new Error('no target is declared');
+  const changes = [{ user: 'default', old: null, next }];
+  const shared = { subject: 'redis in compose.yaml', command: null };
+  expect(await filesWith(changes, world.folder, { target: ofService.target, servers: [] }, shared)).toMatchObject({
+    files: [{ file: 'compose.yaml' }],
+    jobs: ['test in .github/workflows/ci.yml'],
+  });
+  expect((await filesWith(changes, world.folder, { target: ofJob.target, servers: [] })).files).toEqual([]);
+});
+
+test.each(['.github/workflows/ci.yml', '.gitlab-ci.yml', '.circleci/config.yml', '.travis.yml', 'cloudbuild.yaml'])(
+  'the old password stays in %s, and its line is named',
+  async (file) => {
+    await using world = new World();
+    const url = `redis://:${random}@localhost:6379`;
+    mkdirSync(dirname(join(world.folder, file)), { recursive: true });
+    writeFileSync(join(world.folder, file), job(url));
+    writeFileSync(join(world.folder, '.env'), `REDIS_URL=${url}\n`);
+    const own = (await savedModel(world.folder)).targets.find(({ runs }) => runs === 'host');
+    if (own === undefined) throw new Error('no target is declared');
+    const { target } = own;
+    const changed = await filesWith([{ user: 'default', old: random, next }], world.folder, { target, servers: [] });
+    expect(changed).toMatchObject({ files: [{ file: '.env' }], pipelines: [{ file, lines: [5] }] });
+    // The run's check must not take the job for an app that was forgotten.
+    const apps = await passwordsInFiles(world.folder, target);
+    expect(apps.filter(({ application }) => application.includes(file))).toEqual([]);
+  },
+);
 
 test("a service in the host's network gets the password, also behind the option of another user", async () => {
   const files = (password: string) => ({

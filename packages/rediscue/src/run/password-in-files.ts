@@ -1,11 +1,12 @@
+import { isPipeline, isPipelineFile } from '../common/pipelines.ts';
 import { isSourceCode } from '../common/source-code.ts';
 import type { Target } from '../redis/target/index.ts';
 import { declaredAt, jobsWithout, lackingIn, type SharedServer, savedModel } from './password-clients.ts';
 import { addedOrRemoved, type PasswordChange } from './password-edits/add-or-remove.ts';
 import { giveToAll } from './password-edits/compose.ts';
-import { draftsOf, readDrafts } from './password-edits/drafts.ts';
+import { type Draft, draftsOf, readDrafts } from './password-edits/drafts.ts';
 import { keepOutOfGit } from './password-edits/out-of-git.ts';
-import { replaceOwn } from './password-edits/replace.ts';
+import { replaced, replaceOwn } from './password-edits/replace.ts';
 import type { GitTools } from './password-in-git.ts';
 import type { Group, Occurrence } from './password-owners.ts';
 
@@ -27,7 +28,7 @@ type Place = { file: string; lines: number[] };
  * password for something else, and keep it. With `shared`, all clients of that server get the password, and `lacking`
  * names those that have no line for it, except for the `jobs` of pipelines. Throws `run/not-possible` if one line
  * serves this Redis and another server. With `tools`, a new password stays out of git. A file has `tracked` if that
- * isn't possible.
+ * isn't possible. A pipeline's file never gets a password: `pipelines` are the lines there that keep the old one.
  */
 export async function filesWith(
   changes: readonly PasswordChange[],
@@ -35,9 +36,12 @@ export async function filesWith(
   group: Group,
   shared?: SharedServer,
   tools?: GitTools,
-): Promise<{ files: ChangedFile[]; others: Place[]; lacking: string[]; jobs: string[] }> {
+): Promise<{ files: ChangedFile[]; others: Place[]; lacking: string[]; jobs: string[]; pipelines: Place[] }> {
   const { target } = group;
-  const drafts = await draftsOf(project, target);
+  const all = await draftsOf(project, target);
+  const setsPassword = changes.some(({ next }) => next !== null);
+  const drafts = all.filter(({ file }) => !(setsPassword && isPipelineFile(file)));
+  const pipelines = all.filter((each) => !drafts.includes(each)).flatMap((each) => withOldPassword(each, changes));
   let left: Occurrence[] = [];
   const lacking: string[] = [];
   const jobs: string[] = [];
@@ -74,8 +78,22 @@ export async function filesWith(
     file,
     lines: [...new Set(some.map(({ line }) => line))],
   }));
-  return { files, others, lacking: [...new Set(lacking)], jobs: [...new Set(jobs)] };
+  return { files, others, lacking: [...new Set(lacking)], jobs: [...new Set(jobs)], pipelines };
 }
+
+function withOldPassword({ file, lines: texts, sourcesAt }: Draft, changes: readonly PasswordChange[]): Place[] {
+  const passwords = changes.flatMap(({ old, next }) => (old && old !== next ? old : []));
+  const lines = texts.flatMap((line, index) =>
+    passwords.some((old) => replaced(line, texts[index - 1] ?? '', old, sourcesAt(index), () => '') !== line)
+      ? index + 1
+      : [],
+  );
+  return lines.length === 0 ? [] : [{ file, lines }];
+}
+
+export const pipelineText = ({ file, lines }: Place): string =>
+  `${file}, line ${lines.join(', ')}, keeps the old password. If that CI job uses this Redis, give it the new one as ` +
+  'a secret.';
 
 /** The files that change without getting the password, because they refer to a variable. */
 export const referringFiles = (files: readonly ChangedFile[], password: string): string[] =>
@@ -97,12 +115,12 @@ export function othersText(others: readonly Place[]): string {
   return `The old password is also in ${places}. Nothing shows that it is for this login there, so it stays`;
 }
 
-/** The applications that log in to this target, by the project's files, with their passwords. */
+/** The applications that log in to this target, by the project's files, with their passwords. A CI job is none. */
 export async function passwordsInFiles(
   project: string,
   target: Target,
 ): Promise<{ application: string; password: string | null }[]> {
-  return declaredAt(await savedModel(project), target).flatMap(({ target: { credentials }, consumers }) =>
-    consumers.map(({ name }) => ({ application: name, password: credentials.password })),
+  return declaredAt(await savedModel(project), target).flatMap(({ target: { credentials }, consumers, format }) =>
+    isPipeline(format) ? [] : consumers.map(({ name }) => ({ application: name, password: credentials.password })),
   );
 }

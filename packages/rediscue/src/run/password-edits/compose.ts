@@ -1,4 +1,5 @@
 import { randomBytes } from 'node:crypto';
+import { isPipeline } from '../../common/pipelines.ts';
 import type { DeclaredTarget, ProjectModel } from '../../diagnose/sources/files/project/index.ts';
 import type { FilePlace, ProgramFact } from '../../facts/index.ts';
 import { cliAuth, clientsOf, type SharedServer, savedModel } from '../password-clients.ts';
@@ -16,7 +17,7 @@ export async function giveToAll(
   shared: SharedServer,
 ): Promise<Occurrence[]> {
   const model = await savedModel(project);
-  const clients = clientsOf(model, shared, user);
+  const clients = clientsOf(model, shared, user).filter(({ format }) => !isPipeline(format));
   const left: Occurrence[] = [];
   // Each place needs its own quoting, so the edits write a placeholder. The password replaces it at the end.
   const marker = `m${randomBytes(8).toString('hex')}X`;

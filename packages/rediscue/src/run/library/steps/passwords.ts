@@ -11,7 +11,14 @@ import type { Operation } from '../../operation.ts';
 import { writePasswords } from '../../operations/write-passwords.ts';
 import { guessedVariables, guessText } from '../../password-edits/guessed.ts';
 import { trackedObstacle } from '../../password-edits/out-of-git.ts';
-import { type ChangedFile, filesWith, neededElsewhere, othersText, referringFiles } from '../../password-in-files.ts';
+import {
+  type ChangedFile,
+  filesWith,
+  neededElsewhere,
+  othersText,
+  pipelineText,
+  referringFiles,
+} from '../../password-in-files.ts';
 import { knownPasswords, type PasswordSource } from '../../passwords.ts';
 import type { LoginApp } from '../../records.ts';
 import type { Situation } from '../../runbook.ts';
@@ -58,7 +65,11 @@ export async function writtenToFiles(
   if (all.some(({ user }) => user === own)) refuseCachedSettings(situation, renewsCache(restart));
   const next = source === null ? null : previewOf(source, project);
   const servers = addressesOf(situation);
-  const { files: wanted, others } = await filesWith(
+  const {
+    files: wanted,
+    others,
+    pipelines,
+  } = await filesWith(
     all.map((each) => ({ ...each, next })),
     project,
     { target, servers },
@@ -81,11 +92,12 @@ export async function writtenToFiles(
   if (places.length === 0)
     return {
       operations: [],
-      notes: [...(unsaved.length > 0 ? unsaved : [elsewhere(situation)]), ...left],
+      notes: [...(unsaved.length > 0 ? unsaved : [elsewhere(situation)]), ...left, ...pipelines.map(pipelineText)],
       unsaved,
       savedInProject: [],
     };
-  const [remarks, referring] = [neededElsewhere(files), next === null ? [] : referringFiles(files, next)];
+  const remarks = [...neededElsewhere(files), ...pipelines.map(pipelineText)];
+  const referring = next === null ? [] : referringFiles(files, next);
   const isFirst = !target.credentials.password;
   return {
     operations: [

@@ -12,7 +12,7 @@ import { writePasswords } from '../../operations/write-passwords.ts';
 import { cliAuth, jobText, type SharedServer, savedModel } from '../../password-clients.ts';
 import { guessedVariables, guessText } from '../../password-edits/guessed.ts';
 import { refuseTracked } from '../../password-edits/out-of-git.ts';
-import { filesWith, neededElsewhere, othersText, referringFiles } from '../../password-in-files.ts';
+import { filesWith, neededElsewhere, othersText, pipelineText, referringFiles } from '../../password-in-files.ts';
 import { takesNoPassword } from '../../password-in-git.ts';
 import type { PasswordSource } from '../../passwords.ts';
 import type { LoginApp } from '../../records.ts';
@@ -108,7 +108,7 @@ async function written(
   const envFile = unreadEnvFile(situation, model, shared);
   const servers = addressesOf(situation);
   const old = target.credentials.password;
-  const { files, others, lacking, jobs } = await filesWith(
+  const { files, others, lacking, jobs, pipelines } = await filesWith(
     [{ user: 'default', old, next }],
     project,
     { target, servers },
@@ -126,7 +126,12 @@ async function written(
       why: `Rediscue finds no line where it can give ${listed(lacking)} the password`,
       instead: 'Set the password there by hand. Then check again: rediscue diagnose',
     });
-  const defaults = [...defaultNotes(model, shared, next), ...neededElsewhere(files), ...jobs.map(jobText)];
+  const defaults = [
+    ...defaultNotes(model, shared, next),
+    ...neededElsewhere(files),
+    ...jobs.filter((job) => !pipelines.some(({ file }) => job.endsWith(file))).map(jobText),
+    ...pipelines.map(pipelineText),
+  ];
   const clients = declaredConnections(all).filter(({ server }) => server?.subject === shared.subject);
   const services = [...new Set(clients.flatMap(({ program }) => program ?? []))].filter(
     (each) => each.createdIn !== undefined && !runsOnce(each, all.programs),
