@@ -1,4 +1,4 @@
-import type { AppLook } from '../../../../facts/index.ts';
+import type { AppLogEvent, AppLook } from '../../../../facts/index.ts';
 import { type CauseFinding, defineCause, type ProjectView, type TargetView, type Undecided } from '../define.ts';
 import { fix, run } from '../fixes/index.ts';
 import { quoted } from '../live/index.ts';
@@ -10,6 +10,7 @@ import {
   failedDependencies,
   failingNeighbours,
   follow,
+  isGiven,
   isNamedInside,
   isOld,
   lineText,
@@ -19,6 +20,7 @@ import {
   stateOf,
   usedEndpoints,
 } from './health-checks.ts';
+import { hasStopped } from './logged-errors.ts';
 
 const states: Readonly<Partial<Record<AppLook['state'], string>>> = {
   refused: 'refuses the connection: nothing runs there',
@@ -151,13 +153,16 @@ function ofLooks(project: ProjectView): (CauseFinding | Undecided)[] {
   });
 }
 
+const isAt = ({ entries }: TargetView, address: string | null): boolean =>
+  entries.some(({ subject }) => subject === address);
+
 /** Findings for ongoing failures in the log. They count as a symptom only of a Redis that can't be used. */
 function ofLog(project: ProjectView): CauseFinding[] {
   const log = logOf(project);
   if (log === undefined) return [];
-  const open = log.events.filter(
-    ({ isOver, kind }) => !isOver && kind !== 'readiness-timeout' && kind !== 'pool-exhausted' && kind !== 'other',
-  );
+  const open = log.events
+    .filter(({ kind }) => kind !== 'readiness-timeout' && kind !== 'pool-exhausted' && kind !== 'other')
+    .filter((each) => !each.isOver && !hasStopped(each, log, project));
   // A server without a password accepts any password in one form of AUTH and refuses it in the other. The log shows
   // which form the application's client uses.
   const isRefusedLogin = open.some(({ kind }) => kind === 'no-password-configured');
@@ -169,16 +174,19 @@ function ofLog(project: ProjectView): CauseFinding[] {
   if (failing.length === 0) return [];
   // The message of a failed request says more than the error that caused it.
   const isRequest = (kind: string) => kind === 'http-5xx' || kind === 'websocket-closed';
-  const redis = open.filter(({ isRedis }) => isRedis);
+  // app/logged-error judges the errors of a server that works.
+  const isOfOtherServer = ({ address }: AppLogEvent) =>
+    !isGiven(log) &&
+    project.targets.some((each) => isAt(each, address)) &&
+    !failing.some((each) => isAt(each, address));
+  const redis = open.filter((each) => each.isRedis && !isOfOtherServer(each));
   const [first] = [
     ...open.filter(({ kind, dependency, isRedis }) => isRequest(kind) && (isRedis || dependency === null)),
     ...redis,
   ];
   if (first === undefined) return [];
   const detail = isRequest(first.kind) ? (redis.findLast(({ kind }) => !isRequest(kind)) ?? first) : first;
-  const named = failing.filter(
-    ({ entries }) => detail.address !== null && entries.some(({ subject }) => subject === detail.address),
-  );
+  const named = failing.filter((each) => isAt(each, detail.address));
   const cause = detail === first ? '' : `, after ${quoted(brief(detail.text))} (${lineText(log, detail)})`;
   return [
     {

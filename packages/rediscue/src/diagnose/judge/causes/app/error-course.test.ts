@@ -5,6 +5,8 @@ import { readAppLog } from '../../../sources/probes/app/log/index.ts';
 import { verdictOn } from '../../../verdict.ts';
 import { projectView } from '../../view.ts';
 import { type ExampleFacts, exampleFacts, exampleNow } from '../examples.ts';
+import endpointFailing from './endpoint-failing.ts';
+import { refused } from './example-looks.ts';
 import { loggedErrors } from './logged-errors.ts';
 import { unconnectedApps } from './not-connected.ts';
 
@@ -14,6 +16,7 @@ const faults = {
   refused: 'Error: connect ECONNREFUSED 192.0.2.10:6379',
   'unknown name': '[ioredis] Unhandled error event: Error: getaddrinfo ENOTFOUND redis.example',
   'wrong password': 'ReplyError: WRONGPASS invalid username-password pair or user is disabled.',
+  lost: 'consumer: Cannot connect to redis://:**@redis.example:6379/0: Connection is closed.',
   OOM: "ReplyError: OOM command not allowed when used memory > 'maxmemory'.",
   unknown: 'redis: cannot frobnicate',
 };
@@ -26,6 +29,8 @@ interface Scene {
   command?: string;
   isLooping?: boolean;
   maxmemory?: string;
+  /** The app has a second Redis, which refuses connections. */
+  hasFailingServer?: true;
 }
 
 const ago = (seconds: number): string => new Date(Date.parse(exampleNow) - seconds * 1000).toISOString();
@@ -78,8 +83,9 @@ function factsOf(runner: (typeof runners)[number], fault: keyof typeof faults, s
     },
     clients: { state: 'ok', value: { total: entries.length, entries, byAddress, byUser: [] } },
   };
-  const facts = { endpoints: { 'redis.example:6379': server }, machine: machineOf(runner, log, scene) };
-  return exampleFacts(facts as ExampleFacts);
+  const [endpoints, machine] = [{ 'redis.example:6379': server }, machineOf(runner, log, scene)];
+  const targets = { own: { endpoints }, other: { endpoints: { 'other.example:6379': refused } } };
+  return exampleFacts((scene.hasFailingServer ? { targets, machine } : { endpoints, machine }) as ExampleFacts);
 }
 
 function verdict(...scene: Parameters<typeof factsOf>): string {
@@ -115,6 +121,11 @@ describe.each(runners)('%s', (runner) => {
     const facts = factsOf(runner, 'OOM', { age: 5, uptime: 3, connected: 3, isLooping: true, maxmemory: '9000' });
     const summaries = verdictOn(facts, 0).rootCauses.map(({ summary }) => summary);
     expect(summaries).toContain('Redis refused a write because its memory was full. It has room now.');
+  });
+
+  test("a lost connection that is over isn't the symptom of another server that fails", () => {
+    const facts = factsOf(runner, 'lost', { age: 40, connected: 38, hasFailingServer: true });
+    expect(endpointFailing.detect(projectView(facts))).toEqual([]);
   });
 
   test('a connection proves no login', () => {

@@ -37,6 +37,12 @@ const errorsOf = (log: AppLogFact, found: RecentLog | undefined, project: Projec
     return (error && judged(error, project)) ?? [];
   });
 
+/** Whether an error of a log that we found has stopped. */
+export function hasStopped(event: AppLogEvent, log: AppLogFact, project: ProjectView): boolean {
+  const error = isGiven(log) ? null : read(event, log, undefined, project);
+  return error !== null && courseOf(error, project) === 'over';
+}
+
 /** False if another finding has a better fix, or if nothing ties the log to this Redis. */
 function needsFinding(error: LoggedError, project: ProjectView): boolean {
   const { found, row, targets, isOtherAddress } = error;
