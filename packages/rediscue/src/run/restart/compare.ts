@@ -5,7 +5,7 @@ import { answerOf } from '../guard/answer.ts';
 import { restoreCommand } from '../guard/restore-command.ts';
 import type { Journal } from '../journal.ts';
 import { loaded } from '../operations/processes/held.ts';
-import { readLive, saveLive } from '../operations/processes/live-settings.ts';
+import { type Live, readLive, saveLive } from '../operations/processes/live-settings.ts';
 import { primaryOf } from '../operations/replication/role.ts';
 import { runningStartOf } from '../saving/running-start.ts';
 import type { RunServer } from '../server.ts';
@@ -19,8 +19,17 @@ import { takesApp, whenBack } from './login.ts';
 import { compareKeys, compareWithFiles, type DataAnswer, newestCopy } from './lost-data.ts';
 import { isPlanned, type PlannedStart } from './start.ts';
 
-/** Gives a started server what it had only in memory, and says what still differs. Throws if it doesn't answer. */
-export async function compare(start: PlannedStart, before: Before, journal: Journal, tools: Tools): Promise<Verdict> {
+/**
+ * Gives a started server what it had only in memory, and says what still differs. Throws if it doesn't answer.
+ * `original`: what an undo is meant to bring back.
+ */
+export async function compare(
+  start: PlannedStart,
+  before: Before,
+  journal: Journal,
+  tools: Tools,
+  original?: Live,
+): Promise<Verdict> {
   const { server } = start;
   const { live, last } = before;
   const verdict: Verdict = { harms: [], notes: [...before.notes] };
@@ -70,7 +79,7 @@ export async function compare(start: PlannedStart, before: Before, journal: Jour
       await saveLive(at, 'after', tools);
       // After a rewrite, the time of the file shows no edit, but its lines may.
       const started = before.byHand?.hasRewritten ? await runningStartOf(at, []) : null;
-      const now = { live: await readLive(at), version: versionIn(await at.info()), started };
+      const now = { live: await readLive(at), version: versionIn(await at.info()), started, original };
       const { harms, notes } = differencesAfter(start, { ...before, live }, now, journal.record.id);
       verdict.harms.push(...harms);
       verdict.notes.push(...notes);

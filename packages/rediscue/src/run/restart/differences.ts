@@ -14,11 +14,19 @@ const judgedElsewhere: readonly string[] = ['appendonly', 'replicaof', 'requirep
 
 export const versionIn = (info: Info): string | undefined => info.get('valkey_version') ?? info.get('redis_version');
 
+interface Started {
+  live: Live;
+  version: string | undefined;
+  started: ServerStart | null;
+  /** In an undo: what the server had before the step. */
+  original?: Live | undefined;
+}
+
 /** How the settings and users of a started server differ. What an edit or an upgrade may explain is only a note. */
 export function differencesAfter(
   start: PlannedStart,
   before: Before & { live: Live },
-  { live: now, version, started }: { live: Live; version: string | undefined; started: ServerStart | null },
+  { live: now, version, started, original }: Started,
   runId: string,
 ): Verdict {
   const { server } = start;
@@ -44,9 +52,11 @@ export function differencesAfter(
       key: 'run/not-saved',
       summary: `${server} has started without its append-only file. To turn it on: rediscue run enable-persistence`,
     });
+  const opened: string[] = [];
   for (const name of users) {
     const [line, next] = linesOf(name);
     if (line === '' || isOpen(line) || !isOpen(next)) continue;
+    opened.push(name);
     const summary = `Anybody can log in to ${server} as \`${name}\` now, without a password.`;
     if (isOpenedByMistake(line, next, start, before)) harms.push({ key: 'run/not-saved', summary });
     else notes.push(summary);
@@ -71,13 +81,24 @@ export function differencesAfter(
       summary: `${server} has lost what was set only in memory: ${shortList(lost)}.${next}`,
     });
   }
-  const others = namesOf(users, settings).filter((name) => !lost.includes(name));
+  const isUserExplained = (name: string): boolean =>
+    (opened.includes(name) && new Set(linesOf(name).map(rulesBesidePassword)).size === 1) ||
+    (original !== undefined && rulesIn(usersOf(original).get(name) ?? '') === rulesIn(linesOf(name)[1]));
+  const isSettingExplained = (name: string): boolean =>
+    (name === 'requirepass' && opened.includes('default')) ||
+    (original !== undefined && original.settings[name] === now.settings[name]);
+  const others = namesOf(
+    users.filter((name) => !isUserExplained(name)),
+    settings.filter((name) => !isSettingExplained(name)),
+  ).filter((name) => !lost.includes(name));
   if (others.length > 0) notes.push(`Not as before: ${shortList(others)}.`);
   const options = (start.running?.mayBeArguments ?? []).filter(differs).map((name) => `\`--${name}\``);
   if (options.length > 0)
     notes.push(`If it is started with ${options.join(' or ')}, a restart undoes this. Change it there.`);
   return { harms, notes };
 }
+
+const rulesBesidePassword = (line: string): string => rulesIn(line).replace(/ (?:nopass|#\w+)(?= |$)/g, '');
 
 const mayConfigure = (start: ServerStart, setting: string): boolean =>
   (start.lines?.some(({ name }) => canonicalName(name) === setting) ?? true) || fromArgument(start, setting) === 'yes';

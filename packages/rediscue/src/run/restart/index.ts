@@ -117,7 +117,10 @@ export async function compareStart(step: StepOfRun): Promise<Verdict> {
   if (kept === null && (way === 'undo' || journal.record.steps[index]?.state === 'done')) return noVerdict;
   // An earlier release has begun this step.
   const before = kept ?? { ...nothingKnown(), live: savedLive(start.server, 'before', tools) };
-  const verdict = await withServersReason(start, before.log, tools, () => compare(start, before, journal, tools));
+  const original = (way === 'undo' && beforeFile(tools.folder, index, 'do').read()?.live) || undefined;
+  const verdict = await withServersReason(start, before.log, tools, () =>
+    compare(start, before, journal, tools, original),
+  );
   // With other credentials, an undo can still compare.
   file.write({ ...before, verdict: (await answers(start.server, tools)) ? verdict : null });
   return verdict;
