@@ -64,6 +64,24 @@ test.each([
   expect(targets.map(({ name }) => name)).toEqual([expect.stringContaining('cache.production.invalid')]);
 });
 
+test.each([
+  ['URL', 'REDIS_URL=redis://127.0.0.1:PORT\n'],
+  ['host', 'REDIS_HOST=127.0.0.1\nREDIS_PORT=PORT\nREDIS_PASSWORD=kq83nd02mx\n'],
+])("--env prefers its file's %s to that of .env.local, if the app's loader is unknown", async (_, text) => {
+  await using world = new World();
+  const [local, staging] = [await freePort(), await freePort()];
+  const folder = projectFolder(world, {
+    '.env.local': text.replace('PORT\n', `${local}\n`).replace(/REDIS_PASSWORD.*/, ''),
+    '.env.staging': text.replace('PORT\n', `${staging}\n`),
+  });
+  const checked = async (...words: string[]) => {
+    const { stdout, stderr } = await runCommand(world, ['diagnose', '--json', ...words], { folder });
+    return (JSON.parse(stdout) as Partial<Report>).targets?.map(({ name }) => name) ?? stdout + stderr;
+  };
+  expect(await checked('--env', 'staging')).toEqual([expect.stringContaining(`:${staging}`)]);
+  expect(await checked()).toEqual([expect.stringContaining(`:${local}`)]);
+});
+
 test("a client's default isn't blamed for a log without an address", async () => {
   await using world = new World();
   const folder = projectFolder(world, {

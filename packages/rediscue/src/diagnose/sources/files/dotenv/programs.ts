@@ -2,7 +2,7 @@ import { dirname, join } from 'node:path/posix';
 import type { EnvFileKind, EnvProgram, Files } from '../reading.ts';
 
 const localFirst = ['mode-local', 'local', 'mode', 'base'] as const;
-const modeFirst = ['mode-local', 'mode', 'local', 'base'] as const;
+export const modeFirst = ['mode-local', 'mode', 'local', 'base'] as const;
 const baseOnly = ['base'] as const;
 const ofNode = { variable: 'NODE_ENV', usual: 'development' };
 

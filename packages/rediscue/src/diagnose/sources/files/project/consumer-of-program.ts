@@ -11,7 +11,7 @@ import { effective, environmentLayer } from './consumer-settings.ts';
 import { environmentOfDotnet } from './dotnet-rules.ts';
 import type { RawLayer } from './effective-layers.ts';
 import { envFiles, filesFor, modeIn, readsMode } from './env-files.ts';
-import { environmentIn, usesFor } from './environments.ts';
+import { environmentIn, isEnvironmentNamed, usesFor } from './environments.ts';
 import { withHostList } from './host-list.ts';
 import { dockerfileOf } from './image-folders.ts';
 import { withFiles } from './named-files.ts';
@@ -51,7 +51,7 @@ export function ofProgram(
     const own = variables.filter((each) => each.folder === folder);
     const mode =
       inherits && program.format === 'procfile' && readsMode(own) ? modeIn(own, files.environment) : program.variant;
-    layers.push(...envFiles(folder, mode, variables));
+    layers.push(...envFiles(folder, mode, variables, isEnvironmentNamed(files.environment)));
   }
   if (inherits && isShellWeaker) layers.push(environmentLayer(files));
   const uses = ofLoadedSettings(

@@ -9,7 +9,7 @@ import { effective, environmentLayer } from './consumer-settings.ts';
 import { environmentOfDotnet } from './dotnet-rules.ts';
 import { matters, type RawLayer } from './effective-layers.ts';
 import { developmentOf, envFiles, envFilesOf, filesFor, modeIn, ofApplication, readsMode } from './env-files.ts';
-import { environmentIn, isForContainers, usesFor, variantsOf } from './environments.ts';
+import { environmentIn, isEnvironmentNamed, isForContainers, usesFor, variantsOf } from './environments.ts';
 import { withFiles } from './named-files.ts';
 import { withProfiles } from './profiles.ts';
 import type { ProjectReading } from './read-project.ts';
@@ -50,9 +50,10 @@ export function ofFolders(
     if (isElsewhere && (own.length > 0 || !uses.some(hasDefaultPassword))) return [];
     const name = folder === '.' ? 'the application' : `the application in ${folder}`;
     const consumer = (variant: string | null, ofFiles: string | null = variant): Consumer => {
+      const isAskedFor = (variant !== null && variant !== mode) || isEnvironmentNamed(environment);
       const inFiles = app
         ? envFilesOf(app, folder, ofFiles, reading.variables)
-        : envFiles(folder, ofFiles, reading.variables);
+        : envFiles(folder, ofFiles, reading.variables, isAskedFor);
       const layers = withFiles(
         [...(app?.layers ? [...app.layers, forChecks(files)] : [environmentLayer(files)]), ...inFiles],
         folder,

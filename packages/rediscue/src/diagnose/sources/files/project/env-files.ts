@@ -1,9 +1,10 @@
 import { basename, join } from 'node:path/posix';
 import { isOwnMachine } from '../../../../common/own-machine.ts';
+import { anyProgram, modeFirst } from '../dotenv/programs.ts';
 import type { EnvFileKind, EnvProgram, Files, FolderVariables, Variable } from '../reading.ts';
 import { partsOfName } from '../settings/name-parts.ts';
 import type { RawLayer } from './effective-layers.ts';
-import { isEnvironment, modeOf } from './environments.ts';
+import { isEnvironment, modeOf, namesEnvironment } from './environments.ts';
 import { hostIn } from './given-servers.ts';
 import type { HostApp } from './set-up.ts';
 
@@ -13,7 +14,7 @@ function kindOf({ file, variant }: FolderVariables): EnvFileKind {
 }
 
 /** The smaller is the stronger; null: the program doesn't read the file. */
-function weakness(own: FolderVariables, { order }: EnvProgram, hasOther: boolean): number | null {
+function weakness(own: FolderVariables, order: EnvProgram['order'], hasOther: boolean): number | null {
   // A shell's exports are set before any program reads a file.
   if (basename(own.file) === '.envrc') return -2;
   const at = order.indexOf(kindOf(own));
@@ -28,8 +29,18 @@ function loadedFor({ variant, readBy }: FolderVariables): Pick<RawLayer, 'loaded
   return readBy.mode !== undefined || readBy.name === 'dotenv-flow' ? {} : { loadedFor: 'one' };
 }
 
-/** The env files that count in a folder, the stronger first; those of the folders above it last. */
-export function envFiles(folder: string, variant: string | null, all: readonly FolderVariables[]): RawLayer[] {
+/**
+ * The env files that count in a folder, the stronger first; those of the folders above it last. `isAskedFor`: the
+ * question is about that variant, not about what starts here. Unless the program is known to prefer `.env.local`, that
+ * file then only has a developer's own settings.
+ */
+export function envFiles(
+  folder: string,
+  variant: string | null,
+  all: readonly FolderVariables[],
+  isAskedFor = false,
+): RawLayer[] {
+  const isModeFirst = isAskedFor && variant !== null && !namesEnvironment(variant, 'development');
   const inFolder = all.filter((each) => each.folder === folder);
   const hasOther = inFolder.some(
     (each) => basename(each.file) === '.env' || (variant !== null && variant !== 'local' && each.variant === variant),
@@ -39,7 +50,7 @@ export function envFiles(folder: string, variant: string | null, all: readonly F
       (each) => each.variant === null || each.variant === variant || (each.variant === 'local' && variant !== 'test'),
     )
     .flatMap((own) => {
-      const rank = weakness(own, own.readBy, hasOther);
+      const rank = weakness(own, isModeFirst && own.readBy === anyProgram ? modeFirst : own.readBy.order, hasOther);
       return rank === null ? [] : [{ own, rank }];
     })
     .toSorted((a, b) => a.rank - b.rank);
@@ -53,7 +64,7 @@ export function envFiles(folder: string, variant: string | null, all: readonly F
         ...loadedFor(own),
       }),
     );
-  return folder === '.' ? here : [...here, ...envFiles(join(folder, '..'), variant, all)];
+  return folder === '.' ? here : [...here, ...envFiles(join(folder, '..'), variant, all, isAskedFor)];
 }
 
 /** The same for an app whose set-up is known. Its command may name its files. */

@@ -26,6 +26,10 @@ const modeVariables = [
 export const environmentNamed = (name: string): Readonly<Record<string, string>> =>
   Object.fromEntries(modeVariables.map((variable) => [variable, name]));
 
+/** Whether these are the variables of `environmentNamed`, as after `--env`. */
+export const isEnvironmentNamed = (environment: Files['environment']): boolean =>
+  modeVariables.every((variable) => environment[variable]);
+
 /** The variant that an environment names for itself; null where it names none. */
 export function modeOf(environment: Files['environment']): string | null {
   for (const name of modeVariables) if (environment[name]) return environment[name].toLowerCase();
