@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # One app of a project runs as a unit. That of another folder doesn't run, and has a wrong port.
-# Right: both are checked, as they are beside a process.
+# Right: both are checked, as they are beside a process. An address that is only a default in the code is not.
 . "$(dirname "$0")/lib.sh" && on systemd || exit 2
 mkdir worker
 for app in .:6379 worker:6380; do
@@ -17,4 +17,9 @@ dev 'rediscue diagnose --budget 30s' && wrong "the unit hides the other app"
 says 'worker/\.env' || wrong "the other app's file isn't named"
 sed -i s/6380/6379/ worker/.env
 dev 'rediscue diagnose --budget 30s' || wrong "it isn't healthy with the right port"
-right "both apps are checked"
+rm worker/.env
+sed -i "s|process.env.REDIS_URL|& \|\| 'redis://127.0.0.1:6380'|" worker/redis.js
+mkdir api && mv package.json redis.js main.js .env api && mkdir -p .git && chown -R dev: .
+sed -i "s|$PWD|&/api|" /etc/systemd/system/api.service && systemctl daemon-reload && systemctl restart api && sleep 1
+dev 'rediscue diagnose --budget 30s' || wrong "a default in the code of another folder is an error"
+right "both apps are checked, but not a default"

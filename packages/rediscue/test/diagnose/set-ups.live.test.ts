@@ -199,6 +199,20 @@ test('beside a running app, that of another folder is still checked', async () =
   expect(await diagnose(folder)).toMatchObject({ status: 1, ports: [port, 1] });
 });
 
+test.each([
+  ['a default', "process.env.REDIS_URL || 'redis://127.0.0.1:1'", { status: 0 }],
+  ['a fixed address', "'redis://127.0.0.1:1'", { status: 1 }],
+])('beside a running app, %s in the code of another folder', async (_, address, expected) => {
+  const folder = projectFolder(world, {
+    ...Object.fromEntries(Object.entries(program).map(([file, text]) => [`api/${file}`, text])),
+    '.git/HEAD': 'ref: refs/heads/main\n',
+    'tool/package.json': '{"dependencies":{"ioredis":"5"}}',
+    'tool/index.js': `const Redis = require('ioredis');\nnew Redis(${address});\n`,
+  });
+  await startApp(join(folder, 'api'), { REDIS_URL: urlOf(port) });
+  expect(await diagnose(folder)).toMatchObject(expected);
+});
+
 test("a connection shows that the app's own variable counts, and the file gets a warning", async () => {
   const folder = projectFolder(world, { ...program, '.env': 'REDIS_URL=redis://127.0.0.1:1\n' });
   await startApp(folder, { REDIS_URL: urlOf(port) });

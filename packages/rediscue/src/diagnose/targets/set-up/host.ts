@@ -19,6 +19,18 @@ export const isServiceName = ({ target }: DeclaredTarget, { programs }: ProjectM
 const filesOf = ({ target }: DeclaredTarget): string[] =>
   target.fact.sources.flatMap(({ part = 'host', place }) => (part === 'host' && place ? place.file : []));
 
+/** Nothing sets its address: it is the fallback of a variable in the code, or the client's own default. */
+export function hasDefaultAddress({ target }: DeclaredTarget): boolean {
+  const sources = target.fact.sources.filter(({ part = 'host' }) => part === 'host');
+  return (
+    sources.length > 0 &&
+    sources.every(
+      ({ name, place, implicit }) =>
+        implicit === 'address' || (implicit === undefined && name !== null && isSourceCode(place?.file ?? '')),
+    )
+  );
+}
+
 /** Code that has no password for the project's own server wasn't meant to run with its defaults. */
 const isOnlyDefault = (each: DeclaredTarget): boolean =>
   filesOf(each).every(isSourceCode) && each.consumers.every(({ server }) => server?.password === 'none-given');

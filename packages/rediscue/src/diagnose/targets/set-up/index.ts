@@ -23,7 +23,7 @@ import { isSame } from '../configured.ts';
 import type { ProjectFiles } from '../project/files.ts';
 import { pathIn } from '../project/started-projects.ts';
 import type { TargetRequest } from '../request.ts';
-import { answersHere, hasOwnEnvFile, isServiceName, isSetUpByFiles } from './host.ts';
+import { answersHere, hasDefaultAddress, hasOwnEnvFile, isServiceName, isSetUpByFiles } from './host.ts';
 
 /** The share of the budget in which engines and systemd have to describe the project's apps. */
 const appsShare = 0.2;
@@ -132,9 +132,12 @@ class Project {
     const has = (program: Program): boolean =>
       isOnHost(program) ? hasScripts && startsOnHost(program) : containers.some((each) => this.#isOf(each, program));
     const used = this.#files.modelOf({ hostApps: hasLog ? [byHand] : onHost, has });
+    const unseen = hasLog || onHost.length > 0 ? this.#unseenBeside(used) : [];
+    // Whatever starts that code may set the variable, as it does for the apps that run.
+    const unset = hasLog ? [] : unseen.filter(hasDefaultAddress);
     const undeclared = [
       ...containers.filter((each) => !this.#isDeclared(each)).flatMap((each) => this.#ownTargets(each)),
-      ...(hasLog || onHost.length > 0 ? this.#unseenBeside(used) : []),
+      ...unseen.filter((each) => !unset.includes(each)),
     ];
     const isNew = (one: DeclaredTarget, at: number) =>
       ![...live(used), ...undeclared.slice(0, at)].some(({ target }) => target.fact.name === one.target.fact.name);
