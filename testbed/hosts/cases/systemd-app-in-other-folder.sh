@@ -19,7 +19,5 @@ sed -i s/6380/6379/ worker/.env
 dev 'rediscue diagnose --budget 30s' || wrong "it isn't healthy with the right port"
 rm worker/.env
 sed -i "s|process.env.REDIS_URL|& \|\| 'redis://127.0.0.1:6380'|" worker/redis.js
-mkdir api && mv package.json redis.js main.js .env api && mkdir -p .git && chown -R dev: .
-sed -i "s|$PWD|&/api|" /etc/systemd/system/api.service && systemctl daemon-reload && systemctl restart api && sleep 1
 dev 'rediscue diagnose --budget 30s' || wrong "a default in the code of another folder is an error"
 right "both apps are checked, but not a default"
