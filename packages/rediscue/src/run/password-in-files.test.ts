@@ -374,6 +374,27 @@ test("a first password doesn't go into a pipeline's file, also without git", asy
   expect((await filesWith(changes, world.folder, { target: ofJob.target, servers: [] })).files).toEqual([]);
 });
 
+test("an app on the host gets the password, also if a pipeline's job has the same address", async () => {
+  await using world = new World();
+  mkdirSync(join(world.folder, '.github/workflows'), { recursive: true });
+  const texts = {
+    'compose.yaml': 'services:\n  redis:\n    image: redis:8\n    ports: ["6379:6379"]\n',
+    '.env': 'REDIS_URL=redis://localhost:6379\n',
+    '.github/workflows/ci.yml': job('redis://localhost:6379'),
+  };
+  for (const [path, text] of Object.entries(texts)) writeFileSync(join(world.folder, path), text);
+  const own = (await savedModel(world.folder)).targets.find(({ format }) => format === null);
+  if (own === undefined) throw new Error('the app has no target of its own');
+  expect(own.target.fact.name).toBe('redis://localhost:6379');
+  const changed = await filesWith(
+    [{ user: 'default', old: null, next }],
+    world.folder,
+    { target: own.target, servers: [] },
+    { subject: 'redis in compose.yaml', command: null },
+  );
+  expect(changed).toMatchObject({ files: [{ file: '.env' }], jobs: ['test in .github/workflows/ci.yml'] });
+});
+
 test.each(['.github/workflows/ci.yml', '.gitlab-ci.yml', '.circleci/config.yml', '.travis.yml', 'cloudbuild.yaml'])(
   'the old password stays in %s, and its line is named',
   async (file) => {
@@ -382,14 +403,13 @@ test.each(['.github/workflows/ci.yml', '.gitlab-ci.yml', '.circleci/config.yml',
     mkdirSync(dirname(join(world.folder, file)), { recursive: true });
     writeFileSync(join(world.folder, file), job(url));
     writeFileSync(join(world.folder, '.env'), `REDIS_URL=${url}\n`);
-    const own = (await savedModel(world.folder)).targets.find(({ runs }) => runs === 'host');
+    const own = (await savedModel(world.folder)).targets.find(({ format }) => format === null);
     if (own === undefined) throw new Error('no target is declared');
     const { target } = own;
     const changed = await filesWith([{ user: 'default', old: random, next }], world.folder, { target, servers: [] });
     expect(changed).toMatchObject({ files: [{ file: '.env' }], pipelines: [{ file, lines: [5] }] });
     // The run's check must not take the job for an app that was forgotten.
-    const apps = await passwordsInFiles(world.folder, target);
-    expect(apps.filter(({ application }) => application.includes(file))).toEqual([]);
+    expect(await passwordsInFiles(world.folder, target)).toHaveLength(1);
   },
 );
 

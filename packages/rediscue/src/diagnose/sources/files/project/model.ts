@@ -1,3 +1,4 @@
+import { isPipeline } from '../../../../common/pipelines.ts';
 import type { ConsumerFact, NotChecked } from '../../../../facts/index.ts';
 import type { Target } from '../../../../redis/target/index.ts';
 import { type Layer, offSwitchIn, targetsFromLayers } from '../environment/index.ts';
@@ -295,6 +296,7 @@ function add(targets: DeclaredTarget[], one: DeclaredTarget): void {
     other.target.fact.readOnly === one.target.fact.readOnly &&
     other.server === one.server &&
     other.runs === one.runs &&
+    isPipeline(other.format) === isPipeline(one.format) &&
     (one.format !== 'compose' || other.hostNetwork === one.hostNetwork) &&
     other.variant === one.variant;
   const twin = targets.find(isTwin);
@@ -325,7 +327,9 @@ function add(targets: DeclaredTarget[], one: DeclaredTarget): void {
 function nameApart(targets: readonly DeclaredTarget[]): void {
   const taken = new Set<string>();
   const counts = new Map<string, number>();
-  for (const { target, consumers } of targets) {
+  // What runs here keeps the plain name.
+  const ordered = targets.toSorted((a, b) => Number(isPipeline(a.format)) - Number(isPipeline(b.format)));
+  for (const { target, consumers } of ordered) {
     const { name } = target.fact;
     const who = `${name} (${consumers[0]?.name}`;
     let chosen = taken.has(name) ? `${who})` : name;
