@@ -1,4 +1,7 @@
 import { bytes, parseBytes } from '../../../../common/bytes.ts';
+import { numberText } from '../../../../common/number-text.ts';
+import { plural } from '../../../../common/plural.ts';
+import { type Failure, failuresIn } from '../../../../facts/failures.ts';
 import { isAbove } from '../../../../facts/info.ts';
 import { compose } from '../compose-examples.ts';
 import { type DeclaredConnection, declaredConnections } from '../declared/connections.ts';
@@ -6,12 +9,15 @@ import { about, inServers, programs } from '../declared/faults.ts';
 import { isForTrial } from '../declared/purpose.ts';
 import { type CauseFinding, defineCause, type EndpointView, type ProgramView, type ProjectView } from '../define.ts';
 import { type Action, changeSettings, fix, showKeys } from '../fixes/index.ts';
+import { countedFailures } from '../harm/commands.ts';
 import { evictedGroup, evictionText, isAloneWithTtl } from './evicted.ts';
 import { fillerText, withLastingAdvice } from './filler.ts';
 import { inDatabase } from './key-groups.ts';
 import { isSessionName } from './key-names.ts';
 import { isNearlyFull, raised, room } from './room.ts';
 import { isDurableUse } from './work.ts';
+
+const minFailedReads = 10;
 
 const names = { queue: 'queues', session: 'sessions', lock: 'locks', state: 'state' } as const;
 
@@ -50,6 +56,44 @@ function evictedSessions(at: EndpointView): CauseFinding | null {
   };
 }
 
+/** A stream is one key, so it is evicted whole, with its groups. Then no sample has it, but its readers still fail. */
+function evictedStream(at: EndpointView, policy: string): CauseFinding | null {
+  const [evicted, limit] = [at.infoNumber('evicted_keys'), at.infoNumber('maxmemory')];
+  if (!evicted || !limit) return null;
+  const ofReaders = ({ code, commands }: Failure) =>
+    code === 'NOGROUP' && commands.some(({ command }) => command === 'XREADGROUP');
+  const window = at.value('rates')?.errors;
+  const all = countedFailures(at).find(ofReaders);
+  // A reader may get a few at its start, before it creates its group.
+  if (all === undefined || all.count < minFailedReads) return null;
+  const isOngoing = window !== undefined && failuresIn(window).some(ofReaders);
+  if (!isOngoing && all.share < 0.5) return null;
+  return {
+    summary:
+      `${at.subject} has probably evicted a stream with its consumer groups: XREADGROUP has failed ` +
+      `${numberText(all.count)} times with NOGROUP, and its policy ${policy} has evicted ${plural(evicted, 'key')}.`,
+    evidence: ['info', 'rates'],
+    severity: !isOngoing && 'warning',
+    remedies: [
+      fix(
+        'Create the group again with XGROUP CREATE, limit the stream with MAXLEN in XADD, and then turn eviction off',
+      ),
+      ...(isNearlyFull(at, limit) ? makeRoom(at, limit) : stopEvicting(at)),
+    ],
+  };
+}
+
+const failingReads = (evicted: number, failed: number, calls: number) => ({
+  info: {
+    value: {
+      maxmemory_policy: 'allkeys-lru',
+      evicted_keys: String(evicted),
+      errorstat_NOGROUP: `count=${failed}`,
+      cmdstat_xreadgroup: `calls=${calls},usec=900,usec_per_call=9,rejected_calls=0,failed_calls=${failed}`,
+    },
+  },
+});
+
 function stopEvicting(at: EndpointView): Action[] {
   // Without INFO, the memory in use is unknown.
   if (at.infoNumber('used_memory') === undefined)
@@ -72,6 +116,7 @@ export default defineCause({
     'if only locks were seen, which caches use too. ' +
     'Also: a full server with a `volatile-*` policy has evicted keys, ' +
     'and most keys with a TTL are sessions. ' +
+    'Or an `allkeys-*` policy has evicted keys, and XREADGROUP keeps failing with NOGROUP. ' +
     'On a nearly full server, the two largest other databases are sampled too.',
   advice:
     'Use `noeviction` for data that must stay, and a separate server for caches. If the server is nearly full, make ' +
@@ -81,11 +126,13 @@ export default defineCause({
   detect: (at) => {
     const policy = at.info('maxmemory_policy') ?? at.config('maxmemory-policy');
     if (!policy?.startsWith('allkeys-')) return evictedSessions(at);
+    const lost = evictedStream(at, policy);
+    if (lost !== null && !lost.severity) return lost;
     const use = at.target.declared?.use;
     const seen = at.value('keys')?.lasting ?? [];
     const found = seen.find(({ kind }) => kind !== 'lock') ?? seen[0];
     const isDeclared = isDurableUse(use) && !/lock/.test(use ?? '');
-    if (found === undefined && !isDeclared) return null;
+    if (found === undefined && !isDeclared) return lost;
     const limit = at.infoNumber('maxmemory') ?? at.configNumber('maxmemory');
     const isMild = limit === 0 || (found?.kind === 'lock' && !isDeclared);
     const what = found
@@ -133,6 +180,7 @@ export default defineCause({
           keys: { value: { lasting: [{ kind: 'queue', example: 'bull:mail:wait', keys: 9 }] } },
         },
       },
+      { name: 'a stream is gone, and its readers fail', says: 'evicted a stream', facts: failingReads(2, 40, 40) },
       {
         name: 'declared as the session store',
         facts: { target: { use: 'session' }, info: { value: { maxmemory_policy: 'allkeys-random' } } },
@@ -159,6 +207,8 @@ export default defineCause({
     ],
     good: [
       { name: 'a cache under allkeys-lru', facts: { info: { value: { maxmemory_policy: 'allkeys-lru' } } } },
+      { name: 'readers fail, but nothing was evicted', facts: failingReads(0, 40, 40) },
+      { name: 'readers failed only at their start', facts: failingReads(2, 12, 9000) },
       {
         name: 'a queue under noeviction',
         facts: { keys: { value: { lasting: [{ kind: 'queue', example: 'bull:mail:wait', keys: 9 }] } } },
