@@ -93,9 +93,10 @@ export class TargetMeter implements Disposable {
     });
     this.#meters = endpoints.slice(0, maxServers).map((endpoint) => {
       const open = async () => (await patiently(() => openServer(endpoint, target, signal))).connection;
+      const pings = { host: endpoint.host, servers: Math.min(endpoints.length, maxServers) };
       return {
         endpoint,
-        meter: new ServerMeter({ server: endpoint.subject, open, sample, hotKeys: true, nameHosts, signal }),
+        meter: new ServerMeter({ server: endpoint.subject, open, sample, hotKeys: true, nameHosts, pings, signal }),
         queueMeter: new QueueMeter(endpoint, open, target.fact.database ?? 0, signal),
       };
     });
@@ -126,7 +127,7 @@ export class TargetMeter implements Disposable {
           this.#signal.throwIfAborted();
           if (!(error instanceof ConnectionLost) && !isRediscueError(error)) throw error;
           if (isRediscueError(error)) failures.push(error);
-          const nothing = { pingMs: null, traffic: null, hotKeys: null, slots: null, queues: null };
+          const nothing = { pingMs: null, worstPingMs: null, traffic: null, hotKeys: null, slots: null, queues: null };
           const unusable = detailOf(error, probeErrors.table.unusable);
           const problem = unusable?.server === server ? unusable.why : error.message;
           return { server, role: role(), problem, ...nothing };

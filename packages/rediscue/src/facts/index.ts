@@ -42,6 +42,7 @@ export const factSchemas = {
   select: wire.SelectFact,
   write: wire.WriteFact,
   ping: wire.PingFact,
+  pings: wire.PingsFact,
   stall: wire.StallFact,
   info: server.InfoFact,
   rates: server.RatesFact,

@@ -1,5 +1,8 @@
 import type { FactData, ProbeName } from './index.ts';
 
+/** A wait that is so much longer than usual is a stall. */
+export const shortStallMs = 200;
+
 /** The facts of one server. */
 export type FactsOfServer = <K extends ProbeName>(probe: K) => FactData<K> | undefined;
 

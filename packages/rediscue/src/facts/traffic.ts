@@ -135,6 +135,8 @@ export interface ServerTraffic {
   /** Why it has no traffic. */
   problem: string | null;
   pingMs: number | null;
+  /** The longest wait of the PINGs throughout the window. */
+  worstPingMs: number | null;
   traffic: Traffic | null;
   /** From HOTKEYS, which measures one command in about a hundred. */
   hotKeys: { key: string; micros: number | null; bytes: number | null }[] | null;

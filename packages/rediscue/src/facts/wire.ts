@@ -164,5 +164,17 @@ export type WriteFact = z.infer<typeof WriteFact>;
 /** Round trips of PING over the ready connection, in milliseconds, in order. */
 export const PingFact = z.object({ rttMs: z.array(z.number()), lost: z.number().int() });
 
+/** PINGs throughout a long window. No wait includes the time in which Rediscue itself was late. */
+export const PingsFact = z.object({
+  windowMs: z.number(),
+  count: z.number().int(),
+  /** The shortest wait. */
+  usualMs: z.number(),
+  worstMs: z.number(),
+  /** The hundred longest stalls, the longest first. */
+  stallsMs: z.array(z.number()),
+});
+export type PingsFact = z.infer<typeof PingsFact>;
+
 /** A server that had answered then answered nothing for at least so long, while Rediscue itself ran on time. */
 export const StallFact = z.object({ waitedMs: z.number() });

@@ -3,6 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { listen, startCluster, startSentinels, startServer, World } from '../../../../testbed/index.ts';
 import { Report } from '../../src/diagnose/report/contract.ts';
+import type { Traffic } from '../../src/facts/traffic.ts';
 import { rediscue } from '../run.ts';
 
 let world: World;
@@ -38,8 +39,13 @@ function atFirst(pattern: RegExp, act: () => unknown): (request: string) => unkn
 
 const forever = () => new Promise(() => undefined);
 
-async function diagnose(url: string, budget: string, onStart: (pid: number) => void = () => undefined) {
-  const run = await rediscue(world, ['diagnose', url, '--json', '--budget', budget], {
+async function diagnose(
+  url: string,
+  budget: string,
+  onStart: (pid: number) => void = () => undefined,
+  more: string[] = [],
+) {
+  const run = await rediscue(world, ['diagnose', url, ...more, '--json', '--budget', budget], {
     during: async (pid) => onStart(pid),
   });
   const document = JSON.parse(run.stdout) as { report?: unknown };
@@ -179,5 +185,87 @@ describe('when Rediscue itself is late', () => {
     server.freeze();
     const { codes } = await diagnose(`redis://127.0.0.1:${server.port}`, '60s', (pid) => void starve(pid, 12));
     expect(codes).toEqual(['process/unresponsive']);
+  });
+});
+describe('a long window', () => {
+  /** Holds requests for `holdMs` of every `everyMs`, from the first batch of questions on. */
+  function nowAndThen(holdMs: number, everyMs: number): (request: string) => unknown {
+    let began: number | undefined;
+    return (request) => {
+      if (/SLOWLOG/.test(request)) began ??= performance.now();
+      const leftMs = everyMs - ((performance.now() - (began ?? performance.now())) % everyMs);
+      return leftMs <= holdMs && sleep(leftMs);
+    };
+  }
+  const behind = async (before: (request: string) => unknown) =>
+    `redis://127.0.0.1:${await relay((await startServer(world)).port, before)}`;
+  const over = (window: string, url: string, onStart?: (pid: number) => void) =>
+    diagnose(url, '60s', onStart, ['--window', window]);
+  const dataOf = ({ evidence }: Report, name: string) =>
+    evidence.filter(({ probe }) => probe === name).map(({ data }) => data);
+
+  test.each([
+    ['one long stall', 1500, 4000],
+    ['repeated short stalls', 500, 1200],
+  ])('finds %s, and so does top', async (_, holdMs, everyMs) => {
+    const url = await behind(nowAndThen(holdMs, everyMs));
+    expect(await over('5s', url)).toMatchObject({ exit: 1, codes: ['latency/stall'] });
+    const { status, stdout } = await rediscue(world, ['top', url, '--once', '--window', '5s', '--no-sample']);
+    expect(stdout).toMatch(/^! \S+ stopped answering/);
+    expect(stdout).toContain(', worst ');
+    expect(status).toBe(1);
+  });
+
+  test('keeps its rates through a stall that is longer than the limit of a batch', async () => {
+    const report = await over('9s', await behind(nowAndThen(5000, 6000)));
+    expect(report.codes).toEqual(['latency/stall']);
+    expect(dataOf(report, 'rates')).toMatchObject([{ state: 'ok' }]);
+  });
+
+  test('leaves its PINGs out of the rates, also those for another target on the server', async () => {
+    const url = `redis://127.0.0.1:${(await startServer(world)).port}`;
+    const one = await over('2s', url);
+    expect(dataOf(one, 'rates')).toMatchObject([{ value: { delta: { total_commands_processed: 0 } } }]);
+    expect(dataOf(one, 'traffic')).toMatchObject([{ value: { commands: [] } }]);
+    const two = await diagnose(url, '60s', undefined, [`${url}/1`, '--window', '4s']);
+    const traffic = dataOf(two, 'traffic') as { value: Traffic }[];
+    expect(traffic).toHaveLength(2);
+    // The other check also sends a few PINGs while it connects.
+    for (const { value } of traffic)
+      expect(value.commands?.find(({ command }) => command === 'PING')?.calls ?? 0).toBeLessThan(10);
+  });
+
+  test('is the only one with these PINGs', async () => {
+    const report = await diagnose(await behind(() => undefined), '60s');
+    expect(dataOf(report, 'pings')).toEqual([]);
+  });
+
+  test('takes a distant server for healthy, and shows the worst wait', async () => {
+    const { status, stdout } = await rediscue(world, ['diagnose', await behind(() => sleep(80)), '--window', '3s']);
+    expect(stdout).toMatch(/Ping +\d+ ms, worst \d+ ms in /);
+    expect(status).toBe(0);
+  });
+
+  test("doesn't count the pauses of Rediscue", async () => {
+    let [pid, pings] = [0, 0];
+    const url = await behind(async (request) => {
+      if (!/PING/.test(request) || ++pings % 10 !== 0) return;
+      process.kill(pid, 'SIGSTOP');
+      await sleep(pings === 10 ? 1500 : 400);
+      process.kill(pid, 'SIGCONT');
+    });
+    const report = await over('5s', url, (started) => {
+      pid = started;
+    });
+    expect(pings).toBeGreaterThan(20);
+    expect(report).toMatchObject({ status: 'healthy', codes: [] });
+  });
+
+  test('extends the default budget, but not one that is set', async () => {
+    const url = await behind(() => undefined);
+    expect((await rediscue(world, ['diagnose', url, '--window', '11s'])).stdout).toMatch(/, worst .* in 1\d/);
+    const { status, stderr } = await rediscue(world, ['diagnose', url, '--window', '11s', '--budget', '10s']);
+    expect(stderr).toContain('shorter than the budget');
+    expect(status).toBe(2);
   });
 });

@@ -55,6 +55,7 @@ describe('one server', () => {
     minutes: number;
     rounds?: number;
   }
+  let probes = 0;
   const faults: Fault[] = [
     { rule: 'memory-near-limit', arrange: () => fill(0.9), minutes: 10 },
     { rule: 'memory-full', arrange: () => fill(1.1), minutes: 1 },
@@ -130,6 +131,15 @@ describe('one server', () => {
         void client.quietly('DEBUG', 'SLEEP', '0.06');
       },
       minutes: 12,
+      rounds: 30,
+    },
+    {
+      rule: 'stalls',
+      each: async () => {
+        probes += 1;
+        if (probes % 3 === 0) void client.quietly('DEBUG', 'SLEEP', '0.4');
+      },
+      minutes: 3,
       rounds: 30,
     },
     {

@@ -56,6 +56,11 @@ inhibit_rules:
       - alertname="RedisMemoryNearLimit"
     equal: [group, host, instance]
   - source_matchers:
+      - alertname="RedisSlow"
+    target_matchers:
+      - alertname="RedisStalls"
+    equal: [group, host, instance]
+  - source_matchers:
       - severity="critical"
     target_matchers:
       - severity="warning"

@@ -15,9 +15,10 @@ function duration(least: number, most: number, allowed: string) {
 export const Diagnose = z
   .strictObject(
     {
-      budget: duration(100, 600_000, 'a duration from 100ms to 10m, such as 10s')
-        .optional()
-        .meta({ description: 'Maximum duration of a diagnosis.', default: '10s' }),
+      budget: duration(100, 600_000, 'a duration from 100ms to 10m, such as 10s').optional().meta({
+        description: 'Maximum duration of a diagnosis. A `window` of 1s or more extends the default.',
+        default: '10s',
+      }),
       window: duration(10, 60_000, 'a duration from 10ms to 1m, such as 200ms')
         .optional()
         .meta({ description: 'How long to measure rates, such as commands per second.', default: '200ms' }),

@@ -11,6 +11,7 @@ import busyCommand from './causes/latency/busy-command.ts';
 import cpuSaturated from './causes/latency/cpu-saturated.ts';
 import largeReplies from './causes/latency/large-replies.ts';
 import slowCommand from './causes/latency/slow-command.ts';
+import stall from './causes/latency/stall.ts';
 import fullNoeviction from './causes/memory/full-noeviction.ts';
 import backlog from './causes/queue/backlog.ts';
 import jobsPileUp from './causes/queue/jobs-pile-up.ts';
@@ -39,6 +40,7 @@ const causes = [
   cpuSaturated,
   largeReplies,
   slowCommand,
+  stall,
   noWorker,
   backlog,
   unacknowledged,

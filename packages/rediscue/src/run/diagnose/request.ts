@@ -125,20 +125,23 @@ function refuseBesideFacts(targets: readonly string[], options: DiagnoseOptions)
     refuse('--context', '--facts contacts nothing.');
 }
 
-/** An option wins over rediscue.yaml. */
+const defaultBudgetMs = 10_000;
+const longWindowMs = 1000;
+
+/** An option wins over rediscue.yaml. A long window is added to the default budget, but not to one that is set. */
 function timesOf(
   options: DiagnoseOptions,
   config: Config | null,
   givenMs?: number,
 ): { budgetMs: number; windowMs: number } {
   const budget =
-    options.budget ??
-    (givenMs === undefined ? undefined : `${givenMs}ms`) ??
-    config?.settings.diagnose?.budget ??
-    '10s';
+    options.budget ?? (givenMs === undefined ? undefined : `${givenMs}ms`) ?? config?.settings.diagnose?.budget;
   const window = options.window ?? config?.settings.diagnose?.window ?? '200ms';
-  const budgetMs = durationOf('--budget', budget, 100, 600_000);
   const windowMs = durationOf('--window', window, 10, 60_000);
+  const budgetMs =
+    budget === undefined
+      ? defaultBudgetMs + (windowMs >= longWindowMs ? windowMs : 0)
+      : durationOf('--budget', budget, 100, 600_000);
   if (windowMs >= budgetMs)
     throw errors.badValue({
       option: '--window',

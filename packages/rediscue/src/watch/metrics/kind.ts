@@ -40,6 +40,7 @@ const helps: Readonly<Record<string, string>> = {
   redis_exporter_last_scrape_error: 'Whether the last probe failed, and why.',
   redis_exporter_last_scrape_ping_time_seconds: 'Time until a PING was answered.',
   rediscue_acl_log_entries: 'Refusals that ACL LOG holds.',
+  rediscue_stalls_total: 'Times that a probe waited 200 ms longer than usual, or got no answer.',
   rediscue_queue_problem: 'Whether the last diagnosis found this problem with the queue.',
   probe_ssl_earliest_cert_expiry: 'When the first certificate of the chain expires, in seconds since 1970.',
 };

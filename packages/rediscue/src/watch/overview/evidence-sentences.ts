@@ -59,6 +59,7 @@ const sentences: { [K in ProbeName]?: Sentence<K> } = {
     if (state === 'lost') return `A test write to ${server} got no answer`;
     return state === 'refused' && reply !== null ? `${server} refused a test write: ${quoted(reply)}` : null;
   },
+  pings: ({ worstMs }, server) => `The slowest PING to ${server} took ${milliseconds(worstMs)}`,
   stall: ({ waitedMs }, server) => `${server} gave no answer for ${milliseconds(waitedMs)}`,
   role: (data, server) => {
     if (data.state !== 'ok' || data.value.role === 'sentinel') return null;

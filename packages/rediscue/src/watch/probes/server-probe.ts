@@ -1,6 +1,7 @@
 import { ownTime, stopwatch, unanswered, wasLate } from '../../common/own-time.ts';
 import { pause } from '../../diagnose/sources/probes/wire/stage.ts';
 import { type ServerKind, serverKind } from '../../facts/server-kind.ts';
+import { shortStallMs } from '../../facts/timeouts.ts';
 import type { Traffic } from '../../facts/traffic.ts';
 import { isErrorOf } from '../../redis/errors/reply.ts';
 import { type Command, ConnectionLost, hasKeyspaceSection, RedisError, type Reply, text } from '../../redis/index.ts';
@@ -91,6 +92,13 @@ class AnswerTimes {
     this.#next = (this.#next + 1) % remembered;
   }
 
+  /** Whether this wait is far longer than the usual one. */
+  isStall(ms: number): boolean {
+    if (ms < shortStallMs) return false;
+    const sorted = Float64Array.from(this.#seconds).sort();
+    return ms >= (sorted[(sorted.length - 1) >> 1] ?? Number.NaN) * 1000 + shortStallMs;
+  }
+
   samples(): Sample[] {
     const sorted = Float64Array.from(this.#seconds).sort();
     return quantiles.map(({ share, labels }) => {
@@ -116,6 +124,8 @@ export class ServerProbe {
   #traffic: Traffic | null = null;
   #running: Promise<ProbeResult> | null = null;
   #wasUp = false;
+  #stalls = 0;
+  #isStalled = false;
   #primarySince = Number.NEGATIVE_INFINITY;
   #wasLockedOut = false;
   #hasSeenInfo = false;
@@ -301,11 +311,20 @@ export class ServerProbe {
     this.#traffic = this.#meter.read(performance.now(), info, clientLines, windowMs);
   }
 
+  /** Late probes in a row are one stall. */
+  #countStall(failure: ProbeFailure | null, latencyMs: number | null): void {
+    if (failure?.reason === 'not-checked') return;
+    const isStalled = failure?.reason === 'no-answer' || (latencyMs !== null && this.#answerTimes.isStall(latencyMs));
+    if (isStalled && !this.#isStalled) this.#stalls++;
+    this.#isStalled = isStalled;
+  }
+
   /** The samples that redis_exporter has about its own work. */
   #ownSamples({ failure, latencyMs, samples }: Attempt, seconds: number): Sample[] {
     const exporter = 'redis_exporter_last_scrape';
     const { connectMs, certificateUntil } = this.#connection;
     const { startedAt } = this.#earlier.state;
+    this.#countStall(failure, latencyMs);
     if (latencyMs !== null) this.#answerTimes.add(latencyMs / 1000);
     const hasAnswered = samples.length > 0;
     const inSeconds = (name: string, ms: number | null): Sample[] => (ms === null ? [] : [{ name, value: ms / 1000 }]);
@@ -316,6 +335,7 @@ export class ServerProbe {
       ...inSeconds(`${exporter}_connect_time_seconds`, connectMs),
       ...inSeconds(`${exporter}_ping_time_seconds`, latencyMs),
       ...(latencyMs === null ? [] : this.#answerTimes.samples()),
+      { name: 'rediscue_stalls_total', value: this.#stalls },
       ...inSeconds('redis_start_time_seconds', hasAnswered ? startedAt : null),
       ...inSeconds('probe_ssl_earliest_cert_expiry', certificateUntil),
     ];

@@ -49,13 +49,15 @@ export const options = {
     type: 'string',
     value: 'DURATION',
     example: '10s',
-    what: 'Stop after this time, even if a server hangs. Default: 10s.',
+    what: 'Stop after this time, even if a server hangs. Default: 10s, plus a --window of 1s or more.',
   },
   window: {
     type: 'string',
     value: 'DURATION',
     example: '200ms',
-    what: 'Measure rates over this time. Default: 200ms. With --pid: follow its connections this long. Default: 10s.',
+    what:
+      'Measure rates over this time. From 500ms, also PING throughout it, to find stalls. Default: 200ms. With ' +
+      '--pid: follow its connections this long. Default: 10s.',
   },
   sample: {
     type: 'boolean',

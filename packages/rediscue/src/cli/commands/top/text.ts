@@ -115,14 +115,19 @@ const bytesText = (count: number): string => bytes(Math.round(count));
 const microsText = (micros: number): string =>
   micros < 1000 ? `${shortNumber(micros)} µs` : milliseconds(micros / 1000);
 
+/** The worst PING is shown if it took so much longer than usual. */
+const notableWaitMs = 20;
+
 /** One sentence for a single server, and a table for several, the busiest first. */
 function serverLines({ servers, windowMs }: TopDocument, paragraph: (text: string) => string[]): string[] {
-  const numbers = ({ traffic, pingMs }: Server) => {
+  const numbers = ({ traffic, pingMs, worstPingMs }: Server) => {
     const { busyShare = null, calls = null, bytesOut = null, usedBytes = null } = traffic?.totals ?? {};
     const ms = traffic?.windowMs ?? windowMs;
+    const isUneven = pingMs !== null && worstPingMs !== null && worstPingMs >= pingMs + notableWaitMs;
+    const worst = isUneven ? `, worst ${milliseconds(worstPingMs)}` : '';
     return {
       busy: busyShare === null ? '' : percent(busyShare),
-      ping: pingMs === null ? '' : milliseconds(pingMs),
+      ping: pingMs === null ? '' : `${milliseconds(pingMs)}${worst}`,
       calls: calls === null ? '' : shortNumber(perSecond(calls, ms)),
       out: bytesOut === null ? '' : bytesText(perSecond(bytesOut, ms)),
       memory: usedBytes === null ? '' : bytesText(usedBytes),

@@ -1,8 +1,11 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isScript } from '../../../common/command-kinds.ts';
+import { sum } from '../../../common/sum.ts';
 import type { FactData, NotChecked } from '../../../facts/index.ts';
 import { infoNumber } from '../../../facts/info.ts';
+import { serverKind } from '../../../facts/server-kind.ts';
 import type { ServerTraffic } from '../../../facts/traffic.ts';
+import type { PingsFact } from '../../../facts/wire.ts';
 import {
   isAtLeast,
   parseClientList,
@@ -14,6 +17,7 @@ import {
   type SlotStats,
   type SlowlogLine,
 } from '../../../redis/index.ts';
+import { pingPauseMs, pingThroughout } from '../../sources/probes/pings.ts';
 import { clientGroups } from '../../sources/probes/server/client-groups.ts';
 import { isOwnName } from '../../sources/probes/server/own-traces.ts';
 import { readRates } from '../../sources/probes/server/rates.ts';
@@ -29,6 +33,8 @@ export interface MeterOptions extends SessionOptions {
   sample: boolean;
   /** Whether a run of HOTKEYS may be started. */
   hotKeys: boolean;
+  /** If given, it PINGs throughout each window. `servers`: how many this process measures. */
+  pings?: { host: string; servers: number };
   /** The containers or pods that have these addresses. */
   nameHosts?(addresses: readonly string[]): Promise<ReadonlyMap<string, string>>;
 }
@@ -42,11 +48,16 @@ interface FullReading extends Reading {
 export interface ServerMeasurement extends Omit<ServerTraffic, 'server' | 'role' | 'problem' | 'queues'> {
   notChecked: NotChecked[];
   /** The same window as causes know it. */
-  facts: { [Probe in 'info' | 'rates' | 'ping' | 'slowlog' | 'clients' | 'traffic']: FactData<Probe> };
+  facts: { [Probe in 'info' | 'rates' | 'ping' | 'slowlog' | 'clients' | 'traffic']: FactData<Probe> } & {
+    pings?: PingsFact;
+  };
 }
 
 /** Listing 10,000 clients takes a server about 30 ms. That stays under 1 % of its time. */
 const listPauseMsPerClient = 0.3;
+/** At most 500 PINGs a second, to all servers together. */
+const pingPauseMsPerServer = 2;
+const stallsKeptMs = 15_000;
 
 /** Measures the traffic of one server, window after window. It changes no setting and keeps no value. */
 export class ServerMeter implements Disposable {
@@ -55,6 +66,8 @@ export class ServerMeter implements Disposable {
   readonly #options: MeterOptions;
   readonly #session: Session;
   #last: FullReading | null = null;
+  /** The windows of late that had stalls. */
+  #stalled: { fromMs: number; untilMs: number; stallsMs: number[] }[] = [];
 
   constructor(options: MeterOptions) {
     this.#options = options;
@@ -99,12 +112,14 @@ export class ServerMeter implements Disposable {
       await sleep(Math.max(0, earlier.atMs + listPauseMs - windowMs - performance.now()), undefined, { signal });
     const before = await this.#read(2 * listPauseMs <= windowMs);
     this.#session.takeOwn();
+    const windowEnd = performance.now() + windowMs;
     const window = sleep(windowMs, undefined, { signal }).catch(() => undefined);
     const hasHotKeys =
       this.#options.hotKeys &&
       this.#isAtLeast('redis', '8.6') &&
       (await startHotKeys(session, before.info, windowMs, notChecked));
     const rttMs = await this.#ping();
+    const pings = await this.#pingUntil(windowEnd);
     await window;
     signal.throwIfAborted();
     const after = await this.#read(true);
@@ -126,11 +141,13 @@ export class ServerMeter implements Disposable {
       ({ client, clientName }) => client !== '?:0' && !isOwnName(clientName),
     );
     return {
-      ...{ pingMs: rttMs[1] ?? null, traffic, hotKeys, slots: slotsBetween(before, after), notChecked },
+      ...{ pingMs: rttMs[1] ?? null, worstPingMs: pings && Math.max(pings.worstMs, rttMs[1] ?? 0) },
+      ...{ traffic, hotKeys, slots: slotsBetween(before, after), notChecked },
       facts: {
         info: { state: 'ok', value: Object.fromEntries(after.info) },
         rates: readRates(after.infoReply, before, spent, after.atMs - before.atMs),
         ping: { rttMs, lost: 0 },
+        ...(pings && { pings: this.#withEarlierStalls(pings, slow) }),
         traffic:
           traffic === null ? { state: 'failed', why: 'the counters were reset' } : { state: 'ok', value: traffic },
         clients: {
@@ -177,6 +194,28 @@ export class ServerMeter implements Disposable {
       logs: { slow: parseSlowlog(slow ?? null), 'large-reply': parseSlowlog(large ?? null) },
       slots: slots && [...slots, ...(parseSlotStats(busiest ?? null) ?? [])],
     };
+  }
+
+  async #pingUntil(endMs: number): Promise<PingsFact | null> {
+    const { pings, signal } = this.#options;
+    if (pings === undefined) return null;
+    const isBilled = serverKind({ host: pings.host, info: this.info ?? undefined })?.service?.countsCommands === true;
+    // `top` runs for long, and the three PINGs of a window cost enough.
+    if (isBilled) return null;
+    const ping = async () => (await this.#session.ask([['PING']]))[0] !== undefined;
+    const pauseMs = Math.max(pingPauseMs(false), pings.servers * pingPauseMsPerServer);
+    return pingThroughout(ping, { windowMs: endMs - performance.now(), pauseMs, signal });
+  }
+
+  /** A window may be too short for two stalls. Those that its slow log explains are reported as slow commands. */
+  #withEarlierStalls(pings: PingsFact, slow: readonly SlowlogLine[]): PingsFact {
+    const untilMs = performance.now();
+    const own = { fromMs: untilMs - pings.windowMs, untilMs, stallsMs: pings.stallsMs };
+    const earlier = this.#stalled.filter((each) => each.untilMs > untilMs - stallsKeptMs);
+    const isUnexplained = own.stallsMs.length > 0 && sum(slow, ({ micros }) => micros / 1000) < pings.worstMs / 2;
+    this.#stalled = isUnexplained ? [...earlier, own] : earlier;
+    const stallsMs = [...earlier, own].flatMap((each) => each.stallsMs).sort((a, b) => b - a);
+    return { ...pings, windowMs: Math.round(untilMs - (earlier[0] ?? own).fromMs), stallsMs };
   }
 
   /** Three times, the shortest first. */

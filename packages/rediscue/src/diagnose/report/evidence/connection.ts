@@ -1,4 +1,4 @@
-import { clean, milliseconds, place } from '../../../common/text/layout.ts';
+import { clean, milliseconds, place, plural } from '../../../common/text/layout.ts';
 import { writtenName } from '../../../facts/source-name.ts';
 import { median } from '../endpoint-facts.ts';
 import { type Describers, list, quoted } from './words.ts';
@@ -79,5 +79,7 @@ export const connection = {
       data.rttMs.length > 0 && `median ${milliseconds(median(data.rttMs) ?? 0)} of ${data.rttMs.length}`,
       data.lost > 0 && `${data.lost} lost`,
     ]),
+  pings: ({ count, windowMs, worstMs }) =>
+    `${plural(count, 'PING')} in ${milliseconds(windowMs)}, the worst took ${milliseconds(worstMs)}`,
   stall: ({ waitedMs }) => `no answer for ${milliseconds(waitedMs)}`,
 } satisfies Partial<Describers>;

@@ -144,5 +144,8 @@ function clients(at: EndpointFacts): string | undefined {
 
 function ping(at: EndpointFacts): string | undefined {
   const ms = pingMs(at);
-  return ms === undefined ? undefined : milliseconds(ms);
+  if (ms === undefined) return undefined;
+  const pings = at.get('pings');
+  if (pings === undefined) return milliseconds(ms);
+  return `${milliseconds(ms)}, worst ${milliseconds(Math.max(ms, pings.worstMs))} in ${milliseconds(pings.windowMs)}`;
 }

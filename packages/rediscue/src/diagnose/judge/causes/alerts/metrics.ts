@@ -8,7 +8,7 @@ export type Source =
   | 'certificate'
   | 'application'
   | 'agent'
-  /** Only the agent knows these metrics, from its diagnoses. Prometheus doesn't have them. */
+  /** Only the agent knows these metrics, from its diagnoses and probes. Prometheus doesn't have them. */
   | 'diagnosis'
   | 'alertmanager';
 
@@ -91,6 +91,7 @@ export const metrics = {
   alertmanager_notifications_failed_total: { source: 'alertmanager', split: ['integration', 'reason'] },
 
   rediscue_queue_problem: { source: 'diagnosis', split: ['library', 'queue', 'problem'] },
+  rediscue_stalls_total: { source: 'diagnosis' },
   rediscue_memory_limit_bytes: { source: 'diagnosis' },
   rediscue_backup_last_success_timestamp_seconds: { source: 'agent' },
   rediscue_backup_last_verified_timestamp_seconds: { source: 'agent' },

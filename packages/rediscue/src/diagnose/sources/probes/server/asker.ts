@@ -1,6 +1,6 @@
 import { stopwatch, type Wait } from '../../../../common/own-time.ts';
 import { isErrorOf } from '../../../../redis/errors/reply.ts';
-import type { Command, Connection } from '../../../../redis/index.ts';
+import { type Command, type Connection, RedisError } from '../../../../redis/index.ts';
 import { nameCommand } from '../../../../redis/replies/command-name.ts';
 import type { ProbeContext } from '../context.ts';
 import type { ReachedServer } from '../interface.ts';
@@ -54,6 +54,14 @@ export class Asker {
     return this.#askInOrder(this.#connections.toReversed(), commands);
   }
 
+  /** Whether a PING gets its PONG. It may wait `moreMs` longer than a batch, so that a stall doesn't end a window. */
+  async ping(moreMs: number): Promise<boolean> {
+    const connection = this.#connections.at(-1);
+    if (connection === undefined) return false;
+    const [outcome] = await this.#send(connection, [['PING']], roundMs + moreMs);
+    return !(outcome instanceof Error || outcome instanceof RedisError);
+  }
+
   async #askInOrder([first, second]: readonly Connection[], commands: readonly Command[]): Promise<Outcome[]> {
     if (commands.length === 0) return [];
     if (first === undefined) return commands.map(() => new NotAsked('there is no connection'));
@@ -92,13 +100,13 @@ export class Asker {
     return new Set(this.#connections.map((connection) => connection.ownAddress).filter((address) => address !== null));
   }
 
-  async #send(connection: Connection, commands: readonly Command[]): Promise<Outcome[]> {
+  async #send(connection: Connection, commands: readonly Command[], limitMs = roundMs): Promise<Outcome[]> {
     for (const words of commands) {
       const { command } = nameCommand(words.slice(0, 2).map(String));
       this.calls.set(command, (this.calls.get(command) ?? 0) + 1);
     }
     using waited = stopwatch();
-    const limit = { timeoutMs: this.#context.exactly(roundMs), signal: this.#context.signal };
+    const limit = { timeoutMs: this.#context.exactly(limitMs), signal: this.#context.signal };
     const outcomes = await connection.ask(commands, limit);
     this.#onWait(waited(), connection.lost !== null);
     return outcomes;

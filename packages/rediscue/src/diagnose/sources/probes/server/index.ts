@@ -2,6 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { FactData, ProbeName } from '../../../../facts/index.ts';
 import { parseInfo, text } from '../../../../redis/index.ts';
 import type { CompareReadings, ServerProbe } from '../interface.ts';
+import { minPingWindowMs } from '../pings.ts';
 import { noteStall } from '../stall.ts';
 import { acl } from './acl.ts';
 import { Asker } from './asker.ts';
@@ -20,6 +21,7 @@ import { script } from './script.ts';
 import { askSentinel } from './sentinel.ts';
 import { ServerView } from './server-view.ts';
 import { slowlog } from './slowlog.ts';
+import { WindowPings } from './window-pings.ts';
 
 /**
  * All questions that are sent in one batch, in the order in which their answers are read. Config comes first, because
@@ -46,7 +48,8 @@ type QueueProbe = (sample: Outcome | undefined, asker: Asker, server: ServerView
 /**
  * Everything that the server reports about itself. First INFO, then all questions in one batch while rates are being
  * measured. Then INFO again, together with the sample of keys, whose look-ups would otherwise count in the rates. A
- * healthy server gets at most 25 commands, including those that a script runs inside the server.
+ * healthy server gets at most 25 commands, including those that a script runs inside the server. A long window
+ * adds its PINGs.
  */
 export const probeServer = async (
   ...[endpoint, target, reached, context, probeQueues, compare]: [
@@ -93,24 +96,31 @@ export const probeServer = async (
   }
 
   const isWindowOpen = info.state === 'ok' && options.windowMs > 0 && context.remaining() > options.windowMs;
-  const window = isWindowOpen
-    ? sleep(context.windowFromNow(), undefined, { signal: context.signal }).catch(() => undefined)
-    : undefined;
+  const windowMs = isWindowOpen ? context.windowFromNow() : 0;
+  const windowEnd = clock.tick() + windowMs;
+  const window = isWindowOpen && sleep(windowMs, undefined, { signal: context.signal }).catch(() => undefined);
+  const pings = new WindowPings(asker, server);
   const asked = askQuestions(asker, server, record);
   if (isWindowOpen) options.onWindow?.();
   await asked;
+  const answersPing = (context.get('ping', endpoint.subject, target.fact.name)?.rttMs.length ?? 0) > 0;
+  const waits =
+    isWindowOpen && options.windowMs >= minPingWindowMs && answersPing && (await pings.run(endpoint.host, windowEnd));
+  if (waits) record('pings', waits, askedAt);
   await window;
 
   const secondTick = clock.tick();
   const beforeSecond = asker.spent();
   // An INFO counts the one before it, but not itself.
   const ownCalls = new Map([...asker.calls, ['INFO', 1]]);
+  const others = pings.ofOthers();
+  ownCalls.set('PING', (ownCalls.get('PING') ?? 0) + others.commands);
   const secondRound = isWindowOpen ? [secondInfo(server)] : [];
   const [outcomes, [scanned]] = await Promise.all([asker.ask(secondRound), asker.askKeys([sampleCommand(server)])]);
   const rates = isWindowOpen
     ? outcomes[0]
     : new NotAsked(info.state === 'ok' ? 'no time was left for a window' : 'INFO was not answered');
-  const own = ownCost(atStart, afterFirst, beforeSecond, asker.spent());
+  const own = ownCost(atStart, afterFirst, beforeSecond, asker.spent(), others);
   record('rates', readRates(rates, server, own, secondTick - askedAt), askedAt);
 
   const second = answer(rates, parseInfo);

@@ -73,6 +73,7 @@ it('has every question of this folder in its index', async () => {
     'rates',
     'sentinel',
     'server-view',
+    'window-pings',
     'settings',
   ];
   const files = readdirSync(new URL('.', import.meta.url)).flatMap((name) =>

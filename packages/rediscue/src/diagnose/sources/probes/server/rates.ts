@@ -52,19 +52,20 @@ export const secondInfo = (server: ServerView): string[] =>
 
 /**
  * The amounts that our own commands added to the counters between the two INFO replies. An INFO does not count itself
- * or the bytes of its reply, but it does count its own request.
+ * or the bytes of its reply, but it does count its own request. `others`: what the checks of other targets added.
  */
 export function ownCost(
   atStart: ProbeCost,
   afterFirst: ProbeCost,
   beforeSecond: ProbeCost,
   afterSecond: ProbeCost,
+  others: ProbeCost = { commands: 0, errors: 0, sentBytes: 0, receivedBytes: 0 },
 ): ProbeCost {
   return {
-    commands: beforeSecond.commands - afterFirst.commands + 1,
+    commands: beforeSecond.commands - afterFirst.commands + 1 + others.commands,
     errors: beforeSecond.errors - afterFirst.errors,
-    sentBytes: afterSecond.sentBytes - afterFirst.sentBytes,
-    receivedBytes: beforeSecond.receivedBytes - atStart.receivedBytes,
+    sentBytes: afterSecond.sentBytes - afterFirst.sentBytes + others.sentBytes,
+    receivedBytes: beforeSecond.receivedBytes - atStart.receivedBytes + others.receivedBytes,
   };
 }
 

@@ -13,9 +13,22 @@ export const latency = defineRules([
     levels: [warning(0.01, minutes(5)), critical(0.05, minutes(2))],
     // One long stall would keep the average up for five minutes.
     only: [{ measure: { kind: 'average', metric: ping, seconds: minutes(1) }, above: 0.005 }],
+    worsens: 'stalls',
     says: 'A PING to {subject} takes {value} on average.',
     cause: 'latency/slow-command',
     examples: { bad: [{ [ping]: 0.08 }], good: [{ [ping]: 0.0005 }] },
+  },
+  {
+    id: 'stalls',
+    measure: increase('rediscue_stalls_total', minutes(5)),
+    unit: 'count',
+    levels: [warning(4.5, 0)],
+    quietSeconds: minutes(1),
+    follows: ['latency/slow-command', 'latency/busy-command', 'latency/cpu-saturated', 'latency/disk-sync'],
+    says: '{subject} stopped answering {value} times in five minutes, each time for 200 ms or longer.',
+    next: { command: 'rediscue diagnose --window 30s' },
+    cause: 'latency/stall',
+    examples: { bad: [{ rediscue_stalls_total: { perSecond: 0.1 } }], good: [{ rediscue_stalls_total: 12 }] },
   },
   {
     id: 'slow-now-and-then',
