@@ -43,6 +43,10 @@ const tasks = {
     needs: [installTestPackages, installServer],
     run: [['scripts/build.mjs'], ['packages/rediscue/test/changes/run.ts', ...args]],
   },
+  'time-outs': {
+    needs: [installTestPackages, installServer],
+    run: [['scripts/build.mjs'], ['packages/rediscue/test/time-outs/run.ts', ...args]],
+  },
   stores: { needs: [installServer], run: [built, ['scripts/stores.ts', ...args]] },
   kubernetes: {
     needs: [installKubernetes, installServer],

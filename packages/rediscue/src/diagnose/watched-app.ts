@@ -12,6 +12,7 @@ import { type Observation, type ObserveRequest, observeApp } from './sources/wat
 import { outputAsLog } from './sources/watched-app/output-as-log.ts';
 import { ProjectSearch } from './sources/watched-app/project-search.ts';
 import { traceConnections } from './sources/watched-app/trace.ts';
+import { recordWaits } from './sources/watched-app/waits.ts';
 import { type ChosenTargets, targetsOf } from './targets/index.ts';
 import { declaredHere, defaultsIn, withoutPredicted, withTraced } from './targets/of-watched-app.ts';
 
@@ -31,9 +32,11 @@ export async function diagnoseApp(
   const { project, environment } = request;
   const chosen = await targetsOf({ ...request, needsAppsTarget: true }, null, signal);
   if (run.isCancelled?.()) return null;
+  const { finish, ...recording } = recordWaits(declaredHere(chosen), run.onOutput, signal);
   const watch = (beforeStop: BeforeStop) =>
     observeApp({
       ...run,
+      ...recording,
       beforeStop,
       cwd: project,
       project,
@@ -41,8 +44,17 @@ export async function diagnoseApp(
       redisAddresses: chosen.targets.flatMap(({ fact }) => fact.path ?? fact.addresses.map(addressText)),
       secrets: chosen.targets.flatMap(({ credentials }) => credentials.password ?? []),
     });
-  const check = (seen: Observation) => factsOfObservation(seen, request, chosen, signal);
-  return watchAndJudge({ watch, check, project, started }, run);
+  const check = async (seen: Observation): Promise<Facts> => {
+    const waits = await finish();
+    const facts = await factsOfObservation(seen, request, chosen, signal);
+    addFact(facts, 'waits', thisMachine, waits);
+    return facts;
+  };
+  try {
+    return await watchAndJudge({ watch, check, project, started }, run);
+  } finally {
+    await finish();
+  }
 }
 
 export type BeforeStop = (seen: Observation) => Promise<unknown>;

@@ -25,6 +25,7 @@ import { AppsFact } from './surveyed-app.ts';
 import { RivalsFact, TargetFact } from './target.ts';
 import { TrafficFact } from './traffic.ts';
 import { SocketFact, UnitFact } from './unit.ts';
+import { WaitsFact } from './waits.ts';
 import * as wire from './wire.ts';
 import { factWithoutTokens } from './without-tokens.ts';
 
@@ -90,6 +91,7 @@ export const factSchemas = {
   appTrace: AppTraceFact,
   appContainers: AppContainersFact,
   runningApps: RunningAppsFact,
+  waits: WaitsFact,
   survey: SurveyFact,
   apps: AppsFact,
   setUp: SetUpFact,

@@ -3,7 +3,7 @@ import { isSerious } from '../diagnose/report/verdict-line.ts';
 import type { VerifyCheck } from './check.ts';
 
 /** Causes that say nothing about whether the app can use Redis: `rediscue audit` and `diagnose` report them. */
-export const unrelated: readonly string[] = ['backup/*', 'delivery/*', 'host/*', 'queue/*', 'security/*'];
+export const unrelated: readonly string[] = ['backup/*', 'delivery/*', 'host/*', 'queue/*', 'security/*', 'timeout/*'];
 
 /**
  * The check that a root cause belongs to: the one that names its code, or else the one that names its family. Null for

@@ -1,10 +1,13 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { addressText } from '../../common/address.ts';
+import { minuteMs } from '../../common/duration.ts';
 import { usesSudo } from '../../common/os/root.ts';
 import { stopwatch, wasLate } from '../../common/own-time.ts';
 import { version } from '../../common/version.ts';
-import type { Facts } from '../../facts/index.ts';
+import type { AppLogEvent, Facts } from '../../facts/index.ts';
 import { thisMachine } from '../../facts/subjects.ts';
+import type { SurveyedApp } from '../../facts/surveyed-app.ts';
+import { isTimeOut } from '../../facts/time-out.ts';
 import type { Rival, Target } from '../../redis/target/types.ts';
 import { envFileName } from '../sources/files/dotenv/file-name.ts';
 import type { DeclaredTarget, ProjectModel } from '../sources/files/project/index.ts';
@@ -57,6 +60,7 @@ export async function gather(
   const all = Promise.all([checked, checkApps(targets, checked, window, options, run)]).then(async ([, apps]) => {
     await searchSettings(apps, targets, options, run);
     await followLogs(options, run);
+    await followTimeOuts(apps, targets, options, run);
   });
   const isInTime = await endsWithin(all, context.remaining() - cutAheadMs, signal);
   // Facts that come in after the cut would make the verdict depend on luck: the list is closed here.
@@ -199,4 +203,33 @@ async function followLogs({ scope }: AppSearch, { context, unfinished }: Run): P
   unfinished.add(what);
   await (await import('../sources/probes/machine.ts')).probeLoggedAddresses(log, context);
   unfinished.delete(what);
+}
+
+const followMs = 6000;
+/** A shorter look would seldom see a time-out. The same time is left for the rest of the diagnosis. */
+const minFollowMs = 1000;
+
+/** A running app that has just logged a time-out is followed for a few seconds, to see whose the next ones are. */
+async function followTimeOuts(
+  apps: readonly FoundApp[],
+  targets: readonly Target[],
+  { survey }: AppSearch,
+  { context }: Run,
+): Promise<void> {
+  const ms = Math.min(followMs, context.remaining() - minFollowMs);
+  const app = survey && ms >= minFollowMs ? apps.find(({ fact }) => isTimingOut(fact, context)) : undefined;
+  if (app === undefined) return;
+  const tick = context.clock.tick();
+  const { followApp } = await import('./apps/time-outs.ts');
+  const { waits } = await followApp(app, targets, { ms, endsEarly: true }, context);
+  if (waits) context.record('waits', thisMachine, null, waits, tick);
+}
+
+function isTimingOut({ name, state, isOfProject }: SurveyedApp, context: ProbeContext): boolean {
+  const main = context.get('appLog', thisMachine, null);
+  const found = context.get('foundLogs', thisMachine, null)?.logs.filter(({ app }) => app === name) ?? [];
+  const logs = [...(main?.container?.name === name ? [main] : []), ...found.map(({ log }) => log)];
+  const isRecent = (at: string | null) => at === null || context.clock.now() - Date.parse(at) < minuteMs;
+  const isNew = (event: AppLogEvent) => event.isRedis && !event.isOver && isTimeOut(event) && isRecent(event.at);
+  return isOfProject && state === 'running' && logs.some(({ events }) => events.some(isNew));
 }

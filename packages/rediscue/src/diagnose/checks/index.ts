@@ -46,6 +46,10 @@ async function checkOnce(given: Plan, loadJudge: LoadJudge): Promise<Gathered> {
     : given;
   requireSomethingToCheck(plan);
   const { request, sources, survey, budget, project, targets, app } = plan;
+  const followed =
+    sources.process &&
+    request.process &&
+    (await (await import('./apps/named-process.ts')).followProcess(sources.process, request.process.windowMs, plan));
   const cloud = askCloud(sources, targets);
   const settings = await app.settings(targets);
   // Not at once: the probes of this machine must start their measurement in time to share the server's window.
@@ -58,13 +62,16 @@ async function checkOnce(given: Plan, loadJudge: LoadJudge): Promise<Gathered> {
     ...request,
     ...project.opened,
     ...sources.watched,
+    ...(followed?.log && !sources.log && { said: { ...followed.log, from: 'argument' as const } }),
     ...app.search,
     ...app.log,
     app: settings,
     budgetMs: budget.leftMs(),
     onWindow,
   };
-  return { plan, cloud, facts: await gather(targets, options, budget.signal, project.model, sources.cluster) };
+  const facts = await gather(targets, options, budget.signal, project.model, sources.cluster);
+  addFact(facts, 'waits', thisMachine, followed?.waits);
+  return { plan, cloud, facts };
 }
 
 /** A given log may be from another environment of the project, unless the user has chosen what to check. */

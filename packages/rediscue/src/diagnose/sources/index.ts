@@ -70,7 +70,7 @@ export interface SourceRequest extends Records {
 export interface Sources {
   log: GivenLog | undefined;
   watched: WatchedApp | undefined;
-  /** The named process, with the connections that it had during its window. */
+  /** The process that was named. */
   process: Candidates | undefined;
   cluster: Cluster | null;
   cloud: CloudFact | AskClouds | undefined;
@@ -79,15 +79,15 @@ export interface Sources {
   notChecked: readonly NotChecked[];
 }
 
-/** Follows the named process, and reads the cluster. Throws `kubernetes/…`. */
+/** Finds the named process, and reads the cluster. Throws `kubernetes/…`. */
 export async function openSources(request: SourceRequest, budget: Budget): Promise<Sources & AsyncDisposable> {
   const { log, watched, cloud, kubernetes, targets } = request;
-  const followed = await followProcess(request, budget);
+  const found = await findProcess(request, budget);
   const joined = kubernetes && (await joinCluster(kubernetes, budget.leftMs(), targets.length === 0, budget.signal));
   return {
     log,
     watched,
-    process: followed,
+    process: found,
     cluster: joined?.cluster ?? activeTunnel()?.cluster ?? null,
     cloud,
     records: request,
@@ -96,13 +96,11 @@ export async function openSources(request: SourceRequest, budget: Budget): Promi
   };
 }
 
-async function followProcess(
+async function findProcess(
   { project, process: named }: SourceRequest,
   { totalMs, signal }: Budget,
 ): Promise<Candidates | undefined> {
   if (named === undefined) return undefined;
   const { candidatesIn } = await import('./probes/running/find.ts');
-  const found = await candidatesIn(project, signalWithin(totalMs, signal), named.pid);
-  await found.follow(named.windowMs, signal);
-  return found;
+  return candidatesIn(project, signalWithin(totalMs, signal), named.pid);
 }

@@ -117,7 +117,7 @@ export const maxCycles = 10;
 /** Families of causes by who can fix them, in the order in which teams are asked. */
 const families: readonly (readonly [Role, RegExp])[] = [
   ['security', /^(?:security|auth|tls)\//],
-  ['platform', /^(?:app|config|delivery|harm|latency|memory|queue)\//],
+  ['platform', /^(?:app|config|delivery|harm|latency|memory|queue|timeout)\//],
   [
     'infrastructure',
     /^(?:cloud|cluster|container|host|network|persistence|process|replication|sentinel|backup|monitoring)\//,

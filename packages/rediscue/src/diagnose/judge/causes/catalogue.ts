@@ -1,6 +1,8 @@
 import type { CauseRow } from './row.ts';
 import { readLog, seeKeys, seeTraffic } from './usual-step.ts';
 
+const timesOut = "Your app's commands time out";
+
 const rows = {
   'config/placeholder-value': { severity: 'critical', urgency: 'now', effect: 'fails', failsProbe: true },
   'config/unset-variable': { severity: 'critical', urgency: 'now', effect: 'fails', failsProbe: true },
@@ -438,6 +440,9 @@ const rows = {
     usualStep: seeKeys('Stop other programs on the machine, or give it more memory. '),
   },
 
+  'timeout/app': { severity: 'error', urgency: 'now', effect: 'in-app', failsProbe: false, verdict: timesOut },
+  'timeout/path': { severity: 'error', urgency: 'now', effect: 'other', failsProbe: false, verdict: timesOut },
+  'timeout/server': { severity: 'error', urgency: 'now', effect: 'other', failsProbe: false, verdict: timesOut },
   'queue/no-worker': {
     severity: 'error',
     urgency: 'now',

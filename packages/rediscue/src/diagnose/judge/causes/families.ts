@@ -24,6 +24,7 @@ export const families: Readonly<Record<Family, FamilyTraits>> = {
   replication: { isProvable: true, isAboutUse: true },
   memory: { isProvable: true },
   latency: { isProvable: true },
+  timeout: { isProvable: false },
   queue: { isProvable: true },
   harm: { isProvable: true },
   host: { isProvable: true },

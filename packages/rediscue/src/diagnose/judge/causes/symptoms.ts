@@ -50,6 +50,8 @@ export const lostServer = [
   'process/not-running',
 ] as const satisfies readonly CauseCode[];
 
+export const timeOutSides = ['timeout/app', 'timeout/path', 'timeout/server'] as const satisfies readonly CauseCode[];
+
 /** Symptoms of an application that cannot use Redis. */
 const appSymptoms = ['app/endpoint-failing', 'app/readiness-timeout'] as const satisfies readonly CauseCode[];
 

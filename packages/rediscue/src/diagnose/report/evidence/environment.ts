@@ -146,6 +146,15 @@ export const environment = {
           `${program} (PID ${pid}): ${plural(connections.length, 'connection')} to Redis`,
       )
       .join('; ') || 'no process could be read',
+  waits: ({ windowMs, timeOuts, servers }) =>
+    list([
+      `${plural(timeOuts.length, 'time-out')} in ${milliseconds(windowMs)}`,
+      ...servers.map(
+        ({ server, ping, unread, unacknowledged, unanswered }) =>
+          `${server}: ${ping ? `worst of ${plural(ping.count, 'PING')} ${milliseconds(ping.worstMs)}` : 'no PING'}, ` +
+          `${unread.length} unread, ${unacknowledged.length} unacknowledged, ${unanswered.length} unanswered`,
+      ),
+    ]),
   history: ({ incidents }) => `incidents of \`rediscue watch\`: ${incidents.map(({ id }) => id).join(', ') || 'none'}`,
   unfinishedRuns: ({ runs }) => `runs without an end: ${runs.map(({ id }) => id).join(', ')}`,
   switchedOff: ({ since }) => `Redis is switched off in the application since ${since}`,

@@ -67,6 +67,10 @@ export interface ObserveRequest {
   onTestRun?(): void;
   /** The app has opened its port, and can be used. */
   onPort?(port: number): void;
+  /** Called about ten times a second: the app's processes, and whether it has had a good reply from Redis. */
+  onProgress?(pids: readonly number[], isWorking: boolean): void;
+  /** While it is true, an app isn't stopped because it works. */
+  wantsMore?(): boolean;
   /** Ctrl-C: the app is stopped, and what was seen is returned, with `endedBy: 'user'`. */
   signal?: AbortSignal;
   /** A second Ctrl-C: SIGKILL at once. */
@@ -270,7 +274,7 @@ async function prepare(
 /** Returns when the app has exited, or should be stopped. */
 async function watch(
   watched: WatchedApp,
-  { keep = false, isTestRun, mayStop, onPort, signal }: WatchRequest,
+  { keep = false, isTestRun, mayStop, onPort, onProgress, wantsMore, signal }: WatchRequest,
 ): Promise<EndedBy> {
   const { app, groups, collector, said, afterRecovery, startUp, now, times } = watched;
   const hasExited = exitCheck(watched);
@@ -282,13 +286,14 @@ async function watch(
     if (port) onPort?.(port);
     if (groups.members) collector.addIdleTime(idleMs(groups.members, now()));
     const progress = collector.progress();
+    onProgress?.(groups.members?.map(({ pid }) => pid) ?? [], progress.workingSinceMs !== null);
     afterRecovery.update(progress, now(), times.settleMs);
     if (isKept) continue;
     if (isTestRun && !haveTestsStalled(progress, now(), times, startUp)) continue;
     // Observed traffic takes priority over the app's output: an app may not print that an error is over.
     const failingSinceMs = progress.failingSinceMs ?? (progress.hasConnections ? null : said.failingSinceMs(now()));
     const reason = reasonToStop({ ...progress, failingSinceMs }, now(), times, startUp);
-    if (reason === null) continue;
+    if (reason === null || (reason === 'works' && wantsMore?.())) continue;
     if (reason === 'fails' || mayStop === undefined || (await ask(watched, (over) => mayStop(reason, over), signal)))
       return reason === 'time' ? 'time' : 'verdict';
     isKept = true;

@@ -540,6 +540,7 @@ export const networkRows = rowsOf('connection', [
     ],
     hints: [
       tlsOnly,
+      ifText(/read error on connection/, 'phpredis also says this when its own read timeout runs out.'),
       ifText(
         /Redis server .{0,200}went away/,
         'phpredis also says this if it never connected: check the address first.',

@@ -1,6 +1,7 @@
 import { cutEnd } from '../../../../common/cut.ts';
 import { dayMs } from '../../../../common/duration.ts';
 import type { AppLogEvent, AppLogFact, AppLook, NeighboursFact } from '../../../../facts/index.ts';
+import { isTimeOut, timeOutsRecur } from '../../../../facts/time-out.ts';
 import type { EndpointView, FilePlace, ProjectView, TargetView } from '../define.ts';
 import { kubectlStep, run, type Step } from '../fixes/index.ts';
 import { isDown, isReachedInPlace, isUsable, quoted } from '../live/index.ts';
@@ -11,7 +12,10 @@ export const looksOf = (project: ProjectView): readonly AppLook[] => project.mac
 /** The application's log. For a watched app, only the errors that its connections don't show better. */
 export function logOf({ machine }: ProjectView): AppLogFact | undefined {
   const [log, observed] = [machine.get('appLog'), machine.get('observed')];
-  return log && observed ? { ...log, events: log.events.filter((event) => countsAgainst(observed, event)) } : log;
+  if (!log || !observed) return log;
+  const waits = observed.run.isTestRun ? undefined : machine.get('waits');
+  const isRecurring = (event: AppLogEvent) => waits !== undefined && isTimeOut(event) && timeOutsRecur(waits);
+  return { ...log, events: log.events.filter((event) => isRecurring(event) || countsAgainst(observed, event)) };
 }
 
 /**

@@ -1,6 +1,7 @@
 import { duration } from '../../../../common/duration.ts';
 import { isOwnMachine } from '../../../../common/own-machine.ts';
 import { placeholderIn } from '../../../../common/secrets/placeholder.ts';
+import { isTimeOut } from '../../../../facts/time-out.ts';
 import { askSentinel } from '../../../../redis/errors/table/server-log.ts';
 import { hostAndPort } from '../../../../redis/errors/used-address.ts';
 import { declaredConnections, declaredServers } from '../declared/connections.ts';
@@ -12,6 +13,8 @@ import { startFailedService } from '../fixes/manager.ts';
 import { hasNoReadyPod } from '../live/index.ts';
 import { closedToService } from '../network/closed-socket.ts';
 import { loadFault } from '../persistence/load-fault.ts';
+import { timeOutSides } from '../symptoms.ts';
+import { sidesLeft } from '../timeout/blame.ts';
 import { recurs } from './error-course.ts';
 import { explainingCodes, isOfConnection, type LoggedError } from './error-kinds.ts';
 import { event, withLog } from './example-looks.ts';
@@ -31,7 +34,7 @@ import { attemptsFor } from './watched/attempts.ts';
 import { ownReadTimeout } from './watched/read-timeout.ts';
 
 /** The codes that explain this very error. Another fault of the same server is another thing. */
-function causesOf({ row, address, targets, isOtherAddress }: LoggedError): string[] {
+function causesOf({ row, event, address, targets, isOtherAddress }: LoggedError): string[] {
   if (isOtherAddress) return ['app/other-address'];
   if (address !== null && targets.length === 0)
     return placeholderIn(hostAndPort(address)?.host ?? '') === null ? [] : ['config/placeholder-value'];
@@ -40,7 +43,13 @@ function causesOf({ row, address, targets, isOtherAddress }: LoggedError): strin
   const unloadable = row.kind === 'loading' ? loadFaults.filter(({ isLive }) => !isLive).map(({ code }) => code) : [];
   // A Service has no way to a pod that isn't ready, but a forwarded port has.
   const isShut = targets.some(({ entries }) => entries.some(hasNoReadyPod));
-  return [...explainingCodes(row), ...unloadable, ...(isShut && isOfConnection(row) ? ['container/unhealthy'] : [])];
+  const sides = isTimeOut(event) ? timeOutSides : [];
+  return [
+    ...explainingCodes(row),
+    ...sides,
+    ...unloadable,
+    ...(isShut && isOfConnection(row) ? ['container/unhealthy'] : []),
+  ];
 }
 
 const doubts = {
@@ -207,7 +216,7 @@ function findingOf(error: LoggedError, project: ProjectView): CauseFinding {
         localhostInService(error, project) ??
         deniedSocket(error) ??
         repairedSince(error, project) ??
-        (evidence ? null : ownReadTimeout(error, project)) ??
+        (evidence ? null : (ownReadTimeout(error, project) ?? sidesLeft(error, project))) ??
         unaskedPassword(error) ??
         startedTooEarly(error) ??
         (evidence ? null : compared(error, project)))),

@@ -243,6 +243,9 @@ import sentinelTilt from '../sentinel/tilt.ts';
 import sentinelTooFew from '../sentinel/too-few.ts';
 import sentinelUnknownPrimaryName from '../sentinel/unknown-primary-name.ts';
 import sentinelUnreachableAnnouncement from '../sentinel/unreachable-announcement.ts';
+import timeoutApp from '../timeout/app.ts';
+import timeoutPath from '../timeout/path.ts';
+import timeoutServer from '../timeout/server.ts';
 import tlsClientCertificateRequired from '../tls/client-certificate-required.ts';
 import tlsExpired from '../tls/expired.ts';
 import tlsExpiresSoon from '../tls/expires-soon.ts';
@@ -384,6 +387,9 @@ export const causes: readonly Cause[] = [
   memoryKeysWithoutExpiry as Cause<Scope>,
   memoryPolicyMisfit as Cause<Scope>,
   memoryNoForkHeadroom as Cause<Scope>,
+  timeoutApp as Cause<Scope>,
+  timeoutPath as Cause<Scope>,
+  timeoutServer as Cause<Scope>,
   queueNoWorker as Cause<Scope>,
   queueBacklog as Cause<Scope>,
   queueUnacknowledged as Cause<Scope>,

@@ -3,6 +3,7 @@ import { gotGoodReply } from '../../../../../facts/connection-state.ts';
 import type { ObservedFact } from '../../../../../facts/observed.ts';
 import type { CauseFinding, ProjectView } from '../../define.ts';
 import { fix } from '../../fixes/index.ts';
+import { timeOutSides } from '../../symptoms.ts';
 import type { LoggedError } from '../error-kinds.ts';
 import { sentences } from '../logged-words.ts';
 import { type Attempt, attemptsFor, clientPlaces, clientText } from './attempts.ts';
@@ -45,7 +46,7 @@ export function ownReadTimeout(error: LoggedError, project: ProjectView): Partia
     where: [clientPlaces(attempt), event.source],
     likely: [],
     // Whatever ends idle connections, or stops the server, would have been seen to close this one.
-    causedBy: listener ? [] : ['latency/slow-command', 'process/unresponsive'],
+    causedBy: listener ? [] : ['latency/slow-command', 'process/unresponsive', ...timeOutSides],
     remedies: fix(
       listener
         ? setting

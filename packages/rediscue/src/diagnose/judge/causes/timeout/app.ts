@@ -1,0 +1,53 @@
+import { event } from '../app/example-looks.ts';
+import { defineCause } from '../define.ts';
+import { fix } from '../fixes/index.ts';
+import { findingOf } from './blame.ts';
+import { recordedFrom, timingOut, twice } from './examples.ts';
+
+const poolFull = event({ kind: 'pool-exhausted', address: null, text: 'ConnectionError: No connection available.' });
+
+export default defineCause({
+  code: 'timeout/app',
+  scope: 'project',
+  title: 'Commands time out because the application is busy',
+  meaning:
+    "Redis and the network are prompt. The application doesn't read its replies in time, or doesn't get to send its " +
+    'commands. A larger server would not help.',
+  detection:
+    "Rediscue samples the application's sockets and PINGs the server. Just before the application logs a time-out, " +
+    "a reply stays in its socket's receive queue. Or its error says that the command was never sent, and nothing " +
+    'else waits. This needs Linux.',
+  advice: 'Find what blocks the event loop or the threads of the client, or what holds the connections of its pool.',
+  detect: (project) =>
+    findingOf('app', project, ({ kind }) => ({
+      causedBy: kind === 'unsent' && ['app/pool-exhausted'],
+      remedies: fix(
+        kind === 'unsent'
+          ? "Find what holds the client's connections or threads, or give it more of them"
+          : 'Find what blocks your app then: synchronous work, garbage collection, or a CPU limit',
+      ),
+    })),
+  examples: {
+    bad: [
+      {
+        name: 'the event loop is blocked',
+        recordedFrom,
+        facts: timingOut({ unread: twice({}) }),
+        says: 'unread for 840 ms',
+      },
+      { name: 'the pool is full', facts: timingOut({}, [poolFull]), says: 'never sent' },
+    ],
+    good: [
+      { name: 'a reply is unread, and nothing times out', facts: timingOut({ unread: twice({}) }, []) },
+      { name: 'a reply was unread at another time', facts: timingOut({ unread: [{ fromMs: 100, untilMs: 900 }] }) },
+      {
+        name: 'the whole machine pauses',
+        facts: timingOut({ unread: twice({}), stalls: twice({ command: null, process: 'stopped' as const }) }),
+      },
+      {
+        name: 'the pool is full because the server stalls',
+        facts: timingOut({ stalls: twice({ command: null, process: null }) }, [poolFull]),
+      },
+    ],
+  },
+});

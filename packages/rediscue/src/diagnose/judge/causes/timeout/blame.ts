@@ -1,0 +1,91 @@
+import { milliseconds } from '../../../../common/text/layout.ts';
+import { isTimeOut, wasNeverSent } from '../../../../facts/time-out.ts';
+import type { ServerWaits } from '../../../../facts/waits.ts';
+import { hostAndPort } from '../../../../redis/errors/used-address.ts';
+import type { LoggedError } from '../app/error-kinds.ts';
+import { logOf } from '../app/health-checks.ts';
+import { errorsOfAllLogs, isFailure } from '../app/logged-errors.ts';
+import { sentences } from '../app/logged-words.ts';
+import { attemptsOf } from '../app/watched/attempts.ts';
+import type { CauseFinding, EndpointView, ProjectView } from '../define.ts';
+import { type Action, fix, run } from '../fixes/index.ts';
+import { type Blame, type Clue, type Side, sideOf } from './sides.ts';
+
+interface Blamed extends Blame {
+  waits: ServerWaits;
+  at: EndpointView;
+}
+
+/** Null unless the app's waits were recorded, and its time-outs count against it. */
+function blamed(project: ProjectView): Blamed | null {
+  const fact = project.machine.get('waits');
+  if (fact === undefined) return null;
+  const ofPool = logOf(project)?.events.filter(({ kind, isOver }) => kind === 'pool-exhausted' && !isOver) ?? [];
+  const logged = errorsOfAllLogs(project)
+    .filter(isFailure)
+    .map(({ event }) => event);
+  const events = [...ofPool, ...logged].filter(isTimeOut);
+  const wasSeen = attemptsOf(project).some(
+    ({ hasFailed, connection }) => hasFailed && connection.result === 'timed-out',
+  );
+  if (events.length === 0 && !wasSeen) return null;
+  const endpoints = project.targets.flatMap((target) => target.endpoints);
+  const isUnsent = events.length > 0 && events.every(wasNeverSent);
+  const all = fact.servers.flatMap((waits) => {
+    const at = endpoints.find(({ subject }) => subject === waits.server);
+    return at ? { waits, at, ...sideOf(fact.timeOuts, waits, isUnsent) } : [];
+  });
+  // A server with a long wait says more than one that was prompt.
+  const rank = ({ clue, count }: Blamed): number => (clue === null || clue.kind === 'unsent' ? 0 : count);
+  return all.toSorted((a, b) => rank(b) - rank(a) || b.sides.length - a.sides.length)[0] ?? null;
+}
+
+/** The finding of one side, if the evidence leaves only that one. */
+export function findingOf(
+  side: Side,
+  project: ProjectView,
+  more: (clue: Clue, at: EndpointView) => Partial<CauseFinding>,
+): CauseFinding | null {
+  const found = blamed(project);
+  if (!found?.clue || String(found.sides) !== side) return null;
+  const { clue, at } = found;
+  return { summary: clue.text, basis: 'seen', evidence: 'waits', concerns: [at.subject], ...more(clue, at) };
+}
+
+/** For a time-out whose side isn't known: the sides that are left, and what would decide. */
+export function sidesLeft({ event }: LoggedError, project: ProjectView): Partial<CauseFinding> | null {
+  const found = isTimeOut(event) ? blamed(project) : null;
+  if (found === null || found.sides.length !== 2) return null;
+  const { waits, clue } = found;
+  const worst = milliseconds(Math.max(1, waits.ping?.worstMs ?? 0));
+  const title = "Your app's commands time out.";
+  if (clue !== null)
+    return {
+      summary: sentences(title, clue.text, 'So it is the server or the network, and not your app.'),
+      likely: [],
+      remedies: fix(
+        'Run this on the machine of Redis. If Redis stalls there too, it is the server',
+        run('rediscue', 'diagnose', '--window', '30s'),
+      ),
+    };
+  return {
+    summary: sentences(
+      title,
+      `Redis answered our PINGs then${waits.stalls.length === 0 ? `, each within ${worst}` : ''}.`,
+      "So it is your app, or something on the way that holds only your app's connection.",
+    ),
+    remedies: lookAtQueues(waits, project),
+  };
+}
+
+function lookAtQueues({ server }: ServerWaits, project: ProjectView): Action {
+  const port = hostAndPort(server)?.port;
+  if (!port) return fix('Profile your app while it times out: a Unix socket has no network that could be slow');
+  const command =
+    project.machine.platform === 'linux' ? run('ss', '-tin', `dport = :${port}`) : run('netstat', '-an', '-p', 'tcp');
+  return fix(
+    `Run this a few times while your app waits. Bytes that stay in Recv-Q of its connection to port ` +
+      `${port} mean the app, and in Send-Q the network`,
+    command,
+  );
+}

@@ -1,0 +1,121 @@
+// Decides whose a time-out is, from the waits that were seen just before the app logged it.
+
+import { milliseconds } from '../../../../common/text/layout.ts';
+import { mayExplain, overlap } from '../../../../facts/time-out.ts';
+import type { ServerWaits, Span, Stall } from '../../../../facts/waits.ts';
+
+export type Side = 'app' | 'path' | 'server';
+
+/** A wait, and the sides that it may be the fault of. */
+export interface Clue extends Span {
+  sides: readonly Side[];
+  /** What was seen, as a sentence. */
+  text: string;
+  kind: 'unread' | 'unsent' | 'lost' | 'held' | 'stall';
+}
+
+const lengthOf = ({ fromMs, untilMs }: Span): number => untilMs - fromMs;
+const timeOf = (span: Span): string => milliseconds(lengthOf(span));
+const answered = ({ ping }: ServerWaits): string => (ping ? ` in ${milliseconds(Math.max(1, ping.usualMs))}` : '');
+
+function ofStall(stall: Stall, server: string): Pick<Clue, 'sides' | 'text'> {
+  const { command, process } = stall;
+  const took = timeOf(stall);
+  if (command)
+    return {
+      sides: ['server'],
+      text: `${command.name} blocked Redis for ${milliseconds(command.ms)} while your app waited.`,
+    };
+  if (process === 'idle')
+    return { sides: ['path'], text: `Redis was idle, but a PING to ${server} took ${took} on its way.` };
+  if (process)
+    return { sides: ['server'], text: `The process of Redis was ${process} for ${took} while your app waited.` };
+  return { sides: ['path', 'server'], text: `A PING to ${server} took ${took} then, too.` };
+}
+
+function cluesOf(waits: ServerWaits): Clue[] {
+  const { server, ping, stalls } = waits;
+  const clue = (span: Span, kind: Clue['kind'], side: Side, text: string): Clue => ({
+    ...span,
+    kind,
+    sides: [side],
+    text,
+  });
+  // Without prompt PINGs, it may be the server that doesn't answer.
+  const held = ping ? waits.unanswered.filter((span) => !stalls.some((stall) => overlap(stall, span))) : [];
+  return [
+    ...stalls.map((stall): Clue => ({ ...stall, kind: 'stall', ...ofStall(stall, server) })),
+    ...waits.unread.map((span) =>
+      clue(
+        span,
+        'unread',
+        'app',
+        `Redis answered${answered(waits)}, but your app left the reply unread for ${timeOf(span)}.`,
+      ),
+    ),
+    ...waits.unacknowledged.map((span) =>
+      clue(span, 'lost', 'path', `The network didn't deliver a request to ${server} for ${timeOf(span)}.`),
+    ),
+    ...held.map((span) =>
+      clue(
+        span,
+        'held',
+        'path',
+        `Redis answered other connections${answered(waits)}, but a request of your app got no reply for ` +
+          `${timeOf(span)}.`,
+      ),
+    ),
+  ];
+}
+
+/** The clue that explains one time-out. Null if there is none, or if two contradict each other. */
+function clueFor(timeOut: Span, clues: readonly Clue[]): Clue | null {
+  const near = clues.filter((clue) => mayExplain(clue, timeOut)).toSorted((a, b) => lengthOf(b) - lengthOf(a));
+  const [longest] = near;
+  if (longest === undefined) return null;
+  const agrees = ({ sides }: Clue): boolean => sides.some((side) => longest.sides.includes(side));
+  if (near.some((clue) => !agrees(clue) && lengthOf(clue) >= lengthOf(longest) / 2)) return null;
+  return near.find((clue) => clue.sides.length === 1 && agrees(clue)) ?? longest;
+}
+
+export interface Blame {
+  /** One side, or those that are left. */
+  sides: readonly Side[];
+  /** The longest wait that shows it. */
+  clue: Clue | null;
+  /** How many time-outs it explains. */
+  count: number;
+}
+
+/** A side must explain so many of all time-outs, and so many of those that any side explains. */
+const [shareOfAll, shareOfExplained] = [0.25, 0.75];
+
+/** `isUnsent`: the app's errors say that its commands never left it. */
+export function sideOf(timeOuts: readonly Span[], waits: ServerWaits, isUnsent: boolean): Blame {
+  const clues = cluesOf(waits);
+  const found = timeOuts.flatMap((each) => clueFor(each, clues) ?? []).toSorted((a, b) => lengthOf(b) - lengthOf(a));
+  for (const side of ['app', 'path', 'server'] as const) {
+    const own = found.filter(({ sides }) => String(sides) === side);
+    const fitting = found.filter(({ sides }) => sides.includes(side));
+    const isClear = fitting.length >= timeOuts.length * shareOfAll && fitting.length >= found.length * shareOfExplained;
+    const isRivalled =
+      fitting.length > own.length && found.some(({ sides }) => sides.length === 1 && sides[0] !== side);
+    if (own[0] && isClear && !isRivalled) return { sides: [side], clue: own[0], count: fitting.length };
+  }
+  const stalls = found.filter(({ kind }) => kind === 'stall');
+  if (stalls[0] && stalls.length === found.length && stalls.length >= timeOuts.length / 2)
+    return { sides: ['path', 'server'], clue: stalls[0], count: stalls.length };
+  const wasPrompt =
+    waits.ping !== null &&
+    timeOuts.length > 0 &&
+    !waits.stalls.some((stall) => timeOuts.some((each) => mayExplain(stall, each)));
+  if (!wasPrompt) return { sides: ['app', 'path', 'server'], clue: null, count: 0 };
+  if (!isUnsent || found.length > 0 || waits.sockets === 'unseen')
+    return { sides: ['app', 'path'], clue: null, count: 0 };
+  const text = `Redis answered${answered(waits)}, but your app's commands waited inside the app, and were never sent.`;
+  return {
+    sides: ['app'],
+    clue: { fromMs: 0, untilMs: 0, kind: 'unsent', sides: ['app'], text },
+    count: timeOuts.length,
+  };
+}

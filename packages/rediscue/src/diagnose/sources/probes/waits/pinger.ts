@@ -1,0 +1,133 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import { isRediscueError } from '../../../../common/errors.ts';
+import { unanswered } from '../../../../common/own-time.ts';
+import type { ServerWaits, Stall } from '../../../../facts/waits.ts';
+import {
+  type Command,
+  type Connection,
+  ConnectionLost,
+  numberOf,
+  parseClientList,
+  parseInfo,
+  parseSlowlog,
+  RedisError,
+  type Reply,
+} from '../../../../redis/index.ts';
+import type { Endpoint, Target } from '../../../../redis/target/index.ts';
+import { openServer } from '../open-server.ts';
+import { keepNewest } from './queues.ts';
+import { activityOf, localPid, mainActivity } from './server-process.ts';
+
+const everyMs = 50;
+/** A wait that is so much longer than usual may make an app time out. */
+export const minWaitMs = 100;
+const replyMs = 60_000;
+/** Beyond this, CLIENT LIST would itself make clients wait. */
+const maxListed = 2000;
+const maxSamples = 200;
+
+/** PINGs one server again and again. Only after a long wait does it ask anything else. */
+export class Pinger {
+  readonly stalls: Stall[] = [];
+  readonly #now: () => number;
+  readonly #signal: AbortSignal;
+  #connection: Connection | null = null;
+  #times: ServerWaits['ping'] = null;
+  /** Known after the first stall, if the server runs on this machine. */
+  #pid: number | null = null;
+  #lastSlowId = -1;
+
+  constructor(now: () => number, signal: AbortSignal) {
+    this.#now = now;
+    this.#signal = signal;
+  }
+
+  get times(): ServerWaits['ping'] {
+    return this.#times;
+  }
+
+  /** Ends with the signal, or when the server can't be used: the check of the server then says why. */
+  async run(endpoint: Endpoint, target: Target): Promise<void> {
+    try {
+      this.#connection = (await openServer(endpoint, target, this.#signal)).connection;
+      while (await this.#ping()) await sleep(everyMs, undefined, { signal: this.#signal });
+    } catch (error) {
+      if (!this.#signal.aborted && !isRediscueError(error) && !(error instanceof ConnectionLost)) throw error;
+    } finally {
+      this.#connection?.close();
+      this.#connection = null;
+    }
+  }
+
+  /** Whether the client on this port of ours waits in a command such as BLPOP. Null if that isn't known. */
+  async isBlocked(localPort: number): Promise<boolean | null> {
+    try {
+      const info = parseInfo(await this.#ask(['INFO', 'clients']));
+      if (info?.get('blocked_clients') === '0') return false;
+      if (!((numberOf(info?.get('connected_clients')) ?? Number.NaN) <= maxListed)) return null;
+      // Behind a proxy, the server sees other ports.
+      const own = parseClientList(await this.#ask(['CLIENT', 'LIST']))?.filter(({ address }) =>
+        address.endsWith(`:${localPort}`),
+      );
+      return own?.length ? own.some(({ flags }) => flags.includes('b')) : null;
+    } catch (error) {
+      if (this.#signal.aborted || error instanceof ConnectionLost) return null;
+      throw error;
+    }
+  }
+
+  async #ask(command: Command): Promise<Reply> {
+    return (await this.#connection?.call(command, { timeoutMs: replyMs, signal: this.#signal })) ?? null;
+  }
+
+  /** False if the server refuses it. A busy script makes it answer BUSY for a time. */
+  async #ping(): Promise<boolean> {
+    const [fromMs, began] = [this.#now(), performance.now()];
+    using waited = unanswered();
+    const samples: Stall['process'][] = [];
+    const sample = () => this.#pid && samples.length < maxSamples && samples.push(activityOf(this.#pid));
+    const timer = setInterval(sample, everyMs / 2);
+    let stall: Stall | null = null;
+    const reply = await this.#ask(['PING']).finally(() => {
+      clearInterval(timer);
+      const ms = Math.round(waited());
+      this.#count(performance.now() - began, ms);
+      if (ms < (this.#times?.usualMs ?? 0) + minWaitMs) return;
+      const process = mainActivity(samples);
+      stall = { fromMs, untilMs: fromMs + ms, command: null, process: process === 'idle' ? null : process };
+      keepNewest(this.stalls, stall);
+    });
+    if (stall) await this.#explain(stall, mainActivity(samples) === 'idle');
+    return !(reply instanceof RedisError) || reply.code === 'BUSY';
+  }
+
+  /** `waitedMs` is without the time in which we didn't look for the answer. */
+  #count(tookMs: number, waitedMs: number): void {
+    const { count = 0, usualMs: before = tookMs, worstMs = 0 } = this.#times ?? {};
+    // The end of the recording cuts a PING short.
+    const usualMs = Math.round((this.#signal.aborted ? before : Math.min(before, tookMs)) * 10) / 10;
+    this.#times = { count: count + 1, usualMs, worstMs: Math.max(worstMs, waitedMs, usualMs) };
+  }
+
+  async #explain(stall: Stall, seemsIdle: boolean): Promise<void> {
+    const lines = parseSlowlog(await this.#ask(['SLOWLOG', 'GET', '16'])) ?? [];
+    const info = parseInfo(await this.#ask(['INFO', 'server']));
+    if (info) this.#pid ??= localPid(info);
+    const stallMs = stall.untilMs - stall.fromMs;
+    const serverMs = (numberOf(info?.get('server_time_usec')) ?? Date.now() * 1000) / 1000;
+    // The log has whole seconds, and its time is a command's start or end, depending on the version.
+    const sinceMs = serverMs - (this.#now() - stall.fromMs) - 1000;
+    const during = lines.filter(({ id, at, micros }) => id > this.#lastSlowId && at * 1000 + micros / 1000 >= sinceMs);
+    this.#lastSlowId = Math.max(this.#lastSlowId, ...lines.map(({ id }) => id));
+    const [slowest] = during.toSorted((a, b) => b.micros - a.micros);
+    if (slowest && during.reduce((sum, { micros }) => sum + micros / 1000, 0) >= stallMs / 2)
+      stall.command = { name: slowest.command, ms: Math.round(slowest.micros / 1000) };
+    else if (seemsIdle && !(await this.#mayHavePaused())) stall.process = 'idle';
+  }
+
+  /** A server that has paused its clients is idle too. Before 7.0, subcommands aren't counted. */
+  async #mayHavePaused(): Promise<boolean> {
+    const counted = parseInfo(await this.#ask(['INFO', 'commandstats']));
+    return counted === undefined || counted.has('cmdstat_client|pause') || counted.has('cmdstat_client');
+  }
+}

@@ -1,0 +1,42 @@
+import type { Span } from '../../../../facts/waits.ts';
+
+/** Enough to decide, and a fact stays small however long an app is watched. */
+const maxSpans = 100;
+
+export function keepNewest<T>(list: T[], entry: T): void {
+  if (list.push(entry) > maxSpans) list.shift();
+}
+
+/** A queue that was seen again after a longer pause of ours may have been empty meanwhile. */
+const maxGapMs = 250;
+/** On a busy connection, a queue is often not empty by chance, but seldom so many times without shrinking. */
+const minSamples = 3;
+
+interface Filled {
+  span: Span;
+  bytes: number;
+  samples: number;
+  isKept: boolean;
+}
+
+/** Finds the times in which a socket's queue wasn't empty, and didn't shrink. */
+export class StuckQueues {
+  readonly spans: Span[] = [];
+  #filled = new Map<string, Filled>();
+
+  /** `sample` has each socket's bytes, and for how long they must have waited to count. */
+  add(nowMs: number, sample: readonly { socket: string; bytes: number; minMs: number }[]): void {
+    const before = this.#filled;
+    this.#filled = new Map();
+    for (const { socket, bytes, minMs } of sample.filter((each) => each.bytes > 0)) {
+      const last = before.get(socket);
+      const isSame = last !== undefined && bytes >= last.bytes && nowMs - last.span.untilMs <= maxGapMs;
+      const filled = isSame ? last : { span: { fromMs: nowMs, untilMs: nowMs }, bytes, samples: 0, isKept: false };
+      [filled.span.untilMs, filled.bytes, filled.samples] = [nowMs, bytes, filled.samples + 1];
+      this.#filled.set(socket, filled);
+      if (filled.isKept || filled.samples < minSamples || nowMs - filled.span.fromMs < minMs) continue;
+      filled.isKept = true;
+      keepNewest(this.spans, filled.span);
+    }
+  }
+}

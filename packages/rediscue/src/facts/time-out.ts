@@ -1,0 +1,35 @@
+import type { AppLogEvent } from './app.ts';
+import type { Span, WaitsFact } from './waits.ts';
+
+/** PHP's clients report their own read time-out as a lost connection. */
+const ofPhp = /read error on connection|Error while reading (?:line|bytes) from the server/;
+
+/** It gave up before its command was sent. */
+export const wasNeverSent = ({ kind, error }: Pick<AppLogEvent, 'kind' | 'error'>): boolean =>
+  kind === 'pool-exhausted' || error === 'connection/send-timeout';
+
+/** A command got no reply in time. Connecting in vain is another fault. */
+export const isTimeOut = (event: Pick<AppLogEvent, 'kind' | 'error' | 'text'>): boolean =>
+  wasNeverSent(event) || /^connection\/(?:reply-)?timeout$/.test(event.error ?? '') || ofPhp.test(event.text);
+
+/** An app logs a time-out soon after its wait, and the last sample of that wait came a little before its end. */
+const loggedAfterMs = 300;
+
+export const overlap = (a: Span, b: Span): boolean => a.fromMs <= b.untilMs && b.fromMs <= a.untilMs;
+
+export const mayExplain = (wait: Span, { fromMs, untilMs }: Span): boolean =>
+  overlap(wait, { fromMs: fromMs - loggedAfterMs, untilMs });
+
+/** Separate waits have made the app time out, so it wasn't one outage that is over. */
+export function timeOutsRecur({ timeOuts, servers }: WaitsFact): boolean {
+  const waits = servers
+    .flatMap(({ stalls, unread, unacknowledged, unanswered }) => [
+      ...stalls,
+      ...unread,
+      ...unacknowledged,
+      ...unanswered,
+    ])
+    .filter((wait) => timeOuts.some((each) => mayExplain(wait, each)));
+  const isOneStall = servers.some(({ stalls }) => stalls.some((stall) => waits.every((wait) => overlap(stall, wait))));
+  return !isOneStall && waits.some((wait) => waits.some((other) => !overlap(wait, other)));
+}

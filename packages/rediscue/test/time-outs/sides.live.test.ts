@@ -1,0 +1,22 @@
+import { expect, test } from 'vitest';
+import { can, World } from '../../../../testbed/index.ts';
+import { type Scene, sides } from './draw.ts';
+import { trial } from './trial.ts';
+
+const usual = { client: 'node', hasTls: false, isShared: false, limitMs: 1000 } as const;
+
+test.runIf(process.platform === 'linux').each<Scene>([
+  { ...usual, fault: 'blocked-loop', how: 'found' },
+  { ...usual, fault: 'holds-all-connections', how: 'pid', isShared: true },
+  { ...usual, fault: 'slow-script', how: 'watched' },
+])('$fault is blamed on its side, for an app that is $how', { timeout: 90_000 }, async (scene) => {
+  await using world = new World();
+  const { exit, named, report } = await trial(world, scene);
+  expect({ exit, named, app: report.app }).toEqual({ exit: 1, named: [sides[scene.fault]], app: 'fails' });
+});
+
+test.runIf(can('pythonClients'))('a worker that waits in BLPOP is healthy', { timeout: 90_000 }, async () => {
+  await using world = new World();
+  const { exit, named } = await trial(world, { ...usual, client: 'python', fault: 'waiting-worker', how: 'watched' });
+  expect({ exit, named }).toEqual({ exit: 0, named: [] });
+});
