@@ -117,18 +117,21 @@ describe.each(serverBinaries)('%s', { timeout: 180_000 }, (binary) => {
     expect((await harmOf(urlOf(server)))[0]?.summary).toContain('came back empty');
   });
 
-  test("evictions are shown if workers miss their queue, and the verdict names the workers' errors", async () => {
+  test.each([
+    ['BRPOP page:1999 1', /working, but some commands fail.*It holds queues/],
+    ['XREADGROUP GROUP g w STREAMS runs >', /needs attention.*probably evicted a stream.*MAXLEN/],
+  ])('evictions are shown if workers fail at %s', async (command, said) => {
     const server = await start({ maxmemory: '8mb', 'maxmemory-policy': 'allkeys-lru' });
     const client = await server.client();
     for (let key = 0; key < 2000; key++) await client.call('SET', `page:${key}`, 'x'.repeat(5000), 'EX', '3600');
     expect(await harmOf(urlOf(server))).toEqual([]);
-    const read = () => client.call('XREADGROUP', 'GROUP', 'g', 'w', 'STREAMS', 'runs', '>').catch(() => undefined);
+    const read = () => client.call(...command.split(' ')).catch(() => undefined);
     // The diagnosis may read INFO before the first interval is over.
     await read();
     const worker = setInterval(() => void read(), 10);
     world.defer(() => clearInterval(worker));
     const { stdout } = await runCommand(world, ['diagnose', urlOf(server), '--window', '2s', '--budget', '30s']);
-    expect(stdout.replace(/\s+/g, ' ')).toMatch(/working, but some commands fail.*It holds queues/);
+    expect(stdout.replace(/\s+/g, ' ')).toMatch(said);
   });
 
   test('after FLUSHDB, the printed command keeps the snapshot that still has the keys', async () => {

@@ -63,17 +63,16 @@ function evictedStream(at: EndpointView, policy: string): CauseFinding | null {
   const ofReaders = ({ code, commands }: Failure) =>
     code === 'NOGROUP' && commands.some(({ command }) => command === 'XREADGROUP');
   const window = at.value('rates')?.errors;
-  const all = countedFailures(at).find(ofReaders);
+  const [before, now] = [countedFailures(at).find(ofReaders), window && failuresIn(window).find(ofReaders)];
+  const count = (before?.count ?? 0) + (now?.count ?? 0);
   // A reader may get a few at its start, before it creates its group.
-  if (all === undefined || all.count < minFailedReads) return null;
-  const isOngoing = window !== undefined && failuresIn(window).some(ofReaders);
-  if (!isOngoing && all.share < 0.5) return null;
+  if (count < minFailedReads || (!now && (before?.share ?? 0) < 0.5)) return null;
   return {
     summary:
       `${at.subject} has probably evicted a stream with its consumer groups: XREADGROUP has failed ` +
-      `${numberText(all.count)} times with NOGROUP, and its policy ${policy} has evicted ${plural(evicted, 'key')}.`,
+      `${numberText(count)} times with NOGROUP, and its policy ${policy} has evicted ${plural(evicted, 'key')}.`,
     evidence: ['info', 'rates'],
-    severity: !isOngoing && 'warning',
+    severity: !now && 'warning',
     remedies: [
       fix(
         'Create the group again with XGROUP CREATE, limit the stream with MAXLEN in XADD, and then turn eviction off',
