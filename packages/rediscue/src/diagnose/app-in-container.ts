@@ -4,7 +4,7 @@ import type { Facts } from '../facts/index.ts';
 import { addFact } from '../facts/list.ts';
 import { appParts } from '../facts/not-checked.ts';
 import { thisMachine } from '../facts/subjects.ts';
-import { logOf } from './checks/apps/container-log.ts';
+import { logOf } from './checks/apps/named-container.ts';
 import { factsFor, filesOf } from './index.ts';
 import type { Report } from './report/contract.ts';
 import type { DiagnoseRequest } from './request.ts';

@@ -22,17 +22,18 @@ export interface Diagnosed {
   missing?: { error: NoTarget; isInProject: boolean; closed: readonly NotChecked[] };
 }
 
+/** The judge is large, so the checks load it while they wait. */
 const loadJudge = () => import('./verdict.ts');
 
-/** One diagnosis, inside its budget. docs/design.md follows it through the stages. Throws NoTarget. */
+/** docs/design.md follows a diagnosis through these stages. Throws NoTarget. */
 export async function diagnose(request: DiagnoseRequest, signal: AbortSignal): Promise<Diagnosed> {
   if (request.facts) return diagnoseFacts(request.facts);
   const budget = startBudget(request, signal);
 
   await using sources = await openSources(request, budget);
   const survey = request.surveys ? startSurvey(request, signal) : undefined;
-  const first = await chooseTargets({ request, sources, survey, budget });
-  const { plan, facts, durationMs } = await checkTargets(first, loadJudge);
+  const firstPlan = await chooseTargets({ request, sources, survey, budget });
+  const { plan, facts, durationMs } = await checkTargets(firstPlan, loadJudge);
   const { judgementOn, toReport } = await loadJudge();
   const judgement = judgementOn(facts);
   const report = toReport(judgement, facts, durationMs, filesOf(request));

@@ -1,5 +1,5 @@
+import { isSerious } from '../diagnose/judge/causes/traits.ts';
 import type { RootCause } from '../diagnose/report/contract.ts';
-import { isSerious } from '../diagnose/report/verdict-line.ts';
 import type { VerifyCheck } from './check.ts';
 
 /** Causes that say nothing about whether the app can use Redis: `rediscue audit` and `diagnose` report them. */

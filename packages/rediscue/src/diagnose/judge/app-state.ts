@@ -3,11 +3,12 @@ import { gotGoodReply } from '../../facts/connection-state.ts';
 import type { AppLogFact, NotChecked } from '../../facts/index.ts';
 import { brief, isGiven, lineText, logOf, reportsRedisWorks } from './causes/app/health-checks.ts';
 import { hostedErrors } from './causes/app/hosted-errors.ts';
-import { isFailure, loggedErrors } from './causes/app/logged-errors.ts';
+import { loggedErrors } from './causes/app/logged-errors.ts';
 import { attemptsOf, observedOf } from './causes/app/watched/attempts.ts';
 import { otherFailure } from './causes/app/watched/tally.ts';
 import { quoted } from './causes/live/index.ts';
 import { lostServer } from './causes/symptoms.ts';
+import { isSerious } from './causes/traits.ts';
 import type { ProjectView } from './causes/view.ts';
 import type { JudgedFinding } from './findings.ts';
 import { isOfWatchedApp } from './seen-wins.ts';
@@ -35,9 +36,9 @@ interface AppState {
 
 /** The observed state of the application, and the error that a report begins with. */
 export function appState(project: ProjectView, findings: readonly { finding: JudgedFinding }[]): AppState {
-  const serious = findings.map(({ finding }) => finding).filter(isFailure);
+  const serious = findings.map(({ finding }) => finding).filter(isSerious);
   const has = (code: string) => serious.some(({ cause }) => cause.code === code);
-  const errors = has('app/logged-error') ? [...loggedErrors(project), ...hostedErrors(project)].filter(isFailure) : [];
+  const errors = has('app/logged-error') ? [...loggedErrors(project), ...hostedErrors(project)].filter(isSerious) : [];
   const hasLostServer = serious.some(
     ({ cause, target, isEntry }) =>
       isEntry &&
@@ -83,7 +84,7 @@ const emptyWhy = ({ file }: AppLogFact): string =>
 /** Notes on a given log's contents, or their absence, that no finding covers. */
 export function unclearInLog(project: ProjectView): NotChecked[] {
   const log = logOf(project);
-  if (log === undefined || !isGiven(log) || loggedErrors(project).some(isFailure)) return [];
+  if (log === undefined || !isGiven(log) || loggedErrors(project).some(isSerious)) return [];
   const isWatched = observedOf(project) !== undefined;
   const unnamed = isWatched ? "your app's output" : 'the log';
   const what = log.file === '-' ? unnamed : log.file;

@@ -4,7 +4,7 @@ import type { ErrorRow } from '../../redis/errors/row.ts';
 import type { JudgedLog } from '../checks/early-judge.ts';
 import { explainingCodes } from './causes/app/error-kinds.ts';
 import { logOf } from './causes/app/health-checks.ts';
-import { isFailure } from './causes/app/logged-errors.ts';
+import { isSerious } from './causes/traits.ts';
 import type { JudgedFinding } from './findings.ts';
 import type { Judgement } from './index.ts';
 
@@ -36,6 +36,6 @@ function fitsError(declared: Declared, row: ErrorRow, findings: readonly { findi
     sources.some(({ place }) => place && found.where?.[0]?.file === place.file && found.where[0].line === place.line);
   return findings.some(
     ({ finding }) =>
-      isFailure(finding) && explains(finding.cause.code) && (finding.target === name || isAtItsLine(finding)),
+      isSerious(finding) && explains(finding.cause.code) && (finding.target === name || isAtItsLine(finding)),
   );
 }

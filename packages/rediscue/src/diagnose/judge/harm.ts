@@ -1,8 +1,8 @@
 import { distinctServers } from '../../facts/info.ts';
-import { isFailure } from './causes/app/logged-errors.ts';
 import { catalogue } from './causes/catalogue.ts';
 import { harmAt, nameOf } from './causes/harm/account.ts';
 import type { HarmLine } from './causes/harm/line.ts';
+import { isSerious } from './causes/traits.ts';
 import type { EndpointView, ProjectView } from './causes/view.ts';
 import { keyText } from './finding-key.ts';
 import type { JudgedFinding } from './findings.ts';
@@ -29,7 +29,7 @@ function explains(finding: JudgedFinding, at: EndpointView, line: HarmLine): boo
   // A general warning must not turn a server that loses work into a healthy one.
   return (
     (cause.code === line.cause || kinds.some((kind) => explained.includes(kind))) &&
-    (!line.severity || isFailure(finding))
+    (!line.severity || isSerious(finding))
   );
 }
 

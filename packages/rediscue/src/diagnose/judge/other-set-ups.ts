@@ -6,11 +6,11 @@ import { composeName } from '../sources/files/compose/names.ts';
 import { envFileName } from '../sources/files/dotenv/file-name.ts';
 import type { Action } from './actions/action.ts';
 import type { Cause } from './causes/define.ts';
+import { isSerious } from './causes/traits.ts';
 import type { ProjectView } from './causes/view.ts';
 import { type DetectionResult, detectAll, type JudgedFinding } from './findings.ts';
 import { projectView } from './view.ts';
 
-const isFault = ({ severity }: JudgedFinding): boolean => severity === 'critical' || severity === 'error';
 const isComposeFile = (file = ''): boolean => composeName(file) !== null;
 
 /** Finds the faults of the set-up in use. Those of the others are warnings that name their set-up. */
@@ -21,7 +21,7 @@ export function detectInSetUps(facts: Facts, project: ProjectView, causes: reado
   const isUnused = (file = '') =>
     ['apps', 'shell'].includes(setUp.by) && isComposeFile(file) && !setUp.composeFiles.includes(file);
   const isOfUnused = (each: JudgedFinding) =>
-    each.isRead && each.target === null && isFault(each) && isUnused(each.found.where?.[0]?.file);
+    each.isRead && each.target === null && isSerious(each) && isUnused(each.found.where?.[0]?.file);
   const findings = own.findings.map((each) => (isOfUnused(each) ? named(each, 'with Compose', 'warning') : each));
   const hasLog = setUp.by === 'files' && project.machine.get('appLog') !== undefined;
   // The set-up in use sends no password, so a given log with a refused one is from another set-up.
@@ -87,7 +87,7 @@ function faultsOfOthers(facts: Facts, { others }: SetUpFact, causes: readonly Ca
   const ofFiles = facts.facts.filter(({ probe }) => ['program', 'objects', 'dangling'].includes(probe));
   const written: Facts = { ...facts, look: 'files', facts: [...ofFiles, ...declared] };
   return detectAll(written, projectView(written), causes)
-    .findings.filter((finding) => isFault(finding) && !finding.cause.code.startsWith('security/'))
+    .findings.filter((finding) => isSerious(finding) && !finding.cause.code.startsWith('security/'))
     .flatMap((finding) => {
       const name = others.find(({ target }) => target.name === finding.target)?.setUp;
       return name === undefined ? [] : { finding, name };

@@ -1,12 +1,12 @@
 import { isAbsolute, join } from 'node:path/posix';
 import { junit, type TestCase } from '../../common/text/junit.ts';
 import { place } from '../../common/text/layout.ts';
+import { isSerious } from '../judge/causes/traits.ts';
 import { byHand, needed } from './by-hand.ts';
 import type { Report, RootCause } from './contract.ts';
 import { isSwitchedOff } from './declared-at.ts';
 import { evidenceLine } from './evidence-line.ts';
 import type { Render } from './options.ts';
-import { isSerious } from './verdict-line.ts';
 
 /**
  * For build servers: one suite for each target. A cause is a failed test; a warning, and what could not be checked, is

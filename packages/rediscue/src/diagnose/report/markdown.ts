@@ -1,5 +1,6 @@
 import { clean, milliseconds, place, plural } from '../../common/text/layout.ts';
 import { code, commands, escaped, list, page, table } from '../../common/text/markdown.ts';
+import { isSerious } from '../judge/causes/traits.ts';
 import { areas, unknown } from './areas.ts';
 import { byHand, needed } from './by-hand.ts';
 import type { Report, ReportedHarm, RootCause } from './contract.ts';
@@ -8,7 +9,6 @@ import { endpointsOf } from './endpoint-facts.ts';
 import { evidenceLine } from './evidence-line.ts';
 import type { Render } from './options.ts';
 import { sideRows } from './text/sides.ts';
-import { isSerious } from './verdict-line.ts';
 
 const words = { healthy: 'Healthy', degraded: 'Degraded', down: 'Down', unknown: 'Unknown' } as const;
 

@@ -3,6 +3,7 @@ import { ascii, clean, milliseconds, place, plural, wrap } from '../../common/te
 import { upperFirst } from '../../common/text/letter-case.ts';
 import { type Paint, painter } from '../../common/text/paint.ts';
 import { isAboutApp } from '../../facts/not-checked.ts';
+import { isSerious } from '../judge/causes/traits.ts';
 import { urgencyOf } from '../judge/urgency.ts';
 import type { Report, RootCause } from './contract.ts';
 import { foldedLine, isFolded, isWorking } from './folded.ts';
@@ -23,7 +24,7 @@ import { appList, checkedSetUp, foundServers, serverList } from './text/running.
 import { sidesText } from './text/sides.ts';
 import { uncheckedSentences } from './text/unchecked.ts';
 import { observedIn, watchedApp } from './text/watched.ts';
-import { hasDoubtfulApp, isAppUnknown, isSerious, verdictLine } from './verdict-line.ts';
+import { hasDoubtfulApp, isAppUnknown, verdictLine } from './verdict-line.ts';
 
 /** Marks of the verdicts, with and without UTF-8. */
 const marks = {

@@ -1,7 +1,7 @@
 import { plural } from '../../common/text/layout.ts';
 import { gotGoodReply, hasHiddenReplies, hasUnfinishedTests } from '../../facts/connection-state.ts';
 import type { FactData } from '../../facts/index.ts';
-import { traitsOf } from '../judge/causes/traits.ts';
+import { isSerious, traitsOf } from '../judge/causes/traits.ts';
 import type { Report, RootCause } from './contract.ts';
 import { isSwitchedOff } from './declared-at.ts';
 import { itemsOf } from './same-cause.ts';
@@ -93,9 +93,6 @@ function mayBeForeign({ loggedError, rootCauses, evidence }: Report): boolean {
   const isOnlyLogged = rootCauses.filter(isSerious).every(({ code }) => code === 'app/logged-error');
   return isOnlyLogged && event?.isRedis === false && event.address === null && event.dependency === null;
 }
-
-export const isSerious = ({ severity }: Pick<RootCause, 'severity'>): boolean =>
-  severity === 'critical' || severity === 'error';
 
 const isExposure = ({ code }: { code: string }): boolean => traitsOf(code).effect === 'exposed';
 

@@ -27,7 +27,7 @@ export async function withoutRefusedGuess(plan: Plan, { facts }: Facts): Promise
 /** Without the found servers that we couldn't get into: the app may know more than we do. */
 export async function withoutClosedServers(plan: Plan, facts: Facts): Promise<Plan | null> {
   const { chosen, missing } = plan;
-  const notes = chosen.found.map((each) => closedNote(each, facts));
+  const notes = chosen.found.map((each) => (plan.targets.includes(each.target) ? closedNote(each, facts) : null));
   const dropped = chosen.found.filter((_, at) => notes[at]);
   if (dropped.length === 0) return null;
   const closed = [...plan.closed, ...notes.filter((note) => note !== null)];

@@ -45,7 +45,7 @@ export async function targetsOf(
   signal: AbortSignal,
 ): Promise<ChosenTargets> {
   const tunnel = activeTunnel();
-  const chosen = await chooseTargets(request, cluster ?? tunnel?.cluster ?? null, signal);
+  const chosen = await namedOrDeclared(request, cluster ?? tunnel?.cluster ?? null, signal);
   if (cluster === null && tunnel === null) await markContainers(chosen, request);
   // A user who names a Kubernetes context must not change or back up a local server by mistake.
   const local = chosen.targets.find(isOnThisMachine);
@@ -59,7 +59,7 @@ export async function targetsOf(
   });
 }
 
-async function chooseTargets(
+async function namedOrDeclared(
   request: TargetRequest,
   cluster: Cluster | null,
   signal: AbortSignal,
@@ -157,7 +157,7 @@ async function typedInProject(
 ): Promise<Pick<ChosenTargets, 'targets' | 'model' | 'opened'> | null> {
   const masked = request.targets.map((text) => (text.includes('***') ? text : null));
   const whole = masked.some(Boolean)
-    ? await chooseTargets(
+    ? await namedOrDeclared(
         { ...request, targets: [], needsAppsTarget: false, followsSetUp: false, reported: masked.find(Boolean) ?? '' },
         null,
         signal,

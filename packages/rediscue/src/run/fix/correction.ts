@@ -1,9 +1,9 @@
 import { clean } from '../../common/text/layout.ts';
 import { withOneUp } from '../../diagnose/judge/actions/one-up.ts';
+import { isSerious } from '../../diagnose/judge/causes/traits.ts';
 import type { Report } from '../../diagnose/report/contract.ts';
 import { isUnexplained } from '../../diagnose/report/status.ts';
 import { observedIn } from '../../diagnose/report/text/watched.ts';
-import { isSerious } from '../../diagnose/report/verdict-line.ts';
 import { exactFix, type FixPlan } from './plan.ts';
 import { getsFurther, wrongServers } from './progress.ts';
 import { andRunAgain, type FileQuestion, filesOf, problemsIn, stillFailing, type Verdict } from './question.ts';

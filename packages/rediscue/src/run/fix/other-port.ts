@@ -1,9 +1,9 @@
 import type { Context } from '../../common/context.ts';
 import { clean } from '../../common/text/layout.ts';
 import type { Edit } from '../../diagnose/judge/actions/action.ts';
+import { isSerious } from '../../diagnose/judge/causes/traits.ts';
 import type { Report } from '../../diagnose/report/contract.ts';
 import { isUnexplained } from '../../diagnose/report/status.ts';
-import { isSerious } from '../../diagnose/report/verdict-line.ts';
 import { stageOfCheck, stages } from '../../facts/stage.ts';
 import { planIn } from './plan.ts';
 import { knowsPassword, newServers, wrongServers } from './progress.ts';

@@ -1,6 +1,6 @@
+import { isSerious } from '../../diagnose/judge/causes/traits.ts';
 import type { Report } from '../../diagnose/report/contract.ts';
 import { commandText, observedIn } from '../../diagnose/report/text/watched.ts';
-import { isSerious } from '../../diagnose/report/verdict-line.ts';
 import type { RunStart } from '../records.ts';
 import type { FileChange } from './plan.ts';
 

@@ -1,9 +1,9 @@
 import type { Context } from '../../common/context.ts';
 import { errors, isRediscueError, RediscueError } from '../../common/errors.ts';
+import { isSerious } from '../../diagnose/judge/causes/traits.ts';
 import type { Report } from '../../diagnose/report/contract.ts';
 import { isUnexplained } from '../../diagnose/report/status.ts';
 import { observedIn } from '../../diagnose/report/text/watched.ts';
-import { isSerious } from '../../diagnose/report/verdict-line.ts';
 import { perform } from '../engine.ts';
 import { fileFix } from '../file-fix.ts';
 import type { Journal } from '../journal.ts';

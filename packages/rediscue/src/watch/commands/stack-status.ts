@@ -1,9 +1,8 @@
 import type { Context } from '../../common/context.ts';
-import { traitsOf } from '../../diagnose/judge/causes/traits.ts';
+import { isSerious, traitsOf } from '../../diagnose/judge/causes/traits.ts';
 import type { ReportedHarm, RootCause } from '../../diagnose/report/contract.ts';
 import { itemsOf } from '../../diagnose/report/same-cause.ts';
 import { notableHarm } from '../../diagnose/report/text/harm.ts';
-import { isSerious } from '../../diagnose/report/verdict-line.ts';
 import type { StatusResult } from '../../run/commands/stack/status.ts';
 import { historyOf } from '../../run/diagnose/history.ts';
 import { inspectStack } from '../../run/diagnose/inspect.ts';

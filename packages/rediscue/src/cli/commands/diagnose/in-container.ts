@@ -1,7 +1,8 @@
 import { quoted } from '../../../common/quoted.ts';
 import { clean, wrap } from '../../../common/text/layout.ts';
+import { isSerious } from '../../../diagnose/judge/causes/traits.ts';
 import type { Report } from '../../../diagnose/report/contract.ts';
-import { isSerious, verdictLine } from '../../../diagnose/report/verdict-line.ts';
+import { verdictLine } from '../../../diagnose/report/verdict-line.ts';
 import { optionFor } from '../../../facts/app-container-state.ts';
 import type { AppContainersFact } from '../../../facts/app-containers.ts';
 import { type ContainerCopy, diagnoseInContainer } from '../../../run/diagnose/diagnose-container.ts';

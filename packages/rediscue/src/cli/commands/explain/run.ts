@@ -8,10 +8,10 @@ import { type Cause, isRecorded } from '../../../diagnose/judge/causes/define.ts
 import { exampleFacts } from '../../../diagnose/judge/causes/examples.ts';
 import { causes } from '../../../diagnose/judge/causes/generated/index.ts';
 import { type Block, causePage } from '../../../diagnose/judge/causes/page.ts';
+import { isSerious } from '../../../diagnose/judge/causes/traits.ts';
 import { judge } from '../../../diagnose/judge/index.ts';
 import { toReport } from '../../../diagnose/report/build/index.ts';
 import { renderText } from '../../../diagnose/report/text.ts';
-import { isSerious } from '../../../diagnose/report/verdict-line.ts';
 import type { Call, Outcome, Terminal, World } from '../../command.ts';
 import type { options as known } from './options.ts';
 

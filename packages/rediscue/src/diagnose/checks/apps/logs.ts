@@ -49,7 +49,7 @@ export async function readApps(
   ]);
   // An error that is logged during the check isn't over, so the logs come after it.
   await Promise.race([checked, sleep(windowMs + serversMs, null, { ref: false })]);
-  const all = [...found.declared, ...found.containers, ...found.units, ...found.processes];
+  const all: FoundApp[] = Object.values(found).flat();
   const inUse = context.get('setUp', thisMachine, null)?.apps ?? [];
   // What has crashed in one set-up is no fault of another one that runs.
   const isInUse = ({ isOfProject, state, runner, keepsCrashing }: SurveyedApp): boolean =>

@@ -23,13 +23,13 @@ export interface AppSearch {
 }
 
 /** What may be an app, by its runner. */
-export interface FoundApps {
+export type FoundApps = {
   /** The containers of the services that the project's files declare. */
   declared: ContainerApp[];
   containers: ContainerApp[];
   units: UnitApp[];
   processes: FoundApp[];
-}
+};
 
 const engineMs = 1200;
 

@@ -1,7 +1,7 @@
 import type { Edit } from '../../../diagnose/judge/actions/action.ts';
 import { withOneUp } from '../../../diagnose/judge/actions/one-up.ts';
+import { isSerious } from '../../../diagnose/judge/causes/traits.ts';
 import type { Report, RootCause } from '../../../diagnose/report/contract.ts';
-import { isSerious } from '../../../diagnose/report/verdict-line.ts';
 import { readProject } from '../../../diagnose/sources/files/project/index.ts';
 import type { Files, Program, Reader } from '../../../diagnose/sources/files/reading.ts';
 import { loadingCommands } from '../unloaded.ts';

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import type { Edit } from '../../../diagnose/judge/actions/action.ts';
+import { isSerious } from '../../../diagnose/judge/causes/traits.ts';
 import { byHand } from '../../../diagnose/report/by-hand.ts';
 import type { Report } from '../../../diagnose/report/contract.ts';
-import { isSerious } from '../../../diagnose/report/verdict-line.ts';
 import { filesOf } from '../../../diagnose/sources/files/files.fixture.ts';
 import { factsOfFiles } from '../../../diagnose/targets/project/model.ts';
 import { verdictOn } from '../../../diagnose/verdict.ts';

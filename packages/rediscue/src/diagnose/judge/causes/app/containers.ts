@@ -12,8 +12,9 @@ import { type CauseFinding, type ProjectView, sharing } from '../define.ts';
 import { runningJobsOf } from '../fixes/spare-redis.ts';
 import { type Action, composeUp, fix, run } from '../fixes/steps.ts';
 import { stopsApplications } from '../symptoms.ts';
+import { isSerious } from '../traits.ts';
 import { logOf, stateOf } from './health-checks.ts';
-import { errorsOfAllLogs, isFailure } from './logged-errors.ts';
+import { errorsOfAllLogs } from './logged-errors.ts';
 import { unconnectedApps } from './not-connected.ts';
 import { appFindings } from './watched/index.ts';
 
@@ -77,7 +78,7 @@ function neverStarted(container: AppContainer, fact: AppContainersFact, project:
   // The agent sees this in each deployment, and a typed URL asks about the server.
   const isAboutApp =
     machine.get('survey') !== undefined && !targets.some(({ declared }) => declared?.sources[0]?.kind === 'argument');
-  const isBlocked = targets.some((each) => stateOf(each) === 'failing') || errorsOfAllLogs(project).some(isFailure);
+  const isBlocked = targets.some((each) => stateOf(each) === 'failing') || errorsOfAllLogs(project).some(isSerious);
   const blocking = (Object.keys(catalogue) as CauseCode[]).filter(
     (code) => stopsApplications(code) && catalogue[code].effect !== 'data-at-risk',
   );
@@ -123,7 +124,7 @@ function isFault(container: AppContainer, state: AppContainerState, { isNamed }:
 /** A fault of Redis explains an exit only if the app was seen to run into one. */
 function causesOfExit({ name }: AppContainer, project: ProjectView): string[] {
   const seen = appFindings(project).map(({ code }) => code);
-  const isLogged = errorsOfAllLogs(project).some((error) => isFailure(error) && error.log.container?.name === name);
+  const isLogged = errorsOfAllLogs(project).some((error) => isSerious(error) && error.log.container?.name === name);
   const gaveUp = logOf(project)?.events.some(({ kind, isRedis }) => kind === 'readiness-timeout' && isRedis);
   if (!isLogged && !gaveUp && seen.length === 0)
     return unconnectedApps(project).some((app) => app.name === name && app.keepsCrashing) ? ['app/not-connected'] : [];

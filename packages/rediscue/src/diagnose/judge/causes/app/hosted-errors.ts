@@ -9,10 +9,11 @@ import { type CloudService, concerning, isOnThisMachine, targetsFor } from '../c
 import { placeText } from '../declared/places.ts';
 import type { CauseFinding, ProjectView } from '../define.ts';
 import { change, fix, run } from '../fixes/index.ts';
+import { isSerious } from '../traits.ts';
 import { explainingCodes, isOfConnection, type LoggedError, mayPass, severityOf } from './error-kinds.ts';
 import { explainError } from './explanation.ts';
 import { eventText } from './health-checks.ts';
-import { isFailure, mostRelevant, namesOf } from './logged-errors.ts';
+import { mostRelevant, namesOf } from './logged-errors.ts';
 import { difference, isClientDefault, lostSettings, sentences } from './logged-words.ts';
 
 /** An error in the log of an app at a platform. It is compared with the service's variables, not with local files. */
@@ -97,7 +98,7 @@ const stateTexts = {
 
 function summaryOf(error: HostedError): string {
   const { app, log, event, row, address, setting, isOtherAddress, looked, targets } = error;
-  if (!isFailure(error)) return `The log has ${eventText(log, event)}. It may be over, although no later line says so.`;
+  if (!isSerious(error)) return `The log has ${eventText(log, event)}. It may be over, although no later line says so.`;
   const line = looked?.lines?.[0]?.place;
   const isLocal = isOwnMachine(hostAndPort(address ?? '')?.host ?? '');
   const what = isClientDefault(address) && line === undefined ? ", the client's default," : ',';
@@ -133,12 +134,12 @@ export function hostedFinding(error: HostedError): CauseFinding {
     concerns: concerning(isOtherAddress ? [] : targets, [{ name: app.service }]).concerns,
     causedBy: causesOf(error),
     explainsNothing: true,
-    likely: isFailure(error) && !isUnset && (isLost ? lostSettings : written.length === 0 && likely),
+    likely: isSerious(error) && !isUnset && (isLost ? lostSettings : written.length === 0 && likely),
     remedies: [
       step,
       isOtherAddress && setting !== null && change(`Make sure that the client uses ${setting.name}`, written[0]),
       fix(
-        isFailure(error) ? `${next}, and check the new log` : 'If your app still fails, check its log',
+        isSerious(error) ? `${next}, and check the new log` : 'If your app still fails, check its log',
         run(program, ...words),
       ),
     ],

@@ -15,13 +15,14 @@ import { closedToService } from '../network/closed-socket.ts';
 import { loadFault } from '../persistence/load-fault.ts';
 import { timeOutSides } from '../symptoms.ts';
 import { sidesLeft } from '../timeout/blame.ts';
+import { isSerious } from '../traits.ts';
 import { recurs } from './error-course.ts';
 import { explainingCodes, isOfConnection, type LoggedError } from './error-kinds.ts';
 import { event, withLog } from './example-looks.ts';
 import { explainError } from './explanation.ts';
 import { eventPlaces, eventText, follow, isGiven, lineText, stateOf, usedEndpoints } from './health-checks.ts';
 import { hostedErrors, hostedFinding } from './hosted-errors.ts';
-import { isFailure, loggedErrors, namesOf, wentToDefaultBroker } from './logged-errors.ts';
+import { loggedErrors, namesOf, wentToDefaultBroker } from './logged-errors.ts';
 import { difference, isClientDefault, pingText, sentences } from './logged-words.ts';
 import { checkInItsFolder } from './not-connected.ts';
 import { inOtherEnvironment } from './other-environment.ts';
@@ -184,7 +185,7 @@ function findingOf(error: LoggedError, project: ProjectView): CauseFinding {
     which: namesOf(error),
     basis: 'seen',
     severity,
-    summary: isFailure(error)
+    summary: isSerious(error)
       ? sentences(
           `${title}.`,
           row.meaning,
@@ -196,21 +197,21 @@ function findingOf(error: LoggedError, project: ProjectView): CauseFinding {
       : sentences(warningOf(error), doubt === 'not-recent' && age, evidence),
     why: `the ${isServer ? 'server' : 'application'} logged ${eventText(log, event)}`,
     evidence: [error.found ? 'foundLogs' : 'appLog', looked && 'loggedAddresses'],
-    where: isFailure(error)
+    where: isSerious(error)
       ? [written, isLogin && setAt, event.source, !isLogin && setAt]
       : !error.found?.unit && eventPlaces(log, event),
     concerns: isOtherAddress ? [] : usedEndpoints(failing.length > 0 ? failing : targets),
     causedBy: causesOf(error),
-    explainsNothing: !isFailure(error),
+    explainsNothing: !isSerious(error),
     likely: doubt === null && likely,
-    remedies: isFailure(error)
+    remedies: isSerious(error)
       ? (step ?? nextStep(error))
       : fix(
           doubt === null
             ? (likely.find((each) => row.causes.includes(each)) ?? row.title)
             : 'Repeat the request. If your app still fails, restart it and check its new log',
         ),
-    ...(isFailure(error) &&
+    ...(isSerious(error) &&
       (localhostAtPlatform(error) ??
         inOtherEnvironment(error) ??
         localhostInService(error, project) ??

@@ -7,6 +7,7 @@ import { errorRow } from '../../../../redis/errors/table/index.ts';
 import { hostAndPort, usedAddress } from '../../../../redis/errors/used-address.ts';
 import { problemsOf } from '../declared/places.ts';
 import type { EndpointView, ProjectView, Severity, TargetView } from '../define.ts';
+import { isSerious } from '../traits.ts';
 import { writerOf } from './apps.ts';
 import { courseOf, hasChanged } from './error-course.ts';
 import { isOfConnection, type LoggedError, type ReadError, severityOf } from './error-kinds.ts';
@@ -26,7 +27,7 @@ export function errorsOfAllLogs(project: ProjectView): LoggedError[] {
   const log = logOf(project);
   const all = log ? errorsOf(log, undefined, project) : [];
   const ofRedis = all.filter((each) => isOfRedis(each, project));
-  const meant = ofRedis.some(isFailure) ? ofRedis : [...all.filter((each) => isMeant(each, project)), ...ofRedis];
+  const meant = ofRedis.some(isSerious) ? ofRedis : [...all.filter((each) => isMeant(each, project)), ...ofRedis];
   const found = (project.machine.get('foundLogs')?.logs ?? []).flatMap((each) => errorsOf(each.log, each, project));
   return [...new Set(meant), ...found.filter((each) => isOfRedis(each, project) && needsFinding(each, project))];
 }
@@ -72,9 +73,6 @@ export function mostRelevant<T extends LoggedError>(errors: readonly T[]): T[] {
     .filter((each, index) => relevant.findIndex((other) => isSame(each, other)) === index)
     .slice(0, maxErrors);
 }
-
-export const isFailure = ({ severity }: { severity: Severity }): boolean =>
-  severity === 'critical' || severity === 'error';
 
 function read(
   event: AppLogEvent,
@@ -185,7 +183,7 @@ function isMeant({ log, event, row, address }: LoggedError, project: ProjectView
 
 /** One outage writes many errors: those that say less than another one are left out. */
 function follows(error: LoggedError, other: LoggedError): boolean {
-  if (!isFailure(other) || other.row.level === 'vague') return false;
+  if (!isSerious(other) || other.row.level === 'vague') return false;
   if (error.address !== null && other.address !== null && error.address !== other.address) return false;
   if (error.row.level === 'vague' || (error.row.id === 'client/exception' && other.row !== error.row)) return true;
   return error.row.kind === 'connection-lost' && other.row.kind !== 'connection-lost' && other.severity === 'critical';

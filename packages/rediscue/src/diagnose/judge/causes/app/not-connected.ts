@@ -7,10 +7,11 @@ import { deadServer } from '../example-servers.ts';
 import { exampleNow } from '../examples.ts';
 import { type Action, fix, run } from '../fixes/index.ts';
 import { quoted } from '../live/index.ts';
+import { isSerious } from '../traits.ts';
 import { isConnectedTo } from './app-clients.ts';
 import { appsOf } from './apps.ts';
 import { brief, reportsRedisWorks, stateOf } from './health-checks.ts';
-import { errorsOfAllLogs, isFailure } from './logged-errors.ts';
+import { errorsOfAllLogs } from './logged-errors.ts';
 import { sentences } from './logged-words.ts';
 import { cannotLogIn, pointsNowhere } from './settings/compare.ts';
 import { sidesOf } from './settings/sides.ts';
@@ -37,7 +38,7 @@ export function unconnectedApps(project: ProjectView): SurveyedApp[] {
   });
   if (apps.length === 0 || reportsRedisWorks(project)) return [];
   if (targets.some((target) => stateOf(target) === 'failing')) return [];
-  const explained = errorsOfAllLogs(project).flatMap((error) => (isFailure(error) ? error.writer?.name : []));
+  const explained = errorsOfAllLogs(project).flatMap((error) => (isSerious(error) ? error.writer?.name : []));
   const failed = project.machine.get('foundLogs')?.failedServices?.filter(({ error }) => error !== null) ?? [];
   return apps.filter(({ name }) => !explained.includes(name) && !failed.some((each) => each.name === name));
 }

@@ -11,11 +11,12 @@ import {
 } from '../define.ts';
 import { change } from '../fixes/index.ts';
 import { connectFailure } from '../live/index.ts';
+import { isSerious } from '../traits.ts';
 import type { LoggedError } from './error-kinds.ts';
 import { event, withLog } from './example-looks.ts';
 import { explainError } from './explanation.ts';
 import { stateOf, usedEndpoints } from './health-checks.ts';
-import { isDefault, isFailure, loggedErrors, wentToDefaultBroker } from './logged-errors.ts';
+import { isDefault, loggedErrors, wentToDefaultBroker } from './logged-errors.ts';
 import { addressOf, isClientDefault, lostSettings, pingText, sentences, settingOf } from './logged-words.ts';
 import { compared } from './settings/compare.ts';
 import { observedOf } from './watched/attempts.ts';
@@ -126,7 +127,7 @@ export default defineCause({
   advice: 'Change the line that has the address. If there is none, find out why the setting does not reach the client.',
   explains: ['network/nothing-listening', 'process/not-running'],
   detect: (project) => {
-    const errors = loggedErrors(project).filter((error) => error.isOtherAddress && isFailure(error));
+    const errors = loggedErrors(project).filter((error) => error.isOtherAddress && isSerious(error));
     return errors.length > 0 ? errors.map((error) => findingOf(error, project)) : forgottenClient(project);
   },
   examples: {

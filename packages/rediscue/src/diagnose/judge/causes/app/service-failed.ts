@@ -6,8 +6,9 @@ import { type CauseFinding, defineCause, type EndpointView } from '../define.ts'
 import { deadServer } from '../example-servers.ts';
 import { fix } from '../fixes/index.ts';
 import { startFailedService } from '../fixes/manager.ts';
+import { isSerious } from '../traits.ts';
 import { stateOf } from './health-checks.ts';
-import { hasAddress, isFailure, loggedErrors } from './logged-errors.ts';
+import { hasAddress, loggedErrors } from './logged-errors.ts';
 import { startedEarly } from './started-before-redis.ts';
 
 /** An error with which this server has refused all writes. Its counters have no times, so this is only a hint. */
@@ -61,7 +62,7 @@ export default defineCause({
     const servers = project.targets.flatMap(({ endpoints }) => endpoints);
     // A start alone doesn't help these, and their own findings say what does.
     const explained = [
-      ...loggedErrors(project).map((error) => isFailure(error) && error.found?.unit?.name),
+      ...loggedErrors(project).map((error) => isSerious(error) && error.found?.unit?.name),
       ...servers.flatMap(startedEarly),
     ];
     return services.filter(({ name }) => !explained.includes(name)).flatMap((each) => findingOf(each, servers));

@@ -1,8 +1,9 @@
 import { appsBehind, sendsCommands } from '../app/app-clients.ts';
-import { errorsOfAllLogs, isFailure } from '../app/logged-errors.ts';
+import { errorsOfAllLogs } from '../app/logged-errors.ts';
 import { placesOf, sourceOfPart, sourceText } from '../declared/places.ts';
 import type { CauseFinding, EndpointView } from '../define.ts';
 import { fix } from '../fixes/index.ts';
+import { isSerious } from '../traits.ts';
 
 const refusal = 'reply/no-password-configured';
 
@@ -22,7 +23,7 @@ export function unsentPassword(at: EndpointView): CauseFinding | null {
       !others.includes(app) && sendsCommands(app, [target]) && !app.errors.some(({ error }) => error === refusal),
   );
   const isRefused = errorsOfAllLogs(target.project).some(
-    (error) => error.row.id === refusal && isFailure(error) && error.targets.includes(target),
+    (error) => error.row.id === refusal && isSerious(error) && error.targets.includes(target),
   );
   if (working === undefined || isRefused) return null;
   const setting = sourceText(target, 'password');

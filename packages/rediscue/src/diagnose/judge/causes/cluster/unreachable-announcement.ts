@@ -1,7 +1,7 @@
 import { addressText } from '../../../../common/address.ts';
 import { isOwnMachine } from '../../../../common/own-machine.ts';
 import { isOfConnection } from '../app/error-kinds.ts';
-import { isFailure, loggedErrors } from '../app/logged-errors.ts';
+import { loggedErrors } from '../app/logged-errors.ts';
 import { attemptsOf } from '../app/watched/attempts.ts';
 import { deadEnds, defineCause, type EndpointView, type ProjectView } from '../define.ts';
 import { unconnected } from '../example-parts.ts';
@@ -10,6 +10,7 @@ import { fix } from '../fixes/index.ts';
 import { isForwarded, runningContainer } from '../live/containers.ts';
 import { endpointAt, hostOf, isOnThisMachine, isOutOfReach } from '../live/index.ts';
 import { clusterNodeAt, nodeSeen } from '../topology-examples.ts';
+import { isSerious } from '../traits.ts';
 import { announcedBy, clusterViews, isManaged, membersById, namesNode } from './nodes.ts';
 
 /** Addresses that the app couldn't connect to, and that can't be reached from here either. */
@@ -19,7 +20,7 @@ function missedByApp(project: ProjectView): string[] {
     endpoints.some((at) => (at.subject === address || hostOf(at) === address) && isOutOfReach(at));
   const watched = attemptsOf(project).filter(({ hasFailed, address }) => hasFailed && failsHere(address));
   const logged = loggedErrors(project)
-    .filter((error) => isFailure(error) && isOfConnection(error.row))
+    .filter((error) => isSerious(error) && isOfConnection(error.row))
     .filter(({ address, looked }) => failsHere(address ?? '') || failedPings.includes(looked?.ping ?? ''));
   return [...watched, ...logged].flatMap(({ address }) => address ?? []);
 }

@@ -2,7 +2,7 @@ import { isIpAddress } from '../../../../common/address.ts';
 import { bindsLoopbackOnly, isLoopback, isOwnMachine } from '../../../../common/own-machine.ts';
 import { workloadName } from '../../../../facts/program-name.ts';
 import { hostAndPort } from '../../../../redis/errors/used-address.ts';
-import { isFailure, loggedErrors } from '../app/logged-errors.ts';
+import { loggedErrors } from '../app/logged-errors.ts';
 import { about, inConnections } from '../declared/faults.ts';
 import { placeOf } from '../declared/places.ts';
 import { passedLiveCheck } from '../declared/purpose.ts';
@@ -36,6 +36,7 @@ import {
   misledByHostsFile,
   portOf,
 } from '../live/index.ts';
+import { isSerious } from '../traits.ts';
 import { openService } from './open-service.ts';
 import { shutContainer } from './shut-container.ts';
 
@@ -126,7 +127,7 @@ function refusedAtGateway(at: EndpointView): CauseFinding | null {
   if (hostOf(at) !== 'host.docker.internal' || at.get('speak')?.state !== 'resp') return null;
   if (onPort.length === 0 || !onPort.every(({ address }) => isLoopback(address))) return null;
   const error = loggedErrors(at.target.project).find(
-    (each) => isFailure(each) && each.row.kind === 'refused' && each.targets.includes(at.target),
+    (each) => isSerious(each) && each.row.kind === 'refused' && each.targets.includes(at.target),
   );
   const gateway = hostAndPort(error?.address ?? '')?.host ?? '';
   if (!error?.log.container || !isIpAddress(gateway) || isOwnMachine(gateway)) return null;

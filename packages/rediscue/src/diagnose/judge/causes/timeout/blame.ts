@@ -4,11 +4,12 @@ import type { ServerWaits } from '../../../../facts/waits.ts';
 import { hostAndPort } from '../../../../redis/errors/used-address.ts';
 import type { LoggedError } from '../app/error-kinds.ts';
 import { logOf } from '../app/health-checks.ts';
-import { errorsOfAllLogs, isFailure } from '../app/logged-errors.ts';
+import { errorsOfAllLogs } from '../app/logged-errors.ts';
 import { sentences } from '../app/logged-words.ts';
 import { attemptsOf } from '../app/watched/attempts.ts';
 import type { CauseFinding, EndpointView, ProjectView } from '../define.ts';
 import { type Action, fix, run } from '../fixes/index.ts';
+import { isSerious } from '../traits.ts';
 import { type Blame, type Clue, type Side, sideOf } from './sides.ts';
 
 interface Blamed extends Blame {
@@ -22,7 +23,7 @@ function blamed(project: ProjectView): Blamed | null {
   if (fact === undefined) return null;
   const ofPool = logOf(project)?.events.filter(({ kind, isOver }) => kind === 'pool-exhausted' && !isOver) ?? [];
   const logged = errorsOfAllLogs(project)
-    .filter(isFailure)
+    .filter(isSerious)
     .map(({ event }) => event);
   const events = [...ofPool, ...logged].filter(isTimeOut);
   const wasSeen = attemptsOf(project).some(
