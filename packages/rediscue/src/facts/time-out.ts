@@ -13,7 +13,7 @@ export const isTimeOut = (event: Pick<AppLogEvent, 'kind' | 'error' | 'text'>): 
   wasNeverSent(event) || /^connection\/(?:reply-)?timeout$/.test(event.error ?? '') || ofPhp.test(event.text);
 
 /** An app logs a time-out soon after its wait, and the last sample of that wait came a little before its end. */
-const loggedAfterMs = 300;
+export const loggedAfterMs = 300;
 
 export const overlap = (a: Span, b: Span): boolean => a.fromMs <= b.untilMs && b.fromMs <= a.untilMs;
 
@@ -23,11 +23,12 @@ export const mayExplain = (wait: Span, { fromMs, untilMs }: Span): boolean =>
 /** Separate waits have made the app time out, so it wasn't one outage that is over. */
 export function timeOutsRecur({ timeOuts, servers }: WaitsFact): boolean {
   const waits = servers
-    .flatMap(({ stalls, unread, unacknowledged, unanswered }) => [
+    .flatMap(({ stalls, unread, unacknowledged, unanswered, postponed }) => [
       ...stalls,
       ...unread,
       ...unacknowledged,
       ...unanswered,
+      ...postponed,
     ])
     .filter((wait) => timeOuts.some((each) => mayExplain(wait, each)));
   const isOneStall = servers.some(({ stalls }) => stalls.some((stall) => waits.every((wait) => overlap(stall, wait))));

@@ -14,8 +14,8 @@ export type Stall = z.infer<typeof Stall>;
 
 const ServerWaits = z.object({
   server: z.string(),
-  /** Our own PINGs. Null if none could be sent. */
-  ping: z.object({ count: z.number().int(), usualMs: z.number(), worstMs: z.number() }).nullable(),
+  /** Our own PINGs since their connection was last opened. Null if none could be sent. */
+  ping: Span.extend({ count: z.number().int(), usualMs: z.number(), worstMs: z.number() }).nullable(),
   /** Those that took far longer than usual, without the time in which Rediscue itself was late. */
   stalls: z.array(Stall),
   /** Whether the system showed the queues of the app's sockets, and their counters too. */
@@ -26,6 +26,8 @@ const ServerWaits = z.object({
   unacknowledged: z.array(Span),
   /** A request was acknowledged and got no reply, although the server had not blocked that client. */
   unanswered: z.array(Span),
+  /** The server had blocked that client in a command that doesn't wait, as it does while writes are paused. */
+  postponed: z.array(Span),
 });
 export type ServerWaits = z.infer<typeof ServerWaits>;
 

@@ -29,7 +29,11 @@ export async function followApp(
 ): Promise<Followed> {
   const { signal } = context;
   const enough = endsEarly ? enoughTimeOuts : Number.POSITIVE_INFINITY;
-  const recorder = new WaitRecorder(targets, () => app.sockets(), signal);
+  const recorder = new WaitRecorder(
+    targets,
+    { sockets: () => app.sockets(), isInContainer: app.fact.runner === 'container' },
+    signal,
+  );
   const read = timeOutReader(app, targets, context);
   let [last, count] = [await read(), 0];
   if (last) recorder.suspect();

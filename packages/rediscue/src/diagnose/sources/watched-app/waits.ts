@@ -25,7 +25,11 @@ export function recordWaits(
   signal: AbortSignal,
 ): Recording {
   let processes: readonly number[] = [];
-  const recorder = new WaitRecorder(targets, () => thisSystem(signal).sockets(processes), signal);
+  const recorder = new WaitRecorder(
+    targets,
+    { sockets: async () => (processes.length === 0 ? null : thisSystem(signal).sockets(processes)) },
+    signal,
+  );
   const redisAddresses = targets.flatMap(({ fact }) => fact.addresses.map(addressText));
   function hasTimeOut(output: string): boolean {
     const tail = { text: output.slice(0, maxRead), skippedBytes: 0, skippedLines: 0 };

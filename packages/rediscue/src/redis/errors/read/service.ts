@@ -42,7 +42,7 @@ const otherIn = (text: string): Service | null => others.find(([, pattern]) => p
 const hasPort = (address: ErrorAddress | null, ports: RegExp): boolean =>
   address !== null && 'port' in address && ports.test(String(address.port));
 
-/** Other programs go on after these words: they name the command, or its limit. */
+/** Other programs go on after these words: they name the command, or its limit. A stack trace says more. */
 const ofIoredis = /(?:^|: )Command timed out[ \t\r]*$/m;
 
 /**
@@ -53,7 +53,7 @@ export function serviceOf(said: string, context: string, address: ErrorAddress |
   if (hasPort(address, /^2?63(?:79|8\d)$/) || redisClient.test(said)) return 'redis';
   const other = otherIn(said);
   if (other !== null) return other;
-  if (redisName.test(said) || ofIoredis.test(said)) return 'redis';
+  if (redisName.test(said) || (ofIoredis.test(said) && !/\.[cm]?[jt]s\b/.test(context))) return 'redis';
   // A folder with Redis in its name says less than the port of a web server. Upstash also answers there.
   if (hasPort(address, /^(?:80|443)$/) && !/upstash/i.test(context)) return 'http';
   if (redisName.test(context)) return 'redis';

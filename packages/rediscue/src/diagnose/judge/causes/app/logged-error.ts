@@ -44,7 +44,7 @@ function causesOf({ row, event, address, targets, isOtherAddress }: LoggedError)
   const unloadable = row.kind === 'loading' ? loadFaults.filter(({ isLive }) => !isLive).map(({ code }) => code) : [];
   // A Service has no way to a pod that isn't ready, but a forwarded port has.
   const isShut = targets.some(({ entries }) => entries.some(hasNoReadyPod));
-  const sides = isTimeOut(event) ? timeOutSides : [];
+  const sides = isTimeOut(event) || row.id === 'connection/connect-timeout' ? timeOutSides : [];
   return [
     ...explainingCodes(row),
     ...sides,

@@ -38,6 +38,10 @@ export default defineCause({
       { name: 'the pool is full', facts: timingOut({}, [poolFull]), says: 'never sent' },
     ],
     good: [
+      {
+        name: 'the pool is full, and our PINGs had stopped',
+        facts: timingOut({ ping: { fromMs: 0, untilMs: 500, count: 9, usualMs: 1, worstMs: 2 } }, [poolFull]),
+      },
       { name: 'a reply is unread, and nothing times out', facts: timingOut({ unread: twice({}) }, []) },
       { name: 'a reply was unread at another time', facts: timingOut({ unread: [{ fromMs: 100, untilMs: 900 }] }) },
       {

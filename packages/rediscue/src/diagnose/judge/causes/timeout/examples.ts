@@ -18,8 +18,8 @@ export function timingOut(waits: Partial<ServerWaits>, events = [timedOut]) {
   const { endpoints, machine } = withLog(events);
   const server: ServerWaits = {
     server: 'redis.example:6379',
-    ping: { count: 100, usualMs: 0.4, worstMs: 3 },
-    ...{ sockets: 'counters', stalls: [], unread: [], unacknowledged: [], unanswered: [] },
+    ping: { fromMs: 0, untilMs: 6000, count: 100, usualMs: 0.4, worstMs: 3 },
+    ...{ sockets: 'counters', stalls: [], unread: [], unacknowledged: [], unanswered: [], postponed: [] },
     ...waits,
   };
   const timeOuts = [2010, 4010].map((at) => ({ fromMs: at, untilMs: at }));

@@ -36,6 +36,12 @@ export default defineCause({
         facts: timingOut({ stalls: twice({ command: null, process: 'stopped' as const }) }),
         says: 'was stopped',
       },
+      { name: 'writes are paused', facts: timingOut({ postponed: twice({}) }), says: 'writes are paused' },
+      {
+        name: 'the app also has a subscription that it seldom reads',
+        facts: timingOut({ stalls: script, unread: [{ fromMs: 0, untilMs: 5500 }] }),
+        says: 'EVAL',
+      },
     ],
     good: [
       { name: 'a slow PING, and no reason', facts: timingOut({ stalls: twice({ command: null, process: null }) }) },

@@ -1,7 +1,7 @@
 // Decides whose a time-out is, from the waits that were seen just before the app logged it.
 
 import { milliseconds } from '../../../../common/text/layout.ts';
-import { mayExplain, overlap } from '../../../../facts/time-out.ts';
+import { loggedAfterMs, mayExplain, overlap } from '../../../../facts/time-out.ts';
 import type { ServerWaits, Span, Stall } from '../../../../facts/waits.ts';
 
 export type Side = 'app' | 'path' | 'server';
@@ -33,8 +33,12 @@ function ofStall(stall: Stall, server: string): Pick<Clue, 'sides' | 'text'> {
   return { sides: ['path', 'server'], text: `A PING to ${server} took ${took} then, too.` };
 }
 
-function cluesOf(waits: ServerWaits): Clue[] {
-  const { server, ping, stalls } = waits;
+/** Our PINGs ran during all of it. */
+const wasPinged = ({ ping }: ServerWaits, { fromMs, untilMs }: Span): boolean =>
+  ping !== null && ping.fromMs <= fromMs && untilMs <= ping.untilMs + loggedAfterMs;
+
+function cluesOf(waits: ServerWaits, timeOuts: readonly Span[]): Clue[] {
+  const { server, stalls } = waits;
   const clue = (span: Span, kind: Clue['kind'], side: Side, text: string): Clue => ({
     ...span,
     kind,
@@ -42,10 +46,19 @@ function cluesOf(waits: ServerWaits): Clue[] {
     text,
   });
   // Without prompt PINGs, it may be the server that doesn't answer.
-  const held = ping ? waits.unanswered.filter((span) => !stalls.some((stall) => overlap(stall, span))) : [];
+  const held = waits.unanswered.filter(
+    (span) => wasPinged(waits, span) && !stalls.some((stall) => overlap(stall, span)),
+  );
+  // An app that logs a time-out runs again. What it leaves unread even then is not what it waited for.
+  const unread = waits.unread.filter(
+    (span) => !timeOuts.some(({ fromMs, untilMs }) => span.fromMs < fromMs && span.untilMs > untilMs + loggedAfterMs),
+  );
   return [
     ...stalls.map((stall): Clue => ({ ...stall, kind: 'stall', ...ofStall(stall, server) })),
-    ...waits.unread.map((span) =>
+    ...waits.postponed.map((span) =>
+      clue(span, 'stall', 'server', `Redis held your app's command for ${timeOf(span)}, as when writes are paused.`),
+    ),
+    ...unread.map((span) =>
       clue(
         span,
         'unread',
@@ -74,7 +87,10 @@ function clueFor(timeOut: Span, clues: readonly Clue[]): Clue | null {
   const [longest] = near;
   if (longest === undefined) return null;
   const agrees = ({ sides }: Clue): boolean => sides.some((side) => longest.sides.includes(side));
-  if (near.some((clue) => !agrees(clue) && lengthOf(clue) >= lengthOf(longest) / 2)) return null;
+  if (
+    near.some((clue) => !agrees(clue) && (String(clue.sides) === 'server' || lengthOf(clue) >= lengthOf(longest) / 2))
+  )
+    return null;
   return near.find((clue) => clue.sides.length === 1 && agrees(clue)) ?? longest;
 }
 
@@ -92,7 +108,7 @@ const [shareOfAll, shareOfExplained] = [0.25, 0.75];
 
 /** `isUnsent`: the app's errors say that its commands never left it. */
 export function sideOf(timeOuts: readonly Span[], waits: ServerWaits, isUnsent: boolean): Blame {
-  const clues = cluesOf(waits);
+  const clues = cluesOf(waits, timeOuts);
   const found = timeOuts.flatMap((each) => clueFor(each, clues) ?? []).toSorted((a, b) => lengthOf(b) - lengthOf(a));
   for (const side of ['app', 'path', 'server'] as const) {
     const own = found.filter(({ sides }) => String(sides) === side);
@@ -106,8 +122,8 @@ export function sideOf(timeOuts: readonly Span[], waits: ServerWaits, isUnsent: 
   if (stalls[0] && stalls.length === found.length && stalls.length >= timeOuts.length / 2)
     return { sides: ['path', 'server'], clue: stalls[0], count: stalls.length };
   const wasPrompt =
-    waits.ping !== null &&
-    timeOuts.length > 0 &&
+    timeOuts.some(({ fromMs, untilMs }) => wasPinged(waits, { fromMs: fromMs - loggedAfterMs, untilMs })) &&
+    waits.postponed.length === 0 &&
     !waits.stalls.some((stall) => timeOuts.some((each) => mayExplain(stall, each)));
   if (!wasPrompt) return { sides: ['app', 'path', 'server'], clue: null, count: 0 };
   if (!isUnsent || found.length > 0 || waits.sockets === 'unseen')

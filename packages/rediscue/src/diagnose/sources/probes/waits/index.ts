@@ -8,12 +8,14 @@ import type { Target } from '../../../../redis/target/index.ts';
 import { endpointsOf } from '../open-server.ts';
 import { thisSystem } from '../running/system.ts';
 import { socketCounters } from './counters.ts';
+import { meansSameServer, Peers } from './peers.ts';
 import { keepNewest } from './queues.ts';
 import { type AppSocket, ServerRecorder } from './server-waits.ts';
 
 const maxServers = 6;
 const queuesMs = 30;
 const countersMs = 50;
+const lsofMs = 1000;
 /** With thousands of sockets, a sample is slow. The pause after it is longer then. */
 const restPerWork = 3;
 /** One error may be printed in several parts. */
@@ -23,21 +25,33 @@ const sameErrorMs = 100;
 export const enoughTimeOuts = 3;
 const nextTimeOutMs = 5000;
 
+interface RecordedApp {
+  sockets(): Promise<AppSocket[] | null>;
+  /** Its addresses may mean something else than ours. */
+  isInContainer?: boolean;
+}
+
+interface Server {
+  target: Target;
+  recorder: ServerRecorder;
+  peers: Peers;
+  isPinged: boolean;
+}
+
 export class WaitRecorder {
   readonly #began = performance.now();
   readonly #stop = new AbortController();
   readonly #signal: AbortSignal;
-  readonly #servers: { target: Target; recorder: ServerRecorder }[];
-  readonly #sockets: () => Promise<AppSocket[] | null>;
+  readonly #servers: Server[];
+  readonly #app: RecordedApp;
   readonly #timeOuts: Span[] = [];
   #work: Promise<unknown>[] | null = null;
   #hasCounters = false;
 
-  /** `sockets`: those of the app. */
-  constructor(targets: readonly Target[], sockets: () => Promise<AppSocket[] | null>, signal: AbortSignal) {
+  constructor(targets: readonly Target[], app: RecordedApp, signal: AbortSignal) {
     this.#signal = AbortSignal.any([signal, this.#stop.signal]);
     setMaxListeners(0, this.#signal);
-    this.#sockets = sockets;
+    this.#app = app;
     // The entries of a Sentinel group aren't the servers that the app waits for.
     const usable = targets.filter(
       ({ fact }) => fact.kind !== 'sentinel' && fact.problems.every((each) => each.tolerated),
@@ -46,7 +60,12 @@ export class WaitRecorder {
       .flatMap((target) => endpointsOf(target).map((endpoint) => ({ target, endpoint })))
       .filter(({ endpoint }, at, all) => all.findIndex((each) => each.endpoint.subject === endpoint.subject) === at)
       .slice(0, maxServers)
-      .map(({ target, endpoint }) => ({ target, recorder: new ServerRecorder(endpoint, this.now, this.#signal) }));
+      .map(({ target, endpoint }) => ({
+        target,
+        recorder: new ServerRecorder(endpoint, this.now, this.#signal),
+        peers: new Peers(endpoint, this.#signal),
+        isPinged: false,
+      }));
   }
 
   readonly now = (): number => Math.round(performance.now() - this.#began);
@@ -55,13 +74,20 @@ export class WaitRecorder {
   begin(): void {
     if (this.#work !== null || this.#signal.aborted) return;
     this.#work = [];
-    for (const { target, recorder } of this.#servers) this.#run(recorder.ping(target));
-    if (hasProc() && this.#servers.length > 0) this.#run(this.#repeat(queuesMs, () => this.#sampleQueues()));
+    for (const server of this.#servers) {
+      const {
+        target,
+        recorder: { endpoint },
+      } = server;
+      if (this.#app.isInContainer ? meansSameServer(target, endpoint) : endpoint.path !== null) this.#ping(server);
+    }
+    if (this.#servers.length > 0) this.#run(this.#repeat(hasProc() ? queuesMs : lsofMs, () => this.#sampleQueues()));
   }
 
   /** Also samples what only helps an app that times out, and costs a process each time. */
   suspect(): void {
     this.begin();
+    for (const { recorder } of this.#servers) recorder.pinger.findProcess();
     if (this.#hasCounters || !hasProc() || this.#servers.length === 0) return;
     this.#hasCounters = true;
     this.#run(this.#repeat(countersMs, () => this.#sampleCounters()));
@@ -103,10 +129,26 @@ export class WaitRecorder {
     }
   }
 
+  /** A password only goes to a server that the app has connected to, or whose address can't mean another one. */
+  #ping(server: Server): void {
+    if (!server.isPinged) this.#run(server.recorder.pinger.run(server.recorder.endpoint, server.target));
+    server.isPinged = true;
+  }
+
+  /** Where there are no queues to see, it only finds the servers to PING. */
   async #sampleQueues(): Promise<boolean> {
-    const [ofApp, ours] = await Promise.all([this.#sockets(), thisSystem(this.#signal).sockets([process.pid])]);
-    for (const { recorder } of this.#servers) recorder.addQueues(this.now(), ofApp ?? [], ours ?? []);
-    return true;
+    const ofApp = (await this.#app.sockets()) ?? [];
+    const ours = (hasProc() && (await thisSystem(this.#signal).sockets([process.pid]))) || [];
+    for (const server of this.#servers) {
+      const { recorder, peers } = server;
+      const hasOwnPort = this.#servers.every(
+        (each) => each === server || each.recorder.endpoint.port !== recorder.endpoint.port,
+      );
+      const own = this.#app.isInContainer && hasOwnPort ? peers.onPort(ofApp) : peers.atAddress(ofApp);
+      if (own.length > 0 && !this.#app.isInContainer && !this.#signal.aborted) this.#ping(server);
+      recorder.addQueues(this.now(), own, peers.atAddress(ours));
+    }
+    return hasProc() || this.#servers.some(({ isPinged }) => !isPinged);
   }
 
   async #sampleCounters(): Promise<boolean> {

@@ -7,7 +7,6 @@ import {
   type Connection,
   ConnectionLost,
   numberOf,
-  parseClientList,
   parseInfo,
   parseSlowlog,
   RedisError,
@@ -22,8 +21,7 @@ const everyMs = 50;
 /** A wait that is so much longer than usual may make an app time out. */
 export const minWaitMs = 100;
 const replyMs = 60_000;
-/** Beyond this, CLIENT LIST would itself make clients wait. */
-const maxListed = 2000;
+const reconnectMs = 500;
 const maxSamples = 200;
 
 /** PINGs one server again and again. Only after a long wait does it ask anything else. */
@@ -33,8 +31,10 @@ export class Pinger {
   readonly #signal: AbortSignal;
   #connection: Connection | null = null;
   #times: ServerWaits['ping'] = null;
-  /** Known after the first stall, if the server runs on this machine. */
-  #pid: number | null = null;
+  /** Undefined until the server has been asked. Null if it doesn't run on this machine. */
+  #pid: number | null | undefined;
+  #wantsProcess = false;
+  #openedAtMs = 0;
   #lastSlowId = -1;
 
   constructor(now: () => number, signal: AbortSignal) {
@@ -49,31 +49,48 @@ export class Pinger {
   /** Ends with the signal, or when the server can't be used: the check of the server then says why. */
   async run(endpoint: Endpoint, target: Target): Promise<void> {
     try {
-      this.#connection = (await openServer(endpoint, target, this.#signal)).connection;
-      while (await this.#ping()) await sleep(everyMs, undefined, { signal: this.#signal });
+      while (await this.#untilLost(endpoint, target)) await sleep(reconnectMs, undefined, { signal: this.#signal });
     } catch (error) {
-      if (!this.#signal.aborted && !isRediscueError(error) && !(error instanceof ConnectionLost)) throw error;
+      if (!this.#signal.aborted && !isRediscueError(error)) throw error;
+    }
+  }
+
+  /** The next stall is then seen from the server's process too. */
+  findProcess(): void {
+    this.#wantsProcess = true;
+  }
+
+  /** Null if there is no answer. */
+  readonly ask = (command: Command): Promise<Reply> =>
+    this.#ask(command).catch((error: unknown) => {
+      if (this.#signal.aborted || error instanceof ConnectionLost) return null;
+      throw error;
+    });
+
+  /** False if the server refuses PING. */
+  async #untilLost(endpoint: Endpoint, target: Target): Promise<boolean> {
+    this.#connection = (await openServer(endpoint, target, this.#signal)).connection;
+    this.#openedAtMs = this.#now();
+    try {
+      while (await this.#ping()) {
+        if (this.#wantsProcess && this.#pid === undefined) await this.#serverInfo();
+        await sleep(everyMs, undefined, { signal: this.#signal });
+      }
+      this.#times = null;
+      return false;
+    } catch (error) {
+      if (error instanceof ConnectionLost) return true;
+      throw error;
     } finally {
-      this.#connection?.close();
+      this.#connection.close();
       this.#connection = null;
     }
   }
 
-  /** Whether the client on this port of ours waits in a command such as BLPOP. Null if that isn't known. */
-  async isBlocked(localPort: number): Promise<boolean | null> {
-    try {
-      const info = parseInfo(await this.#ask(['INFO', 'clients']));
-      if (info?.get('blocked_clients') === '0') return false;
-      if (!((numberOf(info?.get('connected_clients')) ?? Number.NaN) <= maxListed)) return null;
-      // Behind a proxy, the server sees other ports.
-      const own = parseClientList(await this.#ask(['CLIENT', 'LIST']))?.filter(({ address }) =>
-        address.endsWith(`:${localPort}`),
-      );
-      return own?.length ? own.some(({ flags }) => flags.includes('b')) : null;
-    } catch (error) {
-      if (this.#signal.aborted || error instanceof ConnectionLost) return null;
-      throw error;
-    }
+  async #serverInfo(): Promise<ReadonlyMap<string, string> | undefined> {
+    const info = parseInfo(await this.#ask(['INFO', 'server']));
+    this.#pid = info ? localPid(info) : null;
+    return info;
   }
 
   async #ask(command: Command): Promise<Reply> {
@@ -106,13 +123,18 @@ export class Pinger {
     const { count = 0, usualMs: before = tookMs, worstMs = 0 } = this.#times ?? {};
     // The end of the recording cuts a PING short.
     const usualMs = Math.round((this.#signal.aborted ? before : Math.min(before, tookMs)) * 10) / 10;
-    this.#times = { count: count + 1, usualMs, worstMs: Math.max(worstMs, waitedMs, usualMs) };
+    this.#times = {
+      fromMs: this.#openedAtMs,
+      untilMs: this.#now(),
+      count: count + 1,
+      usualMs,
+      worstMs: Math.max(worstMs, waitedMs, usualMs),
+    };
   }
 
   async #explain(stall: Stall, seemsIdle: boolean): Promise<void> {
     const lines = parseSlowlog(await this.#ask(['SLOWLOG', 'GET', '16'])) ?? [];
-    const info = parseInfo(await this.#ask(['INFO', 'server']));
-    if (info) this.#pid ??= localPid(info);
+    const info = await this.#serverInfo();
     const stallMs = stall.untilMs - stall.fromMs;
     const serverMs = (numberOf(info?.get('server_time_usec')) ?? Date.now() * 1000) / 1000;
     // The log has whole seconds, and its time is a command's start or end, depending on the version.

@@ -15,6 +15,10 @@ test('a busy queue that keeps shrinking is not', () => {
   expect(spansOf([9, 5, 7, 3, 8, 2, 9, 1])).toEqual([]);
 });
 
+test('one that is never read is not a wait', () => {
+  expect(spansOf([5, 5, 5, 5, 5])).toEqual([]);
+});
+
 test('our own pause proves nothing', () => {
-  expect(spansOf([5, 5, 5, 5], 2000)).toEqual([]);
+  expect(spansOf([5, 5, 5, 5, 0], 2000)).toEqual([]);
 });

@@ -21,8 +21,14 @@ interface Filled {
 
 /** Finds the times in which a socket's queue wasn't empty, and didn't shrink. */
 export class StuckQueues {
-  readonly spans: Span[] = [];
+  readonly #spans: Span[] = [];
   #filled = new Map<string, Filled>();
+
+  /** Without those that still go on: a subscriber may never read. */
+  get spans(): Span[] {
+    const open = new Set([...this.#filled.values()].map(({ span }) => span));
+    return this.#spans.filter((span) => !open.has(span));
+  }
 
   /** `sample` has each socket's bytes, and for how long they must have waited to count. */
   add(nowMs: number, sample: readonly { socket: string; bytes: number; minMs: number }[]): void {
@@ -36,7 +42,7 @@ export class StuckQueues {
       this.#filled.set(socket, filled);
       if (filled.isKept || filled.samples < minSamples || nowMs - filled.span.fromMs < minMs) continue;
       filled.isKept = true;
-      keepNewest(this.spans, filled.span);
+      keepNewest(this.#spans, filled.span);
     }
   }
 }

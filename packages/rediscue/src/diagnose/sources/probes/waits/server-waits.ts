@@ -1,7 +1,8 @@
 import { addressText } from '../../../../common/address.ts';
 import type { ServerWaits, Span } from '../../../../facts/waits.ts';
-import type { Endpoint, Target } from '../../../../redis/target/index.ts';
+import type { Endpoint } from '../../../../redis/target/index.ts';
 import type { Socket } from '../running/system.ts';
+import { BlockedClients } from './blocked-clients.ts';
 import type { SocketCounters } from './counters.ts';
 import { minWaitMs, Pinger } from './pinger.ts';
 import { keepNewest, StuckQueues } from './queues.ts';
@@ -20,40 +21,37 @@ interface Request {
 /** Everybody's waits for one server. */
 export class ServerRecorder {
   readonly endpoint: Endpoint;
-  readonly #pinger: Pinger;
+  readonly pinger: Pinger;
+  readonly #blocked: BlockedClients;
   readonly #unread = new StuckQueues();
   readonly #unacknowledged = new StuckQueues();
   readonly #unanswered: Span[] = [];
+  readonly #postponed: Span[] = [];
   #requests = new Map<number, Request>();
   #ports = new Set<number>();
   #seen: ServerWaits['sockets'] = 'unseen';
 
   constructor(endpoint: Endpoint, now: () => number, signal: AbortSignal) {
     this.endpoint = endpoint;
-    this.#pinger = new Pinger(now, signal);
+    this.pinger = new Pinger(now, signal);
+    this.#blocked = new BlockedClients(this.pinger.ask);
   }
 
-  ping(target: Target): Promise<void> {
-    return this.#pinger.run(this.endpoint, target);
-  }
-
-  /** `ours`: a lost PING shows the network's fault too, and for longer than an app waits. */
+  /** The sockets to this server. A lost PING of `ours` shows the network's fault for longer than an app waits. */
   addQueues(nowMs: number, ofApp: readonly AppSocket[], ours: readonly AppSocket[]): void {
-    const toServer = (all: readonly AppSocket[]) =>
-      all.flatMap(({ local, peer, queues }) =>
-        peer?.port === this.endpoint.port && queues ? { socket: addressText(local), port: local.port, ...queues } : [],
-      );
-    const app = toServer(ofApp);
+    const queuesOf = (all: readonly AppSocket[]) =>
+      all.flatMap(({ local, queues }) => (queues ? { socket: addressText(local), port: local.port, ...queues } : []));
+    const app = queuesOf(ofApp);
     this.#ports = new Set(app.map(({ port }) => port));
     if (app.length > 0 && this.#seen === 'unseen') this.#seen = 'queues';
     this.#unread.add(
       nowMs,
       app.map(({ socket, unread }) => ({ socket, bytes: unread, minMs: minWaitMs })),
     );
-    const usualMs = this.#pinger.times?.usualMs ?? 0;
+    const usualMs = this.pinger.times?.usualMs ?? 0;
     this.#unacknowledged.add(
       nowMs,
-      [...app, ...toServer(ours)].map(({ socket, unacknowledged }) => ({
+      [...app, ...queuesOf(ours)].map(({ socket, unacknowledged }) => ({
         socket,
         bytes: unacknowledged,
         minMs: usualMs + delayedAckMs,
@@ -75,25 +73,30 @@ export class ServerRecorder {
         : { span: { fromMs: nowMs - unansweredMs, untilMs: nowMs }, receivedBytes, isJudged: false };
       request.span.untilMs = nowMs;
       this.#requests.set(localPort, request);
-      if (!request.isJudged && nowMs - request.span.fromMs >= (this.#pinger.times?.usualMs ?? 0) + minWaitMs)
-        void this.#judge(request, localPort);
+      if (!request.isJudged && nowMs - request.span.fromMs >= (this.pinger.times?.usualMs ?? 0) + minWaitMs)
+        this.#judge(request, localPort, nowMs);
     }
   }
 
-  async #judge(request: Request, localPort: number): Promise<void> {
-    request.isJudged = true;
-    if ((await this.#pinger.isBlocked(localPort)) === false) keepNewest(this.#unanswered, request.span);
+  #judge(request: Request, localPort: number, nowMs: number): void {
+    const asked = this.#blocked.stateOf(localPort, request.span.fromMs, nowMs);
+    request.isJudged = asked !== undefined;
+    void asked?.then((state) => {
+      if (state === 'free') keepNewest(this.#unanswered, request.span);
+      if (state === 'postponed') keepNewest(this.#postponed, request.span);
+    });
   }
 
   get fact(): ServerWaits {
     return {
       server: this.endpoint.subject,
-      ping: this.#pinger.times,
-      stalls: this.#pinger.stalls,
+      ping: this.pinger.times,
+      stalls: this.pinger.stalls,
       sockets: this.#seen,
       unread: this.#unread.spans,
       unacknowledged: this.#unacknowledged.spans,
       unanswered: this.#unanswered,
+      postponed: this.#postponed,
     };
   }
 }
