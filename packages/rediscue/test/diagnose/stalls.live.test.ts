@@ -269,3 +269,27 @@ describe('a long window', () => {
     expect(status).toBe(2);
   });
 });
+
+describe('while an app is watched', () => {
+  /** It waits for each reply without a limit, and exits after five seconds. */
+  const app = (port: number) =>
+    `const socket = require('net').connect(${port}, '127.0.0.1');` +
+    "const ask = () => socket.write('*2\\r\\n$3\\r\\nGET\\r\\n$1\\r\\na\\r\\n');" +
+    "socket.on('connect', ask).on('data', () => setTimeout(ask, 100)); setTimeout(() => process.exit(), 5000);";
+
+  test.each([
+    ['stalls are a finding', 600, /stopped answering \d+ times/, 1],
+    ['the worst wait is shown', 0, /Ping .*, worst /, 0],
+  ])('%s', async (_, holdMs, said, exit) => {
+    let [gets, heldUntil] = [0, 0];
+    const port = await relay((await startServer(world)).port, (request) => {
+      if (request.includes('GET\r\n$1\r\na') && ++gets % 8 === 0) heldUntil = performance.now() + holdMs;
+      return heldUntil > performance.now() && sleep(heldUntil - performance.now());
+    });
+    const words = ['diagnose', '--keep', '--', process.execPath, '-e', app(port)];
+    const environment = { REDIS_URL: `redis://127.0.0.1:${port}` };
+    const { status, stdout, stderr } = await rediscue(world, words, { environment });
+    expect(stdout + stderr).toMatch(said);
+    expect(status).toBe(exit);
+  });
+});

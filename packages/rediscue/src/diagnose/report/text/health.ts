@@ -3,8 +3,10 @@ import { bytes } from '../../../common/bytes.ts';
 import { numberText } from '../../../common/number-text.ts';
 import { age, clean, milliseconds, plural, wrap } from '../../../common/text/layout.ts';
 import { dataSizeIn, distinctServers } from '../../../facts/info.ts';
+import { allPings } from '../../../facts/pings.ts';
 import { serverKind } from '../../../facts/server-kind.ts';
 import { writtenName } from '../../../facts/source-name.ts';
+import type { WaitsFact } from '../../../facts/waits.ts';
 import { pingMs, roleOf, serverOf, share } from '../areas.ts';
 import type { Report } from '../contract.ts';
 import { inWords, isSwitchedOff, sourcesOf } from '../declared-at.ts';
@@ -50,7 +52,7 @@ function listOf(report: Report, target: string): Row[] {
     ['Memory', at && (fullestShard(endpoints) ?? memory(at))],
     ['Work', work(endpoints)],
     ['Clients', at && clients(at)],
-    ['Ping', at && ping(at)],
+    ['Ping', at && ping(report, at)],
   ];
   return rows.flatMap(([label, text]): Row[] => (text === undefined ? [] : [[label, text]]));
 }
@@ -59,7 +61,7 @@ function listOf(report: Report, target: string): Row[] {
 function linesOf(report: Report, width: number): string[] {
   const rows = report.targets.map(({ name, looked }) => {
     const at = looked ? chief(endpointsOf(report, name)) : undefined;
-    const measured = looked ? [at && identity(at), at && ping(at)].filter(Boolean).join(', ') : 'not checked';
+    const measured = looked ? [at && identity(at), at && ping(report, at)].filter(Boolean).join(', ') : 'not checked';
     const state = isSwitchedOff(report, name) ? 'switched off' : measured;
     return [labelOf(report, name), clean(name), clean(state)] as const;
   });
@@ -142,10 +144,11 @@ function clients(at: EndpointFacts): string | undefined {
   return `${numberText(count)}${maxClients === undefined ? '' : ` of ${numberText(maxClients)}`}`;
 }
 
-function ping(at: EndpointFacts): string | undefined {
+function ping({ evidence }: Report, at: EndpointFacts): string | undefined {
   const ms = pingMs(at);
   if (ms === undefined) return undefined;
-  const pings = at.get('pings');
+  const waits = evidence.findLast(({ probe }) => probe === 'waits')?.data as WaitsFact | undefined;
+  const pings = allPings(at.subject, at.get('pings'), waits);
   if (pings === undefined) return milliseconds(ms);
   return `${milliseconds(ms)}, worst ${milliseconds(Math.max(ms, pings.worstMs))} in ${milliseconds(pings.windowMs)}`;
 }

@@ -1,9 +1,11 @@
 import { numberText } from '../../../../common/number-text.ts';
 import { sum } from '../../../../common/sum.ts';
 import { milliseconds } from '../../../../common/text/layout.ts';
+import { allPings } from '../../../../facts/pings.ts';
 import { defineCause, type EndpointView } from '../define.ts';
 import { call, fix } from '../fixes/index.ts';
 import { hurt, isSentinel } from '../live/index.ts';
+import { timingOut, twice } from '../timeout/examples.ts';
 import { recent } from './slow-command.ts';
 
 /** A batch of questions may need several round trips. On a slow network, they add up to a long wait. */
@@ -19,7 +21,11 @@ const busy = ['latency/cpu-saturated', 'latency/busy-command'];
 
 /** One long stall, or repeated shorter ones. */
 function stallsOf(at: EndpointView): { worstMs: number; count: number; windowMs: number } | null {
-  const { stallsMs = [], usualMs = 0, windowMs = 0 } = at.get('pings') ?? {};
+  const {
+    stallsMs = [],
+    usualMs = 0,
+    windowMs = 0,
+  } = allPings(at.subject, at.get('pings'), at.machine.get('waits')) ?? {};
   const rtts = at.get('ping')?.rttMs ?? [];
   const batchMs = at.get('stall')?.waitedMs ?? 0;
   const isBatchStalled = batchMs > 0 && (rtts.length === 0 || batchMs >= roundTrips * Math.min(...rtts));
@@ -31,6 +37,8 @@ function stallsOf(at: EndpointView): { worstMs: number; count: number; windowMs:
 const pinged = (stallsMs: number[], windowMs = 5000) => ({
   pings: { windowMs, count: 80, usualMs: 0.3, worstMs: stallsMs[0] ?? 2, stallsMs },
 });
+
+const held = (ms: number) => twice({ command: null, process: null }, ms);
 
 const afterCommand = (command: string, ageSeconds = 1) => ({
   stall: { waitedMs: 4000 },
@@ -49,8 +57,8 @@ export default defineCause({
     'short time-out fail.',
   detection:
     'The server answered, and then answered nothing for about a second or longer, while the timers of Rediscue were ' +
-    'on time. In a `--window` of 500 ms or more, Rediscue sends a PING every 50 ms: then two waits of 200 ms more ' +
-    'than usual count too, if they take 1 % of the window. ' +
+    'on time. In a `--window` of 500 ms or more, and while it follows an app, Rediscue sends a PING every 50 ms: ' +
+    'then two waits of 200 ms more than usual count too, if they take 1 % of the window. ' +
     'If the slow log or the machine shows the reason, that is the cause.',
   advice:
     'Look for a long command, a fork, a slow disk, swapping, a paused machine, or a network that loses packets. The ' +
@@ -75,7 +83,7 @@ export default defineCause({
     const slowMs = sum(recent(at)?.filter((entry) => entries.includes(entry)) ?? [], ({ micros }) => micros / 1000);
     return {
       summary: `${at.subject} stopped answering ${how}.${command}`,
-      evidence: ['stall', 'pings', 'ping', logged && 'slowlog'],
+      evidence: ['stall', 'pings', 'waits', 'ping', logged && 'slowlog'],
       // A PING also waits behind many shorter commands.
       causedBy: [...busy, ...(slowMs >= worstMs / 2 ? ['latency/slow-command'] : [])],
       // `top` doesn't know how the app gets to a server.
@@ -93,11 +101,13 @@ export default defineCause({
       { name: 'no answer for four seconds', facts: { stall: { waitedMs: 4000 } } },
       { name: 'one PING waits long', says: 'at least 1.2 s', facts: pinged([1200]) },
       { name: 'short stalls, again and again', says: '3 times in 5 s', facts: pinged([310, 290, 280]) },
+      { name: 'while an app was followed', says: '2 times in 6 s', facts: timingOut({ stalls: held(400) }, []) },
       { name: 'a command of an administrator', says: 'slow log has DEBUG', facts: afterCommand('DEBUG') },
       { name: 'a slow script, but minutes ago', facts: afterCommand('EVAL', 200) },
     ],
     good: [
       { name: 'it answers at once', facts: {} },
+      { name: 'short waits while an app was followed', facts: timingOut({ stalls: held(120) }, []) },
       { name: 'one short stall', facts: pinged([300]) },
       { name: 'two short stalls in a minute', facts: pinged([250, 240], 60_000) },
       { name: 'a script was behind the stalls', facts: { ...afterCommand('EVAL', 25), ...pinged([4000], 30_000) } },
