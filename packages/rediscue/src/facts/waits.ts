@@ -15,7 +15,15 @@ export type Stall = z.infer<typeof Stall>;
 const ServerWaits = z.object({
   server: z.string(),
   /** Our own PINGs since their connection was last opened. Null if none could be sent. */
-  ping: Span.extend({ count: z.number().int(), usualMs: z.number(), worstMs: z.number() }).nullable(),
+  ping: z
+    .object({
+      fromMs: z.number().default(0),
+      untilMs: z.number().default(0),
+      count: z.number().int(),
+      usualMs: z.number(),
+      worstMs: z.number(),
+    })
+    .nullable(),
   /** Those that took far longer than usual, without the time in which Rediscue itself was late. */
   stalls: z.array(Stall),
   /** Whether the system showed the queues of the app's sockets, and their counters too. */
@@ -27,7 +35,7 @@ const ServerWaits = z.object({
   /** A request was acknowledged and got no reply, although the server had not blocked that client. */
   unanswered: z.array(Span),
   /** The server had blocked that client in a command that doesn't wait, as it does while writes are paused. */
-  postponed: z.array(Span),
+  postponed: z.array(Span).default([]),
 });
 export type ServerWaits = z.infer<typeof ServerWaits>;
 

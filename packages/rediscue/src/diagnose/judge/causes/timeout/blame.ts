@@ -8,7 +8,7 @@ import { errorsOfAllLogs } from '../app/logged-errors.ts';
 import { sentences } from '../app/logged-words.ts';
 import { attemptsOf } from '../app/watched/attempts.ts';
 import type { CauseFinding, EndpointView, ProjectView } from '../define.ts';
-import { type Action, fix, run } from '../fixes/index.ts';
+import { type Action, call, fix, run } from '../fixes/index.ts';
 import { isSerious } from '../traits.ts';
 import { type Blame, type Clue, type Side, sideOf } from './sides.ts';
 
@@ -56,8 +56,16 @@ export function findingOf(
 /** For a time-out whose side isn't known: the sides that are left, and what would decide. */
 export function sidesLeft({ event }: LoggedError, project: ProjectView): Partial<CauseFinding> | null {
   const found = isTimeOut(event) ? blamed(project) : null;
-  if (found === null || found.sides.length !== 2) return null;
-  const { waits, clue } = found;
+  if (found === null || found.sides.length === 1) return null;
+  const { waits, clue, at, sides } = found;
+  if (sides.length === 3)
+    return {
+      remedies: fix(
+        'It may be your app, the network or the server. Run this while your app times out. If its maximum stays low, ' +
+          "it isn't the server",
+        call(at, '--latency'),
+      ),
+    };
   const worst = milliseconds(Math.max(1, waits.ping?.worstMs ?? 0));
   const title = "Your app's commands time out.";
   if (clue !== null)
