@@ -36,7 +36,7 @@ const spin =
   'local function spin(ms) local stop = now() + ms while now() < stop do for i = 1, 1e4 do end end end';
 
 /** Makes the fault again and again with a real server and client, and diagnoses the app. */
-export async function trial(world: World, scene: Scene): Promise<Outcome> {
+export async function trial(world: World, scene: Scene, options: readonly string[] = []): Promise<Outcome> {
   const { faultMs, periodMs } = timesOf(scene);
   const { url, ca } = await startFault(world, scene);
   const { program, file, code } = apps[scene.client];
@@ -50,7 +50,7 @@ export async function trial(world: World, scene: Scene): Promise<Outcome> {
     ...{ FAULT_MS: `${faultMs}`, PERIOD_MS: `${periodMs}`, SECONDS: scene.how === 'watched' ? `${seconds}` : '120' },
   };
   const diagnose = (words: readonly string[], environment = {}) =>
-    rediscue(world, ['diagnose', '--json', ...words], { folder, environment });
+    rediscue(world, ['diagnose', '--json', ...options, ...words], { folder, environment });
   async function ofRunningApp() {
     const env = { PATH: process.env.PATH, ...ofApp };
     const { pid } = world.spawn('sh', ['-c', 'exec "$@" >app.log 2>&1', 'sh', program, file], { cwd: folder, env });

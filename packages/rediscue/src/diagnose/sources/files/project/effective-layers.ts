@@ -121,7 +121,9 @@ function seenLayers(
       .map(({ means }) => means),
   );
   // A variable that the code calls `STORE_URL`, or gives only to its queue, counts under its standard name.
+  // The name of a certificate file may also turn TLS on, and still names that file.
   const isRenamed = (name: string) =>
+    !/_TLS_(?:CA|CERT|KEY)_FILE$/.test(name) &&
     all.some(({ variable }) => variable === name) &&
     !all.some(({ variable, means }) => variable === name && means === name);
   const seen = given.map(({ origin, variables }) => {

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { isRediscueError } from '../../../../common/errors.ts';
+import { detailOf, isRediscueError } from '../../../../common/errors.ts';
 import { unanswered } from '../../../../common/own-time.ts';
 import type { ServerWaits, Stall } from '../../../../facts/waits.ts';
 import {
@@ -13,6 +13,7 @@ import {
   type Reply,
 } from '../../../../redis/index.ts';
 import type { Endpoint, Target } from '../../../../redis/target/index.ts';
+import { probeErrors } from '../errors.ts';
 import { openServer } from '../open-server.ts';
 import { keepNewest } from './queues.ts';
 import { activityOf, localPid, mainActivity } from './server-process.ts';
@@ -21,7 +22,9 @@ const everyMs = 50;
 /** A wait that is so much longer than usual may make an app time out. */
 export const minWaitMs = 100;
 const replyMs = 60_000;
-const reconnectMs = 500;
+const reconnectMs = 200;
+/** A connection may fail because it was opened during a stall. A refused password is never tried again. */
+const maxFailures = 5;
 const maxSamples = 200;
 
 /** PINGs one server again and again. Only after a long wait does it ask anything else. */
@@ -48,10 +51,15 @@ export class Pinger {
 
   /** Ends with the signal, or when the server can't be used: the check of the server then says why. */
   async run(endpoint: Endpoint, target: Target): Promise<void> {
-    try {
-      while (await this.#untilLost(endpoint, target)) await sleep(reconnectMs, undefined, { signal: this.#signal });
-    } catch (error) {
-      if (!this.#signal.aborted && !isRediscueError(error)) throw error;
+    for (let failures = 0; failures < maxFailures && !this.#signal.aborted; ) {
+      try {
+        if (!(await this.#untilLost(endpoint, target))) return;
+      } catch (error) {
+        if (this.#signal.aborted || detailOf(error, probeErrors.table.unusable)?.needsCredentials) return;
+        if (!isRediscueError(error)) throw error;
+        failures += 1;
+      }
+      await sleep(reconnectMs, undefined, { signal: this.#signal }).catch(() => undefined);
     }
   }
 
