@@ -49,6 +49,9 @@ for (const path of await readdir(source('stack/render'), { recursive: true }))
 const isHook = (path) => !/\.ts$|__pycache__/.test(path);
 await cp(source('diagnose/sources/watched-app/hooks'), join(draft, 'hooks'), { recursive: true, filter: isHook });
 
+// What starts a bundle, and the shell of `rediscue ssh`.
+await cp(source('ssh/far'), join(draft, 'far'), { recursive: true });
+
 await rm(dist, { recursive: true, force: true });
 await rename(draft, dist);
 

@@ -54,6 +54,7 @@ const tasks = {
   },
   bench: { needs: [installServer], run: [['scripts/build.mjs'], ['bench/run.ts', ...args]] },
   build: { needs: [], run: [['scripts/build.mjs', ...args]] },
+  bundle: { needs: [], run: [['scripts/build.mjs'], ['scripts/bundle.ts', ...args]] },
   docs: { needs: [], run: [built, ['scripts/docs.ts', ...args]] },
   record: { needs: [installServer], run: [['scripts/build.mjs'], ['packages/dashboard/demo/record.ts']] },
   pictures: { needs: [installServer], run: [['scripts/build.mjs'], ['scripts/pictures.ts', ...args]] },

@@ -89,6 +89,14 @@ export const capabilities = {
     how: 'install twemproxy (Debian: apt-get install nutcracker)',
   },
   socat: { has: () => isInstalled('socat'), how: 'install socat (Debian: apt-get install socat)' },
+  sshd: {
+    has: () =>
+      isRoot &&
+      existsSync('/usr/sbin/sshd') &&
+      ['zsh', 'busybox'].every(isInstalled) &&
+      works('unshare', '--mount', '--net', '--pid', '--fork', 'true'),
+    how: 'run as root with sshd (Debian: apt-get install openssh-server zsh busybox-static iproute2)',
+  },
   jq: { has: () => works('jq', '--version'), how: 'install jq (Debian: apt-get install jq)' },
   systemd: { has: () => works('systemd-analyze', '--version'), how: 'install systemd' },
   busybox: {

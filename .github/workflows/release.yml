@@ -57,6 +57,35 @@ jobs:
         env:
           NODE_AUTH_TOKEN: ${{ secrets.NPM_TOKEN }}
 
+  bundles:
+    needs: packages
+    runs-on: ubuntu-24.04
+    timeout-minutes: 20
+    permissions:
+      contents: write # makes the release
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
+        with:
+          node-version: 24
+          package-manager-cache: false
+      - run: npm ci --ignore-scripts --no-audit --no-fund
+      - run: node scripts/build.mjs
+      - run: node scripts/bundle.ts linux-x64 linux-arm64 darwin-x64 darwin-arm64
+      - name: Try the bundle for this machine
+        run: |
+          tar -xzf bundles/*-linux-x64.tar.gz -C "$RUNNER_TEMP"
+          "$RUNNER_TEMP"/rediscue-*/bin/rediscue --version
+      - name: Attach them to the release
+        run: |
+          gh release view "$GITHUB_REF_NAME" > /dev/null 2>&1 ||
+            gh release create "$GITHUB_REF_NAME" --verify-tag --notes 'See CHANGELOG.md.'
+          gh release upload "$GITHUB_REF_NAME" bundles/* --clobber
+        env:
+          GH_TOKEN: ${{ github.token }}
+
   image:
     needs: packages
     runs-on: ubuntu-24.04

@@ -3,7 +3,20 @@ import { dirname, join, normalize } from 'node:path/posix';
 import { describe, expect, test } from 'vitest';
 
 /** The folders of `packages/rediscue/src`. Each imports only those before it. */
-const order = ['common', 'facts', 'redis', 'config', 'diagnose', 'stack', 'data', 'run', 'watch', 'verify', 'cli'];
+const order = [
+  'common',
+  'ssh',
+  'facts',
+  'redis',
+  'config',
+  'diagnose',
+  'stack',
+  'data',
+  'run',
+  'watch',
+  'verify',
+  'cli',
+];
 
 /** What each folder may import besides itself and `common`. */
 type Rules = Record<string, readonly string[]>;

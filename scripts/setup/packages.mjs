@@ -76,6 +76,8 @@ export function installTestPackages() {
     jq: 'jq',
     strace: 'strace',
     socat: 'socat',
+    sshd: 'openssh-server',
+    zsh: 'zsh',
     nutcracker: 'nutcracker',
     'chromium-headless-shell': 'chromium-headless-shell',
     promtool: 'prometheus',

@@ -16,8 +16,11 @@ else if (process.getBuiltinModule) run();
 else refuse('Install a newer one from https://nodejs.org.');
 
 function run() {
+  const pipe = process.env.REDISCUE_ARGUMENTS;
+  if (pipe) takeArguments(pipe);
   const isAgent = process.argv[2] === 'watch';
-  if (isAgent) shareMemory();
+  // A new process would have the arguments in its argument list.
+  if (isAgent && !pipe) shareMemory();
   // The agent would keep all compiled code in memory for weeks.
   const cache = isAgent ? undefined : cacheFolder();
   // In a checkout, the build counts only while no source is newer.
@@ -30,6 +33,17 @@ function run() {
       'rediscue: This installation was never built, because npm was told to run no scripts.\nInstall it again without --ignore-scripts.\n',
     );
     process.exitCode = 3;
+  }
+}
+
+/** `rediscue ssh` sends the arguments through a named pipe, so that no process list shows a password. */
+function takeArguments(pipe) {
+  delete process.env.REDISCUE_ARGUMENTS;
+  try {
+    process.argv.push(...JSON.parse(Buffer.from(fs.readFileSync(pipe, 'utf8'), 'base64').toString()));
+  } catch {
+    // The call was interrupted before it began.
+    process.exit(130);
   }
 }
 

@@ -29,6 +29,14 @@ fetch_valkey() {
   apt-get "${backports[@]}" download valkey-server valkey-tools
 }
 
+# OpenSSH, with what it needs beside the guest's packages.
+fetch_openssh() {
+  mkdir -p "$TMPDIR/archives/partial"
+  apt_get -o Dir::State::status="$folder/../systemd/root/var/lib/dpkg/status" -o Dir::Cache="$TMPDIR" \
+    -o Dir::State::extended_states="$TMPDIR/states" install -y --download-only --no-install-recommends openssh-server
+  mv "$TMPDIR"/archives/*.deb "$folder"
+}
+
 fetch_docker() {
   local conda=$TMPDIR/conda
   cp -a "$folder/../systemd/root" "$root"
@@ -77,7 +85,7 @@ guest() {
 
   echo "${HOSTS_ROW:-}" >"$root/opt/hosts/row"
   echo "${HOSTS_SEED:-0}" >"$root/opt/hosts/seed"
-  install -Dm 644 -t "$root/opt/hosts/valkey" "$1"/../valkey/*.deb
+  for name in valkey openssh; do install -Dm 644 -t "$root/opt/hosts/$name" "$1"/../$name/*.deb; done
   for script in "${@:2}"; do
     boot=$((boot + 1))
     install -Dt "$root/opt/hosts/$boot" "$script"

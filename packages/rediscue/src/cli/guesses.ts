@@ -44,6 +44,12 @@ const guesses: readonly (readonly [typed: RegExp, hint: string])[] = [
   [/^alerts (?:.* )?--target\b/, 'It shows all targets. For only one, use the same --target with: rediscue status'],
   [/^(?:up|down|exec|connect) (?:.* )?--target\b/, 'This command is only for the local stack, which has no name.'],
   [/^drill --target\b/, 'Name the drill first: failover, rotation or zone.'],
+  [
+    /^ssh (?:(?!-- )\S+ )*-[A-Za-gi-pr-xz]/,
+    'Write a user and a port as in ssh://admin@db1:2222. Keys, jump hosts and other options belong in ~/.ssh/config. ' +
+      'The arguments for the far side come after `--`.',
+  ],
+  [/^ssh [^-]\S* (?!--(?: |$))/, 'Put `--` before the command for the far side, as in: rediscue ssh db1 -- diagnose'],
   [/^watch start\b/, meant('watch')],
   [/^watch status\b/, meant('alerts')],
   [/^watch (?:login|ui|dashboard)\b/, meant('watch open')],

@@ -1,11 +1,13 @@
 import { resolve } from 'node:path';
 import { isRediscueError, type RediscueError } from '../common/errors.ts';
+import { launcherToType } from '../common/os/launcher.ts';
 import { documentFor, projectsRedis, textFor, type WhichRedis } from '../common/printed-command.ts';
 import { quoted } from '../common/quoted.ts';
 import { mayHavePassword, withoutPassword } from '../common/secrets/without-password.ts';
 import type { Call, Command, Outcome, Terminal, World } from './command.ts';
 import { shapeOf } from './shape.ts';
 import { withOwnSudo, withSudoCall } from './sudo.ts';
+import { withLauncher } from './with-launcher.ts';
 
 const passwordNote = "Set REDIS_PASSWORD first: commands are printed without the URL's password.";
 
@@ -85,7 +87,13 @@ export class Printer {
   #text(text: string, { isTerminal }: Terminal): string {
     const { redis, lacksPassword } = this.#named;
     const named: Named = { redis: isTerminal ? redis : { ...redis, program: 'rediscue' }, lacksPassword };
-    return withOwnSudo(withNote(withSudoCall(text, this.#argv), named), this.#world.environment);
+    const { environment } = this.#world;
+    const complete = withNote(withSudoCall(text, this.#argv), named);
+    const launcher = launcherToType(environment.PATH);
+    // sudo finds a program that is named by its path.
+    return launcher === null
+      ? withOwnSudo(complete, environment)
+      : withLauncher(withOwnSudo(complete, environment, []), launcher);
   }
 
   #stdout(text: string): string {

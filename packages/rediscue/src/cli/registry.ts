@@ -85,6 +85,7 @@ const commands = {
   'keys delete': async () => (await import('./commands/keys/delete.ts')).default,
   'keys expire': async () => (await import('./commands/keys/expire.ts')).default,
   'keys load': async () => (await import('./commands/keys/load.ts')).default,
+  ssh: async () => (await import('./commands/ssh.ts')).default,
   mcp: async () => (await import('./commands/mcp/index.ts')).default,
   'mcp approve': async () => (await import('./commands/mcp/approve.ts')).default,
   explain: async () => (await import('./commands/explain/index.ts')).default,

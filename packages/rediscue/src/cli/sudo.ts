@@ -16,7 +16,7 @@ export function withOwnSudo(
   environment: World['environment'],
   programs: readonly string[] = process.argv.slice(0, 2),
 ): string {
-  return text.replace(/\bsudo (?=(?:npx )?rediscue (?:diagnose|run|undo|logs|backup|drill)\b)/g, () => {
+  return text.replace(/\bsudo (?=(?:npx )?rediscue [a-z])/g, () => {
     // The text may ask the person to set a password first.
     const asked = text.match(/(?<=Set\s+)REDIS(?:CLI_AUTH|_PASSWORD)/g) ?? [];
     const names = [...new Set([...Object.keys(environment), ...asked])].filter(

@@ -81,6 +81,7 @@ export const commandShapes: Readonly<Record<string, CommandShape>> = {
   'keys delete': {"target":1,"valued":["--keep","--budget","--context","--namespace","--target","--project"],"context":true,"project":true},
   'keys expire': {"target":1,"valued":["--in","--jitter","--budget","--context","--namespace","--target","--project"],"context":true,"project":true},
   'keys load': {"target":1,"valued":["--budget","--context","--namespace","--target","--project"],"context":true,"project":true},
+  'ssh': {},
   'mcp': {"project":true},
   'mcp approve': {"project":true},
   'explain': {},

@@ -21,8 +21,8 @@ export const guardedIn: Readonly<Record<string, { file: string; by: string }>> =
   verify: { file: 'verify/recreate/perform.ts', by: 'verdict.harms' },
 };
 
-/** They start or stop the local stack, or run the user's own program. docs/safety.md says what protects the data. */
-export const others = ['up', 'down', 'exec', 'cli'];
+/** They start or stop the local stack, or run another command. docs/safety.md says what protects the data. */
+export const others = ['up', 'down', 'exec', 'cli', 'ssh'];
 
 /** They ask before they write, but only Rediscue's own files: backups, journals, rendered or new files. */
 export const ownFiles = ['backup prune', 'render', 'init', 'incidents export'];

@@ -1,0 +1,15 @@
+# The shell of `rediscue ssh` reads this after the user's own start-up files.
+case $PATH in
+  "$REDISCUE_BIN":*) ;;
+  *) export PATH="$REDISCUE_BIN:$PATH" ;;
+esac
+[ "${ENV:-}" != "$REDISCUE_SHELL/add-to-path.sh" ] || unset ENV
+[ "${BASH_ENV:-}" != "$REDISCUE_SHELL/add-to-path.sh" ] || unset BASH_ENV
+
+# sudo has a PATH of its own, without our folder. A function or alias of the user stays.
+case $(command -v sudo) in
+  /*) eval 'sudo() {
+    [ "${1:-}" != rediscue ] || { shift; set -- "$REDISCUE_BIN/rediscue" "$@"; }
+    command sudo "$@"
+  }' ;;
+esac

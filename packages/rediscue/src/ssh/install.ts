@@ -1,0 +1,113 @@
+import { createHash } from 'node:crypto';
+import { promisify } from 'node:util';
+import { gzip } from 'node:zlib';
+import { bytes, mebibyte } from '../common/bytes.ts';
+import type { Context } from '../common/context.ts';
+import { quoted } from '../common/quoted.ts';
+import { version } from '../common/version.ts';
+import { type NodeRequest, nodesFor } from './choose-node.ts';
+import { sshErrors } from './errors.ts';
+import { type FarShell, lastLine, valuesIn } from './far-shell.ts';
+import { type FolderFile, folderFiles, nodePath } from './folder.ts';
+import { inspectMachine, requireNewNode } from './machine.ts';
+import { findPlace, makeDraft, noPlace, systemsReason } from './place.ts';
+
+/** About the size of the program `node`, which is known only after a download. */
+const nodeBytes = 125 * mebibyte;
+
+/** Makes sure that the far machine has this build, and returns its folder there. */
+export async function install(far: FarShell, request: NodeRequest, context: Context): Promise<string> {
+  const files = await folderFiles();
+  const name = nameOf(files);
+  const found = await far.ask(`${findPlace}\necho "place=$place"\n${works(`"$place"/${name}`)} && echo ready=yes || :`);
+  const { place = '', ready } = valuesIn(found);
+  const folder = `${place}/${name}`;
+  if (ready !== undefined) return folder;
+
+  const machine = await inspectMachine(far, place);
+  const nodes = machine.node === null ? nodesFor(machine, request, context) : [];
+  const ownBytes = files.reduce((sum, { content }) => sum + content.length, 0);
+  const neededBytes = ownBytes + (machine.node === null ? nodeBytes : 0);
+  const copy = { far, request, place, neededBytes, draft: await makeDraft(far, place, neededBytes) };
+  const node = machine.node ?? (await copyNode(nodes, machine.system, copy));
+  await copyFolder(files, node, folder, copy);
+  const withNode = machine.node === null ? 'and Node.js are' : 'is';
+  request.note?.(
+    `Rediscue ${version} ${withNode} now in ${place} on ${far.host} (${bytes(neededBytes)}). To remove that folder:\n` +
+      `  ssh ${quoted(far.host)} ${quoted(`rm -r ${quoted(place)}`)}\n`,
+  );
+  return folder;
+}
+
+/** Two builds of one version may differ. Earlier folders stay, because a timer or a unit may start them. */
+function nameOf(files: readonly FolderFile[]): string {
+  const hash = createHash('sha256');
+  for (const { path, content } of files) hash.update(`${path} ${content.length}\n`).update(content);
+  return `${version}-${hash.digest('hex').slice(0, 8)}`;
+}
+
+/** This also fails if the machine's Node.js has been removed since. */
+const works = (folder: string): string => `${folder}/bin/rediscue --version >/dev/null 2>&1`;
+
+interface Copy {
+  far: FarShell;
+  request: NodeRequest;
+  place: string;
+  draft: string;
+  neededBytes: number;
+}
+
+/** Sends bytes to a script. gzip's checksum makes that script fail on a cut copy. */
+async function send(what: string, content: Buffer, script: string, copy: Copy): Promise<void> {
+  const { far, request, place, neededBytes } = copy;
+  using _ = request.progress?.(() => `Copying ${what} to ${far.host}`, { isLogged: true });
+  const { ok, output } = await far.run(script, await promisify(gzip)(content, { level: 1 }));
+  if (ok) return;
+  if (/No space|quota/i.test(output)) throw await noPlace(far, place, systemsReason(output), neededBytes);
+  throw sshErrors.stepFailed({ host: far.host, why: lastLine(output) });
+}
+
+/** Returns the path of the first one that runs there. Later versions of Rediscue use it too. */
+async function copyNode(nodes: readonly (() => Promise<Buffer>)[], system: string, copy: Copy): Promise<string> {
+  const { far, place, draft } = copy;
+  const file = quoted(`${draft}/node`);
+  const flush = "fs.fsyncSync(fs.openSync(process.execPath, 'r'))";
+  const check = `${requireNewNode}; ${flush}; console.log('version=' + process.version)`;
+  let why = '';
+  for (const read of nodes) {
+    await send('Node.js', await read(), `rm -f ${file} && gzip -d >${file} && chmod 755 ${file}`, copy);
+    const { output } = await far.run(`${file} -e ${quoted(check)}`);
+    const its = valuesIn(output).version;
+    why = lastLine(output.replaceAll(`${draft}/`, '')) || 'it printed nothing';
+    if (its === undefined || !/^v[\w.-]+$/.test(its)) continue;
+    const folder = `${place}/node-${its}`;
+    await far.ask(`mkdir -p ${quoted(folder)} && mv -f ${file} ${quoted(folder)}/`);
+    return `${folder}/node`;
+  }
+  throw sshErrors.nodeFails({ host: far.host, why, system });
+}
+
+/** Minimal systems have no tar. The input is a line that lists the files, and then their contents. */
+const unpack = `try {
+  const input = zlib.gunzipSync(fs.readFileSync(0));
+  let at = input.indexOf(10) + 1;
+  for (const [name, size, mode] of JSON.parse(input.subarray(0, at))) {
+    fs.mkdirSync(path.dirname(name), { recursive: true });
+    fs.writeFileSync(name, input.subarray(at, (at += size)), { mode, flush: true });
+  }
+} catch (error) {
+  console.log(error.errno === -122 ? 'disk quota exceeded' : error.message.replace(/^E[A-Z]+: |,.*/g, ''));
+  process.exit(1);
+}`;
+
+/** The folder gets its name only when it is whole, and has run. */
+async function copyFolder(files: readonly FolderFile[], node: string, folder: string, copy: Copy): Promise<void> {
+  const list = files.map(({ path, content, isProgram }) => [path, content.length, isProgram ? 0o755 : 0o644]);
+  const whole = Buffer.concat([Buffer.from(`${JSON.stringify(list)}\n`), ...files.map(({ content }) => content)]);
+  const [draft, final] = [quoted(`${copy.draft}/folder`), quoted(folder)];
+  await send('Rediscue', whole, `mkdir ${draft} && cd ${draft} && ${quoted(node)} -e ${quoted(unpack)}`, copy);
+  // Another call may have been faster.
+  await copy.far.ask(`ln -s ${quoted(node)} ${draft}/${nodePath} && ${draft}/bin/rediscue --version || exit
+${works(final)} || { rm -rf ${final} && mv ${draft} ${final}; } || exit
+rm -rf ${quoted(copy.draft)}`);
+}
