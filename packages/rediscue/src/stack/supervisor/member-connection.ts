@@ -1,5 +1,6 @@
 import { hourMs } from '../../common/duration.ts';
 import { dial } from '../../common/os/unix-socket.ts';
+import { stackName } from '../../diagnose/sources/probes/server/own-traces.ts';
 import { type Command, Connection, RedisError, type Reply } from '../../redis/index.ts';
 
 /** Longer than any answer takes. Callers notice the silence sooner, and decide. */
@@ -50,7 +51,8 @@ export class MemberConnection {
         this.#connection = null;
         this.#onLost();
       });
-      void connection.ask([this.#login], { timeoutMs: patienceMs });
+      // The name keeps it apart from apps in `top`, in incidents and in the server's logs.
+      void connection.ask([this.#login, ['CLIENT', 'SETNAME', stackName]], { timeoutMs: patienceMs });
     });
   }
 

@@ -4,7 +4,7 @@ import { withoutTokens } from '../../../common/key-tokens.ts';
 import type { ClientTraffic, TrafficClient } from '../../../facts/traffic.ts';
 import type { ClientLine } from '../../../redis/index.ts';
 import { appId, namePattern } from '../../sources/probes/server/client-groups.ts';
-import { isApplication } from '../../sources/probes/server/own-traces.ts';
+import { isApplication, stackName } from '../../sources/probes/server/own-traces.ts';
 import type { Reading } from './reading.ts';
 
 /** One app's activity in a window. */
@@ -25,6 +25,8 @@ export interface Apps {
   /** By the address in CLIENT LIST. Null for a connection of a replica, a Sentinel or our own. */
   byAddress: Map<string, App | null>;
   sentinelConnections: number;
+  /** Those of the supervisor and the proxy of `rediscue up`. */
+  stackConnections: number;
 }
 
 const maxHosts = 5;
@@ -51,8 +53,13 @@ export function appsBetween(before: Reading, after: Reading, windowMs: number, o
     }
     return app;
   });
-  const ofSentinels = (after.clients ?? before.clients ?? []).filter(({ name }) => name.startsWith('sentinel-'));
-  return { all, byAddress, sentinelConnections: ofSentinels.length };
+  const names = (after.clients ?? before.clients ?? []).map(({ name }) => name);
+  return {
+    all,
+    byAddress,
+    sentinelConnections: names.filter((name) => name.startsWith('sentinel-')).length,
+    stackConnections: names.filter((name) => name === stackName).length,
+  };
 }
 
 /** A connection that had closed before anybody listed it. */

@@ -27,6 +27,22 @@ test("the hellos of Sentinels are not the app's", () => {
   expect(table(traffic({ get: [10, 100], publish: [10, 90] }, clients))).toEqual(['GET shop', 'PUBLISH shop']);
 });
 
+test("the questions of the stack's supervisor are not the app's, even if that sends PING too", () => {
+  const clients = ['name=shop cmd=get', 'name=shop cmd=ping', 'name=rediscue-stack cmd=info'];
+  const found = traffic({ get: [10, 100], info: [61, 150_000], ping: [22, 30] }, clients);
+  expect(table(found)).toEqual(['GET shop']);
+  expect(found.lines[0]?.timeShare).toBe(1);
+  expect(found.clients?.map(({ client }) => client.label)).toEqual(['shop']);
+  expect(table(traffic({ get: [10, 100], ping: [5000, 900] }, clients))).toEqual(['PING shop', 'GET shop']);
+});
+
+test('monitoring is traffic if it takes a noticeable part of the window, however long that is', () => {
+  const minute = (micros: number) =>
+    trafficBetween(reading(0, {}, []), reading(60, { info: [600, micros] }, []))?.lines.map(({ command }) => command);
+  expect(minute(150_000)).toEqual([]);
+  expect(minute(6_000_000)).toEqual(['INFO']);
+});
+
 test('a command of two apps is divided by an estimate, and counted bytes decide the rank', () => {
   const at = (calls: number) => [
     `name=small cmd=get tot-cmds=${3 * calls} tot-net-in=0 tot-net-out=${calls}`,

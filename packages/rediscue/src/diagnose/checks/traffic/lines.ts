@@ -6,6 +6,7 @@ import type { CommandTraffic, Traffic, TrafficClient, TrafficLine } from '../../
 import { isApplication } from '../../sources/probes/server/own-traces.ts';
 import { type App, type AppOptions, type Apps, clientAt } from './apps.ts';
 import { addBytes, type Draft } from './bytes.ts';
+import { isHealthCheck, isHello } from './health-checks.ts';
 import { patternsOf } from './key-patterns.ts';
 import type { Sighting, Sightings } from './sightings.ts';
 
@@ -33,15 +34,20 @@ export function linesOf(
 ): TrafficLine[] {
   const { sample = null, logged = [] } = options.sightings ?? {};
   const senders = new Senders(apps, totals.newConnections, sample?.sightings ?? [], logged, options);
-  // A Sentinel has two connections, and says hello every 2 s.
-  const isHello = ({ command, calls }: CommandTraffic) =>
-    command === 'PUBLISH' && calls <= apps.sentinelConnections * Math.ceil(windowMs / 2000);
   // A replica repeats the writes of its primary, whose lines name the clients that sent them.
   const isRepeated = (command: string) => options.isReplica && replicatedCommands.has(command.split(' ')[0] ?? '');
+  // Monitoring that takes most of the time, and a noticeable part of the window, is traffic like any other.
+  const costlyMicros = Math.max(100_000, windowMs * 20, sum(commands ?? [], ({ micros }) => micros) / 2);
+  const isRoutine = (each: CommandTraffic) =>
+    each.micros < costlyMicros && (isUpkeep(each.command) || isRepeated(each.command) || isHello(each, apps, windowMs));
   const drafts =
     commands === null
       ? fromSampleAlone(senders, windowMs / Math.max(1, sample?.ms ?? 1))
-      : fromCommands(commands, senders, (each) => isUpkeep(each.command) || isRepeated(each.command) || isHello(each));
+      : fromCommands(
+          commands.filter((each) => !isHealthCheck(each, apps, windowMs)),
+          senders,
+          isRoutine,
+        );
   addBytes(drafts, apps.all, totals, sample !== null);
   return drafts.map(({ line }) => line);
 }
@@ -136,7 +142,6 @@ function fromCommands(
   );
   const sampledScripts = senders.sampled.filter(({ command }) => isScript(command));
   const execClients = new Set(known.get('EXEC')?.parts.map(({ client }) => client));
-  const allMicros = sum(commands, ({ micros }) => micros);
 
   /** The calls that no script made. Null if that can't be known. */
   const directCalls = (each: CommandTraffic): number | null => {
@@ -151,9 +156,7 @@ function fromCommands(
   };
 
   const drafts = commands.flatMap((each): Draft[] => {
-    // Monitoring that takes most of the time, and a tenth of a second, is traffic like any other.
-    const isCheap = each.micros < Math.max(100_000, allMicros / 2);
-    if (inScripts.includes(each) || (isRoutine(each) && isUnseen(each) && isCheap)) return [];
+    if (inScripts.includes(each) || (isRoutine(each) && isUnseen(each))) return [];
     const direct = directCalls(each);
     const calls = direct ?? each.calls;
     const parts = inExec.includes(each)

@@ -8,6 +8,8 @@ export const ownName = 'rediscue';
 export const watchName = 'rediscue-watch';
 /** A restore keeps one such connection open, so that no second one begins. */
 export const restoreName = 'rediscue-restore';
+/** The supervisor and the proxy of `rediscue up` ask each server several times a second. */
+export const stackName = 'rediscue-stack';
 const archiveName = 'rediscue-archive';
 
 /** `verify` sends a wrong password on purpose, over a connection that is logged in and has our name. */
@@ -29,7 +31,7 @@ export function lateSinceIn(name: string): number | null {
 
 /** Whether a name in CLIENT LIST or in a log is one of ours. */
 export const isOwnName = (name: string): boolean =>
-  name === ownName || name === watchName || name === restoreName || name.startsWith(archiveName);
+  [ownName, watchName, restoreName, stackName].includes(name) || name.startsWith(archiveName);
 
 /** Replicas, primaries and Sentinels keep a group together, and our own connections ask. */
 export const isApplication = ({ flags, name }: Pick<ClientLine, 'flags' | 'name'>): boolean =>
