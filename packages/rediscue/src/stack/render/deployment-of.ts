@@ -11,7 +11,11 @@ import { emptyProject, type Project } from './project.ts';
 import { refuseDeployment, refuseHarmfulDirectives } from './refusals.ts';
 
 /** Throws `stack/cannot-work` for settings that cannot work together, as `rediscue up` does. */
-export function deploymentOf(settings: StackSettings, project: Project = emptyProject): Deployment {
+export function deploymentOf(
+  settings: StackSettings,
+  project: Project = emptyProject,
+  watchedApps: readonly string[] = [],
+): Deployment {
   const { deploy = {}, cache = false, directives = {}, profile = 'balanced' } = settings;
   // The address and port of `rediscue up` don't matter here.
   const { host: _, port: __, ...elsewhere } = settings;
@@ -49,6 +53,7 @@ export function deploymentOf(settings: StackSettings, project: Project = emptyPr
         : { database: deploy.postgres.database ?? 'app', keepDays: deploy.postgres.keepDays ?? 7 },
     operators: deploy.operators ?? [],
     applications: deploy.applications ?? [],
+    hasAppMetrics: [...(deploy.applications ?? []), ...watchedApps].length > 0,
     alerts: { page: deploy.alerts?.page ?? 'slack', ticket: deploy.alerts?.ticket ?? 'slack' },
     directives: Object.fromEntries(Object.entries(directives).map(([name, value]) => [name, writtenValue(value)])),
     local: { host: settings.host ?? '127.0.0.1', port: settings.port },

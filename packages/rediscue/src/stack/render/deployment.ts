@@ -40,6 +40,8 @@ export interface Deployment {
   operators: readonly ('cert-manager' | 'prometheus-operator')[];
   /** The applications' metrics addresses: `shop.internal:9464`. */
   applications: readonly string[];
+  /** An application exposes metrics, for Prometheus or for the agent. */
+  hasAppMetrics: boolean;
   alerts: Readonly<Record<'page' | 'ticket', AlertChannel>>;
   /** The user's own directives. */
   directives: Readonly<Record<string, string | readonly string[]>>;

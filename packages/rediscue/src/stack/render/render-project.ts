@@ -54,7 +54,8 @@ export async function projectDeployment(request: DeploymentRequest, context: Con
   const project = resolve(context.folder, request.project ?? '.');
   const config = await loadConfig(project);
   const from = request.from === undefined ? null : await readValues(context.folder, request.from);
-  const deployment = deploymentOf(overlaid(from?.settings ?? {}, config?.settings.stack ?? {}), projectIn(project));
+  const { stack = {}, watch } = config?.settings ?? {};
+  const deployment = deploymentOf(overlaid(from?.settings ?? {}, stack), projectIn(project), watch?.applications);
   return { project, from, deployment };
 }
 

@@ -20,13 +20,11 @@ export const grafana: Format = {
   render: (deployment) => ({ files: [...grafanaFiles(deployment), secretsIgnored], byHand: [], next: [] }),
 };
 
-export const grafanaFiles = ({ applications }: Deployment): RenderedFile[] => [
+export const grafanaFiles = ({ hasAppMetrics }: Deployment): RenderedFile[] => [
   { path: 'grafana/provisioning/datasources/datasources.yml', text: datasources },
   { path: 'grafana/provisioning/dashboards/provider.yml', text: provider },
   { path: 'grafana/dashboards/redis.json', text: jsonText(redisDashboard()) },
-  ...(applications.length > 0
-    ? [{ path: 'grafana/dashboards/applications.json', text: jsonText(applicationDashboard()) }]
-    : []),
+  ...(hasAppMetrics ? [{ path: 'grafana/dashboards/applications.json', text: jsonText(applicationDashboard()) }] : []),
   { path: `secrets/${grafanaSecret}`, text: newSecret(), secret: true, mounted: true },
 ];
 

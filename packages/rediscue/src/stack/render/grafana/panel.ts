@@ -28,6 +28,8 @@ interface Query {
 interface Chart {
   title: string;
   description?: string;
+  /** The source of its metrics, if that isn't Redis. An empty chart names it. */
+  needs?: string;
   unit: string;
   queries: readonly Query[];
   /** Draws the limits of this rule. */
@@ -49,18 +51,23 @@ export function ruleOf(id: string): AlertRule {
 
 const units: Readonly<Record<Unit, string>> = { share: 'percentunit', seconds: 's', count: 'short', state: 'short' };
 
-/** A chart of what an alert rule measures, with its limits. */
-export const ruleChart = (id: string, title: string, legend = '{{instance}}'): SizedPanel => {
-  const rule = ruleOf(id);
-  return chart({
-    title,
-    unit: units[rule.unit],
-    queries: [{ expr: promqlOf(rule.measure, rule.about), legend }],
-    rule,
-  });
-};
+/** What an alert rule measures, in PromQL. */
+export function measuredBy(id: string): string {
+  const { measure, about } = ruleOf(id);
+  return promqlOf(measure, about);
+}
 
-export const chart = ({ title, description, unit, queries, rule, width = 8 }: Chart): SizedPanel => ({
+/** A chart of what an alert rule measures, with its limits. */
+export function ruleChart(
+  id: string,
+  title: string,
+  { expr = measuredBy(id), legend = '{{instance}}', ...more }: Partial<Query & Chart> = {},
+): SizedPanel {
+  const rule = ruleOf(id);
+  return chart({ title, unit: units[rule.unit], queries: [{ expr, legend }], rule, ...more });
+}
+
+export const chart = ({ title, description, needs, unit, queries, rule, width = 8 }: Chart): SizedPanel => ({
   type: 'timeseries',
   title,
   ...(description === undefined ? {} : { description }),
@@ -74,6 +81,7 @@ export const chart = ({ title, description, unit, queries, rule, width = 8 }: Ch
   fieldConfig: {
     defaults: {
       unit,
+      ...(needs === undefined ? {} : { noValue: `No data. Needs ${needs}.` }),
       ...(unit === 'percentunit' ? { min: 0 } : {}),
       ...(rule === undefined ? {} : { thresholds: limitsOf(rule) }),
       // Show gaps as gaps, never as 0.

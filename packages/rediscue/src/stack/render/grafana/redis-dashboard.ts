@@ -1,14 +1,40 @@
-import type { Dashboard, MappingType } from '@grafana/schema';
+import type { Dashboard, MappingType, VariableModel } from '@grafana/schema';
 import type { Options as LogsOptions } from '@grafana/schema/dist/esm/raw/composable/logs/panelcfg/x/LogsPanelCfg_types.gen';
 import type { Options as StatOptions } from '@grafana/schema/dist/esm/raw/composable/stat/panelcfg/x/StatPanelCfg_types.gen';
 import type { Options as TableOptions } from '@grafana/schema/dist/esm/raw/composable/table/panelcfg/x/TablePanelCfg_types.gen';
 import { alertName } from '../../../diagnose/judge/causes/alerts/index.ts';
-import { startJitterSeconds } from '../prometheus/promql.ts';
-import { chart, type FieldsOf, positioned, ruleChart, ruleOf, type SizedPanel, sources } from './panel.ts';
+import { limitedBy, startJitterSeconds } from '../prometheus/promql.ts';
+import { chart, type FieldsOf, measuredBy, positioned, ruleChart, ruleOf, type SizedPanel, sources } from './panel.ts';
 
 const instant = (expr: string) => [
   { refId: 'A', datasource: sources.prometheus, expr, instant: true, range: false, format: 'table' },
 ];
+
+/** Without Sentinels: their commands, errors and memory aren't those of an app. */
+const servers = (filter = ''): string => `redis_up${filter} unless on (instance) redis_sentinel_masters`;
+
+/** Only the servers that are chosen at the top of the dashboard. */
+const chosen = (expr: string): string => `(${expr}) and on (instance) (${servers('{instance=~"$server"}')})`;
+
+const ofChosen = (panel: SizedPanel): SizedPanel => ({
+  ...panel,
+  targets: (panel.targets ?? []).map((target) => ({ ...target, expr: chosen(String(target.expr)) })),
+});
+
+const serverChoice: VariableModel = {
+  name: 'server',
+  label: 'Server',
+  type: 'query',
+  datasource: sources.prometheus,
+  query: `query_result(${servers()})`,
+  regex: '/instance="([^"]+)"/',
+  multi: true,
+  includeAll: true,
+  allValue: '.*',
+  current: { text: 'All', value: '$__all' },
+  // When the dashboard is loaded.
+  refresh: 1,
+};
 
 const started = 'redis_start_time_seconds';
 const restarted = `${started} - max_over_time(${started}[10m] offset 1m) > ${startJitterSeconds}`;
@@ -25,6 +51,7 @@ export function redisDashboard(): Dashboard {
     time: { from: 'now-1h', to: 'now' },
     // All charts share one cursor.
     graphTooltip: 1,
+    templating: { list: [serverChoice] },
     annotations: {
       list: [
         change('Restart', restarted, 'orange'),
@@ -35,7 +62,7 @@ export function redisDashboard(): Dashboard {
         ),
       ],
     },
-    panels: positioned([state, alerts, ...charts, topology, commands, logs]),
+    panels: positioned([state, alerts, ...serverCharts.map(ofChosen), ...machineCharts, topology, commands, logs]),
   };
 }
 
@@ -120,7 +147,7 @@ const alerts: SizedPanel = {
 };
 
 const perInstance = '{{instance}}';
-const charts: readonly SizedPanel[] = [
+const serverCharts: readonly SizedPanel[] = [
   chart({
     title: 'Time for a PING',
     description: 'What a client waits. The server’s own times leave out the network and the queue.',
@@ -140,7 +167,7 @@ const charts: readonly SizedPanel[] = [
     unit: 'ops',
     queries: [{ expr: 'rate(redis_commands_processed_total[1m])', legend: perInstance }],
   }),
-  ruleChart('memory-near-limit', 'Memory of its limit'),
+  ruleChart('memory-near-limit', 'Memory of its limit', { needs: 'a server with maxmemory' }),
   ruleChart('processor-full', 'Use of the core that runs commands'),
   ruleChart('clients-near-limit', 'Connections of the limit'),
   chart({
@@ -151,11 +178,17 @@ const charts: readonly SizedPanel[] = [
       { expr: 'rate(redis_expired_keys_total[1m])', legend: 'expired {{instance}}' },
     ],
   }),
-  ruleChart('hit-rate-low', 'Reads that find their key'),
-  ruleChart('replica-late', 'Delay of replicas', '{{instance}} → {{slave_ip}}:{{slave_port}}'),
+  // A few reads, such as those of monitoring, say nothing about the app.
+  ruleChart('hit-rate-low', 'Reads that find their key', {
+    expr: limitedBy(ruleOf('hit-rate-low'), measuredBy('hit-rate-low')),
+    needs: 'more than 10 reads a second',
+  }),
+  ruleChart('replica-late', 'Delay of replicas', {
+    legend: '{{instance}} → {{slave_ip}}:{{slave_port}}',
+    needs: 'a replica',
+  }),
   ruleChart('fork-slow', 'Pause of the last fork'),
-  ruleChart('disk-slow', 'Writes that waited for the disk'),
-  ruleChart('host-memory-low', 'Free memory of the machine', '{{host}}'),
+  ruleChart('disk-slow', 'Writes that waited for the disk', { needs: 'a server with appendonly yes' }),
   chart({
     title: 'Memory by server',
     unit: 'bytes',
@@ -169,7 +202,11 @@ const charts: readonly SizedPanel[] = [
       { expr: 'rate(redis_net_output_bytes_total[1m])', legend: 'out {{instance}}' },
     ],
   }),
-  ruleChart('disk-nearly-full', 'Free space of disks', '{{host}} {{mountpoint}}'),
+];
+
+const machineCharts: readonly SizedPanel[] = [
+  ruleChart('host-memory-low', 'Free memory of the machine', { legend: '{{host}}', needs: 'node_exporter' }),
+  ruleChart('disk-nearly-full', 'Free space of disks', { legend: '{{host}} {{mountpoint}}', needs: 'node_exporter' }),
 ];
 
 const topology: SizedPanel = {
@@ -191,12 +228,13 @@ const topology: SizedPanel = {
   height: 8,
 };
 
+const commandTime = chosen('rate(redis_commands_duration_seconds_total[5m])');
 const commands = {
   ...chart({
     title: 'Commands that take the most time',
     description: 'Seconds of the one core that runs commands, per second.',
     unit: 'percentunit',
-    queries: [{ expr: 'topk(10, sum by (cmd) (rate(redis_commands_duration_seconds_total[5m])))', legend: '{{cmd}}' }],
+    queries: [{ expr: `topk(10, sum by (cmd) (${commandTime}))`, legend: '{{cmd}}' }],
     width: 12,
   }),
   height: 8,
@@ -204,7 +242,8 @@ const commands = {
 
 const logs: SizedPanel = {
   type: 'logs',
-  title: 'Logs',
+  title: 'Logs, from Loki',
+  description: 'Needs Loki, which `stack.deploy.monitoring` adds to a compose stack.',
   datasource: sources.loki,
   targets: [{ refId: 'A', datasource: sources.loki, expr: '{job="containers"}' }],
   options: { showTime: true, sortOrder: 'Descending', enableLogDetails: true } satisfies FieldsOf<LogsOptions>,

@@ -157,7 +157,8 @@ describe.skipIf(!can('monitoring') && !process.env.CI)(
       const use = async () => {
         turn += 1;
         await client.call('SET', `key:${turn}`, 'x'.repeat(10_000));
-        await client.call('GET', `key:${turn}`);
+        // The hit rate is only shown from 10 reads a second, over five minutes.
+        await client.call('MGET', ...Array<string>(2000).fill(`key:${turn}`));
         await client.call('GET', 'missing');
       };
       const dashboards = ['redis', 'applications'].map(
@@ -167,7 +168,7 @@ describe.skipIf(!can('monitoring') && !process.env.CI)(
         .flatMap((each) => each.panels ?? [])
         .filter((panel): panel is Panel => panel.datasource?.uid === 'prometheus');
       const queries = [
-        ...panels.flatMap(({ targets = [] }) => targets.map(({ expr }) => String(expr))),
+        ...panels.flatMap(({ targets = [] }) => targets.map(({ expr }) => String(expr).replace('$server', '.*'))),
         ...dashboards.flatMap(({ annotations }) =>
           (annotations?.list ?? []).map((each) => String((each as { expr?: string }).expr)),
         ),

@@ -14,11 +14,15 @@ import {
 } from '../../../diagnose/judge/causes/alerts/index.ts';
 
 /** The complete condition of an alert. */
-export function conditionOf(rule: AlertRule, { limit }: Level): string {
-  const { about, measure, bad, only = [], except } = rule;
+export const conditionOf = (rule: AlertRule, { limit }: Level): string =>
+  limitedBy(rule, `${promqlOf(rule.measure, rule.about)} ${rule.bad === 'above' ? '>' : '<'} ${numberText(limit)}`);
+
+/** An expression, only for the subjects to which the rule applies. */
+export function limitedBy(rule: AlertRule, expression: string): string {
+  const { about, measure, only = [], except } = rule;
   const on = (other: Measure) => `on (${joinedOn(about, measure, other).join(', ')})`;
   return [
-    `${promqlOf(measure, about)} ${bad === 'above' ? '>' : '<'} ${numberText(limit)}`,
+    expression,
     ...only.map((each) => {
       const same = on(each.measure);
       const fires = `ALERTS{alertname="${alertName(rule)}", alertstate="firing"}`;
