@@ -1,4 +1,4 @@
-// Chooses which of a project's ways to run its app is judged. docs/what-runs.md has the table.
+// Chooses which of a project's ways to run its app is judged. docs/what-runs.md has the rules.
 
 import { dirname } from 'node:path/posix';
 import { signalWithin } from '../../../common/deadline.ts';
