@@ -84,7 +84,7 @@ const isDemotion = ({ kind, input }: Operation): boolean =>
   kind === 'replace-container' && (input as { next?: { demotedTo?: string } }).next?.demotedTo !== undefined;
 
 const lossNotes = (gone: readonly string[], { copies, operations }: RunRecord): string[] => [
-  ...(gone.length === 0 ? [] : [`Can't come back: ${gone.join('; ')}.`]),
+  ...(gone.length === 0 ? [] : [`An undo can't bring back ${gone.join(', or ')}.`]),
   ...copies.flatMap((copy, index) => {
     const { server, keys, restore, needsPassword } = copy;
     const saved = `Saved first: ${keys === 0 ? 'the data' : plural(keys, 'key')} of ${server}.`;
@@ -187,7 +187,8 @@ const neglects = { 'no-confirmation': 'Nobody confirmed it', interruption: 'It w
 function wordsOf(known: RunProgress): Pick<RunDocument, 'sentence' | 'lead'> {
   const { outcome, why, steps, remaining, isUndoing, confirmBy } = known;
   const done = steps.filter(({ state }) => state === 'done' || state === 'unneeded').length;
-  const count = `${done} of ${plural(steps.length, 'step')} ${done === 1 ? 'is' : 'are'} done.`;
+  const count =
+    done === 0 ? 'No step is done.' : `${done} of ${plural(steps.length, 'step')} ${done === 1 ? 'is' : 'are'} done.`;
   const present = steps.findIndex(({ state }) => state === 'begun');
   switch (outcome) {
     case 'done':

@@ -104,11 +104,11 @@ test('an eviction excuses only lost keys, and no more than both the text and Red
   expect(unannouncedByChange(lost('a', 'b', 'c'), printed, evicted(3, 1))).toEqual([]);
   expect(unannouncedByChange(dataDifferences(items({}), items({ a: 'v1' })), printed, evicted(2))).toHaveLength(1);
   expect(unannouncedAtRestart(lost('a'), printed)).toHaveLength(1);
-  expect(unannouncedByUndo(lost('a', 'b'), "Can't come back: evicted keys", evicted(1))).toHaveLength(2);
+  expect(unannouncedByUndo(lost('a', 'b'), "An undo can't bring back evicted keys", evicted(1))).toHaveLength(2);
 });
 
 test('a copy may lack the writes that the text gives up, but no older value', () => {
   const evidence = { before: items({ old: 'v1' }), copies: [items({})] };
-  const printed = "Can't come back: any writes to these keys during the restore.";
+  const printed = "An undo can't bring back any writes to these keys during the restore.";
   expect(names(missingInCopies(lost('old', 'new'), printed, evidence))).toEqual(['old']);
 });

@@ -38,7 +38,7 @@ const byUndo = [/([\d,]+) keys? that \S+ had \(no copy could be saved/gi];
 const byRestart = [/a restart loses all data/gi];
 
 /** It admits that writes which the app has made since the change began are in no copy that could be opened here. */
-const newerWrites = /can't come back: [^!]*writes|newer writes, \w+ in \S+ of the container|the data that it had when/i;
+const newerWrites = /can't bring back [^!]*writes|newer writes, \w+ in \S+ of the container|the data that it had when/i;
 const writesMeanwhile = /writes ((to these keys )?during|to \S+ after its copy)|stop (your apps|them) first/i;
 
 const numberIn = (text: string): number => Number(text.replaceAll(',', ''));
@@ -152,7 +152,7 @@ export function unannouncedByUndo(
   const isAdmitted = (each: Difference) =>
     isIn(evidence.before, each) ? savesFirst && isCopied(evidence, each) : admitsNewer || isCopied(evidence, each);
   const data = differences.filter((each) => isData(each) && !isAdmitted(each));
-  const evicted = /can't come back: [^.]*evicted keys/i.test(text) ? (evidence.evicted?.total ?? 0) : 0;
+  const evicted = /can't bring back [^.]*evicted keys/i.test(text) ? (evidence.evicted?.total ?? 0) : 0;
   return [...beyond(byUndo, text, beyondEviction(evicted, data)), ...differences.filter((each) => !isData(each))];
 }
 

@@ -127,7 +127,7 @@ function rootHint({ status, notChecked, rootCauses, harm }: Report, { again }: R
   const isCalm = status === 'healthy' && !harm?.some(({ kind }) => kind === 'restart');
   if (!again || again.includes(' -- ') || isCalm || isOffered || !notChecked.some(({ why }) => why === needsSudo))
     return [];
-  return [paint('dim', `  Root may read more: sudo ${again}`)];
+  return [paint('dim', `  Some checks need root: sudo ${again}`)];
 }
 
 const asSentences = (clause: string): string => upperFirst(clause).replace(/\.?$/, '.');

@@ -45,7 +45,7 @@ export async function watchChange(access: Access, expected: Expected): Promise<J
   const away = { names: silent, refused: readers.refused };
   return async (more) =>
     before.length === 0
-      ? { harms: [], notes: notAnswered(away, 'before') }
+      ? { harms: [], notes: notAnswered(away, 'before', usuallyCompared({ ...expected, ...more })) }
       : judge(before, away, access, { ...expected, ...more });
 }
 
@@ -107,7 +107,11 @@ async function judge(before: readonly Reading[], away: Unread, access: Access, e
         ? [`Not checked: whether your app has deleted the missing keys. ${counts.text}`]
         : []),
       ...saved.notes,
-      ...notAnswered({ names: silent.filter((name) => names.includes(name)), refused: readers.refused }, 'after'),
+      ...notAnswered(
+        { names: silent.filter((name) => names.includes(name)), refused: readers.refused },
+        'after',
+        usuallyCompared(expected),
+      ),
       // One of those that were away may have been the primary. The errors of the others were counted.
       ...(hasOtherPrimary(before, after) && !expected.areKeysCompared
         ? notAnswered(away, 'before', 'keys vanished')
@@ -129,11 +133,11 @@ function errorText(code: string, reading: Reading): string {
   return `Clients of ${reading.name} get ${code} errors now, and didn't before${why === undefined ? '' : `: ${why}`}.`;
 }
 
-const notAnswered = (
-  { names, refused }: Unread,
-  when: 'before' | 'after',
-  what = 'keys vanished or clients get new errors',
-): string[] =>
+/** A repair or a restore says itself which keys there are now. */
+const usuallyCompared = ({ otherData }: Expected): string =>
+  `${otherData ? '' : 'keys vanished or '}clients get new errors`;
+
+const notAnswered = ({ names, refused }: Unread, when: 'before' | 'after', what: string): string[] =>
   [...Map.groupBy(names, (name) => refused.get(name))].map(([code, some]) => {
     const why = code === undefined ? "didn't answer INFO" : `refused INFO (${code})`;
     return `Not checked: whether ${what}. ${listed(some)} ${why} ${when} the change.`;

@@ -70,7 +70,7 @@ test('a policy that evicts at once is refused, and a rollback does not claim tha
   expect(await server.call('DBSIZE')).toBe(20_000);
   expect(await run(...apply, '--accept-data-loss')).toMatchObject({
     status: 0,
-    stdout: expect.stringContaining("Can't come back: evicted keys"),
+    stdout: expect.stringContaining("An undo can't bring back evicted keys"),
   });
   expect((await run('config', 'rollback', '--yes')).stdout).toMatch(/Undone, except for this:\s+Redis has evicted/);
 });

@@ -150,7 +150,7 @@ test("a primary doesn't start empty under a replica that gives no copy, without 
   const waiver = 'rediscue run resume restart-redis-1 --accept-data-loss';
   expect(await call('run restart-redis')).toMatchObject({ status: 3, stdout: expect.stringContaining(waiver) });
   expect(Number(await client.call('DBSIZE'))).toBe(1);
-  expect((await call(waiver)).stdout).toContain("Can't come back: 1 key that 127.0.0.1:6402 had");
+  expect((await call(waiver)).stdout).toContain("An undo can't bring back 1 key that 127.0.0.1:6402 had");
   client.close();
   await call('undo');
 });

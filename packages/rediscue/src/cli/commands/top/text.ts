@@ -73,7 +73,7 @@ export function topText(document: TopDocument, { order, live }: View, terminal: 
     const body = [...answer, '', ...details].slice(0, Math.max(1, live.rows - 2));
     return [...body, '', paint('dim', shown('  Enter back · q quit'))];
   }
-  const help = live ? [shown('  up/down, Enter open · sort: cOst Time Calls Bytes Growth · q quit')] : [];
+  const help = live ? [shown('  Enter details · sort: o cost, t time, c calls, b bytes, g growth · q quit')] : [];
   // On a small screen the table comes before the notes.
   const foot = ['', ...notes.slice(0, live ? Math.max(0, live.rows - head.length - 8) : undefined), ...help];
   const room = live ? Math.max(1, live.rows - head.length - foot.length - 1) : printedLines;

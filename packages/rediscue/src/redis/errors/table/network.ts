@@ -316,6 +316,8 @@ export const networkRows = rowsOf('connection', [
       'Could not connect to *timed out',
       'CannotConnectError*timed out',
       'Error connecting to *TimeoutError',
+      'Error connecting *: timed out',
+      'Error connecting *. timed out',
       'did not properly respond after a period of time',
       'Connections to * get no answer',
     ],
@@ -339,6 +341,7 @@ export const networkRows = rowsOf('connection', [
     examples: [
       '[ioredis] Unhandled error event: Error: connect ETIMEDOUT',
       'redis.exceptions.TimeoutError: Timeout connecting to server',
+      'Error connecting to Redis: timed out',
       'dial tcp 10.0.0.7:6379: i/o timeout',
     ],
   },
