@@ -5,6 +5,7 @@ import { similarWords } from '../common/nearest-word.ts';
 import { givingBackState } from '../common/os/file-owner.ts';
 import { refuseOnWindows } from '../common/os/windows.ts';
 import { printable } from '../common/printable.ts';
+import { takesRedisCliOptions } from '../common/printed-command.ts';
 import { hideSecrets, rememberSecretsIn, rememberSecretsOf } from '../common/secrets/known-secrets.ts';
 import { version } from '../common/version.ts';
 import type { Answer } from '../watch/agent/session-messages.ts';
@@ -16,6 +17,7 @@ import { type Call, type Command, type Outcome, optionsOf, type World } from './
 import { contextOptions } from './context-option.ts';
 import { failureJson, failureText } from './failure.ts';
 import { withHintForGuess } from './guesses.ts';
+import { mayHaveHabit } from './habits.ts';
 import { commandHelp } from './help.ts';
 import { meantBy, nameOf } from './other-names.ts';
 import { Printer } from './printer.ts';
@@ -65,12 +67,12 @@ const wantsJson = (argv: readonly string[]): boolean =>
 const early = ['--help', '-h', '--version', '-V', '--no-color', '--json', '--quiet'];
 
 async function run(
-  argv: readonly string[],
+  typed: readonly string[],
   world: World,
   printer: Printer,
   onCommand: (command: Command) => void,
 ): Promise<Outcome> {
-  await refuseRedisCliOptions(argv);
+  const argv = await withCommandFirst(typed);
   const at = argv.findIndex((word) => !word.startsWith('-'));
   const name = argv[at];
   // Words before the command are checked first: `--password hunter2` must not repeat the second word.
@@ -101,21 +103,38 @@ async function run(
   return askingToAllow(() => call(command, rest, world, printer), world);
 }
 
-/** People name a server as they do for redis-cli, before the command or after it. */
-async function refuseRedisCliOptions(argv: readonly string[]): Promise<void> {
+/**
+ * People name a server as they do for redis-cli, before the command or after it. Returns the words with the command
+ * first. Throws `cli/unknown-option` if it doesn't take these options.
+ */
+async function withCommandFirst(argv: readonly string[]): Promise<readonly string[]> {
   const own = argv.slice(0, argv.includes('--') ? argv.indexOf('--') : undefined);
-  if (!own.some((word, at) => /^-[pasu]|^--(tls|host|port)\b/.test(word) || (word === '-h' && own[at + 1]))) return;
+  const namesServer = (word: string, at: number) =>
+    /^-[pasun]|^--(tls|host|port)\b/.test(word) || (word === '-h' && own[at + 1]);
+  if (!own.some(namesServer)) return argv;
   const { refuseRedisCli, splitRedisCli } = await import('./any-redis/index.ts');
   const direct = splitCall(argv, commandNames, early);
-  const { given, rest } = splitRedisCli(argv);
-  const isDirect = commandNames.includes(nameOf(direct.name));
-  const called = isDirect ? direct : splitCall(rest, commandNames, early);
+  const { given, typedAs, rest } = splitRedisCli(argv);
+  const without = splitCall(rest, commandNames, early);
+  // The options may be inside the name, as in `keys -p 6380 delete`.
+  const isDirect = commandNames.includes(nameOf(direct.name)) && !without.name.startsWith(`${direct.name} `);
+  const called = isDirect ? direct : without;
   const command = await loadCommand(called.name);
-  if (isDirect && command !== null) return refuseRedisCli(command, called.rest);
+  if (isDirect && command !== null) {
+    refuseRedisCli(command, called.rest);
+    return argv;
+  }
+  const options = [...given].flatMap(([name, value]) => [typedAs.get(name) ?? name, value]).filter(Boolean);
+  if (command !== null && takesRedisCliOptions(command.name)) {
+    refuseRedisCli(command, [...options, ...called.rest]);
+    return [command.name, ...options, ...called.rest];
+  }
   // A mistyped command, also after `-h`, gets its own error.
-  if (!argv[0]?.startsWith('-') || (given.size === 1 && /^(?!localhost)[a-z]+$/.test(given.get('-h') ?? ''))) return;
+  const isMistyped = given.size === 1 && /^(?!localhost)[a-z]+$/.test(given.get('-h') ?? '');
+  if (command === null && (!argv[0]?.startsWith('-') || isMistyped)) return argv;
   const meant = command ?? (await loadCommand('diagnose'));
-  if (meant !== null) refuseRedisCli(meant, [...[...given].flat().filter(Boolean), ...(command ? called.rest : [])]);
+  if (meant !== null) refuseRedisCli(meant, [...options, ...(command ? called.rest : [])], command !== null);
+  return argv;
 }
 
 /** Their first word also takes a target. Scripts that name a target such as `open` must keep working. */
@@ -134,12 +153,16 @@ const stackCommands = new Set(['up', 'status', 'exec', 'cli', 'logs', 'connect',
 
 async function call(command: Command, given: readonly string[], outerWorld: World, printer: Printer): Promise<Outcome> {
   const { words: rest, world: allowing } = withoutAllowOption(given, outerWorld);
-  const read = readCall(command, rest);
+  const habits = mayHaveHabit(command.name, rest) ? await import('./any-redis/index.ts') : null;
+  const { call: read, database } = (await habits?.readWithHabits(command, rest, allowing)) ?? {
+    call: readCall(command, rest),
+  };
   if (read === 'help') return { status: 0, stdout: commandHelp(command, await allowing.commands(), allowing.stdout) };
   const { project } = read.options;
   using _ = givingBackState(resolve(allowing.folder, typeof project === 'string' ? project : '.'));
   try {
-    const world = await printer.begin(command, read, outlivingTerminal(command, read, allowing));
+    const begun = await printer.begin(command, read, outlivingTerminal(command, read, allowing));
+    const world = habits && database !== undefined ? await habits.withDatabase(command, read, database, begun) : begun;
     return await perform(command, read, rest, world);
   } catch (error) {
     const lacksRedis = isRediscueError(error) && ['diagnose/no-target', 'stack/none'].includes(error.code);

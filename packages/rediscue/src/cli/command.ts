@@ -100,6 +100,8 @@ export interface World extends Context {
   aboutTarget?(target: string | null): void;
   /** The Redis that `--env` has led to, by its name in a report. */
   aboutEnvironment?(target: string): void;
+  /** The Redis that `-n` has led to, by its name in a report. */
+  aboutDatabase?(target: string, database: number): void;
   /** Every command, for help and completion. */
   commands(): Promise<readonly Command[]>;
 }
@@ -135,6 +137,8 @@ export interface Command<O extends Options = Options> {
   arguments: readonly ArgumentSpec[];
   options: O;
   examples: readonly [Example, ...Example[]];
+  /** Its help begins with this many of the examples. */
+  everydayUses?: number;
   /** It only groups commands whose names begin with its own, and does nothing itself. */
   isGroup?: true;
   /** It reads nothing of a project, so it has no `--project`. */

@@ -50,8 +50,14 @@ export function commandHelp(command: Command, commands: readonly Command[], term
   const heading = headings(terminal);
   const below = commandsBelow(command.name, commands).map(({ name, what }): [string, string] => [name, what]);
   const argumentRows = command.arguments.map(({ name, what }): [string, string] => [name, what]);
+  const { everydayUses = 0 } = command;
+  const examples = command.examples.map(({ command: line, what }) => [
+    ...wrap(what, terminal.width - 2, '  '),
+    `    ${line}`,
+  ]);
   return [
     ...wrap(command.what, terminal.width),
+    ...(everydayUses > 0 ? ['', heading('Everyday uses'), ...examples.slice(0, everydayUses).flat()] : []),
     '',
     heading('Usage'),
     `  ${usage(command)}`,
@@ -67,7 +73,7 @@ export function commandHelp(command: Command, commands: readonly Command[], term
     ),
     '',
     heading('Examples'),
-    ...command.examples.flatMap(({ command: line, what }) => [...wrap(what, terminal.width - 2, '  '), `    ${line}`]),
+    ...examples.slice(everydayUses).flat(),
     '',
   ]
     .map((line) => asciiIfNeeded(line, terminal))

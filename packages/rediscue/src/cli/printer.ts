@@ -66,6 +66,12 @@ export class Printer {
         const lacksPassword = target !== null && target !== name && !hasPassword(world.environment);
         this.#named = { redis: { ...redis, target, env }, lacksPassword };
       },
+      aboutDatabase: (name, database) => {
+        const { redis } = this.#named;
+        const target = withoutPassword(name);
+        const lacksPassword = target !== name && !hasPassword(world.environment);
+        this.#named = { redis: { ...redis, target, ...(redis.target === null && { database }) }, lacksPassword };
+      },
       redis: () => this.#named.redis,
       print: (printed) => world.print(this.#stdout(printed)),
       note: (note) => world.note(this.#text(note, world.stderr)),

@@ -1,6 +1,7 @@
 import { resolve } from 'node:path';
 import { addressText } from '../common/address.ts';
 import { errors } from '../common/errors.ts';
+import { takesRedisCliOptions } from '../common/printed-command.ts';
 import { withoutPassword } from '../common/secrets/without-password.ts';
 import { parseTarget } from '../redis/target/index.ts';
 import { type Command, optionsOf } from './command.ts';
@@ -10,6 +11,7 @@ import { lineWithTarget } from './with-target.ts';
 const switches = ['--tls', '-c', '--no-auth-warning', '--askpass'];
 const valued = /^(?:(-[hpasun])|(--(?:host|port|pass|password|user|cacert|cert|key))(?:=|$))(.*)/s;
 const shortNames: Record<string, string> = { '--host': '-h', '--port': '-p', '--pass': '-a', '--password': '-a' };
+const naming = ['-p', '-s', '-u', '-a', '--tls', '-h'];
 
 /** Separates the options by which redis-cli is given its server from the other words. Those of `command` stay. */
 export function splitRedisCli(words: readonly string[], command?: Command) {
@@ -17,6 +19,7 @@ export function splitRedisCli(words: readonly string[], command?: Command) {
     name === 'help' ? [] : [`--${name}`, `-${short}`],
   );
   const given = new Map<string, string>();
+  const typedAs = new Map<string, string>();
   const rest: string[] = [];
   const left = [...words];
   for (let word = left.shift(); word !== undefined; word = left.shift()) {
@@ -25,24 +28,37 @@ export function splitRedisCli(words: readonly string[], command?: Command) {
     const isRule = short && attached && command?.arguments.some(({ hasDashes }) => hasDashes);
     if (word === '--') rest.push(word, ...left.splice(0));
     else if (isRule || own.includes(name ?? word)) rest.push(word);
-    else if (name !== undefined) given.set(shortNames[name] ?? name, attached || (left.shift() ?? ''));
-    else if (switches.includes(word)) given.set(word, '');
+    else if (name !== undefined) {
+      given.set(shortNames[name] ?? name, attached || (left.shift() ?? ''));
+      typedAs.set(shortNames[name] ?? name, name);
+    } else if (switches.includes(word)) given.set(word, '');
     else rest.push(word);
   }
-  return { given, rest };
+  return { given, typedAs, rest };
 }
 
-/** Throws `cli/unknown-option` with the right command, if `words` name a server as those of redis-cli do. */
-export function refuseRedisCli(command: Command, words: readonly string[]): void {
+/** `-h` also asks for help, as in `run -h restart-redis`. */
+export function asksForHelp(command: Command, words: readonly string[]): boolean {
+  const { given, rest } = splitRedisCli(words, command);
+  const own = rest.includes('--') ? rest.slice(0, rest.indexOf('--')) : rest;
+  if (own.includes('--help') || given.get('-h') === 'elp') return true;
+  const isHostOnly = !takesRedisCliOptions(command.name) && !naming.some((each) => each !== '-h' && given.has(each));
+  const host = isHostOnly ? /^(localhost|\w[\w-]*(\.[\w-]+)+)$/ : /^[\w:][\w.:-]*$/;
+  return given.has('-h') && !host.test(given.get('-h') ?? '');
+}
+
+/**
+ * Throws `cli/unknown-option` with the right command, if `words` name a server as those of redis-cli do, and the
+ * command doesn't take that. Without `isTyped`, the command is only our guess.
+ */
+export function refuseRedisCli(command: Command, words: readonly string[], isTyped = true): void {
   // `cli` passes the other options on.
   if (shapeOf(command).target === undefined || (command.runsProgram && words[0] !== '-h')) return;
-  const { given, rest } = splitRedisCli(words, command);
-  const name = ['-p', '-s', '-u', '-a', '--tls', '-h'].find((each) => given.has(each));
-  if (name === undefined || rest.includes('--help') || words.includes('-help')) return;
-  // `-h` also asks for help, as in `run -h restart-redis`.
-  const isHostOnly = name === '-h' && !['diagnose', 'top', 'status'].includes(command.name);
-  const host = isHostOnly ? /^(localhost|\w[\w-]*(\.[\w-]+)+)$/ : /^[\w:][\w.:-]*$/;
-  if (given.has('-h') && !host.test(given.get('-h') ?? '')) return;
+  const { given, typedAs, rest } = splitRedisCli(words, command);
+  const taken = isTyped && takesRedisCliOptions(command.name) ? ['-h', '-p', '-n', '-u'] : [];
+  const names = taken.length > 0 ? [...given.keys()] : naming.filter((each) => given.has(each));
+  const name = names.map((each) => typedAs.get(each) ?? each).find((each) => !taken.includes(each));
+  if (name === undefined || asksForHelp(command, words)) return;
   const { url, hasPassword } = urlOf(given);
   // The value of another unknown option may be a secret, so the line isn't repeated then.
   const isKnown = (word: string) => !/^--./.test(word) || (word.slice(2).split('=')[0] ?? '') in optionsOf(command);
@@ -53,14 +69,12 @@ export function refuseRedisCli(command: Command, words: readonly string[]): void
       : `Name the server by its URL:\n  ${line}`,
     ...(hasPassword ? ['Put the password in REDIS_PASSWORD.'] : []),
   ].join('\n');
-  const [long] = Object.keys(shortNames).filter(
-    (each) => shortNames[each] === name && words.some((word) => word.split('=')[0] === each),
-  );
-  const shown = long ?? (name === '-h' ? '-h HOST' : name);
-  throw Object.assign(errors.unknownOption({ name: shown, command: command.name, nearest: null }), { hint });
+  const shown = name === '-h' ? '-h HOST' : name;
+  const error = errors.unknownOption({ name: shown, command: isTyped ? command.name : null, nearest: null });
+  throw Object.assign(error, { hint });
 }
 
-function urlOf(given: ReadonlyMap<string, string>): { url: string; hasPassword: boolean } {
+export function urlOf(given: ReadonlyMap<string, string>): { url: string; hasPassword: boolean } {
   // What is no number may be a password: `-p` gives one to other programs.
   const number = (name: string) => /^\d{1,5}$/.exec(given.get(name) ?? '')?.[0];
   const [user, socket, database] = [given.get('--user'), given.get('-s'), number('-n')];

@@ -11,6 +11,8 @@ export interface Context {
   isUnattended?: true;
   /** How long it may take to find and check servers. */
   budgetMs?: number;
+  /** A command that only reads uses this database of its server, whichever one the target names. */
+  database?: number;
 }
 
 /** The context of a command that no person started, in a process that handles no interruptions for it. */

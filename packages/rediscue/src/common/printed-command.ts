@@ -10,6 +10,8 @@ export interface WhichRedis {
   isInUse?: true;
   /** The environment that has led to `target`. A command with `--env` gets this instead. */
   env?: string | null;
+  /** With the project's own Redis, `-n` has led to `target`. Commands that only read get this instead. */
+  database?: number;
   /** Of Kubernetes. */
   context: string | null;
   namespace: string | null;
@@ -25,6 +27,9 @@ export const projectsRedis: WhichRedis = {
   project: null,
   program: 'rediscue',
 };
+
+/** They only read, so they take their server as redis-cli does. The others answer with the command that has a URL. */
+export const takesRedisCliOptions = (name: string): boolean => ['diagnose', 'top', 'status', 'keys'].includes(name);
 
 /** A character of a shell's word, or a part of it in quotes. Only one choice fits, or a mismatch would take long. */
 const part = String.raw`(?:\$'(?:\\.|[^'\\])*'|'[^']*'|"(?:\\.|[^"\\])*"|\\.|(?!\$')[^\s\x1b'"\\|&;<>])`;
@@ -49,7 +54,7 @@ export function commandFor(line: string, redis: WhichRedis): string {
   const given = words.slice(name.split(' ').length);
   const has = (option: string) => given.some((each) => each === option || each.startsWith(`${option}=`));
   const added: string[] = [];
-  const findsIt = redis.isInUse === true && ['diagnose', 'keys', 'top', 'status'].includes(name);
+  const findsIt = redis.isInUse === true && takesRedisCliOptions(name);
   const isChosen = findsIt || shape.choosers?.some(has) || aboutOthers.test(line);
   const env = shape.valued?.includes('--env') ? redis.env : null;
   // A log goes with an environment, but a container or a process has its own.
@@ -59,7 +64,9 @@ export function commandFor(line: string, redis: WhichRedis): string {
     const named = targetIn(given, shape);
     // `diagnose` has no use for a name with a hidden password: it checks all targets of the project anyway.
     const target = redis.target === null || (name === 'diagnose' && redis.target.includes('***')) ? null : redis.target;
-    if (named === null && target !== null && !env) added.push(...targetWords(quoted(target), given, shape));
+    if (redis.database !== undefined && takesRedisCliOptions(name)) {
+      if (named === null && !has('-n')) added.push('-n', String(redis.database));
+    } else if (named === null && target !== null && !env) added.push(...targetWords(quoted(target), given, shape));
     if (redis.context !== null && !has('--context') && !onThisMachine.test(named ?? target ?? '')) {
       if (!shape.context) return `echo "'${name}' has no --context, so it can't reach this Redis"`;
       added.push('--context', quoted(redis.context));
@@ -71,7 +78,7 @@ export function commandFor(line: string, redis: WhichRedis): string {
 }
 
 const argumentsIn = (given: readonly string[], { valued = [] }: CommandShape): string[] =>
-  given.filter((each, at) => !each.startsWith('-') && !valued.includes(given[at - 1] ?? ''));
+  given.filter((each, at) => !each.startsWith('-') && ![...valued, '-n'].includes(given[at - 1] ?? ''));
 
 function targetIn(given: readonly string[], shape: CommandShape): string | null {
   const option = typeof shape.target === 'string' && shape.target !== 'run' ? shape.target : '--target';

@@ -12,7 +12,7 @@ import { isServerAt } from '../diagnose/targets/configured.ts';
 import { isPublishedTwin } from '../diagnose/targets/containers.ts';
 import { targetsOf } from '../diagnose/targets/index.ts';
 import { withTimeToRead } from '../diagnose/targets/project/files.ts';
-import { comparable, type Target } from '../redis/target/index.ts';
+import { comparable, inDatabase, type Target } from '../redis/target/index.ts';
 
 /** Time for reading what the project declares. */
 const readingMs = 10_000;
@@ -42,8 +42,10 @@ export async function oneTarget(text: string | undefined, context: Context, foll
 }
 
 /** The same for a command that only reads. Without a text, it means the server of the set-up that is in use. */
-export const targetInUse = (text: string | undefined, context: Context): Promise<Target> =>
-  oneTarget(text, context, true);
+export async function targetInUse(text: string | undefined, context: Context): Promise<Target> {
+  const target = await oneTarget(text, context, true);
+  return context.database === undefined ? target : inDatabase(target, context.database);
+}
 
 export type ProjectContext = Pick<Context, 'folder' | 'environment' | 'signal' | 'budgetMs'>;
 

@@ -5,5 +5,6 @@ export { refuseRedisCli, splitRedisCli } from '../redis-cli-options.ts';
 export { runTargetLogs } from './logs.ts';
 export { appsText } from './other-apps.ts';
 export { runTargetStatus } from './status.ts';
+export { readWithHabits, withDatabase } from './typed-server.ts';
 export { withoutStack, withStoppedStack } from './without-stack.ts';
 export { withoutTarget } from './without-target.ts';

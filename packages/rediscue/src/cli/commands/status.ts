@@ -1,4 +1,5 @@
 import { defineCommand } from '../command.ts';
+import { redisCliDetails } from '../habits.ts';
 import { statusOptions } from '../stack/options.ts';
 
 export default defineCommand({
@@ -9,6 +10,7 @@ export default defineCommand({
     'With a target, it shows any Redis: what a diagnosis finds without writing, and the open incidents of ' +
       '`rediscue watch`. Exit status 3 means that nothing could be checked.',
     "Without a stack and without a target, it shows this project's Redis, and the exit status is always 2.",
+    redisCliDetails,
   ],
   arguments: [{ name: 'TARGET', what: 'The same as --target.', isOption: true }],
   options: statusOptions,

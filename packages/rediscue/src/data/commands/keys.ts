@@ -1,6 +1,7 @@
 import { stat } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import type { Context, Progress } from '../../common/context.ts';
+import { errors } from '../../common/errors.ts';
 import { isConfPath } from '../../facts/source-name.ts';
 import type { Target } from '../../redis/target/index.ts';
 import { targetInUse } from '../../stack/one-target.ts';
@@ -45,6 +46,7 @@ export async function keysReport(request: KeysRequest, context: Context): Promis
   const ended = () => performance.now() - started;
   const file = text === undefined || isConfPath(text) ? null : await snapshotFile(resolve(context.folder, text), text);
   if (text !== undefined && file !== null) {
+    refuseDatabase(context, 'a snapshot');
     const inspection = await inspectSnapshots([{ name: text, content: file }], {
       at: await snapshotTime(file),
       match,
@@ -60,6 +62,7 @@ export async function keysReport(request: KeysRequest, context: Context): Promis
   }
   const backup = text === undefined ? null : await namedBackup(text, request, context);
   if (backup !== null) {
+    refuseDatabase(context, 'a backup');
     const { store, manifest } = backup;
     const readable = await readableStore(store, manifest, { identityFiles, passphraseFile: request.passphraseFile });
     const sources = manifest.shards.map((shard) => ({
@@ -85,6 +88,11 @@ export async function keysReport(request: KeysRequest, context: Context): Promis
   const live = { text, target, pace, match, sample, onlyPrimary };
   const report = await (pace.yields ? reportGently : liveReport)(live, signal, count);
   return { ...report, durationMs: Math.round(ended()) };
+}
+
+function refuseDatabase({ database }: Context, source: string): void {
+  if (database !== undefined)
+    throw errors.conflictingOptions({ options: `-n and ${source}`, why: '-n chooses a database of a live server.' });
 }
 
 async function viaReplication(

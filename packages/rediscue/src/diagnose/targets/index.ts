@@ -1,7 +1,7 @@
 import { errors } from '../../common/errors.ts';
 import type { Config } from '../../config/read.ts';
 import { isConfPath } from '../../facts/source-name.ts';
-import { parseTarget, type Target } from '../../redis/target/index.ts';
+import { inDatabase, parseTarget, type Target } from '../../redis/target/index.ts';
 import { isOnThisMachine } from '../../redis/target/on-this-machine.ts';
 import { applyEnvironment } from '../sources/files/environment/index.ts';
 import type { DeclaredTarget } from '../sources/files/project/index.ts';
@@ -45,7 +45,8 @@ export async function targetsOf(
   signal: AbortSignal,
 ): Promise<ChosenTargets> {
   const tunnel = activeTunnel();
-  const chosen = await namedOrDeclared(request, cluster ?? tunnel?.cluster ?? null, signal);
+  const usual = await namedOrDeclared(request, cluster ?? tunnel?.cluster ?? null, signal);
+  const chosen = withDatabase(usual, request.database);
   if (cluster === null && tunnel === null) await markContainers(chosen, request);
   // A user who names a Kubernetes context must not change or back up a local server by mistake.
   const local = chosen.targets.find(isOnThisMachine);
@@ -57,6 +58,21 @@ export async function targetsOf(
       `${local.fact.name} is on this machine. Name Redis as pods do, such as redis://redis.shop.svc, or name your ` +
       "app's namespace with --namespace.",
   });
+}
+
+/** The same servers. Uses that differed only in their database are then one target. */
+export function withDatabase(chosen: ChosenTargets, database: number | undefined): ChosenTargets {
+  if (database === undefined) return chosen;
+  const { targets, model, opened = {}, isCutShort } = chosen;
+  const found = targets
+    .map((usual) => {
+      const target = inDatabase(usual, database);
+      const declared = model?.targets.find((each) => each.target === usual);
+      return { target, declared: declared ? { ...declared, target } : null };
+    })
+    .filter(({ target }, at, all) => all.findIndex((each) => each.target.fact.name === target.fact.name) === at);
+  const only = onlyTargets(found.map(({ target }) => target));
+  return { ...only, model: model && modelWith(found, model, false), opened, isCutShort };
 }
 
 async function namedOrDeclared(

@@ -9,6 +9,7 @@ export {
   problem,
   type Source,
 } from './build.ts';
+export { inDatabase } from './in-database.ts';
 export { readDatabase } from './location.ts';
 export { secretLeftover } from './login.ts';
 export { hasOptions, meantOption, passwordOptionIn } from './options-text.ts';

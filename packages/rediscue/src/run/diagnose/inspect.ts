@@ -5,7 +5,7 @@ import { diagnoseFacts, factsFor } from '../../diagnose/index.ts';
 import type { EndpointView } from '../../diagnose/judge/causes/define.ts';
 import { projectView } from '../../diagnose/judge/view.ts';
 import type { Report } from '../../diagnose/report/contract.ts';
-import { onlyTargets, targetsOf } from '../../diagnose/targets/index.ts';
+import { onlyTargets, targetsOf, withDatabase } from '../../diagnose/targets/index.ts';
 import type { HistoryFact } from '../../facts/harm.ts';
 import type { Facts } from '../../facts/index.ts';
 import { distinctServers } from '../../facts/info.ts';
@@ -69,9 +69,9 @@ async function diagnoseMasked(
   source: HistorySource,
   context: Context,
 ): Promise<{ report: Report; facts: Facts }> {
-  const request = await requestOf({ ...source, noWrite: true }, context);
+  const { database, ...request } = await requestOf({ ...source, noWrite: true }, context);
   const chosen = await targetsOf({ ...request, reported: name }, null, context.signal);
   const targets = chosen.targets.filter(({ fact }) => fact.name === name);
   if (targets.length === 0) throw errors.noTarget({ masked: printable(name) });
-  return diagnoseFacts(await factsFor({ ...chosen, targets }, request, context.signal));
+  return diagnoseFacts(await factsFor(withDatabase({ ...chosen, targets }, database), request, context.signal));
 }

@@ -101,6 +101,7 @@ async function requestWith(options: DiagnoseOptions, context: Context): Promise<
     lostReplicas: lostReplicas ?? (await lostReplicasIn(project)),
     ...(knownQueues && { knownQueues }),
     ...(kubernetes && { kubernetes }),
+    ...(context.database !== undefined && { database: context.database }),
   };
 }
 

@@ -1,4 +1,5 @@
 import { defineCommand } from '../../command.ts';
+import { redisCliDetails } from '../../habits.ts';
 import { options } from './options.ts';
 
 export default defineCommand({
@@ -10,6 +11,7 @@ export default defineCommand({
       'last two (sentinels://, clusters://), with user, password and database as in a Redis URL; or the name of a ' +
       'target in rediscue.yaml. Without a target, it checks those in rediscue.yaml, or else those in the ' +
       'environment and the files of this project.',
+    redisCliDetails,
     'With `-- COMMAND`, it starts your real app, sees where it connects and what Redis answers, and stops it when ' +
       'the answer is known. It sees the connections of Node.js, Python and Ruby, and on Linux with strace those of ' +
       'any language. Otherwise it reads the output.',
@@ -20,11 +22,16 @@ export default defineCommand({
   ],
   arguments: [{ name: 'TARGET', what: 'The URL that your app uses, or its error message in quotes.', many: true }],
   options,
+  everydayUses: 5,
   examples: [
+    { command: 'rediscue diagnose', what: 'Check the Redis of the project in this folder.' },
     { command: 'rediscue diagnose -- npm start', what: 'Run your app, and see what it does with Redis.' },
+    { command: 'rediscue diagnose --log app.log', what: "Find the cause of an error in your app's log." },
+    { command: 'rediscue diagnose -h cache.internal -p 6380', what: 'Check one server.' },
+    { command: 'rediscue diagnose --fix', what: 'Show the fix as a diff, and make it after you confirm.' },
     { command: 'rediscue diagnose --service worker', what: 'Check an app that Docker Compose runs.' },
     { command: 'rediscue diagnose --env staging --log app.log', what: 'Check staging, with a log from there.' },
-    { command: 'rediscue diagnose redis://cache.internal:6379/0', what: 'Check one server.' },
+    { command: 'rediscue diagnose redis://cache.internal:6379/0', what: 'Check a server by its URL.' },
     {
       command: 'REDIS_PASSWORD=… rediscue diagnose rediss://app@cache.internal:6380 --json',
       what: 'Log in over TLS, and print JSON.',

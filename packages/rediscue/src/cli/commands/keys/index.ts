@@ -1,4 +1,5 @@
 import { defineCommand } from '../../command.ts';
+import { redisCliDetails } from '../../habits.ts';
 import { options } from './options.ts';
 
 export default defineCommand({
@@ -10,6 +11,7 @@ export default defineCommand({
       'and backups are read without a server.',
     'In prefixes, * stands for the part that differs, such as a number or an ID. In the names of keys, it hides ' +
       'session IDs and tokens.',
+    redisCliDetails,
   ],
   arguments: [
     {

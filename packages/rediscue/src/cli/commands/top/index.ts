@@ -1,4 +1,5 @@
 import { defineCommand } from '../../command.ts';
+import { redisCliDetails } from '../../habits.ts';
 import { options } from './options.ts';
 
 export default defineCommand({
@@ -9,6 +10,7 @@ export default defineCommand({
       'If that does harm, a sentence above the table says so. Numbers with ~ are estimates.',
     'It is safe on a server in trouble. It compares INFO and CLIENT LIST, changes no setting and keeps no value. ' +
       'Keys come from a sample with MONITOR, which ends after 1,000 commands, 1 MiB or 2 seconds.',
+    redisCliDetails,
     'Without a terminal it prints one table. It then exits with 1 if it found harm.',
   ],
   arguments: [
