@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { parseTarget } from '../../redis/target/index.ts';
+import { isForPeople } from '../history/outages.ts';
 import { waitingFor } from '../incidents/waiting.ts';
 import { asPrimary, asReplica, calls, MadeUpGroup } from './events.fixture.ts';
 import { outageMsOf } from './story.ts';
@@ -16,6 +17,9 @@ async function sentinelGroup(downAfterMs = 5_000) {
   };
   return { group, primary, replica, sentinels, promote };
 }
+
+const closed = ({ stored }: MadeUpGroup): string[] =>
+  [...stored.values()].filter((each) => isForPeople(each) && each.resolved !== null).map(({ headline }) => headline);
 
 const died =
   'page: The primary 10.0.0.1:6379 died. 10.0.0.2:6379 took over, and writes waited 7 s. ' +
@@ -125,6 +129,28 @@ test('a planned failover, and one that heals before clients notice, send nothing
   primary.restart(asReplica);
   await group.run(60);
   expect(group.notices).toEqual([]);
+  expect(closed(planned.group)).toEqual([]);
+  expect(closed(group)).toEqual([
+    'The primary 10.0.0.1:6379 died. 10.0.0.2:6379 took over, and writes waited 3 s. 10.0.0.1:6379 answers again.',
+  ]);
+});
+
+test.each([
+  ['died', 1, true],
+  ['restarted', 0, true],
+  ['restarted', 0, false],
+])('a primary that %s, and is a replica by the next probe, leaves a closed incident', async (did, seconds, isFirst) => {
+  const { group, primary, promote } = await sentinelGroup(1_000);
+  primary.fault = 'refused';
+  await group.run(seconds);
+  primary.restart(asReplica);
+  promote();
+  if (!isFirst) group.servers.reverse();
+  await group.run(60);
+  expect(group.notices).toEqual([]);
+  expect(closed(group)).toEqual([
+    `The primary 10.0.0.1:6379 ${did}. 10.0.0.2:6379 took over. 10.0.0.1:6379 answers again.`,
+  ]);
 });
 
 test('a slow failover is paged at once, and the same incident then says who took over', async () => {

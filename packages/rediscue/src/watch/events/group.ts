@@ -5,6 +5,7 @@ import type { TimelineEvent } from '../store/tables/events.ts';
 import { type LostKeys, missingKeys, refilledShare } from './lost-keys.ts';
 import { isOnlyCache, lostParts } from './lost-parts.ts';
 import { Outages } from './outages.ts';
+import { QuickFailovers } from './quick-failovers.ts';
 import { keysIn, type Reading } from './reading.ts';
 import { type Absence, namedIn, type TrackedServer, waitedIn } from './server.ts';
 import { eventsBetween } from './server-events.ts';
@@ -39,6 +40,7 @@ export class Group {
   readonly #refused = new Map<string, { from: number; to: number | null }>();
   /** Old primaries that still answered when another one took over. */
   readonly #overtaken = new Map<TrackedServer, { by: TrackedServer; at: number; followedAt: number | null }>();
+  readonly #quick = new QuickFailovers();
 
   constructor(name: string) {
     this.name = name;
@@ -101,6 +103,7 @@ export class Group {
       const evicted = wasPrimary && server.isPrimary ? server.evictions.hear(before, reading) : null;
       if (evicted !== null) this.#lose(server, evicted, before, null);
       if (before.runId === reading.runId) this.outages.hear(instance, before, reading);
+      if (wasPrimary && events.hasRestarted && reading.role === 'replica') this.#quick.add(server, ended, reading.at);
       const waitedMs = ended && waitedIn(ended);
       // A short restart of an empty server goes unnoticed.
       const isNoticed = (events.hasRestarted && keysIn(before) !== 0) || (waitedMs ?? 0) >= noticeableMs;
@@ -121,6 +124,7 @@ export class Group {
     if (reading?.role === 'primary' && (before === null || before.role === 'replica'))
       this.#promote(server, [result.formerReplicationId, before?.replicationId ?? null], before !== null, now);
     this.#follow(now);
+    for (const story of this.#quick.take(this, now)) this.stories.add(story);
     if (server.isPrimary) this.#countWait(server);
     this.#findBlackouts(now);
     return heard;

@@ -85,8 +85,11 @@ export class StoryBook {
     const key = JSON.stringify(['story', story.kind, story.group, story.since]);
     const before = this.book.open.find((incident) => incident.key === key);
     const end = endOf(story, group, before, at);
-    if (before === undefined && (end !== null || isCovered(story, others.open))) {
+    const isSaid = before === undefined && isCovered(story, others.open);
+    if (isSaid || (before === undefined && end !== null)) {
       this.#options.events.end(story, at, false);
+      if (story.kind === 'failover' && end !== null && !isSaid)
+        news.incidents.push(this.#healed(key, story, group, end, at));
       return;
     }
     if (before !== undefined && this.#hasStayedOver(story, end, at)) {
@@ -106,6 +109,25 @@ export class StoryBook {
     if (story.kind === 'data-loss') story.isSettled ||= text?.isSettled === true;
     if (before !== undefined) this.#keepUp(before, story, end === null ? text : null, at, news);
     else if (text !== null) this.#open(key, story, this.#withDrill(story, text), situation, news);
+  }
+
+  /** A failover that healed before a message was due. No channel gets it, but a crash must leave a record. */
+  #healed(key: string, story: Failover, group: Group, end: string, at: number): Incident {
+    const text = failoverText(story, group, () => null);
+    const { rule, cause, severity, happened, why, step } = this.#withDrill(story, text);
+    // It ends too soon to say that the other apps haven't followed.
+    const apps = story.apps.filter((name) => !story.missing.includes(name));
+    return withDetails(
+      {
+        ...{ id: idOf(key, story.since), key, rule, cause, severity, wake: 'log', subject: story.server },
+        ...{ group: story.group, host: null, headline: `${happened} ${end}`, opened: Math.round(story.since) },
+        ...{ worse: null, resolved: at, acknowledged: null, details: {} },
+      },
+      {
+        ...{ ...factsOf({ ...story, apps, missing: [] }), happened, why, ...stepFields(step), ended: end },
+        ...{ symptom: null, isTold: true, history: [{ at: story.since, kind: 'symptom', says: happened }] },
+      },
+    );
   }
 
   /** Apps feel a drill like any fault, and it may go wrong. So it is reported, but named. */

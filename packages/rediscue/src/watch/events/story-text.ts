@@ -66,6 +66,7 @@ export function failoverText(story: Failover, group: Group, startOf: StartOf): S
   const isFollowed = followedAt !== null || apps.length === 0;
   const timed = isFollowed ? `took over, and writes waited ${time}` : `took over after ${time}`;
   const tookOver = waitedMs === null ? 'took over' : timed;
+  const failed = story.isOnlyRestart ? 'restarted' : did(mode, command);
   const rejoin = old && mode === 'died' ? rejoinByHand(old, successor, group) : null;
   const none = mode === 'died' && !rejoin ? `No replica is left: start ${server}.` : 'No replica is left.';
   const left = replicas === 0 ? none : `It has ${plural(replicas, 'replica')}.`;
@@ -77,7 +78,7 @@ export function failoverText(story: Failover, group: Group, startOf: StartOf): S
   return {
     ...{ rule: 'server-down', cause: finding?.code ?? modeTexts[mode].cause, severity: 'warning' },
     wake: isBrief(story) && replicas > 0 ? 'ticket' : 'page',
-    happened: `The primary ${server} ${did(mode, command)}. ${successor} ${tookOver}.`,
+    happened: `The primary ${server} ${failed}. ${successor} ${tookOver}.`,
     state: state.join(' '),
     why: finding?.summary ?? null,
     step: revival ?? null,

@@ -39,6 +39,8 @@ export interface Failover extends StorySubject {
   followedAt: number | null;
   /** How many replicas the old primary had. */
   replicas: number;
+  /** It was back before a probe failed, so only its restart was seen. */
+  isOnlyRestart?: true;
 }
 
 /** A primary restarted or stood still, and is still the primary. */

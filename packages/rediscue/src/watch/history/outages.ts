@@ -7,8 +7,11 @@ import type { Incident } from '../store/tables/incidents.ts';
 export const isOutage = (incident: Incident): boolean =>
   incident.wake === 'page' && (incident.severity === 'critical' || storyIn(incident)?.kind === 'failover');
 
-/** Incidents that cause neither a page nor a ticket are only for programs. */
-export const isForPeople = ({ wake }: Incident): boolean => wake !== 'log';
+/** A failover that was over before a message was due. */
+export const isHealed = (incident: Incident): boolean => incident.wake === 'log' && storyIn(incident) !== null;
+
+/** Other incidents that cause neither a page nor a ticket are only for programs. */
+export const isForPeople = (incident: Incident): boolean => incident.wake !== 'log' || isHealed(incident);
 
 export function stateOf(incident: Incident): 'broken' | 'risk' | 'healthy' {
   const [now] = currentProblems([incident]);

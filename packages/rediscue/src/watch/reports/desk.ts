@@ -1,5 +1,5 @@
 import { type AgentClock, repeat } from '../agent/clock.ts';
-import { isForPeople } from '../history/outages.ts';
+import { isForPeople, isHealed } from '../history/outages.ts';
 import { lookOnMs } from '../history/story.ts';
 import type { Notice } from '../notices/notice.ts';
 import type { Store } from '../store/index.ts';
@@ -173,7 +173,8 @@ export class ReportDesk {
     if (seen !== ended.seen || better !== null) {
       const record: ReportRecord = { ...stored, witnessed: better ?? stored.witnessed };
       const known = await knownOf({ store, incident, events, record, left, hasChannels, now });
-      const tasks = tasksOf(known, { before: record.tasks, onCall: onCall(now), isFull });
+      // Channels are reminded of tasks, and they never got this incident.
+      const tasks = isHealed(incident) ? [] : tasksOf(known, { before: record.tasks, onCall: onCall(now), isFull });
       await this.#save(incident, { ...record, written: { at: now, ...write(known) }, tasks });
     }
     Object.assign(ended, { seen, lookedAt: now });

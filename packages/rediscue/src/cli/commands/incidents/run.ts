@@ -2,8 +2,8 @@ import { jsonText } from '../../../common/json-text.ts';
 import { clean, shownOn } from '../../../common/text/layout.ts';
 import { acknowledgeIncident, openAlerts } from '../../../watch/commands/incidents.ts';
 import { whatHappened } from '../../../watch/commands/what-happened.ts';
+import { isForPeople } from '../../../watch/history/outages.ts';
 import { pauseText } from '../../../watch/pauses/text.ts';
-import type { Incident } from '../../../watch/store/tables/incidents.ts';
 import { showing } from '../../callbacks.ts';
 import type { Call, Outcome, World } from '../../command.ts';
 import { sentences } from '../../sentences.ts';
@@ -11,9 +11,6 @@ import type { acknowledgeOptions, options as known, listOptions } from './option
 import { calmText, incidentLine, openText, rememberedText, unwatchedText } from './show.ts';
 
 type IncidentCall = Call<typeof known>;
-
-/** Incidents that neither wake a person nor make a ticket are only in the JSON. */
-const isForPeople = ({ wake }: Incident): boolean => wake !== 'log';
 
 export async function runAlerts({ options }: IncidentCall, world: World): Promise<Outcome> {
   const { document, isCalm, wrong, unclear, pauses, gone } = await openAlerts({ project: options.project }, world);

@@ -1,6 +1,7 @@
 import { clockTime } from '../../../common/local-time.ts';
 import { clean, plural } from '../../../common/text/layout.ts';
 import type { WatchStart, WatchState } from '../../../watch/commands/watch.ts';
+import { isHealed } from '../../../watch/history/outages.ts';
 import type { News } from '../../../watch/incidents/index.ts';
 import { advice, type Step } from '../../../watch/incidents/step.ts';
 import type { Notice } from '../../../watch/notices/notice.ts';
@@ -14,19 +15,22 @@ const beginnings: Readonly<Partial<Record<Notice['event'], string>>> = {
   resolved: '✔ Resolved: ',
 };
 
-/** Events on the screen: those that are also sent as messages. */
+/** Events on the screen: those that are also sent as messages, and failovers that needed none. */
 export function newsText({ incidents, notices }: News, json: boolean): string {
   if (json)
     return incidents.map((each) => `${JSON.stringify({ event: 'incident', ...incidentDocument(each) })}\n`).join('');
-  return notices
+  const healed = incidents
+    .filter(isHealed)
+    .map(({ opened, headline }) => `${clockTime(opened)}  ! ${clean(headline)}\n`);
+  const sent = notices
     .filter(({ wake }) => wake !== 'log')
     .map(({ event, at, headline, next, step = next === null ? null : advice(next), details = [] }) => {
       const indent = '            ';
       const end = event === 'resolved' ? '' : nextStep(step, indent);
       const more = details.map((text) => `${indent}${clean(text)}\n`).join('');
       return `${clockTime(at)}  ${beginnings[event] ?? ''}${clean(headline)}\n${more}${end}`;
-    })
-    .join('');
+    });
+  return [...healed, ...sent].join('');
 }
 
 const nextStep = (step: Step | null, indent: string): string =>
