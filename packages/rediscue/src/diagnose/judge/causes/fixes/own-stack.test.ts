@@ -38,3 +38,11 @@ test('what is none of the supervisor stays as it is', () => {
     'REPLICAOF NO ONE',
   );
 });
+
+test('the edit follows what to do, and not the last of its reasons', () => {
+  const title = 'Raise the limit to 5.0 MiB. The machine has room for that. To use less memory, set a TTL';
+  expect(stacksWay(fix(title, administer(own, 'CONFIG', 'SET', 'maxmemory', '5mb')), own.target).title).toBe(
+    'Raise the limit to 5.0 MiB: add `maxmemory: 5mb` to `stack.directives` in rediscue.yaml. ' +
+      'The machine has room for that. To use less memory, set a TTL',
+  );
+});

@@ -5,6 +5,7 @@ import type { CauseFinding, EndpointView, TargetView } from '../define.ts';
 import { hostOf, hurt, portOf } from '../live/reach.ts';
 import { isDown } from '../live/server.ts';
 import { type Action, diagnoseTarget, edit, fix, run, type Step } from './steps.ts';
+import { continued } from './title.ts';
 
 /** The stack of `rediscue up` in the project's folder, where the endpoint is one of its servers. */
 export function ownStackOf(at: EndpointView): OwnStackFact | null {
@@ -85,7 +86,7 @@ export function stacksWay(action: Action, target: TargetView): Action {
   const more = { runbook, ...(verify && { verify }) };
   if (lines.length === 0) return fix('Let Rediscue repair its stack', up(target), more);
   return fix(
-    `${title}: add ${lines.join(' and ')} to \`stack.directives\` in rediscue.yaml`,
+    continued(title, `: add ${lines.join(' and ')} to \`stack.directives\` in rediscue.yaml`),
     [edit({ file: 'rediscue.yaml' }), up(target)],
     { ...more, ...(action.losesData && { losesData: true }) },
   );

@@ -6,6 +6,7 @@ import { hostOf } from '../live/reach.ts';
 import { directive } from '../live/server.ts';
 import { carriesData, lossBy } from './keep-data.ts';
 import { type Action, administer, composeUp, declaredStart, edit, fix, type Step, serverAt } from './steps.ts';
+import { continued } from './title.ts';
 import { changeOptions } from './unit-option.ts';
 
 /** The running server keeps what it is set to: it has a configuration file that it can rewrite. Undefined: unknown. */
@@ -56,8 +57,8 @@ export function changeSettings(at: EndpointView, settings: Readonly<Record<strin
     // The runbook for a new container refuses a start that evicts keys, unless the running server does so too.
     const evicts = restart.length > 0 && (settings['maxmemory-policy'] ?? 'noeviction') !== 'noeviction';
     return [
-      fix(`${title}: ${add}`, [edit(place), evicts && now, restart], more),
-      fix(`${title} now. This lasts until ${start.name} restarts`, now, { ...more, runbook: null }),
+      fix(continued(title, `: ${add}`), [edit(place), evicts && now, restart], more),
+      fix(continued(title, ` now. This lasts until ${start.name} restarts`), now, { ...more, runbook: null }),
     ];
   }
   if (isRendered(at)) {
