@@ -25,6 +25,7 @@ export const logKinds = [
   'config-fatal',
   // FATAL CONFIG FILE ERROR [line, directive, reason]; never for an unusable `dir`: that is `chdir-failed`
   'config-unreadable', // the configuration file cannot be opened [path, reason, errno]
+  'config-rewritten',
   'config-rewrite-failed', // CONFIG REWRITE or Sentinel's own rewrite failed [reason, errno]
   'config-not-writable', // Sentinel ends because its file cannot be written [path, errno]
   'chdir-failed', // the data directory of `dir` cannot be entered [path, line, reason, errno]

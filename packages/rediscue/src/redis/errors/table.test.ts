@@ -33,6 +33,7 @@ test("each kind of trouble in a server's log has a row", () => {
     'started ready loading loaded shutdown-by-user shutdown-by-signal exited',
     // systemd writes this for any unit. Its row goes by the unit's name.
     'killed-by-manager',
+    'config-rewritten',
     'save-started saved aof-write-recovered aof-rewritten',
     'replica-connecting replica-full-sync replica-partial-sync replica-synced',
     // A primary logs these whenever a replica restarts.

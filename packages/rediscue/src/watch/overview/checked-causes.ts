@@ -190,6 +190,7 @@ const usualLines: ReadonlySet<LogKind> = new Set<LogKind>([
   'shutdown-by-user',
   'shutdown-by-signal',
   'exited',
+  'config-rewritten',
   'overcommit-warning',
   'huge-pages-warning',
   'backlog-warning',

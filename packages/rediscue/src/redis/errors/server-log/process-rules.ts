@@ -31,6 +31,7 @@ export const processRules: readonly Rule[] = [
     /Sentinel config file (?<path>.+?) is not writable: (?<reason>.+?)\. Exiting/,
   ),
   rule('config-not-writable', 'Sentinel needs config file on disk', undefined, { reason: 'started without a file' }),
+  rule('config-rewritten', 'CONFIG REWRITE executed with success'),
   rule('config-rewrite-failed', 'CONFIG REWRITE failed', /CONFIG REWRITE failed: (?<reason>.+)/),
   rule(
     'config-rewrite-failed',

@@ -9,7 +9,7 @@ import {
   type Verdict,
   wrongTls,
 } from '../define.ts';
-import { configFile, containers, exampleContainer, loginRefused, serverProcess } from '../example-parts.ts';
+import { configFile, containers, exampleContainer, loginRefused, logOf, serverProcess } from '../example-parts.ts';
 import { debianUnit } from '../example-units.ts';
 import {
   type Action,
@@ -28,7 +28,7 @@ import { mountedInVain } from './mounted-file.ts';
 import { containerNotRenewed } from './not-renewed.ts';
 import { podsNotRestarted } from './older-pods.ts';
 import { overriddenLine } from './overridden-line.ts';
-import { bytesIn, changedAfterStart, type Difference, differences, differencesText, ownFile } from './own-file.ts';
+import { bytesIn, type Difference, differences, differencesText, editedAfterStart, ownFile } from './own-file.ts';
 import { tooLittleMemoryText, withTooLittleMemory } from './too-little-memory.ts';
 
 const after = { foundBy: 'arguments', modifiedAt: '2026-11-19T08:00:00.000Z' } as const;
@@ -112,7 +112,7 @@ function passwordNotApplied(at: EndpointView): CauseFinding | null {
     auth?.outcome === 'server-has-none' || (auth?.outcome === 'accepted' && auth.acceptsAnything && user === 'default');
   if (declared?.is !== 'same' || !(isOpen || auth?.outcome === 'rejected')) return null;
   const margin = at.get('process')?.startedAt ? passwordMarginMs : undefined;
-  if (changedAfterStart(at, declared.changedAt, margin) !== true) return null;
+  if (editedAfterStart(at, declared.changedAt, margin) !== true) return null;
   const { place } = declared;
   return {
     ...hurt(at, 'error'),
@@ -139,7 +139,7 @@ function notRestarted(at: EndpointView): Verdict {
   const password = passwordNotApplied(at);
   if (password) return password;
   const file = ownFile(at);
-  if (!file || changedAfterStart(at, file.modifiedAt) !== true) return null;
+  if (!file || editedAfterStart(at, file.modifiedAt) !== true) return null;
   // A password without a line in the file may come from hidden arguments or CONFIG SET, and must not be removed.
   const all = differences(at, file).filter(({ place }) => place !== null);
   const harmful = withTooLittleMemory(at, all);
@@ -192,6 +192,7 @@ export default defineCause({
     'effect only after a restart.',
   detection:
     "The server's configuration file is newer than its start, and CONFIG GET shows other values than the file. " +
+    "A file that the server's log shows it has rewritten itself doesn't count. " +
     "For a password: the server refuses the application's password, but the newer file contains exactly this " +
     'one. Rediscue compares them in memory, as text or SHA-256, for `requirepass`, `user` lines and ACL files. ' +
     'For containers and pods: the application runs with other variables than its compose file or manifest now ' +
@@ -226,6 +227,14 @@ export default defineCause({
             ],
             after,
           ),
+        },
+      },
+      {
+        name: 'the file was edited after the server had rewritten it',
+        facts: {
+          process: serverProcess(),
+          configFile: configFile([['maxmemory', '4gb']], after),
+          log: logOf('ready', { kind: 'config-rewritten', text: 'CONFIG REWRITE', at: '2026-11-19T07:58:00.000Z' }),
         },
       },
       {
@@ -313,6 +322,14 @@ export default defineCause({
             ],
             after,
           ),
+        },
+      },
+      {
+        name: 'the server rewrote the file in a failover, and CONFIG SET came later',
+        facts: {
+          process: serverProcess(),
+          configFile: configFile([['maxmemory', '4gb']], after),
+          log: logOf('ready', { kind: 'config-rewritten', text: 'CONFIG REWRITE', at: '2026-11-19T08:00:00.004Z' }),
         },
       },
       {

@@ -1,7 +1,7 @@
 import { defineCause } from '../define.ts';
-import { configFile, serverProcess } from '../example-parts.ts';
+import { configFile, logOf, serverProcess } from '../example-parts.ts';
 import { administer, edit, fix } from '../fixes/index.ts';
-import { changedAfterStart, differences, differencesText, ownFile, wasNeverSet } from './own-file.ts';
+import { differences, differencesText, editedAfterStart, ownFile, wasNeverSet } from './own-file.ts';
 import { staysCache, tooLittleMemoryText, withTooLittleMemory } from './too-little-memory.ts';
 
 const lines = [
@@ -20,7 +20,7 @@ export default defineCause({
     'back, usually when nobody expects it.',
   detection:
     'CONFIG GET shows other values than the file that the server read when it started. Options on the command ' +
-    'line do not count. If the file was changed after the start, the cause is config/change-not-applied, unless ' +
+    'line do not count. If the file was edited after the start, the cause is config/change-not-applied, unless ' +
     'it only has memory settings that leave no room for the data. Those make it an error, except in a cache.',
   advice:
     'Save the current values with CONFIG REWRITE, or set the server back to the values in the file, if the data ' +
@@ -32,8 +32,8 @@ export default defineCause({
     const different = differences(at, file);
     if (different.length === 0) return null;
     const harmful = withTooLittleMemory(at, different);
-    const isNewer = changedAfterStart(at, file.modifiedAt);
-    // CONFIG REWRITE makes a file newer, too. In either case, values that the data doesn't fit must not be applied.
+    const isNewer = editedAfterStart(at, file.modifiedAt);
+    // Without a log, CONFIG REWRITE looks like an edit. Either way, values that the data doesn't fit are harmful.
     const written = isNewer ? different.filter(({ place }) => place !== null) : [];
     if (written.length > 0 ? harmful.length < written.length : isNewer === undefined || wasNeverSet(at)) return null;
     const policy = different.find(({ name }) => name === 'maxmemory-policy')?.file;
@@ -65,6 +65,14 @@ export default defineCause({
             ],
             before,
           ),
+        },
+      },
+      {
+        name: 'it was changed after the server had rewritten the file, in another time zone',
+        facts: {
+          process: serverProcess(),
+          configFile: configFile([['maxmemory', '4gb']], { ...before, modifiedAt: '2026-11-19T08:00:00.000Z' }),
+          log: logOf('ready', { kind: 'config-rewritten', text: 'CONFIG REWRITE', at: '2026-11-19T07:00:00.004Z' }),
         },
       },
       {

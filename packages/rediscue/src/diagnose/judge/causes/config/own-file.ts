@@ -1,7 +1,9 @@
+import { minuteMs } from '../../../../common/duration.ts';
 import type { ConfigFileFact } from '../../../../facts/index.ts';
 import { placeText } from '../declared/places.ts';
 import type { EndpointView, FilePlace } from '../define.ts';
 import { atLeast, runningContainer } from '../live/index.ts';
+import { lastEvent } from '../live/server.ts';
 
 const units: Record<string, number> = { '': 1, b: 1, k: 1e3, kb: 1024, m: 1e6, mb: 1024 ** 2, g: 1e9, gb: 1024 ** 3 };
 
@@ -99,6 +101,21 @@ export function changedAfterStart(at: EndpointView, modifiedAt: string | null, m
   const started = startedMs(at);
   return started === undefined || modifiedAt === null ? undefined : Date.parse(modifiedAt) > started + marginMs;
 }
+
+/** A log has the server's local time, and time zones differ by multiples of this. */
+const zoneStepMs = 15 * minuteMs;
+/** The server logs a rewrite once the file is on the disk. */
+const rewriteMs = 1000;
+
+/** The last change of the file was the server's own CONFIG REWRITE, which Sentinels send in every failover. */
+function wasRewritten(at: EndpointView, modifiedAt: string | null): boolean {
+  const apartMs = Date.parse(lastEvent(at, 'config-rewritten')?.at ?? '') - Date.parse(modifiedAt ?? '');
+  return Math.abs(apartMs - Math.round(apartMs / zoneStepMs) * zoneStepMs) < rewriteMs;
+}
+
+/** Somebody else than the server changed the file after its start, so it may have values that were never in use. */
+export const editedAfterStart: typeof changedAfterStart = (at, modifiedAt, marginMs) =>
+  !wasRewritten(at, modifiedAt) && changedAfterStart(at, modifiedAt, marginMs);
 
 /** A server hides its arguments. But since 7.0 it counts each CONFIG SET: without one, its arguments set the values. */
 export function wasNeverSet(at: EndpointView): boolean {
