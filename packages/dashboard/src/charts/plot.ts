@@ -151,7 +151,10 @@ export class Plot {
       ctx.moveTo(left, y);
       ctx.lineTo(right, y);
       const words = `${limitName}: ${valueText(value, unit)}`;
-      if (ctx.measureText(words).width < right - left) ctx.fillText(words, left + 6 * scale, y + 3 * scale);
+      const height = (Number.parseFloat(fontSize) + 3) * scale;
+      // Below a low limit, the words would be cut off.
+      const top = y + height > bbox.top + bbox.height ? y - height : y + 3 * scale;
+      if (ctx.measureText(words).width < right - left) ctx.fillText(words, left + 6 * scale, top);
     }
     ctx.stroke();
     ctx.restore();

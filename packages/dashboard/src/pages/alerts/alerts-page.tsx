@@ -3,6 +3,7 @@ import { useSignal } from '@preact/signals';
 import type { Alerts } from '../../../../rediscue/src/watch/alerts/contract.ts';
 import { ask } from '../../live/source.ts';
 import { useDocument } from '../../live/use-document.ts';
+import { AgentText } from '../../parts/agent-text.tsx';
 import { StateIcon, tones } from '../../parts/icon.tsx';
 import { Page } from '../../parts/loaded.tsx';
 import { ProblemText } from '../../parts/problem.tsx';
@@ -71,7 +72,9 @@ export function AlertsPage() {
               {alerts.about}
             </p>
             <h1>{alerts.sentence}</h1>
-            <p class="lead">{alerts.lead}</p>
+            <p class="lead">
+              <AgentText text={alerts.lead} />
+            </p>
             {refusal.value !== null && <ProblemText problem={refusal.value} />}
           </div>
           <div class="cols">

@@ -127,7 +127,7 @@ const headingOf = (
   { sentence, lead }: Pick<IncidentStory, 'sentence' | 'lead'>,
   report: IncidentReport | null,
 ): Pick<IncidentStory, 'sentence' | 'lead'> =>
-  report === null || report.writtenAt === null || report.title === sentence
+  report === null || report.writtenAt === null || sentence.startsWith(report.title)
     ? { sentence, lead }
     : { sentence: report.title, lead: sentence };
 

@@ -282,6 +282,8 @@ export class IncidentBook {
     const groups = [...new Set(each.servers.map((server) => server.subject.group))];
     const isOutage = wake === 'page' && severity === 'critical';
     const waiting = [...new Set([...(known?.waiting ?? []), ...(isOutage ? this.#waiting(each) : [])])];
+    // Its numbers change from one diagnosis to the next.
+    const isSameFinding = finding !== null && finding === known?.finding && event !== 'worse';
     const details: Details = {
       ...known,
       ...(waiting.length > 0 && { waiting }),
@@ -299,7 +301,7 @@ export class IncidentBook {
       history: [
         ...(known?.history ?? [{ at: opened, kind: 'symptom', says: symptom }]),
         ...(event === 'worse' ? [{ at, kind: event, says: symptom }] : []),
-        ...(headline !== symptom && headline !== before?.headline
+        ...(headline !== symptom && headline !== before?.headline && !isSameFinding
           ? [{ at, kind: 'cause' as const, says: headline }]
           : []),
       ].slice(0, maxHistoryEntries),

@@ -40,6 +40,9 @@ export function nextOf({ step, rootCause }: Wrong, hit: readonly Member[]): Next
   // The plan follows the question: what else helps comes after it, as in a report.
   const isAsked = runbook === fileFix.name && edits.length === 0 && question !== undefined;
   const wanted = title.replace(/:$/, '');
+  // Beside a runbook's button, "Edit rediscue.yaml" would read as one more step.
+  const isNamed =
+    edits.length === 0 && remedy.places.every(({ file, line, how }) => !line && !how && title.includes(file));
   const [first, ...rest] = sentencesOf(isAsked ? question.text : wanted);
   return {
     title: first,
@@ -48,7 +51,7 @@ export function nextOf({ step, rootCause }: Wrong, hit: readonly Member[]): Next
       ...(question === undefined || isAsked ? [] : [question.text]),
       ...(rootCause.code === 'network/connection-limit' ? holders(hit) : []),
       ...(runbook === null ? [] : [planned(runbook)]),
-      ...(isInTitle(remedy) ? [] : byHand(remedy)),
+      ...(isInTitle(remedy) || isNamed ? [] : byHand(remedy)),
       ...(isRefusalShown(remedy) ? refusalOf(remedy) : []),
       ...(runbook === null ? needed(remedy) : []),
       ...(risk === 'destructive' ? [careful] : []),

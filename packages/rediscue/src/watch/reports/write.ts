@@ -7,6 +7,7 @@ import { alertRules } from '../../diagnose/judge/causes/alerts/index.ts';
 import { isUnnamed } from '../clients/group.ts';
 import { partsText } from '../events/lost-parts.ts';
 import { lostPartsOf, outageMsOf, storyIn } from '../events/story.ts';
+import { isHealed } from '../history/outages.ts';
 import type { HistoryEntry } from '../incidents/details.ts';
 import { listed } from '../incidents/rule-sentence.ts';
 import { isoTime } from '../notices/words.ts';
@@ -66,16 +67,12 @@ const nameOf = (name: string): string => (isUnnamed(name) ? 'a client without a 
 
 function happened(known: ReportInput): string[] {
   const { incident, numbers } = known;
-  const { opened, resolved, headline, details } = incident;
+  const { headline, details } = incident;
   const { symptom = null, history = [] } = (details ?? {}) as { symptom?: string | null; history?: HistoryEntry[] };
-  const span =
-    resolved === null
-      ? `since ${isoTime(opened)}`
-      : `from ${isoTime(opened)} to ${isoTime(resolved)} (${lasted(resolved - opened)})`;
   const who = whoOf(known, true);
   // Use the first wording, because later ones may have other numbers.
   const noticed = sentence(storyTextsOf(incident).happened ?? history[0]?.says ?? symptom ?? headline);
-  const lines = [...firstLines(who, span, noticed, outageMsOf(incident)), ...storyLines(incident)];
+  const lines = [...firstLines(who, spanOf(incident), noticed, outageMsOf(incident)), ...storyLines(incident)];
   if (numbers === null) return lines;
   const { probes, failedProbes, refused, rejectedConnections } = numbers;
   // Each diagnosis asks once without a password.
@@ -91,6 +88,12 @@ function happened(known: ReportInput): string[] {
   const isOurs = often.some(({ error }) => error === 'NOAUTH' || (error === 'WRONGPASS' && failedProbes > 0));
   if (isOurs) counts.push('Some of them came from `rediscue watch` itself');
   return counts.length === 0 ? lines : [...lines, `${counts.join('. ')}.`];
+}
+
+function spanOf({ opened, resolved }: Incident): string {
+  if (resolved === null) return `since ${isoTime(opened)}`;
+  if (resolved - opened < 1000) return `at ${isoTime(opened)}`;
+  return `from ${isoTime(opened)} to ${isoTime(resolved)} (${lasted(resolved - opened)})`;
 }
 
 /** An incident may be open for longer than writes failed. */
@@ -133,7 +136,7 @@ function why(known: ReportInput): string[] {
     ? [
         `${sentence(witnessed.summary)}${at}`,
         ...(witnessed.evidence.length > 0
-          ? [`Evidence: ${witnessed.evidence.map((each) => each.replace(/\.$/, '')).join('; ')}.`]
+          ? [`Evidence: ${witnessed.evidence.map((each) => each.replace(/\.("?)$/, '$1')).join('; ')}.`]
           : []),
       ]
     : unexplained(incident);
@@ -183,7 +186,10 @@ const noticedMs = 90_000;
 const maxChanges = 5;
 
 /** Whether it may have led to the incident, and was not done about it. */
-function isBefore({ kind, at }: TimelineEvent, { opened, details }: Incident): boolean {
+function isBefore({ kind, at }: TimelineEvent, incident: Incident): boolean {
+  const { opened, details } = incident;
+  // It was over at once. A later change belongs to the next trouble.
+  if (isHealed(incident)) return at <= opened;
   if (at <= opened || !noticedLate.has(kind) || at > opened + noticedMs) return at <= opened;
   // The diagnosis that found the cause saw the old value: it was changed afterwards.
   const { history = [] } = (details ?? {}) as { history?: HistoryEntry[] };
@@ -202,8 +208,8 @@ function beforeIt(known: ReportInput): string[] {
   const lines = changesBefore(known)
     .slice(-maxChanges)
     .map((event) => {
-      const when =
-        event.at > opened ? `Noticed ${lasted(event.at - opened)} after` : `${lasted(opened - event.at)} before`;
+      const before = opened - event.at < 500 ? 'Just before' : `${lasted(opened - event.at)} before`;
+      const when = event.at > opened ? `Noticed ${lasted(event.at - opened)} after` : before;
       return `${when}: ${words(event)}`;
     });
   const started = known.events.find(({ kind, at }) => kind === 'agent-started' && at > opened - hourMs && at <= opened);

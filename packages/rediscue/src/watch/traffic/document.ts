@@ -51,6 +51,9 @@ function sentenceOf(window: TrafficWindow | undefined, isNow: boolean): string {
   if (window.lines === null) return "The server doesn't report which commands it runs";
   const [top] = window.lines;
   if (top === undefined) return 'No app was seen to send commands';
+  // Refused commands take no time.
+  const failed = per(top.errors ?? null, top.calls) ?? 0;
+  if (failed >= 0.5) return `${lineText(top)} fails in ${percent(failed)} of its calls`;
   const share = per(top.micros, window.micros);
   const takes = share === null ? 'is the top command' : `takes ${percent(share)} of the time of all commands`;
   return `${lineText(top)} ${takes}${top.onset === null ? '' : `, ${onsetText(top.onset, iso)}`}`;

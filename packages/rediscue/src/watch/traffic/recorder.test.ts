@@ -144,6 +144,19 @@ test('a refused command leads the top commands, although it takes no time and it
   expect(trafficSummary(document, []).top[0]).toMatchObject({ command: 'SET', callsPerSecond: 5, failedShare: 1 });
 });
 
+test("the agent's own diagnosis has no share, and a command that mostly fails is said to", () => {
+  const traffic = trafficOf({ shop: ['incr', 300, 400] });
+  const line = traffic.lines[0] as TrafficLine;
+  const sentence = (own: TrafficLine) => {
+    const lines = [own, { ...line, command: 'SCAN', client: null, calls: 1, micros: 5000 }];
+    const totals = { ...traffic.totals, commandMicros: 5000 + (own.micros ?? 0) };
+    const windows = [windowOf(instance, start, { ...traffic, totals, lines }, () => null)];
+    return trafficDocument({ instance, servers: [instance], windows, at: null, queues: null }).sentence;
+  };
+  expect(sentence(line)).toBe('INCR from shop takes 100 % of the time of all commands');
+  expect(sentence({ ...line, errors: 300, micros: 0 })).toBe('INCR from shop fails in 100 % of its calls');
+});
+
 test('counters fill the memory, too', () => {
   const minute: Minute = { shop: ['set', 600, 600], importer: ['hincrby', 60_000, 90_000] };
   expect(after([minute]).who('memory/near-limit').who).toContain('HINCRBY from importer');

@@ -1,4 +1,5 @@
 import { cutEnd } from '../../common/cut.ts';
+import { sum } from '../../common/sum.ts';
 import { clean } from '../../common/text/layout.ts';
 import type { Traffic, TrafficLine } from '../../facts/traffic.ts';
 
@@ -30,7 +31,7 @@ export interface TrafficWindow {
   from: number;
   until: number;
   calls: number | null;
-  /** The time of all commands. */
+  /** The time of all commands, without those of the agent's diagnoses. */
   micros: number | null;
   /** Its keys are from a sample of this many commands. */
   sampled: number | null;
@@ -61,9 +62,12 @@ export function windowOf(
   { windowMs, totals, commands, lines, sample }: Traffic,
   onsetOf: (line: TrafficLine) => Onset | null,
 ): TrafficWindow {
+  const noise = lines.filter((line) => isNoise(line, windowMs));
+  // Otherwise the only command of a quiet app would have a small share, and nobody the rest.
+  const micros = totals.commandMicros && Math.max(0, totals.commandMicros - sum(noise, (line) => line.micros ?? 0));
   // A refused command takes no time, so it would be the first to be left out.
   const kept = lines
-    .filter((line) => !isNoise(line, windowMs))
+    .filter((line) => !noise.includes(line))
     .toSorted((one, other) => (other.errors ?? 0) - (one.errors ?? 0))
     .slice(0, maxLines);
   const stored = lines
@@ -81,7 +85,7 @@ export function windowOf(
       }),
     );
   return {
-    ...{ instance, from: until - windowMs, until, calls: totals.calls, micros: totals.commandMicros },
+    ...{ instance, from: until - windowMs, until, calls: totals.calls, micros: rounded(micros) },
     sampled: sample?.commands ?? null,
     lines: commands === null && stored.length === 0 ? null : stored,
   };

@@ -19,6 +19,10 @@ test('ranks by time and not by calls, and names the client', () => {
 test("the commands that open the agent's connections are no traffic", () => {
   const found = traffic({ get: [10, 100], reset: [2, 4], auth: [2, 9] }, ['name=shop cmd=get']);
   expect(table(found)).toEqual(['GET shop']);
+  // One of them is listed before it has its name.
+  const clients = ['name=shop cmd=get', 'name= cmd=auth'];
+  expect(table(traffic({ get: [10, 100], auth: [2, 900] }, clients))).toEqual(['GET shop']);
+  expect(table(traffic({ get: [10, 100], auth: [200, 900] }, clients))).toEqual(['AUTH 192.0.2.1', 'GET shop']);
 });
 
 test("the hellos of Sentinels are not the app's", () => {

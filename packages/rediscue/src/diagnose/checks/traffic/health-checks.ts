@@ -1,3 +1,4 @@
+import { isUpkeep } from '../../../common/command-kinds.ts';
 import type { CommandTraffic } from '../../../facts/traffic.ts';
 import type { Apps } from './apps.ts';
 
@@ -21,3 +22,7 @@ export function isHealthCheck({ command, calls }: CommandTraffic, apps: Apps, wi
   const ofSentinels = sentinelQuestions.test(command) ? apps.sentinelConnections / 2 : 0;
   return calls <= (ofStack + ofSentinels) * Math.ceil(windowMs / 1000);
 }
+
+/** A diagnosis logs in on a few connections, and asks some questions before it names them. */
+export const isGreeting = ({ command, calls, micros }: CommandTraffic): boolean =>
+  isUpkeep(command) && calls <= 5 && micros < 1000;

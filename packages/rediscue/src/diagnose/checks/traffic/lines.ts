@@ -6,7 +6,7 @@ import type { CommandTraffic, Traffic, TrafficClient, TrafficLine } from '../../
 import { isApplication } from '../../sources/probes/server/own-traces.ts';
 import { type App, type AppOptions, type Apps, clientAt } from './apps.ts';
 import { addBytes, type Draft } from './bytes.ts';
-import { isHealthCheck, isHello } from './health-checks.ts';
+import { isGreeting, isHealthCheck, isHello } from './health-checks.ts';
 import { patternsOf } from './key-patterns.ts';
 import type { Sighting, Sightings } from './sightings.ts';
 
@@ -44,7 +44,7 @@ export function linesOf(
     commands === null
       ? fromSampleAlone(senders, windowMs / Math.max(1, sample?.ms ?? 1))
       : fromCommands(
-          commands.filter((each) => !isHealthCheck(each, apps, windowMs)),
+          commands.filter((each) => !isHealthCheck(each, apps, windowMs) && !isGreeting(each)),
           senders,
           isRoutine,
         );
