@@ -112,7 +112,8 @@ const Lines = ({ lines }: Pick<ServerTraffic, 'lines'>) => (
     </table>
     <p class="dim">
       Calls and time are measured for each command; ~ marks a part that is estimated. A client is named by the last
-      command of its connections, or from a sample.
+      command of its connections, or from a sample. Health checks and replication count in the totals, but aren't
+      listed.
     </p>
   </>
 );

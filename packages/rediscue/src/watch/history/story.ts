@@ -11,7 +11,7 @@ import type { Incident } from '../store/tables/incidents.ts';
 import { eventWords } from '../timeline/event-words.ts';
 import { onePerMessage } from '../timeline/notified.ts';
 import type { IncidentStory, StoryEntry } from './contract.ts';
-import { calmDaysBefore, isForPeople, stateOf } from './outages.ts';
+import { calmDaysBefore, isForPeople, isHealed, stateOf } from './outages.ts';
 
 /** How long before an incident its cause may have happened. */
 export const lookBackMs = hourMs;
@@ -35,7 +35,9 @@ export function storyOf({ incident, events, all, hasChannels, now }: StoryInput)
   const [current] = resolved === null ? currentProblems([incident]).map(detailsOf) : [];
   const outageMs = storyIn(incident) === null ? outageMsOf(incident) : null;
   const open = resolved === null ? null : `It lasted ${duration(resolved - opened)}.`;
-  const lasted = outageMs === null ? open : `Writes failed for ${duration(outageMs)}.`;
+  const timed = outageMs === null ? open : `Writes failed for ${duration(outageMs)}.`;
+  // Its times are those of two probes, and say little.
+  const lasted = isHealed(incident) ? 'It healed by itself, before a message was due.' : timed;
   const calmDays = calmDaysBefore(incident, all);
   const rare =
     calmDays === null ? null : `It ${resolved === null ? 'is' : 'was'} the first outage seen in ${calmDays} days.`;
