@@ -9,6 +9,9 @@ const priorities = [1, 2, 3, 4, 5, 6, 7, 8, 9];
 /** Each worker has queues of its own, for remote control and events. */
 const isInternal = (name: string): boolean => /pidbox$|^celeryev(\.|$)/.test(name);
 
+/** For SCAN: the sets of all exchanges, also with a `global_keyprefix`. */
+export const anyBindings = '*_kombu.binding.*';
+
 /** Celery (kombu): a queue is a list of any name. The sets `_kombu.binding.EXCHANGE` name them. */
 export const celery: Library = {
   id: 'celery',

@@ -1,7 +1,7 @@
 import { text } from '../../../../redis/index.ts';
 import { asynq } from './asynq.ts';
 import { bull } from './bull.ts';
-import { celery } from './celery.ts';
+import { anyBindings, celery } from './celery.ts';
 import { laravel } from './laravel.ts';
 import type { Address, Client, Library } from './library.ts';
 import { list } from './list.ts';
@@ -39,8 +39,10 @@ export class QueueFinder {
   /** Sets that have named queues. They are read in each search. */
   readonly #knownRegistries = new Set<string>();
   readonly #readNow = new Set<string>();
-  readonly #cursors = { list: '0', stream: '0' };
-  readonly #searched = new Set<ScannedType>();
+  /** Lists of this search that no library has named yet. */
+  readonly #unnamedLists = new Set<string>();
+  readonly #cursors = { list: '0', stream: '0', set: '0' };
+  readonly #searched = new Set<ScannedType | 'set'>();
 
   get candidates(): Candidate[] {
     return [...this.#candidates.values()];
@@ -54,14 +56,19 @@ export class QueueFinder {
     for (const { key, type } of keys) {
       // A name that isn't text can't be sent back.
       if (key.length > maxNameLength || key.includes('\uFFFD')) continue;
+      let isNamed = false;
       for (const library of libraries) {
-        for (const address of [library.queueOf(key, type)].flat()) this.#add(library, address);
+        for (const address of [library.queueOf(key, type)].flat()) {
+          this.#add(library, address);
+          isNamed ||= address !== null && library !== list;
+        }
         for (const set of type === 'list' ? (library.registriesOf?.(key) ?? []) : [key]) {
           const prefix = library.registry?.pattern.exec(set)?.[1];
           if (prefix === undefined || this.#readNow.has(set)) continue;
           if (this.#registries.size < maxRegistries) this.#registries.set(set, { library, prefix });
         }
       }
+      if (type === 'list' && !isNamed && this.#unnamedLists.size < maxCandidates) this.#unnamedLists.add(key);
     }
   }
 
@@ -75,12 +82,26 @@ export class QueueFinder {
     this.addKeys(libraries.flatMap(({ registry }) => (registry ? [{ key: registry.key }] : [])));
   }
 
-  /** Takes as few batches as it can: the first SCANs go with the sets that are known already. */
-  async search(lookup: Lookup, types: readonly ScannedType[], steps: number): Promise<void> {
+  /**
+   * Takes as few batches as it can: the first SCANs go with the sets that are known already. `mayHaveSets`: there may
+   * be sets that haven't been seen.
+   */
+  async search(lookup: Lookup, types: readonly ScannedType[], steps: number, mayHaveSets: boolean): Promise<void> {
     this.addKeys([...this.#knownRegistries].map((key) => ({ key })));
     await Promise.all([this.#readRegistries(lookup), ...types.map((type) => this.#scan(lookup, type, steps))]);
     await this.#readRegistries(lookup);
+    // A list's name doesn't show where the app's prefix ends, so the set that names it can't be guessed.
+    if (mayHaveSets && this.#hasUnnamedList()) {
+      await this.#scan(lookup, 'set', steps, anyBindings);
+      await this.#readRegistries(lookup);
+    }
     this.#readNow.clear();
+    this.#unnamedLists.clear();
+  }
+
+  #hasUnnamedList(): boolean {
+    const named = this.candidates.flatMap(({ library, prefix, name }) => (library === celery ? prefix + name : []));
+    return [...this.#unnamedLists].some((key) => !named.some((queue) => key.startsWith(queue)));
   }
 
   async #readRegistries(lookup: Lookup): Promise<void> {
@@ -102,9 +123,10 @@ export class QueueFinder {
   }
 
   /** Goes on where the last search ended, so that a reader that stays open gets through all keys in time. */
-  async #scan(lookup: Lookup, type: ScannedType, steps: number): Promise<void> {
+  async #scan(lookup: Lookup, type: ScannedType | 'set', steps: number, pattern?: string): Promise<void> {
+    const filter = ['TYPE', type, ...(pattern === undefined ? [] : ['MATCH', pattern])];
     for (let step = 0; step < steps; step += 1) {
-      const reply = await lookup.send(['SCAN', this.#cursors[type], 'COUNT', `${stepKeys}`, 'TYPE', type]);
+      const reply = await lookup.send(['SCAN', this.#cursors[type], 'COUNT', `${stepKeys}`, ...filter]);
       const cursor = Array.isArray(reply) ? text(reply[0]) : undefined;
       if (!Array.isArray(reply) || cursor === undefined) return;
       this.addKeys(texts(reply[1]).map((key) => ({ key, type })));

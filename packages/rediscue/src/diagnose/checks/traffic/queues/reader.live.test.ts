@@ -218,6 +218,19 @@ test.each([
   expect(queues).toMatchObject([{ library: 'celery', name: 'mail_queue', waiting: 6 }]);
 });
 
+test.each([
+  ['crm:', 'reports'],
+  ['crm', 'reports'],
+  ['{a:b}_', 'tasks'],
+  ['', 'tasks'],
+])('Celery: finds a queue with the prefix %j, whose exchange is %s', async (prefix, exchange) => {
+  await client.call('SADD', `${prefix}_kombu.binding.${exchange}`, 'reports\x06\x16\x06\x16reports');
+  for (const end of ['', '\x06\x161', '\x06\x162']) await client.call('LPUSH', `${prefix}reports${end}`, ...jobs(2));
+  await client.call('LPUSH', `${prefix}recent`, 'no job');
+  const { queues } = await (await watchQueues(world, server)).read();
+  expect(queues).toMatchObject([{ library: 'celery', name: 'reports', key: `${prefix}reports`, waiting: 6 }]);
+});
+
 test('Bull: a name may have colons, and a job waits from when it is due', async () => {
   const options = JSON.stringify({ backoff: { delay: 5 }, delay: 3_600_000 });
   await client.call('SET', 'bull:email:send:id', '1');

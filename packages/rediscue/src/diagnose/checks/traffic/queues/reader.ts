@@ -21,7 +21,7 @@ export interface Search {
   clients?: readonly Client[] | null;
   /** `keys` are all keys of the database. */
   hasAllKeys?: boolean;
-  /** How many SCANs of 1,000 keys may be sent, for lists and again for streams. */
+  /** How many SCANs of 1,000 keys may be sent, for lists, and again for streams and for sets. */
   steps: number;
 }
 
@@ -70,7 +70,7 @@ export class QueueReader {
       (type) => !isEmpty && (!hasStats || usedBy[type].some((command) => info.has(`cmdstat_${command}`))),
     );
     if (types.includes('list') && !hasAllKeys) finder.addUsualRegistries();
-    await finder.search(this.#lookup, types, steps);
+    await finder.search(this.#lookup, types, steps, !hasAllKeys && (!hasStats || info.has('cmdstat_sadd')));
     this.#isComplete = hasAllKeys || types.every((type) => finder.hasSearchedAll(type));
     return finder.candidates.length > 0;
   }
