@@ -17,3 +17,18 @@ test.each([
   } as unknown as Situation;
   expect((await killClients.plan(situation, {})).title).toMatch(/^Disconnect clients named report, idle for \d+s$/);
 });
+
+const withConnections = (open: number) =>
+  ({
+    causes: [],
+    view: {
+      endpoints: [{ subject: 'cache:6379', infoNumber: (name: string) => (name === 'maxclients' ? 64 : open) }],
+      endpoint: () => undefined,
+    },
+    tools: { hold: async () => ({ call: async () => clients }) },
+  }) as unknown as Situation;
+
+test('an app that leaves only a few connections free is closed, although nobody is refused yet', async () => {
+  expect((await killClients.plan(withConnections(63), {})).title).toMatch(/^Disconnect clients named report/);
+  await expect(killClients.plan(withConnections(40), {})).rejects.toThrow('no client causes a problem now');
+});

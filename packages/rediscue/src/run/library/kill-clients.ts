@@ -4,6 +4,7 @@ import { isOwnMachine } from '../../common/own-machine.ts';
 import { plural } from '../../common/plural.ts';
 import { printable } from '../../common/printable.ts';
 import { listed } from '../../diagnose/judge/causes/declared/server.ts';
+import type { EndpointView } from '../../diagnose/judge/causes/define.ts';
 import { localHolder } from '../../diagnose/judge/causes/network/local-holder.ts';
 import type { ClientLine } from '../../redis/index.ts';
 import { anyClient, appNames, type Clients, clientsOf } from '../clients.ts';
@@ -15,6 +16,8 @@ import { dataServers } from './steps/servers.ts';
 
 /** A server that has no connection left lets somebody in as soon as one is closed. */
 const defaultWait = '5m';
+/** Of `maxclients`. */
+const crowdedShare = 0.9;
 const mebibyte = 1024 ** 2;
 
 interface Choice {
@@ -99,15 +102,7 @@ function blamed({ causes, view }: Situation): Choice[] {
           servers: subjects,
         },
       ];
-    if (code === 'network/connection-limit')
-      return [
-        {
-          words: 'clients that are idle for a minute',
-          clients: { ...anyClient, idleSeconds: 60 },
-          servers: subjects,
-          orHolder: true,
-        },
-      ];
+    if (code === 'network/connection-limit') return [freeing(subjects)];
     if (code !== 'auth/connections-outlive-change') return [];
     return subjects.flatMap((subject) => {
       const users = view.endpoint(subject)?.get('acl')?.users;
@@ -120,12 +115,30 @@ function blamed({ causes, view }: Situation): Choice[] {
       }));
     });
   });
-  if (found.length === 0)
+  if (found.length > 0) return found;
+  // One free connection is enough for our check, so it sees no refusal.
+  const crowded = view.endpoints.filter(isCrowded).map(({ subject }) => subject);
+  if (crowded.length === 0)
     throw runErrors.badParameter({
       why: 'no client causes a problem now, so kill-clients needs to know which ones you mean',
       right: 'For example: rediscue run kill-clients 10.0.0.7',
     });
-  return found;
+  return [freeing(crowded)];
+}
+
+const freeing = (servers: readonly string[]): Choice => ({
+  words: 'clients that are idle for a minute',
+  clients: { ...anyClient, idleSeconds: 60 },
+  servers,
+  orHolder: true,
+});
+
+function isCrowded(at: EndpointView): boolean {
+  const [open, limit] = [
+    at.infoNumber('connected_clients'),
+    at.infoNumber('maxclients') ?? at.configNumber('maxclients'),
+  ];
+  return open !== undefined && limit !== undefined && open >= limit * crowdedShare;
 }
 
 async function enter(server: string, withinMs: number, { tools, view }: Situation): Promise<RunServer> {

@@ -1,10 +1,12 @@
+import { access, constants } from 'node:fs/promises';
+import { isOwnMachine } from '../../common/own-machine.ts';
 import { configName, loadConfig } from '../../config/load.ts';
 import { managedBy } from '../../diagnose/judge/causes/cloud/managed.ts';
 import { differences, isComparable, ownFile } from '../../diagnose/judge/causes/config/own-file.ts';
 import { isContainer } from '../../diagnose/judge/causes/declared/server.ts';
 import type { EndpointView, FilePlace, TargetView } from '../../diagnose/judge/causes/define.ts';
 import { ownStackOf } from '../../diagnose/judge/causes/fixes/own-stack.ts';
-import { roleOf } from '../../diagnose/judge/causes/live/topology.ts';
+import { hostOf, roleOf, runningContainer } from '../../diagnose/judge/causes/live/index.ts';
 import { kindText } from '../../facts/server-kind.ts';
 import { isSecretSetting } from '../../redis/index.ts';
 import { planUp } from '../../stack/plan-up.ts';
@@ -28,7 +30,7 @@ export interface FoundDrift {
   drifts: Drift[];
   /** Servers that were compared with at least one file. */
   compared: number;
-  notCompared: { server: string; why: string }[];
+  notCompared: { server: string; why: string; needsSudo?: true }[];
 }
 
 /** Compares running servers with the files that start them. */
@@ -49,7 +51,7 @@ export async function findDrift(
       continue;
     }
     const why = reasonNot(at);
-    if (why !== null) found.notCompared.push({ server: at.subject, why });
+    if (why !== null) found.notCompared.push({ server: at.subject, ...((await closedFile(at)) ?? { why }) });
     else {
       found.compared += 1;
       found.drifts.push(...driftsOf(at));
@@ -107,6 +109,17 @@ function reasonNot(at: EndpointView): string | null {
   }
   const file = at.info('config_file');
   return file === '' ? 'it has no configuration file' : `its file ${file ?? ''} can't be read from here`;
+}
+
+/** The reason, if only rights are missing. On another machine or in a container, the path means another file. */
+async function closedFile(at: EndpointView): Promise<{ why: string; needsSudo: true } | null> {
+  const file = at.info('config_file');
+  if (!file || at.value('config') === undefined || !isOwnMachine(hostOf(at)) || runningContainer(at)) return null;
+  const isClosed = await access(file, constants.R_OK).then(
+    () => false,
+    ({ code }: NodeJS.ErrnoException) => code === 'EACCES',
+  );
+  return isClosed ? { why: `this user may not read its file ${file}`, needsSudo: true } : null;
 }
 
 /** What `rediscue up` would change. Null: only the servers of a healthy stack are asked for their settings. */

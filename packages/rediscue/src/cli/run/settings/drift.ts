@@ -1,4 +1,5 @@
 import { jsonText } from '../../../common/json-text.ts';
+import { againWithSudo } from '../../../common/os/root.ts';
 import { plural } from '../../../common/plural.ts';
 import { quoted } from '../../../common/quoted.ts';
 import { alignedRows } from '../../../common/text/columns.ts';
@@ -68,6 +69,7 @@ function driftText({ drifts, compared, notCompared }: FoundDrift, next: readonly
   const left = notCompared.flatMap(({ server, why }) =>
     wrap(`${server} was not compared: ${clean(why)}.`, width - 4, '    ', '  '),
   );
+  if (notCompared.some(({ needsSudo }) => needsSudo)) left.push(`  ${againWithSudo}`);
   if (compared === 0 && drifts.length === 0) return lines(`${mark('!')}Nothing could be compared.`, ...left);
   if (drifts.length === 0) {
     const all = compared === 2 ? 'Both servers run' : `All ${compared} servers run`;

@@ -187,12 +187,13 @@ function runsOf(report: Report, roots: readonly RootCause[], options: RenderOpti
   return [...new Set(runs)];
 }
 
-/** The command of a fix that is nothing but a runbook or one short step as root. Its title alone leads nowhere. */
+/** The commands of a fix that is nothing but a runbook, or a short step as root. Its title alone leads nowhere. */
 export function onlyRun(report: Report, root: RootCause, options: RenderOptions): string[] {
   const remedy = firstFix(root);
   if (remedy === undefined || needsPassword(report, root)) return [];
   const [only = '', ...more] = remedy.commands;
   if (more.length === 0 && /^sudo (\S+ )?rediscue diagnose|^(sudo )?systemctl enable /.test(only)) return [clean(only)];
+  if (/^(sudo )?systemctl (--user )?disable --now /.test(only)) return remedy.commands.map(clean);
   const others = [...remedy.commands, ...byHand(remedy), ...notesOf([remedy])];
   return others.length === 0 ? runsOf(report, [root], options) : [];
 }
