@@ -185,6 +185,18 @@ export const ContainerFact = z.object({
   missingImage: z.string().optional(),
   /** No file declares the server. These Redis containers have its name, in networks that the app isn't given. */
   elsewhere: z.array(z.object({ name: z.string(), network: z.string() })).optional(),
+  /** Stopped containers of Redis's project that have the image and the port of one of its other, running services. */
+  leftOvers: z
+    .array(
+      z.object({
+        name: z.string(),
+        twin: z.string(),
+        port: z.number(),
+        /** The compose service that it was created for, unless that is its twin's. */
+        otherService: z.string().nullable(),
+      }),
+    )
+    .optional(),
   /** Services around Redis, in its networks or project, whose image has a well-known login. */
   neighbours: z.array(
     z.object({

@@ -123,6 +123,8 @@ export const ProgramFact = z.object({
       ),
       /** A configuration that it reads and that could not be had: what is absent from `settings` is then unknown. */
       isComplete: z.boolean(),
+      /** A variable that has its password: one of its own, or one of the env file that compose reads. */
+      passwordVariable: z.object({ name: z.string(), of: z.enum(['container', 'compose']) }).optional(),
     })
     .nullable(),
 });

@@ -1,7 +1,7 @@
 import { join, posix } from 'node:path';
 import { bytesOf } from '../../common/bytes-of.ts';
 import { quoted } from '../../common/quoted.ts';
-import { envFileOf } from '../../diagnose/judge/causes/fixes/compose-password.ts';
+import { envFileOf } from '../../facts/compose-env-file.ts';
 import type { ProgramFact } from '../../facts/index.ts';
 import { runErrors } from '../errors.ts';
 import { savedModel } from '../password-clients.ts';

@@ -1,8 +1,8 @@
 import { posix } from 'node:path';
-import { envFileOf } from '../../../diagnose/judge/causes/fixes/compose-password.ts';
 import { isForCompose } from '../../../diagnose/sources/files/environment/names.ts';
 import { isIgnoredBy } from '../../../diagnose/sources/files/project/ignore-file.ts';
 import type { Files, Program } from '../../../diagnose/sources/files/reading.ts';
+import { envFileOf } from '../../../facts/compose-env-file.ts';
 import { idOf } from '../with-edits.ts';
 import { entriesOf, entryOf, envFilesOf } from './written.ts';
 

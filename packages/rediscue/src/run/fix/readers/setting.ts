@@ -1,7 +1,7 @@
 import type { Edit } from '../../../diagnose/judge/actions/action.ts';
-import { envFileOf } from '../../../diagnose/judge/causes/fixes/compose-password.ts';
 import { parseEnvFile } from '../../../diagnose/sources/files/compose/env-file.ts';
 import type { Files } from '../../../diagnose/sources/files/reading.ts';
+import { envFileOf } from '../../../facts/compose-env-file.ts';
 import type { Setting } from './environment-edits.ts';
 import type { Override, Project } from './split.ts';
 import { entryOf, sourceLine, withAddressOf, withoutSecret } from './written.ts';

@@ -22,8 +22,8 @@ const refused = second({ state: 'created', error: 'Bind for 127.0.0.1:6379 faile
 function severity(example: EndpointExample): string | null {
   const facts = exampleFacts({ endpoints: { '127.0.0.1:6379': example } });
   const [at] = projectView(facts).targets.flatMap(({ endpoints }) => endpoints);
-  const found = at && duplicate.detect(at);
-  if (!found || Array.isArray(found) || 'undecided' in found) return null;
+  const [found] = [at && duplicate.detect(at)].flat();
+  if (!found || 'undecided' in found) return null;
   return ('severity' in found && found.severity) || duplicate.severity;
 }
 

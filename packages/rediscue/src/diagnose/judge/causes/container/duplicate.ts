@@ -1,7 +1,8 @@
+import { composeService } from '../declared/connections.ts';
 import { placeOf } from '../declared/places.ts';
 import { type CauseFinding, defineCause, type EndpointView } from '../define.ts';
 import { application, containers, exampleContainer, unconnected } from '../example-parts.ts';
-import { change, fix, run } from '../fixes/index.ts';
+import { type Action, change, fix, run } from '../fixes/index.ts';
 import { answersRedis, containersOf, engine, hostOf, looksFrom, serverContainer } from '../live/index.ts';
 import { duplicates } from './duplicates.ts';
 import { sharedNames } from './shared-names.ts';
@@ -52,6 +53,69 @@ function namesake(at: EndpointView): CauseFinding | null {
   };
 }
 
+function samePort(at: EndpointView): CauseFinding | null {
+  const found = duplicates(at);
+  if (found === null) return namesake(at);
+  const { holder, others, blocked, extra } = found;
+  const program = engine(at);
+  const kept = `${extra.name.toLowerCase()}-left-over`;
+  const names = others.map(({ name, state }) => `${name} (${state})`).join(', ');
+  return {
+    // If the application works, it works with the data of the wrong container.
+    severity: blocked && 'critical',
+    summary: blocked
+      ? `The container ${blocked.name} cannot start, because ${holder.name} uses its ` +
+        `port${answersRedis(at) ? `. The application now works with the data of ${holder.name}` : ''}.`
+      : `The container ${holder.name} serves ${at.subject}, but ${names} ${others.length === 1 ? 'is' : 'are'} ` +
+        'configured for the same port.',
+    evidence: ['containers'],
+    remedies: [
+      fix(
+        `If you no longer need ${extra.name}, remove it${blocked ? `, and start ${blocked.name}` : ''}. Its ` +
+          `volumes stay, and its files are kept as the image ${kept}`,
+        [
+          (extra.state === 'running' || extra.state === 'paused') && run(program, 'stop', extra.name),
+          run(program, 'rm', extra.name),
+          blocked && run(program, 'start', blocked.name),
+        ],
+        { save: [run(program, 'commit', extra.name, kept)], runbook: 'remove-duplicate-container' },
+      ),
+      fix(
+        'Compare the containers: image, age, volumes',
+        run(
+          program,
+          'inspect',
+          '--format',
+          '{{.Name}} {{.Config.Image}} {{.Created}} {{json .Mounts}}',
+          ...[holder, ...others].map(({ name }) => name),
+        ),
+      ),
+    ],
+  };
+}
+
+/** Containers of the project's other services, such as its database. */
+const leftOvers = (at: EndpointView): CauseFinding[] =>
+  (at.get('containers')?.leftOvers ?? [])
+    // A service that the files still declare is an alternative, such as a database for tests.
+    .filter(({ otherService }) => otherService === null || !composeService(at.target.project, otherService))
+    .map(({ name, twin, port }) => ({
+      which: name,
+      explainsNothing: true,
+      summary: `The stopped container ${name} has the same image and port (${port}) as ${twin}, which runs.`,
+      evidence: ['containers'],
+      remedies: removing(engine(at), name),
+    }));
+
+function removing(program: string, name: string): Action {
+  const kept = `${name.toLowerCase()}-left-over`;
+  return fix(
+    `If you no longer need ${name}, remove it. Its volumes stay, and its files are kept as the image ${kept}`,
+    run(program, 'rm', name),
+    { save: [run(program, 'commit', name, kept)] },
+  );
+}
+
 export default defineCause({
   code: 'container/duplicate',
   title: 'Two containers use the same port or name',
@@ -62,7 +126,8 @@ export default defineCause({
     'Two containers are configured for the same host port. It is critical if the other container has taken the ' +
     'port, so that the right one cannot start: the container engine says so, or the right one is newer and ' +
     'failed to start. If the second container was created but never started, it is a warning. Or a container of ' +
-    "another project runs with the server's name in a network of the application. In files: two compose " +
+    "another project runs with the server's name in a network of the application. Or a stopped container " +
+    'of the project has the image and the port of one of its other services. In files: two compose ' +
     'projects join one external network, and both have a server with the name that an application uses.',
   advice: 'Find out which container has the data that you need. Back up the data of the other one, then remove it.',
   source: 'docs.docker.com, "docker ps --all"',
@@ -75,46 +140,7 @@ export default defineCause({
     'network/filtered',
     'network/unreachable',
   ],
-  detect: (at) => {
-    const found = duplicates(at);
-    if (found === null) return namesake(at);
-    const { holder, others, blocked, extra } = found;
-    const program = engine(at);
-    const kept = `${extra.name.toLowerCase()}-left-over`;
-    const names = others.map(({ name, state }) => `${name} (${state})`).join(', ');
-    return {
-      // If the application works, it works with the data of the wrong container.
-      severity: blocked && 'critical',
-      summary: blocked
-        ? `The container ${blocked.name} cannot start, because ${holder.name} uses its ` +
-          `port${answersRedis(at) ? `. The application now works with the data of ${holder.name}` : ''}.`
-        : `The container ${holder.name} serves ${at.subject}, but ${names} ${others.length === 1 ? 'is' : 'are'} ` +
-          'configured for the same port.',
-      evidence: ['containers'],
-      remedies: [
-        fix(
-          `If you no longer need ${extra.name}, remove it${blocked ? `, and start ${blocked.name}` : ''}. Its ` +
-            `volumes stay, and its files are kept as the image ${kept}`,
-          [
-            (extra.state === 'running' || extra.state === 'paused') && run(program, 'stop', extra.name),
-            run(program, 'rm', extra.name),
-            blocked && run(program, 'start', blocked.name),
-          ],
-          { save: [run(program, 'commit', extra.name, kept)], runbook: 'remove-duplicate-container' },
-        ),
-        fix(
-          'Compare the containers: image, age, volumes',
-          run(
-            program,
-            'inspect',
-            '--format',
-            '{{.Name}} {{.Config.Image}} {{.Created}} {{json .Mounts}}',
-            ...[holder, ...others].map(({ name }) => name),
-          ),
-        ),
-      ],
-    };
-  },
+  detect: (at) => [samePort(at), ...leftOvers(at)],
   inFiles: sharedNames,
   examples: {
     bad: [
@@ -185,6 +211,20 @@ export default defineCause({
             },
           },
         },
+      },
+      {
+        name: "an old container of the project's database still exists",
+        facts: {
+          endpoints: {
+            '127.0.0.1:6379': {
+              containers: {
+                ...containers(exampleContainer()),
+                leftOvers: [{ name: 'shop-postgres', twin: 'shop-db-1', port: 5432, otherService: null }],
+              },
+            },
+          },
+        },
+        says: 'shop-postgres',
       },
       {
         name: 'two projects have a `redis` in one external network',

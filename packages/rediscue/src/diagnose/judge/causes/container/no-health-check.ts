@@ -1,13 +1,13 @@
 import { compose } from '../compose-examples.ts';
 import { declaredServers } from '../declared/connections.ts';
 import { endpointsOf, programs } from '../declared/faults.ts';
-import { ignoredPassword } from '../declared/ignored-password.ts';
 import { isThrowaway } from '../declared/purpose.ts';
-import { hasOwnLines, imageFamily, isKnown, isOlderThan, listed } from '../declared/server.ts';
-import { defineCause, type FilePlace, type ProgramView, type ProjectView } from '../define.ts';
+import { imageFamily, listed } from '../declared/server.ts';
+import { defineCause, type EndpointView, type FilePlace, type ProgramView } from '../define.ts';
 import { containers, exampleContainer } from '../example-parts.ts';
-import { change, changeStart, fix, keepingData } from '../fixes/index.ts';
-import { runningContainer } from '../live/index.ts';
+import { addHealthCheck, pingCheck } from '../fixes/health-check.ts';
+import { type Action, change, composeUp, declaredStart, fix, keepingData } from '../fixes/index.ts';
+import { type Container, engine, runningContainer } from '../live/index.ts';
 
 export default defineCause({
   code: 'container/no-health-check',
@@ -22,14 +22,10 @@ export default defineCause({
   detect: (at) => {
     const container = runningContainer(at);
     if (!container || (container.healthCommand.length > 0 && container.healthCommand[0] !== 'NONE')) return null;
-    const title =
-      `Add a health check to ${container.service ?? container.name} that fails unless ` +
-      '`redis-cli ping` prints PONG';
     return {
       summary: `The container ${container.name} (${at.subject}) has no health check.`,
       evidence: ['containers'],
-      remedies:
-        changeStart(at, title, ({ healthCheck }) => healthCheck?.place) ?? keepingData(at, 'new container', fix(title)),
+      remedies: keepingData(at, 'new container', checkFor(at, container)),
     };
   },
   inFiles: (project) => {
@@ -52,24 +48,7 @@ export default defineCause({
         evidence: programs(first, ...own.slice(1)),
         where: own.map(placeOfCheck),
         concerns: own.flatMap((server) => endpointsOf(project, server)),
-        remedies: own.map((server) =>
-          change(
-            `Add a health check to \`${server.name}\` that reads the reply. If it needs a password, set ` +
-              'REDISCLI_AUTH from a secret',
-            placeOfCheck(server),
-            // `redis-cli -e` came with 6.2.
-            server.healthCheck === null &&
-              hasOwnLines(server) &&
-              !isOlderThan(server, 6, 2) &&
-              !needsLogin(server, project)
-              ? {
-                  insertBelow:
-                    '  healthcheck: { test: ["CMD-SHELL", "redis-cli -e ping | grep -qx PONG"], interval: ' +
-                    '5s, timeout: 3s, retries: 5, start_period: 10s }',
-                }
-              : null,
-          ),
-        ),
+        remedies: own.map((server) => addHealthCheck(server, project)),
       };
     });
   },
@@ -111,11 +90,18 @@ export default defineCause({
   },
 });
 
-/** The health check may need a password or TLS, or will need it once another fix is made: no standard line fits. */
-const needsLogin = (server: ProgramView, { programs: all }: ProjectView): boolean =>
-  !isKnown(server) ||
-  ignoredPassword(server, all) !== null ||
-  ['requirepass', 'aclfile', 'user', 'port', 'tls-port'].some((name) => server.setting(name) !== undefined) ||
-  imageFamily(server) !== 'official';
+function checkFor(at: EndpointView, { name, pod }: Container): Action {
+  const start = declaredStart(at);
+  if (start?.format === 'compose') {
+    const up = composeUp(start, engine(at));
+    return start.healthCheck?.value
+      ? fix(`${start.place.file} has a health check now. Create the container again`, up)
+      : addHealthCheck(start, at.target.project, [up]);
+  }
+  const how =
+    pod === null ? `Start ${name} with \`--health-cmd '${pingCheck()}'\`` : `Let ${name} run \`${pingCheck()}\``;
+  const place = start === null || start.runs === 'host' ? null : placeOfCheck(start);
+  return change(`${how}. If it needs a password, set REDISCLI_AUTH from a secret`, place);
+}
 
 const placeOfCheck = ({ healthCheck, place }: ProgramView): FilePlace => healthCheck?.place ?? place;

@@ -1,10 +1,18 @@
 import { compose } from '../compose-examples.ts';
 import { inServers } from '../declared/faults.ts';
-import { hasOwnLines, savesNothing } from '../declared/server.ts';
+import { savesNothing } from '../declared/server.ts';
 import { declaredReplicas } from '../declared/topology.ts';
 import { defineCause } from '../define.ts';
 import { containers, exampleContainer } from '../example-parts.ts';
-import { changeSettings, changeStart, fix, keepingData, restartByDocker } from '../fixes/index.ts';
+import {
+  addRestart,
+  changeSettings,
+  changeStart,
+  declaredStart,
+  fix,
+  keepingData,
+  restartByDocker,
+} from '../fixes/index.ts';
 import { persists, replicasOf, roleOf, runningContainer } from '../live/index.ts';
 
 const persistFirst =
@@ -23,12 +31,16 @@ export default defineCause({
   detect: (at) => {
     const container = runningContainer(at);
     if (container?.restartPolicy !== 'no') return null;
+    const start = declaredStart(at);
+    const isDeclared = (start?.restart?.value ?? 'no') !== 'no';
     const lasting = changeStart(
       at,
       `Add \`restart: unless-stopped\` to ${container.service ?? container.name}`,
       ({ restart }) => restart?.place,
+      (start?.format === 'compose' && addRestart(start, 'unless-stopped')) || undefined,
     );
-    const title = lasting ? 'Set it on the running container, too' : 'Let Docker restart the container automatically';
+    const isToEdit = lasting !== null && !isDeclared;
+    const title = isToEdit ? 'Set it on the running container, too' : 'Let Docker restart the container automatically';
     const running = restartByDocker(at, container, title);
     return {
       summary: `The container ${container.name} has no restart policy, so it stays down after a crash or a reboot.`,
@@ -37,7 +49,7 @@ export default defineCause({
         persists(at) === false && replicasOf(at).length > 0 && roleOf(at) === 'primary'
           ? changeSettings(at, { appendonly: 'yes' }, { title: persistFirst })
           : [
-              lasting,
+              (isToEdit || !running) && lasting,
               running,
               !running &&
                 !lasting &&
@@ -54,10 +66,7 @@ export default defineCause({
           summary: `\`${name}\` has no restart policy, so it stays down after a crash or a reboot.`,
           where: restart?.place ?? place,
           fix: `Add \`restart: unless-stopped\` to \`${name}\`${isRisky ? `. ${persistFirst}` : ''}`,
-          exact:
-            restart === null && !isRisky && (server.image === null || hasOwnLines(server))
-              ? { insertBelow: '  restart: unless-stopped' }
-              : null,
+          exact: isRisky ? null : addRestart(server, 'unless-stopped'),
         };
   }),
   examples: {

@@ -1,3 +1,4 @@
+import { envFileOf } from '../../../../facts/compose-env-file.ts';
 import { declarationsOf, isPartAlone, placeOf, sourceOfPart, sourceText } from '../declared/places.ts';
 import { flagsVariable, imageFamily, optionsText } from '../declared/server.ts';
 import type { ProgramView, TargetView } from '../define.ts';
@@ -7,9 +8,9 @@ import { edit, type Step } from './steps.ts';
 const required = (variable: string): string => `\${${variable}:?}`;
 export const usualVariable = 'REDIS_PASSWORD';
 
-/** The file whose variables compose puts into the service's definition. */
-export const envFileOf = ({ place, compose }: Pick<ProgramView, 'place' | 'compose'>): string =>
-  compose?.options.findLast((_, at, all) => all[at - 1] === '--env-file') ?? place.file.replace(/[^/]*$/, '.env');
+/** Another server of the project may have another password. */
+export const ownVariable = ({ name }: ProgramView): string =>
+  `${name.toUpperCase().replace(/^\d|\W/g, '_')}_SERVER_PASSWORD`;
 
 /** `which`: words for the password. */
 export const passwordInEnvFile = (server: ProgramView, which: string, variable = usualVariable): Step =>
@@ -46,8 +47,7 @@ export function appsPasswordForServer(target: TargetView, server: ProgramView): 
     source.place?.file === envFileOf(server)
   )
     return [passwordForServer(server, source.name)];
-  // Another server of the project may have another password.
-  const variable = `${server.name.toUpperCase().replace(/^\d|\W/g, '_')}_SERVER_PASSWORD`;
+  const variable = ownVariable(server);
   const which = `the password from ${sourceText(target, 'password')}`;
   return [passwordInEnvFile(server, which, variable), passwordForServer(server, variable)];
 }

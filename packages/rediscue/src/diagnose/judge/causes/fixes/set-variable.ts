@@ -1,7 +1,8 @@
 import { type Address, addressText, writtenAs } from '../../../../common/address.ts';
+import { envFileOf } from '../../../../facts/compose-env-file.ts';
 import { hasOwnLines, passwordOf } from '../declared/server.ts';
 import type { ProgramView, TargetView } from '../define.ts';
-import { envFileOf, usualVariable } from './compose-password.ts';
+import { usualVariable } from './compose-password.ts';
 import { type Action, edit, fix } from './steps.ts';
 
 type UnsetVariable = TargetView['consumers'][number]['unset'][number];

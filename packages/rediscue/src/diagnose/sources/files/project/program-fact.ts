@@ -6,6 +6,7 @@ import { shapeOfSecret, shapeOfText } from '../../../../facts/secret-shape.ts';
 import { knownLoginOf, loginOf } from '../known-logins.ts';
 import type { Files, Mount, Program, Variable } from '../reading.ts';
 import { kindOfProgram } from './kind-of-program.ts';
+import { serverPasswordVariable } from './password-variable.ts';
 import type { ServerSettings } from './server-settings.ts';
 
 /** The subject of a program's facts. Its name alone may not be unique. */
@@ -37,6 +38,7 @@ function listForm({ place }: Program['networks'][number], files: Files): { form?
 /** A program as facts may keep it. `isLookedAt`: sources of bind mounts are files of this machine's project. */
 export function programFact(program: Program, server: ServerSettings | null, files: Files): ProgramFact {
   const words = program.command === null ? null : maskArguments(program.command.value);
+  const password = server && serverPasswordVariable(program, server, files);
   return {
     name: program.name,
     format: program.format,
@@ -70,7 +72,11 @@ export function programFact(program: Program, server: ServerSettings | null, fil
     replicas: program.replicas,
     dependsOn: program.dependsOn,
     reachedAs: program.reachedAs,
-    server: server === null ? null : { settings: server.shown, isComplete: server.isComplete },
+    server: server && {
+      settings: server.shown,
+      isComplete: server.isComplete,
+      ...(password && { passwordVariable: password }),
+    },
   };
 }
 

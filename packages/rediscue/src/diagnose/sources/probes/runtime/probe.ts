@@ -20,6 +20,7 @@ import type { Engine, ListedContainer } from './engine.ts';
 import { EngineUnavailable, getLogs } from './engine-api.ts';
 import { engineLimit, enginesFor } from './engines.ts';
 import type { InspectedContainer } from './inspect.ts';
+import { type LeftOvers, leftOversBeside } from './left-overs.ts';
 import { mainClientOf } from './main-client.ts';
 import { neighboursOf } from './neighbours.ts';
 import { ownSettings } from './own-settings.ts';
@@ -74,6 +75,7 @@ export const probeRuntime: HostProbe = async (endpoint, target, reached, context
         Object.assign(each, await stopLossOf(engine.address, each, context.signal));
     const containers = byEngine.flatMap((one) => one.containers);
     const neighbours = byEngine.flatMap((one) => one.neighbours);
+    const leftOvers = byEngine.flatMap((one) => one.leftOvers);
     const elsewhere = byEngine.flatMap((one) => one.elsewhere);
     const { names = [], image: declared } = endpoint.declaredServer ?? {};
     const exists = containers.some(({ part, service }) => part === 'server' && names.includes(service ?? ''));
@@ -84,7 +86,14 @@ export const probeRuntime: HostProbe = async (endpoint, target, reached, context
       'containers',
       endpoint.subject,
       target.fact.name,
-      { runtime, containers, neighbours, ...missing, ...(elsewhere.length > 0 && { elsewhere }) },
+      {
+        runtime,
+        containers,
+        neighbours,
+        ...missing,
+        ...(elsewhere.length > 0 && { elsewhere }),
+        ...(leftOvers.length > 0 && { leftOvers }),
+      },
       start,
     );
     if (failed) await readLog(byEngine, endpoint, target, reached, context);
@@ -158,6 +167,7 @@ interface FoundContainers {
   engine: Engine;
   containers: Entry[];
   neighbours: FactData<'containers'>['neighbours'];
+  leftOvers: LeftOvers;
   elsewhere: NonNullable<FactData<'containers'>['elsewhere']>;
 }
 
@@ -256,6 +266,7 @@ async function findContainers(
       }),
     ),
     neighbours: neighboursOf(servers, inspected),
+    leftOvers: await leftOversBeside(servers, engine, signal),
     elsewhere:
       failed && !isDeclared && servers.length === 0
         ? holdersOfName(inspected.filter(looksLikeRedis), view.endpoint.host)
