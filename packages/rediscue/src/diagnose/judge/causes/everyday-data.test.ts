@@ -111,5 +111,5 @@ test('a server runs as the owner of a folder that another container has taken', 
   const shared = await findingOf({ sharedWith: { name: 'shop-app-1', source: '/srv/shop' } });
   expect(shared).toMatchObject({ severity: 'error', summary: expect.stringContaining('shop-app-1') });
   expect(shared?.remedies?.[0]?.steps[0]).toMatchObject({ how: 'set `user: "1000:1000"` for `redis`' });
-  expect((await findingOf({}))?.remedies?.[0]?.title).toMatch(/^Give \/data/);
+  expect((await findingOf({}))?.remedies?.[0]?.title).toMatch(/^Make 999 the owner of \/data/);
 });

@@ -115,10 +115,11 @@ function fix(report: Report, roots: readonly RootCause[], options: RenderOptions
   const isAfterEdit = same.some(followsEdit);
   // Right below a title that describes an edit, the run would read as the next step. Doing both can do harm.
   const replacesEdit = isRun && !isAfterEdit && same.some((each) => byHand(each).length > 0);
-  const isLast = replacesEdit || (hands.length + commands.length === 0 && !isEasier) || /[.:] /.test(title);
-  const end = isLast ? '.' : ':';
   const files = [...new Set(toEdit.flatMap(({ edits = [] }) => edits.map(({ file }) => file)))];
   const notes = notesOf(isEasier ? same.map((each) => ({ ...each, needs: [] })) : same);
+  // A colon leads to commands, never to another sentence.
+  const isFollowedByCommands = hands.length + notes.length === 0 && !replacesEdit && (commands.length > 0 || isEasier);
+  const end = isFollowedByCommands && !/[.:] /.test(title) ? ':' : '.';
   const runNeeds = [
     ...(needsPassword(report, root) ? ['password' as const] : []),
     ...(same.some(({ needs, usesSudo }) => needs.includes('root') && !usesSudo) ? ['root' as const] : []),
@@ -134,10 +135,10 @@ function fix(report: Report, roots: readonly RootCause[], options: RenderOptions
   const prose = (line: string) => wrap(line, options.width - 2, '  ');
   return [
     ...wrap(`${title}${/[.?!:]$/.test(title) ? '' : end}`, options.width - 2, '  '),
-    ...hands.flatMap(prose),
+    ...hands.map((line) => (/[.:]$/.test(line) ? line : `${line}.`)).flatMap(prose),
     ...(files.length === 0
       ? []
-      : withFix(`change ${files.length === 1 ? 'this file' : 'these files'}`, options, paint)),
+      : withFix(`let Rediscue edit ${files.length === 1 ? 'the file' : 'the files'}`, options, paint)),
     ...notes.flatMap(prose).map((line) => paint('dim', line)),
     // Commands keep their lines whole, so that they can be copied.
     ...commands.slice(0, left > 1 ? shown : undefined).map((line) => `    ${paint('cyan', line)}`),

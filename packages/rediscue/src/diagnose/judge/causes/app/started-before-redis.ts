@@ -33,7 +33,7 @@ export default defineCause({
       return {
         which: app,
         summary:
-          `${app} has failed, probably because Redis wasn't ready yet: it exited before that, and has no ` +
+          `${app} has failed, probably because Redis wasn't ready yet. Its unit doesn't wait for Redis: it has no ` +
           `\`After=${unit.name}\`.`,
         evidence: 'unit' as const,
         remedies: fix(`Let ${app} wait for Redis, and start it`, [

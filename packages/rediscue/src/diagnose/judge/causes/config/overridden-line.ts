@@ -42,5 +42,5 @@ export function overriddenLine(at: EndpointView): CauseFinding | null {
 /** A sentence for a user who may not read the file. Saving another limit would replace the line that was meant. */
 export const ifRaisedInVain = (at: EndpointView): string =>
   ownUnit(at) && at.get('configFile')?.readable === false
-    ? ' If you have raised `maxmemory` in its file already, check with sudo why that has no effect.'
+    ? ' If you have raised `maxmemory` in the config file already, run this again with sudo.'
     : '';

@@ -99,11 +99,12 @@ function lineOf(
   const isRefusal = state !== undefined || test !== null || /^NO(?:AUTH|PERM)$/.test(code);
   const what = `${plural(count, 'command')} with ${code}${why && ` (${why})`} ${whenText(at)}`;
   const which = commands.length === 0 ? '' : `: ${commands.join(', ')}`;
+  const window = milliseconds(at.value('rates')?.windowMs ?? 0);
   const sentences = [
     test !== null && (!state || count === 0) && test.sentence,
     count > 0 && `${at.subject} ${isRefusal ? 'refused' : 'answered'} ${what}${which}.`,
-    now && `It still does: ${numberText(now.count)} in the last ${milliseconds(at.value('rates')?.windowMs ?? 0)}.`,
-    !now && state && count > 0 && test !== null && 'It still does.',
+    now && `This is still happening: ${numberText(now.count)} in the last ${window}.`,
+    !now && state && count > 0 && test !== null && 'This is still happening.',
     clients.length > 0 && `That probably hit ${clients.join(state ? ', ' : ' or ')}.`,
   ];
   return {

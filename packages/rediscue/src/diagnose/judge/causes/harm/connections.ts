@@ -39,7 +39,7 @@ export function refusedConnections(at: EndpointView): HarmLine | null {
     isOngoing,
     severity: isOngoing ? 'error' : undefined,
     summary:
-      `${at.subject} refused ${what}.${isOngoing ? ' It still does.' : ''}` +
+      `${at.subject} refused ${what}.${isOngoing ? ' This is still happening.' : ''}` +
       (limit === undefined ? '' : ` Its limit is ${numberText(limit)} (maxclients).`) +
       (isProtected(at) ? ' Protected mode also refuses clients on other machines.' : ''),
     next: fix('See who holds connections', call(at, 'CLIENT', 'LIST')),
@@ -78,7 +78,7 @@ export const droppedConnections = (at: EndpointView): HarmLine[] =>
         clients: client ? [client] : [],
         summary:
           `${at.subject} closed ${plural(count || logged.length, 'connection')} ${whenText(at)}, because ${why} ` +
-          `(${setting}).${lastOne && ` The last was ${lastOne}.`}${now > 0 ? ' It still does.' : ''}`,
+          `(${setting}).${lastOne && ` The last was ${lastOne}.`}${now > 0 ? ' This is still happening.' : ''}`,
         next: fix('See who sends or gets that much', call(at, 'CLIENT', 'LIST')),
         evidence: ['info', 'rates', 'log'],
       },

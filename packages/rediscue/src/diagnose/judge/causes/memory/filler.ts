@@ -58,7 +58,7 @@ export const fillerText = (at: EndpointView): string => fillerOf(at).text;
 export const withLastingAdvice = (at: EndpointView, raise: readonly Action[]): Action[] =>
   raise.map((action, index) =>
     index === 0
-      ? { ...action, title: `${action.title.replace(/\.$/, '')}. To use less memory, ${fillerOf(at).advice}` }
+      ? { ...action, title: `${action.title.replace(/\.$/, '')}. To use less memory later, ${fillerOf(at).advice}` }
       : action,
   );
 

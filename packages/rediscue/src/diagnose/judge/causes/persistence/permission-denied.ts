@@ -30,7 +30,7 @@ function giveToServer(at: EndpointView, directory: string, isDown: boolean, agai
   const user = serverUser(at);
   if (user === null) return fix(`Give ${directory} to the user that runs the server`);
   const container = serverContainer(at);
-  const title = (what: string) => `Give ${what} to ${user}, who runs the server, and ${isDown ? 'start it' : 'save'}`;
+  const title = (what: string) => `Make ${user} the owner of ${what}, and ${isDown ? 'start Redis' : 'save again'}`;
   if (container?.pod === null && (at.get('data')?.inContainer || (!isDown && !hostPathOf(container, directory)))) {
     // This machine has other names for the same IDs.
     const inside = at.get('data')?.inContainer ? user : container.user || String(at.get('process')?.uid ?? user);
@@ -122,7 +122,7 @@ function refusedFile(
   return {
     summary: `${at.subject} can't start: it may not use ${file}, which is owned by ${owner} (mode ${mode}).${intact}`,
     why: `the server has no permission for ${file} (owned by ${owner}, mode ${mode})`,
-    remedies: fix(`Give ${all} to ${user}, who runs the server, and start it with its data`, [
+    remedies: fix(`Make ${user} the owner of ${all}, and start Redis with its data`, [
       isOwn ? [] : [run('chown', '-R', user, ...files)],
       run('chmod', '-R', 'u+rwX', ...files),
       start(at),

@@ -34,7 +34,7 @@ export default defineCause({
         `systemd has restarted Redis on ${at.subject} ${unit.restarts} times, the last time ` +
         `${ago(at, unit.startedAt)}${lastStop ? `, after it ${lastStop}` : ''}.${lastLinesText(unit)}`,
       evidence: ['unit', 'log'],
-      remedies: unit.journal ? fix('See how each run ended', log) : askRoot(at, 'Use sudo to see why'),
+      remedies: unit.journal ? fix('See how each run ended', log) : askRoot(at, 'Check again with sudo to see why'),
     };
   },
   examples: {

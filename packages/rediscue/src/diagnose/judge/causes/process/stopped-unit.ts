@@ -23,8 +23,9 @@ export function stoppedUnit(at: EndpointView, unit: UnitFact): Partial<CauseFind
   const summary = `systemd can't start ${name} (${at.subject}): ${how}.`;
   const where = placeIn(unit, failedCommand?.setting ?? 'ExecStart');
   const read = fix('See its journal', managerOf(at).log);
+  // Without the reason, a line of the unit would read as the faulty one.
   if (journal === null)
-    return { summary, where, remedies: askRoot(at, 'This user may not read the reason. Check again with sudo') };
+    return { summary, ...(failedCommand && { where }), remedies: askRoot(at, 'Check again with sudo to see why') };
   return {
     summary: summary + lastLinesText(unit),
     where,

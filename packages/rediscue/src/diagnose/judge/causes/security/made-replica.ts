@@ -1,4 +1,5 @@
 import { addressText } from '../../../../common/address.ts';
+import { upperFirst } from '../../../../common/text/letter-case.ts';
 import { publishedPorts } from '../declared/server.ts';
 import type { CauseFinding, EndpointView } from '../define.ts';
 import { type Action, administer, declaredStart, edit, fix, keepSettings, run, setPassword } from '../fixes/index.ts';
@@ -23,8 +24,8 @@ function closeAndPromote(at: EndpointView): Action {
   const port = start?.format === 'compose' && publishedPorts(start).find(({ outside }) => outside === open?.hostPort);
   if (!open || !port)
     return fix(
-      "If you didn't do that, close the port in your firewall. Then set a password, also in your app, and make " +
-        'Redis a primary again. Then restart your app',
+      "If you didn't do that, close the port in your firewall. These commands set a password, and make Redis a " +
+        'primary again. Give your app that password, and restart it',
       [setPassword(at), promote.map(withNewPassword)],
     );
   return fix(
@@ -45,7 +46,7 @@ export function madeReplica(at: EndpointView): CauseFinding | null {
   return {
     summary:
       `This may be a break-in: somebody made ${at.subject} a replica of ${addressText(source)}. It needs no ` +
-      `password, and ${exposed.how}.`,
+      `password. ${upperFirst(exposed.how)}.`,
     evidence: ['role', 'info', 'auth', 'containers'],
     remedies: [
       closeAndPromote(at),

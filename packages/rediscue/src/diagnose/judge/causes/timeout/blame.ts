@@ -60,6 +60,7 @@ export function sidesLeft({ event }: LoggedError, project: ProjectView): Partial
   const { waits, clue, at, sides } = found;
   if (sides.length === 3)
     return {
+      likely: [],
       remedies: fix(
         'It may be your app, the network or the server. Run this while your app times out. If its maximum stays low, ' +
           "it isn't the server",
@@ -83,6 +84,11 @@ export function sidesLeft({ event }: LoggedError, project: ProjectView): Partial
       `Redis answered our PINGs then${waits.stalls.length === 0 ? `, each within ${worst}` : ''}.`,
       "So it is your app, or something on the way that holds only your app's connection.",
     ),
+    likely: [
+      'Your app is short of CPU or threads, and reads replies too late.',
+      'A firewall or load balancer drops idle connections. Turn on TCP keep-alive.',
+      "A blocking command such as BLPOP waits longer than the client's timeout.",
+    ],
     remedies: lookAtQueues(waits, project),
   };
 }
