@@ -114,7 +114,7 @@ export function editText(edit: Edit): string {
   if ('find' in edit && edit.findsPassword) return 'remove the password';
   if ('find' in edit)
     return edit.replace === '' ? `remove \`${edit.find}\`` : `change \`${edit.find}\` to \`${edit.replace}\``;
-  return `add \`${edit.insertBelow.trim()}\` below${edit.copiesPassword ? ", with that line's password" : ''}`;
+  return `add \`${edit.insertBelow.trim()}\` below that line${edit.copiesPassword ? ', with its password' : ''}`;
 }
 
 /** Says which of its two states something is in; `neither` after somebody else changed it. */

@@ -131,11 +131,15 @@ function fix(report: Report, roots: readonly RootCause[], options: RenderOptions
   const whole = commands.length + files.length > 0 ? 'Or let Rediscue do it' : 'Let Rediscue do it';
   const instead = replacesEdit ? 'Or edit nothing, and let Rediscue do it' : whole;
   const offer = isAfterEdit ? 'After that, let Rediscue apply it' : instead;
+  const thenRun = commands.length > 0 && files.length + notes.length === 0 ? ' Then run:' : '';
+  const byHands = hands.map((line, at) =>
+    /[.:]$/.test(line) ? line : `${line}.${at === hands.length - 1 ? thenRun : ''}`,
+  );
   // Only commands are indented further, so that a block of them can be pasted.
   const prose = (line: string) => wrap(line, options.width - 2, '  ');
   return [
     ...wrap(`${title}${/[.?!:]$/.test(title) ? '' : end}`, options.width - 2, '  '),
-    ...hands.map((line) => (/[.:]$/.test(line) ? line : `${line}.`)).flatMap(prose),
+    ...byHands.flatMap(prose),
     ...(files.length === 0
       ? []
       : withFix(`let Rediscue edit ${files.length === 1 ? 'the file' : 'the files'}`, options, paint)),

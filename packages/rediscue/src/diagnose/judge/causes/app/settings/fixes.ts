@@ -70,7 +70,7 @@ export const renameVariables = (chosen: Chosen, to: string): Action =>
 /** That works wherever the apps keep their settings. Unlike an alias, a link needs no new container for Redis. */
 export function secondName(apps: readonly ComparedApp[], service: string, name: string): Action {
   const link = `links: ["${service}:${name}"]`;
-  const programs = distinct(apps.flatMap(({ declared }) => declared ?? []));
+  const programs = [...new Set(apps.flatMap(({ declared }) => declared ?? []))];
   const edits = programs
     .filter(hasOwnLines)
     .flatMap(({ place: { file, line } }) => (line === undefined ? [] : { file, line, insertBelow: `  ${link}` }));
