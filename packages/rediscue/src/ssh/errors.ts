@@ -61,6 +61,15 @@ export const sshErrors = defineErrors({
     say: ({ host, why }: Why) => `this account on ${host} can't run a shell${why === '' ? '' : `: ${why}`}`,
     hint: ({ host }: Why) => `Use an account that can.\n${byTunnel(host)}`,
   },
+  noSession: {
+    code: 'ssh/no-session',
+    exit: 3,
+    when: "The login worked, but ssh couldn't open a second session for the command.",
+    say: ({ host }: Host) => `ssh couldn't start your command on ${host}`,
+    hint: ({ host }: Host) =>
+      'If sshd allows only one session (MaxSessions), ssh logs in again. It can ask for a password only if nothing ' +
+      `is redirected. Use a key, or a shell:\n  rediscue ssh ${quoted(host)}`,
+  },
   lost: {
     code: 'ssh/connection-lost',
     exit: 3,

@@ -60,23 +60,38 @@ export async function runCommand(words: readonly string[], session: Session): Pr
     isConnected = isConnected.then((is) => is && passOn(name));
   });
   const status = await statusOf(running);
-  // ssh exits with 255 if the connection is lost, but also if a signal has ended the command.
-  if (!(await isConnected) || (status === 255 && !(await answers(far, ':'))))
-    throw sshErrors.lost({ host: far.host, hasStarted: true });
-  if (status !== 255) far.send(`rm -f ${call}/pid`);
-  return status === 255 && signal !== null ? statusAfter(signal) : status;
+  if (!(await isConnected)) throw sshErrors.lost({ host: far.host, hasStarted: true });
+  // ssh exits with 255 for its own failures too, so the far side has to say how far the command got.
+  const state = status === 255 ? await replyTo(far, stateOf(call)) : 'ended';
+  if (state === 'ended') return status;
+  if (state !== 'unstarted') throw sshErrors.lost({ host: far.host, hasStarted: true });
+  if (signal !== null) return statusAfter(signal);
+  throw sshErrors.noSession({ host: far.host });
 }
+
+/** A script that prints `ended`, `running` or `unstarted`. */
+const stateOf = (call: string): string =>
+  `if [ -e ${call}/ended ]; then echo ended; elif [ -e ${call}/pid ]; then echo running; else echo unstarted; fi`;
 
 /**
  * Makes a private folder with a script that starts the command, and a named pipe with its arguments: they may have a
  * password, which belongs neither into a process list nor on a disk. Memory comes first, because the disk may be full.
- * If the connection is cut, the command gets SIGHUP, as from a closed terminal.
+ * If the connection is cut, the command gets SIGHUP, as from a closed terminal. The script waits for the command,
+ * because ssh would turn each death by a signal into 255.
  */
 async function prepareCall(words: readonly string[], { far, folder }: Session): Promise<string> {
-  const start = `echo $$ >"\${0%/*}/pid"
-export REDISCUE_ARGUMENTS="\${0%/*}/arguments"
-[ -p "$REDISCUE_ARGUMENTS" ] || exit 130
-exec ${quoted(`${folder}/bin/rediscue`)}`;
+  const start = `call=\${0%/*}
+if [ "$1" = rediscue ]; then
+  echo $$ >"$call/pid"
+  export REDISCUE_ARGUMENTS="$call/arguments"
+  [ -p "$REDISCUE_ARGUMENTS" ] || exit 130
+  exec ${quoted(`${folder}/bin/rediscue`)}
+fi
+trap : HUP INT QUIT
+sh "$0" rediscue
+status=$?
+mv "$call/pid" "$call/ended" 2>/dev/null
+exit $status`;
   const output = await far.ask(`for parent in "$XDG_RUNTIME_DIR" /dev/shm "$TMPDIR" /tmp /var/tmp; do
   [ -d "$parent" ] && call=$(mktemp -d "$parent/rediscue-call.XXXXXX") || continue
   printf '%s\\n' ${quoted(start)} >"$call/start" && mkfifo "$call/arguments" && break
@@ -98,11 +113,14 @@ const statusOf = (session: ChildProcess): Promise<number> =>
 
 const statusAfter = (signal: string): number => 128 + constants.signals[signal as NodeJS.Signals];
 
-const answers = (far: FarShell, script: string): Promise<boolean> =>
+/** The output of a script, or null if the connection is lost. */
+const replyTo = (far: FarShell, script: string): Promise<string | null> =>
   Promise.race([
     far.run(script).then(
-      () => true,
-      () => false,
+      ({ output }) => output.trim(),
+      () => null,
     ),
-    sleep(answerMs, false, { ref: false }),
+    sleep(answerMs, null, { ref: false }),
   ]);
+
+const answers = async (far: FarShell, script: string): Promise<boolean> => (await replyTo(far, script)) !== null;

@@ -1,4 +1,4 @@
-import { appendFileSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { appendFileSync, copyFileSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { can, eventually, type SshHost, startServer, startSshHost, World } from '../../../../testbed/index.ts';
@@ -136,6 +136,35 @@ describe.skipIf(!can('sshd'))('rediscue ssh', () => {
     expect(redis.cli('dbsize')).toBe('1\n');
     expect((await answer('y\r')).status).toBe(0);
     expect(redis.cli('dbsize')).toBe('0\n');
+  });
+
+  test('a command that a signal ends has the exit code that it has locally', async () => {
+    await using world = new World();
+    const tools = { 'redis-cli': `PATH='${process.env.PATH}' exec redis-cli "$@"` };
+    const host = await startSshHost(world, { ...withNode, tools });
+    const redis = await farRedis(world, host);
+    const words = ['ssh', 'far', '--', 'cli', '--target', redis.url, 'monitor'];
+    expect((await onTerminal(world, world.folder, words, { keys: '\x03' }, 'OK', host)).status).toBe(130);
+
+    await eventually('it has stopped', () => clientsOf(redis) === 0);
+    const killed = await ssh(world, host, ['far', '--', 'watch', redis.url], {
+      during: async () => {
+        await eventually('it is connected', () => clientsOf(redis) > 0);
+        host.run('kill -KILL $(cat /dev/shm/rediscue-call.*/pid)');
+      },
+    });
+    expect([killed.status, killed.stderr]).toEqual([137, expect.stringContaining('Killed')]);
+  });
+
+  test("a command that ssh couldn't start isn't said to have run", async () => {
+    await using world = new World();
+    const host = await startSshHost(world, { ...withNode, config: ['MaxSessions 1', 'AuthorizedKeysFile once'] });
+    // As with a one-time password, only the first login works.
+    copyFileSync(join(host.home, '../authorized'), join(host.home, 'once'));
+    writeFileSync(join(host.home, '.bashrc'), 'rm -f once\n');
+    const { status, stderr } = await ssh(world, host, ['far', '--', '--version']);
+    expect([status, stderr]).toEqual([3, expect.stringContaining('MaxSessions')]);
+    expect(stderr).not.toContain('This ran on');
   });
 
   test.each([
