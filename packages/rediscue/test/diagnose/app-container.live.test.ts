@@ -40,7 +40,7 @@ describe.skipIf(!can('containers') && !process.env.CI)('an app in a container (n
     expect([named.status, named.codes, named.report.app]).toEqual([1, ['container/restart-loop'], 'not-seen']);
     const plain = await shop.diagnose([]);
     expect([plain.status, plain.codes]).toEqual([1, ['app/not-connected']]);
-    expect(plain.serious[0]?.summary).toContain('may have nothing to do with Redis');
+    expect(plain.serious[0]?.summary).toContain('may also fail for a reason other than Redis');
     expect(plain.report.findings.map(({ code }) => code)).toContain('container/restart-loop');
     await shop.engine.remove('web-1');
   });
