@@ -1,4 +1,4 @@
-import { appendFileSync, copyFileSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { appendFileSync, copyFileSync, existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { can, eventually, type SshHost, startServer, startSshHost, World } from '../../../../testbed/index.ts';
@@ -183,6 +183,27 @@ describe.skipIf(!can('sshd'))('rediscue ssh', () => {
 
     const piped = await ssh(world, host, ['far'], { input: 'rediscue --version\n' });
     expect(piped).toMatchObject({ status: 0, stdout: `rediscue ${version}\n` });
+  });
+
+  test.for(['/bin/bash', '/usr/bin/fish'])('sudo finds `rediscue` after its options: %s', async (shell, { skip }) => {
+    skip(!existsSync(shell));
+    await using world = new World();
+    const host = await startSshHost(world, { ...withNode, shell, tools: { sudo: 'echo "$@"' } });
+    writeFileSync(join(host.home, '.profile'), 'PATH=/home/tools\n');
+    const input = 'sudo rediscue diagnose\nsudo -E -u rediscue rediscue up\nsudo systemctl restart rediscue\n';
+    const { stdout } = await ssh(world, host, ['far'], { input });
+    expect(stdout.replace(/\/home\/\S+\/bin\//g, 'BIN/')).toBe(
+      'BIN/rediscue diagnose\n-E -u rediscue BIN/rediscue up\nsystemctl restart rediscue\n',
+    );
+  });
+
+  test('a profile that starts another shell leaves `rediscue` on the PATH', async () => {
+    await using world = new World();
+    const host = await startSshHost(world, withNode);
+    writeFileSync(join(host.home, '.profile'), "PS1='mine> ' exec /bin/sh\n");
+    const keys = 'rediscue --version; exit\r';
+    const { text } = await onTerminal(world, world.folder, ['ssh', 'far'], { keys }, 'mine> ', host);
+    expect(text).toContain(`rediscue ${version}\n`);
   });
 
   test("the user's shared connection is used, and what a configuration adds to a login is no obstacle", async () => {

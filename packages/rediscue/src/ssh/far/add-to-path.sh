@@ -6,10 +6,7 @@ esac
 [ "${ENV:-}" != "$REDISCUE_SHELL/add-to-path.sh" ] || unset ENV
 [ "${BASH_ENV:-}" != "$REDISCUE_SHELL/add-to-path.sh" ] || unset BASH_ENV
 
-# sudo has a PATH of its own, without our folder. A function or alias of the user stays.
+# A function or alias of the user stays.
 case $(command -v sudo) in
-  /*) eval 'sudo() {
-    [ "${1:-}" != rediscue ] || { shift; set -- "$REDISCUE_BIN/rediscue" "$@"; }
-    command sudo "$@"
-  }' ;;
+  /*) eval 'sudo() { /bin/sh "$REDISCUE_SHELL/sudo.sh" "$@"; }' ;;
 esac

@@ -8,7 +8,7 @@ case ${shell##*/}:$kind in
   bash:terminal) exec "$shell" --rcfile "$REDISCUE_SHELL/bashrc" -i ;;
   bash:script) BASH_ENV=$REDISCUE_SHELL/add-to-path.sh exec "$shell" -l ;;
   zsh:terminal) REDISCUE_ZDOTDIR=${ZDOTDIR:-} ZDOTDIR=$REDISCUE_SHELL exec "$shell" -l ;;
-  fish:*) exec "$shell" -l -C 'set -gx PATH $REDISCUE_BIN $PATH' ;;
+  fish:*) exec "$shell" -l -C 'source $REDISCUE_SHELL/add-to-path.fish' ;;
   *:terminal) ENV=$REDISCUE_SHELL/add-to-path.sh exec "$shell" -l ;;
   *) exec "$shell" ;;
 esac
