@@ -23,6 +23,13 @@ const byTunnel = (host: string): string =>
   `  ssh -N -L 16379:127.0.0.1:6379 ${quoted(host)}\n` +
   'Then, in another terminal: rediscue diagnose redis://127.0.0.1:16379';
 
+/** With RemoveIPC, which is the default, logind removes a user's files in /dev/shm 10 s after the last logout. */
+const toOtherPlace = (host: string, make: string): string =>
+  /\/dev\/shm\/\S+$/.test(make)
+    ? 'Rediscue can go into memory, until systemd removes it after you log out. This opens a shell that has it:\n' +
+      `  ${ssh(host, make)} && rediscue ssh ${quoted(host)}`
+    : `Make this folder, and run your command again. Rediscue then goes there:\n  ${ssh(host, make)}`;
+
 const waysToNode = {
   musl: 'Install Node.js there as root, on Alpine with `apk add nodejs`, or name a build for musl with --node.',
   'old-glibc':
@@ -88,7 +95,7 @@ export const sshErrors = defineErrors({
     say: ({ host, folder, why }: NoPlace) => `can't use ${folder} on ${host}: ${why}`,
     hint: ({ host, neededBytes, make, isFound }: NoPlace) =>
       isFound
-        ? `Make this folder, and run your command again. Rediscue then goes there:\n  ${ssh(host, make)}`
+        ? toOtherPlace(host, make)
         : `/var/tmp, /tmp and /dev/shm won't do either. If /opt has ${bytes(neededBytes)} free, make this folder, ` +
           `and run your command again:\n  ${ssh(host, make, '-t')}\n${byTunnel(host)}`,
   },

@@ -19,7 +19,8 @@ const nodeBytes = 125 * mebibyte;
 export async function install(far: FarShell, request: NodeRequest, context: Context): Promise<string> {
   const files = await folderFiles();
   const name = nameOf(files);
-  const found = await far.ask(`${findPlace}\necho "place=$place"\n${works(`"$place"/${name}`)} && echo ready=yes || :`);
+  const isReady = works(`"$place"/${name}`, files);
+  const found = await far.ask(`${findPlace}\necho "place=$place"\n${isReady} && echo ready=yes || :`);
   const { place = '', ready } = valuesIn(found);
   const folder = `${place}/${name}`;
   if (ready !== undefined) return folder;
@@ -46,8 +47,11 @@ function nameOf(files: readonly FolderFile[]): string {
   return `${version}-${hash.digest('hex').slice(0, 8)}`;
 }
 
-/** This also fails if the machine's Node.js has been removed since. */
-const works = (folder: string): string => `${folder}/bin/rediscue --version >/dev/null 2>&1`;
+/** This also fails if the machine's Node.js has been removed since, or files that a cleaner of /tmp found unused. */
+function works(folder: string, files: readonly FolderFile[]): string {
+  const paths = files.map(({ path }) => quoted(path)).join(' ');
+  return `(cd ${folder} && ls -d ${paths} && bin/rediscue --version) >/dev/null 2>&1`;
+}
 
 interface Copy {
   far: FarShell;
@@ -108,6 +112,6 @@ async function copyFolder(files: readonly FolderFile[], node: string, folder: st
   await send('Rediscue', whole, `mkdir ${draft} && cd ${draft} && ${quoted(node)} -e ${quoted(unpack)}`, copy);
   // Another call may have been faster.
   await copy.far.ask(`ln -s ${quoted(node)} ${draft}/${nodePath} && ${draft}/bin/rediscue --version || exit
-${works(final)} || { rm -rf ${final} && mv ${draft} ${final}; } || exit
+${works(final, files)} || { rm -rf ${final} && mv ${draft} ${final}; } || exit
 rm -rf ${quoted(copy.draft)}`);
 }

@@ -144,6 +144,23 @@ describe.skipIf(!can('sshd'))('what rediscue ssh copies', { timeout: 240_000 }, 
     expect(await call(world, host)).toMatchObject({ ...works, said: expect.stringContaining('/var/tmp/rediscue-') });
   });
 
+  test('a copy is made again if a cleaner has removed a file that is seldom read', async () => {
+    await using world = new World();
+    const host = await startSshHost(world, { node: process.execPath });
+    await call(world, host);
+    const file = `.local/share/rediscue/${copies(host)[0]}/libexec/rediscue/dist/guard.mjs`;
+    host.run(`rm ${file}`);
+    expect(await call(world, host)).toMatchObject(works);
+    expect(existsSync(join(host.home, file))).toBe(true);
+  });
+
+  test('a folder in /dev/shm, which systemd empties after a logout, is made and used with one line', async () => {
+    await using world = new World();
+    const host = await startSshHost(world, { homeMount: 'size=20m', node: process.execPath });
+    host.run('mkdir -m 755 /var/tmp/rediscue-ssh-$(id -u) /tmp/rediscue-ssh-$(id -u)');
+    expect((await call(world, host)).stderr).toMatch(/ssh far 'mkdir -m 700 \/dev\/shm\S+' && rediscue ssh far\n/);
+  });
+
   test('no folder is used that others may write to', async () => {
     await using world = new World();
     const host = await startSshHost(world, { node: process.execPath });
