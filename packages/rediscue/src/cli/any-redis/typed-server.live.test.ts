@@ -45,6 +45,13 @@ test('the commands that are printed after -n mean that database', async () => {
   expect(missing).not.toContain('.env');
 });
 
+test('they mean it also if the typed target has another database', async () => {
+  const named = mkdtempSync(join(world.folder, 'project-'));
+  writeFileSync(join(named, 'rediscue.yaml'), `targets:\n  shop: redis://:${password}@127.0.0.1:${own.port}/1\n`);
+  const { stdout } = await answer('keys shop -n 2', named);
+  expect(stdout).toMatch(new RegExp(`rediscue keys expire \\S+ redis://127.0.0.1:${own.port}/2 `));
+});
+
 test("a server that is typed never gets the project's password", async () => {
   const { port } = other;
   const url = `redis://127.0.0.1:${port}`;

@@ -6,10 +6,13 @@ import { render, type Target } from '../../redis/target/index.ts';
  * REDIS_PASSWORD.
  */
 export const serverWords =
-  (text: string | undefined, { fact, nameInUse }: Target) =>
+  (text: string | undefined, { fact, nameInUse, hasOtherDatabase }: Target) =>
   (database: number): string => {
-    if (database === (fact.database ?? 0) && !/[@?]|password=/i.test(text ?? ''))
-      return (text ?? nameInUse) === undefined ? '' : quoted(text ?? nameInUse ?? '');
+    const named = text ?? nameInUse;
+    if (database === (fact.database ?? 0)) {
+      if (named === undefined) return '';
+      if (!hasOtherDatabase && !/[@?]|password=/i.test(text ?? '')) return quoted(named);
+    }
     const scheme = fact.name.slice(0, fact.name.indexOf('://'));
     return quoted(render({ ...fact, scheme, password: null, database: database === 0 ? null : database }));
   };

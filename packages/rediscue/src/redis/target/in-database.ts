@@ -10,6 +10,7 @@ export function inDatabase(target: Target, database: number): Target {
   if (fact.database === database) return target;
   return {
     ...target,
+    hasOtherDatabase: true,
     rivals: [],
     fact: {
       ...fact,

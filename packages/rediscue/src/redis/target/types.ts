@@ -24,6 +24,8 @@ export interface Target {
   otherServer?: string;
   /** Only the set-up in use has it, so a printed change has to use this name. */
   nameInUse?: string;
+  /** `-n` chose its database, so the words that named the server mean another one. */
+  hasOtherDatabase?: true;
   /** Set if the project's files show that containers serve it, or use it. */
   containers?: TargetContainers;
 }
