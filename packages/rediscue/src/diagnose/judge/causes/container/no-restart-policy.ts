@@ -41,12 +41,15 @@ export default defineCause({
     );
     const isToEdit = lasting !== null && !isDeclared;
     const title = isToEdit ? 'Set it on the running container, too' : 'Let Docker restart the container automatically';
+    // A replica that is down or still starting would be emptied, too.
+    const declared = start === null ? [] : declaredReplicas(at.target.project, start);
+    const hasReplicas = replicasOf(at).length + declared.length > 0;
     const running = restartByDocker(at, container, title);
     return {
       summary: `The container ${container.name} has no restart policy, so it stays down after a crash or a reboot.`,
       evidence: ['containers'],
       remedies:
-        persists(at) === false && replicasOf(at).length > 0 && roleOf(at) === 'primary'
+        persists(at) === false && hasReplicas && roleOf(at) === 'primary'
           ? changeSettings(at, { appendonly: 'yes' }, { title: persistFirst })
           : [
               (isToEdit || !running) && lasting,
