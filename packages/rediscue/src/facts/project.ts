@@ -58,6 +58,8 @@ export const ProgramFact = z.object({
   variables: z.array(ShownValue),
   /** It also gets all variables of something that is not here. */
   mayHaveMoreVariables: z.literal(true).optional(),
+  /** Other compose services take its lines, by an anchor or `extends`. They would get a new line, too. */
+  isInherited: z.literal(true).optional(),
   /** A line with one of its variables, below which another may be written: `- NAME=value`, or `NAME: value`. */
   variableLine: z
     .object({ place: FilePlace, form: z.enum(['item', 'pair']) })

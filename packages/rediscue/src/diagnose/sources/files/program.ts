@@ -39,6 +39,8 @@ export interface Program {
   layers: VariableLayer[];
   /** It also gets all variables of something that is not here. */
   mayHaveMoreVariables?: true;
+  /** Other compose services take its lines, by an anchor or `extends`. */
+  isInherited?: true;
   /** A line with one of its variables, below which another may be written in the same form. */
   variableLine?: VariableLine | null;
   ports: Port[];

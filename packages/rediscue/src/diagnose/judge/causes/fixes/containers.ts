@@ -84,6 +84,6 @@ export const restartByDocker = (at: EndpointView, { name, pod }: Container, titl
 
 /** Gives a compose service without a restart policy one, below the line of its name. */
 export const addRestart = (service: ProgramView, policy: string): ExactChange | null =>
-  service.restart === null && (service.image === null || hasOwnLines(service))
+  service.restart === null && !service.isInherited && (service.image === null || hasOwnLines(service))
     ? { insertBelow: `  restart: ${policy}` }
     : null;

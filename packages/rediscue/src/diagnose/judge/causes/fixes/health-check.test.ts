@@ -40,6 +40,19 @@ test.each(['REDIS_PASSWORD=another', `POSTGRES_PASSWORD=${password}`])(
   },
 );
 
-test.each(['--tls-port 6380 --port 0', '--aclfile /etc/users.acl'])('no line is guessed for %s', async (options) => {
-  expect(await fixFor([`command: redis-server ${options}`])).not.toHaveProperty('edits');
+test.each(['--tls-port 6380 --port 0', '--aclfile /etc/users.acl', '--bind redis', '--rename-command PING ""'])(
+  'no line is guessed for %s',
+  async (options) => {
+    expect(await fixFor([`command: redis-server ${options}`])).not.toHaveProperty('edits');
+  },
+);
+
+test.each(['<<: *base', 'extends: redis'])('no line is added that a job would get by `%s`', async (inherits) => {
+  const job = `  seed:\n    ${inherits}\n    command: redis-cli -h redis incr seeded\n`;
+  const files = filesOf({ 'compose.yml': `services:\n  redis: &base\n    image: redis:8\n${job}` });
+  const fixes = verdictOn(await factsOfFiles(files), 0)
+    .rootCauses.filter(({ code }) => ['container/no-health-check', 'container/no-restart-policy'].includes(code))
+    .flatMap(({ remedies }) => remedies);
+  expect(fixes).not.toEqual([]);
+  expect(fixes.flatMap(({ edits = [] }) => edits)).toEqual([]);
 });

@@ -1,3 +1,4 @@
+import { bindAddresses } from '../../../../common/own-machine.ts';
 import { ignoredPassword } from '../declared/ignored-password.ts';
 import { hasOwnLines, imageFamily, isKnown, isOlderThan, passwordOf } from '../declared/server.ts';
 import type { ProgramView, ProjectView } from '../define.ts';
@@ -14,12 +15,22 @@ function checkLine(command: string): string {
   return `healthcheck: { test: ["CMD-SHELL", ${test}], interval: 5s, timeout: 3s, retries: 5, start_period: 10s }`;
 }
 
+/** redis-cli connects to 127.0.0.1. */
+function takesLocalPing(server: ProgramView): boolean {
+  const bound = bindAddresses(server.setting('bind'));
+  return (
+    (bound.length === 0 || bound.some((each) => ['*', '0.0.0.0', '127.0.0.1'].includes(each))) &&
+    !server.server?.settings.some(({ name, values }) => name === 'rename-command' && /^ping$/i.test(values[0] ?? ''))
+  );
+}
+
 /** The check may need a user or TLS, or will need a password once another fix is made. `-e` came with 6.2. */
 const fitsPing = (server: ProgramView, { programs }: ProjectView): boolean =>
   isKnown(server) &&
   imageFamily(server) === 'official' &&
   !isOlderThan(server, 6, 2) &&
   (passwordOf(server) !== null || ignoredPassword(server, programs) === null) &&
+  takesLocalPing(server) &&
   ['aclfile', 'user', 'tls-port'].every((name) => server.setting(name) === undefined) &&
   /^[1-9]\d*$/.test(server.setting('port') ?? '6379') &&
   (server.setting('requirepass') === undefined || passwordOf(server) !== null);
@@ -39,7 +50,7 @@ export function addHealthCheck(server: ProgramView, project: ProjectView, then: 
   const { name, place, healthCheck } = server;
   const title = `Add a health check to \`${name}\` that reads the reply`;
   if (healthCheck !== null || !fitsPing(server, project)) {
-    const how = `add a health check such as \`${pingCheck()}\`, with this server's port, user and TLS options`;
+    const how = `add a health check such as \`${pingCheck()}\`, with this server's address, port, user and TLS options`;
     return fix(`${title}. If it needs a password, set ${cliAuth} from a secret`, [
       edit(healthCheck?.place ?? place, how),
       ...then,
@@ -52,7 +63,7 @@ export function addHealthCheck(server: ProgramView, project: ProjectView, then: 
   const needsVariable = needsLogin && login === '';
   const value = `\${${variable?.name ?? ownVariable(server)}}`;
   const auth = needsVariable && variable ? authLine(server, value) : null;
-  if (!hasOwnLines(server) || (needsVariable && auth === null))
+  if (!hasOwnLines(server) || server.isInherited || (needsVariable && auth === null))
     return fix(title, [
       needsVariable && !variable && passwordInEnvFile(server, "the server's password", ownVariable(server)),
       needsVariable && edit(place, `set \`${cliAuth}\` to \`${value}\` in the \`environment\` of \`${name}\``),

@@ -38,12 +38,33 @@ export function declareServices(session: Session, project: Project): void {
   for (const { links: each } of own)
     for (const { service, alias } of each)
       if (alias) links.set(service, [...(links.get(service) ?? []), alias].slice(-50));
+  const inherited = inheritedAmong(own);
   for (const { name, key, service, links: each } of own) {
     // A program is far more than one entry.
     if (!session.spend(5, key)) return;
-    declareService(session, project, name, key, service, each, links.get(name) ?? []);
+    declareService(session, project, name, key, service, each, links.get(name) ?? [], inherited.has(name));
   }
   checkContents(session, project.declared);
+}
+
+/** The names of the services that have written a setting which another service has, too. */
+function inheritedAmong(services: readonly { name: string; key: SourcePosition; service: MapNode }[]): Set<string> {
+  const settings = services.flatMap(({ name, key, service }) =>
+    [...service.entries.values()].map(({ key: at }) => ({
+      name,
+      place: `${at.source.file}:${at.line}:${at.column}`,
+      linesBelow: at.source.file === key.source.file ? at.line - key.line : -1,
+    })),
+  );
+  const shared = [...Map.groupBy(settings, ({ place }) => place).values()].filter((same) => same.length > 1);
+  // A setting is written in the nearest service above it.
+  const writers = shared.map((same) =>
+    same
+      .filter(({ linesBelow }) => linesBelow >= 0)
+      .toSorted((one, other) => one.linesBelow - other.linesBelow)
+      .at(0),
+  );
+  return new Set(writers.flatMap((writer) => writer?.name ?? []));
 }
 
 function declareService(
@@ -54,6 +75,7 @@ function declareService(
   service: MapNode,
   links: readonly Link[],
   aliases: readonly string[],
+  isInherited: boolean,
 ): void {
   const { group, declared } = project;
   const attachment = attachmentOf(session, project.services, name, service, project.networks);
@@ -74,6 +96,7 @@ function declareService(
       ...devcontainerLayers(session.files, dirname(key.source.file), name),
       ...layersOf(session, service, name, project.scope),
     ],
+    ...(isInherited && { isInherited }),
     variableLine: variableLineOf(service),
     ports: portsOf(session, service),
     networks: attachment.networks,

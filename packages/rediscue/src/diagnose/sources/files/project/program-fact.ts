@@ -56,6 +56,7 @@ export function programFact(program: Program, server: ServerSettings | null, fil
     secretInCommand: words?.hasSecret ? (program.command?.place ?? null) : null,
     variables: effectiveVariables(program),
     ...(program.mayHaveMoreVariables && { mayHaveMoreVariables: true }),
+    ...(program.isInherited && { isInherited: true }),
     variableLine: program.variableLine ?? null,
     login: knownLogin(program),
     ports: program.ports,
