@@ -82,7 +82,7 @@ test.skipIf(!can('namespaces'))("the README's commands work together, without a 
 
   await run('cli', '--admin', 'CONFIG', 'SET', 'maxmemory', '1mb');
   const full = await project.next('opened', { cause: 'memory/full-noeviction' });
-  expect(full.next).toMatch(/^Raise the limit to [\d.]+ MiB[^.]*: add `maxmemory: \d+mb` to `stack.directives`/);
+  expect(full.next).toBe('rediscue up --detach');
   expect(await findings('diagnose')).toEqual([
     'critical memory/full-noeviction',
     oneMachine,

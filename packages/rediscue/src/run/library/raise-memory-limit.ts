@@ -1,6 +1,6 @@
 import { bytes, parseBytes } from '../../common/bytes.ts';
 import { withoutInnerNames } from '../../diagnose/judge/causes/live/topology.ts';
-import { raisedMebibytes, room } from '../../diagnose/judge/causes/memory/room.ts';
+import { isNearlyFull, raisedMebibytes, room } from '../../diagnose/judge/causes/memory/room.ts';
 import type { EndpointView } from '../../diagnose/judge/causes/view.ts';
 import { runErrors } from '../errors.ts';
 import { isAnnouncedData } from '../guard/unreached.ts';
@@ -28,11 +28,16 @@ export const raiseMemoryLimit = defineRunbook({
     if (to !== undefined && wanted === null)
       throw runErrors.badParameter({ why: `to can't be "${to}"`, right: 'For example: --set to=3GiB' });
     const servers = limited(situation);
-    const limits = servers.map((each) => ({ ...each, raised: raisedLimit(each, wanted) }));
-    const [first] = limits;
+    const limits =
+      wanted === null
+        ? whereNeeded(servers, situation)
+        : servers.map((each) => ({ ...each, raised: raisedLimit(each, wanted) }));
+    const higher = limits.filter(({ limit, raised }) => raised > limit);
+    const changed = higher.length > 0 ? higher : limits;
+    const [first] = changed;
     return {
-      title: `Raise the memory limit of ${servers.length === 1 ? first?.at.subject : `${servers.length} servers`}`,
-      operations: limits.map(({ at, limit, raised }) =>
+      title: `Raise the memory limit of ${changed.length === 1 ? first?.at.subject : `${changed.length} servers`}`,
+      operations: changed.map(({ at, limit, raised }) =>
         setConfig({
           server: at.subject,
           settings: [{ name: 'maxmemory', from: String(limit), to: String(raised) }],
@@ -46,6 +51,25 @@ export const raiseMemoryLimit = defineRunbook({
   },
 });
 
+/**
+ * Raises the servers that lack memory, or else the primaries. A server with a copy of their data may become the
+ * primary, so it follows up to their new limit. The others keep theirs.
+ */
+function whereNeeded(servers: readonly Limited[], { causes }: Situation): Raised[] {
+  const blamed = causes.flatMap(({ subjects }) => subjects);
+  const lacking = servers.filter(({ at, limit }) => blamed.includes(at.subject) || isNearlyFull(at, limit));
+  const primaries = servers.filter(({ at }) => at.info('role') === 'master');
+  const chosen = [lacking, primaries].find((some) => some.length > 0) ?? servers;
+  return servers.map((each) => {
+    const copies = chosen.filter(({ at }) => hasSameData(at, each.at));
+    const needed = Math.max(0, ...copies.map((copy) => raisedLimit(copy, null)));
+    return { ...each, raised: needed <= each.limit ? each.limit : Math.min(needed, raisedLimit(each, null)) };
+  });
+}
+
+const hasSameData = (one: EndpointView, other: EndpointView): boolean =>
+  one.info('cluster_enabled') !== '1' || one.info('master_replid') === other.info('master_replid');
+
 /** A replica may be down, or lack the user: Redis doesn't replicate users. */
 const leftOut = ({ view }: Situation): string[] =>
   withoutInnerNames(view)
@@ -53,20 +77,28 @@ const leftOut = ({ view }: Situation): string[] =>
     .map(({ subject }) => `${subject} can't be asked, and keeps its limit. Raise it there before a failover.`);
 
 /** `config apply` gives all servers one value, so it only fits if they have the same. */
-function howToKeep(limits: readonly { at: EndpointView; raised: number }[], { project, view }: Situation): string[] {
-  const values = new Set(limits.map(({ raised }) => raised));
-  const [value = 0] = values;
-  const isSame = values.size === 1 && view.endpoints.every((at) => at.infoNumber('maxmemory') !== 0);
+function howToKeep(limits: readonly Raised[], { project, view }: Situation): string[] {
+  const value = Math.max(...limits.map(({ raised }) => raised));
+  const isSame =
+    limits.every(({ raised }) => raised === value) && view.endpoints.every((at) => at.infoNumber('maxmemory') !== 0);
   const size = (limit: number) => (limit % mebibyte === 0 ? `${limit / mebibyte}mb` : String(limit));
-  if (isSame && limits.every(({ at }) => lastingOf(at, 'maxmemory', project).by !== 'hand'))
-    return [`To keep the limit after a restart: rediscue config apply maxmemory=${size(value)}`];
-  return limits.map(({ at, raised }) => `To keep the limit, start ${at.subject} with \`maxmemory ${size(raised)}\`.`);
+  const ways = limits.map(({ at }) => lastingOf(at, 'maxmemory', project).by);
+  const apply = `rediscue config apply maxmemory=${size(value)}`;
+  if (isSame && !ways.includes('hand')) return [`To keep the limit after a restart: ${apply}`];
+  if (ways.includes('stack')) return [`To give all servers of the stack one limit that lasts: ${apply}`];
+  return limits
+    .filter(({ limit, raised }) => raised > limit)
+    .map(({ at, raised }) => `To keep the limit, start ${at.subject} with \`maxmemory ${size(raised)}\`.`);
 }
 
 interface Limited {
   at: EndpointView;
   limit: number;
   used: number;
+}
+
+interface Raised extends Limited {
+  raised: number;
 }
 
 /** Data servers of the target that have a limit: replicas too, as one of them may become the primary. */

@@ -4,6 +4,7 @@ import { networkInterfaces } from 'node:os';
 import { bytes } from '../../common/bytes.ts';
 import { isRediscueError } from '../../common/errors.ts';
 import { isEveryAddress, isLoopback } from '../../common/own-machine.ts';
+import { minStackMemory } from '../../common/stack-memory.ts';
 import type { StackSettings } from '../../config/schema/index.ts';
 import { stackErrors } from '../errors.ts';
 import type { Layout } from '../layout.ts';
@@ -213,7 +214,6 @@ export function refuseOwned({ directives = {} }: StackSettings): void {
 
 /** Sentinels alone need six connections. */
 const minClients = 64;
-const minMemory = 16 * 1024 ** 2;
 const memoryShare = 0.75;
 
 /**
@@ -240,9 +240,9 @@ export function refuseDirectives(
   refuse([
     wrong(
       'maxmemory',
-      asked > 0 && asked < minMemory,
+      asked > 0 && asked < minStackMemory,
       'a server needs more than that for itself',
-      `Use at least ${mebibytes(minMemory)}.`,
+      `Use at least ${mebibytes(minStackMemory)}.`,
     ),
     wrong(
       'maxmemory',

@@ -1,10 +1,11 @@
 import { bytes } from '../../../../common/bytes.ts';
 import { numberText } from '../../../../common/number-text.ts';
 import { defineCause } from '../define.ts';
-import { changeSettings, fix, infoLines, showKeys } from '../fixes/index.ts';
+import { fix, infoLines, showKeys } from '../fixes/index.ts';
 import { keyCounts } from '../live/index.ts';
 import { thresholds } from '../thresholds.ts';
 import { fillerText, withLastingAdvice } from './filler.ts';
+import { raiseLimit } from './raise-limit.ts';
 import { raised } from './room.ts';
 
 /** Fewer reads or evictions than this in the window say nothing. */
@@ -44,14 +45,7 @@ export default defineCause({
       remedies: [
         ...(more === null
           ? [fix('Give the machine more memory, or store less: smaller values, or keys that expire earlier')]
-          : withLastingAdvice(
-              at,
-              changeSettings(
-                at,
-                { maxmemory: more },
-                { title: 'Give the cache more memory', runbook: 'raise-memory-limit' },
-              ),
-            )),
+          : withLastingAdvice(at, raiseLimit(at, more, 'Give the cache more memory'))),
         fix('See what uses the memory', showKeys(at), {
           verify: infoLines(at, 'stats', '-E', 'evicted_keys|keyspace_'),
         }),

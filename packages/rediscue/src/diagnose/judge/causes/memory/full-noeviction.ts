@@ -8,6 +8,7 @@ import { changeSettings, fix, showKeys } from '../fixes/index.ts';
 import { keyCounts } from '../live/index.ts';
 import { fillerOf, withLastingAdvice } from './filler.ts';
 import { keyGroups, sumOf } from './key-groups.ts';
+import { raiseLimit } from './raise-limit.ts';
 import { raisedMebibytes, room } from './room.ts';
 import { holdsDurableData, looksLikeCache } from './work.ts';
 
@@ -118,16 +119,12 @@ export default defineCause({
         raised !== null &&
           withLastingAdvice(
             at,
-            changeSettings(
+            raiseLimit(
               at,
-              { maxmemory: `${raised}mb` },
-              {
-                title:
-                  room(at) === null
-                    ? `Raise the limit to ${bytes(raised * mebibyte)}, if the machine has room`
-                    : `Raise the limit to ${bytes(raised * mebibyte)}. The machine has room for that`,
-                runbook: 'raise-memory-limit',
-              },
+              `${raised}mb`,
+              room(at) === null
+                ? `Raise the limit to ${bytes(raised * mebibyte)}, if the machine has room`
+                : `Raise the limit to ${bytes(raised * mebibyte)}. The machine has room for that`,
             ).map((action) => ({ ...action, title: action.title.replace(/\.$/, '') + ifCache })),
           ),
         !isCache && evict,

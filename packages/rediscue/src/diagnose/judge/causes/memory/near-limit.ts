@@ -1,12 +1,13 @@
 import { bytes, mebibyte, parseBytes } from '../../../../common/bytes.ts';
 import { dataSizeIn } from '../../../../facts/info.ts';
 import { defineCause } from '../define.ts';
-import { changeSettings, fix, infoLines, showKeys } from '../fixes/index.ts';
+import { fix, infoLines, showKeys } from '../fixes/index.ts';
 import { thresholds } from '../thresholds.ts';
 import { trafficOver } from '../traffic-examples.ts';
 import { evictionText, isEvicting } from './evicted.ts';
 import { fillerText, withLastingAdvice } from './filler.ts';
 import { growthOf } from './growth.ts';
+import { raiseLimit } from './raise-limit.ts';
 import { raised } from './room.ts';
 import { dominantPart, splitMemory } from './split.ts';
 
@@ -60,14 +61,7 @@ export default defineCause({
       remedies: [
         ...(more === null
           ? [fix('Give the machine more memory, or let keys expire earlier')]
-          : withLastingAdvice(
-              at,
-              changeSettings(
-                at,
-                { maxmemory: more },
-                { title: `Raise the limit to ${bytes(parseBytes(more) ?? 0)}`, runbook: 'raise-memory-limit' },
-              ),
-            )),
+          : withLastingAdvice(at, raiseLimit(at, more, `Raise the limit to ${bytes(parseBytes(more) ?? 0)}`))),
         fix('See what uses the memory', showKeys(at), {
           verify: infoLines(at, 'memory', '-E', 'used_memory_human|maxmemory_human'),
         }),

@@ -14,6 +14,7 @@ import { evictedGroup, evictionText, isAloneWithTtl } from './evicted.ts';
 import { fillerText, withLastingAdvice } from './filler.ts';
 import { inDatabase } from './key-groups.ts';
 import { isSessionName } from './key-names.ts';
+import { raiseLimit } from './raise-limit.ts';
 import { isNearlyFull, raised, room } from './room.ts';
 import { isDurableUse } from './work.ts';
 
@@ -28,9 +29,7 @@ function makeRoom(at: EndpointView, limit: number): Action[] {
     room(at) === null ? ', if the machine has room' : ''
   }`;
   return [
-    ...(more === null
-      ? []
-      : withLastingAdvice(at, changeSettings(at, { maxmemory: more }, { title, runbook: 'raise-memory-limit' }))),
+    ...(more === null ? [] : withLastingAdvice(at, raiseLimit(at, more, title))),
     fix(
       "See what takes the room, and move caches to a server of their own. Don't turn eviction off while the " +
         'memory is nearly full: writes would fail',

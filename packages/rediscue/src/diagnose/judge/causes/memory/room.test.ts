@@ -8,7 +8,9 @@ function proposed(limit: number, used: number, free?: number): number | null {
   const at = {
     infoNumber: () => used * mebibyte,
     get: (probe: string) => (probe === 'process' && free !== undefined ? {} : undefined),
-    machine: { get: () => ({ memoryAvailableBytes: (free ?? 0) * mebibyte }) },
+    machine: {
+      get: (probe: string) => (probe === 'kernel' ? { memoryAvailableBytes: (free ?? 0) * mebibyte } : undefined),
+    },
   };
   return raisedMebibytes(at as unknown as EndpointView, limit * mebibyte);
 }

@@ -1,6 +1,8 @@
 import { mebibyte } from '../../../../common/bytes.ts';
+import { minStackMemory } from '../../../../common/stack-memory.ts';
 import { isAbove } from '../../../../facts/info.ts';
 import type { EndpointView } from '../define.ts';
+import { isOfStack } from '../fixes/own-stack.ts';
 import { thresholds } from '../thresholds.ts';
 
 /** Bytes that the machine and the group of a server have left: null when that is not known. */
@@ -32,7 +34,7 @@ const minStep = 4 * mebibyte;
  */
 export function raisedMebibytes(at: EndpointView, limit: number): number | null {
   const used = at.infoNumber('used_memory');
-  let wanted = Math.max(limit * 1.5, limit + minStep);
+  let wanted = Math.max(limit * 1.5, limit + minStep, isOfStack(at) ? minStackMemory : 0);
   // A limit that was lowered may lie far below what is used.
   while (isAbove(used, wanted * (thresholds.memoryShare - 0.02))) wanted *= 1.5;
   const now = Math.max(limit, used ?? limit);

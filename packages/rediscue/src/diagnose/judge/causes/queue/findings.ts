@@ -1,7 +1,8 @@
 import { bytes, parseBytes } from '../../../../common/bytes.ts';
 import { isPattern } from '../../../../common/key-tokens.ts';
 import type { CauseFinding, EndpointView } from '../define.ts';
-import { type Action, callOnKeys, changeSettings, fix } from '../fixes/index.ts';
+import { type Action, callOnKeys, fix } from '../fixes/index.ts';
+import { raiseLimit } from '../memory/raise-limit.ts';
 import { raised } from '../memory/room.ts';
 import { bigJobBytes, smallerJobs } from './job-size.ts';
 import { type QueueCode, type QueueProblem, queueProblems } from './rules.ts';
@@ -47,7 +48,7 @@ function gainTime(at: EndpointView, problem: QueueProblem): Action[] {
   const more = limit && (problem.fullInMs !== null || fillsMemory(at, problem)) ? raised(at, limit) : null;
   if (more === null) return [];
   const title = `To gain time, raise the memory limit to ${bytes(parseBytes(more) ?? 0)}`;
-  return changeSettings(at, { maxmemory: more }, { title, runbook: 'raise-memory-limit' });
+  return raiseLimit(at, more, title);
 }
 
 function inspect(at: EndpointView, { code, queue: { key, group, library } }: QueueProblem): Action | null {

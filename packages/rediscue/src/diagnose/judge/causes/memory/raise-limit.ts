@@ -1,0 +1,30 @@
+import { bytes, parseBytes } from '../../../../common/bytes.ts';
+import { bytesIn, differences, ownFile } from '../config/own-file.ts';
+import type { EndpointView } from '../define.ts';
+import { type Action, changeSettings, declaredStart, fix } from '../fixes/index.ts';
+import { isOfStack, ownStackOf, startStack } from '../fixes/own-stack.ts';
+
+const runbook = 'raise-memory-limit';
+
+/** The fixes that give a server the higher limit `maxmemory`, which is written as in redis.conf. */
+export function raiseLimit(at: EndpointView, maxmemory: string, title: string): Action[] {
+  const own = limitOfStack(at);
+  // A line in rediscue.yaml would lower the limit of the stack's other servers.
+  if (own >= (parseBytes(maxmemory) ?? 0))
+    return [fix(`Set the limit back to the stack's ${bytes(own)}`, startStack(ownStackOf(at)))];
+  const isInContainer = (declaredStart(at)?.runs ?? 'host') !== 'host';
+  return changeSettings(at, { maxmemory }, { title, runbook }).map((action) => {
+    // Reports offer the runbook in place of the edit, and it saves nothing.
+    const isEdit = isOfStack(at) || (isInContainer && action.steps.some((step) => step.do === 'edit'));
+    return action.runbook === runbook && isEdit
+      ? { ...action, title: `${action.title.replace(/\.$/, '')}. Without that edit, a restart undoes the new limit` }
+      : action;
+  });
+}
+
+/** What `rediscue up` gave the server, if that was changed since. Otherwise 0. */
+function limitOfStack(at: EndpointView): number {
+  const file = ownStackOf(at) && ownFile(at);
+  const changed = file ? differences(at, file).find(({ name }) => name === 'maxmemory') : undefined;
+  return bytesIn(changed?.file ?? '') ?? 0;
+}

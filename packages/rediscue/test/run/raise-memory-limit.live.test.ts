@@ -1,0 +1,34 @@
+import { afterAll, expect, test } from 'vitest';
+import { can, capabilities, serverBinary, World } from '../../../../testbed/index.ts';
+import { Site } from '../watch/site.ts';
+
+if (!can('namespaces')) console.warn(`skipped: ${capabilities.namespaces.how}`);
+
+const world = new World('rediscue-raise-');
+afterAll(() => world.end());
+
+test.skipIf(!can('namespaces'))('a full stack gets a limit that lasts, and only where it needs one', async () => {
+  const project = new Site(world).project('shop', {});
+  project.write(
+    'rediscue.yaml',
+    `${project.settings}stack:\n  server: ${serverBinary}\n  directives:\n    maxmemory: 64mb\n`,
+  );
+  const text = async (line: string) => (await project.command(...line.split(' '))).stdout.replaceAll(/\s+/g, ' ');
+  await text('up --detach');
+
+  await text('cli --admin CONFIG SET maxmemory 1mb');
+  const lowered = await text('diagnose');
+  expect(lowered).toMatch(/Set the limit back to the stack's 64 MiB.* rediscue up --detach/);
+  expect(lowered).not.toContain('raise-memory-limit');
+  const plan = await text('run raise-memory-limit --dry-run');
+  expect(plan.match(/maxmemory: .*? → \S+ \w+/g)).toEqual(['maxmemory: 1.0 MiB → 16 MiB']);
+  expect(plan).toContain('rediscue config apply maxmemory=64mb');
+  await text('up --detach --yes');
+  expect(await text('diagnose -v')).not.toMatch(/memory\/full|config\/drift/);
+
+  await text('cli --admin SETRANGE big 70000000 x');
+  const full = await text('diagnose');
+  expect(full).toMatch(/add `maxmemory: \d+mb` to `stack.directives`.* Without that edit, a restart undoes/);
+  expect(await text('run raise-memory-limit --dry-run')).toContain('Raise the memory limit of 3 servers');
+  await text('down --yes');
+});
