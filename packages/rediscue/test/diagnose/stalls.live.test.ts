@@ -1,3 +1,4 @@
+import { spawnSync } from 'node:child_process';
 import { connect, type Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
@@ -250,9 +251,10 @@ describe('a long window', () => {
     let [pid, pings] = [0, 0];
     const url = await behind(async (request) => {
       if (!/PING/.test(request) || ++pings % 10 !== 0) return;
-      process.kill(pid, 'SIGSTOP');
+      // With `kill`, it is no error if this was the last PING, and Rediscue has exited.
+      spawnSync('kill', ['-STOP', String(pid)]);
       await sleep(pings === 10 ? 1500 : 400);
-      process.kill(pid, 'SIGCONT');
+      spawnSync('kill', ['-CONT', String(pid)]);
     });
     const report = await over('5s', url, (started) => {
       pid = started;

@@ -185,6 +185,7 @@ export function testEveryCommand(startMachine: (world: World) => Promise<Machine
     await call('watch test-alert', /No channel/, 1);
     await call('watch notify slack', /watch\/channel-url/, 2);
     await call('watch unit', /rediscue/);
+    await call('ssh user:secret@db1', /isn't a host/, 2);
     await call('mcp', /"result"/, 0, { input: `${JSON.stringify({ jsonrpc: '2.0', id: 1, method: 'ping' })}\n` });
     await call(`mcp approve ${'0'.repeat(32)}`, /mcp\/no-terminal/, 2);
   });

@@ -16,6 +16,11 @@ test.each([
   expect(parseCounters(socket(queues, counters))).toMatchObject([{ localPort: 51_234, unansweredMs }]);
 });
 
+test('a reply is unread since it arrived', () => {
+  const text = socket('5 0', 'bytes_received:5 lastrcv:400') + socket('0 0', 'bytes_received:5 lastrcv:400');
+  expect(parseCounters(text)).toMatchObject([{ unreadMs: 400 }, { unreadMs: null }]);
+});
+
 test('each socket has its own counters, also with IPv6', () => {
   const text = socket('0 0', 'bytes_received:7') + socket('0 0', 'bytes_received:9', '[::1]:40000');
   expect(parseCounters(text)).toMatchObject([

@@ -7,6 +7,8 @@ export interface SocketCounters {
   receivedBytes: number;
   /** For how long it has had no reply to its last request, which was acknowledged. Null: it expects none. */
   unansweredMs: number | null;
+  /** For how long its newest bytes have been waiting to be read. Null: there are none. */
+  unreadMs: number | null;
 }
 
 /** The sockets of this network to these ports. Null if `ss` is missing or fails. */
@@ -27,7 +29,8 @@ export function parseCounters(text: string): SocketCounters[] {
       // Opening a connection counts as one acknowledged byte.
       const isLast = receivedBytes === 0 ? numberOf('bytes_acked') > 1 : sentAgoMs < numberOf('lastrcv');
       const isWaiting = isLast && unread === '0' && unsent === '0';
-      return { localPort: Number(port), receivedBytes, unansweredMs: isWaiting ? sentAgoMs : null };
+      const unreadMs = unread === '0' ? null : numberOf('lastrcv');
+      return { localPort: Number(port), receivedBytes, unansweredMs: isWaiting ? sentAgoMs : null, unreadMs };
     },
   );
 }

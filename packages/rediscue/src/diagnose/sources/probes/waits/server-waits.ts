@@ -1,4 +1,5 @@
 import { addressText } from '../../../../common/address.ts';
+import { overlap } from '../../../../facts/time-out.ts';
 import type { ServerWaits, Span } from '../../../../facts/waits.ts';
 import type { Endpoint } from '../../../../redis/target/index.ts';
 import type { Socket } from '../running/system.ts';
@@ -6,6 +7,7 @@ import { BlockedClients } from './blocked-clients.ts';
 import type { SocketCounters } from './counters.ts';
 import { minWaitMs, Pinger } from './pinger.ts';
 import { keepNewest, StuckQueues } from './queues.ts';
+import { UnreadReplies } from './unread-replies.ts';
 
 export type AppSocket = Omit<Socket, 'pid'>;
 
@@ -24,6 +26,7 @@ export class ServerRecorder {
   readonly pinger: Pinger;
   readonly #blocked: BlockedClients;
   readonly #unread = new StuckQueues();
+  readonly #unreadReplies = new UnreadReplies(minWaitMs);
   readonly #unacknowledged = new StuckQueues();
   readonly #unanswered: Span[] = [];
   readonly #postponed: Span[] = [];
@@ -62,7 +65,9 @@ export class ServerRecorder {
   addCounters(nowMs: number, all: readonly SocketCounters[]): void {
     const before = this.#requests;
     this.#requests = new Map();
-    for (const { localPort, receivedBytes, unansweredMs } of all.filter((each) => this.#ports.has(each.localPort))) {
+    const ofApp = all.filter((each) => this.#ports.has(each.localPort));
+    this.#unreadReplies.add(nowMs, ofApp);
+    for (const { localPort, receivedBytes, unansweredMs } of ofApp) {
       this.#seen = 'counters';
       if (unansweredMs === null) continue;
       const last = before.get(localPort);
@@ -88,12 +93,14 @@ export class ServerRecorder {
   }
 
   get fact(): ServerWaits {
+    const sampled = this.#unread.spans;
+    const missed = this.#unreadReplies.spans.filter((span) => !sampled.some((each) => overlap(each, span)));
     return {
       server: this.endpoint.subject,
       ping: this.pinger.times,
       stalls: this.pinger.stalls,
       sockets: this.#seen,
-      unread: this.#unread.spans,
+      unread: [...sampled, ...missed],
       unacknowledged: this.#unacknowledged.spans,
       unanswered: this.#unanswered,
       postponed: this.#postponed,
