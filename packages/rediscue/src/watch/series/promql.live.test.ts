@@ -93,11 +93,11 @@ function comparison(
   };
 }
 
-/** Prometheus 2 counts a sample at the very start of a window. Prometheus 3 and the agent don't. */
+/** Prometheus 2 counts a sample at the very start of a window or subquery. Prometheus 3 and the agent don't. */
 const leftOpen = (expression: string): string =>
-  expression.replace(/(_over_time\([^[]*)\[(\d+)([mhd])\]/g, (_, before, count, unit) => {
+  expression.replace(/(_over_time\([^[]*|\))\[(\d+)([mhd])(?=[\]:])/g, (_, before, count, unit) => {
     const seconds = Number(count) * ({ m: 60, h: 3600, d: 86_400 }[unit as 'm' | 'h' | 'd'] ?? 0);
-    return `${before}[${seconds - 1}s]`;
+    return `${before}[${seconds - 1}s`;
   });
 
 /**
