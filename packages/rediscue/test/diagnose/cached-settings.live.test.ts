@@ -83,7 +83,8 @@ test('a password changes if the restart renews the cache', async () => {
   await using world = new World();
   const more = { 'rediscue.yaml': 'app:\n  restart: sh artisan config:clear\n' };
   const { run, folder } = await laravel(world, ['server', 'env', 'cache'], more);
-  expect(await run('run', 'set-app-password', '--yes')).toMatchObject({ status: 0 });
+  const { status, stdout, stderr } = await run('run', 'set-app-password', '--yes');
+  expect(status, stdout + stderr).toBe(0);
   expect(readFileSync(join(folder, '.env'), 'utf8')).not.toContain(password);
 });
 
