@@ -1,6 +1,6 @@
-// `npm run bundle [-- PLATFORM …]`: writes Rediscue with Node.js inside to bundles/, as a .tar.gz for each platform, with
-// their checksums. A named platform gets the official Node.js. Without one, it is for this machine, with the Node.js
-// that the clone runs on, and needs only the npm registry.
+// `npm run bundle [-- PLATFORM …]`: writes Rediscue with Node.js inside to bundles/, as a .tar.gz for each platform,
+// with their checksums. A named platform gets the official Node.js. Without one, it is for this machine, with the
+// Node.js that the clone runs on, and needs only the npm registry.
 import { createHash } from 'node:crypto';
 import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';

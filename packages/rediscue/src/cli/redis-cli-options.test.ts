@@ -28,6 +28,7 @@ it.each([
   ['top -p 70000', 'cli/missing-value'],
   ['top -n shop', 'cli/missing-value'],
   ['top -p 7 -u redis://db', 'cli/conflicting-options'],
+  ['top -h db:6381 -p 6380', 'cli/conflicting-options'],
   ['keys -p 7 redis://db', 'cli/conflicting-options'],
   ['diagnose -n 2 --service web', 'cli/conflicting-options'],
   ['diagnose -n 2 -- npm start', 'cli/conflicting-options'],

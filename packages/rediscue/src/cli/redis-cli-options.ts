@@ -74,20 +74,22 @@ export function refuseRedisCli(command: Command, words: readonly string[], isTyp
   throw Object.assign(error, { hint });
 }
 
+/** redis-cli doesn't take `-h HOST:PORT`, but people type it. */
+export function hostAndPort(text = ''): { host?: string; port?: string } | undefined {
+  return /^(?<host>[^:]+):(?<port>\d+)$/.exec(text)?.groups;
+}
+
 export function urlOf(given: ReadonlyMap<string, string>): { url: string; hasPassword: boolean } {
   // What is no number may be a password: `-p` gives one to other programs.
   const number = (name: string) => /^\d{1,5}$/.exec(given.get(name) ?? '')?.[0];
   const [user, socket, database] = [given.get('--user'), given.get('-s'), number('-n')];
   const login = user ? `${encodeURIComponent(user)}@` : '';
-  const [, host = '127.0.0.1', port = number('-p') ?? 6379] = /^([^:]+):(\d+)$/.exec(given.get('-h') ?? '') ?? [
-    null,
-    given.get('-h'),
-  ];
+  const { host = '127.0.0.1', port } = hostAndPort(given.get('-h')) ?? { host: given.get('-h') };
   const uri = given.get('-u');
   const typed = uri?.includes('://') ? parseTarget(uri, { kind: 'argument', name: null, place: null }) : null;
   const hasPassword = given.has('-a') || given.has('--askpass') || Boolean(typed?.fact.name.includes('***'));
   if (socket) return { url: `unix://${login}${resolve(socket)}${database ? `?db=${database}` : ''}`, hasPassword };
-  const place = addressText({ host, port: Number(port) }) + (database ? `/${database}` : '');
+  const place = addressText({ host, port: Number(number('-p') ?? port ?? 6379) }) + (database ? `/${database}` : '');
   const plain = typed
     ? withoutPassword(typed.fact.name)
     : `${given.has('-c') ? 'cluster' : 'redis'}://${login}${place}`;

@@ -171,7 +171,7 @@ describe.skipIf(!can('sshd'))('rediscue ssh', () => {
     ['/bin/bash', '.profile'],
     ['/bin/zsh', '.zshrc'],
     ['/bin/dash', '.profile'],
-  ])('the shell %s has `rediscue`, also if %s sets the PATH anew', async (shell, file) => {
+  ])('the shell %s has `rediscue`, also if %s sets the PATH again', async (shell, file) => {
     await using world = new World();
     const host = await startSshHost(world, { ...withNode, shell, tools: { sudo: 'PATH=/usr/bin:/bin; "$@"' } });
     writeFileSync(join(host.home, file), "PATH=/home/tools; PS1='mine> '\n");

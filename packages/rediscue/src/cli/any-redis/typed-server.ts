@@ -7,7 +7,7 @@ import { stackTarget } from '../../stack/stack-target.ts';
 import { readCall } from '../arguments.ts';
 import type { Call, Command, World } from '../command.ts';
 import { hasTargetNamed } from '../named-target.ts';
-import { asksForHelp, refuseRedisCli, splitRedisCli, urlOf } from '../redis-cli-options.ts';
+import { asksForHelp, hostAndPort, refuseRedisCli, splitRedisCli, urlOf } from '../redis-cli-options.ts';
 
 /** A call whose server is a target, however it was typed. */
 interface NamedCall {
@@ -61,6 +61,12 @@ function serverIn(given: ReadonlyMap<string, string>): string | null {
     const hint = `Give a port from 1 to ${maxPort}, as in: -p 6379\nA password belongs in REDIS_PASSWORD.`;
     throw Object.assign(errors.missingValue({ option: '-p', value: '6379' }), { hint });
   }
+  const inHost = hostAndPort(given.get('-h'))?.port;
+  if (port !== undefined && inHost !== undefined && Number(inHost) !== Number(port))
+    throw errors.conflictingOptions({
+      options: '-p and a port in -h',
+      why: `They name two ports, ${port} and ${inHost}.`,
+    });
   return urlOf(given).url;
 }
 

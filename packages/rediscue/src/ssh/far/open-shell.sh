@@ -1,5 +1,5 @@
 # Opens the user's own shell, with its start-up files, and with REDISCUE_BIN on the PATH. Those files may set the PATH
-# anew, as Debian's /etc/profile does, so each shell adds to it after them.
+# again, as Debian's /etc/profile does, so each shell adds to it after them.
 export REDISCUE_SHELL="${0%/*}" PATH="$REDISCUE_BIN:$PATH"
 shell=${SHELL:-/bin/sh}
 if [ -t 0 ]; then kind=terminal; else kind=script; fi

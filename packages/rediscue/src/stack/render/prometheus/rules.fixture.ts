@@ -94,7 +94,7 @@ export function healthyServers(rulesPath: string): string {
     cluster: 1,
   }));
   const count = 360;
-  // The exporter calculates it anew for each scrape.
+  // The exporter calculates it again for each scrape.
   const jittery = Array.from({ length: count + 1 }, (_, index) => 1_700_000_000 + (index % 3)).join(' ');
   const series = [...alone, ...cluster].flatMap(({ group, instance, role, slaves, cluster: enabled }) => {
     const values: Record<string, string> = {

@@ -60,7 +60,7 @@ it('leaves out what we did, never below nothing', () => {
   });
 });
 
-it('does not know a counter that went back, nor a server that was started anew', () => {
+it('does not know a counter that went back, nor a server that was restarted', () => {
   expect(readRates(info({ evicted_keys: '1' }), server({ evicted_keys: '5' }), nothing, 200)).toEqual({
     state: 'ok',
     value: { windowMs: 200, delta: {} },

@@ -146,7 +146,7 @@ describe('it is busy with itself', () => {
     blocked.close();
   });
 
-  test('writes hang while reads are answered: the connection is opened anew', async () => {
+  test('writes hang while reads are answered: the connection is opened again', async () => {
     const server = await startServer(world);
     // Longer than any time limit. On a busy machine, a shorter pause ended before the write was given up.
     await server.call('CLIENT', 'PAUSE', '600000', 'WRITE');

@@ -23,7 +23,7 @@ export const namesOf = (apps: readonly ComparedApp[]): string =>
 export const serverAddress = ({ server: { hosts, port } }: ComparedApp): string | null =>
   hosts[0] === undefined ? null : addressText({ host: hosts[0], port });
 
-/** Gives an app these settings anew. Nothing says how to restart a process. */
+/** Makes an app read these settings again. Nothing says how to restart a process. */
 export function reload(
   { declared, app }: ComparedApp,
   settings: readonly Pick<FoundSetting, 'source' | 'place'>[],
