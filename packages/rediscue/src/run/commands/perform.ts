@@ -7,6 +7,12 @@ import { isHarm, runDocument } from '../document.ts';
 import { type Ending, type OnStep, perform, type Undone, undo } from '../engine.ts';
 import { withFullStop } from '../full-stop.ts';
 import type { Journal } from '../journal.ts';
+import { keepLog } from '../operations/containers/keep-log.ts';
+import { createFile } from '../operations/create-file.ts';
+import { editFile } from '../operations/edit-file.ts';
+import { rewriteConfig } from '../operations/rewrite-config.ts';
+import { setConfig } from '../operations/set-config.ts';
+import { setStackDirectives } from '../operations/set-stack-directives.ts';
 import type { RunRecord } from '../records.ts';
 import { openTools, type Tools } from '../tools.ts';
 import type { EndedRun, RunCallbacks, RunContext } from './contract.ts';
@@ -17,14 +23,14 @@ const recheckDelayMs = 1500;
 
 /** A run that changes a file makes it newer than its server. */
 const ofFiles: readonly string[] = ['config/change-not-applied', 'config/drift', 'config/undone-by-start'];
-const ofRefusals: readonly string[] = [
-  'replication/not-enough-replicas',
-  'memory/full-noeviction',
-  'auth/command-denied',
-  'auth/key-denied',
-  'auth/channel-denied',
-  'auth/user-disabled',
-];
+const ofRights: readonly string[] = ['auth/command-denied', 'auth/key-denied', 'auth/channel-denied'];
+const ofRefusals = ['replication/not-enough-replicas', 'memory/full-noeviction', 'auth/user-disabled', ...ofRights];
+
+/** No setting takes a right from a user. A denial that shows afterwards is of a rule that was there before. */
+const keepsRights = ({ operations }: RunRecord): boolean =>
+  operations.every(({ kind }) =>
+    [setConfig, rewriteConfig, editFile, createFile, keepLog, setStackDirectives].some((each) => each.kind === kind),
+  );
 
 export interface PerformOptions extends RunCallbacks {
   /** As it was named now: the journal has no password. */
@@ -189,7 +195,7 @@ async function harm(
   if (ending.outcome !== 'done') return withFullStop(clean(ending.why ?? 'A step failed'));
   const harms = ending.verdict.harms.filter(isHarm);
   if (harms.length > 0) return harms.map(({ summary }) => summary).join(' ');
-  const accepted = acceptsErrors ? [...ofFiles, ...ofRefusals] : ofFiles;
+  const accepted = [...ofFiles, ...(acceptsErrors ? ofRefusals : []), ...(keepsRights(record) ? ofRights : [])];
   const problems = async () => {
     const causes = await presentCauses(record, target, context);
     return causes.filter(

@@ -109,6 +109,19 @@ test('old errors, keys that expire, an app that deletes and a cache that evicts 
     });
 });
 
+test('a setting is not undone for a rule that an app runs into only afterwards', async () => {
+  const { server, run } = await project();
+  await server.call('ACL', 'SETUSER', 'default', '-lolwut');
+  const client = await server.client();
+  // One denial is only a warning. The next ones make it an error.
+  await client.refusal('LOLWUT');
+  const applied = run('config apply hz=20 --yes');
+  await eventually('it is set', async () => String(await server.call('CONFIG', 'GET', 'hz')) === 'hz,20');
+  await using _ = await busyApp(server, () => [['LOLWUT']]);
+  expect(await applied).toEqual(ends(0, /Done/));
+  expect(String(await server.call('CONFIG', 'GET', 'hz'))).toBe('hz,20');
+});
+
 test('a rollback of rights that an app has begun to use fails', async () => {
   const { server, watch } = await project();
   await using _ = await busyApp(server, writes);
