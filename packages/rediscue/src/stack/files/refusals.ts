@@ -4,7 +4,7 @@ import { networkInterfaces } from 'node:os';
 import { bytes } from '../../common/bytes.ts';
 import { isRediscueError } from '../../common/errors.ts';
 import { isEveryAddress, isLoopback } from '../../common/own-machine.ts';
-import { minStackMemory } from '../../common/stack-memory.ts';
+import { maxStackMemory, minStackMemory } from '../../common/stack-memory.ts';
 import type { StackSettings } from '../../config/schema/index.ts';
 import { stackErrors } from '../errors.ts';
 import type { Layout } from '../layout.ts';
@@ -214,7 +214,6 @@ export function refuseOwned({ directives = {} }: StackSettings): void {
 
 /** Sentinels alone need six connections. */
 const minClients = 64;
-const memoryShare = 0.75;
 
 /**
  * Refuses directives that would defeat the purpose of the stack. `value` returns the value that the server will use.
@@ -228,7 +227,7 @@ export function refuseDirectives(
 ): void {
   const count = (name: string) => Number(value(name));
   const nodes = primaries * (1 + replicas);
-  const [asked, room] = [count('maxmemory'), (memoryBytes * memoryShare) / nodes];
+  const [asked, room] = [count('maxmemory'), maxStackMemory(memoryBytes, nodes)];
   const policy = value('maxmemory-policy');
   const mebibytes = (size: number) => `${Math.floor(size / 1024 ** 2)}mb`;
   const wrong = (name: string, isWrong: boolean, why: string, right: string): Refusal => ({

@@ -32,3 +32,18 @@ test('the server is not nearly full afterwards, even if it is tiny or its limit 
 test('it takes at most half of the free memory', () => {
   expect([40, 41, 4].map((free) => proposed(100, 100, free))).toEqual([120, 120, null]);
 });
+
+test('a stack is advised no limit that `rediscue up` refuses', () => {
+  const kernel = { memoryTotalBytes: 3000 * mebibyte, memoryAvailableBytes: 1100 * mebibyte };
+  const facts: Record<string, unknown> = { process: {}, configFile: { file: '/shop/.rediscue/node-1/redis.conf' } };
+  const node = {
+    info: () => undefined,
+    value: () => undefined,
+    infoNumber: () => 600 * mebibyte,
+    get: (probe: string) => facts[probe],
+    machine: { get: (probe: string) => (probe === 'kernel' ? kernel : undefined) },
+  };
+  const at = { ...node, target: { endpoints: [node, node, node] } } as unknown as EndpointView;
+  // The default of three nodes is 600 MiB each, and `up` allows 750.
+  expect(raisedMebibytes(at, 600 * mebibyte)).toBe(720);
+});

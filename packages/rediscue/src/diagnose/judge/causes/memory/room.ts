@@ -1,8 +1,9 @@
 import { mebibyte } from '../../../../common/bytes.ts';
-import { minStackMemory } from '../../../../common/stack-memory.ts';
+import { maxStackMemory, minStackMemory } from '../../../../common/stack-memory.ts';
 import { isAbove } from '../../../../facts/info.ts';
 import type { EndpointView } from '../define.ts';
 import { isOfStack } from '../fixes/own-stack.ts';
+import { isSentinel } from '../live/index.ts';
 import { thresholds } from '../thresholds.ts';
 
 /** Bytes that the machine and the group of a server have left: null when that is not known. */
@@ -25,6 +26,14 @@ export function room(at: EndpointView): number | null {
   return bytes === null ? null : bytes / 2;
 }
 
+/** The highest limit that `rediscue up` accepts for a server of its stack. Any other server has none. */
+function allowedByStack(at: EndpointView): number {
+  const total = isOfStack(at) ? at.machine.get('kernel')?.memoryTotalBytes : null;
+  if (total == null) return Number.POSITIVE_INFINITY;
+  const nodes = at.target.endpoints.filter((each) => !isSentinel(each)).length;
+  return maxStackMemory(Math.min(total, at.get('cgroup')?.memoryLimitBytes ?? total), Math.max(1, nodes));
+}
+
 /** Connections and statistics alone can fill a smaller step. */
 const minStep = 4 * mebibyte;
 
@@ -38,7 +47,7 @@ export function raisedMebibytes(at: EndpointView, limit: number): number | null 
   // A limit that was lowered may lie far below what is used.
   while (isAbove(used, wanted * (thresholds.memoryShare - 0.02))) wanted *= 1.5;
   const now = Math.max(limit, used ?? limit);
-  const upperLimit = now + (room(at) ?? Number.POSITIVE_INFINITY);
+  const upperLimit = Math.min(now + (room(at) ?? Number.POSITIVE_INFINITY), allowedByStack(at) - mebibyte);
   if (wanted <= upperLimit) return Math.ceil(wanted / mebibyte);
   const step = Math.max(mebibyte, limit / 20);
   const possible = limit + Math.floor((upperLimit - limit) / step) * step;
