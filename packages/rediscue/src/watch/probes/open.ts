@@ -203,7 +203,8 @@ async function logIn(connection: Connection, target: Target, steps: OpenSteps): 
   try {
     const logins = (await credentialsFor(connection, target, steps)).filter(({ password }) => password !== null);
     if (logins.length === 0) return null;
-    // Another program may use the port now: only Redis gets a password. RESET needs no login, and causes no error.
+    // Another program may use the port now: only Redis gets a password. RESET needs no login, and only a
+    // Sentinel counts it as an error.
     const reply = await connection.call(['RESET'], { timeoutMs: steps.left(), signal: steps.signal });
     if (!(reply instanceof RedisError) && text(reply) !== 'RESET') return failure('not-redis');
     const refusal = reply instanceof RedisError ? failureOfReply(reply) : null;

@@ -107,7 +107,9 @@ function whyEmpty({ servers }: TopDocument): string {
   const measured = servers.flatMap(({ traffic }) => traffic ?? []);
   if (measured.length === 0) return 'Nothing was measured.';
   const isKnown = measured.every(({ commands, sample }) => commands !== null || sample !== null);
-  return isKnown ? 'No client was seen to send a command.' : "This server doesn't say which commands it runs.";
+  return isKnown
+    ? 'No client was seen to send a command, apart from PING and monitoring.'
+    : "This server doesn't say which commands it runs.";
 }
 
 const perSecond = (count: number, windowMs: number): number => (count * 1000) / windowMs;
