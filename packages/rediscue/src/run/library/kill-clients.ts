@@ -6,6 +6,7 @@ import { printable } from '../../common/printable.ts';
 import { listed } from '../../diagnose/judge/causes/declared/server.ts';
 import type { EndpointView } from '../../diagnose/judge/causes/define.ts';
 import { localHolder } from '../../diagnose/judge/causes/network/local-holder.ts';
+import { thresholds } from '../../diagnose/judge/causes/thresholds.ts';
 import type { ClientLine } from '../../redis/index.ts';
 import { anyClient, appNames, type Clients, clientsOf } from '../clients.ts';
 import { runErrors } from '../errors.ts';
@@ -16,8 +17,6 @@ import { dataServers } from './steps/servers.ts';
 
 /** A server that has no connection left lets somebody in as soon as one is closed. */
 const defaultWait = '5m';
-/** Of `maxclients`. */
-const crowdedShare = 0.9;
 const mebibyte = 1024 ** 2;
 
 interface Choice {
@@ -138,7 +137,7 @@ function isCrowded(at: EndpointView): boolean {
     at.infoNumber('connected_clients'),
     at.infoNumber('maxclients') ?? at.configNumber('maxclients'),
   ];
-  return open !== undefined && limit !== undefined && open >= limit * crowdedShare;
+  return open !== undefined && limit !== undefined && open >= limit * thresholds.connectionShare;
 }
 
 async function enter(server: string, withinMs: number, { tools, view }: Situation): Promise<RunServer> {

@@ -84,6 +84,7 @@ const rows = {
     harm: ['connections-refused'],
     failsProbe: true,
   },
+  'network/near-connection-limit': { severity: 'warning', urgency: 'now', effect: 'other' },
   'network/connection-churn': { severity: 'warning', urgency: 'now', effect: 'other' },
   'network/subscriber-dropped': {
     severity: 'error',

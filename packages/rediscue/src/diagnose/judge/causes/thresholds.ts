@@ -2,6 +2,8 @@
 export const thresholds = {
   /** A share of `maxmemory`. */
   memoryShare: 0.8,
+  /** A share of `maxclients`. */
+  connectionShare: 0.9,
   /** Reads that find their key, where keys are evicted. */
   hitShare: 0.9,
   /** Time since a replica acknowledged. */

@@ -150,6 +150,7 @@ import networkDeadForwarder from '../network/dead-forwarder.ts';
 import networkFiltered from '../network/filtered.ts';
 import networkIdleDisconnect from '../network/idle-disconnect.ts';
 import networkNameNotFound from '../network/name-not-found.ts';
+import networkNearConnectionLimit from '../network/near-connection-limit.ts';
 import networkNotRedis from '../network/not-redis.ts';
 import networkNotSameNetwork from '../network/not-same-network.ts';
 import networkNothingListening from '../network/nothing-listening.ts';
@@ -293,6 +294,7 @@ export const causes: readonly Cause[] = [
   networkTwoServers as Cause<Scope>,
   networkConnectionLimit as Cause<Scope>,
   networkConnectionLeak as Cause<Scope>,
+  networkNearConnectionLimit as Cause<Scope>,
   networkConnectionChurn as Cause<Scope>,
   networkSubscriberDropped as Cause<Scope>,
   networkIdleDisconnect as Cause<Scope>,

@@ -57,7 +57,7 @@ export default defineCause({
     'Create one client or pool for the whole process, or close each connection after use. Until then, disconnect the ' +
     'idle ones, or set `timeout`.',
   source: 'redis.io, "Redis client handling"',
-  explains: ['network/connection-limit'],
+  explains: ['network/connection-limit', 'network/near-connection-limit'],
   detect: (at) => {
     const [app] = appsBy(at, ({ abandoned }) => abandoned?.count);
     const open = at.infoNumber('connected_clients');

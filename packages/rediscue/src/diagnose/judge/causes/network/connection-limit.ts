@@ -75,7 +75,7 @@ export default defineCause({
     'applications. Raise `maxclients` only if they really need more.',
   source: 'redis.io, "Redis client handling": maximum concurrent connected clients',
   needs: ['speak', 'rates'],
-  explains: ['process/unresponsive', 'replication/link-down'],
+  explains: ['process/unresponsive', 'replication/link-down', 'network/near-connection-limit'],
   detect: (at) => {
     const speak = at.get('speak');
     const refused =
