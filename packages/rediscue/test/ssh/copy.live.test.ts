@@ -158,7 +158,9 @@ describe.skipIf(!can('sshd'))('what rediscue ssh copies', { timeout: 240_000 }, 
     await using world = new World();
     const host = await startSshHost(world, { homeMount: 'size=20m', node: process.execPath });
     host.run('mkdir -m 755 /var/tmp/rediscue-ssh-$(id -u) /tmp/rediscue-ssh-$(id -u)');
-    expect((await call(world, host)).stderr).toMatch(/ssh far 'mkdir -m 700 \/dev\/shm\S+' && rediscue ssh far\n/);
+    const { stderr } = await call(world, host);
+    host.run(/ssh far '(mkdir -m 700 \/dev\/shm\S+)' && rediscue ssh far\n/.exec(stderr)?.[1] ?? 'false');
+    expect(await call(world, host)).toMatchObject({ ...works, said: expect.stringContaining('/dev/shm/rediscue-') });
   });
 
   test('no folder is used that others may write to', async () => {
