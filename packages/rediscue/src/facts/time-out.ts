@@ -22,6 +22,7 @@ export const mayExplain = (wait: Span, { fromMs, untilMs }: Span): boolean =>
 
 /** Separate waits have made the app time out, so it wasn't one outage that is over. */
 export function timeOutsRecur({ timeOuts, servers }: WaitsFact): boolean {
+  if (servers.some(({ dead }) => dead.some(({ isOpen }) => isOpen))) return true;
   const waits = servers
     .flatMap(({ stalls, unread, unacknowledged, unanswered, postponed }) => [
       ...stalls,

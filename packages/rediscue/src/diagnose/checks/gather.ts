@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { addressText } from '../../common/address.ts';
+import { addressText, parseAddress } from '../../common/address.ts';
 import { minuteMs } from '../../common/duration.ts';
 import { usesSudo } from '../../common/os/root.ts';
 import { stopwatch, wasLate } from '../../common/own-time.ts';
@@ -161,7 +161,7 @@ async function checkApps(
   where: AppSearch,
   { context, unfinished }: Run,
 ): Promise<FoundApp[]> {
-  if (!where.survey && !context.options.app?.services.length) return [];
+  if (!where.survey && !where.processes && !context.options.app?.services.length) return [];
   const what = "the application's logs";
   unfinished.add(what);
   await Promise.race([checked, window, sleep(windowStartMs, null, { ref: false })]);
@@ -209,7 +209,7 @@ const followMs = 6000;
 /** A shorter look would seldom see a time-out. The same time is left for the rest of the diagnosis. */
 const minFollowMs = 1000;
 
-/** A running app that has just logged a time-out is followed for a few seconds, to see whose the next ones are. */
+/** An app that has just logged a time-out, or can't deliver a request, is followed for a few seconds to see why. */
 async function followTimeOuts(
   apps: readonly FoundApp[],
   targets: readonly Target[],
@@ -217,12 +217,24 @@ async function followTimeOuts(
   { context }: Run,
 ): Promise<void> {
   const ms = Math.min(followMs, context.remaining() - minFollowMs);
-  const app = survey && ms >= minFollowMs ? apps.find(({ fact }) => isTimingOut(fact, context)) : undefined;
+  if (!survey || ms < minFollowMs) return;
+  const app = apps.find(({ fact }) => isTimingOut(fact, context)) ?? (await firstStuck(apps));
   if (app === undefined) return;
   const tick = context.clock.tick();
   const { followApp } = await import('./apps/time-outs.ts');
   const { waits } = await followApp(app, targets, { ms, endsEarly: true }, context);
   if (waits) context.record('waits', thisMachine, null, waits, tick);
+}
+
+/** Only Linux shows that a connection sends its request again. */
+async function firstStuck(apps: readonly FoundApp[]): Promise<FoundApp | undefined> {
+  if (process.platform !== 'linux') return undefined;
+  for (const app of apps.filter(({ fact }) => fact.isOfProject && fact.connections?.length)) {
+    const toRedis = app.fact.connections?.map(({ to }) => parseAddress(to)?.port);
+    const sockets = (await app.sockets()) ?? [];
+    if (sockets.some(({ peer, queues }) => queues?.resends && toRedis?.includes(peer?.port))) return app;
+  }
+  return undefined;
 }
 
 function isTimingOut({ name, state, isOfProject }: SurveyedApp, context: ProbeContext): boolean {

@@ -64,6 +64,7 @@ async function checkOnce(given: Plan, loadJudge: LoadJudge): Promise<Gathered> {
     ...sources.watched,
     ...(followed?.log && !sources.log && { said: { ...followed.log, from: 'argument' as const } }),
     ...app.search,
+    ...(followed && { scope: 'project' as const, processes: Promise.resolve(followed.family) }),
     ...app.log,
     app: settings,
     budgetMs: budget.leftMs(),

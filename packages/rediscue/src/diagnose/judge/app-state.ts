@@ -13,12 +13,13 @@ import type { ProjectView } from './causes/view.ts';
 import type { JudgedFinding } from './findings.ts';
 import { isOfWatchedApp } from './seen-wins.ts';
 
-/** Findings that the application's own URL or log shows. `loggedErrors` has the rest. */
+/** Findings that the application's own URL, log or sockets show. `loggedErrors` has the rest. */
 const symptoms: readonly string[] = [
   'app/endpoint-failing',
   'app/readiness-timeout',
   'app/pool-exhausted',
   'app/running-with-other-settings',
+  'timeout/path',
 ];
 
 interface AppState {

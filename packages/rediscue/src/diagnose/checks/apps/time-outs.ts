@@ -19,6 +19,8 @@ export interface Followed {
 }
 
 const readEveryMs = 400;
+/** Our own connection has to be opened, and then to work for a while. */
+const besideDeadMs = 2500;
 
 /** Follows it for `ms`. With `endsEarly`, only until it has logged enough time-outs. */
 export async function followApp(
@@ -38,7 +40,8 @@ export async function followApp(
   let [last, count] = [await read(), 0];
   if (last) recorder.suspect();
   else recorder.begin();
-  for (let readAtMs = recorder.now(); readAtMs < ms && count < enough && !signal.aborted; ) {
+  const needsMore = () => count < enough || (recorder.hasDeadConnection && recorder.now() < besideDeadMs);
+  for (let readAtMs = recorder.now(); readAtMs < ms && needsMore() && !signal.aborted; ) {
     await sleep(Math.min(readEveryMs, ms - readAtMs), undefined, { signal }).catch(() => undefined);
     const [fromMs, log] = [readAtMs, await read()];
     readAtMs = recorder.now();

@@ -10,14 +10,14 @@ import { attemptsOf } from '../app/watched/attempts.ts';
 import type { CauseFinding, EndpointView, ProjectView } from '../define.ts';
 import { type Action, call, fix, run } from '../fixes/index.ts';
 import { isSerious } from '../traits.ts';
-import { type Blame, type Clue, type Side, sideOf } from './sides.ts';
+import { type Blame, type Clue, droppedClues, type Side, sideOf } from './sides.ts';
 
 interface Blamed extends Blame {
   waits: ServerWaits;
   at: EndpointView;
 }
 
-/** Null unless the app's waits were recorded, and its time-outs count against it. */
+/** Null unless the app's waits were recorded, and its time-outs count against it or it holds a dead connection. */
 function blamed(project: ProjectView): Blamed | null {
   const fact = project.machine.get('waits');
   if (fact === undefined) return null;
@@ -29,16 +29,23 @@ function blamed(project: ProjectView): Blamed | null {
   const wasSeen = attemptsOf(project).some(
     ({ hasFailed, connection }) => hasFailed && connection.result === 'timed-out',
   );
-  if (events.length === 0 && !wasSeen) return null;
   const endpoints = project.targets.flatMap((target) => target.endpoints);
-  const isUnsent = events.length > 0 && events.every(wasNeverSent);
-  const all = fact.servers.flatMap((waits) => {
+  const recorded = fact.servers.flatMap((waits) => {
     const at = endpoints.find(({ subject }) => subject === waits.server);
-    return at ? { waits, at, ...sideOf(fact.timeOuts, waits, isUnsent) } : [];
+    return at ? { waits, at } : [];
   });
+  // This needs no log: the app may print to a terminal, or have no time-out at all.
+  const [stuck = null] = recorded.flatMap((each): Blamed | [] => {
+    const clue = droppedClues(each.waits).find(({ isOpen }) => isOpen);
+    return clue ? { ...each, sides: clue.sides, clue, count: 0 } : [];
+  });
+  if (events.length === 0 && !wasSeen) return stuck;
+  const isUnsent = events.length > 0 && events.every(wasNeverSent);
+  const all = recorded.map((each) => ({ ...each, ...sideOf(fact.timeOuts, each.waits, isUnsent) }));
   // A server with a long wait says more than one that was prompt.
   const rank = ({ clue, count }: Blamed): number => (clue === null || clue.kind === 'unsent' ? 0 : count);
-  return all.toSorted((a, b) => rank(b) - rank(a) || b.sides.length - a.sides.length)[0] ?? null;
+  const [best = null] = all.toSorted((a, b) => rank(b) - rank(a) || b.sides.length - a.sides.length);
+  return best && rank(best) > 0 ? best : (stuck ?? best);
 }
 
 /** The finding of one side, if the evidence leaves only that one. */

@@ -20,6 +20,7 @@ export function timingOut(waits: Partial<ServerWaits>, events = [timedOut]) {
     server: 'redis.example:6379',
     ping: { fromMs: 0, untilMs: 6000, count: 100, usualMs: 0.4, worstMs: 3 },
     ...{ sockets: 'counters', stalls: [], unread: [], unacknowledged: [], unanswered: [], postponed: [] },
+    dead: [],
     ...waits,
   };
   const timeOuts = [2010, 4010].map((at) => ({ fromMs: at, untilMs: at }));

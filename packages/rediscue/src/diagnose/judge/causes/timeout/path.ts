@@ -2,8 +2,21 @@ import { defineCause } from '../define.ts';
 import { fix } from '../fixes/index.ts';
 import { findingOf } from './blame.ts';
 import { recordedFrom, timingOut, twice } from './examples.ts';
+import type { Clue } from './sides.ts';
 
 const unexplained = twice({ command: null, process: null });
+const dead = [{ fromMs: 0, untilMs: 5990, isOpen: true }];
+
+function adviceFor({ kind }: Clue): string {
+  if (kind === 'dropped')
+    return (
+      'Restart your app to reconnect. To prevent it, let the client send a PING or a TCP keep-alive every 30 s or ' +
+      'so, and reconnect after a time-out'
+    );
+  return kind === 'lost'
+    ? 'Check the network for lost packets: a firewall, a VPN, a full link, or a full table of connections'
+    : 'Check the proxy, tunnel or load balancer in front of Redis, or connect your app without it';
+}
 
 export default defineCause({
   code: 'timeout/path',
@@ -11,21 +24,14 @@ export default defineCause({
   title: 'Commands time out on the way to Redis',
   meaning:
     'The application waits, and Redis is free. The network loses packets, or a proxy, tunnel or load balancer holds ' +
-    'requests or replies.',
+    'requests or replies, or has dropped an idle connection.',
   detection:
     'Just before the application logs a time-out, a request stays unacknowledged. Or a PING is slow while the ' +
     "server's process is idle. Or a request gets no reply while PINGs are prompt, and CLIENT LIST shows that its " +
-    'client is not blocked. This needs Linux.',
+    'client is not blocked. A connection that stays dead while a new one works counts without a log. This needs Linux.',
   advice: 'Check each hop between the application and Redis. Connecting without the proxy shows whether it is that.',
   explains: ['app/pool-exhausted', 'app/redis-error', 'latency/stall', 'process/unresponsive', 'network/slow-path'],
-  detect: (project) =>
-    findingOf('path', project, ({ kind }) => ({
-      remedies: fix(
-        kind === 'lost'
-          ? 'Check the network for lost packets: a firewall, a VPN, a full link, or a full table of connections'
-          : 'Check the proxy, tunnel or load balancer in front of Redis, or connect your app without it',
-      ),
-    })),
+  detect: (project) => findingOf('path', project, (clue) => ({ remedies: fix(adviceFor(clue)) })),
   examples: {
     bad: [
       {
@@ -34,6 +40,8 @@ export default defineCause({
         facts: timingOut({ unacknowledged: twice({}, 400), stalls: unexplained }),
         says: "didn't deliver",
       },
+      { name: 'a NAT has dropped a connection', facts: timingOut({ dead, unacknowledged: dead }), says: 'is dead' },
+      { name: "the same, and the app's log can't be read", facts: timingOut({ dead }, []), says: 'idle connections' },
       { name: 'a proxy holds one connection', facts: timingOut({ unanswered: twice({}) }), says: 'other connections' },
       {
         name: 'a proxy holds all connections',
@@ -43,6 +51,14 @@ export default defineCause({
     ],
     good: [
       { name: 'a far server or its network stalls', facts: timingOut({ unanswered: twice({}), stalls: unexplained }) },
+      {
+        name: 'our connection is as dead as that of the app',
+        facts: timingOut({ dead, stalls: [{ fromMs: 100, untilMs: 6000, command: null, process: null }] }, []),
+      },
+      {
+        name: 'the app replaces a dead connection, and logs nothing',
+        facts: timingOut({ dead: [{ fromMs: 0, untilMs: 2000, isOpen: false }] }, []),
+      },
       { name: 'no PING could be sent', facts: timingOut({ unanswered: twice({}), ping: null }) },
     ],
   },

@@ -11,7 +11,7 @@ export interface Clue extends Span {
   sides: readonly Side[];
   /** What was seen, as a sentence. */
   text: string;
-  kind: 'unread' | 'unsent' | 'lost' | 'held' | 'stall';
+  kind: 'unread' | 'unsent' | 'lost' | 'dropped' | 'held' | 'stall';
 }
 
 const lengthOf = ({ fromMs, untilMs }: Span): number => untilMs - fromMs;
@@ -37,6 +37,25 @@ function ofStall(stall: Stall, server: string): Pick<Clue, 'sides' | 'text'> {
 const wasPinged = ({ ping }: ServerWaits, { fromMs, untilMs }: Span): boolean =>
   ping !== null && ping.fromMs <= fromMs && untilMs <= ping.untilMs + loggedAfterMs;
 
+/** For so long, our own connection must have worked beside a dead one. */
+const minWorkedMs = 1000;
+
+/** The app's connections that were dead while ours worked. In an outage, ours stalls too. */
+export function droppedClues(waits: ServerWaits): (Clue & { isOpen: boolean })[] {
+  const { ping, stalls, server } = waits;
+  const sharedMs = (a: Span, b: Span) => Math.max(0, Math.min(a.untilMs, b.untilMs) - Math.max(a.fromMs, b.fromMs));
+  return waits.dead.flatMap((span) => {
+    const pingedMs = ping ? sharedMs(ping, span) : 0;
+    const stalledMs = stalls.reduce((sum, stall) => sum + sharedMs(stall, span), 0);
+    if (pingedMs < minWorkedMs || stalledMs > pingedMs / 4) return [];
+    const text =
+      `Your app's connection to ${server} ${span.isOpen ? 'is' : 'was'} dead: nothing that it sent arrived for at ` +
+      `least ${timeOf(span)}. Redis answered a new connection${answered(waits)}. So something on the way dropped ` +
+      'the old one, as NATs, firewalls and hosted services do with idle connections.';
+    return { ...span, kind: 'dropped', sides: ['path'], text };
+  });
+}
+
 function cluesOf(waits: ServerWaits, timeOuts: readonly Span[]): Clue[] {
   const { server, stalls } = waits;
   const clue = (span: Span, kind: Clue['kind'], side: Side, text: string): Clue => ({
@@ -53,7 +72,10 @@ function cluesOf(waits: ServerWaits, timeOuts: readonly Span[]): Clue[] {
   const unread = waits.unread.filter(
     (span) => !timeOuts.some(({ fromMs, untilMs }) => span.fromMs < fromMs && span.untilMs > untilMs + loggedAfterMs),
   );
+  const dropped = droppedClues(waits);
+  const lost = waits.unacknowledged.filter((span) => !dropped.some((each) => overlap(each, span)));
   return [
+    ...dropped,
     ...stalls.map((stall): Clue => ({ ...stall, kind: 'stall', ...ofStall(stall, server) })),
     ...waits.postponed.map((span) =>
       clue(span, 'stall', 'server', `Redis held your app's command for ${timeOf(span)}, as when writes are paused.`),
@@ -66,7 +88,7 @@ function cluesOf(waits: ServerWaits, timeOuts: readonly Span[]): Clue[] {
         `Redis answered${answered(waits)}, but your app left the reply unread for ${timeOf(span)}.`,
       ),
     ),
-    ...waits.unacknowledged.map((span) =>
+    ...lost.map((span) =>
       clue(span, 'lost', 'path', `The network didn't deliver a request to ${server} for ${timeOf(span)}.`),
     ),
     ...held.map((span) =>

@@ -35,8 +35,8 @@ export interface Socket {
   peer: Address | null;
   /** The peer hasn't answered yet. */
   isOpening?: true;
-  /** Bytes that its process hasn't read, and that are on their way. Only Linux shows them. */
-  queues?: { unread: number; unacknowledged: number };
+  /** Bytes that its process hasn't read, those on their way, and how often these were sent again. Only on Linux. */
+  queues?: { unread: number; unacknowledged: number; resends: number };
 }
 
 /** Reads processes, and never signals or traces one. Null means that the system doesn't show it. */
@@ -137,11 +137,13 @@ export function socketsInNetworkOf(pid: number | 'self'): (Omit<Socket, 'pid'> &
   return tables
     .flatMap((table) => table.split('\n'))
     .flatMap((line) => {
-      const [, local = '', peer = '', state, queued = '', timer = '', , , , inode] = line.trim().split(/\s+/);
+      const [, local = '', peer = '', state, queued = '', timer = '', resent = '', , , inode] = line
+        .trim()
+        .split(/\s+/);
       if (state !== established && state !== connecting && state !== listening) return [];
       const opening = state === connecting && { isOpening: true as const };
       const other = state === listening ? null : hexAddress(peer);
-      const queues = state === established && { queues: queuesOf(queued, timer) };
+      const queues = state === established && { queues: queuesOf(queued, timer, resent) };
       return { inode: Number(inode), local: hexAddress(local), peer: other, ...opening, ...queues };
     });
 }
@@ -150,10 +152,10 @@ export function socketsInNetworkOf(pid: number | 'self'): (Omit<Socket, 'pid'> &
 const zeroWindowTimer = '04:';
 
 /** Source: the kernel's Documentation/networking/proc_net_tcp.rst. */
-function queuesOf(queued: string, timer: string): NonNullable<Socket['queues']> {
+function queuesOf(queued: string, timer: string, resent: string): NonNullable<Socket['queues']> {
   const [toSend = 0, unread = 0] = queued.split(':').map((hex) => Number.parseInt(hex, 16));
   const unacknowledged = timer.startsWith(zeroWindowTimer) ? 0 : toSend;
-  return { unread, unacknowledged };
+  return { unread, unacknowledged, resends: unacknowledged > 0 ? Number.parseInt(resent, 16) : 0 };
 }
 
 /** For macOS. Sources: ps(1), and lsof(8), "Output for other programs". */

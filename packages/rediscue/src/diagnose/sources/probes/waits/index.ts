@@ -107,6 +107,10 @@ export class WaitRecorder {
     return last !== undefined && this.#timeOuts.length < enoughTimeOuts && this.now() < last.untilMs + nextTimeOutMs;
   }
 
+  get hasDeadConnection(): boolean {
+    return this.#servers.some(({ recorder }) => recorder.fact.dead.length > 0);
+  }
+
   /** Undefined if it never began. `app`: its name, unless it is watched. */
   async finish(app: string | null): Promise<WaitsFact | undefined> {
     const windowMs = this.now();

@@ -24,8 +24,12 @@ export class StuckQueues {
   readonly #spans: Span[] = [];
   #filled = new Map<string, Filled>();
 
-  /** Without those that still go on: a subscriber may never read. */
   get spans(): Span[] {
+    return this.#spans;
+  }
+
+  /** Without those that still go on. */
+  get ended(): Span[] {
     const open = new Set([...this.#filled.values()].map(({ span }) => span));
     return this.#spans.filter((span) => !open.has(span));
   }

@@ -5,6 +5,7 @@ import type { Endpoint } from '../../../../redis/target/index.ts';
 import type { Socket } from '../running/system.ts';
 import { BlockedClients } from './blocked-clients.ts';
 import type { SocketCounters } from './counters.ts';
+import { DeadConnections } from './dead-connections.ts';
 import { minWaitMs, Pinger } from './pinger.ts';
 import { keepNewest, StuckQueues } from './queues.ts';
 import { UnreadReplies } from './unread-replies.ts';
@@ -28,6 +29,7 @@ export class ServerRecorder {
   readonly #unread = new StuckQueues();
   readonly #unreadReplies = new UnreadReplies(minWaitMs);
   readonly #unacknowledged = new StuckQueues();
+  readonly #dead = new DeadConnections();
   readonly #unanswered: Span[] = [];
   readonly #postponed: Span[] = [];
   #requests = new Map<number, Request>();
@@ -51,6 +53,7 @@ export class ServerRecorder {
       nowMs,
       app.map(({ socket, unread }) => ({ socket, bytes: unread, minMs: minWaitMs })),
     );
+    this.#dead.add(nowMs, app);
     const usualMs = this.pinger.times?.usualMs ?? 0;
     this.#unacknowledged.add(
       nowMs,
@@ -93,7 +96,8 @@ export class ServerRecorder {
   }
 
   get fact(): ServerWaits {
-    const sampled = this.#unread.spans;
+    // A subscriber may never read.
+    const sampled = this.#unread.ended;
     const missed = this.#unreadReplies.spans.filter((span) => !sampled.some((each) => overlap(each, span)));
     return {
       server: this.endpoint.subject,
@@ -102,6 +106,7 @@ export class ServerRecorder {
       sockets: this.#seen,
       unread: [...sampled, ...missed],
       unacknowledged: this.#unacknowledged.spans,
+      dead: this.#dead.spans,
       unanswered: this.#unanswered,
       postponed: this.#postponed,
     };

@@ -1,0 +1,13 @@
+import { expect, test } from 'vitest';
+import { DeadConnections } from './dead-connections.ts';
+
+test.each([
+  ['one that stays silent is dead', [0, 1, 2, 3, 3], [{ fromMs: 500, untilMs: 2000, isOpen: true }]],
+  ['so is one that the app gives up', [1, 2, 3, null], [{ fromMs: 0, untilMs: 1000, isOpen: false }]],
+  ['one that recovers is not', [1, 2, 3, 4, 0, null], []],
+  ['a lost packet or two prove nothing', [0, 1, 2], []],
+])('%s', (_, samples, spans) => {
+  const dead = new DeadConnections();
+  for (const [at, resends] of samples.entries()) dead.add(at * 500, resends === null ? [] : [{ socket: 'a', resends }]);
+  expect(dead.spans).toEqual(spans);
+});

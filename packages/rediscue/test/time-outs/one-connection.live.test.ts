@@ -1,0 +1,64 @@
+// Faults of a single connection, beside a Redis that is prompt for everybody else.
+
+import { once } from 'node:events';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { can, eventually, namespace, nodeProject, startServer, World } from '../../../../testbed/index.ts';
+import { Report } from '../../src/diagnose/report/contract.ts';
+import { rediscue } from '../run.ts';
+
+const slow = { timeout: 90_000 };
+
+async function diagnose(world: World, folder: string, words: readonly string[] = []) {
+  const { status, stdout } = await rediscue(world, ['diagnose', '--json', '--budget', '40s', ...words], { folder });
+  const document = JSON.parse(stdout) as { report?: unknown };
+  const report = Report.parse(document.report ?? document);
+  return { status, report, first: JSON.stringify(report.rootCauses[0]) };
+}
+
+/** It writes its PID and its port to a file once it is connected. */
+const web = `const redis = new (require('ioredis'))(process.env.REDIS_URL, { commandTimeout: 500 });
+redis.once('ready', () => {
+  require('node:fs').writeFileSync('ready', process.pid + ' ' + redis.stream.localPort);
+  setInterval(() => redis.incr('visits').catch((error) => console.error(error)), 200);
+});`;
+/** As a process manager does, it passes on the output of the app. */
+const starter = `require('node:child_process').spawn(process.execPath, ['web.cjs']).stderr.pipe(process.stderr);`;
+
+async function startWeb(world: World, url: string, log: string) {
+  const folder = nodeProject(world, { 'web.cjs': web, 'start.cjs': starter, '.env': `REDIS_URL=${url}\n`, ready: '' });
+  const env = { PATH: process.env.PATH, REDIS_URL: url };
+  world.spawn('sh', ['-c', 'exec "$0" start.cjs 2>"$1"', process.execPath, log], { cwd: folder, env });
+  const ready = () => readFileSync(join(folder, 'ready'), 'utf8');
+  await eventually('the app is connected', () => ready() !== '');
+  const [pid = '', port = ''] = ready().split(' ');
+  return { folder, pid, port };
+}
+
+test.runIf(can('namespaces') && can('firewall'))('a dropped connection is found without a log', slow, async () => {
+  await using world = new World();
+  const far = namespace(world);
+  const config = { bind: far.inside, 'protected-mode': 'no' };
+  const server = await startServer(world, { host: far.inside, config, through: far.exec });
+  const { folder, pid, port } = await startWeb(world, `redis://${far.inside}:${server.port}`, '/dev/null');
+  const [program = '', ...words] = [...far.exec, 'iptables', '-w', '-A', 'INPUT', '-p', 'tcp', '--sport', port];
+  await once(world.spawn(program, [...words, '-j', 'DROP']), 'exit');
+  for (const how of [['--pid', pid, '--window', '4s'], []]) {
+    const { status, report, first } = await diagnose(world, folder, how);
+    expect([status, report.app, first]).toEqual([1, 'fails', expect.stringMatching(/timeout\/path.*keep-alive/)]);
+  }
+});
+
+test.runIf(process.platform === 'linux')('--pid reads the log that its parent writes', slow, async () => {
+  await using world = new World();
+  const server = await startServer(world);
+  const log = join(world.folder, 'output');
+  const { folder, pid } = await startWeb(world, `redis://127.0.0.1:${server.port}`, log);
+  const how = ['--pid', pid, '--window', '1s'];
+  expect((await diagnose(world, folder, how)).status).toBe(0);
+  await (await server.client()).call('ACL', 'SETUSER', 'default', '-incr');
+  await eventually('the app has failed', () => readFileSync(log, 'utf8').includes('NOPERM'));
+  const { status, report } = await diagnose(world, folder, how);
+  expect([status, report.loggedError]).toEqual([1, expect.anything()]);
+});
