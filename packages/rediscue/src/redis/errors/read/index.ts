@@ -19,6 +19,7 @@ import { overlap } from './lines.ts';
 import { LogOrder } from './order.ts';
 import { withoutRandomWords } from './random-words.ts';
 import { type Recovery, recoveryIn } from './recovery.ts';
+import { hasOutlasted, type Relapse, relapseOf } from './relapse.ts';
 import { namesRedis, type Service, serviceOf } from './service.ts';
 import { dependencyIn, moduleOf, sourceIn, sourceOf } from './source.ts';
 import { elapsedIn, isoTime, withoutTime } from './time.ts';
@@ -53,6 +54,8 @@ export interface ErrorMatch extends Reading {
   at: string | null;
   /** Null unless an entry after the last one ends it. */
   recovery: Recovery | null;
+  /** Null unless it came back after an entry that seemed to end it, and may do so again. */
+  relapse: Relapse | null;
   /** The container or process that a collector names before the line. */
   writer: string | null;
   module: string | null;
@@ -101,6 +104,7 @@ interface Group {
   /** Of the last entry. */
   logKind: LogKind | null;
   recovery: { kind: Recovery['kind']; index: number; time: Time } | null;
+  relapse: Relapse | null;
 }
 
 const maxGroups = 40;
@@ -212,8 +216,10 @@ export class ErrorReader {
     const time = this.#time;
     const group = this.#groups.get(key) ?? {
       ...{ entry, rows, service, dependency, address, source },
-      ...{ count: 0, firstTime: time, last: entry, lastTime: time, logKind, recovery: null },
+      ...{ count: 0, firstTime: time, last: entry, lastTime: time, logKind, recovery: null, relapse: null },
     };
+    if (group.recovery !== null)
+      group.relapse = relapseOf(row, { index: group.last.index, time: group.lastTime }, { index: entry.index, time });
     group.count += 1;
     Object.assign(group, { last: entry, lastTime: time, logKind, recovery: null });
     this.#groups.delete(key);
@@ -259,7 +265,7 @@ export class ErrorReader {
       .filter(({ entry: { index, writer } }) => index < entry.index && writer === entry.writer)
       .map(({ entry: each, logKind }) => ({ kind: endOf(group, each, logKind), index: each.index, time: each.time }));
     const recovery = later.find(({ kind }) => kind === 'recovered') ?? later.find(({ kind }) => kind !== null) ?? null;
-    Object.assign(group, { last: entry, firstTime: lastTime, lastTime: firstTime, recovery });
+    Object.assign(group, { last: entry, firstTime: lastTime, lastTime: firstTime, recovery, relapse: null });
   }
 
   #keepUnknown(entry: Entry): void {
@@ -279,9 +285,18 @@ export class ErrorReader {
     return firstLine === null ? null : firstLine + index;
   }
 
+  #relapseOf({ relapse, last, lastTime }: Group): Relapse | null {
+    const end = { index: this.#entries.lines, time: this.#time };
+    return relapse === null || hasOutlasted(relapse, { index: last.index, time: lastTime }, end) ? null : relapse;
+  }
+
   #finish(group: Group, mask: ReturnType<typeof masker>): ErrorMatch {
-    const { entry, last, rows, service, dependency, source, count, recovery } = group;
+    const { entry, last, rows, service, dependency, source, count } = group;
     const [{ row }, ...others] = rows;
+    const relapse = this.#relapseOf(group);
+    // Clients often lose an idle connection and connect again, without harm.
+    const isRefuted = relapse !== null && group.recovery?.kind === 'recovered' && row.kind !== 'connection-lost';
+    const recovery = isRefuted ? null : group.recovery;
     const said = `${rows[0].line}\n${fullMessage(entry).slice(0, searchedLength)}`;
     const name = group.address === null ? '' : errorAddressText(group.address);
     // A password that wasn't encoded in its URL can end up as the host.
@@ -314,6 +329,7 @@ export class ErrorReader {
       firstAt: isoTime(group.firstTime),
       at: isoTime(group.lastTime),
       recovery: recovery && { kind: recovery.kind, line: this.#lineOf(recovery.index), at: isoTime(recovery.time) },
+      relapse,
       writer: entry.writer?.trim() ?? null,
       module: module === null ? null : mask(module, 80),
       source: source && { ...source, file: mask(source.file, 160) },

@@ -173,6 +173,23 @@ describe('recoveries', () => {
     expect(recoveryAfter(failed, works, failed)).toBeNull();
   });
 
+  const [timedOut, connected] = ['Timeout reading from redis:6379', 'Connected to Redis'];
+
+  test("connecting doesn't end an error that came back after it", () => {
+    expect(recoveryAfter(timedOut, connected, timedOut, connected)).toBeNull();
+  });
+
+  test.each([
+    ['it came once', [connected, timedOut, connected]],
+    ['it is one of connecting', [refused, connected, refused, connected]],
+    ['Redis was loading', Array(2).fill(`LOADING Redis is loading the dataset in memory\n${connected}`)],
+    ['an idle connection was closed', Array(2).fill(`[ioredis] Error: read ECONNRESET\n${connected}`)],
+    ['the log goes on without it', [timedOut, connected, timedOut, connected, ...Array(5).fill('job done')]],
+    ['it came an hour later', ['03', '04'].map((hour) => `2026-01-02T${hour}:00:00Z ${timedOut}\n${connected}`)],
+  ])('connecting ends an error if %s', (_, log) => {
+    expect(recoveryAfter(...log)).toMatchObject({ kind: 'recovered' });
+  });
+
   test('a start of the app is no proof', () => {
     expect(recoveryAfter(refused, 'Listening on port 3000')).toMatchObject({ kind: 'restarted' });
   });

@@ -17,6 +17,7 @@ const faults = {
   'unknown name': '[ioredis] Unhandled error event: Error: getaddrinfo ENOTFOUND redis.example',
   'wrong password': 'ReplyError: WRONGPASS invalid username-password pair or user is disabled.',
   lost: 'consumer: Cannot connect to redis://:**@redis.example:6379/0: Connection is closed.',
+  timeout: 'redis.exceptions.TimeoutError: Timeout reading from redis.example:6379',
   OOM: "ReplyError: OOM command not allowed when used memory > 'maxmemory'.",
   unknown: 'redis: cannot frobnicate',
 };
@@ -28,6 +29,9 @@ interface Scene {
   connected?: number;
   command?: string;
   isLooping?: boolean;
+  restarts?: number;
+  /** Seconds between two errors. After each, the app logs that it has connected. */
+  every?: number;
   maxmemory?: string;
   /** The app has a second Redis, which refuses connections. */
   hasFailingServer?: true;
@@ -38,7 +42,7 @@ const ago = (seconds: number): string => new Date(Date.parse(exampleNow) - secon
 function machineOf(
   runner: (typeof runners)[number],
   log: AppLogFact,
-  { age, uptime = 900, connected, isLooping }: Scene,
+  { age, uptime = 900, connected, isLooping, restarts = 0 }: Scene,
 ) {
   const [startedAt, network] = [ago(uptime), ['10.0.0.7']];
   if (runner === 'pod') {
@@ -49,7 +53,7 @@ function machineOf(
   const from = runner === 'Mac with a remote Redis' ? '192.168.1.5:41000' : '10.0.0.7:41000';
   const connections = connected === undefined ? [] : [{ from, to: '192.0.2.10:6379' }];
   const loop = isLooping && { state: 'crashed' as const, restarts: 4 };
-  const known = { ...loop, startedAt, connections, isSetToUseRedis: true, errors: errorsIn(log) };
+  const known = { restarts, ...loop, startedAt, connections, isSetToUseRedis: true, errors: errorsIn(log) };
   const container = { name: 'web', runtime: 'docker', state: 'running' };
   const isContainer = runner === 'compose service' || runner === 'single container';
   const ofHost = runner === 'unit' ? 'unit' : 'process';
@@ -67,7 +71,10 @@ function machineOf(
 }
 
 function factsOf(runner: (typeof runners)[number], fault: keyof typeof faults, scene: Scene) {
-  const tail = { text: faults[fault], times: [ago(scene.age)], skippedBytes: 0, skippedLines: 0 };
+  const { age, every } = scene;
+  const ages = every ? [age + every, age + every - 1, age, age - 1] : [age];
+  const text = ages.map((_, index) => (index % 2 ? 'Connected to Redis' : faults[fault])).join('\n');
+  const tail = { text, times: ages.map(ago), skippedBytes: 0, skippedLines: 0 };
   const log = readAppLog('app.log', tail, {});
   const { connected, command = 'incr', maxmemory = '1000' } = scene;
   const client = {
@@ -115,6 +122,20 @@ describe.each(runners)('%s', (runner) => {
   test('a restart loop ends when the new run is connected', () => {
     expect(verdict(runner, 'refused', { age: 15, uptime: 3, isLooping: true })).toBe('critical');
     expect(verdict(runner, 'refused', { age: 15, uptime: 3, connected: 3, isLooping: true })).toBe('none');
+  });
+
+  test('a connection ends no error that came back after the one before', () => {
+    const loop = { age: 15, every: 12, uptime: 3, connected: 3, isLooping: true };
+    expect(verdict(runner, 'timeout', loop)).toBe('error');
+    expect(verdict(runner, 'refused', loop)).toBe('none');
+    expect(verdict(runner, 'timeout', { age: 20, every: 30, connected: 19 })).toBe('error');
+    expect(verdict(runner, 'timeout', { age: 70, every: 30, connected: 69 })).toBe('none');
+  });
+
+  test('after such an error, only a restart by hand may be a repair', () => {
+    const scene = { age: 20, every: 30, uptime: 18, connected: 18 };
+    expect(verdict(runner, 'timeout', scene)).toBe('none');
+    if (runner !== 'pod') expect(verdict(runner, 'timeout', { ...scene, restarts: 2 })).toBe('error');
   });
 
   test("the memory isn't called full after the limit was raised, although the app has crashed", () => {

@@ -3,6 +3,7 @@ import { isOwnMachine } from '../../../../common/own-machine.ts';
 import { recoveredMs, repeatedRestarts } from '../../../../facts/app-container-state.ts';
 import { isAbove } from '../../../../facts/info.ts';
 import type { SurveyedApp } from '../../../../facts/surveyed-app.ts';
+import { quietIntervals } from '../../../../redis/errors/read/relapse.ts';
 import { errorRow } from '../../../../redis/errors/table/index.ts';
 import { hostAndPort } from '../../../../redis/errors/used-address.ts';
 import { placeOf } from '../declared/places.ts';
@@ -21,6 +22,7 @@ export type Course = 'ongoing' | 'over' | 'recent' | 'doubtful';
 
 export function courseOf(error: ReadError, project: ProjectView): Course {
   const hasDied = diedOfIt(error, project);
+  if (isDueAgain(error, project)) return hasDied || recurs(error, project) ? 'ongoing' : 'recent';
   // In a restart loop, only a new connection shows a repair. Other errors come after the app has connected.
   const mayBeBack = !hasDied || isOfConnection(error.row) || error.row.class === 'login';
   if ((!hasDied && isServerBack(error, project)) || (mayBeBack && hasGotPast(error, project))) return 'over';
@@ -31,6 +33,21 @@ export function courseOf(error: ReadError, project: ProjectView): Course {
 
 /** NaN without a time. */
 const timeOf = ({ event }: ReadError): number => Date.parse(event.at ?? '');
+
+/** It came back although the app had connected, and nothing has changed since. So a connection shows no repair. */
+function isDueAgain(error: ReadError, project: ProjectView): boolean {
+  const { event, writer: app } = error;
+  if (event.cameBackAfterMs === undefined) return false;
+  // A restart by hand sets the count back.
+  if (isOfEarlierRun(error) && app?.restarts === 0 && app.state === 'running') return false;
+  // An engine waits twice as long before each restart.
+  const sinceMs = Math.max(timeOf(error), (app?.restarts && Date.parse(app.startedAt ?? '')) || 0);
+  return (
+    project.nowMs - sinceMs <= quietIntervals * event.cameBackAfterMs &&
+    !(isServerBack(error, project) || hasServerChanged(error) || isEditedSince(error, project)) &&
+    !reportsRedisWorks(project)
+  );
+}
 
 /** An app logs more while it shuts down. */
 const dyingMs = 30_000;
@@ -121,11 +138,14 @@ const mayCrashAgain = ({ restarts, startedAt }: SurveyedApp, { nowMs }: ProjectV
 /** An error and the lines that come with it are written within this time. */
 const togetherMs = 2000;
 
+const isEditedSince = (error: ReadError, { machine }: ProjectView): boolean =>
+  timeOf(error) <= (machine.get('foundLogs')?.editedMs ?? 0) &&
+  (error.writer?.readsFolder ?? error.found !== undefined);
+
 /** The server or the app has changed since. The app may have given up, so that isn't proof. */
 export function hasChanged(error: ReadError, project: ProjectView): boolean {
   const { writer: app, found, targets, row } = error;
-  const isEdited = timeOf(error) <= (project.machine.get('foundLogs')?.editedMs ?? 0);
-  if (hasServerChanged(error) || (isEdited && (app?.readsFolder ?? found !== undefined))) return true;
+  if (hasServerChanged(error) || isEditedSince(error, project)) return true;
   if (row.id === 'connection/socket-denied' && found?.unit) return !isStillDenied(error, found);
   if (app) return isOfEarlierRun(error) && (!mayCrashAgain(app, project) || isConnectedTo(app, targets) === true);
   // Nothing shows which run wrote to this file, or when a variable of the shell was changed.

@@ -14,7 +14,7 @@ export function mainLog(all: readonly AppLogFact[]): AppLogFact | undefined {
 }
 
 export function readContainerLog(
-  { container, text, times, secrets: own }: ServiceLog,
+  { container, text, times, hasRestarted, secrets: own }: ServiceLog,
   secrets: readonly string[],
   redisAddresses: readonly string[],
 ): AppLogFact {
@@ -25,6 +25,7 @@ export function readContainerLog(
       secrets: [...secrets, ...own],
       redisAddresses,
       from: 'container',
+      hasRestarted,
     }),
     container,
   };

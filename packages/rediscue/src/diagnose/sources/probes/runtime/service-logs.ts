@@ -20,6 +20,8 @@ export interface ServiceLog {
   text: string;
   /** Time of each line, from the engine. */
   times: readonly (string | null)[];
+  /** The text has earlier runs, after which the engine restarted it. */
+  hasRestarted?: boolean;
   /** Values of its environment that must not be shown. They stay in memory. */
   secrets: readonly string[];
 }
@@ -92,6 +94,7 @@ export async function containerLog(
     },
     text: lines.map((line) => line.text).join('\n'),
     times: lines.map(({ at }) => at),
+    hasRestarted: Number.isNaN(ended) && entry.restartCount > 0,
     secrets: secretsOf(environment),
   };
 }

@@ -10,13 +10,17 @@ import { errorWords, type UnknownError } from '../../../../../redis/errors/read/
 import { namesRedis } from '../../../../../redis/errors/read/service.ts';
 import type { LogTail } from '../../../files/app/index.ts';
 
-type LogOptions = Pick<ReadOptions, 'secrets' | 'redisAddresses'> & Pick<AppLogFact, 'from'>;
+type LogOptions = Pick<ReadOptions, 'secrets' | 'redisAddresses'> &
+  Pick<AppLogFact, 'from'> & {
+    /** It spans several runs of an app that exited by itself. */
+    hasRestarted?: boolean | undefined;
+  };
 
 /** Failures that an application's log reports. Similar ones are combined. Pure. */
 export function readAppLog(
   file: string,
   { text, skippedBytes, skippedLines, times, written }: LogTail,
-  { from, ...options }: LogOptions,
+  { from, hasRestarted, ...options }: LogOptions,
 ): AppLogFact {
   const firstLine = skippedLines === null ? null : skippedLines + 1;
   const {
@@ -29,7 +33,9 @@ export function readAppLog(
   const isGiven = from === 'argument';
   // A platform starts instances all the time, so a start says nothing there either.
   const startEnds = !isGiven && from !== 'platform';
-  const events = matches.flatMap((match) => eventOf(match, isGiven, isOver(match, matches, startEnds)) ?? []);
+  // An error that has ended one run after another isn't over when the next run starts.
+  const hasEnded = (match: ErrorMatch) => !(hasRestarted && match.relapse) && isOver(match, matches, startEnds);
+  const events = matches.flatMap((match) => eventOf(match, isGiven, hasEnded(match)) ?? []);
   const strange = unknown.filter((line) => namesRedis(line) && errorWords.test(line));
   const otherException = unknown.find((line) => !namesRedis(line) && exceptionName.test(line));
   const lastUnknown = strangest?.namesRedis ? strangest : (lastOfNobody(matches, strangest) ?? strangest);
@@ -117,6 +123,7 @@ function eventOf(match: ErrorMatch, isGiven: boolean, isOver: boolean): AppLogEv
     ...(Object.keys(match.suspicions).length > 0 && { suspicions: match.suspicions }),
     ...(match.usesTls && { usesTls: true }),
     ...(match.hasStack && { hasStack: true }),
+    ...(match.relapse?.afterMs && { cameBackAfterMs: match.relapse.afterMs }),
     isOver,
   };
 }

@@ -261,6 +261,15 @@ test('a failure is over when a later line says so, and is not when it comes agai
   expect(read(`${failed}\n${healthy}\n${failed}\n`).events).toMatchObject([{ count: 2, lastLine: 3, isOver: false }]);
 });
 
+test.each([
+  ['[ioredis] Error: read ECONNRESET', 'Redis connected'],
+  ['Timeout reading from redis:6379', 'Listening on port 3000'],
+])("%s isn't over if it has ended one run after another", (error, start) => {
+  const tail = { text: [error, start, error, start].join('\n'), skippedBytes: 0, skippedLines: null };
+  expect(readAppLog('web', tail, { from: 'container', hasRestarted: true }).events).toMatchObject([{ isOver: false }]);
+  expect(readAppLog('web', tail, { from: 'container' }).events).toMatchObject([{ isOver: true }]);
+});
+
 test('lines are counted from the beginning of the file', () => {
   const fact = readAppLog(
     'a',

@@ -1,0 +1,44 @@
+import { minuteMs } from '../../../common/duration.ts';
+import type { ErrorRow } from '../row.ts';
+import type { Entry } from './entry.ts';
+import { isoTime } from './time.ts';
+
+/** An error came back after a line that seemed to end it, so another such line proves nothing. */
+export interface Relapse {
+  /** From the error before that line to the one after it. Null without times. */
+  afterMs: number | null;
+  afterLines: number;
+}
+
+/** A position in a log. */
+type Position = Pick<Entry, 'index' | 'time'>;
+
+/** Errors that are further apart are separate outages. */
+const maxGapMs = 5 * minuteMs;
+
+/** After this many of its intervals without the error, it has stopped. */
+export const quietIntervals = 2;
+
+/** An app gets it only after it has connected. Loading ends by itself, however often an app starts meanwhile. */
+const followsConnecting = ({ id, origin, kind, class: type }: ErrorRow): boolean =>
+  origin === 'reply'
+    ? type !== 'login' && kind !== 'loading'
+    : kind === 'connection-lost' || /^connection\/(?:reply-|send-)?timeout$/.test(id);
+
+function msBetween(from: Position, to: Position): number | null {
+  const ms = Date.parse(isoTime(to.time) ?? '') - Date.parse(isoTime(from.time) ?? '');
+  return Number.isNaN(ms) ? null : ms;
+}
+
+/** Two errors of one kind, with a line between them that says that the app has started or connected. */
+export function relapseOf(row: ErrorRow, before: Position, again: Position): Relapse | null {
+  if (!followsConnecting(row)) return null;
+  const afterMs = msBetween(before, again);
+  return afterMs !== null && afterMs > maxGapMs ? null : { afterMs, afterLines: again.index - before.index };
+}
+
+/** The log goes on for so long after the last error that it would have come again. */
+export function hasOutlasted({ afterMs, afterLines }: Relapse, last: Position, end: Position): boolean {
+  const ms = msBetween(last, end);
+  return afterMs && ms !== null ? ms > quietIntervals * afterMs : end.index - last.index > quietIntervals * afterLines;
+}
