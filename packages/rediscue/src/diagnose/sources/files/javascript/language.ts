@@ -7,9 +7,10 @@ import { asValue, type Shape } from '../code/shape.ts';
 import { type Grammar, slashComments, words } from '../code/syntax/grammar.ts';
 import { type Call, lastName, type Node, pathOf } from '../code/syntax/tree.ts';
 import { meaningOf, none, variableValue } from '../settings/index.ts';
+import { namesVariables } from '../tables/index.ts';
 import { isSettingsPath, variantOf } from './paths.ts';
 import { checked, described } from './schema.ts';
-import { isNames, setting } from './settings.ts';
+import { setting } from './settings.ts';
 
 const hole = /\$\{/y;
 
@@ -59,7 +60,7 @@ export const javascript: Language = {
       shape.kind === 'table' ? optionParts(shape, nodeRedisSocket) : [{ setting: 'URL', value: asValue(shape) }],
   },
   imported: (part) => ({ from: '', name: part }),
-  isSettings: (file) => isSettingsPath(file) && variantOf(file) === null && !isNames(file),
+  isSettings: (file) => isSettingsPath(file) && variantOf(file) === null && !namesVariables(file),
   packaged,
   opaque,
   described,

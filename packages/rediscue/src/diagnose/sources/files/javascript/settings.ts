@@ -6,6 +6,7 @@ import { asValue, type Shape } from '../code/shape.ts';
 import { type Call, lastName, type Source } from '../code/syntax/tree.ts';
 import type { Use } from '../reading.ts';
 import { meaningOf, none, orElse, unknown, usesOfSetting, type Value, variableValue } from '../settings/index.ts';
+import { namesVariables } from '../tables/index.ts';
 import { isSettingsPath, variantOf } from './paths.ts';
 import { isDescription } from './schema.ts';
 
@@ -52,9 +53,6 @@ function schemaDefault(name: string, ask: Ask): Value {
 const partOf = (shape: Shape, keys: readonly string[]): Shape =>
   keys.reduce<Shape>((inner, key) => (inner.kind === 'table' ? applyMethod(inner, key, []) : unknown), shape);
 
-/** node-config's file of the names of variables. */
-export const isNames = (file: string): boolean => /^custom-environment-variables\./.test(basename(file));
-
 /** The default export of a file. */
 const exportedBy = ({ scope, file, ...source }: Source, ask: Ask): Shape =>
   ask.shape({
@@ -76,7 +74,7 @@ function settingAt(keys: readonly string[], ask: Ask): Shape {
   const files = ask.project.sources.filter(({ file }) => isSettingsPath(file) && variantOf(file) === null);
   const at = (isName: boolean) =>
     files
-      .filter(({ file }) => isNames(file) === isName)
+      .filter(({ file }) => namesVariables(file) === isName)
       .map((source) => partOf(exportedBy(source, ask), keys))
       .filter(({ kind }) => kind !== 'unknown' && kind !== 'none');
   const [found, ...others] = at(false);
@@ -87,7 +85,7 @@ function settingAt(keys: readonly string[], ask: Ask): Shape {
 
 /** node-config's `custom-environment-variables`: names of variables in the places of the settings. */
 export function customVariables(source: Source, ask: Ask): Use[] {
-  if (!isNames(source.file)) return [];
+  if (!namesVariables(source.file)) return [];
   const defaults = ask.project.sources.find(
     ({ file }) => dirname(file) === dirname(source.file) && /^default\./.test(basename(file)),
   );

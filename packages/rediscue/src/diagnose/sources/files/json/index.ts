@@ -1,8 +1,8 @@
 import { type Node, parseTree } from 'jsonc-parser';
 import { anyPattern } from '../../../../common/any-pattern.ts';
-import type { Declarations, Entry, Files, Reader, Use } from '../reading.ts';
+import type { Declarations, Entry, Files, Reader } from '../reading.ts';
 import { jsonRefusal } from '../refusal/json.ts';
-import { type Lines, linesOf, meaningOf, tooDeepJsonAt, usesOfClient, variableValue } from '../settings/index.ts';
+import { type Lines, linesOf, tooDeepJsonAt } from '../settings/index.ts';
 import { cutOff, isPlainSettings, maxEntries, settingsUser, usesOfEntries } from '../tables/index.ts';
 
 const extension = /\.(?:json|jsonc|json5)$/i;
@@ -42,9 +42,7 @@ export const jsonReader: Reader = {
       if (!root || isSchema(root)) continue;
       const entries = entriesOf(root, lines);
       reading.problems.push(...cutOff(entries));
-      reading.uses.push(
-        ...(/(?:^|\/)custom-environment-variables\.json$/.test(file) ? variableUses(entries) : usesOfEntries(entries)),
-      );
+      reading.uses.push(...usesOfEntries(entries));
     }
     return reading;
   },
@@ -79,16 +77,3 @@ function entriesOf(root: Node, lines: Lines): Entry[] {
   visit(root, []);
   return found;
 }
-
-/** node-config's mapping of settings to the variables that beat them. */
-const variableUses = (entries: readonly Entry[]): Use[] =>
-  entries.flatMap(({ path, text, place }) => {
-    const meaning = meaningOf(path.join('_'));
-    return meaning && /^[A-Za-z_]\w*$/.test(text)
-      ? usesOfClient({
-          parts: [{ setting: meaning.setting, value: variableValue(text, place) }],
-          use: meaning.use,
-          library: 'node-config',
-        })
-      : [];
-  });

@@ -29,6 +29,7 @@ export function cutOff(entries: readonly Entry[]): ReadingProblem[] {
 
 /** The Redis settings in a settings file: tables and keys that are named after Redis. */
 export function usesOfEntries(entries: readonly Entry[]): Use[] {
+  if (namesVariables(entries[0]?.place.file ?? '')) return variableUses(entries);
   const groups = new Map<string, { use: string | null; parts: ClientPart[] }>();
   for (const { path, text, place } of entries) {
     const meaning = path.length > 8 ? null : (meaningOf(path.join('_')) ?? meaningOfAddress(path, text));
@@ -42,6 +43,21 @@ export function usesOfEntries(entries: readonly Entry[]): Use[] {
     usesOfClient({ parts: withWholeAddress(parts), use, library: null }),
   );
 }
+
+/** node-config's file that maps settings to the variables that beat them. It may have any format. */
+export const namesVariables = (file: string): boolean => /(?:^|\/)custom-environment-variables\.\w+$/.test(file);
+
+const variableUses = (entries: readonly Entry[]): Use[] =>
+  entries.flatMap(({ path, text, place }) => {
+    const meaning = meaningOf(path.filter((key) => key !== '__name').join('_'));
+    return meaning && /^[A-Za-z_]\w*$/.test(text) && path.at(-1) !== '__format'
+      ? usesOfClient({
+          parts: [{ setting: meaning.setting, value: variableValue(text, place) }],
+          use: meaning.use,
+          library: 'node-config',
+        })
+      : [];
+  });
 
 /**
  * `host: cache:6379` without a port beside it: only the code that reads the file shows whether a host alone is wanted.

@@ -1,3 +1,3 @@
-export { cutOff, maxEntries, usesOfEntries } from './entries.ts';
+export { cutOff, maxEntries, namesVariables, usesOfEntries } from './entries.ts';
 export { isPlainSettings } from './paths.ts';
 export { settingsUser } from './user.ts';

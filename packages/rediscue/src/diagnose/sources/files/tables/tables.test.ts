@@ -6,6 +6,7 @@ import { iniReader } from '../ini/index.ts';
 import { jsonReader } from '../json/index.ts';
 import type { Reader } from '../reading.ts';
 import { tomlReader } from '../toml/index.ts';
+import { yamlReader } from '../yaml/index.ts';
 
 function read(reader: Reader, texts: Record<string, string>) {
   const files = filesOf(texts);
@@ -137,6 +138,13 @@ describe('JSON', () => {
   test('variables of node-config', () => {
     expect(summarize(jsonReader, 'config/custom-environment-variables.json', '{"redis": {"host": "RH"}}')).toEqual([
       'REDIS_HOST <- RH ?? null @1:20',
+    ]);
+  });
+  test('variables of node-config in YAML are no values either', () => {
+    const text = 'redisHost: RH\nredis:\n  port:\n    __name: RP\n    __format: json\n';
+    expect(summarize(yamlReader, 'config/custom-environment-variables.yml', text)).toEqual([
+      'REDIS_HOST <- RH ?? null @1:12',
+      'REDIS_PORT <- RP ?? null @4:13',
     ]);
   });
   test('what is cut off is reported, and the rest counts', () => {
