@@ -31,6 +31,22 @@ test('a folder has the Redis of the service that runs in it', () => {
   expect(mail()).toMatchObject({ folder, isSetToUseRedis: true, place: 'elsewhere' });
 });
 
+test('the enabled instances of a template are services, and the template is none', () => {
+  const folder = mkdtempSync(join(tmpdir(), 'units-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const lines = ['[Service]', 'WorkingDirectory=/srv/%i', 'Environment=REDIS_URL=redis://%i.example:6379'];
+  writeFileSync(join(folder, 'shop@.service'), lines.join('\n'));
+  expect(appUnitsIn(folder)).toEqual([]);
+  for (const wants of ['multi-user.target.wants', 'shop.service.wants']) {
+    mkdirSync(join(folder, wants));
+    for (const name of ['shop@eu', 'shop@us', 'getty@tty1']) writeFileSync(join(folder, wants, `${name}.service`), '');
+  }
+  expect(appUnitsIn(folder).map(({ name, folder, targets }) => [name, folder, targets[0]?.fact.name])).toEqual([
+    ['shop@eu.service', '/srv/eu', 'redis://eu.example:6379'],
+    ['shop@us.service', '/srv/us', 'redis://us.example:6379'],
+  ]);
+});
+
 test("an app is early if it failed before Redis was ready, and doesn't wait for it", () => {
   const app = (name: string, state: string, exited: number, after = 'basic.target') =>
     `Id=${name}\nActiveState=${state}\nExecMainExitTimestampMonotonic=${exited}\nAfter=${after}`;

@@ -9,7 +9,7 @@ import { type Layer, targetsFromLayers } from '../../files/environment/index.ts'
 import type { Files, VariableLayer } from '../../files/reading.ts';
 import { readEnvironmentFile } from '../../files/systemd/environment-file.ts';
 import { programOf } from '../../files/systemd/program.ts';
-import { isUnitFile, readUnits } from '../../files/systemd/units.ts';
+import { isUnitFile, readUnits, type Unit } from '../../files/systemd/units.ts';
 import { startsServer } from '../host/arguments.ts';
 import { hasSystemd } from './units.ts';
 
@@ -65,15 +65,32 @@ function folderOfCode(command: readonly string[]): string {
 /** The apps that the administrator has installed, as far as this user may read their settings. */
 export const appUnits = (): AppUnit[] => (hasSystemd() ? appUnitsIn(installed) : []);
 
+/** A template such as `worker@.service` doesn't run. Its instances do: those that are enabled, or have a drop-in. */
+function withInstances(units: readonly Unit[], enabled: readonly string[]): Unit[] {
+  const instances = [...new Set(enabled)].flatMap((file) => {
+    const [, name = '', template] = /^((.+@).+)\.service$/.exec(file) ?? [];
+    const base = units.some((each) => each.name === name) ? undefined : units.find((each) => each.name === template);
+    return base ? { ...base, name } : [];
+  });
+  return [...units.filter(({ name }) => !name.endsWith('@')), ...instances].map((unit) => {
+    const instance = unit.name.split('@')[1];
+    if (instance === undefined) return unit;
+    const named = (value: string) => value.replace(/%[%iI]/g, (found) => (found === '%%' ? found : instance));
+    return { ...unit, entries: unit.entries.map((entry) => ({ ...entry, value: named(entry.value) })) };
+  });
+}
+
 /** The services that run an app on this machine itself. */
 function servicesIn(unitFolder: string) {
   const below = (folder: string) => (namesIn(folder) ?? []).map((name) => join(folder, name));
   const paths = below(unitFolder).flatMap((path) => (path.endsWith('.service.d') ? below(path) : path));
-  return readUnits(paths.filter(isUnitFile), machine).units.flatMap((unit) => {
+  const { units } = readUnits(paths.filter(isUnitFile), machine);
+  const enabled = paths.filter((path) => path.endsWith('.wants')).flatMap((path) => namesIn(path) ?? []);
+  return withInstances(units, enabled).flatMap((unit) => {
     const working = unit.entries.findLast(({ key }) => key === 'WorkingDirectory')?.value.replace(/^-/, '');
     const { layers, command } = programOf(unit, machine, []);
     const folder = working ?? folderOfCode(command?.value ?? []);
-    if (!/^\/[^%]+$/.test(folder) || unit.name.includes('@')) return [];
+    if (!/^\/[^%]+$/.test(folder)) return [];
     // The addresses of a container mean nothing on its host.
     if (command?.value.some((word) => startsServer(word) || /\b(docker|podman)\b/.test(word))) return [];
     return { unit, working, layers, folder, command: command?.value ?? [], commandAt: command?.place ?? null };
