@@ -19,6 +19,7 @@ import { seenUser } from './acl-rules.ts';
 import { filesThatAgree } from './auth-examples.ts';
 import { withoutSentinelLogin } from './sentinel-login.ts';
 import { applyPassword } from './unapplied-password.ts';
+import { unsentUser } from './unsent-user.ts';
 
 const unquoted = problem('altered-value', 'password', 'without quotes, YAML reads it as a number', {
   corrected: 'in quotes',
@@ -84,6 +85,8 @@ export default defineCause({
   detect: (at) => {
     const auth = at.get('auth');
     if (auth?.outcome !== 'rejected' || withoutSentinelLogin(at)) return null;
+    const unsent = unsentUser(at);
+    if (unsent) return unsent;
     const seen = seenUser(at);
     if (seen && !(seen.exists && seen.enabled)) return null;
     const declared = at.target.declared;

@@ -6,6 +6,7 @@ import { defineCause, type TargetView } from '../define.ts';
 import { loginRefused } from '../example-parts.ts';
 import { changeUser, fix, type Step } from '../fixes/index.ts';
 import { onEach, seenUser, userOf } from './acl-rules.ts';
+import { unsentUser } from './unsent-user.ts';
 
 /** Hosted databases switch off the user `default` in a way of their own. */
 function enabledByProvider(target: TargetView): Step | null {
@@ -28,6 +29,8 @@ export default defineCause({
     const seen = seenUser(at);
     // If no password is configured and the default user is disabled, the real problem is the missing credentials.
     if (at.get('auth')?.outcome !== 'rejected' || !seen?.exists || seen.enabled) return null;
+    // The default user is off on purpose then, and must stay off.
+    if (unsentUser(at)) return null;
     const user = userOf(at);
     return {
       ...inSettings(at, 'username'),

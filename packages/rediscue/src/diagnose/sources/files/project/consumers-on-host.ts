@@ -8,7 +8,16 @@ import type { Consumer } from './consumer.ts';
 import { effective, environmentLayer } from './consumer-settings.ts';
 import { environmentOfDotnet } from './dotnet-rules.ts';
 import { matters, type RawLayer } from './effective-layers.ts';
-import { developmentOf, envFiles, envFilesOf, filesFor, modeIn, ofApplication, readsMode } from './env-files.ts';
+import {
+  developmentOf,
+  envFiles,
+  envFilesOf,
+  filesFor,
+  modeIn,
+  ofApplication,
+  readsMode,
+  variantAbove,
+} from './env-files.ts';
 import { environmentIn, isEnvironmentNamed, isForContainers, usesFor, variantsOf } from './environments.ts';
 import { withFiles } from './named-files.ts';
 import { withProfiles } from './profiles.ts';
@@ -94,7 +103,8 @@ export function ofFolders(
     const only = named === null ? ofApplication(own) : null;
     const started = only === null || (isOfContainer(only) && !app?.layers) ? null : only;
     // Frameworks don't read `.env.local` for tests, whether there are files for these or not.
-    const ofFiles = started ?? (mode === 'test' && own[0]?.readBy.mode ? mode : null);
+    const inherited = own.length === 0 ? variantAbove(folder, reading.variables, mode) : null;
+    const ofFiles = started ?? inherited ?? (mode === 'test' && own[0]?.readBy.mode ? mode : null);
     const base = named === null ? consumer(null, ofFiles) : consumer(named, readsMode(own) ? named : null);
     const others = variants
       .filter((variant) => variant !== mode && variant !== started && (app?.layers || !isOfContainer(variant)))

@@ -104,13 +104,29 @@ export function modeIn(own: readonly FolderVariables[], environment: Files['envi
   return (variable !== undefined && environment[variable]) || (isWritten && written) || usual || null;
 }
 
+/**
+ * For a folder without env files: the variant that the nearest folder above it runs with. Somebody has to pass the file
+ * of the mode, if no file for all modes names a Redis.
+ */
+export function variantAbove(folder: string, all: readonly FolderVariables[], mode: string | null): string | null {
+  if (folder === '.') return null;
+  const parent = join(folder, '..');
+  const own = all.filter((each) => each.folder === parent);
+  if (own.length === 0) return variantAbove(parent, all, mode);
+  if (!own.some(({ variant }) => variant !== null && variant === mode)) return ofApplication(own);
+  return readsMode(own) || !hasRedisForAllModes(own) ? mode : null;
+}
+
+const variantsWithRedis = (own: readonly FolderVariables[]): FolderVariables['variant'][] =>
+  own.filter(({ variables }) => variables.some((each) => hostOf(each) !== '')).map(({ variant }) => variant);
+
+const hasRedisForAllModes = (own: readonly FolderVariables[]): boolean =>
+  variantsWithRedis(own).some((variant) => variant === null || variant === 'local');
+
 /** The variant of the env file for development, if no file for all modes names a Redis. */
 export function developmentOf(own: readonly FolderVariables[]): string | null {
-  const named = own
-    .filter(({ variables }) => variables.some((each) => hostOf(each) !== ''))
-    .map(({ variant }) => variant);
-  if (named.some((variant) => variant === null || variant === 'local')) return null;
-  return named.find((variant) => /^dev(?:el|elop|elopment)?$/i.test(variant ?? '')) ?? null;
+  if (hasRedisForAllModes(own)) return null;
+  return variantsWithRedis(own).find((variant) => /^dev(?:el|elop|elopment)?$/i.test(variant ?? '')) ?? null;
 }
 
 /** Host of a variable for the address of a Redis. */
