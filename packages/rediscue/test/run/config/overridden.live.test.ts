@@ -24,15 +24,27 @@ test('a file counts as the server reads it', async () => {
   });
 });
 
-test('without an engine, nothing shows which service answers, so its edit is only printed', async () => {
+/** What `config apply` prints if a process with this name has the port of the service `cache`. No engine answers. */
+async function appliedAt(name: string): Promise<string> {
   await using world = new World();
   // Like the service, it has no file.
-  const { port } = await startServer(world, { through: ['sh', '-c', 'exec "$0" - <"$1"'] });
+  const start = `ln -s "$(command -v "$0")" ${world.folder}/${name} && exec ${world.folder}/${name} - <"$1"`;
+  const { port } = await startServer(world, { through: ['sh', '-c', start] });
   const compose =
     'x-base: &base\n  command: redis-server --appendonly yes\n' +
     `services:\n  cache:\n    <<: *base\n    image: redis:7\n    ports: ["${port}:6379"]\n`;
   const folder = projectFolder(world, { '.env': `REDIS_URL=redis://127.0.0.1:${port}\n`, 'compose.yaml': compose });
   const { stdout } = await runCommand(world, ['config', 'apply', 'hz=40', '--yes'], { folder });
-  expect(stdout).toMatch(/is the service cache.*\+ --hz 40/s);
   expect(readFileSync(join(folder, 'compose.yaml'), 'utf8')).toBe(compose);
+  return stdout;
+}
+
+test('without an engine, nothing shows which service answers, so its edit is only printed', async () => {
+  expect(await appliedAt('docker-proxy')).toMatch(/is the service cache.*\+ --hz 40/s);
+});
+
+test("a server that runs on the host isn't taken for the service that would publish its port", async () => {
+  const printed = await appliedAt('redis-server');
+  expect(printed).toContain('has no configuration file');
+  expect(printed).not.toContain('cache');
 });

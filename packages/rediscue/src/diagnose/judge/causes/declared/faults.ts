@@ -16,7 +16,7 @@ import {
   type Undecided,
 } from '../define.ts';
 import { asOneFix } from '../fixes/correct.ts';
-import { type Action, change, type ExactChange, losingData } from '../fixes/steps.ts';
+import { type Action, change, type ExactChange, isOtherServer, losingData } from '../fixes/steps.ts';
 import { isForwarded } from '../live/containers.ts';
 import { type DeclaredConnection, declaredConnections, declaredSentinels, declaredServers } from './connections.ts';
 import { doubtOf } from './doubt.ts';
@@ -135,6 +135,8 @@ export const inCredentials = (
     if (!server || link?.password !== kind || consumer.variant !== server.variant) return null;
     // The password is the far server's, and must not be given to the project's own.
     if (target.entries.some(isForwarded)) return null;
+    // The service doesn't run, and another server has its port.
+    if (link.by === 'published' && target.entries.some((at) => isOtherServer(at, server))) return null;
     const fault = judge(sourceText(target, 'password'), server, project, link, target);
     const place = placeOf(target, 'password');
     return (

@@ -256,6 +256,8 @@ export function isOtherServer(at: EndpointView, service: ProgramView): boolean {
     return false;
   const [holder, containers] = [at.get('process'), at.get('containers')?.containers];
   if (holder !== undefined && isEngineProcess(holder)) return false;
+  // The kernel says that the server which has the port runs on the host.
+  if (holder?.isServer && holder.containerId === null && holder.ownNetwork && !service.hostNetwork) return true;
   if (service.activeContainers === 0 || containers?.every(({ state }) => state !== 'running')) return true;
   const command = service.command?.value.join(' ') ?? '';
   // Without an engine to ask: a tunnel has the port, or the server has a file. The
