@@ -13,7 +13,7 @@ import { courseOf, hasChanged } from './error-course.ts';
 import { isOfConnection, type LoggedError, type ReadError, severityOf } from './error-kinds.ts';
 import { isGiven, logOf, stateOf } from './health-checks.ts';
 import { cameWhileWritten, hasRestartedSince } from './server-since.ts';
-import { isOfCheckedServer, withOwnSocket } from './service-errors.ts';
+import { hasCounted, isOfCheckedServer, withOwnSocket } from './service-errors.ts';
 import { startedEarly } from './started-before-redis.ts';
 
 const maxErrors = 3;
@@ -107,13 +107,16 @@ function read(
     ...(found && { found }),
   };
   if (app?.isOfProject === false)
-    return { ...error, targets: own.filter((each) => isUsedBy(app, each)), isOtherAddress: false };
+    return { ...error, targets: own.filter((each) => isUsedBy(app, each, error)), isOtherAddress: false };
   return found ? withOwnSocket(error, project) : error;
 }
 
-/** Seen from another folder, an app may use any Redis. */
-const isUsedBy = ({ uses, network }: SurveyedApp, { entries }: TargetView): boolean =>
-  network.length === 0 && uses.some(({ address }) => entries.some((at) => hasAddress(at, address)));
+/** Seen from another folder, an app may use any Redis. Without its address, the server's counters show which. */
+function isUsedBy({ uses, network }: SurveyedApp, target: TargetView, error: ReadError): boolean {
+  if (network.length > 0) return false;
+  if (uses.length === 0) return hasCounted(target, error);
+  return uses.some(({ address }) => target.entries.some((at) => hasAddress(at, address)));
+}
 
 function judged(error: ReadError, project: ProjectView): LoggedError | null {
   const { log, row, event, targets, isOtherAddress } = error;

@@ -6,6 +6,7 @@ import { type CauseFinding, defineCause, type ProjectView } from '../define.ts';
 import { deadServer } from '../example-servers.ts';
 import { exampleNow } from '../examples.ts';
 import { type Action, fix, run } from '../fixes/index.ts';
+import { startFailedService } from '../fixes/manager.ts';
 import { quoted } from '../live/index.ts';
 import { isSerious } from '../traits.ts';
 import { isConnectedTo } from './app-clients.ts';
@@ -13,6 +14,7 @@ import { appsOf } from './apps.ts';
 import { brief, reportsRedisWorks, stateOf } from './health-checks.ts';
 import { errorsOfAllLogs } from './logged-errors.ts';
 import { sentences } from './logged-words.ts';
+import { refusalOf } from './service-errors.ts';
 import { cannotLogIn, pointsNowhere } from './settings/compare.ts';
 import { sidesOf } from './settings/sides.ts';
 import { type ComparedApp, comparedApps, inForce } from './settings/wrong.ts';
@@ -58,6 +60,12 @@ function nextStep(app: SurveyedApp, error: AppError | undefined, { machine }: Pr
   return fix(`Read ${error?.log ?? 'its log'}, and compare the app's settings with the server's`);
 }
 
+/** The error with which Redis refused all writes when systemd gave up on this service. */
+function refusalBefore({ name }: SurveyedApp, { machine, targets }: ProjectView): string | undefined {
+  const service = machine.get('foundLogs')?.failedServices?.find((each) => each.name === name);
+  return service && targets.flatMap(({ endpoints }) => endpoints.flatMap((at) => refusalOf(at, service) ?? []))[0];
+}
+
 function findingOf(app: SurveyedApp, own: ComparedApp | undefined, project: ProjectView): CauseFinding {
   const error = unknownError(app, project.nowMs);
   const set = app.uses.find(({ seenBy }) => seenBy === 'variable');
@@ -66,6 +74,7 @@ function findingOf(app: SurveyedApp, own: ComparedApp | undefined, project: Proj
   const otherReason = set?.setAt[0]
     ? `Perhaps the app ignores ${set.setAt[0]}. It may also fail for a reason other than Redis.`
     : 'It may fail for a reason other than Redis.';
+  const refusal = refusalBefore(app, project);
   return {
     which: app.runner === 'process' ? app.name.replace(/ \(PID \d+\)$/, '') : app.name,
     basis: 'seen',
@@ -74,12 +83,15 @@ function findingOf(app: SurveyedApp, own: ComparedApp | undefined, project: Proj
       `${upperArticle(appName(app))} ${uses}, but ` +
         `${app.keepsCrashing ? `${crashes}, and has no connection` : 'has no connection to it'}.`,
       error && `Its last error is ${quoted(brief(error.text, 160))}.`,
-      !error?.namesRedis && otherReason,
+      refusal ? `It may have exited when Redis answered ${refusal}.` : !error?.namesRedis && otherReason,
     ),
     why: `${appName(app)} has no connection to Redis`,
     evidence: project.machine.get('apps') ? 'apps' : 'appLog',
     concerns: [],
-    remedies: nextStep(app, error, project),
+    remedies: [
+      refusal !== undefined && fix('Start the app again', startFailedService(app.name)),
+      nextStep(app, error, project),
+    ],
     sides: own && sidesOf(own, null, inForce(own)),
   };
 }
@@ -132,6 +144,16 @@ const withApp = (more: Partial<SurveyedApp>, server = {}) => ({
   },
 });
 const crashing = { state: 'crashed', keepsCrashing: true } as const;
+const afterRefusals = {
+  endpoints: { 'redis.example:6379': { info: { value: { errorstat_MISCONF: 'count=5' } } } },
+  machine: {
+    apps: { apps: [plainApp('unit', 'shop.service', { isSetToUseRedis: true, connections: [], ...crashing })] },
+    foundLogs: {
+      ...{ logs: [], editedMs: 0 },
+      failedServices: [{ name: 'shop.service', atMs: Date.parse(exampleNow) - minuteMs, error: null, address: null }],
+    },
+  },
+};
 
 export default defineCause({
   code: 'app/not-connected',
@@ -150,6 +172,7 @@ export default defineCause({
     bad: [
       { name: 'it logs an error in its own words', facts: withApp({ errors: [unknown] }), says: 'cache is not' },
       { name: 'it keeps crashing', facts: withApp(crashing), says: 'keeps crashing' },
+      { name: 'systemd gave up on it while Redis refused writes', facts: afterRefusals, says: 'answered MISCONF' },
     ],
     good: [
       { name: 'it is idle', facts: withApp({}) },

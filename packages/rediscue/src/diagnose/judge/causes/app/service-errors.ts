@@ -1,5 +1,7 @@
-import type { RecentLog } from '../../../../facts/app.ts';
-import type { EndpointView, ProjectView } from '../define.ts';
+import { hourMs } from '../../../../common/duration.ts';
+import type { FailedService, RecentLog } from '../../../../facts/app.ts';
+import { serverStartMs } from '../../../../facts/info.ts';
+import type { EndpointView, ProjectView, TargetView } from '../define.ts';
 import { isSocketOf } from '../network/closed-socket.ts';
 import type { ReadError } from './error-kinds.ts';
 
@@ -28,9 +30,20 @@ export function isOfCheckedServer(error: ReadError, found: RecentLog): boolean {
   if (row.level === 'warning') return false;
   if (event.count < 2 && !found.unit?.hasFailed && !isStillDenied(error, found)) return false;
   if (address !== null) return targets.length > 0;
+  return targets.some((target) => hasCounted(target, error));
+}
+
+/** Whether the counters of a target show that it has sent this error. */
+export function hasCounted({ entries }: TargetView, { row, event }: Pick<ReadError, 'row' | 'event'>): boolean {
   if (row.origin !== 'reply' || row.class === 'bad-request') return false;
   const prefixes = [row.id.replace('reply/', '').toUpperCase(), ...(event.text.match(/\b(?!ERR\b)[A-Z]{3,}\b/g) ?? [])];
   // Apps often log one error twice.
-  const hasCounted = (at: EndpointView) => prefixes.some((each) => counted(at, each) > Math.max(1, event.count / 3));
-  return targets.some(({ entries }) => entries.some(hasCounted));
+  return entries.some((at) => prefixes.some((each) => counted(at, each) > Math.max(1, event.count / 3)));
+}
+
+/** An error with which this server has refused all writes. Its counters have no times, so this is only a hint. */
+export function refusalOf(at: EndpointView, { atMs }: FailedService): string | undefined {
+  const wasRunning = atMs >= (serverStartMs({ get: at.info }, at.nowMs) ?? Number.NaN);
+  if (!wasRunning || at.nowMs - atMs > hourMs) return undefined;
+  return ['MISCONF', 'OOM', 'READONLY'].find((code) => at.info(`errorstat_${code}`) !== undefined);
 }

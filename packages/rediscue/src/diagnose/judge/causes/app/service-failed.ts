@@ -1,6 +1,4 @@
-import { hourMs } from '../../../../common/duration.ts';
 import type { FailedService } from '../../../../facts/app.ts';
-import { serverStartMs } from '../../../../facts/info.ts';
 import { errorRow } from '../../../../redis/errors/table/index.ts';
 import { type CauseFinding, defineCause, type EndpointView } from '../define.ts';
 import { deadServer } from '../example-servers.ts';
@@ -9,14 +7,8 @@ import { startFailedService } from '../fixes/manager.ts';
 import { isSerious } from '../traits.ts';
 import { stateOf } from './health-checks.ts';
 import { hasAddress, loggedErrors } from './logged-errors.ts';
+import { refusalOf } from './service-errors.ts';
 import { startedEarly } from './started-before-redis.ts';
-
-/** An error with which this server has refused all writes. Its counters have no times, so this is only a hint. */
-function refusalOf(at: EndpointView, { atMs }: FailedService): string | undefined {
-  const wasRunning = atMs >= (serverStartMs({ get: at.info }, at.nowMs) ?? Number.NaN);
-  if (!wasRunning || at.nowMs - atMs > hourMs) return undefined;
-  return ['MISCONF', 'OOM', 'READONLY'].find((code) => at.info(`errorstat_${code}`) !== undefined);
-}
 
 function findingOf(service: FailedService, servers: readonly EndpointView[]): CauseFinding | [] {
   const { name, error, address } = service;
