@@ -157,8 +157,12 @@ export function callsOf(at: EndpointView, command: string): number | undefined {
 }
 
 /** Those of the calls that didn't end with an error, as `FLUSHDB 1` does. */
-export const successfulCalls = (at: EndpointView, command: string): number =>
-  (callsOf(at, command) ?? 0) - Number(/failed_calls=(\d+)/.exec(at.info(`cmdstat_${command}`) ?? '')?.[1] ?? 0);
+export function successfulCalls(at: EndpointView, command: string): number {
+  const calls = callsOf(at, command) ?? 0;
+  // A new replica sends its blocked clients an error, and counts that as a failure of the command that made it one.
+  if (/^(?:replicaof|slaveof)$/.test(command) && at.info('errorstat_UNBLOCKED') !== undefined) return calls;
+  return calls - Number(/failed_calls=(\d+)/.exec(at.info(`cmdstat_${command}`) ?? '')?.[1] ?? 0);
+}
 
 /** A replica whose link has not been up since its start. Old versions count that time from 1970. */
 export function hasNeverSynced(at: EndpointView): boolean {

@@ -27,6 +27,7 @@ function backToOwnPlace(at: EndpointView): Action {
 }
 
 const neverConnected = { master_link_status: 'down', master_link_down_since_seconds: '-1' };
+const countedAsFailed = { cmdstat_slaveof: 'calls=1,failed_calls=1' };
 
 const openReplica = (info: Record<string, string>): ExampleFacts => ({
   endpoints: {
@@ -164,6 +165,11 @@ export default defineCause({
         facts: openReplica(neverConnected),
       },
       {
+        name: 'the same while a worker was waiting for a job',
+        says: 'may be a break-in',
+        facts: openReplica({ ...neverConnected, ...countedAsFailed, errorstat_UNBLOCKED: 'count=2' }),
+      },
+      {
         name: 'a stranger made it a replica for a while',
         facts: wasReplica('203.0.113.9'),
         says: '203.0.113.9 made',
@@ -197,6 +203,7 @@ export default defineCause({
         name: 'an open replica that was started before its primary',
         facts: openReplica({ ...neverConnected, cmdstat_slaveof: 'calls=0' }),
       },
+      { name: 'the same after a mistyped command', facts: openReplica({ ...neverConnected, ...countedAsFailed }) },
       { name: 'an open replica of a public address, in sync', facts: openReplica({}) },
       {
         name: 'the same after its primary has stopped',
