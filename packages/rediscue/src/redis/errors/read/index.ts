@@ -205,7 +205,8 @@ export class ErrorReader {
     const shown = address === null ? null : errorAddressText(address);
     const isKnown = this.#options.redisAddresses?.some((each) => each === shown || each.startsWith(`${shown}:`));
     const context = [entry.writer, entry.module, entry.dependency, ...entry.trace].join(' ');
-    const service = isKnown || rows.some((each) => each.isOnlyRedis) ? 'redis' : serviceOf(said, context, address);
+    const isOfRedis = isKnown || rows.some((each) => each.isOnlyRedis);
+    const service = isOfRedis ? 'redis' : serviceOf(said, context, address, row.id === 'connection/timeout');
     const dependency = entry.dependency ?? dependencyIn(said) ?? (service === 'http' ? null : service);
     const source = sourceOf(entry.trace).source ?? sourceIn(said);
     const ids = rows.filter((each) => each.row === row || each.row.origin === 'app').map((each) => each.row.id);

@@ -158,6 +158,9 @@ test.each([
   ['celery: Cannot connect to amqp://guest@mq:5672//: Connection refused', 'rabbitmq'],
   ['Sidekiq job failed: Failed to open TCP connection to api.test:443 (Connection refused)', 'http'],
   ['Error: connect ECONNREFUSED 10.0.0.1:9999', null],
+  ['celery.exceptions.TimeoutError: The operation timed out.', null],
+  ['Error: job timed out\n    at run (/srv/node_modules/bullmq/dist/worker.js:1:1)', null],
+  ['kombu.exceptions.OperationalError: timed out', 'redis'],
 ])('whose error is %s', (text, service) => {
   expect(readErrors(text).matches).toMatchObject([{ service }]);
 });

@@ -45,11 +45,19 @@ const hasPort = (address: ErrorAddress | null, ports: RegExp): boolean =>
 /** Other programs go on after these words: they name the command, or its limit. A stack trace says more. */
 const ofIoredis = /(?:^|: )Command timed out[ \t\r]*$/m;
 
+/** A job, or the wait for its result, may time out for any reason. Only Celery's transport means its broker. */
+const ofTransport = /kombu/i;
+
 /**
  * Whose error a wording is that many programs have; null if nothing says so. What the message says counts more than its
- * context: the logger's name, the container and the frames.
+ * context: the logger's name, the container and the frames. `isBareTimeOut`: it doesn't say what timed out.
  */
-export function serviceOf(said: string, context: string, address: ErrorAddress | null): Service | null {
+export function serviceOf(
+  said: string,
+  context: string,
+  address: ErrorAddress | null,
+  isBareTimeOut: boolean,
+): Service | null {
   if (hasPort(address, /^2?63(?:79|8\d)$/) || redisClient.test(said)) return 'redis';
   const other = otherIn(said);
   if (other !== null) return other;
@@ -58,5 +66,6 @@ export function serviceOf(said: string, context: string, address: ErrorAddress |
   if (hasPort(address, /^(?:80|443)$/) && !/upstash/i.test(context)) return 'http';
   if (redisName.test(context)) return 'redis';
   if (http.test(said)) return 'http';
-  return otherIn(context) ?? (namesRedis(`${said} ${context}`) ? 'redis' : null);
+  const all = `${said} ${context}`;
+  return otherIn(context) ?? ((isBareTimeOut ? ofTransport.test(all) : namesRedis(all)) ? 'redis' : null);
 }
