@@ -11,8 +11,8 @@ const waiting = new RegExp(
 
 /** A message about a limit, another attempt or a success doesn't mean that the app gave up. */
 function hasGivenUp(text: string): boolean {
-  if (!waiting.test(text)) return false;
   const plain = text.replace(/\btimeout\b\s{0,4}(?:is|=|:|set to|of)?\s{0,4}\d\S*/gi, '');
+  if (!waiting.test(plain)) return false;
   if (
     /retry|trying again|attempt \d|will wait|still waiting/i.test(plain) &&
     !/gave up|giving up|critical|fatal|exit|abort|exceeded|no more/i.test(plain)

@@ -270,6 +270,11 @@ test.each([
   expect(readAppLog('web', tail, { from: 'container' }).events).toMatchObject([{ isOver: true }]);
 });
 
+test('a wait with a limit before a trace is no start that gave up', () => {
+  const trace = 'Traceback (most recent call last):\n  File "/a.py", line 1\nredis.exceptions.TimeoutError: Timeout';
+  expect(read(`Waiting for tasks (timeout: 30s)...\n${trace}`).events).toMatchObject([{ kind: 'timed-out' }]);
+});
+
 test('lines are counted from the beginning of the file', () => {
   const fact = readAppLog(
     'a',
