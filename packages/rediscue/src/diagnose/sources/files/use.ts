@@ -61,6 +61,8 @@ export interface Use {
   isForCluster?: true;
   /** The client that is given it, by the identity of its place: others have an address and a password of their own. */
   client?: FilePlace;
+  /** The clients that this one is handed, and whose connections it uses. */
+  handed?: readonly FilePlace[];
 }
 
 interface LostParts {

@@ -107,7 +107,8 @@ export class ClientReader {
       const uses = usesOfFound({ ...client, place, holder: node.kind === 'call' ? node.holder : null });
       const from = lacksAddress(client, uses) ? addressFrom(node, this.#own.project) : null;
       if (from) this.unread.push({ place, client: from });
-      return uses;
+      const handed = [...(client.given ?? [])].map(placeOf);
+      return handed.length === 0 ? uses : uses.map((use) => ({ ...use, handed }));
     });
   }
 

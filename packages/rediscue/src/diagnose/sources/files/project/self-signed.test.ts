@@ -38,6 +38,15 @@ test.each([
   expect(after.map(({ target }) => target.tls?.insecure)).toEqual([true]);
 });
 
+test.each([
+  ["const Redlock = require('redlock');\nnew Redlock([client], {});", 'ioredis'],
+  ["const { Queue } = require('bullmq');\nnew Queue('a', { connection: client });", 'bullmq'],
+])('a connection is listed once, whatever is handed its client: %j', async (user, library) => {
+  const code = `const Redis = require('ioredis');\nconst client = new Redis(process.env.REDIS_URL);\n${user}`;
+  const [only] = await targetsOf({ Procfile, 'app.js': code }, { REDIS_URL });
+  expect(only?.consumers[0]?.selfSigned?.clients).toMatchObject([{ library }]);
+});
+
 test("Celery's broker checks the certificate if it is configured to", async () => {
   const code = `${broker}CELERY_BROKER_USE_SSL = {"ssl_cert_reqs": ssl.CERT_REQUIRED}`;
   expect((await targetsOf({ 'settings.py': code }, { REDIS_URL }))[0]?.target.tls?.insecure).toBe(false);
