@@ -49,7 +49,7 @@ export function isEmpty({ targets, sources: { cloud, log, watched }, project: { 
 export function requireSomethingToCheck(plan: Plan): void {
   const { model, notChecked } = plan.project;
   if (!isEmpty(plan) || plan.survey || (model && appServices(model, [], plan.request.project, true).length > 0)) return;
-  throw new NoTarget([...plan.sources.notChecked, ...notChecked], model);
+  throw new NoTarget([...plan.sources.notChecked, ...notChecked, ...plan.closed], model);
 }
 
 /**

@@ -7,7 +7,7 @@ import type { Budget } from '../sources/budget.ts';
 import type { Sources } from '../sources/index.ts';
 import type { Survey } from '../survey/index.ts';
 import { type AppSide, appElsewhere, appHere, noApp } from './app-side.ts';
-import { type SurveyedTargets, withProjectServers } from './found/index.ts';
+import { type SurveyedTargets, withProjectServers, withServersInUse } from './found/index.ts';
 import { type ChosenTargets, targetsOf } from './index.ts';
 import type { NoTarget } from './no-target.ts';
 import { withOwnTargets } from './of-process.ts';
@@ -48,6 +48,10 @@ export async function chooseTargets(inputs: Inputs): Promise<Plan> {
   // `lsof` is slow, so it runs while the files are read. A failure is thrown where the processes are awaited.
   if (surveyed) survey.processes().catch(() => undefined);
   const declared = await targetsOf({ ...request, ...surveyed, budgetMs: budget.leftMs() }, sources.cluster, signal);
+  if (sources.process && !isTyped && ofNamedProcess(declared, inputs).targets.length === 0) {
+    const around = (await import('../survey/index.ts')).startSurvey(request, signal);
+    return planFor(await withServersInUse(declared, sources.process, around, request.project, signal, true), inputs);
+  }
   // A typed URL of another machine needs no survey.
   if (!survey || (isTyped && !declared.targets.some(isOnThisMachine)))
     return planFor({ ...declared, found: [] }, { ...inputs, request, survey: undefined });

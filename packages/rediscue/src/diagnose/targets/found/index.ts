@@ -1,10 +1,11 @@
 import { resolve } from 'node:path';
-import { isOwnMachine } from '../../../common/own-machine.ts';
+import { acceptsAddress, isOwnMachine } from '../../../common/own-machine.ts';
 import { plural } from '../../../common/plural.ts';
 import { realFolder } from '../../../redis/target/compose-origin.ts';
 import { isOnThisMachine } from '../../../redis/target/on-this-machine.ts';
 import type { Target } from '../../../redis/target/types.ts';
 import type { DeclaredTarget, ProjectModel } from '../../sources/files/project/declared-target.ts';
+import type { Candidates } from '../../sources/probes/running/find.ts';
 import { isWithin } from '../../sources/probes/running/programs.ts';
 import type { Survey } from '../../survey/index.ts';
 import type { SurveyedServer } from '../../survey/servers/server.ts';
@@ -30,6 +31,7 @@ export async function withProjectServers(
   if (targets.length === 0) {
     const own = (await survey.servers()).filter(isOwn);
     const expected = own.filter(({ isExpected }) => isExpected);
+    if (own.length === 0) return withServersInUse(declared, await survey.processes(), survey, project, signal);
     return adding(declared, expected.length > 0 ? expected : own, survey, project, signal);
   }
   const isGuess = model?.targets.some(({ isBesideApp }) => isBesideApp);
@@ -67,6 +69,31 @@ export async function withProjectServers(
       } else leadInto(found, user);
     }
   return chosen;
+}
+
+/** Adds the servers of this machine that the project's processes, or the `named` one, are connected to. */
+export async function withServersInUse(
+  declared: ChosenTargets,
+  candidates: Candidates,
+  survey: Survey,
+  project: string,
+  signal: AbortSignal,
+  named = false,
+): Promise<SurveyedTargets> {
+  if (candidates.processes.length === 0 || !(named || survey.project.isProject)) return { ...declared, found: [] };
+  const [servers, { runsInProject }] = await Promise.all([survey.servers(), import('../../survey/apps/processes.ts')]);
+  const running = servers.filter(({ fact }) => fact.state === 'running');
+  const ports = running.flatMap(({ fact }) => fact.listeners.map(({ port }) => port));
+  const peers = candidates.processes
+    .filter(({ pid, folder }) => named || (runsInProject(folder, candidates.project) && !candidates.serves(pid, ports)))
+    .flatMap(({ pid }) => candidates.socketsOf(pid))
+    .flatMap(({ peer, isOpening }) => (peer && !isOpening && isOwnMachine(peer.host) ? peer : []));
+  const used = running.filter(({ fact }) =>
+    fact.listeners.some(({ address, port }) =>
+      peers.some((peer) => peer.port === port && acceptsAddress(address, peer.host)),
+    ),
+  );
+  return adding(declared, used, survey, project, signal);
 }
 
 /** The app's `localhost` then leads into the container of this server. */
