@@ -38,6 +38,8 @@ const ServerWaits = z.object({
   unanswered: z.array(Span),
   /** The server had blocked that client in a command that doesn't wait, as it does while writes are paused. */
   postponed: z.array(Span).default([]),
+  /** The connection was closed while it waited in a command such as BLPOP. */
+  abandoned: z.array(Span.extend({ command: z.string() })).default([]),
 });
 export type ServerWaits = z.infer<typeof ServerWaits>;
 

@@ -62,3 +62,42 @@ test.runIf(process.platform === 'linux')('--pid reads the log that its parent wr
   const { status, report } = await diagnose(world, folder, how);
   expect([status, report.loggedError]).toEqual([1, expect.anything()]);
 });
+
+/** No file or variable shows its address. */
+const worker = `import sys, time, redis
+client = redis.Redis(port=int(sys.argv[1]), socket_timeout=1)
+for _ in range(int(sys.argv[2])):
+    client.incr("rounds")
+    try: client.xread({"jobs": "$"}, block=60000)
+    except redis.RedisError as error: print(f"redis.exceptions.TimeoutError: {error}", file=sys.stderr, flush=True)
+`;
+const blocksTooLong = expect.stringMatching(/waits in XREAD for longer/);
+
+test.runIf(can('pythonClients'))('a watched app blocks for longer than its time-out', slow, async () => {
+  await using world = new World();
+  const { port } = await startServer(world);
+  const folder = nodeProject(world, { 'worker.py': worker });
+  const { status, first } = await diagnose(world, folder, [
+    '--keep',
+    '--',
+    '/usr/bin/python3',
+    'worker.py',
+    `${port}`,
+    '5',
+  ]);
+  expect([status, first]).toEqual([1, blocksTooLong]);
+});
+
+test.runIf(can('pythonClients'))("without a URL, the app's connection shows its server", slow, async () => {
+  await using world = new World();
+  const [{ port }] = await Promise.all([startServer(world), startServer(world)]);
+  const folder = nodeProject(world, { 'worker.py': worker, 'requirements.txt': 'redis\n', 'app.log': '' });
+  const command = `exec /usr/bin/python3 worker.py ${port} 90 2>app.log`;
+  const { pid } = world.spawn('sh', ['-c', command], { cwd: folder, env: { PATH: process.env.PATH } });
+  await eventually('it has timed out', () => readFileSync(join(folder, 'app.log'), 'utf8') !== '');
+  for (const how of [['--pid', `${pid}`, '--window', '4s'], []]) {
+    const { status, report, first } = await diagnose(world, folder, how);
+    expect([status, first]).toEqual([1, blocksTooLong]);
+    expect(report.targets.map(({ name }) => name)).toEqual([`redis://127.0.0.1:${port}`]);
+  }
+});

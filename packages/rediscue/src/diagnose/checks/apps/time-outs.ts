@@ -38,8 +38,8 @@ export async function followApp(
   );
   const read = timeOutReader(app, targets, context);
   let [last, count] = [await read(), 0];
-  if (last) recorder.suspect();
-  else recorder.begin();
+  // Its log may go to a terminal, where we can't read it.
+  recorder.suspect();
   const needsMore = () => count < enough || (recorder.hasDeadConnection && recorder.now() < besideDeadMs);
   for (let readAtMs = recorder.now(); readAtMs < ms && needsMore() && !signal.aborted; ) {
     await sleep(Math.min(readEveryMs, ms - readAtMs), undefined, { signal }).catch(() => undefined);

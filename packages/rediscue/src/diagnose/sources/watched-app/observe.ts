@@ -68,7 +68,7 @@ export interface ObserveRequest {
   /** The app has opened its port, and can be used. */
   onPort?(port: number): void;
   /** Called about ten times a second: the app's processes, and whether it has had a good reply from Redis. */
-  onProgress?(pids: readonly number[], isWorking: boolean): void;
+  onProgress?(pids: readonly number[], isWorking: boolean, connections: () => ObservedFact['connections']): void;
   /** While it is true, an app isn't stopped because it works. */
   wantsMore?(): boolean;
   /** Ctrl-C: the app is stopped, and what was seen is returned, with `endedBy: 'user'`. */
@@ -286,7 +286,8 @@ async function watch(
     if (port) onPort?.(port);
     if (groups.members) collector.addIdleTime(idleMs(groups.members, now()));
     const progress = collector.progress();
-    onProgress?.(groups.members?.map(({ pid }) => pid) ?? [], progress.workingSinceMs !== null);
+    const pids = groups.members?.map(({ pid }) => pid) ?? [];
+    onProgress?.(pids, progress.workingSinceMs !== null, () => collector.result().connections);
     afterRecovery.update(progress, now(), times.settleMs);
     if (isKept) continue;
     if (isTestRun && !haveTestsStalled(progress, now(), times, startUp)) continue;

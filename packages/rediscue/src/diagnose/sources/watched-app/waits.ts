@@ -1,7 +1,9 @@
 import { addressText } from '../../../common/address.ts';
+import { isOwnMachine } from '../../../common/own-machine.ts';
+import type { ObservedConnection } from '../../../facts/observed.ts';
 import { isTimeOut } from '../../../facts/time-out.ts';
 import type { WaitsFact } from '../../../facts/waits.ts';
-import type { Target } from '../../../redis/target/index.ts';
+import { parseTarget, type Target } from '../../../redis/target/index.ts';
 import { readAppLog } from '../probes/app/log/index.ts';
 import { thisSystem } from '../probes/running/system.ts';
 import { WaitRecorder } from '../probes/waits/index.ts';
@@ -15,6 +17,15 @@ interface Recording extends Pick<ObserveRequest, 'onOutput' | 'onProgress' | 'wa
   finish(): Promise<WaitsFact | undefined>;
 }
 
+/** A server of this machine that has answered the app without credentials, so that we need none either. */
+function openLocalServer(connection: ObservedConnection): Target[] {
+  const { port, login, tls, isSentinel, goodReplies, handshakeReplies } = connection;
+  const host = connection.host ?? connection.addresses[0] ?? '';
+  if (port === null || login || tls || isSentinel || goodReplies + handshakeReplies === 0 || !isOwnMachine(host))
+    return [];
+  return [parseTarget(`redis://${addressText({ host, port })}`, { kind: 'argument', name: null, place: null })];
+}
+
 /**
  * Records the waits of a watched app. It begins when the app has got in, so that we neither take the last free
  * connection nor add to the refusals of a wrong password.
@@ -25,6 +36,7 @@ export function recordWaits(
   signal: AbortSignal,
 ): Recording {
   let processes: readonly number[] = [];
+  let hasBegun = false;
   const recorder = new WaitRecorder(
     targets,
     { sockets: async () => (processes.length === 0 ? null : thisSystem(signal).sockets(processes)) },
@@ -41,9 +53,12 @@ export function recordWaits(
       onOutput(stream, text);
       if (mayBeTimeOut.test(text) && hasTimeOut(text)) recorder.addTimeOut();
     },
-    onProgress(pids, isWorking) {
+    onProgress(pids, isWorking, connections) {
       processes = pids;
-      if (isWorking) recorder.begin();
+      if (!isWorking || hasBegun) return;
+      hasBegun = true;
+      for (const target of connections().flatMap(openLocalServer)) recorder.addUnnamed(target);
+      recorder.begin();
     },
     wantsMore: () => recorder.wantsMore,
     finish: () => recorder.finish(null),

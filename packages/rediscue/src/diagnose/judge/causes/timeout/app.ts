@@ -1,32 +1,49 @@
 import { event } from '../app/example-looks.ts';
 import { defineCause } from '../define.ts';
 import { fix } from '../fixes/index.ts';
-import { findingOf } from './blame.ts';
-import { recordedFrom, timingOut, twice } from './examples.ts';
+import { findingOf, repeatedlyAbandoned } from './blame.ts';
+import { recordedFrom, timingOut, twice, withoutLog } from './examples.ts';
+import type { Clue } from './sides.ts';
 
 const poolFull = event({ kind: 'pool-exhausted', address: null, text: 'ConnectionError: No connection available.' });
+const abandoned = twice({ command: 'XREAD' });
+const ofPhp = event({ kind: 'connection-lost', address: null, text: 'RedisException: read error on connection' });
+
+function adviceFor(kind: Clue['kind']): string {
+  if (kind === 'blocking')
+    return (
+      "Make the command's block time shorter, or the client's read time-out longer than it (in redis-py: " +
+      '`socket_timeout`)'
+    );
+  return kind === 'unsent'
+    ? "Find what holds the client's connections or threads, or give it more of them"
+    : 'Find what blocks your app then: synchronous work, garbage collection, or a CPU limit';
+}
 
 export default defineCause({
   code: 'timeout/app',
   scope: 'project',
-  title: 'Commands time out because the application is busy',
+  title: 'Commands time out because of the application',
   meaning:
     "Redis and the network are prompt. The application doesn't read its replies in time, or doesn't get to send its " +
-    'commands. A larger server would not help.',
+    "commands, or blocks in one for longer than its client's time-out. A larger server would not help.",
   detection:
     "Rediscue samples the application's sockets and PINGs the server. Just before the application logs a time-out, " +
     "a reply stays in its socket's receive queue. Or its error says that the command was never sent, and nothing " +
-    'else waits. This needs Linux.',
-  advice: 'Find what blocks the event loop or the threads of the client, or what holds the connections of its pool.',
-  detect: (project) =>
-    findingOf('app', project, ({ kind }) => ({
-      causedBy: kind === 'unsent' && ['app/pool-exhausted'],
-      remedies: fix(
-        kind === 'unsent'
-          ? "Find what holds the client's connections or threads, or give it more of them"
-          : 'Find what blocks your app then: synchronous work, garbage collection, or a CPU limit',
-      ),
-    })),
+    'else waits. Or it closes a connection that is blocked in a command such as XREAD. This needs Linux.',
+  advice:
+    'Find what blocks the event loop or the threads of the client, or what holds the connections of its pool. Keep ' +
+    "block times below the client's time-out.",
+  detect: (project) => {
+    const unlogged = repeatedlyAbandoned(project);
+    return (
+      findingOf('app', project, ({ kind }) => ({
+        causedBy: kind === 'unsent' && ['app/pool-exhausted'],
+        remedies: fix(adviceFor(kind)),
+      })) ??
+      (unlogged && { ...unlogged, remedies: fix(adviceFor('blocking')) })
+    );
+  },
   examples: {
     bad: [
       {
@@ -36,8 +53,21 @@ export default defineCause({
         says: 'unread for 840 ms',
       },
       { name: 'the pool is full', facts: timingOut({}, [poolFull]), says: 'never sent' },
+      {
+        name: 'XREAD blocks for longer than the client waits',
+        facts: timingOut({ abandoned }),
+        says: 'waits in XREAD',
+      },
+      { name: "the same, and its log can't be read", facts: withoutLog({ abandoned }), says: 'closed 2 times' },
     ],
     good: [
+      { name: 'a worker stops waiting, and nothing times out', facts: withoutLog({ abandoned: abandoned.slice(1) }) },
+      { name: 'a proxy may have closed the waiting connection', facts: timingOut({ abandoned }, [ofPhp]) },
+      { name: 'a held request makes the app close everything', facts: timingOut({ abandoned, unanswered: twice({}) }) },
+      {
+        name: 'the app closes its worker after the error',
+        facts: timingOut({ abandoned: [{ fromMs: 0, untilMs: 4200, command: 'BLPOP' }] }),
+      },
       {
         name: 'the pool is full, and our PINGs had stopped',
         facts: timingOut({ ping: { fromMs: 0, untilMs: 500, count: 9, usualMs: 1, worstMs: 2 } }, [poolFull]),

@@ -1,7 +1,7 @@
 // Decides whose a time-out is, from the waits that were seen just before the app logged it.
 
 import { milliseconds } from '../../../../common/text/layout.ts';
-import { loggedAfterMs, mayExplain, overlap } from '../../../../facts/time-out.ts';
+import { endedIn, loggedAfterMs, mayExplain, overlap } from '../../../../facts/time-out.ts';
 import type { ServerWaits, Span, Stall } from '../../../../facts/waits.ts';
 
 export type Side = 'app' | 'path' | 'server';
@@ -11,10 +11,10 @@ export interface Clue extends Span {
   sides: readonly Side[];
   /** What was seen, as a sentence. */
   text: string;
-  kind: 'unread' | 'unsent' | 'lost' | 'dropped' | 'held' | 'stall';
+  kind: 'unread' | 'unsent' | 'blocking' | 'lost' | 'dropped' | 'held' | 'stall';
 }
 
-const lengthOf = ({ fromMs, untilMs }: Span): number => untilMs - fromMs;
+export const lengthOf = ({ fromMs, untilMs }: Span): number => untilMs - fromMs;
 const timeOf = (span: Span): string => milliseconds(lengthOf(span));
 const answered = ({ ping }: ServerWaits): string => (ping ? ` in ${milliseconds(Math.max(1, ping.usualMs))}` : '');
 
@@ -116,6 +116,16 @@ function clueFor(timeOut: Span, clues: readonly Clue[]): Clue | null {
   return near.find((clue) => clue.sides.length === 1 && agrees(clue)) ?? longest;
 }
 
+/** Only where nothing else waited: an app that fails for another reason may close all its connections. */
+function blockingClue(timeOut: Span, waits: ServerWaits, others: readonly Clue[]): Clue | null {
+  const wait = waits.abandoned.findLast((each) => endedIn(each, timeOut));
+  if (wait === undefined || others.some((clue) => mayExplain(clue, timeOut))) return null;
+  const text =
+    `Your app waits in ${wait.command} for longer than its client's own time-out. The client gave up after about ` +
+    `${timeOf(wait)}, while Redis had nothing to send yet and answered other connections${answered(waits)}.`;
+  return { ...wait, kind: 'blocking', sides: ['app'], text };
+}
+
 export interface Blame {
   /** One side, or those that are left. */
   sides: readonly Side[];
@@ -131,7 +141,9 @@ const [shareOfAll, shareOfExplained] = [0.25, 0.75];
 /** `isUnsent`: the app's errors say that its commands never left it. */
 export function sideOf(timeOuts: readonly Span[], waits: ServerWaits, isUnsent: boolean): Blame {
   const clues = cluesOf(waits, timeOuts);
-  const found = timeOuts.flatMap((each) => clueFor(each, clues) ?? []).toSorted((a, b) => lengthOf(b) - lengthOf(a));
+  const found = timeOuts
+    .flatMap((each) => clueFor(each, clues) ?? blockingClue(each, waits, clues) ?? [])
+    .toSorted((a, b) => lengthOf(b) - lengthOf(a));
   for (const side of ['app', 'path', 'server'] as const) {
     const own = found.filter(({ sides }) => String(sides) === side);
     const fitting = found.filter(({ sides }) => sides.includes(side));

@@ -1,8 +1,8 @@
 import { listens } from '../../../../common/blocking-commands.ts';
 import { type Command, numberOf, parseClientList, parseInfo, type Reply } from '../../../../redis/index.ts';
 
-/** `waiting`: in a command such as BLPOP. `postponed`: in one that doesn't wait by itself. Null: it isn't known. */
-type State = 'free' | 'waiting' | 'postponed' | null;
+/** `waitsIn`: a command such as BLPOP. `postponed`: in one that doesn't wait by itself. Null: it isn't known. */
+type State = 'free' | { waitsIn: string } | 'postponed' | null;
 
 interface Answer {
   askedAtMs: number;
@@ -51,7 +51,8 @@ export class BlockedClients {
       const [own, other] = byPort.get(port) ?? [];
       if (own === undefined || other !== undefined) return null;
       if (!own.flags.includes('b')) return 'free';
-      return listens(own.command.toUpperCase()) || /^wait/i.test(own.command) ? 'waiting' : 'postponed';
+      const command = own.command.toUpperCase();
+      return listens(command) || command.startsWith('WAIT') ? { waitsIn: command } : 'postponed';
     };
   }
 }

@@ -16,6 +16,11 @@ test.each([
   expect(parseCounters(socket(queues, counters))).toMatchObject([{ localPort: 51_234, unansweredMs }]);
 });
 
+test('a request in the same tick as a reply may be waiting', () => {
+  const text = socket('0 0', 'bytes_acked:80 bytes_received:5 lastsnd:400 lastrcv:400');
+  expect(parseCounters(text)).toMatchObject([{ unansweredMs: null, quietMs: 400 }]);
+});
+
 test('a reply is unread since it arrived', () => {
   const text = socket('5 0', 'bytes_received:5 lastrcv:400') + socket('0 0', 'bytes_received:5 lastrcv:400');
   expect(parseCounters(text)).toMatchObject([{ unreadMs: 400 }, { unreadMs: null }]);

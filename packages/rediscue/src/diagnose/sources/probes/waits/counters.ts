@@ -7,6 +7,8 @@ export interface SocketCounters {
   receivedBytes: number;
   /** For how long it has had no reply to its last request, which was acknowledged. Null: it expects none. */
   unansweredMs: number | null;
+  /** The same, also if a reply and a request came in one tick of the kernel's clock, so that either may be last. */
+  quietMs: number | null;
   /** For how long its newest bytes have been waiting to be read. Null: there are none. */
   unreadMs: number | null;
 }
@@ -30,7 +32,8 @@ export function parseCounters(text: string): SocketCounters[] {
       const isLast = receivedBytes === 0 ? numberOf('bytes_acked') > 1 : sentAgoMs < numberOf('lastrcv');
       const isWaiting = isLast && unread === '0' && unsent === '0';
       const unreadMs = unread === '0' ? null : numberOf('lastrcv');
-      return { localPort: Number(port), receivedBytes, unansweredMs: isWaiting ? sentAgoMs : null, unreadMs };
+      const quietMs = unread === '0' && sentAgoMs <= numberOf('lastrcv') ? sentAgoMs : null;
+      return { localPort: Number(port), receivedBytes, unansweredMs: isWaiting ? sentAgoMs : null, quietMs, unreadMs };
     },
   );
 }

@@ -2,6 +2,7 @@
 
 import { setMaxListeners } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
+import type { Address } from '../../../../common/address.ts';
 import { hasProc } from '../../../../common/os/proc.ts';
 import type { Span, WaitsFact } from '../../../../facts/waits.ts';
 import type { Target } from '../../../../redis/target/index.ts';
@@ -42,7 +43,7 @@ export class WaitRecorder {
   readonly #began = performance.now();
   readonly #stop = new AbortController();
   readonly #signal: AbortSignal;
-  readonly #servers: Server[];
+  readonly #servers: Server[] = [];
   readonly #app: RecordedApp;
   readonly #timeOuts: Span[] = [];
   #work: Promise<unknown>[] | null = null;
@@ -52,20 +53,31 @@ export class WaitRecorder {
     this.#signal = AbortSignal.any([signal, this.#stop.signal]);
     setMaxListeners(0, this.#signal);
     this.#app = app;
+    this.#add(targets);
+  }
+
+  /** For a server that only the app's connections have shown. Call it before `begin`. */
+  addUnnamed(target: Target): void {
+    const isKnown = ({ port }: Address) => this.#servers.some(({ recorder }) => recorder.endpoint.port === port);
+    if (!target.fact.addresses.some(isKnown)) this.#add([target]);
+  }
+
+  #add(targets: readonly Target[]): void {
     // The entries of a Sentinel group aren't the servers that the app waits for.
     const usable = targets.filter(
       ({ fact }) => fact.kind !== 'sentinel' && fact.problems.every((each) => each.tolerated),
     );
-    this.#servers = usable
+    const servers = usable
       .flatMap((target) => endpointsOf(target).map((endpoint) => ({ target, endpoint })))
       .filter(({ endpoint }, at, all) => all.findIndex((each) => each.endpoint.subject === endpoint.subject) === at)
-      .slice(0, maxServers)
+      .slice(0, maxServers - this.#servers.length)
       .map(({ target, endpoint }) => ({
         target,
         recorder: new ServerRecorder(endpoint, this.now, this.#signal),
         peers: new Peers(endpoint, this.#signal),
         isPinged: false,
       }));
+    this.#servers.push(...servers);
   }
 
   readonly now = (): number => Math.round(performance.now() - this.#began);
@@ -159,7 +171,8 @@ export class WaitRecorder {
     const ports = this.#servers.flatMap(({ recorder: { endpoint } }) => (endpoint.path === null ? endpoint.port : []));
     const at = this.now();
     const counters = ports.length === 0 ? null : await socketCounters(ports, this.#signal);
-    for (const { recorder } of this.#servers) recorder.addCounters(at, counters ?? []);
-    return counters !== null;
+    if (counters === null) return false;
+    for (const { recorder } of this.#servers) recorder.addCounters(at, counters);
+    return true;
   }
 }

@@ -24,3 +24,9 @@ test('one that never empties is stuck, and has not ended', () => {
 test('our own pause proves nothing', () => {
   expect(spansOf([5, 5, 5, 5, 0], 2000)).toEqual([]);
 });
+
+test('requests of one size that all get their reply are not one that is stuck', () => {
+  const queues = new StuckQueues();
+  for (let at = 0; at < 9; at++) queues.add(at * 100, [{ socket: 'a', bytes: 5, minMs: 250, received: at * 7 }]);
+  expect(queues.spans).toEqual([]);
+});

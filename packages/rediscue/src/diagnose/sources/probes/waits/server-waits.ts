@@ -3,6 +3,7 @@ import { overlap } from '../../../../facts/time-out.ts';
 import type { ServerWaits, Span } from '../../../../facts/waits.ts';
 import type { Endpoint } from '../../../../redis/target/index.ts';
 import type { Socket } from '../running/system.ts';
+import { AbandonedWaits } from './abandoned-waits.ts';
 import { BlockedClients } from './blocked-clients.ts';
 import type { SocketCounters } from './counters.ts';
 import { DeadConnections } from './dead-connections.ts';
@@ -26,6 +27,7 @@ export class ServerRecorder {
   readonly endpoint: Endpoint;
   readonly pinger: Pinger;
   readonly #blocked: BlockedClients;
+  readonly #abandoned: AbandonedWaits;
   readonly #unread = new StuckQueues();
   readonly #unreadReplies = new UnreadReplies(minWaitMs);
   readonly #unacknowledged = new StuckQueues();
@@ -33,6 +35,7 @@ export class ServerRecorder {
   readonly #unanswered: Span[] = [];
   readonly #postponed: Span[] = [];
   #requests = new Map<number, Request>();
+  #received = new Map<number, number>();
   #ports = new Set<number>();
   #seen: ServerWaits['sockets'] = 'unseen';
 
@@ -40,6 +43,8 @@ export class ServerRecorder {
     this.endpoint = endpoint;
     this.pinger = new Pinger(now, signal);
     this.#blocked = new BlockedClients(this.pinger.ask);
+    // Its repeated questions must not delay the first one about another request.
+    this.#abandoned = new AbandonedWaits(new BlockedClients(this.pinger.ask));
   }
 
   /** The sockets to this server. A lost PING of `ours` shows the network's fault for longer than an app waits. */
@@ -57,8 +62,9 @@ export class ServerRecorder {
     const usualMs = this.pinger.times?.usualMs ?? 0;
     this.#unacknowledged.add(
       nowMs,
-      [...app, ...queuesOf(ours)].map(({ socket, unacknowledged }) => ({
+      [...app, ...queuesOf(ours)].map(({ socket, port, unacknowledged }) => ({
         socket,
+        received: this.#received.get(port),
         bytes: unacknowledged,
         minMs: usualMs + delayedAckMs,
       })),
@@ -68,8 +74,10 @@ export class ServerRecorder {
   addCounters(nowMs: number, all: readonly SocketCounters[]): void {
     const before = this.#requests;
     this.#requests = new Map();
+    this.#received = new Map(all.map(({ localPort, receivedBytes }) => [localPort, receivedBytes]));
     const ofApp = all.filter((each) => this.#ports.has(each.localPort));
     this.#unreadReplies.add(nowMs, ofApp);
+    this.#abandoned.add(nowMs, ofApp);
     for (const { localPort, receivedBytes, unansweredMs } of ofApp) {
       this.#seen = 'counters';
       if (unansweredMs === null) continue;
@@ -109,6 +117,7 @@ export class ServerRecorder {
       dead: this.#dead.spans,
       unanswered: this.#unanswered,
       postponed: this.#postponed,
+      abandoned: this.#abandoned.spans,
     };
   }
 }

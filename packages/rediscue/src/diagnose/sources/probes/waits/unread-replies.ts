@@ -13,7 +13,7 @@ export class UnreadReplies {
     this.#minMs = minMs;
   }
 
-  add(nowMs: number, sockets: readonly SocketCounters[]): void {
+  add(nowMs: number, sockets: readonly Omit<SocketCounters, 'quietMs'>[]): void {
     const before = this.#open;
     this.#open = new Map();
     for (const { localPort, receivedBytes, unreadMs } of sockets) {

@@ -46,7 +46,7 @@ export function ownReadTimeout(error: LoggedError, project: ProjectView): Partia
     where: [clientPlaces(attempt), event.source],
     likely: [],
     // Whatever ends idle connections, or stops the server, would have been seen to close this one.
-    causedBy: listener ? [] : ['latency/slow-command', 'process/unresponsive', ...timeOutSides],
+    causedBy: listener ? ['timeout/app'] : ['latency/slow-command', 'process/unresponsive', ...timeOutSides],
     remedies: fix(
       listener
         ? setting
