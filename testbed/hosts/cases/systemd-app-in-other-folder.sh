@@ -20,4 +20,9 @@ dev 'rediscue diagnose --budget 30s' || wrong "it isn't healthy with the right p
 rm worker/.env
 sed -i "s|process.env.REDIS_URL|& \|\| 'redis://127.0.0.1:6380'|" worker/redis.js
 dev 'rediscue diagnose --budget 30s' || wrong "a default in the code of another folder is an error"
+# The same holds if the unit runs in a subfolder of the repository.
+mkdir .git api && mv package.json redis.js main.js .env api && chown -R dev: . &&
+  sed -i "s|$PWD|&/api|" /etc/systemd/system/api.service && systemctl daemon-reload && systemctl restart api && sleep 1 &&
+  systemctl -q is-active api || broken "it doesn't start in its subfolder"
+dev 'rediscue diagnose --budget 30s' || wrong "beside a unit in a subfolder, a default of another folder is an error"
 right "both apps are checked, but not a default"

@@ -1,3 +1,5 @@
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
 import { dayMs } from '../../../common/duration.ts';
 import { processIds, procPath, readProc } from '../../../common/os/proc.ts';
 import { isRoot } from '../../../common/os/root.ts';
@@ -5,6 +7,7 @@ import type { FailedService } from '../../../facts/app.ts';
 import { recoveredMs, repeatedRestarts } from '../../../facts/app-container-state.ts';
 import { appStateOf, plainApp } from '../../../facts/app-entry.ts';
 import type { Unit } from '../../../facts/unit.ts';
+import { realFolder } from '../../../redis/target/compose-origin.ts';
 import { passwordsOf } from '../../../redis/target/passwords-of.ts';
 import { failedService } from '../../sources/probes/app/failed-service.ts';
 import { errorsOfUnit, hasFailed, startMs } from '../../sources/probes/app/found-logs.ts';
@@ -15,6 +18,7 @@ import { type InstalledService, installedServices } from '../../sources/probes/s
 import { readJournal, sinceLastRun, sinceStart, stopsIn } from '../../sources/probes/systemd/journal.ts';
 import { showUnits } from '../../sources/probes/systemd/units.ts';
 import { type FoundApp, usesOf, withSecrets } from './app.ts';
+import { runsInProject } from './processes.ts';
 import { secretsIn } from './secrets.ts';
 
 export interface UnitApp extends FoundApp {
@@ -32,11 +36,14 @@ export async function unitApps(project: string, signal: AbortSignal, onlyOwn = f
   const units = names.length === 0 ? null : await showUnits(names, false, signal);
   return (units ?? []).flatMap((unit) => {
     const service = services.find(({ name }) => name === unit.name);
-    return service ? unitApp(unit, service, signal) : [];
+    return service ? unitApp(unit, service, project, signal) : [];
   });
 }
 
-function unitApp(unit: Unit, service: InstalledService, signal: AbortSignal): UnitApp {
+const isInClone = ({ folder }: InstalledService, project: string): boolean =>
+  existsSync(join(project, '.git')) && runsInProject(realFolder(folder), realFolder(project));
+
+function unitApp(unit: Unit, service: InstalledService, project: string, signal: AbortSignal): UnitApp {
   const { name, state, restarts, lastStop, startedAt } = unit;
   const isLooping = restarts >= repeatedRestarts && (hasFailed(unit) || Date.now() - startMs(unit) < recoveredMs);
   // Many apps exit with 143 when somebody stops them.
@@ -51,8 +58,9 @@ function unitApp(unit: Unit, service: InstalledService, signal: AbortSignal): Un
     state: appStateOf(hasCrashed || (isLooping && isUp), isUp || state === 'waiting'),
     restarts,
     keepsCrashing: isLooping && hasCrashed,
-    // A service in a folder below may be another app, with its own Redis. It only counts while it is down.
-    isOfProject: service.place === 'here' || (service.place === 'below' && hasFailed(unit)),
+    // Outside a repository, a service below may be another app, with its own Redis. It only counts while it is down.
+    isOfProject:
+      service.place === 'here' || (service.place === 'below' && (hasFailed(unit) || isInClone(service, project))),
     isSetToUseRedis: service.isSetToUseRedis,
     folder: service.folder,
     startedAt,
