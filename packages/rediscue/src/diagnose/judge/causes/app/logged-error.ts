@@ -262,6 +262,11 @@ export default defineCause({
         facts: withLog([{ ...refusal, at: lastYear }]),
         says: 'your app runs somewhere else',
       },
+      {
+        name: 'a command timed out at the Redis that works from here',
+        facts: withLog([{ ...refusal, kind: 'timed-out', error: 'connection/reply-timeout' }]),
+        says: 'the delay comes and goes',
+      },
       { name: 'the app exited before Redis started', facts: startedAt('09:59:02'), says: "wasn't running yet" },
       { name: 'the app exited while Redis started', facts: startedAt('09:58:59'), says: "wasn't ready yet" },
       { name: 'the app exited while Redis ran', facts: startedAt('09:00:00'), says: 'Redis works from here' },

@@ -85,6 +85,9 @@ function whatElse({ row, address }: ErrorAt, { declared, entries: [at], project 
   // A watched app ran here.
   if (isOfConnection(row) && observed?.connections.length && !observed.run.container)
     return ', so the fault may be over, or come and go';
+  // The app had reached this server.
+  if (row.id === 'connection/reply-timeout' && address !== null)
+    return ", so the delay comes and goes, or is on your app's side";
   if (isOfConnection(row))
     return address === null
       ? ', so your app does something else, or the fault comes and goes'
