@@ -142,6 +142,19 @@ export const queueRows = rowsOf('client', [
     examples: ['celery.worker.consumer: Connection to broker lost. Trying to re-establish the connection...'],
   },
   {
+    id: 'queue/no-result',
+    shared: ['celery.exceptions.TimeoutError'],
+    title: 'No Celery worker finished a task in time',
+    meaning: "Your app gave up waiting for the result. That isn't a time-out of Redis.",
+    causes: [
+      'No worker takes tasks from that queue. A worker may stop taking them after Redis restarts: restart it.',
+      'The task, or the tasks before it, take longer than the `timeout` of `get()`.',
+      'The worker uses another broker or result backend than your app.',
+    ],
+    check: checks.project,
+    examples: ['celery.exceptions.TimeoutError: The operation timed out.'],
+  },
+  {
     id: 'queue/slow-round-trip',
     says: ['Your Redis network connection is performing extremely poorly', 'Redis network connection appears to be'],
     level: 'warning',
