@@ -212,6 +212,8 @@ export const AppLogFact = z.object({
       /** What its whole entry shows about the usual causes. */
       suspicions: Suspicions.optional(),
       usesTls: z.boolean().optional(),
+      /** The blocking command that its stack trace is in, such as BRPOP. */
+      blockingCall: z.string().optional(),
       /** It came back this long after the time before, although the app had started or connected in between. */
       cameBackAfterMs: z.number().optional(),
       /** A later line says that it works again. */

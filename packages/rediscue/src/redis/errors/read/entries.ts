@@ -1,3 +1,4 @@
+import { blockingCallIn } from './blocking-call.ts';
 import { isMarkedCause, isRubyException, noteCause, noteOuter, setInnermost } from './chain.ts';
 import { addCause, addFrame, type Entry, isException, isFrame, limits, newEntry } from './entry.ts';
 import { envelopeOf } from './envelope.ts';
@@ -191,6 +192,7 @@ export class EntrySplitter {
       addFrame(entry, line);
     } else if (this.#awaits === 'exception' && isIndented) {
       // A line of Python's source, which may name errors that never happened.
+      entry.blockingCall ??= blockingCallIn(text);
     } else if (hasTime && !/^\w+: /.test(text)) return false;
     else if (this.#awaits === 'exception' || isMarkedCause(text)) {
       this.#awaits = null;

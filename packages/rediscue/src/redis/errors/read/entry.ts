@@ -20,6 +20,8 @@ export interface Entry {
   details: string[];
   /** Stack frames. They are only searched, never shown. */
   trace: string[];
+  /** The blocking command that a line of source in its trace calls. */
+  blockingCall?: string | undefined;
   format: 'text' | 'json' | 'server';
   /** It is a later piece of a very long line, and may begin in the middle of a secret. */
   isCut: boolean;

@@ -8,6 +8,7 @@ import { matchText, type RowMatch } from '../match.ts';
 import type { ErrorRow } from '../row.ts';
 import { errorRow } from '../table/index.ts';
 import { addressIn, type ErrorAddress, errorAddressText } from './address.ts';
+import { blockingCallIn } from './blocking-call.ts';
 import { innermostFirst, unquotedInnermost } from './chain.ts';
 import { clientException } from './client-exception.ts';
 import { Election } from './election.ts';
@@ -43,6 +44,8 @@ export interface ErrorMatch extends Reading {
   /** The text has a rediss:// or tls:// URL, or the error is one of TLS. */
   usesTls: boolean;
   hasStack: boolean;
+  /** The blocking command that the last stack trace is in. */
+  blockingCall: string | null;
   /** The line with the error. */
   text: string;
   count: number;
@@ -321,6 +324,7 @@ export class ErrorReader {
         (row.kind === 'tls' && row.code !== 'tls/server-is-plaintext') ||
         onlyTls.test(`${clues.host}:${clues.port}`),
       hasStack: entry.trace.length + last.trace.length > 0,
+      blockingCall: last.blockingCall ?? last.trace.map(blockingCallIn).find(Boolean) ?? null,
       text: shownText(group, mask),
       notes,
       suspicions,

@@ -158,11 +158,24 @@ test.each([
   ['celery: Cannot connect to amqp://guest@mq:5672//: Connection refused', 'rabbitmq'],
   ['Sidekiq job failed: Failed to open TCP connection to api.test:443 (Connection refused)', 'http'],
   ['Error: connect ECONNREFUSED 10.0.0.1:9999', null],
-  ['celery.exceptions.TimeoutError: The operation timed out.', null],
+  ['celery: task failed with TimeoutError', null],
   ['Error: job timed out\n    at run (/srv/node_modules/bullmq/dist/worker.js:1:1)', null],
   ['kombu.exceptions.OperationalError: timed out', 'redis'],
 ])('whose error is %s', (text, service) => {
   expect(readErrors(text).matches).toMatchObject([{ service }]);
+});
+
+const inPython = (source: string) => `Traceback (most recent call last):\n  File "/a.py", line 1\n    ${source}\n@`;
+
+test.each([
+  [inPython('job = await r.brpop(["jobs"], timeout=30)'), 'BRPOP'],
+  [inPython('r.xread(streams, block=9000)'), 'XREAD'],
+  [inPython('r.xread(streams)'), null],
+  [inPython('r.get("blpop")'), null],
+  ['@\n\tat redis.clients.jedis.Jedis.blpop(Jedis.java:1)', 'BLPOP'],
+  ["@\n\tfrom /gems/redis/lists.rb:1:in 'Redis::Commands::Lists#blmove'", 'BLMOVE'],
+])('the blocking command in %j', (trace, blockingCall) => {
+  expect(readErrors(trace.replace('@', 'Redis command timed out')).matches).toMatchObject([{ blockingCall }]);
 });
 
 describe('recoveries', () => {

@@ -138,13 +138,14 @@ interface Confirmation {
   step: Action;
 }
 
-/** The cause that the server's own answers show. */
+/** The cause that the server's own answers show, or the app's log while the server answers. */
 export function confirmation(error: AppError, at: EndpointView): Confirmation | undefined {
   const has = (suspect: Suspect) =>
     [...error.row.suspects.values()].includes(suspect) && error.event?.suspicions?.[suspect] !== false;
   return (
     oldServer(error, at) ??
     (has('slow-command') ? slowCommand(error, at) : undefined) ??
+    (has('blocking-command') ? blockingCall(error) : undefined) ??
     (has('restart') ? restart(error, at) : undefined)
   );
 }
@@ -185,6 +186,22 @@ function slowCommand(error: AppError, at: EndpointView): Confirmation | undefine
       step: fix(`See who sends ${slowest.command}, and stop it or make it shorter`, call(at, 'SLOWLOG', 'GET', '10')),
     }
   );
+}
+
+/** A worker is in that command during any outage. So it only counts if a new connection times out there again. */
+function blockingCall({ event }: AppError): Confirmation | undefined {
+  if (event?.blockingCall === undefined || event.cameBackAfterMs === undefined) return undefined;
+  const command = event.blockingCall;
+  return {
+    suspicions: { 'blocking-command': true, 'never-connected': false, 'busy-app': false },
+    evidence:
+      `Your app times out in ${command}, and does so again after it has connected, while Redis answers us. ` +
+      `So ${command} probably waits longer than the client's own time-out.`,
+    step: fix(
+      `Make the client's read time-out longer than the wait of ${command}, or that wait shorter (in redis-py: ` +
+        '`socket_timeout`). Then restart the app',
+    ),
+  };
 }
 
 function restart(error: AppError, at: EndpointView): Confirmation | undefined {

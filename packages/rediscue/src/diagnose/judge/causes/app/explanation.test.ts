@@ -63,6 +63,14 @@ const slowLog = (ms: number, ageSeconds: number, limit = '10000'): EndpointExamp
 });
 const timeout = 'connection/reply-timeout';
 
+test('a blocking command explains a timeout only if that came back, and no slow command did', () => {
+  const again = { blockingCall: 'BRPOP', cameBackAfterMs: 6000 };
+  expect(explain(timeout, {}, again).evidence).toContain("BRPOP probably waits longer than the client's");
+  expect(explain(timeout, {}, { blockingCall: 'BRPOP' }).evidence).toBeUndefined();
+  expect(explain(timeout, {}, { cameBackAfterMs: 6000 }).evidence).toBeUndefined();
+  expect(explain(timeout, slowLog(900, 5), again).evidence).toContain('SAVE blocked');
+});
+
 test('the slow log explains a timeout only if the time and the length fit', () => {
   expect(explain(timeout, slowLog(900, 5), {}).evidence).toContain('SAVE blocked Redis for 900 ms');
   expect(explain(timeout, slowLog(120, 5), {}).evidence).toBeUndefined();

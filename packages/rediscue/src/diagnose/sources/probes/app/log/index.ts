@@ -123,6 +123,7 @@ function eventOf(match: ErrorMatch, isGiven: boolean, isOver: boolean): AppLogEv
     ...(Object.keys(match.suspicions).length > 0 && { suspicions: match.suspicions }),
     ...(match.usesTls && { usesTls: true }),
     ...(match.hasStack && { hasStack: true }),
+    ...(match.blockingCall && { blockingCall: match.blockingCall }),
     ...(match.relapse?.afterMs && { cameBackAfterMs: match.relapse.afterMs }),
     isOver,
   };
