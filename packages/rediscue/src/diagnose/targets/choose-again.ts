@@ -30,7 +30,9 @@ export async function withoutClosedServers(plan: Plan, facts: Facts): Promise<Pl
   const notes = chosen.found.map((each) => (plan.targets.includes(each.target) ? closedNote(each, facts) : null));
   const dropped = chosen.found.filter((_, at) => notes[at]);
   if (dropped.length === 0) return null;
-  const closed = [...plan.closed, ...notes.filter((note) => note !== null)];
+  // A server that the app uses is tried again as one of this machine.
+  const added = notes.flatMap((note) => (note && !plan.closed.some(({ what }) => what === note.what) ? note : []));
+  const closed = [...plan.closed, ...added];
   const next = { ...(await planFor(withoutServers(chosen, dropped), plan)), closed };
   return missing ? outsideProject(next, missing) : next;
 }
