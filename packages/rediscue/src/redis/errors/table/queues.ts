@@ -142,7 +142,7 @@ export const queueRows = rowsOf('client', [
     examples: ['celery.worker.consumer: Connection to broker lost. Trying to re-establish the connection...'],
   },
   {
-    id: 'queue/no-result',
+    id: 'queue/result-overdue',
     shared: ['celery.exceptions.TimeoutError'],
     title: 'No Celery worker finished a task in time',
     meaning: "Your app gave up waiting for the result. That isn't a time-out of Redis.",

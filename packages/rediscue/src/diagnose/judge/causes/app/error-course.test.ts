@@ -18,6 +18,7 @@ const faults = {
   'wrong password': 'ReplyError: WRONGPASS invalid username-password pair or user is disabled.',
   lost: 'consumer: Cannot connect to redis://:**@redis.example:6379/0: Connection is closed.',
   timeout: 'redis.exceptions.TimeoutError: Timeout reading from redis.example:6379',
+  'late result': 'celery.exceptions.TimeoutError: The operation timed out.',
   OOM: "ReplyError: OOM command not allowed when used memory > 'maxmemory'.",
   unknown: 'redis: cannot frobnicate',
 };
@@ -147,6 +148,10 @@ describe.each(runners)('%s', (runner) => {
   test("a lost connection that is over isn't the symptom of another server that fails", () => {
     const facts = factsOf(runner, 'lost', { age: 40, connected: 38, hasFailingServer: true });
     expect(endpointFailing.detect(projectView(facts))).toEqual([]);
+  });
+
+  test("a task's late result doesn't mean that the app can't use Redis", () => {
+    expect(verdict(runner, 'late result', { age: 3, connected: 80 })).toBe('error');
   });
 
   test('a connection proves no login', () => {
