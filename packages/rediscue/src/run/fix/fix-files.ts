@@ -2,7 +2,9 @@ import { hasConsent, type Questions } from '../../common/consent.ts';
 import type { Context } from '../../common/context.ts';
 import { errors, isRediscueError, RediscueError } from '../../common/errors.ts';
 import { unifiedDiff } from '../../common/text/diff.ts';
+import { isSerious } from '../../diagnose/judge/causes/traits.ts';
 import type { Report } from '../../diagnose/report/contract.ts';
+import { isFolded } from '../../diagnose/report/folded.ts';
 import { correction } from './correction.ts';
 import { otherPort } from './other-port.ts';
 import { type FileChange, type FixPlan, planIn, withoutEdits } from './plan.ts';
@@ -90,7 +92,7 @@ async function agreedCorrection(
   request: FixRequest,
   { environment }: Context,
 ): Promise<TriedChange['question'] | null> {
-  const plan = await planIn(fixed.report, request.project, environment);
+  const plan = await planIn(toFix(fixed, request), request.project, environment);
   const isFirst = fixed.tried.length === 0;
   const isEmpty = plan.changes.length === 0;
   if (isEmpty && plan.unwritable !== undefined && isFirst && !request.dryRun)
@@ -102,6 +104,12 @@ async function agreedCorrection(
   if (!request.dryRun && (await hasConsent(question, request, noConsent, request))) return question;
   fixed.unmade = { outcome: request.dryRun ? 'planned' : 'declined', diff: question.diff, warnings: question.warnings };
   return null;
+}
+
+/** Whoever came for an error didn't ask for housekeeping, which may need a new container for Redis. */
+function toFix({ report, tried }: Fixed, request: FixRequest): Report {
+  if (tried.length === 0 || !request.report.rootCauses.some(isSerious)) return report;
+  return { ...report, rootCauses: report.rootCauses.filter((root) => !isFolded(report, root)) };
 }
 
 /** Two fixes may contradict each other. */
