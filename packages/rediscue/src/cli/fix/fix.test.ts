@@ -213,3 +213,16 @@ describe('changing files', () => {
     expect(filesIn(folder)).toEqual(['compose.yml']);
   });
 });
+
+test('after an error, it leaves housekeeping for another call', async () => {
+  put();
+  const edit = { file: 'compose.yml', line: 2, insertBelow: '    restart: always' };
+  const tidy = report({ ...root([edit], 'container/no-health-check'), severity: 'warning' });
+  const working: Report = { ...tidy, look: 'live', status: 'healthy' };
+  const options = { yes: true, 'dry-run': false };
+  await fix(report(root([hostEdit])), folder, options, world(null), async () => working);
+  expect(text()).toContain('REDIS_HOST: redis');
+  expect(text()).not.toContain('restart');
+  await fix(working, folder, options, world(null), async () => report());
+  expect(text()).toContain('restart: always');
+});
