@@ -220,9 +220,10 @@ test('after an error, it leaves housekeeping for another call', async () => {
   const tidy = report({ ...root([edit], 'container/no-health-check'), severity: 'warning' });
   const working: Report = { ...tidy, look: 'live', status: 'healthy' };
   const options = { yes: true, 'dry-run': false };
-  await fix(report(root([hostEdit])), folder, options, world(null), async () => working);
+  const again = async () => (text().includes('restart') ? report() : working);
+  await fix(report(root([hostEdit])), folder, options, world(null), again);
   expect(text()).toContain('REDIS_HOST: redis');
   expect(text()).not.toContain('restart');
-  await fix(working, folder, options, world(null), async () => report());
+  await fix(working, folder, options, world(null), again);
   expect(text()).toContain('restart: always');
 });
