@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { projectFolder, startServer, World } from '../../../../testbed/index.ts';
+import { freePort, projectFolder, startServer, World } from '../../../../testbed/index.ts';
 import { runCommand } from '../run.ts';
 
 /** The folder `streaming` has no env file. Its client takes the address, the password, and these options. */
@@ -32,4 +32,18 @@ test('a client without the user name is named, and not the password that works f
   expect(status, text).toBe(1);
   expect(text).toContain('The client in streaming/redis.js:3 sends no user name');
   expect(text).toContain('right for user shop (REDIS_USER in .env.production:3)');
+});
+
+test.each(['web.env', '.env.production'])("it doesn't get a container's %s", async (file) => {
+  await using world = new World();
+  const [server, port] = [await startServer(world), await freePort()];
+  const folder = projectFolder(world, {
+    'compose.yaml': `services:\n  web:\n    image: shop:1\n    network_mode: host\n    env_file: ${file}\n`,
+    [file]: `REDIS_URL=redis://127.0.0.1:${server.port}\n`,
+    'worker/package.json': '{"dependencies":{"ioredis":"5"}}',
+    'worker/index.js': `const Redis = require('ioredis');\nnew Redis(process.env.REDIS_URL || 'redis://127.0.0.1:${port}');\n`,
+  });
+  const environment = { DOCKER_HOST: 'unix:///nonexistent' };
+  const { status, stdout } = await runCommand(world, ['diagnose'], { folder, environment });
+  expect([status, stdout]).toEqual([1, expect.stringContaining(`127.0.0.1:${port}`)]);
 });

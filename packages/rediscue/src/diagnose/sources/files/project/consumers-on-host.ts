@@ -92,8 +92,8 @@ export function ofFolders(
     if (isElsewhere) return [{ ...consumer(null), isOnlyPossible: true as const }];
     const variants = variantsOf(own, uses);
     // An env file that compose gives to a container says nothing of what runs on the host.
-    const isOfContainer = (variant: string) => {
-      const ofVariant = own.filter((each) => each.variant === variant);
+    const isOfContainer = (variant: string, among = own) => {
+      const ofVariant = among.filter((each) => each.variant === variant);
       return (
         ofVariant.length > 0 &&
         ofVariant.every(({ file }) => isGivenByCompose(file, applications) || isFoundInContainer(file, codes))
@@ -103,7 +103,9 @@ export function ofFolders(
     const only = named === null ? ofApplication(own) : null;
     const started = only === null || (isOfContainer(only) && !app?.layers) ? null : only;
     // Frameworks don't read `.env.local` for tests, whether there are files for these or not.
-    const inherited = own.length === 0 ? variantAbove(folder, reading.variables, mode) : null;
+    const above = own.length === 0 ? variantAbove(folder, reading.variables, mode) : null;
+    const filesAbove = reading.variables.filter((each) => isWithin(folder, each.folder));
+    const inherited = above !== null && !app?.layers && isOfContainer(above, filesAbove) ? null : above;
     const ofFiles = started ?? inherited ?? (mode === 'test' && own[0]?.readBy.mode ? mode : null);
     const base = named === null ? consumer(null, ofFiles) : consumer(named, readsMode(own) ? named : null);
     const others = variants

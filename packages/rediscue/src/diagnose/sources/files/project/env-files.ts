@@ -113,8 +113,11 @@ export function variantAbove(folder: string, all: readonly FolderVariables[], mo
   const parent = join(folder, '..');
   const own = all.filter((each) => each.folder === parent);
   if (own.length === 0) return variantAbove(parent, all, mode);
-  if (!own.some(({ variant }) => variant !== null && variant === mode)) return ofApplication(own);
-  return readsMode(own) || !hasRedisForAllModes(own) ? mode : null;
+  if (own.some(({ variant }) => variant !== null && variant === mode))
+    return readsMode(own) || !hasRedisForAllModes(own) ? mode : null;
+  // A file that is named after an app, such as `web.env`, is no other app's.
+  const only = ofApplication(own);
+  return only !== null && isEnvironment(only) ? only : null;
 }
 
 const variantsWithRedis = (own: readonly FolderVariables[]): FolderVariables['variant'][] =>
