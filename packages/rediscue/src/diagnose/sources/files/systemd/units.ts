@@ -45,7 +45,9 @@ export function readUnits(paths: readonly string[], files: Files): { units: Unit
     if (unit === null) units.push({ name, file: path, entries });
     else {
       if (!units.includes(unit)) units.push(unit);
-      unit.entries.push(...entries);
+      // Instances that have a drop-in of their own get those of their template too.
+      const instances = name.endsWith('@') ? units.filter((each) => each !== unit && each.name.startsWith(name)) : [];
+      for (const each of [unit, ...instances]) each.entries.push(...entries);
     }
   }
   return { units, problems };

@@ -1,6 +1,6 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { appUnitsIn, installedServices, targetsOfUnits } from './app-units.ts';
 import { earlyAppsIn } from './early-apps.ts';
@@ -44,6 +44,18 @@ test('the enabled instances of a template are services, and the template is none
   expect(appUnitsIn(folder).map(({ name, folder, targets }) => [name, folder, targets[0]?.fact.name])).toEqual([
     ['shop@eu.service', '/srv/eu', 'redis://eu.example:6379'],
     ['shop@us.service', '/srv/us', 'redis://us.example:6379'],
+  ]);
+
+  for (const [file, line] of [
+    ['shop@eu.service.d/limits.conf', 'LimitNOFILE=9999'],
+    ['shop@.service.d/override.conf', 'Environment=REDIS_URL=redis://all.example:6379'],
+  ] as const) {
+    mkdirSync(dirname(join(folder, file)));
+    writeFileSync(join(folder, file), `[Service]\n${line}\n`);
+  }
+  expect(appUnitsIn(folder).map(({ targets }) => targets[0]?.fact.name)).toEqual([
+    'redis://all.example:6379',
+    'redis://all.example:6379',
   ]);
 });
 
