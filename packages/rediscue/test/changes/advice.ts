@@ -31,7 +31,10 @@ export function wayOnIn(refusal: string, command: string): string[] {
   const option = /\badd (?!`[^`]+` to the command)`?(--set [\w-]+=\w+|--[\w-]+)/i.exec(refusal)?.[1];
   if (option !== undefined) return [`rediscue ${command} ${option}`];
   if (asksForAdmin(refusal)) return [`rediscue ${command}`];
-  const offered = refusal.matchAll(/(?:^ *|: +)((?:rediscue|(?:redis|valkey)-cli) .+)$/gm);
+  // The way back to a copy is no way on either.
+  const offered = refusal
+    .replace(/^.*Saved first: .*$/gm, '')
+    .matchAll(/(?:^ *|: +)((?:rediscue|(?:redis|valkey)-cli) .+)$/gm);
   const lines = [...offered].map(([, line = '']) => line).filter((line) => !/\b(undo|rollback)\b/.test(line));
   const own = lines.findIndex(isRediscue);
   return own === -1 ? lines : lines.slice(0, Math.max(1, own));
