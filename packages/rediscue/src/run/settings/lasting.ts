@@ -50,6 +50,16 @@ export function lastingOf(at: EndpointView, name: string, project: string): Last
     };
   const start = startOf(at);
   if (start !== null && isContainer(start)) return inDeclared(at, start, name, project);
+  const service = runningContainer(at)?.service;
+  // For a typed URL, or from another folder, its compose file isn't read.
+  if (service && at.info('config_file') === '')
+    return {
+      by: 'hand',
+      why:
+        `the compose service ${service} starts ${at.subject}. Give it \`--${name}\` in its compose file, or run ` +
+        "this in that file's folder, without a URL",
+      hasFile: true,
+    };
   // With a file, the plan names the argument that overrides it.
   if (isArgument(at, name) && !at.info('config_file')) return inCommand(at, name, false);
   return inOwnFile(at, name, project);
