@@ -45,6 +45,14 @@ row_undo() {
   up "$data"; write; apply appendonly=yes; last_step
   dev 'rediscue config rollback --yes'; write; last_step; lasts appendonly no
 }
+row_undo_without_snapshots() {
+  up "$data" 'command: redis-server --save ""'; write; replies OK config set appendonly yes
+  apply appendonly=yes; dev 'rediscue run recreate-container --yes' || wrong "no new container"
+  dev 'rediscue undo config-1 --yes'; says 'writes get lost' || wrong "the undo doesn't warn of the next container"
+  says recreate-container && wrong "the undo advises a container that saves nothing"
+  dev 'rediscue run recreate-container --yes'; says 'a restart loses all data' || wrong "the new container has no warning"
+  whole "by the new container"
+}
 row_undo_with_edited_file() {
   echo 'hz 10' >redis.conf; up "$with_file" "$reads"; write; echo 'hz 15' >redis.conf
   sed -i 's/command: .*/& --timeout 300/' compose.yaml

@@ -107,7 +107,11 @@ export async function undoJournal(
 /** A container that was replaced after the run has the undone options in its command. */
 async function leftInContainer(record: RunRecord, target: string | undefined, context: RunContext): Promise<string[]> {
   if (record.next === undefined) return [];
-  const commands = record.next.map(({ command }) => `Run \`${command}\`.`).join(' ');
+  // If the run has only edited a file, the container has the values from before the run, and a new one would lose them.
+  const hasSet = record.operations.some(({ kind }) => kind === setConfig.kind);
+  const commands = hasSet
+    ? record.next.map(({ command }) => `Run \`${command}\`.`).join(' ')
+    : 'See how to keep it: rediscue diagnose';
   const causes = await presentCauses(record, target, context);
   return causes.flatMap(({ code, summary }) => (code === 'config/undone-by-start' ? `${summary} ${commands}` : []));
 }

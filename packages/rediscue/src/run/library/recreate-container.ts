@@ -2,6 +2,7 @@ import { join } from 'node:path';
 import { bytesOf } from '../../common/bytes-of.ts';
 import { quoted } from '../../common/quoted.ts';
 import { defaultNames } from '../../data/backup/restore/data-folder.ts';
+import { inNewContainer } from '../../diagnose/judge/causes/config/next-starts.ts';
 import { workingRivals } from '../../diagnose/judge/causes/config/rivals.ts';
 import { covers } from '../../diagnose/judge/causes/declared/server.ts';
 import { isCovered, isForData, namedMounts } from '../../diagnose/judge/causes/fixes/keep-data.ts';
@@ -73,6 +74,8 @@ export const recreateContainer = defineRunbook({
     const { edits = [], notes = [], planned } = await mounting(at, container, engine, situation);
     notes.push(...(await imageNotes(container, situation)));
     const replacing = await replacement(at, container, situation, { planned }, given);
+    if (replacing.some((each) => endsSaving(at, each)))
+      notes.push(`${at.subject} saves nothing in its new container: a restart loses all data.`);
     return {
       title: `Create the container ${container.name} again`,
       operations: [...edits, ...replacing],
@@ -80,6 +83,15 @@ export const recreateContainer = defineRunbook({
     };
   },
 });
+
+/** The step turns off the last of the server's two ways to save. */
+function endsSaving(at: EndpointView, { input }: Operation): boolean {
+  const { next: { kept = [] } = {}, compose } = input as Partial<Replacement>;
+  const start = compose ? inNewContainer(at) : null;
+  const next = (name: string) => (kept.includes(name) ? undefined : start?.(name)?.value) ?? at.config(name);
+  const saves = (value: typeof next) => value('appendonly') !== 'no' || value('save')?.trim() !== '';
+  return saves((name) => at.config(name)) && !saves(next);
+}
 
 const engineFor = async ({ id, name }: Container, { tools: { signal } }: Situation): Promise<EngineClient> =>
   EngineClient.open(await engineOf(id, name, signal), signal);

@@ -72,6 +72,7 @@ export function undoneChanges(at: EndpointView): UndoneChange[] {
     if (isSaved) return wasSet || name === 'replicaof' ? change : [];
     if (reported.includes(name) || (by === 'restart' && file !== null && next.from === 'file')) return [];
     // Whoever edits a file wants its new value, but not to lose data by it.
+    if (by === 'new container' && harm === 'no-log') return change;
     if (by === 'new container' || !wasSet)
       return next.from !== 'default' && (harm === 'old-log' || harm === 'replica') ? change : [];
     // `stop-writes` is meant to end.
