@@ -88,6 +88,8 @@ export const stackCases: ShopCase[] = [
   {
     name: 'service-of-all',
     cause: 'replication/write-to-replica',
+    // The other cases would see its refused writes on the stack that they share.
+    isAlone: true,
     says: ['REDIS_SENTINELS=redis-sentinel.redis.svc:26379'],
     async arrange(shop, stack) {
       await connect(shop, await stack(), { REDIS_HOST: 'redis.redis.svc' }, client);
