@@ -1,7 +1,7 @@
 import { event } from '../app/example-looks.ts';
 import { defineCause } from '../define.ts';
 import { fix } from '../fixes/index.ts';
-import { findingOf, repeatedlyAbandoned } from './blame.ts';
+import { findingOf } from './blame.ts';
 import { recordedFrom, timingOut, twice, withoutLog } from './examples.ts';
 import type { Clue } from './sides.ts';
 
@@ -34,16 +34,11 @@ export default defineCause({
   advice:
     'Find what blocks the event loop or the threads of the client, or what holds the connections of its pool. Keep ' +
     "block times below the client's time-out.",
-  detect: (project) => {
-    const unlogged = repeatedlyAbandoned(project);
-    return (
-      findingOf('app', project, ({ kind }) => ({
-        causedBy: kind === 'unsent' && ['app/pool-exhausted'],
-        remedies: fix(adviceFor(kind)),
-      })) ??
-      (unlogged && { ...unlogged, remedies: fix(adviceFor('blocking')) })
-    );
-  },
+  detect: (project) =>
+    findingOf('app', project, ({ kind }) => ({
+      causedBy: kind === 'unsent' && ['app/pool-exhausted'],
+      remedies: fix(adviceFor(kind)),
+    })),
   examples: {
     bad: [
       {
@@ -58,10 +53,9 @@ export default defineCause({
         facts: timingOut({ abandoned }),
         says: 'waits in XREAD',
       },
-      { name: "the same, and its log can't be read", facts: withoutLog({ abandoned }), says: 'closed 2 times' },
     ],
     good: [
-      { name: 'a worker stops waiting, and nothing times out', facts: withoutLog({ abandoned: abandoned.slice(1) }) },
+      { name: 'a worker closes its connection after each empty reply', facts: withoutLog({ abandoned }) },
       { name: 'a proxy may have closed the waiting connection', facts: timingOut({ abandoned }, [ofPhp]) },
       { name: 'a held request makes the app close everything', facts: timingOut({ abandoned, unanswered: twice({}) }) },
       {

@@ -1,5 +1,5 @@
 import { milliseconds } from '../../../../common/text/layout.ts';
-import { isOwnDeadline, isTimeOut, overlap, wasNeverSent } from '../../../../facts/time-out.ts';
+import { isOwnDeadline, isTimeOut, wasNeverSent } from '../../../../facts/time-out.ts';
 import type { ServerWaits } from '../../../../facts/waits.ts';
 import { hostAndPort } from '../../../../redis/errors/used-address.ts';
 import type { LoggedError } from '../app/error-kinds.ts';
@@ -10,9 +10,7 @@ import { attemptsOf } from '../app/watched/attempts.ts';
 import type { CauseFinding, EndpointView, ProjectView } from '../define.ts';
 import { type Action, call, fix, run } from '../fixes/index.ts';
 import { isSerious } from '../traits.ts';
-import { type Blame, type Clue, droppedClues, lengthOf, type Side, sideOf } from './sides.ts';
-
-const sameWaitMs = 500;
+import { type Blame, type Clue, droppedClues, type Side, sideOf } from './sides.ts';
 
 interface Blamed extends Blame {
   waits: ServerWaits;
@@ -63,30 +61,6 @@ export function findingOf(
   if (!found?.clue || String(found.sides) !== side) return null;
   const { clue, at } = found;
   return { summary: clue.text, basis: 'seen', evidence: 'waits', concerns: [at.subject], ...more(clue, at) };
-}
-
-/** Without a log, only this shows a client that gives up: it does so after the same time again and again. */
-export function repeatedlyAbandoned(project: ProjectView): CauseFinding | null {
-  const { timeOuts = [], servers = [] } = project.machine.get('waits') ?? {};
-  if (timeOuts.length > 0) return null;
-  for (const { server, abandoned, stalls, dead } of servers) {
-    const last = abandoned.at(-1);
-    if (last === undefined || dead.length > 0 || stalls.some((stall) => lengthOf(stall) > sameWaitMs)) continue;
-    // An app that shuts down closes all its workers at once.
-    const earlier = abandoned.filter(
-      (each) =>
-        each.command === last.command && !overlap(each, last) && Math.abs(lengthOf(each) - lengthOf(last)) < sameWaitMs,
-    );
-    if (earlier.length === 0) continue;
-    return {
-      summary:
-        `Your app's connection was closed ${earlier.length + 1} times after about ${milliseconds(lengthOf(last))} in ` +
-        `${last.command}, before Redis had anything to send. ` +
-        "The client's time-out, or a proxy's, is probably too short.",
-      ...{ severity: 'warning', evidence: 'waits', concerns: [server] },
-    };
-  }
-  return null;
 }
 
 /** For a time-out whose side isn't known: the sides that are left, and what would decide. */

@@ -14,7 +14,7 @@ export interface Clue extends Span {
   kind: 'unread' | 'unsent' | 'blocking' | 'lost' | 'dropped' | 'held' | 'stall';
 }
 
-export const lengthOf = ({ fromMs, untilMs }: Span): number => untilMs - fromMs;
+const lengthOf = ({ fromMs, untilMs }: Span): number => untilMs - fromMs;
 const timeOf = (span: Span): string => milliseconds(lengthOf(span));
 const answered = ({ ping }: ServerWaits): string => (ping ? ` in ${milliseconds(Math.max(1, ping.usualMs))}` : '');
 

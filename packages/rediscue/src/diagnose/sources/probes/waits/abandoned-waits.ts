@@ -17,7 +17,10 @@ interface Wait {
 /** The server may learn that a socket is closed just before we do. */
 const closingMs = 100;
 
-/** Finds the blocking commands whose connection was closed while the server was still, and rightly, silent. */
+/**
+ * Finds the connections that were last seen waiting in a blocking command, and then closed. A reply and a normal close
+ * between two samples look the same, so this only means something beside a time-out of the app.
+ */
 export class AbandonedWaits {
   readonly spans: ServerWaits['abandoned'] = [];
   readonly #clients: Pick<BlockedClients, 'stateOf'>;
