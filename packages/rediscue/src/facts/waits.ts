@@ -33,7 +33,17 @@ const ServerWaits = z.object({
   /** A request was sent, and the other machine didn't acknowledge it. */
   unacknowledged: z.array(Span),
   /** The same on a connection of the app that never recovered. `isOpen`: the app still had it at the end. */
-  dead: z.array(Span.extend({ isOpen: z.boolean() })).default([]),
+  dead: z
+    .array(
+      Span.extend({
+        isOpen: z.boolean(),
+        /** At most so many bytes were on their way. */
+        stuckBytes: z.number().optional(),
+        /** The other machine acknowledged later packets, so the connection itself still existed. */
+        isPartlyDelivered: z.boolean().optional(),
+      }),
+    )
+    .default([]),
   /** A request was acknowledged and got no reply, although the server had not blocked that client. */
   unanswered: z.array(Span),
   /** The server had blocked that client in a command that doesn't wait, as it does while writes are paused. */

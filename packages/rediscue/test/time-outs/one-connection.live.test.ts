@@ -21,14 +21,14 @@ async function diagnose(world: World, folder: string, words: readonly string[] =
 const web = `const redis = new (require('ioredis'))(process.env.REDIS_URL, { commandTimeout: 500 });
 redis.once('ready', () => {
   require('node:fs').writeFileSync('ready', process.pid + ' ' + redis.stream.localPort);
-  setInterval(() => redis.incr('visits').catch((error) => console.error(error)), 200);
+  setInterval(() => redis.set('page', 'x'.repeat(process.env.BYTES)).catch((error) => console.error(error)), 200);
 });`;
 /** As a process manager does, it passes on the output of the app. */
 const starter = `require('node:child_process').spawn(process.execPath, ['web.cjs']).stderr.pipe(process.stderr);`;
 
-async function startWeb(world: World, url: string, log: string) {
+async function startWeb(world: World, url: string, log: string, bytes = 1) {
   const folder = nodeProject(world, { 'web.cjs': web, 'start.cjs': starter, '.env': `REDIS_URL=${url}\n`, ready: '' });
-  const env = { PATH: process.env.PATH, REDIS_URL: url };
+  const env = { PATH: process.env.PATH, REDIS_URL: url, BYTES: `${bytes}` };
   world.spawn('sh', ['-c', 'exec "$0" start.cjs 2>"$1"', process.execPath, log], { cwd: folder, env });
   const ready = () => readFileSync(join(folder, 'ready'), 'utf8');
   await eventually('the app is connected', () => ready() !== '');
@@ -50,6 +50,19 @@ test.runIf(can('namespaces') && can('firewall'))('a dropped connection is found 
   }
 });
 
+test.runIf(can('namespaces') && can('firewall'))('lost large packets are not a dropped connection', slow, async () => {
+  await using world = new World();
+  const far = namespace(world);
+  const config = { bind: far.inside, 'protected-mode': 'no' };
+  const server = await startServer(world, { host: far.inside, config, through: far.exec });
+  const [program = '', ...words] = [...far.exec, 'iptables', '-w', '-A', 'INPUT', '-p', 'tcp', '-m', 'length'];
+  await once(world.spawn(program, [...words, '--length', '1421:65535', '-j', 'DROP']), 'exit');
+  const { folder, pid } = await startWeb(world, `redis://${far.inside}:${server.port}`, '/dev/null', 5000);
+  const { status, first } = await diagnose(world, folder, ['--pid', pid, '--window', '4s']);
+  expect([status, first]).toEqual([1, expect.stringMatching(/timeout\/path.*MTU/)]);
+  expect(first).not.toContain('Restart your app');
+});
+
 test.runIf(process.platform === 'linux')('--pid reads the log that its parent writes', slow, async () => {
   await using world = new World();
   const server = await startServer(world);
@@ -57,7 +70,7 @@ test.runIf(process.platform === 'linux')('--pid reads the log that its parent wr
   const { folder, pid } = await startWeb(world, `redis://127.0.0.1:${server.port}`, log);
   const how = ['--pid', pid, '--window', '1s'];
   expect((await diagnose(world, folder, how)).status).toBe(0);
-  await (await server.client()).call('ACL', 'SETUSER', 'default', '-incr');
+  await (await server.client()).call('ACL', 'SETUSER', 'default', '-set');
   await eventually('the app has failed', () => readFileSync(log, 'utf8').includes('NOPERM'));
   const { status, report } = await diagnose(world, folder, how);
   expect([status, report.loggedError]).toEqual([1, expect.anything()]);

@@ -10,7 +10,7 @@ import { attemptsOf } from '../app/watched/attempts.ts';
 import type { CauseFinding, EndpointView, ProjectView } from '../define.ts';
 import { type Action, call, fix, run } from '../fixes/index.ts';
 import { isSerious } from '../traits.ts';
-import { type Blame, type Clue, droppedClues, type Side, sideOf } from './sides.ts';
+import { type Blame, type Clue, deadClues, type Side, sideOf } from './sides.ts';
 
 interface Blamed extends Blame {
   waits: ServerWaits;
@@ -36,7 +36,7 @@ function blamed(project: ProjectView): Blamed | null {
   });
   // This needs no log: the app may print to a terminal, or have no time-out at all.
   const [stuck = null] = recorded.flatMap((each): Blamed | [] => {
-    const clue = droppedClues(each.waits).find(({ isOpen }) => isOpen);
+    const clue = deadClues(each.waits).find(({ isOpen }) => isOpen);
     return clue ? { ...each, sides: clue.sides, clue, count: 0 } : [];
   });
   if (events.length === 0 && !wasSeen) return stuck;

@@ -5,7 +5,9 @@ import { recordedFrom, timingOut, twice } from './examples.ts';
 import type { Clue } from './sides.ts';
 
 const unexplained = twice({ command: null, process: null });
-const dead = [{ fromMs: 0, untilMs: 5990, isOpen: true }];
+const stuck = { fromMs: 0, untilMs: 5990, isOpen: true, stuckBytes: 5000 };
+const dead = [{ ...stuck, stuckBytes: 40 }];
+const checkMtu = 'Check the MTU of each VPN, tunnel or container network on the way: large packets may not fit';
 
 function adviceFor({ kind }: Clue): string {
   if (kind === 'dropped')
@@ -13,6 +15,9 @@ function adviceFor({ kind }: Clue): string {
       'Restart your app to reconnect. To prevent it, let the client send a PING or a TCP keep-alive every 30 s or ' +
       'so, and reconnect after a time-out'
     );
+  if (kind === 'partly-lost') return checkMtu;
+  if (kind === 'stuck')
+    return `${checkMtu}. If the same request works on a new connection, turn on TCP keep-alive instead`;
   return kind === 'lost'
     ? 'Check the network for lost packets: a firewall, a VPN, a full link, or a full table of connections'
     : 'Check the proxy, tunnel or load balancer in front of Redis, or connect your app without it';
@@ -42,6 +47,12 @@ export default defineCause({
       },
       { name: 'a NAT has dropped a connection', facts: timingOut({ dead, unacknowledged: dead }), says: 'is dead' },
       { name: "the same, and the app's log can't be read", facts: timingOut({ dead }, []), says: 'idle connections' },
+      {
+        name: 'only the small packets of a request arrive',
+        facts: timingOut({ dead: [{ ...stuck, isPartlyDelivered: true }], unacknowledged: twice({}) }),
+        says: 'Other parts arrived',
+      },
+      { name: 'nothing of a large request arrives', facts: timingOut({ dead: [stuck] }), says: 'loses large packets' },
       { name: 'a proxy holds one connection', facts: timingOut({ unanswered: twice({}) }), says: 'other connections' },
       {
         name: 'a proxy holds all connections',

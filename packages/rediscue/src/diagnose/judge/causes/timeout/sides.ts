@@ -11,7 +11,7 @@ export interface Clue extends Span {
   sides: readonly Side[];
   /** What was seen, as a sentence. */
   text: string;
-  kind: 'unread' | 'unsent' | 'blocking' | 'lost' | 'dropped' | 'held' | 'stall';
+  kind: 'unread' | 'unsent' | 'blocking' | 'lost' | 'dropped' | 'partly-lost' | 'stuck' | 'held' | 'stall';
 }
 
 const lengthOf = ({ fromMs, untilMs }: Span): number => untilMs - fromMs;
@@ -40,19 +40,45 @@ const wasPinged = ({ ping }: ServerWaits, { fromMs, untilMs }: Span): boolean =>
 /** For so long, our own connection must have worked beside a dead one. */
 const minWorkedMs = 1000;
 
+/** So many bytes fit into one packet on any usual path, also through tunnels. */
+const smallPacketBytes = 1000;
+
+/** Our PINGs are small, so they don't show that the path delivers large packets. */
+function ofDead(span: ServerWaits['dead'][number], waits: ServerWaits): Pick<Clue, 'kind' | 'text'> {
+  const { isOpen, isPartlyDelivered, stuckBytes = Infinity } = span;
+  const connection = `Your app's connection to ${waits.server} ${isOpen ? 'is' : 'was'}`;
+  if (isPartlyDelivered)
+    return {
+      kind: 'partly-lost',
+      text:
+        `${connection} stuck: the network lost the same part of a request again and again for at least ` +
+        `${timeOf(span)}. Other parts arrived, and Redis answered our small PINGs${answered(waits)}.`,
+    };
+  if (stuckBytes > smallPacketBytes)
+    return {
+      kind: 'stuck',
+      text:
+        `${connection} stuck: the network didn't deliver its data for at least ${timeOf(span)}. Redis answered our ` +
+        `small PINGs${answered(waits)}. So the network loses large packets, or it has dropped this one connection.`,
+    };
+  return {
+    kind: 'dropped',
+    text:
+      `${connection} dead: nothing that it sent arrived for at least ${timeOf(span)}. Redis answered a new ` +
+      `connection${answered(waits)}. So something on the way dropped the old one, as NATs, firewalls and hosted ` +
+      'services do with idle connections.',
+  };
+}
+
 /** The app's connections that were dead while ours worked. In an outage, ours stalls too. */
-export function droppedClues(waits: ServerWaits): (Clue & { isOpen: boolean })[] {
-  const { ping, stalls, server } = waits;
+export function deadClues(waits: ServerWaits): (Clue & { isOpen: boolean })[] {
+  const { ping, stalls } = waits;
   const sharedMs = (a: Span, b: Span) => Math.max(0, Math.min(a.untilMs, b.untilMs) - Math.max(a.fromMs, b.fromMs));
   return waits.dead.flatMap((span) => {
     const pingedMs = ping ? sharedMs(ping, span) : 0;
     const stalledMs = stalls.reduce((sum, stall) => sum + sharedMs(stall, span), 0);
     if (pingedMs < minWorkedMs || stalledMs > pingedMs / 4) return [];
-    const text =
-      `Your app's connection to ${server} ${span.isOpen ? 'is' : 'was'} dead: nothing that it sent arrived for at ` +
-      `least ${timeOf(span)}. Redis answered a new connection${answered(waits)}. So something on the way dropped ` +
-      'the old one, as NATs, firewalls and hosted services do with idle connections.';
-    return { ...span, kind: 'dropped', sides: ['path'], text };
+    return { ...span, sides: ['path'], ...ofDead(span, waits) };
   });
 }
 
@@ -72,10 +98,10 @@ function cluesOf(waits: ServerWaits, timeOuts: readonly Span[]): Clue[] {
   const unread = waits.unread.filter(
     (span) => !timeOuts.some(({ fromMs, untilMs }) => span.fromMs < fromMs && span.untilMs > untilMs + loggedAfterMs),
   );
-  const dropped = droppedClues(waits);
-  const lost = waits.unacknowledged.filter((span) => !dropped.some((each) => overlap(each, span)));
+  const dead = deadClues(waits);
+  const lost = waits.unacknowledged.filter((span) => !dead.some((each) => overlap(each, span)));
   return [
-    ...dropped,
+    ...dead,
     ...stalls.map((stall): Clue => ({ ...stall, kind: 'stall', ...ofStall(stall, server) })),
     ...waits.postponed.map((span) =>
       clue(span, 'stall', 'server', `Redis held your app's command for ${timeOf(span)}, as when writes are paused.`),

@@ -26,6 +26,14 @@ test('a reply is unread since it arrived', () => {
   expect(parseCounters(text)).toMatchObject([{ unreadMs: 400 }, { unreadMs: null }]);
 });
 
+test('a send queue has bytes that were sent, and others', () => {
+  const text = socket('0 9000', 'unacked:1 notsent:8960') + socket('0 5000', 'unacked:4 sacked:1');
+  expect(parseCounters(text)).toMatchObject([
+    { inFlightBytes: 40, isPartlyDelivered: false },
+    { inFlightBytes: 5000, isPartlyDelivered: true },
+  ]);
+});
+
 test('each socket has its own counters, also with IPv6', () => {
   const text = socket('0 0', 'bytes_received:7') + socket('0 0', 'bytes_received:9', '[::1]:40000');
   expect(parseCounters(text)).toMatchObject([

@@ -11,6 +11,10 @@ export interface SocketCounters {
   quietMs: number | null;
   /** For how long its newest bytes have been waiting to be read. Null: there are none. */
   unreadMs: number | null;
+  /** Sent and not acknowledged, without the bytes that wait behind those. */
+  inFlightBytes: number;
+  /** The peer has acknowledged packets after a missing one. */
+  isPartlyDelivered: boolean;
 }
 
 /** The sockets of this network to these ports. Null if `ss` is missing or fails. */
@@ -33,7 +37,15 @@ export function parseCounters(text: string): SocketCounters[] {
       const isWaiting = isLast && unread === '0' && unsent === '0';
       const unreadMs = unread === '0' ? null : numberOf('lastrcv');
       const quietMs = unread === '0' && sentAgoMs <= numberOf('lastrcv') ? sentAgoMs : null;
-      return { localPort: Number(port), receivedBytes, unansweredMs: isWaiting ? sentAgoMs : null, quietMs, unreadMs };
+      return {
+        localPort: Number(port),
+        receivedBytes,
+        unansweredMs: isWaiting ? sentAgoMs : null,
+        quietMs,
+        unreadMs,
+        inFlightBytes: Number(unsent) - numberOf('notsent'),
+        isPartlyDelivered: numberOf('sacked') > 0,
+      };
     },
   );
 }

@@ -78,6 +78,7 @@ export class ServerRecorder {
     const ofApp = all.filter((each) => this.#ports.has(each.localPort));
     this.#unreadReplies.add(nowMs, ofApp);
     this.#abandoned.add(nowMs, ofApp);
+    this.#dead.addCounters(nowMs, ofApp);
     for (const { localPort, receivedBytes, unansweredMs } of ofApp) {
       this.#seen = 'counters';
       if (unansweredMs === null) continue;

@@ -5,7 +5,7 @@ import { UnreadReplies } from './unread-replies.ts';
 function spansOf(...samples: [number, number | null][]) {
   const replies = new UnreadReplies(100);
   for (const [at, [receivedBytes, unreadMs]] of samples.entries())
-    replies.add((at + 1) * 1000, [{ localPort: 1, receivedBytes, unreadMs, unansweredMs: null }]);
+    replies.add((at + 1) * 1000, [{ localPort: 1, receivedBytes, unreadMs }]);
   return replies.spans;
 }
 

@@ -13,7 +13,7 @@ export class UnreadReplies {
     this.#minMs = minMs;
   }
 
-  add(nowMs: number, sockets: readonly Omit<SocketCounters, 'quietMs'>[]): void {
+  add(nowMs: number, sockets: readonly Pick<SocketCounters, 'localPort' | 'receivedBytes' | 'unreadMs'>[]): void {
     const before = this.#open;
     this.#open = new Map();
     for (const { localPort, receivedBytes, unreadMs } of sockets) {
