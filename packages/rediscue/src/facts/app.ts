@@ -214,6 +214,8 @@ export const AppLogFact = z.object({
       usesTls: z.boolean().optional(),
       /** The blocking command that its stack trace is in, such as BRPOP. */
       blockingCall: z.string().optional(),
+      /** It came equally long after every connection. `dueAt`: when the newest one will have failed too. */
+      afterEachConnect: z.object({ dueAt: z.string().nullable() }).optional(),
       /** It came back this long after the time before, although the app had started or connected in between. */
       cameBackAfterMs: z.number().optional(),
       /** A later line says that it works again. */

@@ -133,7 +133,10 @@ export class EntrySplitter {
     const isInReport = open !== null && isSameWriter && this.#awaits === 'end-of-report';
     if (isInReport && this.#continuesReport(open, text, ownTime, server !== null)) return;
     const mayContinue = open !== null && isSameWriter && !isCut && server === null && !reportStart.test(text);
-    if (mayContinue && this.#continues(open, line, indent, ownTime !== null)) return;
+    if (mayContinue && this.#continues(open, line, indent, ownTime !== null)) {
+      open.end = { index, time };
+      return;
+    }
     const entry = newEntry(index, text);
     Object.assign(entry, { writer, isCut, time: time ?? ownTime, format: server ? 'server' : 'text' });
     this.#begin(entry, indent);

@@ -1,5 +1,7 @@
 /** One entry of a log: a line, and the lines of its stack trace. Its texts may hold secrets. */
 export interface Entry {
+  /** Its last line, with a collector's time. A stack trace may be written long after the line that it follows. */
+  end?: { index: number; time: string | null };
   /** Of its first line, from 0. */
   index: number;
   /** As it is written; `isoTime` reads it. */

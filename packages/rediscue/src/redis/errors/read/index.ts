@@ -20,7 +20,8 @@ import { overlap } from './lines.ts';
 import { LogOrder } from './order.ts';
 import { withoutRandomWords } from './random-words.ts';
 import { type Recovery, recoveryIn } from './recovery.ts';
-import { hasOutlasted, type Relapse, relapseOf } from './relapse.ts';
+import { hasOutlasted, type Position, type Relapse, relapseOf } from './relapse.ts';
+import { Rhythm } from './rhythm.ts';
 import { namesRedis, type Service, serviceOf } from './service.ts';
 import { dependencyIn, moduleOf, sourceIn, sourceOf } from './source.ts';
 import { elapsedIn, isoTime, withoutTime } from './time.ts';
@@ -59,6 +60,8 @@ export interface ErrorMatch extends Reading {
   recovery: Recovery | null;
   /** Null unless it came back after an entry that seemed to end it, and may do so again. */
   relapse: Relapse | null;
+  /** Null unless it came equally long after every connection. `dueAt`: when the newest one will have failed too. */
+  afterEachConnect: { dueAt: string | null } | null;
   /** The container or process that a collector names before the line. */
   writer: string | null;
   module: string | null;
@@ -108,6 +111,7 @@ interface Group {
   logKind: LogKind | null;
   recovery: { kind: Recovery['kind']; index: number; time: Time } | null;
   relapse: Relapse | null;
+  rhythm: Rhythm;
 }
 
 const maxGroups = 40;
@@ -132,6 +136,8 @@ export class ErrorReader {
   readonly #counters = new InfoCounters();
   /** By writer. */
   readonly #elections = new Map<string | null, Election>();
+  /** By writer, the last entry that says that the app has started or connected. */
+  readonly #connects = new Map<string | null, Position>();
   #time: Time = null;
   #lastRow: ErrorRow | null = null;
   #leftOut = 0;
@@ -221,7 +227,10 @@ export class ErrorReader {
     const group = this.#groups.get(key) ?? {
       ...{ entry, rows, service, dependency, address, source },
       ...{ count: 0, firstTime: time, last: entry, lastTime: time, logKind, recovery: null, relapse: null },
+      rhythm: new Rhythm(this.#connects.get(entry.writer) ?? null),
     };
+    const { end = entry } = entry;
+    group.rhythm.failed({ index: end.index, time: this.#options.times?.[end.index] ?? end.time ?? time });
     if (group.recovery !== null)
       group.relapse = relapseOf(row, { index: group.last.index, time: group.lastTime }, { index: entry.index, time });
     group.count += 1;
@@ -246,8 +255,8 @@ export class ErrorReader {
 
   #recover(entry: Entry, logKind: LogKind | null): void {
     const mayKeep = this.#order.mayBeNewestFirst && entry.time !== null && this.#firstRecoveries.size < maxRecoveries;
-    if (this.#groups.size === 0 && !mayKeep) return;
     const ofApp = recoveryOfApp(entry);
+    if (ofApp?.('redis')) this.#connected(entry);
     if (ofApp === null && logKind === null) return;
     if (mayKeep) {
       // A server repeats its lines, and the newest of each kind is enough.
@@ -260,6 +269,12 @@ export class ErrorReader {
       const kind = endOf(group, entry, logKind, ofApp);
       if (kind) group.recovery = { kind, index: entry.index, time: this.#time };
     }
+  }
+
+  #connected({ writer, index }: Entry): void {
+    const line = { index, time: this.#time };
+    if (this.#connects.has(writer) || this.#connects.size < maxGroups) this.#connects.set(writer, line);
+    for (const { entry, rhythm } of this.#groups.values()) if (entry.writer === writer) rhythm.connected(line);
   }
 
   /** In a log with the newest entry first, the first error is the latest, and only a line before it can end it. */
@@ -289,8 +304,12 @@ export class ErrorReader {
     return firstLine === null ? null : firstLine + index;
   }
 
+  get #end(): Position {
+    return { index: this.#entries.lines, time: this.#time };
+  }
+
   #relapseOf({ relapse, last, lastTime }: Group): Relapse | null {
-    const end = { index: this.#entries.lines, time: this.#time };
+    const end = this.#end;
     return relapse === null || hasOutlasted(relapse, { index: last.index, time: lastTime }, end) ? null : relapse;
   }
 
@@ -335,6 +354,7 @@ export class ErrorReader {
       at: isoTime(group.lastTime),
       recovery: recovery && { kind: recovery.kind, line: this.#lineOf(recovery.index), at: isoTime(recovery.time) },
       relapse,
+      afterEachConnect: group.rhythm.until(this.#end),
       writer: entry.writer?.trim() ?? null,
       module: module === null ? null : mask(module, 80),
       source: source && { ...source, file: mask(source.file, 160) },

@@ -11,7 +11,7 @@ export interface Relapse {
 }
 
 /** A position in a log. */
-type Position = Pick<Entry, 'index' | 'time'>;
+export type Position = Pick<Entry, 'index' | 'time'>;
 
 /** Errors that are further apart are separate outages. */
 const maxGapMs = 5 * minuteMs;
@@ -25,7 +25,7 @@ const followsConnecting = ({ id, origin, kind, class: type }: ErrorRow): boolean
     ? type !== 'login' && kind !== 'loading'
     : kind === 'connection-lost' || /^connection\/(?:reply-|send-)?timeout$/.test(id);
 
-function msBetween(from: Position, to: Position): number | null {
+export function msBetween(from: Position, to: Position): number | null {
   const ms = Date.parse(isoTime(to.time) ?? '') - Date.parse(isoTime(from.time) ?? '');
   return Number.isNaN(ms) ? null : ms;
 }

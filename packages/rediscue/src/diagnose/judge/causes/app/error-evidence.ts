@@ -145,7 +145,7 @@ export function confirmation(error: AppError, at: EndpointView): Confirmation | 
   return (
     oldServer(error, at) ??
     (has('slow-command') ? slowCommand(error, at) : undefined) ??
-    (has('blocking-command') ? blockingCall(error) : undefined) ??
+    (has('blocking-command') ? blockingCall(error, at) : undefined) ??
     (has('restart') ? restart(error, at) : undefined)
   );
 }
@@ -188,14 +188,15 @@ function slowCommand(error: AppError, at: EndpointView): Confirmation | undefine
   );
 }
 
-/** A worker is in that command during any outage. So it only counts if a new connection times out there again. */
-function blockingCall({ event }: AppError): Confirmation | undefined {
-  if (event?.blockingCall === undefined || event.cameBackAfterMs === undefined) return undefined;
+/** A worker is in that command during any outage. So it only counts if every connection times out there, up to now. */
+function blockingCall({ event }: AppError, { nowMs }: EndpointView): Confirmation | undefined {
+  if (event?.blockingCall === undefined || event.afterEachConnect === undefined) return undefined;
+  if (nowMs > Date.parse(event.afterEachConnect.dueAt ?? '')) return undefined;
   const command = event.blockingCall;
   return {
     suspicions: { 'blocking-command': true, 'never-connected': false, 'busy-app': false },
     evidence:
-      `Your app times out in ${command}, and does so again after it has connected, while Redis answers us. ` +
+      `Your app times out in ${command}, each time after it has connected, while Redis answers us. ` +
       `So ${command} probably waits longer than the client's own time-out.`,
     step: fix(
       `Make the client's read time-out longer than the wait of ${command}, or that wait shorter (in redis-py: ` +

@@ -3,9 +3,10 @@ import type { AppLogEvent } from '../../../../facts/index.ts';
 import type { ObservedConnection } from '../../../../facts/observed.ts';
 import { errorRow } from '../../../../redis/errors/table/index.ts';
 import { verdictLine } from '../../../report/verdict-line.ts';
+import { readAppLog } from '../../../sources/probes/app/log/index.ts';
 import { verdictOn } from '../../../verdict.ts';
 import { projectView } from '../../view.ts';
-import { type EndpointExample, exampleFacts } from '../examples.ts';
+import { type EndpointExample, exampleFacts, exampleNow } from '../examples.ts';
 import { event, withLog } from './example-looks.ts';
 import { explainError } from './explanation.ts';
 import { attemptsOf } from './watched/attempts.ts';
@@ -63,12 +64,48 @@ const slowLog = (ms: number, ageSeconds: number, limit = '10000'): EndpointExamp
 });
 const timeout = 'connection/reply-timeout';
 
-test('a blocking command explains a timeout only if that came back, and no slow command did', () => {
-  const again = { blockingCall: 'BRPOP', cameBackAfterMs: 6000 };
+test('a blocking command explains a timeout only if every connection has it, and no slow command did', () => {
+  const again = { blockingCall: 'BRPOP', afterEachConnect: { dueAt: null } };
   expect(explain(timeout, {}, again).evidence).toContain("BRPOP probably waits longer than the client's");
   expect(explain(timeout, {}, { blockingCall: 'BRPOP' }).evidence).toBeUndefined();
-  expect(explain(timeout, {}, { cameBackAfterMs: 6000 }).evidence).toBeUndefined();
+  expect(explain(timeout, {}, { afterEachConnect: { dueAt: null } }).evidence).toBeUndefined();
   expect(explain(timeout, slowLog(900, 5), again).evidence).toContain('SAVE blocked');
+});
+
+// Seconds ago: `c` for a connection, `t` for a timeout in BRPOP.
+test.each([
+  ['every connection times out after 5 s', 'c14 t9 c8 t3 c2', true],
+  ['the app waits for its restart', 'c64 t59 c40 t35', true],
+  ['Redis froze twice', 'c26 t21 c19 t9 c7', false],
+  ['Redis froze at equal intervals', 'c90 t33 c31 t21 c19 t9 c7', false],
+  ['the errors are minutes apart', 't200 c199 t60 c59', false],
+  ['the newest connection has lasted', 'c20 t15 c14 t9 c8', false],
+  ['a connection in between has lasted', 'c90 t85 c84 c8 t3 c2', false],
+  ['the errors have no time of their own', 'c90 t90 c20 t20', false],
+])('whether BRPOP is blamed if %s', (_, story, isBlamed) => {
+  const failure = 'Redis command timed out\n\tat redis.clients.jedis.Jedis.brpop(Jedis.java:1)';
+  const lines = story.split(' ').map((step) => {
+    const time = new Date(Date.parse(exampleNow) - Number(step.slice(1)) * 1000).toISOString();
+    return `${time} ${step.startsWith('c') ? 'Connected to Redis' : failure}`;
+  });
+  const [logged] = readAppLog('app.log', { text: lines.join('\n'), skippedBytes: 0, skippedLines: 0 }, {}).events;
+  expect(logged?.blockingCall).toBe('BRPOP');
+  expect(explain(timeout, {}, { ...logged }).evidence !== undefined).toBe(isBlamed);
+});
+
+test('a stack trace has the time of its own lines, and not of the line that it follows', () => {
+  const trace = ['Traceback (most recent call last):', '  File "/a.py", line 1', '    r.brpop("jobs", 30)'];
+  const run = [
+    'INFO:app:Connected to Redis',
+    'INFO:app:Waiting for jobs',
+    ...trace,
+    'TimeoutError: Timeout reading from redis:6379',
+  ];
+  const times = [20, 10].flatMap((age) =>
+    run.map((_, index) => new Date(Date.parse(exampleNow) - (index < 2 ? age : age - 5) * 1000).toISOString()),
+  );
+  const tail = { text: [...run, ...run].join('\n'), times, skippedBytes: 0, skippedLines: 0 };
+  expect(explain(timeout, {}, { ...readAppLog('web', tail, {}).events[0] }).evidence).toContain('BRPOP');
 });
 
 test('the slow log explains a timeout only if the time and the length fit', () => {

@@ -124,6 +124,7 @@ function eventOf(match: ErrorMatch, isGiven: boolean, isOver: boolean): AppLogEv
     ...(match.usesTls && { usesTls: true }),
     ...(match.hasStack && { hasStack: true }),
     ...(match.blockingCall && { blockingCall: match.blockingCall }),
+    ...(match.afterEachConnect && { afterEachConnect: match.afterEachConnect }),
     ...(match.relapse?.afterMs && { cameBackAfterMs: match.relapse.afterMs }),
     isOver,
   };
