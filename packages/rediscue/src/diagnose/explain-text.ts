@@ -86,7 +86,7 @@ async function readLog(
     }
   }
   try {
-    return await readErrorStream(counted(bytes));
+    return await readErrorStream(counted(bytes), { readAt: { nowMs: Date.now() } });
   } catch (error) {
     if (!isSystemError(error)) throw error;
     throw errors.logUnreadable({ file: name, why: reason(error) }, { cause: error });

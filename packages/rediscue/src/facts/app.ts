@@ -218,6 +218,8 @@ export const AppLogFact = z.object({
       afterEachConnect: z.object({ dueAt: z.string().nullable() }).optional(),
       /** It came back this long after the time before, although the app had started or connected in between. */
       cameBackAfterMs: z.number().optional(),
+      /** A later line says that it works again, but it has come back after such a line before. */
+      hasRecoveryLine: z.literal(true).optional(),
       /** A later line says that it works again. */
       isOver: z.boolean(),
     }),

@@ -20,7 +20,7 @@ import { overlap } from './lines.ts';
 import { LogOrder } from './order.ts';
 import { withoutRandomWords } from './random-words.ts';
 import { type Recovery, recoveryIn } from './recovery.ts';
-import { hasOutlasted, type Position, type Relapse, relapseOf } from './relapse.ts';
+import { hasExpired, hasOutlasted, type Position, type ReadTime, type Relapse, relapseOf } from './relapse.ts';
 import { Rhythm } from './rhythm.ts';
 import { namesRedis, type Service, serviceOf } from './service.ts';
 import { dependencyIn, moduleOf, sourceIn, sourceOf } from './source.ts';
@@ -58,6 +58,8 @@ export interface ErrorMatch extends Reading {
   at: string | null;
   /** Null unless an entry after the last one ends it. */
   recovery: Recovery | null;
+  /** A later entry says that it works, whether or not that ends it. */
+  hasRecoveryLine: boolean;
   /** Null unless it came back after an entry that seemed to end it, and may do so again. */
   relapse: Relapse | null;
   /** Null unless it came equally long after every connection. `dueAt`: when the newest one will have failed too. */
@@ -91,6 +93,8 @@ export interface ReadOptions {
   firstLine?: number | null;
   /** The time of each line, where a container engine knows it. */
   times?: readonly (string | null)[] | undefined;
+  /** Without it, only later entries show that an error which came back has stopped. */
+  readAt?: ReadTime | undefined;
 }
 
 type Time = Entry['time'];
@@ -309,8 +313,9 @@ export class ErrorReader {
   }
 
   #relapseOf({ relapse, last, lastTime }: Group): Relapse | null {
-    const end = this.#end;
-    return relapse === null || hasOutlasted(relapse, { index: last.index, time: lastTime }, end) ? null : relapse;
+    const [{ readAt }, from] = [this.#options, { index: last.index, time: lastTime }];
+    if (relapse === null || hasOutlasted(relapse, from, this.#end)) return null;
+    return readAt && hasExpired(relapse, from, readAt) ? null : relapse;
   }
 
   #finish(group: Group, mask: ReturnType<typeof masker>): ErrorMatch {
@@ -353,6 +358,7 @@ export class ErrorReader {
       firstAt: isoTime(group.firstTime),
       at: isoTime(group.lastTime),
       recovery: recovery && { kind: recovery.kind, line: this.#lineOf(recovery.index), at: isoTime(recovery.time) },
+      hasRecoveryLine: group.recovery?.kind === 'recovered',
       relapse,
       afterEachConnect: group.rhythm.until(this.#end),
       writer: entry.writer?.trim() ?? null,

@@ -37,6 +37,18 @@ export function relapseOf(row: ErrorRow, before: Position, again: Position): Rel
   return afterMs !== null && afterMs > maxGapMs ? null : { afterMs, afterLines: again.index - before.index };
 }
 
+/** When a log is read, and when it was last written, in ms since 1970. */
+export interface ReadTime {
+  nowMs: number;
+  writtenMs?: number | undefined;
+}
+
+/** The same by the clock, for a log that has gone quiet. Its own times may be missing, or of another zone. */
+export function hasExpired({ afterMs }: Relapse, last: Position, { nowMs, writtenMs = nowMs }: ReadTime): boolean {
+  const quietMs = Math.max(msBetween(last, { ...last, time: nowMs }) ?? 0, nowMs - writtenMs);
+  return quietMs > quietIntervals * (afterMs || maxGapMs);
+}
+
 /** The log goes on for so long after the last error that it would have come again. */
 export function hasOutlasted({ afterMs, afterLines }: Relapse, last: Position, end: Position): boolean {
   const ms = msBetween(last, end);

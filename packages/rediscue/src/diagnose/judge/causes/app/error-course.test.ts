@@ -34,6 +34,7 @@ interface Scene {
   /** Seconds between two errors. After each, the app logs that it has connected. */
   every?: number;
   maxmemory?: string;
+  isGiven?: true;
   /** The app has a second Redis, which refuses connections. */
   hasFailingServer?: true;
 }
@@ -43,8 +44,9 @@ const ago = (seconds: number): string => new Date(Date.parse(exampleNow) - secon
 function machineOf(
   runner: (typeof runners)[number],
   log: AppLogFact,
-  { age, uptime = 900, connected, isLooping, restarts = 0 }: Scene,
+  { age, uptime = 900, connected, isLooping, restarts = 0, isGiven }: Scene,
 ) {
+  if (isGiven) return { appLog: { ...log, from: 'argument' } };
   const [startedAt, network] = [ago(uptime), ['10.0.0.7']];
   if (runner === 'pod') {
     const pod = { context: 'test', namespace: 'shop', name: 'web', container: 'web', addresses: network, startedAt };
@@ -105,6 +107,14 @@ function verdict(...scene: Parameters<typeof factsOf>): string {
   return found.join() || 'none';
 }
 
+test.each([
+  ['9000', 0],
+  ['1000', 1],
+])('a given log says twice that OOM has ended, and maxmemory is %s', (maxmemory, count) => {
+  const project = projectView(factsOf('pod', 'OOM', { age: 4, every: 16, maxmemory, isGiven: true }));
+  expect(loggedErrors(project)).toHaveLength(count);
+});
+
 describe.each(runners)('%s', (runner) => {
   test.each([
     ['refused', 'critical'],
@@ -131,6 +141,17 @@ describe.each(runners)('%s', (runner) => {
     expect(verdict(runner, 'refused', loop)).toBe('none');
     expect(verdict(runner, 'timeout', { age: 20, every: 30, connected: 19 })).toBe('error');
     expect(verdict(runner, 'timeout', { age: 70, every: 30, connected: 69 })).toBe('none');
+  });
+
+  test('a line that says so ends an error that is no longer due', () => {
+    expect(verdict(runner, 'OOM', { age: 4, every: 16, connected: 80, maxmemory: '9000' })).toBe('none');
+    expect(verdict(runner, 'OOM', { age: 40, every: 16, connected: 80 })).toBe('none');
+    expect(verdict(runner, 'timeout', { age: 120, every: 16 })).toBe('none');
+  });
+
+  test('until then, the report mentions that line', () => {
+    const [first] = verdictOn(factsOf(runner, 'OOM', { age: 4, every: 16, connected: 80 }), 0).rootCauses;
+    expect(first?.summary).toContain('A later line says that Redis works');
   });
 
   test('after such an error, only a restart by hand may be a repair', () => {

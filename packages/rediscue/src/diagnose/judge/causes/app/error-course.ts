@@ -26,10 +26,20 @@ export function courseOf(error: ReadError, project: ProjectView): Course {
   // In a restart loop, only a new connection shows a repair. Other errors come after the app has connected.
   const mayBeBack = !hasDied || isOfConnection(error.row) || error.row.class === 'login';
   if ((!hasDied && isServerBack(error, project)) || (mayBeBack && hasGotPast(error, project))) return 'over';
-  if (reportsRedisWorks(project)) return 'doubtful';
+  const { hasRecoveryLine, cameBackAfterMs } = error.event;
+  const unconfirmed = hasRecoveryLine ? 'over' : 'doubtful';
+  if (reportsRedisWorks(project)) return unconfirmed;
   if (hasDied || recurs(error, project)) return 'ongoing';
-  return isRecent(error, project) && !hasChanged(error, project) ? 'recent' : 'doubtful';
+  // It is no longer due, so the line counts.
+  if (hasRecoveryLine && cameBackAfterMs !== undefined) return 'over';
+  return isRecent(error, project) && !hasChanged(error, project) ? 'recent' : unconfirmed;
 }
+
+/** The log says that it works again, and the server shows why it would stay so this time. */
+export const hasRecovered = (error: ReadError, project: ProjectView): boolean =>
+  error.event.hasRecoveryLine === true &&
+  (isServerBack(error, project) || hasServerChanged(error)) &&
+  !recurs(error, project);
 
 /** NaN without a time. */
 const timeOf = ({ event }: ReadError): number => Date.parse(event.at ?? '');

@@ -45,6 +45,7 @@ function judged(event: AppLogEvent, log: AppLogFact, app: HostedApp, project: Pr
   const isOtherAddress =
     address !== null && settings.length > 0 && !settings.some((each) => mayBe(each.address, address));
   const isRecent = app.state !== 'running' || isCurrent(event, row, project.nowMs);
+  if (!isRecent && event.hasRecoveryLine) return null;
   // An earlier revision still takes the requests.
   const severity = app.state === 'failed-rollout' ? 'error' : own;
   return {

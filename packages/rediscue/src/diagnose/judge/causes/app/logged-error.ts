@@ -192,6 +192,9 @@ function findingOf(error: LoggedError, project: ProjectView): CauseFinding {
           !event.isRedis && !wentToDefaultBroker(error, project) && "The log doesn't say whether this is about Redis.",
           evidence ?? (isPlain && (targets.length === 0 ? pingText(error) : working && difference(error, working))),
           isPlain && targets.length === 0 && written[0] && `The address is in ${placeText(written[0])}.`,
+          !evidence &&
+            event.hasRecoveryLine &&
+            'A later line says that Redis works, but the error came back after such a line before.',
           error.isUnconfirmed && age && `${age} To confirm it, repeat the request.`,
         )
       : sentences(warningOf(error), doubt === 'not-recent' && age, evidence),

@@ -9,7 +9,7 @@ import { problemsOf } from '../declared/places.ts';
 import type { EndpointView, ProjectView, Severity, TargetView } from '../define.ts';
 import { isSerious } from '../traits.ts';
 import { writerOf } from './apps.ts';
-import { courseOf, hasChanged } from './error-course.ts';
+import { courseOf, hasChanged, hasRecovered } from './error-course.ts';
 import { isOfConnection, type LoggedError, type ReadError, severityOf } from './error-kinds.ts';
 import { isGiven, logOf, stateOf } from './health-checks.ts';
 import { cameWhileWritten, hasRestartedSince } from './server-since.ts';
@@ -38,10 +38,10 @@ const errorsOf = (log: AppLogFact, found: RecentLog | undefined, project: Projec
     return (error && judged(error, project)) ?? [];
   });
 
-/** Whether an error of a log that we found has stopped. */
+/** Whether an error has stopped. In a given log, a line has to say so. */
 export function hasStopped(event: AppLogEvent, log: AppLogFact, project: ProjectView): boolean {
-  const error = isGiven(log) ? null : read(event, log, undefined, project);
-  return error !== null && courseOf(error, project) === 'over';
+  const error = read(event, log, undefined, project);
+  return error !== null && (isGiven(log) ? hasRecovered(error, project) : courseOf(error, project) === 'over');
 }
 
 /** False if another finding has a better fix, or if nothing ties the log to this Redis. */
@@ -122,6 +122,7 @@ function judged(error: ReadError, project: ProjectView): LoggedError | null {
   const { log, row, event, targets, isOtherAddress } = error;
   const severity = severityOf(row, event, log);
   if (isGiven(log)) {
+    if (hasRecovered(error, project)) return null;
     const isOver = cameWhileWritten(error);
     return { ...error, severity: isOver ? 'warning' : severity, doubt: isOver ? 'server-came-later' : null };
   }

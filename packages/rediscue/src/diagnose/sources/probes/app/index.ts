@@ -183,7 +183,8 @@ async function checkLog(
   const tick = context.clock.tick();
   try {
     const tail = log.read ?? (await tailOf(resolve(context.options.project, log.file)));
-    const fact = readAppLog(log.file, tail, { secrets, redisAddresses, from: log.from ?? 'setting' });
+    const options = { secrets, redisAddresses, nowMs: context.clock.now() };
+    const fact = readAppLog(log.file, tail, { ...options, from: log.from ?? 'setting' });
     const own = `${context.options.project}/`;
     for (const { source } of fact.events) if (source?.file.startsWith(own)) source.file = source.file.slice(own.length);
     context.record('appLog', thisMachine, null, fact, tick);

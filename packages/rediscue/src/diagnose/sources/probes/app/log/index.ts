@@ -14,22 +14,25 @@ type LogOptions = Pick<ReadOptions, 'secrets' | 'redisAddresses'> &
   Pick<AppLogFact, 'from'> & {
     /** It spans several runs of an app that exited by itself. */
     hasRestarted?: boolean | undefined;
+    /** For a log whose app can't be seen. Another may be quiet because its app waits for a restart. */
+    nowMs?: number;
   };
 
 /** Failures that an application's log reports. Similar ones are combined. Pure. */
 export function readAppLog(
   file: string,
   { text, skippedBytes, skippedLines, times, written }: LogTail,
-  { from, hasRestarted, ...options }: LogOptions,
+  { from, hasRestarted, nowMs, ...options }: LogOptions,
 ): AppLogFact {
   const firstLine = skippedLines === null ? null : skippedLines + 1;
+  const readAt = nowMs === undefined ? undefined : { nowMs, writtenMs: written?.untilMs };
   const {
     format,
     lines,
     matches,
     unknown,
     lastUnknown: strangest,
-  } = readErrors(text, { ...options, firstLine, times });
+  } = readErrors(text, { ...options, firstLine, times, readAt });
   const isGiven = from === 'argument';
   // A platform starts instances all the time, so a start says nothing there either.
   const startEnds = !isGiven && from !== 'platform';
@@ -126,6 +129,7 @@ function eventOf(match: ErrorMatch, isGiven: boolean, isOver: boolean): AppLogEv
     ...(match.blockingCall && { blockingCall: match.blockingCall }),
     ...(match.afterEachConnect && { afterEachConnect: match.afterEachConnect }),
     ...(match.relapse?.afterMs && { cameBackAfterMs: match.relapse.afterMs }),
+    ...(match.hasRecoveryLine && !isOver && { hasRecoveryLine: true }),
     isOver,
   };
 }

@@ -275,6 +275,25 @@ test('a wait with a limit before a trace is no start that gave up', () => {
   expect(read(`Waiting for tasks (timeout: 30s)...\n${trace}`).events).toMatchObject([{ kind: 'timed-out' }]);
 });
 
+test('an error that came back is over when a quiet log is old enough', () => {
+  const [timeout, connected] = ['Timeout reading from redis:6379', 'Connected to Redis'];
+  const lines = [timeout, connected, timeout, connected];
+  const timed = ['00', '01', '20', '21'].map((second, index) => `2026-01-02T03:00:${second}Z ${lines[index]}`);
+  const eventAt = (time: string, log: string[], writtenAt?: string) => {
+    const msOf = (at: string) => Date.parse(`2026-01-02T${at}Z`);
+    const written = writtenAt && { written: { fromMs: 1, untilMs: msOf(writtenAt) } };
+    const tail = { text: log.join('\n'), skippedBytes: 0, skippedLines: 0, ...written };
+    return readAppLog('app.log', tail, { from: 'argument', nowMs: msOf(time) }).events[0];
+  };
+  expect(eventAt('03:00:50', timed)).toMatchObject({ isOver: false, hasRecoveryLine: true });
+  expect(eventAt('03:01:10', timed)?.isOver).toBe(true);
+  expect(eventAt('23:00:00', timed.slice(0, -1))?.isOver).toBe(false);
+  // The log's times are those of another zone, or it has none.
+  expect(eventAt('01:01:10', timed, '01:00:21')?.isOver).toBe(true);
+  expect(eventAt('03:01:00', lines, '03:00:21')?.isOver).toBe(false);
+  expect(eventAt('03:11:00', lines, '03:00:21')?.isOver).toBe(true);
+});
+
 test('lines are counted from the beginning of the file', () => {
   const fact = readAppLog(
     'a',
