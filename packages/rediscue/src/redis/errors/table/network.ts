@@ -405,8 +405,8 @@ export const networkRows = rowsOf('connection', [
     causes: [
       ['slow-command', 'A slow command or script blocks the server.'],
       ['busy-app', 'The app itself is short of CPU or threads, and reads the reply too late.'],
-      ['slow-path', 'The server is overloaded or frozen, or the network or a proxy holds up the connection.'],
-      ['silent-drop', 'A firewall or load balancer has dropped the idle connection silently. Turn on TCP keep-alive.'],
+      ['slow-path', 'The server is overloaded or frozen, or the network or a proxy is slow.'],
+      ['silent-drop', 'A firewall or proxy has dropped the idle connection. Turn on TCP keep-alive.'],
       ['blocking-command', "A blocking command such as BLPOP waits longer than the client's timeout."],
       ifItNeverWorks('the client is not connected. Check its address, and whether the server needs TLS.'),
     ],
@@ -446,7 +446,7 @@ export const networkRows = rowsOf('connection', [
     causes: [
       ifItNeverWorks('a firewall drops the packets, or only one side uses TLS.'),
       ['slow-command', 'A slow command or script blocks the server.'],
-      ['slow-path', 'The server is overloaded or frozen, or the network or a proxy holds up the connection.'],
+      ['slow-path', 'The server is overloaded or frozen, or the network or a proxy is slow.'],
       'The app itself is too busy, or its connection was dropped while it was idle.',
     ],
     hints: [privateEndpoint, tlsOnly],
