@@ -209,6 +209,24 @@ test.each([
   expect(text).toContain('Set REDIS_PASSWORD in .env.staging');
 });
 
+test.each([
+  ['.env.staging', 'staging', false],
+  ['.env.staging.local', 'staging', false],
+  ['.env.eu', 'eu', false],
+  ['.env.development', 'development', true],
+])('a password without a host in .env, and another port of this machine in %s', async (file, name, isSent) => {
+  await using world = new World();
+  const server = await startServer(world);
+  await server.call('CONFIG', 'SET', 'requirepass', secret);
+  const folder = projectFolder(world, {
+    '.env': `REDIS_PASSWORD=${secret}\n`,
+    [file]: `REDIS_HOST=127.0.0.1\nREDIS_PORT=${server.port}\n`,
+  });
+  const { status, stdout, stderr } = await runCommand(world, ['keys'], { folder, environment: { NODE_ENV: name } });
+  const isWithheld = (stdout + stderr).replace(/\s+/g, ' ').includes('REDIS_PASSWORD in .env:1 was not sent');
+  expect([status === 0, isWithheld], stdout + stderr).toEqual([isSent, !isSent]);
+});
+
 const readsStore =
   "const Redis = require('ioredis');\nnew Redis({ host: process.env.STORE_HOST, port: process.env.STORE_PORT, " +
   'password: process.env.STORE_PASSWORD });';

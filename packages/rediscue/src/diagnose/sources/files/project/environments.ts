@@ -68,9 +68,12 @@ const canonical = (word: string): string | null =>
 /** Some word of the name is that of a usual environment: `shop-prod`. */
 export const isEnvironment = (name: string): boolean => name.split(/[._-]/).some((word) => canonical(word) !== null);
 
+/** It names an environment that runs on a developer's machine: `dev`, `.env.test`. */
+export const isForOwnMachine = (name: string): boolean =>
+  ['development', 'test', 'docker'].some((local) => namesEnvironment(name, local));
+
 /** A usual environment that doesn't run on a developer's machine: `staging`, `shop-prod`. */
-export const isDeployment = (name: string): boolean =>
-  isEnvironment(name) && !['development', 'test', 'docker'].some((local) => namesEnvironment(name, local));
+export const isDeployment = (name: string): boolean => isEnvironment(name) && !isForOwnMachine(name);
 
 /** A path or a word names that environment, in any spelling: `settings/prod.py` names `production`. */
 export function namesEnvironment(text: string, environment: string): boolean {

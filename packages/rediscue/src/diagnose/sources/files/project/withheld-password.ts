@@ -1,9 +1,12 @@
+import { basename } from 'node:path';
 import { isOwnMachine } from '../../../../common/own-machine.ts';
 import type { Source, Target } from '../../../../redis/target/index.ts';
+import { defaultPort } from '../../../../redis/target/schemes.ts';
 import { type Layer, targetsFromLayers } from '../environment/index.ts';
 import { isSameServer } from '../environment/same-server.ts';
 import { partsOfName } from '../settings/name-parts.ts';
 import type { RawLayer } from './effective-layers.ts';
+import { isForOwnMachine } from './environments.ts';
 
 const fileOf = ({ origin }: Pick<Layer, 'origin'>): string | null => (origin.kind === 'env-file' ? origin.file : null);
 
@@ -15,6 +18,12 @@ const withoutLogins = (layer: Layer): Layer => ({
   ...layer,
   values: Object.fromEntries(Object.entries(layer.values).filter(([name]) => !isLogin(name))),
 });
+
+/** In a deployment's file, such as `.env.staging.local`, another port of this machine is usually a tunnel. */
+function isLocalServer({ fact }: Target, file: string, ownPort = defaultPort(fact.kind)): boolean {
+  const isAtHome = isForOwnMachine(basename(file).replace(/\.local$/, ''));
+  return fact.addresses.every(({ host, port }) => isOwnMachine(host) && (isAtHome || port === ownPort));
+}
 
 /**
  * The target without the credentials that another env file has for its own server. The password in `.env` goes to the
@@ -34,7 +43,7 @@ export function withOwnLogin(target: Target, stack: readonly Layer[], given: rea
   const isTheirs =
     theirs && hostSource(theirs)
       ? isSameServer(theirs.fact, target.fact)
-      : side === 'all' || target.fact.addresses.every(({ host }) => isOwnMachine(host));
+      : side === 'all' || isLocalServer(target, addressIn, theirs?.fact.addresses[0]?.port);
   const own = isTheirs
     ? undefined
     : forUse(stack.map((layer) => (others.includes(layer) ? withoutLogins(layer) : layer)));
