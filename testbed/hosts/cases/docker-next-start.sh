@@ -48,7 +48,8 @@ row_undo() {
 row_undo_without_snapshots() {
   up "$data" 'command: redis-server --save ""'; write; replies OK config set appendonly yes
   apply appendonly=yes; dev 'rediscue run recreate-container --yes' || wrong "no new container"
-  dev 'rediscue undo config-1 --yes'; says 'writes get lost' || wrong "the undo doesn't warn of the next container"
+  dev 'rediscue undo config-1 --yes' && wrong "the undo ends with 0"
+  says 'loses all keys' || wrong "the undo doesn't warn of the next container"
   says recreate-container && wrong "the undo advises a container that saves nothing"
   dev 'rediscue run recreate-container --yes'; says 'a restart loses all data' || wrong "the new container has no warning"
   whole "by the new container"

@@ -227,7 +227,7 @@ function undoneWords({
 }: RunProgress): Pick<RunDocument, 'sentence' | 'lead'> {
   const evicted =
     evictedKeys === 0 ? null : `Redis has evicted ${plural(evictedKeys, 'key')} since the change. They are gone.`;
-  const harms = remaining.filter(isHarm).map(({ summary }) => summary);
+  const harms = remaining.filter((each) => isHarm(each) || each.key === 'run/not-saved').map(({ summary }) => summary);
   const parts = [why, evicted, cause, ...harms].filter((each) => each !== null);
   const lead =
     parts.map((each, index) => (index < parts.length - 1 ? each.replace(/\.?$/, '.') : each)).join(' ') || null;

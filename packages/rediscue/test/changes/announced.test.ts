@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import {
+  foretoldOfNewContainer,
   leftUnannounced,
   missingInCopies,
   unannouncedAtRestart,
@@ -111,4 +112,12 @@ test('a copy may lack the writes that the text gives up, but no older value', ()
   const evidence = { before: items({ old: 'v1' }), copies: [items({})] };
   const printed = "An undo can't bring back any writes to these keys during the restore.";
   expect(names(missingInCopies(lost('old', 'new'), printed, evidence))).toEqual(['old']);
+});
+
+test('only a command that fails can foretell what a new container loses', () => {
+  const gives = 'A new container gives 127.0.0.1:6379 `appendonly no` (now yes).';
+  const text = `${gives} Only the append-only file has its data, so it\n  then loses all keys.`;
+  expect(foretoldOfNewContainer({ status: 1, text })).toEqual({ settings: ['appendonly'], losesKeys: true });
+  expect(foretoldOfNewContainer({ status: 0, text })).toEqual({ settings: [], losesKeys: false });
+  expect(foretoldOfNewContainer({ status: 1, text: `${gives} Writes get lost.` }).losesKeys).toBe(false);
 });

@@ -179,6 +179,16 @@ export function unannouncedAtRestart(differences: readonly Difference[], printed
   return beyond(byRestart, text, beyondEviction(Math.min(evicted, evictionsIn(text)), differences));
 }
 
+/** What a command that has failed says of the next container. Beside exit code 0, no warning excuses a loss. */
+export function foretoldOfNewContainer({ status, text }: { status: number | null; text: string }) {
+  const warning = /A new container gives \S+ (.*?)\. (.*?)\./.exec(status === 1 ? unwrapped(text) : '');
+  const [, values = '', harm = ''] = warning ?? [];
+  return {
+    settings: [...values.matchAll(/`(\S+) /g)].map(([, name]) => name),
+    losesKeys: harm.endsWith('loses all keys'),
+  };
+}
+
 /** It says that the app's writes will fail. */
 export const announcesRefusals = (printed: string): boolean =>
   /refuses? (all )?writes|get the error \w+ for every write/i.test(unwrapped(printed));

@@ -2,6 +2,7 @@ import { eventually } from '../../../../testbed/index.ts';
 import {
   announcesRefusals,
   type Evidence,
+  foretoldOfNewContainer,
   leftUnannounced,
   missingInCopies,
   namesSetting,
@@ -178,11 +179,14 @@ export class Judge {
     services[0].up(services);
     const after = await settled(this.#stage, this.#app.deleted, areLinked(before.servers));
     const { lately } = await this.#stage.evictions.count();
-    if (before.servers.every(savesData))
+    const foretold = foretoldOfNewContainer(answer);
+    if (before.servers.every(savesData) && !foretold.losesKeys)
       this.#report('up -d', unannouncedAtRestart(dataDifferences(before.items, after.items), answer.text, lately));
     // What the reboot has undone was judged then, and may come back.
     const unexpected = new Set(serverDifferences(changed.servers, after.servers).map(stateOf));
-    const settings = serverDifferences(before.servers, after.servers).filter((each) => unexpected.has(stateOf(each)));
+    const settings = serverDifferences(before.servers, after.servers).filter(
+      (each) => unexpected.has(stateOf(each)) && !foretold.settings.includes(each.name),
+    );
     this.#report('up -d', settings, 'false success');
     await this.#expectReplicas('up -d', before.servers, after);
   }

@@ -99,21 +99,31 @@ export async function undoJournal(
 ): Promise<EndedRun> {
   const undone = await withTools(journal, target, options, context, (tools, onStep) => undo(journal, tools, onStep));
   if (context.signal.aborted) return interrupted(journal);
-  const notes = [...undone.verdict.notes, ...(await leftInContainer(journal.record, options.target, context))];
-  endUndo(journal, { ...undone, verdict: { ...undone.verdict, notes } }, cause);
-  return settled(journal.record, undone.left.length + undone.verdict.harms.length === 0 ? 0 : 1);
+  const inContainer = await leftInContainer(journal.record, options.target, context);
+  const notes = [...undone.verdict.notes, ...inContainer.notes];
+  const harms = [...undone.verdict.harms, ...inContainer.harms];
+  endUndo(journal, { ...undone, verdict: { ...undone.verdict, notes, harms } }, cause);
+  return settled(journal.record, undone.left.length + harms.length === 0 ? 0 : 1);
 }
 
 /** A container that was replaced after the run has the undone options in its command. */
-async function leftInContainer(record: RunRecord, target: string | undefined, context: RunContext): Promise<string[]> {
-  if (record.next === undefined) return [];
+async function leftInContainer(
+  record: RunRecord,
+  target: string | undefined,
+  context: RunContext,
+): Promise<Pick<Undone['verdict'], 'notes' | 'harms'>> {
+  if (record.next === undefined) return { notes: [], harms: [] };
+  const causes = (await presentCauses(record, target, context)).filter(({ code }) => code === 'config/undone-by-start');
+  if (record.operations.some(({ kind }) => kind === setConfig.kind)) {
+    const commands = record.next.map(({ command }) => `Run \`${command}\`.`).join(' ');
+    return { notes: causes.map(({ summary }) => `${summary} ${commands}`), harms: [] };
+  }
   // If the run has only edited a file, the container has the values from before the run, and a new one would lose them.
-  const hasSet = record.operations.some(({ kind }) => kind === setConfig.kind);
-  const commands = hasSet
-    ? record.next.map(({ command }) => `Run \`${command}\`.`).join(' ')
-    : 'See how to keep it: rediscue diagnose';
-  const causes = await presentCauses(record, target, context);
-  return causes.flatMap(({ code, summary }) => (code === 'config/undone-by-start' ? `${summary} ${commands}` : []));
+  const texts = (isSerious: boolean) =>
+    causes.flatMap((each) =>
+      each.isSerious === isSerious ? `${each.summary} To keep it, see \`rediscue diagnose\`.` : [],
+    );
+  return { notes: texts(false), harms: texts(true).map((summary) => ({ key: 'run/not-saved', summary })) };
 }
 
 /** Writes how an undo has ended: why steps stay as they are, and what the guard saw. */

@@ -15,6 +15,7 @@ const harms: Record<Harm, string> = {
   replica: 'It then refuses writes, and replaces its keys with those of the old primary.',
   'old-log': "It then loads only an append-only file that it doesn't write now, and loses keys.",
   'no-log': 'It then ignores its append-only file, so writes get lost.',
+  'no-data': 'Only the append-only file has its data, so it then loses all keys.',
   'no-saves': 'It then saves nothing.',
   memory: 'Its data then has no room, so it refuses writes or evicts keys.',
   'few-replicas': 'It then refuses writes, as it has fewer replicas.',

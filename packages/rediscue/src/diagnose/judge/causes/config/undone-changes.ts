@@ -7,7 +7,7 @@ import { atRestart, gives, inNewContainer, type NextStart, runningValue, type St
 import { compared, differences, ownFile, wasNeverSet } from './own-file.ts';
 import { staysCache, withTooLittleMemory } from './too-little-memory.ts';
 
-export type Harm = 'replica' | 'old-log' | 'no-log' | 'no-saves' | 'memory' | 'few-replicas';
+export type Harm = 'replica' | 'old-log' | 'no-log' | 'no-data' | 'no-saves' | 'memory' | 'few-replicas';
 
 /** A value of a running server that its next start doesn't have. */
 export interface UndoneChange {
@@ -36,8 +36,9 @@ function harmOf(at: EndpointView, name: string, live: string, start: NextStart, 
   if (name === 'save') return savesNothing ? 'no-saves' : null;
   if (name !== 'appendonly') return null;
   if (value === 'yes') return 'old-log';
+  if (at.config('save')?.trim() === '') return 'no-data';
   // If only the new container has the log, it finds one that ended at the restart.
-  return isSaved || savesNothing || at.config('save')?.trim() === '' ? 'no-log' : null;
+  return isSaved || savesNothing ? 'no-log' : null;
 }
 
 /** Harmful ones first. Without those of a server's own file, which config/drift and its neighbours report. */
@@ -72,7 +73,7 @@ export function undoneChanges(at: EndpointView): UndoneChange[] {
     if (isSaved) return wasSet || name === 'replicaof' ? change : [];
     if (reported.includes(name) || (by === 'restart' && file !== null && next.from === 'file')) return [];
     // Whoever edits a file wants its new value, but not to lose data by it.
-    if (by === 'new container' && harm === 'no-log') return change;
+    if (by === 'new container' && (harm === 'no-log' || harm === 'no-data')) return change;
     if (by === 'new container' || !wasSet)
       return next.from !== 'default' && (harm === 'old-log' || harm === 'replica') ? change : [];
     // `stop-writes` is meant to end.
