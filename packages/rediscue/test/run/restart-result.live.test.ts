@@ -1,8 +1,9 @@
 import { appendFileSync, readFileSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { Redis } from 'ioredis';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { projectFolder, type Server, startServer, World } from '../../../../testbed/index.ts';
+import { eventually, projectFolder, type Server, startServer, World } from '../../../../testbed/index.ts';
 import { runCommand } from '../run.ts';
 
 const password = 'Vd41xs9QhhT2c7Lk';
@@ -109,4 +110,19 @@ test.each(['', 'logfile ""'])('a start that fails quotes the server, with %j', a
   await start({});
   appendFileSync(server.configFile, `\n${line}\nloadmodule missing.so\n`);
   expect(await run()).toEqual(ends(3, 'missing.so failed to load'));
+});
+
+test.each([
+  ['asks for jobs again', true],
+  ['only reconnects', false],
+])('a worker that %s after the restart', async (_, resends) => {
+  await start({});
+  const worker = new Redis(server.port, { autoResendUnfulfilledCommands: resends, maxRetriesPerRequest: null });
+  world.defer(() => worker.disconnect());
+  worker.on('error', () => undefined);
+  worker.brpop('jobs', 0).catch(() => undefined);
+  await eventually('it waits', async () => String(await server.call('INFO')).includes('blocked_clients:1'));
+  const { status, text } = await run();
+  const isWarned = /1 client waited for jobs .* \(BRPOP\), .* restart your workers/.test(text);
+  expect([status, isWarned], text).toEqual([0, !resends]);
 });

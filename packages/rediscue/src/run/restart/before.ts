@@ -30,6 +30,8 @@ export interface Before {
   /** These are absent if the server couldn't be asked, or an earlier release has begun the run. */
   byHand?: SetByHand;
   version?: string | undefined;
+  /** The commands in which workers waited for jobs. */
+  waiting?: string[];
   /** Its log file, and how long that was. */
   log?: { file: string; bytes: number } | undefined;
   /** Sentinels give it its role. */

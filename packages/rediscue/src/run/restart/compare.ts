@@ -18,6 +18,7 @@ import { differencesAfter, versionIn } from './differences.ts';
 import { takesApp, whenBack } from './login.ts';
 import { compareKeys, compareWithFiles, type DataAnswer, newestCopy } from './lost-data.ts';
 import { isPlanned, type PlannedStart } from './start.ts';
+import { missingWorkers } from './workers.ts';
 
 /**
  * Gives a started server what it had only in memory, and says what still differs. Throws if it doesn't answer.
@@ -96,6 +97,10 @@ export async function compare(
       live === null ? 'See why: rediscue diagnose' : `To let it in again: rediscue undo ${journal.record.id}`;
     verdict.harms.push({ key: 'run/new-errors', summary: `${server} refuses the credentials of your app. ${next}` });
   }
+  if (before.waiting?.length && !isReplica && !start.mayLockOut && verdict.harms.length === 0)
+    await askServer('whether your workers are back', async (at) =>
+      verdict.notes.push(...(await missingWorkers(before.waiting ?? [], at, tools))),
+    );
   if (isWhole && verdict.harms.length === 0) for (const each of before.spare) letExpire(join(tools.folder, each));
   if (journal.record.copies.length === 0) verdict.notes.push(...(await lastingCopies(tools)));
   return verdict;

@@ -25,6 +25,7 @@ import { allInfo } from './keys.ts';
 import { isRefusedLogin, takesApp } from './login.ts';
 import { setByHand } from './set-by-hand.ts';
 import type { PlannedStart } from './start.ts';
+import { waitingIn } from './workers.ts';
 
 /** One step of a run, one way. */
 export interface StepOfRun {
@@ -84,19 +85,18 @@ const canAsk = (server: string, { way, tools }: StepOfRun): Promise<boolean> =>
 
 async function readServer(at: RunServer, tools: Tools): Promise<Before> {
   const info = await allInfo(at);
-  const [clients = null] = await at.all([['CLIENT', 'LIST']]);
+  const [list = null] = await at.all([['CLIENT', 'LIST']]);
+  const clients = parseClientList(list) ?? [];
   const before: Before = {
     ...nothingKnown(),
     runId: info.get('run_id') ?? null,
     tookApp: await takesApp(at.name, tools),
-    usersInUse: [
-      tools.target.credentials.username ?? 'default',
-      ...new Set(parseClientList(clients)?.flatMap(({ user }) => user ?? [])),
-    ],
+    usersInUse: [tools.target.credentials.username ?? 'default', ...new Set(clients.flatMap(({ user }) => user ?? []))],
     // Before 7.0, a server doesn't count subcommands.
     hasSetUsers: info.has('cmdstat_acl|setuser') || info.has('cmdstat_acl'),
     byHand: setByHand((field) => info.get(field)),
     version: versionIn(info),
+    waiting: waitingIn(clients),
     isWatched: tools.target.fact.primaryName != null || (await isWatched(at.connection, tools.signal)),
   };
   const unread = await answerOf(`whether ${at.name} has its keys, users and settings`, async () => {
