@@ -4,7 +4,7 @@ import { withoutMark } from '../../../common/text-file.ts';
 import type { FilePlace } from '../../../facts/index.ts';
 import type { LogKind } from '../../../facts/log-kinds.ts';
 import { type Reading, readClues } from '../clues.ts';
-import { matchText, type RowMatch } from '../match.ts';
+import { matchText } from '../match.ts';
 import type { ErrorRow } from '../row.ts';
 import { errorRow } from '../table/index.ts';
 import { addressIn, type ErrorAddress, errorAddressText } from './address.ts';
@@ -12,6 +12,7 @@ import { blockingCallIn } from './blocking-call.ts';
 import { innermostFirst, unquotedInnermost } from './chain.ts';
 import { clientException } from './client-exception.ts';
 import { Election } from './election.ts';
+import { endOf, monitoredIn, type OpenError, recoveryOfApp } from './ending.ts';
 import { EntrySplitter } from './entries.ts';
 import { type Entry, fullMessage } from './entry.ts';
 import { InfoCounters, isCounter } from './info-counters.ts';
@@ -19,7 +20,7 @@ import { LastUnknown, type UnknownError } from './last-unknown.ts';
 import { overlap } from './lines.ts';
 import { LogOrder } from './order.ts';
 import { withoutRandomWords } from './random-words.ts';
-import { type Recovery, recoveryIn } from './recovery.ts';
+import type { Recovery } from './recovery.ts';
 import { hasExpired, hasOutlasted, type Position, type ReadTime, type Relapse, relapseOf } from './relapse.ts';
 import { Rhythm } from './rhythm.ts';
 import { namesRedis, type Service, serviceOf } from './service.ts';
@@ -100,19 +101,14 @@ export interface ReadOptions {
 type Time = Entry['time'];
 
 /** A match while the log is read. Only the first entry is kept, and masked at the end. */
-interface Group {
+interface Group extends OpenError {
   entry: Entry;
-  rows: [RowMatch, ...RowMatch[]];
-  service: Service | null;
-  dependency: string | null;
   address: ErrorAddress | null;
   source: FilePlace | null;
   count: number;
   firstTime: Time;
   last: Entry;
   lastTime: Time;
-  /** Of the last entry. */
-  logKind: LogKind | null;
   recovery: { kind: Recovery['kind']; index: number; time: Time } | null;
   relapse: Relapse | null;
   rhythm: Rhythm;
@@ -382,33 +378,6 @@ const shownException = (text: string, mask: ReturnType<typeof masker>): string =
   withoutRandomWords(mask(withoutTime(text), shownLength))
     .replace(/(?<!\w)(["'])(?:.*\1(?!\w)|.*)/g, '$1***$1')
     .replace(/[^\s/]+@/g, '***@');
-
-/** The primary, replica or Sentinel that a line of a Sentinel is about. */
-const monitoredIn = (line: string): string | undefined =>
-  /[+-](?:switch-master|[a-z-]{1,40} (?:master|slave|sentinel)) (\S+)/.exec(line)?.[1];
-
-/** These keep a server from starting. Other faults of its files may last after a start. */
-const ofStart: readonly LogKind[] = ['chdir-failed', 'rdb-unreadable', 'aof-unreadable', 'aof-directory-failed'];
-
-function isEndedBy({ rows: [{ row, line }], logKind }: Group, { message }: Entry, later: LogKind): boolean {
-  if (later === 'ready' && ofStart.some((kind) => kind === logKind)) return true;
-  return row.overAt?.includes(later) === true && monitoredIn(line) === monitoredIn(message);
-}
-
-const recoveryOfApp = (entry: Entry): ReturnType<typeof recoveryIn> =>
-  entry.format === 'server' ? null : recoveryIn(entry);
-
-/** How a later entry ends an error, if it does. */
-function endOf(
-  group: Group,
-  later: Entry,
-  logKind: LogKind | null,
-  ofApp = recoveryOfApp(later),
-): Recovery['kind'] | null {
-  if (group.rows[0].row.origin === 'server-log')
-    return logKind !== null && isEndedBy(group, later, logKind) ? 'recovered' : null;
-  return ofApp?.(group.dependency) ?? (group.service === 'redis' ? ofApp?.('redis') : null) ?? null;
-}
 
 function addressOf(row: ErrorRow, line: string, said: string): ErrorAddress | null {
   // A piece of a broken URL may be a piece of its password. A server's lines name its clients and peers.
