@@ -30,8 +30,8 @@ export function unsentUser(at: EndpointView): CauseFinding | null {
     evidence: ['auth', 'target'],
     where: place ?? placeOf(target, 'password'),
     remedies: change(
-      'Give that client the user name too, and restart it. If it takes a URL, you can put the user there: ' +
-        `redis://${user}:PASSWORD@${subject}`,
+      'Give that client the user name too, and restart it. In a URL, it stands before the password: ' +
+        `\`redis://:\` becomes \`redis://${user}:\``,
       place ?? placeOf(target, 'password'),
     ),
   };
