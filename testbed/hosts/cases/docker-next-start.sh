@@ -37,6 +37,13 @@ data='volumes: ["one:/data"]' with_file='volumes: ["one:/data", "./redis.conf:/e
 reads='command: redis-server /etc/redis.conf'
 
 row_command() { up "$data"; write; apply appendonly=yes; last_step; lasts appendonly yes; }
+row_typed_url() {
+  up "$data"; write
+  local typed='rediscue config apply appendonly=yes --target redis://127.0.0.1:6379 --yes'
+  dev "cd \$(mktemp -d) && $typed" && wrong "it ends with 0"
+  says 'without a URL' || wrong "no way on"
+  apply appendonly=yes; last_step; lasts appendonly yes
+}
 row_agent() {
   up "$data"; write; apply appendonly=yes
   dev 'timeout 30 rediscue watch'; says 'A restart gives|next start undoes' || wrong "the agent is silent"

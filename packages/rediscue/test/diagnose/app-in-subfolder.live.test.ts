@@ -37,11 +37,12 @@ test('a client without the user name is named, and not the password that works f
 test.each(['web.env', '.env.production'])("it doesn't get a container's %s", async (file) => {
   await using world = new World();
   const [server, port] = [await startServer(world), await freePort()];
+  const fallback = `redis://127.0.0.1:${port}`;
   const folder = projectFolder(world, {
     'compose.yaml': `services:\n  web:\n    image: shop:1\n    network_mode: host\n    env_file: ${file}\n`,
     [file]: `REDIS_URL=redis://127.0.0.1:${server.port}\n`,
     'worker/package.json': '{"dependencies":{"ioredis":"5"}}',
-    'worker/index.js': `const Redis = require('ioredis');\nnew Redis(process.env.REDIS_URL || 'redis://127.0.0.1:${port}');\n`,
+    'worker/index.js': `const Redis = require('ioredis');\nnew Redis(process.env.REDIS_URL || '${fallback}');\n`,
   });
   const environment = { DOCKER_HOST: 'unix:///nonexistent' };
   const { status, stdout } = await runCommand(world, ['diagnose'], { folder, environment });

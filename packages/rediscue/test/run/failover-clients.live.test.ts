@@ -80,7 +80,9 @@ test('ioredis follows a failover by Sentinel, its undo and a drill, without an e
   await eventually('the Sentinel has checked the replica', async () =>
     String(await first.call('SENTINEL', 'REPLICAS', 'mymaster')).includes('master-link-status,ok'),
   );
-  await succeeds('drill', 'failover', ...target);
+  const { status, text } = await call('drill', 'failover', ...target);
+  // Only the logs show who has changed a role.
+  expect(status, [text, ...[replica, ...sentinels].map((each) => each.log().slice(-3000))].join('\n')).toBe(0);
   await app.follows(replica.port);
   expect(app.errors).toEqual([]);
 });

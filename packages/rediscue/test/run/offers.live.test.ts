@@ -110,9 +110,11 @@ test('each of two frozen servers of one target gets a command that continues it'
   for (const { pid } of frozen) process.kill(pid, 'SIGSTOP');
   for (const node of nodes.slice(0, 3)) {
     const client = await node.client();
-    await eventually('both have failed', async () =>
-      /,fail .*,fail /s.test(String(await client.quietly('CLUSTER', 'NODES'))),
-    );
+    await eventually('both have failed', async () => {
+      const known = String(await client.quietly('CLUSTER', 'NODES'));
+      if (!/,fail .*,fail /s.test(known)) throw new Error(`${known}\n${node.log().slice(-2000)}`);
+      return true;
+    });
   }
   writeFileSync(join(folder, '.env'), `REDIS_URL=${target}\n`);
   const report = await diagnose();

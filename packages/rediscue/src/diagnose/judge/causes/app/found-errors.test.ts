@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { plainApp } from '../../../../facts/app-entry.ts';
 import { projectView } from '../../view.ts';
 import { serverProcess } from '../example-parts.ts';
 import { debianUnit } from '../example-units.ts';
@@ -90,4 +91,21 @@ test.each([
   const machine = { foundLogs: { logs, editedMs: 0 } };
   const facts = exampleFacts({ endpoints: { '127.0.0.1:6379': server }, machine } as ExampleFacts);
   expect(loggedErrors(projectView(facts))).toHaveLength(count);
+});
+
+test.each([
+  ['has counted its refusals', 12, 1],
+  ['has refused nobody', 0, 0],
+])('an app in another folder logs an error without an address, and this server %s', (_, refusals, targets) => {
+  const at = new Date(ago(5)).toISOString();
+  const events = [event({ kind: 'no-auth', error: 'reply/noauth', address: null, count: 10, at })];
+  const logs = [{ log: withLog(events, { from: undefined }).machine.appLog, untilMs: ago(5), app: 'shop.service' }];
+  const apps = [plainApp('unit', 'shop.service', { state: 'running', isOfProject: false })];
+  const info = { value: { uptime_in_seconds: '900', errorstat_NOAUTH: `count=${refusals}` } };
+  const endpoints = { 'redis.example:6379': { auth: { openWithoutLogin: false }, info } };
+  const facts = exampleFacts({
+    endpoints,
+    machine: { foundLogs: { logs, editedMs: 0 }, apps: { apps } },
+  } as ExampleFacts);
+  expect(loggedErrors(projectView(facts)).flatMap((error) => error.targets)).toHaveLength(targets);
 });
