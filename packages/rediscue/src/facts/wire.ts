@@ -177,4 +177,8 @@ export const PingsFact = z.object({
 export type PingsFact = z.infer<typeof PingsFact>;
 
 /** A server that had answered then answered nothing for at least so long, while Rediscue itself ran on time. */
-export const StallFact = z.object({ waitedMs: z.number() });
+export const StallFact = z.object({
+  waitedMs: z.number(),
+  /** Our batch of questions got no answer twice. In between, a new connection's small requests got one at once. */
+  sparesSmall: z.literal(true).exactOptional(),
+});

@@ -1,7 +1,7 @@
 // Faults of a single connection, beside a Redis that is prompt for everybody else.
 
 import { once } from 'node:events';
-import { readFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { can, eventually, namespace, nodeProject, startServer, World } from '../../../../testbed/index.ts';
@@ -61,6 +61,10 @@ test.runIf(can('namespaces') && can('firewall'))('lost large packets are not a d
   const { status, first } = await diagnose(world, folder, ['--pid', pid, '--window', '4s']);
   expect([status, first]).toEqual([1, expect.stringMatching(/timeout\/path.*MTU/)]);
   expect(first).not.toContain('Restart your app');
+  const withoutApp = await diagnose(world, mkdtempSync(join(world.folder, 'empty-')), [
+    `redis://${far.inside}:${server.port}`,
+  ]);
+  expect(withoutApp.first).toMatch(/answers small requests at once.*MTU/);
 });
 
 test.runIf(process.platform === 'linux')('--pid reads the log that its parent writes', slow, async () => {

@@ -1,5 +1,5 @@
 import { stopwatch } from '../../common/own-time.ts';
-import { type FactsOfServer, neverAnswered, stoppedAnswering } from '../../facts/timeouts.ts';
+import { type FactsOfServer, neverAnswered, shortStallMs, stoppedAnswering } from '../../facts/timeouts.ts';
 import type { Endpoint, Target } from '../../redis/target/types.ts';
 import type { ProbeContext } from '../sources/probes/context.ts';
 import type { CompareReadings, HostProbe, ReachedServer } from '../sources/probes/interface.ts';
@@ -51,6 +51,7 @@ export async function checkServer(
   const earlier = new Set(context.facts);
   const server = { target: name, subject };
   const mayRepeat = () => !context.signal.aborted && context.remaining() >= secondCheckMs;
+  let hasLostBatch = false;
   const check = async (isLast: boolean): Promise<boolean | 'again'> => {
     unanswered.add(server);
     using waited = stopwatch();
@@ -66,7 +67,13 @@ export async function checkServer(
     }
     const onAnswered = () => void unanswered.delete(server);
     const isUsable = await inspect(endpoint, target, reached, whereabouts, consumers, context, onAnswered);
-    return !isLast && stoppedAnswering(get) && mayRepeat() ? 'again' : isUsable;
+    if (!stoppedAnswering(get)) return isUsable;
+    const stall = get('stall');
+    const lostOnlyBatch = answeredSmall(get, wait.waitedMs);
+    // A server that hangs would seldom be back just when we give up, and hang again at the same request.
+    if (stall && hasLostBatch && lostOnlyBatch) stall.sparesSmall = true;
+    hasLostBatch = lostOnlyBatch;
+    return !isLast && mayRepeat() ? 'again' : isUsable;
   };
   unfinished.add(subject);
   let outcome = await check(false);
@@ -78,6 +85,15 @@ export async function checkServer(
   }
   unfinished.delete(subject);
   return outcome === true;
+}
+
+/** Connecting, the login and the PINGs take about so many round trips. */
+const firstRoundTrips = 15;
+
+/** The first requests of a connection, which each fit into one packet, were answered without a stall. */
+function answeredSmall(get: FactsOfServer, waitedMs: number): boolean {
+  const { rttMs = [], lost = 0 } = get('ping') ?? {};
+  return rttMs.length > 0 && lost === 0 && waitedMs < shortStallMs + firstRoundTrips * Math.min(...rttMs);
 }
 
 function close({ connection, adminConnection }: ReachedServer): void {

@@ -6,6 +6,7 @@ import { defineCause, type EndpointView } from '../define.ts';
 import { call, fix } from '../fixes/index.ts';
 import { hurt, isSentinel } from '../live/index.ts';
 import { timingOut, twice } from '../timeout/examples.ts';
+import { checkMtu } from '../timeout/path.ts';
 import { recent } from './slow-command.ts';
 
 /** A batch of questions may need several round trips. On a slow network, they add up to a long wait. */
@@ -81,14 +82,18 @@ export default defineCause({
         ? `${numberText(count)} times in ${milliseconds(windowMs)}, for up to ${waited}`
         : `for at least ${waited} during the check`;
     const slowMs = sum(recent(at)?.filter((entry) => entries.includes(entry)) ?? [], ({ micros }) => micros / 1000);
+    const mayBeMtu = at.get('stall')?.sparesSmall === true && count === 0 && !logged;
     return {
-      summary: `${at.subject} stopped answering ${how}.${command}`,
+      summary: mayBeMtu
+        ? `${at.subject} answers small requests at once, but a larger one got no answer for ${waited}, twice.`
+        : `${at.subject} stopped answering ${how}.${command}`,
       evidence: ['stall', 'pings', 'waits', 'ping', logged && 'slowlog'],
       // A PING also waits behind many shorter commands.
       causedBy: [...busy, ...(slowMs >= worstMs / 2 ? ['latency/slow-command'] : [])],
       // `top` doesn't know how the app gets to a server.
       ...(at.get('learned') && hurt(at, isSentinel(at) ? 'warning' : 'error')),
       remedies: [
+        mayBeMtu && fix(`${checkMtu}. Or a proxy ignores a command`),
         fix('Find what held the server or its network, and remove that: a long command, a fork, or a paused machine'),
         !isSentinel(at) &&
           fix('See what blocked it', [call(at, 'SLOWLOG', 'GET', '10'), call(at, 'LATENCY', 'DOCTOR')]),
@@ -99,6 +104,11 @@ export default defineCause({
   examples: {
     bad: [
       { name: 'no answer for four seconds', facts: { stall: { waitedMs: 4000 } } },
+      {
+        name: 'only large requests are lost',
+        says: 'small requests',
+        facts: { stall: { waitedMs: 4000, sparesSmall: true } },
+      },
       { name: 'one PING waits long', says: 'at least 1.2 s', facts: pinged([1200]) },
       { name: 'short stalls, again and again', says: '3 times in 5 s', facts: pinged([310, 290, 280]) },
       { name: 'while an app was followed', says: '2 times in 6 s', facts: timingOut({ stalls: held(400) }, []) },

@@ -7,7 +7,7 @@ import type { Clue } from './sides.ts';
 const unexplained = twice({ command: null, process: null });
 const stuck = { fromMs: 0, untilMs: 5990, isOpen: true, stuckBytes: 5000 };
 const dead = [{ ...stuck, stuckBytes: 40 }];
-const checkMtu = 'Check the MTU of each VPN, tunnel or container network on the way: large packets may not fit';
+export const checkMtu = 'Check the MTU of each VPN, tunnel or container network on the way: large packets may not fit';
 
 function adviceFor({ kind }: Clue): string {
   if (kind === 'dropped')
