@@ -37,15 +37,22 @@ export function relapseOf(row: ErrorRow, before: Position, again: Position): Rel
   return afterMs !== null && afterMs > maxGapMs ? null : { afterMs, afterLines: again.index - before.index };
 }
 
-/** When a log is read, and when it was last written, in ms since 1970. */
+/** When a log is read, and when its file was created and last changed, in ms since 1970. */
 export interface ReadTime {
   nowMs: number;
-  writtenMs?: number | undefined;
+  written?: { fromMs: number; untilMs: number } | undefined;
 }
 
+/** A log is usually copied within this time. */
+const copyMs = 1000;
+
 /** The same by the clock, for a log that has gone quiet. Its own times may be missing, or of another zone. */
-export function hasExpired({ afterMs }: Relapse, last: Position, { nowMs, writtenMs = nowMs }: ReadTime): boolean {
-  const quietMs = Math.max(msBetween(last, { ...last, time: nowMs }) ?? 0, nowMs - writtenMs);
+export function hasExpired({ afterMs }: Relapse, last: Position, { nowMs, written }: ReadTime): boolean {
+  const { fromMs = nowMs, untilMs = nowMs } = written ?? {};
+  // A file that was written much faster than its errors came is a copy. It is quiet whatever its app does.
+  const isCopy = untilMs - fromMs < (afterMs ? afterMs / 2 : copyMs);
+  const knownMs = isCopy ? Math.max(fromMs, untilMs) : nowMs;
+  const quietMs = Math.max(msBetween(last, { ...last, time: knownMs }) ?? 0, knownMs - untilMs);
   return quietMs > quietIntervals * (afterMs || maxGapMs);
 }
 

@@ -25,7 +25,7 @@ export function readAppLog(
   { from, hasRestarted, nowMs, ...options }: LogOptions,
 ): AppLogFact {
   const firstLine = skippedLines === null ? null : skippedLines + 1;
-  const readAt = nowMs === undefined ? undefined : { nowMs, writtenMs: written?.untilMs };
+  const readAt = nowMs === undefined ? undefined : { nowMs, written };
   const {
     format,
     lines,

@@ -294,6 +294,22 @@ test('an error that came back is over when a quiet log is old enough', () => {
   expect(eventAt('03:11:00', lines, '03:00:21')?.isOver).toBe(true);
 });
 
+const relapsing = ['00', '01', '20', '21'].map(
+  (second, index) =>
+    `2026-01-02 03:00:${second}Z ${index % 2 === 0 ? 'Timeout reading from redis:6379' : 'Connected to Redis'}`,
+);
+const secondOfLog = (second: number) => Date.parse('2026-01-02T03:00:00Z') + second * 1000;
+
+test.each([
+  ['right after the error', 22, 23, false],
+  ['long after the error', 300, 301, true],
+  ['long after the error, with the time of the original', 300, 21, true],
+])('a copy of a log that was made %s shows nothing about the time since', (_, from, until, isOver) => {
+  const written = { fromMs: secondOfLog(from), untilMs: secondOfLog(until) };
+  const tail = { text: relapsing.join('\n'), skippedBytes: 0, skippedLines: 0, written };
+  expect(readAppLog('app.log', tail, { from: 'argument', nowMs: secondOfLog(600) }).events).toMatchObject([{ isOver }]);
+});
+
 test('lines are counted from the beginning of the file', () => {
   const fact = readAppLog(
     'a',
