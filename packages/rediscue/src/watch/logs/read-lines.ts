@@ -1,8 +1,8 @@
-import { hourMs } from '../../common/duration.ts';
 import { readFatalConfig } from '../../diagnose/sources/probes/host/log/fatal-config.ts';
 import { readLine } from '../../diagnose/sources/probes/host/log/line.ts';
 import { entriesOf } from '../../redis/errors/read/entries.ts';
 import { isoTime, withoutTime } from '../../redis/errors/read/time.ts';
+import { zoneShift } from '../../redis/errors/read/zone.ts';
 
 /** A line as it was written, or an entry of several lines. It may hold secrets. */
 export interface RawLine {
@@ -61,17 +61,4 @@ function serverLines(text: string): { index: number; at: string | null; text: st
       ];
     return at === null ? [] : [{ index, at, text: message }];
   });
-}
-
-const quarterMs = 900_000;
-const sloppyMs = 10_000;
-
-/**
- * Most logs name no time zone, and their program may be in another one. Zones differ by whole quarters of an hour: a
- * last line that seems to be written that long before the file changed was written at that time.
- */
-function zoneShift(lastAt: number, writtenAt: number): number {
-  const shift = Math.round((writtenAt - lastAt) / quarterMs) * quarterMs;
-  const isZone = Math.abs(writtenAt - lastAt - shift) < sloppyMs && Math.abs(shift) <= 26 * hourMs;
-  return isZone ? shift : 0;
 }

@@ -26,6 +26,7 @@ import { Rhythm } from './rhythm.ts';
 import { namesRedis, type Service, serviceOf } from './service.ts';
 import { dependencyIn, moduleOf, sourceIn, sourceOf } from './source.ts';
 import { elapsedIn, isoTime, withoutTime } from './time.ts';
+import { zoneOfLog } from './zone.ts';
 
 /** Addresses at which a provider accepts nothing else. */
 const onlyTls = /\.redis\.cache\.windows\.net:6380$|\.serverless\.\w+\.cache\.amazonaws\.com:/i;
@@ -139,6 +140,8 @@ export class ErrorReader {
   /** By writer, the last entry that says that the app has started or connected. */
   readonly #connects = new Map<string | null, Position>();
   #time: Time = null;
+  /** Known at the end. */
+  #zoned = (time: Time): Time => time;
   #lastRow: ErrorRow | null = null;
   #leftOut = 0;
   #jsonSurplus = 0;
@@ -154,7 +157,9 @@ export class ErrorReader {
 
   end(): LogErrors {
     this.#entries.end();
-    const mask = masker(this.#options.secrets ?? []);
+    const { secrets = [], readAt } = this.#options;
+    if (readAt) this.#zoned = zoneOfLog(this.#time, readAt);
+    const mask = masker(secrets);
     const groups = [...this.#groups.values()].sort((a, b) => a.entry.index - b.entry.index);
     if (this.#order.isNewestFirst) for (const group of groups) this.#turnRound(group);
     const { redis, errors, first } = this.#unknown;
@@ -168,7 +173,7 @@ export class ErrorReader {
       unknown: unknown.map((text) => mask(text, shownLength)),
       lastUnknown: last && {
         text: withoutRandomWords(mask(last.text, shownLength)),
-        at: isoTime(last.time),
+        at: isoTime(this.#zoned(last.time)),
         line: this.#lineOf(last.index),
         namesRedis: namesRedis(last.text),
       },
@@ -311,13 +316,14 @@ export class ErrorReader {
   #relapseOf({ relapse, last, lastTime }: Group): Relapse | null {
     const [{ readAt }, from] = [this.#options, { index: last.index, time: lastTime }];
     if (relapse === null || hasOutlasted(relapse, from, this.#end)) return null;
-    return readAt && hasExpired(relapse, from, readAt) ? null : relapse;
+    return readAt && hasExpired(relapse, { ...from, time: this.#zoned(lastTime) }, readAt) ? null : relapse;
   }
 
   #finish(group: Group, mask: ReturnType<typeof masker>): ErrorMatch {
     const { entry, last, rows, service, dependency, source, count } = group;
     const [{ row }, ...others] = rows;
     const relapse = this.#relapseOf(group);
+    const iso = (time: Time) => isoTime(this.#zoned(time));
     // Clients often lose an idle connection and connect again, without harm.
     const isRefuted = relapse !== null && group.recovery?.kind === 'recovered' && row.kind !== 'connection-lost';
     const recovery = isRefuted ? null : group.recovery;
@@ -351,12 +357,12 @@ export class ErrorReader {
       count,
       line: this.#lineOf(entry.index),
       lastLine: this.#lineOf(last.index),
-      firstAt: isoTime(group.firstTime),
-      at: isoTime(group.lastTime),
-      recovery: recovery && { kind: recovery.kind, line: this.#lineOf(recovery.index), at: isoTime(recovery.time) },
+      firstAt: iso(group.firstTime),
+      at: iso(group.lastTime),
+      recovery: recovery && { kind: recovery.kind, line: this.#lineOf(recovery.index), at: iso(recovery.time) },
       hasRecoveryLine: group.recovery?.kind === 'recovered',
       relapse,
-      afterEachConnect: group.rhythm.until(this.#end),
+      afterEachConnect: group.rhythm.until(this.#end, iso),
       writer: entry.writer?.trim() ?? null,
       module: module === null ? null : mask(module, 80),
       source: source && { ...source, file: mask(source.file, 160) },

@@ -1,5 +1,5 @@
 import { msBetween, type Position } from './relapse.ts';
-import { isoTime } from './time.ts';
+import type { isoTime } from './time.ts';
 
 /** Many logs count whole seconds. */
 const slackMs = 1000;
@@ -35,11 +35,11 @@ export class Rhythm {
   }
 
   /** Null unless the error came equally long after every connection, up to the end of the log. */
-  until(end: Position): { dueAt: string | null } | null {
+  until(end: Position, iso: typeof isoTime): { dueAt: string | null } | null {
     if (this.#count < 2 || this.#shortestMs < leastMs || this.#longestMs - this.#shortestMs > slackMs) return null;
     if (this.#last === null) return { dueAt: null };
     const dueMs = this.#longestMs + slackMs;
     if ((msBetween(this.#last, end) ?? Number.POSITIVE_INFINITY) > dueMs) return null;
-    return { dueAt: new Date(Date.parse(isoTime(this.#last.time) ?? '') + dueMs).toISOString() };
+    return { dueAt: new Date(Date.parse(iso(this.#last.time) ?? '') + dueMs).toISOString() };
   }
 }

@@ -1,4 +1,4 @@
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { workMs } from '../../../../../common/work-time.fixture.ts';
 import type { AppLogEvent } from '../../../../../facts/app.ts';
 import { readAppLog } from './index.ts';
@@ -308,6 +308,24 @@ test.each([
   const written = { fromMs: secondOfLog(from), untilMs: secondOfLog(until) };
   const tail = { text: relapsing.join('\n'), skippedBytes: 0, skippedLines: 0, written };
   expect(readAppLog('app.log', tail, { from: 'argument', nowMs: secondOfLog(600) }).events).toMatchObject([{ isOver }]);
+});
+
+test.each([
+  ['UTC', 'Europe/Berlin', '03:00', 21],
+  ['UTC, and is piped', 'Europe/Berlin', '03:00', null],
+  ['the zone of its reader', 'Europe/Berlin', '04:00', 21],
+  ['the time of Denver', 'Asia/Tokyo', '20:00', 21],
+])('a log names no zone, and is in %s', (_, zone, minute, until) => {
+  vi.stubEnv('TZ', zone);
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const start = `2026-01-0${minute < '12' ? 2 : 1} ${minute}`;
+  const text = relapsing.map((line) => line.replace(/^.{16}(:\d\d)Z/, `${start}$1`)).join('\n');
+  const written = until !== null && { written: { fromMs: 1, untilMs: secondOfLog(until) } };
+  const tail = { text, skippedBytes: 0, skippedLines: 0, ...written };
+  const eventsAt = (second: number) =>
+    readAppLog('app.log', tail, { from: 'argument', nowMs: secondOfLog(second) }).events;
+  expect(eventsAt(40)).toMatchObject([{ isOver: false, at: '2026-01-02T03:00:20.000Z' }]);
+  expect(eventsAt(90)).toMatchObject([{ isOver: true }]);
 });
 
 test('lines are counted from the beginning of the file', () => {
