@@ -48,3 +48,15 @@ test.each(['web.env', '.env.production'])("it doesn't get a container's %s", asy
   const { status, stdout } = await runCommand(world, ['diagnose'], { folder, environment });
   expect([status, stdout]).toEqual([1, expect.stringContaining(`127.0.0.1:${port}`)]);
 });
+
+test('it gets the file that has the name of its folder', async () => {
+  await using world = new World();
+  const [server, port] = [await startServer(world), await freePort()];
+  const folder = projectFolder(world, {
+    'worker.env': `REDIS_URL=redis://127.0.0.1:${server.port}\n`,
+    'apps/worker/package.json': '{"dependencies":{"ioredis":"5"}}',
+    'apps/worker/index.js': `new (require('ioredis'))(process.env.REDIS_URL || 'redis://127.0.0.1:${port}');\n`,
+  });
+  const { status, stdout } = await runCommand(world, ['diagnose'], { folder });
+  expect(status, stdout).toBe(0);
+});

@@ -108,16 +108,21 @@ export function modeIn(own: readonly FolderVariables[], environment: Files['envi
  * For a folder without env files: the variant that the nearest folder above it runs with. Somebody has to pass the file
  * of the mode, if no file for all modes names a Redis.
  */
-export function variantAbove(folder: string, all: readonly FolderVariables[], mode: string | null): string | null {
+export function variantAbove(
+  folder: string,
+  all: readonly FolderVariables[],
+  mode: string | null,
+  app = basename(folder),
+): string | null {
   if (folder === '.') return null;
   const parent = join(folder, '..');
   const own = all.filter((each) => each.folder === parent);
-  if (own.length === 0) return variantAbove(parent, all, mode);
+  if (own.length === 0) return variantAbove(parent, all, mode, app);
   if (own.some(({ variant }) => variant !== null && variant === mode))
     return readsMode(own) || !hasRedisForAllModes(own) ? mode : null;
   // A file that is named after an app, such as `web.env`, is no other app's.
   const only = ofApplication(own);
-  return only !== null && isEnvironment(only) ? only : null;
+  return only !== null && (only === app || isEnvironment(only)) ? only : null;
 }
 
 const variantsWithRedis = (own: readonly FolderVariables[]): FolderVariables['variant'][] =>
