@@ -211,7 +211,10 @@ function wordsOf(known: RunProgress): Pick<RunDocument, 'sentence' | 'lead'> {
         ? { sentence: done === steps.length ? 'Checking whether it helped' : 'Starting', lead: count }
         : { sentence: steps[present]?.title ?? '', lead: `Step ${present + 1} of ${steps.length}.` };
     default:
-      return { sentence: `Stopped: ${(why ?? 'it was interrupted').replace(/\.$/, '')}`, lead: count };
+      return {
+        sentence: `Stopped: ${(why ?? 'it was interrupted').replace(/\.$/, '')}`,
+        lead: present === -1 ? count : `${done === 0 ? '' : `${count} `}Step ${present + 1} may have taken effect.`,
+      };
   }
 }
 

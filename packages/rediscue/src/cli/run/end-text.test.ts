@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
 import type { RunDocument } from '../../run/contract.ts';
 import { runDocument, stepOf } from '../../run/document.ts';
-import { emptyRecord } from '../../run/records.ts';
+import { setConfig } from '../../run/operations/set-config.ts';
+import { apply, emptyRecord } from '../../run/records.ts';
 import { endText } from './end-text.ts';
 
 const terminal = { isTerminal: true, colour: false, unicode: true, width: 80 };
@@ -36,6 +37,15 @@ test('a change that was undone because it did not help has no mark of success', 
   expect(endText(runDocument({ ...record, outcome: 'undone' }, false), terminal)).toMatch(/^✔ Undone/);
   const unclear = runDocument({ ...record, outcome: 'done', why: 'The server could not be checked.' }, false);
   expect(endText(unclear, terminal)).toBe('✔ Done.\n  The server could not be checked.\n');
+});
+
+test('a step that was interrupted is not called undone', () => {
+  const start = { runbook: 'config', title: 'Set hz', named: null, target: null, by: 'person' as const, causes: [] };
+  const operations = [setConfig({ server: '127.0.0.1:6379', settings: [], title: 'Set hz', lasting: false })];
+  const record = emptyRecord({ event: 'begun', schema: 1, id: 'config-1', ...start, operations }, '');
+  expect(runDocument(record, false).lead).toBe('No step is done.');
+  apply(record, { event: 'intent', step: 0, saved: null, at: '' });
+  expect(runDocument(record, false).lead).toBe('Step 1 may have taken effect.');
 });
 
 test('an undo is offered only if it does something', () => {
