@@ -61,6 +61,15 @@ row_undo_without_snapshots() {
   dev 'rediscue run recreate-container --yes'; says 'a restart loses all data' || wrong "the new container has no warning"
   whole "by the new container"
 }
+row_other_inputs() {
+  up "$data" 'command: redis-server --appendonly ${AOF:-no} --save ""'
+  echo AOF=yes >prod.env; docker compose --env-file prod.env up -d -t 2; whole "at first"; write
+  [ -z "$(reported)" ] || wrong "false alarm for an env file"
+  local other=$(mktemp --suffix .yaml); chmod a+r "$other"
+  echo 'services: { redis: { command: redis-server --save "" --appendonly yes } }' >"$other"
+  docker compose -f compose.yaml -f "$other" up -d -t 2; whole "by the second file"
+  [ -z "$(reported)" ] || wrong "false alarm for a file elsewhere"
+}
 row_undo_with_edited_file() {
   echo 'hz 10' >redis.conf; up "$with_file" "$reads"; write; echo 'hz 15' >redis.conf
   sed -i 's/command: .*/& --timeout 300/' compose.yaml
