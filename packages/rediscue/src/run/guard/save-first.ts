@@ -47,7 +47,11 @@ export async function copiesAhead(operations: readonly Operation[], way: Way, to
           : "A copy is saved first, in the run's folder";
       const isPrimary = held !== notAsked && (await primaryOf(await (other ?? tools).server(risk.server))) === null;
       const pause = isPrimary ? ' It takes no writes meanwhile.' : '';
-      notes.add(`${risk.server} may lose ${heldText(held)} ${causeOf(risk)}. ${then}.${pause}`);
+      notes.add(
+        isPrimary && 'isUp' in risk
+          ? `${risk.server} is no replica any more, and keeps ${heldText(held)}. ${then}.`
+          : `${risk.server} may lose ${heldText(held)} ${causeOf(risk)}. ${then}.${pause}`,
+      );
     }
   return [...notes];
 }
@@ -71,7 +75,7 @@ export async function saveFirst(
   try {
     for (const risk of risksOf(operation, way)) {
       const { server } = risk;
-      // Only a replica is declared as up, so no pause needs this connection later.
+      // One that is declared as up gets no pause, so nothing needs this connection later.
       await using other = 'isUp' in risk ? await ofOtherTarget(server, tools) : null;
       const own = other ?? tools;
       const held = await heldOrDown(risk, own);
@@ -85,7 +89,7 @@ export async function saveFirst(
       try {
         const at = await own.server(server);
         const primary = await primaryOf(at);
-        const pause = primary === null ? await pauseWrites(at) : undefined;
+        const pause = primary === null && !('isUp' in risk) ? await pauseWrites(at) : undefined;
         if (pause) pauses.push(pause);
         tools.progress(`Saving ${heldText(held)} of ${server}`);
         const copy = await copyOf(server, way, own);
@@ -142,7 +146,8 @@ async function atStake(risk: AtRisk, tools: Tools): Promise<Held | null> {
   // Its primary has all that it has.
   if (link === 'up') return null;
   if (risk.by === 'stopping' && (await savesOnStop(at, info))) return null;
-  if (risk.by === 'copying' && link === undefined && risk.source === null) return null;
+  // A replica that was detached since the plan keeps its keys, but only a copy brings them back to the app's server.
+  if (risk.by === 'copying' && link === undefined && risk.source === null && !('isUp' in risk)) return null;
   if (risk.by === 'copying' && link !== undefined && risk.source !== null) {
     const only = await onlyCopyOn({ server: risk.server, primary: risk.source }, tools).catch(
       unlessAway('unknown', tools),
