@@ -25,7 +25,7 @@ function closeAndPromote(at: EndpointView): Action {
   if (!open || !port)
     return fix(
       "If you didn't do that, close the port in your firewall. These commands set a password, and make Redis a " +
-        'primary again. Give your app that password, and restart it',
+        'primary again. Then set that password in your app, and restart the app',
       [setPassword(at), promote.map(withNewPassword)],
     );
   return fix(
