@@ -23,5 +23,6 @@ replies OK config set requirepass k3Jd82hQm5Zx && sleep 3
 dev "(sleep 5; echo) | script -qec 'sudo rediscue diagnose' /dev/null"
 says 'needs its' && ! says "app can't" || wrong "the app is blamed for a guess"
 dev "sudo REDIS_PASSWORD=k3Jd82hQm5Zx rediscue diagnose $url"
-says 'each client of scan.service' || wrong "the refused service isn't named"
+says 'but `scan.service` sends none' || wrong "the refused service isn't named"
+says 'Then restart `scan.service`' || wrong "a restart looks like the whole fix"
 right "the service is found by its journal"

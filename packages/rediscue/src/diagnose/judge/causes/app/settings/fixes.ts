@@ -50,7 +50,9 @@ function changeOfAll(title: string, chosen: Chosen, exact: (setting: FoundSettin
     ...places.map((place) => edit(place)),
     ...chosen.flatMap(({ app, settings }) => reload(app, settings)),
   ];
-  return fix(title, distinct(steps), isExact ? { edits: distinct(edits.flat()) } : {});
+  // Without a place to edit, the restart would look like the whole fix.
+  const then = places.length === 0 && steps.length > 0 ? `. Then restart ${namesOf(chosen.map(({ app }) => app))}` : '';
+  return fix(title + then, distinct(steps), isExact ? { edits: distinct(edits.flat()) } : {});
 }
 
 const settingNames = (chosen: Chosen): string =>
