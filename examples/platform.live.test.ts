@@ -123,7 +123,8 @@ describe.skipIf(!runs && !process.env.CI)('the platform', () => {
     const status = await engine.podman('wait', 'rush');
     expect(await engine.log('rush')).toMatch(/[1-9]\d* orders accepted, 0 lost/);
     expect(status).toBe('0');
-    expect(JSON.parse(await ask('/total'))).toMatchObject({ orders: expect.any(Number) });
+    const total = await eventually('the shop has its total', () => ask('/total'), { everyMs: 500 });
+    expect(JSON.parse(total)).toMatchObject({ orders: expect.any(Number) });
     await stack.start(first);
     await ready(stack, first);
   });
@@ -147,8 +148,8 @@ describe.skipIf(!runs && !process.env.CI)('the platform', () => {
         .filter(({ code, severity }) => severity !== 'info' && !ofThisMachine.test(code))
         .map(({ code, summary }) => `${code}: ${summary}`);
     expect(reported(await example.rediscue('audit'))).toEqual([]);
-    expect(reported(await example.rediscue('diagnose', { through, env: { ...env, APP_ENV: 'production' } }))).toEqual(
-      [],
-    );
+    // The shop has logged the failover. Its errors are only over after some quiet seconds.
+    const diagnose = () => example.rediscue('diagnose', { through, env: { ...env, APP_ENV: 'production' } });
+    await expect.poll(async () => reported(await diagnose()), { interval: 2000, timeout: 60_000 }).toEqual([]);
   });
 });
