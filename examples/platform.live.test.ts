@@ -72,6 +72,13 @@ describe.skipIf(!runs && !process.env.CI)('the platform', () => {
     await Promise.all([stack.start('shop-redis-postgres-backup'), shop.up()]);
     for (const each of servers) await ready(stack, each);
     await ready(shop, 'shop');
+    // A Sentinel asks for replicas every 10 s. One that it doesn't know stays with the dead primary after a failover.
+    for (const sentinel of servers.filter((name) => name.includes('sentinel')))
+      await eventually(
+        `${sentinel} knows both replicas`,
+        async () => new Set((await engine.log(stack.container(sentinel))).match(/\+slave slave \S+/g)).size >= 2,
+        { everyMs: 500 },
+      );
   });
   afterAll(() => world.end());
 
