@@ -3,6 +3,7 @@ import { dirname, join, relative } from 'node:path';
 import { parseArgs } from 'node:util';
 import { causesIndex } from './docs/causes-index.ts';
 import type { Generated } from './docs/generated.ts';
+import { nodePinCopies } from './docs/node-pin.ts';
 import { noticeServicesIndex } from './docs/notice-services-index.ts';
 
 /**
@@ -44,7 +45,7 @@ async function write({ file, text }: Generated): Promise<void> {
   await writeFile(join(root, file), text);
 }
 
-const indexes = [...(await causesIndex(root)), ...(await noticeServicesIndex(root))];
+const indexes = [...(await nodePinCopies(root)), ...(await causesIndex(root)), ...(await noticeServicesIndex(root))];
 const different: string[] = [];
 for (const index of indexes) {
   if ((await current(index.file)) === index.text) continue;

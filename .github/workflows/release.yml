@@ -31,6 +31,7 @@ jobs:
           node-version: 24
           package-manager-cache: false
       - run: npm ci --ignore-scripts --no-audit --no-fund
+      - run: node scripts/newest-node.ts
       # npm refuses a provenance unless `repository` names this repository. The README's links lead there too.
       - name: Check the version, and name the repository
         run: |

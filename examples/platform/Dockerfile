@@ -1,4 +1,4 @@
-FROM node:24.21.0-alpine
+FROM node:24.24.0-alpine
 WORKDIR /app
 COPY package.json package-lock.json ./
 RUN npm ci --omit=dev

@@ -10,9 +10,10 @@ fi
 
 nothing='printf "#!/bin/sh\\n" | install /dev/stdin'
 server=$(sed -n 's/^ARG SERVER_IMAGE=//p' ../files/Dockerfile)
-printf '%s\n' 'FROM node' "RUN $nothing /usr/local/bin/npm" | docker build -q -t node:24-slim - &&
+node=$(grep -o -m 1 'node:[0-9.]*' ../files/Dockerfile)
+printf '%s\n' 'FROM node' "RUN $nothing /usr/local/bin/npm" | docker build -q -t "$node-slim" -t "$node-alpine" - &&
   printf '%s\n' 'FROM node' 'COPY --from=redis /usr/local /usr/local' 'COPY --from=redis /lib /lib' \
-    "RUN $nothing /bin/apk" | docker build -q -t "$server" - || broken "no base images"
+    "RUN rm /usr/local/bin/node && $nothing /bin/apk" | docker build -q -t "$server" - || broken "no base images"
 mkdir ../files/{scripts,packages} && touch ../files/scripts/build.mjs
 cp -r /usr/local/lib/node_modules/rediscue ../files/packages/
 

@@ -3,6 +3,7 @@ import { promisify } from 'node:util';
 import { gzip } from 'node:zlib';
 import { bytes, mebibyte } from '../common/bytes.ts';
 import type { Context } from '../common/context.ts';
+import { isRediscueError } from '../common/errors.ts';
 import { quoted } from '../common/quoted.ts';
 import { version } from '../common/version.ts';
 import { type NodeRequest, nodesFor } from './choose-node.ts';
@@ -26,17 +27,28 @@ export async function install(far: FarShell, request: NodeRequest, context: Cont
   if (ready !== undefined) return folder;
 
   const machine = await inspectMachine(far, place);
-  const nodes = machine.node === null ? nodesFor(machine, request, context) : [];
-  const ownBytes = files.reduce((sum, { content }) => sum + content.length, 0);
-  const neededBytes = ownBytes + (machine.node === null ? nodeBytes : 0);
-  const copy = { far, request, place, neededBytes, draft: await makeDraft(far, place, neededBytes) };
-  const node = machine.node ?? (await copyNode(nodes, machine.system, copy));
-  await copyFolder(files, node, folder, copy);
-  const withNode = machine.node === null ? 'and Node.js are' : 'is';
-  request.note?.(
-    `Rediscue ${version} ${withNode} now in ${place} on ${far.host} (${bytes(neededBytes)}). To remove that folder:\n` +
-      `  ssh ${quoted(far.host)} ${quoted(`rm -r ${quoted(place)}`)}\n`,
-  );
+  const copyWith = async (found: string | null): Promise<void> => {
+    const nodes = found === null ? nodesFor(machine, request, context) : [];
+    const ownBytes = files.reduce((sum, { content }) => sum + content.length, 0);
+    const neededBytes = ownBytes + (found === null ? nodeBytes : 0);
+    const copy = { far, request, place, neededBytes, draft: await makeDraft(far, place, neededBytes) };
+    await copyFolder(files, found ?? (await copyNode(nodes, machine.system, copy)), folder, copy);
+    const withNode = found === null ? 'and Node.js are' : 'is';
+    request.note?.(
+      `Rediscue ${version} ${withNode} now in ${place} on ${far.host} (${bytes(neededBytes)}). ` +
+        `To remove that folder:\n  ssh ${quoted(far.host)} ${quoted(`rm -r ${quoted(place)}`)}\n`,
+    );
+  };
+  await copyWith(machine.node).catch(async (error: unknown) => {
+    // An emergency must not wait for a download.
+    if (machine.node !== null || machine.outdatedNode === null || !isRediscueError(error)) throw error;
+    context.signal.throwIfAborted();
+    await copyWith(machine.outdatedNode);
+    request.note?.(
+      `It runs on ${machine.outdatedNode}, which lacks security fixes, because no newer Node.js could be copied.\n` +
+        'After you remove that folder, the next `rediscue ssh` asks for a new one.\n',
+    );
+  });
   return folder;
 }
 
@@ -71,7 +83,7 @@ async function send(what: string, content: Buffer, script: string, copy: Copy): 
   throw sshErrors.stepFailed({ host: far.host, why: lastLine(output) });
 }
 
-/** Returns the path of the first one that runs there. Later versions of Rediscue use it too. */
+/** Returns the path of the first one that runs there. Later versions of Rediscue use it too, until it is outdated. */
 async function copyNode(nodes: readonly (() => Promise<Buffer>)[], system: string, copy: Copy): Promise<string> {
   const { far, place, draft } = copy;
   const file = quoted(`${draft}/node`);

@@ -1,6 +1,7 @@
 import { printable } from '../common/printable.ts';
 import { quoted } from '../common/quoted.ts';
 import { type FarShell, valuesIn } from './far-shell.ts';
+import { nodeVersion } from './official-node.ts';
 
 export interface Machine {
   /** As Node.js names its builds: `linux-x64`. Null if it has none for this one. */
@@ -11,6 +12,8 @@ export interface Machine {
   system: string;
   /** The path of a Node.js that is new enough. */
   node: string | null;
+  /** The path of a Node.js that an earlier Rediscue copied, and that lacks the fixes of the one we pin. */
+  outdatedNode: string | null;
 }
 
 const systems: Partial<Record<string, string>> = { Linux: 'linux', Darwin: 'darwin' };
@@ -26,19 +29,26 @@ const processors: Partial<Record<string, string>> = {
 export const requireNewNode = `if (!process.getBuiltinModule) {
   console.log('version ' + process.versions.node + ' is too old'); process.exit(1) }`;
 
+/** JavaScript that ends an older Node.js of the line that we pin, unless we would only copy the same one again. */
+const requireFixes = `const order = (version) => version.replace(/[0-9]+/g, (number) => number.padStart(4));
+const [its, pinned, ours] = [process.versions.node, '${nodeVersion}', '${process.versions.node}'].map(order);
+if (parseInt(its) === parseInt(pinned) && its < pinned && its !== ours) {
+  console.log('outdatedNode=' + process.execPath); process.exit(1) }`;
+
 /** A shell that isn't interactive has no nvm on its PATH. `node` may be a shim, so Node.js says where it is. */
 const script = (place: string): string => `echo "system=$(uname -s)"
 echo "processor=$(uname -m)"
 echo "libc=$(getconf GNU_LIBC_VERSION 2>/dev/null || ldd --version 2>&1 | head -n 1)"
 for node in node nodejs ${quoted(place)}/node-v*/node "$HOME"/.nvm/versions/node/*/bin/node; do
-  "$node" -e ${quoted(`${requireNewNode}; console.log('node=' + process.execPath)`)} 2>/dev/null && break
+  case $node in ${quoted(place)}/*) fixes=${quoted(requireFixes)} ;; *) fixes= ;; esac
+  "$node" -e ${quoted(`${requireNewNode};`)}"$fixes"";console.log('node=' + process.execPath)" 2>/dev/null && break
 done`;
 
 export const inspectMachine = async (far: FarShell, place: string): Promise<Machine> =>
   machineIn((await far.run(script(place))).output);
 
 export function machineIn(output: string): Machine {
-  const { system = '', processor = '', libc: said = '', node = null } = valuesIn(output);
+  const { system = '', processor = '', libc: said = '', node = null, outdatedNode = null } = valuesIn(output);
   const [kind, architecture] = [systems[system], processors[processor]];
   const libc = /musl/.test(said) ? 'musl' : (/(?:glibc|GNU libc)\b.* (\d+\.\d+)/i.exec(said)?.[1] ?? null);
   const library = libc === null ? '' : ` with ${libc === 'musl' ? libc : `glibc ${libc}`}`;
@@ -47,6 +57,7 @@ export function machineIn(output: string): Machine {
     libc,
     system: printable(`${system} ${processor}${library}`),
     node,
+    outdatedNode,
   };
 }
 

@@ -9,8 +9,8 @@ import { reasonOf } from '../common/request-error.ts';
 import { withoutLogin } from '../common/url-login.ts';
 import { sshErrors } from './errors.ts';
 
-/** The version that a clone runs on; a test holds the two together. */
-export const nodeVersion = '24.20.0';
+/** The version that a clone runs on. `npm run docs` copies it from the root's package.json. */
+export const nodeVersion = '24.24.0';
 
 /** `platform` is a name such as `linux-x64`. */
 export const archiveName = (platform: string): string => `node-v${nodeVersion}-${platform}.tar.gz`;

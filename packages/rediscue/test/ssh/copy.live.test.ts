@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
@@ -53,10 +53,16 @@ async function mirror(world: World, archive: string) {
   return { environment, sums, requests };
 }
 
-test('the download is the Node.js that a clone runs on', () => {
-  const { devDependencies } = JSON.parse(readFileSync(join(import.meta.dirname, '../../../../package.json'), 'utf8'));
-  expect(nodeVersion).toBe(devDependencies.node);
-});
+/** Leaves what an earlier Rediscue copied: this Node.js, which says that it is the first of its line. */
+function leaveOutdatedNode(host: SshHost): void {
+  const first = nodeVersion.replace(/\..*/, '.0.0');
+  const folder = `.local/share/rediscue/node-v${first}`;
+  host.run(`mkdir -p ${folder}`);
+  const write = (name: string, text: string) => writeFileSync(join(host.home, folder, name), text, { mode: 0o755 });
+  write('old.cjs', `Object.defineProperty(process.versions, 'node', { value: '${first}' });`);
+  write('node', `#!/bin/sh\nexec ~/${folder}/real -r ~/${folder}/old.cjs "$@"`);
+  copyFileSync(process.execPath, join(host.home, folder, 'real'));
+}
 
 describe.skipIf(!can('sshd'))('what rediscue ssh copies', { timeout: 240_000 }, () => {
   test('our Node.js, if the far one is too old; a cut copy is never used', async () => {
@@ -78,6 +84,21 @@ describe.skipIf(!can('sshd'))('what rediscue ssh copies', { timeout: 240_000 }, 
     // A cleaner of temporary files has removed a part. Node.js isn't copied again.
     host.run(`rm .local/share/rediscue/${ours}/libexec/rediscue/dist/load-part.cjs`);
     expect(await call(world, host)).toMatchObject({ ...works, said: expect.not.stringContaining('Node.js') });
+  });
+
+  test('a new Node.js in place of an outdated one that we copied', async () => {
+    await using world = new World();
+    const host = await startSshHost(world, { tools: { node: 'exit 1' } });
+    leaveOutdatedNode(host);
+    expect(await call(world, host)).toMatchObject({ ...works, said: expect.stringContaining('and Node.js are now') });
+    expect(copies(host)).toContain(`node-${process.version}`);
+  });
+
+  test('no Node.js beside an outdated one, if a new one needs consent', async () => {
+    await using world = new World();
+    const host = await startSshHost(world, otherProcessor);
+    leaveOutdatedNode(host);
+    expect(await call(world, host)).toMatchObject({ ...works, said: expect.stringContaining('lacks security fixes') });
   });
 
   test('the official Node.js, only after consent, and only with its checksum', async () => {

@@ -26,7 +26,7 @@ export default defineCommand({
       type: 'string',
       value: 'FILE',
       complete: 'file',
-      example: 'node-v24.20.0-linux-x64.tar.gz',
+      example: 'node-linux-x64.tar.gz',
       what: 'Copy this Node.js if HOST has none: an archive from nodejs.org, or the program itself.',
     },
     yes: { type: 'boolean', short: 'y', what: 'Download Node.js without asking.' },
