@@ -43,8 +43,9 @@ export async function startSshHost(world: World, options: SshHostOptions = {}): 
   const [far, near] = [join(world.folder, 'far'), join(world.folder, 'near')];
   for (const folder of [`${far}/far`, `${far}/tools`, near]) mkdirSync(folder, { recursive: true });
   chownSync(`${far}/far`, user, user);
+  // An existing file may be a link to a real tool, which must not be overwritten.
   for (const [name, script] of Object.entries(tools))
-    writeFileSync(`${far}/tools/${name}`, `#!/bin/sh\n${script}\n`, { mode: 0o755 });
+    writeFileSync(`${far}/tools/${name}`, `#!/bin/sh\n${script}\n`, { mode: 0o755, flag: 'wx' });
   for (const name of `${usedTools} getconf sleep`.split(' ').filter((each) => !(each in tools))) {
     const real = ['/usr/bin', '/bin'].map((folder) => `${folder}/${isBusybox ? 'busybox' : name}`).find(existsSync);
     if (real !== undefined) symlinkSync(real, `${far}/tools/${name}`);

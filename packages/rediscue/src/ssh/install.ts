@@ -45,8 +45,8 @@ export async function install(far: FarShell, request: NodeRequest, context: Cont
     context.signal.throwIfAborted();
     await copyWith(machine.outdatedNode);
     request.note?.(
-      `It runs on ${machine.outdatedNode}, which lacks security fixes, because no newer Node.js could be copied.\n` +
-        'After you remove that folder, the next `rediscue ssh` asks for a new one.\n',
+      `It runs on ${machine.outdatedNode}, which lacks security fixes. No newer Node.js was copied: ` +
+        `${error.message}\nAfter you remove the folder above, \`rediscue ssh\` tries that again.\n`,
     );
   });
   return folder;
