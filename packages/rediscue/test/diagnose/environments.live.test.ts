@@ -183,23 +183,30 @@ async function twoFiles(world: World, more: Record<string, string> = {}, prefix 
     '.env.staging': `${prefix}_HOST=127.0.0.1\n${prefix}_PORT=${port}\n`,
     ...more,
   });
-  const run = async (line: string) => {
-    const environment = line.includes('--env') ? {} : { NODE_ENV: 'staging' };
+  const run = async (line: string, shell: Record<string, string> = {}) => {
+    const environment = line.includes('--env') ? shell : { ...shell, NODE_ENV: 'staging' };
     const { status, stdout, stderr } = await runCommand(world, line.split(' '), { folder, environment });
     return { status, text: `${stdout}${stderr}`.replace(/\s+/g, ' ') };
   };
   return { server, run, sent: () => sent };
 }
 
+/** An app that gives dotenv these paths. */
+const loading = (paths: string): Record<string, string> => ({
+  'package.json': '{"dependencies":{"dotenv":"16","ioredis":"5"}}',
+  'env.js': `const file = '.env.' + process.env.NODE_ENV;\nrequire('dotenv').config({ path: ${paths} });\n`,
+});
+
 test.each([
   'diagnose --env staging',
+  'backup create',
   'diagnose',
   'verify --env staging --no-write --category foundation',
   'keys',
   'config apply maxmemory-samples=7 --dry-run',
 ])("`%s` doesn't send the password in .env to the server in .env.staging, and says so", async (line) => {
   await using world = new World();
-  const { server, run, sent } = await twoFiles(world);
+  const { server, run, sent } = await twoFiles(world, loading('[file]'));
   await server.call('CONFIG', 'SET', 'requirepass', 'kq83nd02mx');
   const { status, text } = await run(line);
   expect(sent()).not.toBe('');
@@ -209,22 +216,20 @@ test.each([
   expect(text).toContain('Set REDIS_PASSWORD in .env.staging');
 });
 
-test.each([
-  ['.env.staging', 'staging', false],
-  ['.env.staging.local', 'staging', false],
-  ['.env.eu', 'eu', false],
-  ['.env.development', 'development', true],
-])('a password without a host in .env, and another port of this machine in %s', async (file, name, isSent) => {
+test("if nothing shows which files the app loads, its login isn't checked, and the shell can give the password", async () => {
   await using world = new World();
-  const server = await startServer(world);
-  await server.call('CONFIG', 'SET', 'requirepass', secret);
-  const folder = projectFolder(world, {
-    '.env': `REDIS_PASSWORD=${secret}\n`,
-    [file]: `REDIS_HOST=127.0.0.1\nREDIS_PORT=${server.port}\n`,
-  });
-  const { status, stdout, stderr } = await runCommand(world, ['keys'], { folder, environment: { NODE_ENV: name } });
-  const isWithheld = (stdout + stderr).replace(/\s+/g, ' ').includes('REDIS_PASSWORD in .env:1 was not sent');
-  expect([status === 0, isWithheld], stdout + stderr).toEqual([isSent, !isSent]);
+  const { server, run, sent } = await twoFiles(world);
+  await server.call('CONFIG', 'SET', 'requirepass', 'kq83nd02mx');
+  for (const line of ['diagnose --env staging', 'verify --env staging --no-write --category foundation', 'keys']) {
+    const { status, text } = await run(line);
+    expect(status).not.toBe(0);
+    expect(text).toContain('nothing shows that your app loads both files');
+    expect(text).toContain('Set REDIS_PASSWORD in your shell');
+    expect((await run(line, { REDIS_PASSWORD: 'kq83nd02mx' })).text).not.toContain('was not sent');
+  }
+  expect((await run('diagnose --env staging --json')).text).toMatch(/"status": ?"unknown"/);
+  expect((await run('diagnose --env staging', { REDIS_PASSWORD: 'kq83nd02mx' })).status).toBe(0);
+  expect(sent()).not.toContain(secret);
 });
 
 const readsStore =
@@ -245,6 +250,7 @@ test.each([
 
 test.each([
   ['Next.js loads both files', { 'package.json': '{"dependencies":{"next":"15","ioredis":"5"}}' }],
+  ['dotenv gets both files', loading("[file, '.env']")],
   ["staging's file has it", { '.env.staging.local': `REDIS_PASSWORD=${secret}\n` }],
 ])('the password is sent if %s', async (_, more) => {
   await using world = new World();

@@ -109,8 +109,6 @@ export interface VariableLayer {
   variables: Variable[];
   /** The file isn't here, or its path isn't known: it may set any variable. */
   isUnread?: true;
-  /** A command passes this env file, so the app may load it without the folder's own. */
-  loadedFor?: 'one';
 }
 
 /** One variable with its value. */

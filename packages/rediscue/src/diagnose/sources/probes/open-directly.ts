@@ -49,10 +49,10 @@ export async function openDirectly(
   usable?.close();
   signal.throwIfAborted();
   const auth = context.get('auth', endpoint.subject, target.fact.name)?.outcome;
-  const withheld = auth === 'missing' && target.fact.withheldPassword;
+  const withheld = (auth === 'missing' || auth === 'withheld') && target.fact.withheldPassword;
   const text = withheld ? withheldPasswordText(withheld) : null;
   throw probeErrors.unusable({
-    needsCredentials: auth === 'missing' || auth === 'rejected',
+    needsCredentials: auth === 'missing' || auth === 'rejected' || text !== null,
     server: endpoint.subject,
     target: target.fact.name,
     why: text ? `it needs a password. ${text.why}` : whyNot(endpoint, target, context),

@@ -4,7 +4,7 @@ import type { CauseFinding } from '../define.ts';
 import { change } from '../fixes/index.ts';
 import type { EndpointView } from '../view.ts';
 
-/** The server asks for a password, and the only one in the files was set for another server. */
+/** The server asks for a password, and the only one is in a file that the app doesn't load. */
 export function withheldPassword(at: EndpointView): CauseFinding | null {
   const withheld = at.target.declared?.withheldPassword;
   if (withheld === undefined) return null;

@@ -122,7 +122,6 @@ function layersOf(script: Script, calls: readonly ShellCall[], own: PackageFile,
     const isNode = calls.some((call) => literalOf(call.words[0]) === 'node' && envFilesOf(call).includes(path));
     layers.push({
       origin: { kind: 'env-file', file, setting: 'env file' },
-      loadedFor: 'one',
       variables: namedFileVariables(file, text, isNode ? envProgramOf(own.folder, files) : anyProgram, files),
     });
   }

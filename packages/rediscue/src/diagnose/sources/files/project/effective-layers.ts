@@ -1,7 +1,7 @@
 import type { FilePlace, VariableOrigin } from '../../../../facts/index.ts';
 import type { Layer } from '../environment/layers.ts';
 import { groupsOf, type Setting } from '../environment/names.ts';
-import type { Use, Variable } from '../reading.ts';
+import type { FolderVariables, Use, Variable } from '../reading.ts';
 import { meaningOf } from '../settings/meaning.ts';
 import { besideVariables } from './beside-variables.ts';
 import { type ExpectedVariable, expectedVariable } from './expected-variable.ts';
@@ -11,11 +11,8 @@ import { askedFor, type FallbackRule, isSet, nextIn } from './fallback-variables
 export interface RawLayer {
   origin: VariableOrigin;
   variables: readonly (Omit<Variable, 'place'> & { place: FilePlace | null; shown?: string })[];
-  /**
-   * For an env file that the app may load without the others. `all`: it is for all environments, such as `.env`.
-   * `one`: it is for one, such as `.env.staging`, or a command passes it.
-   */
-  loadedFor?: 'all' | 'one';
+  /** For an env file that lies in the app's folder or above it, and that nothing passes: the app may not load it. */
+  found?: Pick<FolderVariables, 'folder' | 'variant' | 'readBy'>;
 }
 
 /** A variable that is set for the application under a name that its code does not read. */

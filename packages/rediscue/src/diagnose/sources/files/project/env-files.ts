@@ -23,12 +23,6 @@ function weakness(own: FolderVariables, order: EnvProgram['order'], hasOther: bo
   return kindOf(own) === 'local' && hasOther ? null : -1;
 }
 
-function loadedFor({ variant, readBy }: FolderVariables): Pick<RawLayer, 'loadedFor'> {
-  if (variant === null || variant === 'local') return { loadedFor: 'all' };
-  // Frameworks such as Next.js load the file of their mode together with `.env`.
-  return readBy.mode !== undefined || readBy.name === 'dotenv-flow' ? {} : { loadedFor: 'one' };
-}
-
 /**
  * The env files that count in a folder, the stronger first; those of the folders above it last. `isAskedFor`: the
  * question is about that variant, not about what starts here. Unless the program is known to prefer `.env.local`, that
@@ -61,7 +55,7 @@ export function envFiles(
       ({ own }): RawLayer => ({
         origin: { kind: 'env-file', file: own.file, setting: null },
         variables: own.variables,
-        ...loadedFor(own),
+        found: { folder, variant: own.variant, readBy: own.readBy },
       }),
     );
   return folder === '.' ? here : [...here, ...envFiles(join(folder, '..'), variant, all, isAskedFor)];
@@ -79,7 +73,6 @@ export function envFilesOf(
     ({ file, variables }): RawLayer => ({
       origin: { kind: 'env-file', file, setting: null },
       variables,
-      loadedFor: 'one',
     }),
   );
   return [...given, ...envFiles(folder, passed.length > 0 ? null : variant, all)];

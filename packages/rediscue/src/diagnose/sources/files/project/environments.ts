@@ -69,7 +69,7 @@ const canonical = (word: string): string | null =>
 export const isEnvironment = (name: string): boolean => name.split(/[._-]/).some((word) => canonical(word) !== null);
 
 /** It names an environment that runs on a developer's machine: `dev`, `.env.test`. */
-export const isForOwnMachine = (name: string): boolean =>
+const isForOwnMachine = (name: string): boolean =>
   ['development', 'test', 'docker'].some((local) => namesEnvironment(name, local));
 
 /** A usual environment that doesn't run on a developer's machine: `staging`, `shop-prod`. */

@@ -110,11 +110,13 @@ function modelOf(
   const hostDefaults = possible
     .filter(({ isOnlyPossible }) => isOnlyPossible)
     .flatMap((one) =>
-      one.stacks.flatMap((stack) => targetsIn(stack, one)).map((target) => declared(target, one, servers, files)),
+      one.stacks
+        .flatMap((stack) => targetsIn(stack, one, files))
+        .map((target) => declared(target, one, servers, files)),
     )
     .filter(({ target, server }) => server !== null && target.credentials.password);
   for (const consumer of consumers) {
-    const byStack = new Map(consumer.stacks.map((stack) => [stack, targetsIn(stack, consumer)]));
+    const byStack = new Map(consumer.stacks.map((stack) => [stack, targetsIn(stack, consumer, files)]));
     const all = [...byStack.values()].flat();
     const invented = new Set(all.filter((target) => isHostInvented(target, all, consumer)));
     for (const [stack, own] of byStack) {
@@ -212,8 +214,8 @@ function unneededPassword(
   return [{ kind: 'unneeded-default-password', name: server.name, place, data: { clients } }];
 }
 
-const targetsIn = (stack: readonly Layer[], { given }: Consumer): Target[] =>
-  targetsFromLayers(stack).map((target) => withOwnLogin(target, stack, given));
+const targetsIn = (stack: readonly Layer[], consumer: Consumer, files: Files): Target[] =>
+  targetsFromLayers(stack).map((target) => withOwnLogin(target, stack, consumer, files));
 
 const isServer = (program: Program): boolean => ['redis', 'sentinel'].includes(kindOfProgram(program));
 

@@ -1,16 +1,13 @@
-import { basename } from 'node:path';
 import { isOwnMachine } from '../../../../common/own-machine.ts';
-import type { Source, Target } from '../../../../redis/target/index.ts';
-import { defaultPort } from '../../../../redis/target/schemes.ts';
+import type { Target } from '../../../../redis/target/index.ts';
 import { type Layer, targetsFromLayers } from '../environment/index.ts';
 import { isSameServer } from '../environment/same-server.ts';
+import type { Files } from '../reading.ts';
 import { partsOfName } from '../settings/name-parts.ts';
-import type { RawLayer } from './effective-layers.ts';
-import { isForOwnMachine } from './environments.ts';
+import type { Consumer } from './consumer.ts';
+import { type EnvFile, envFilesGiven, isChosen, loadedTogether, type Together } from './loaded-together.ts';
 
-const fileOf = ({ origin }: Pick<Layer, 'origin'>): string | null => (origin.kind === 'env-file' ? origin.file : null);
-
-const hostSource = ({ fact }: Target): Source | undefined => fact.sources.find(({ part = 'host' }) => part === 'host');
+const fileOf = ({ origin }: Layer): string | null => (origin.kind === 'env-file' ? origin.file : null);
 
 const isLogin = (name: string): boolean => /PASSWORD|USERNAME/.test(partsOfName(name)?.setting ?? '');
 
@@ -19,41 +16,67 @@ const withoutLogins = (layer: Layer): Layer => ({
   values: Object.fromEntries(Object.entries(layer.values).filter(([name]) => !isLogin(name))),
 });
 
-/** In a deployment's file, such as `.env.staging.local`, another port of this machine is usually a tunnel. */
-function isLocalServer({ fact }: Target, file: string, ownPort = defaultPort(fact.kind)): boolean {
-  const isAtHome = isForOwnMachine(basename(file).replace(/\.local$/, ''));
-  return fact.addresses.every(({ host, port }) => isOwnMachine(host) && (isAtHome || port === ownPort));
+/** The env files that choose the server: that of the host, and a stronger one with only a port, as for a tunnel. */
+function addressFiles({ fact }: Target, all: readonly EnvFile[]): EnvFile[] {
+  const [host, port] = ['host', 'port'].map((wanted) => {
+    const file = fact.sources.find(({ part = 'host' }) => part === wanted)?.place?.file;
+    return all.find((each) => each.file === file);
+  });
+  const isMoved = port !== undefined && (host === undefined || all.indexOf(port) < all.indexOf(host));
+  return [...(isMoved ? [port] : []), ...(host ? [host] : [])];
+}
+
+/** An env file with credentials, which the app isn't known to load together with that of the address. */
+interface Apart {
+  login: EnvFile;
+  address: EnvFile;
+  together: Together;
+}
+
+function filesApart(target: Target, stack: readonly Layer[], consumer: Consumer, files: Files): Apart[] {
+  const all = envFilesGiven(consumer);
+  const addresses = addressFiles(target, all);
+  const logins = all.filter(({ file }) =>
+    stack.some((layer) => fileOf(layer) === file && Object.keys(layer.values).some(isLogin)),
+  );
+  // On this machine, one address may lead to several servers in turn, as with a tunnel.
+  const isForThatServer = ({ file }: EnvFile): boolean =>
+    targetsFromLayers(stack.filter((layer) => fileOf(layer) === file)).some(
+      ({ fact }) => isSameServer(fact, target.fact) && !fact.addresses.some(({ host }) => isOwnMachine(host)),
+    );
+  return logins.flatMap((login) =>
+    addresses.flatMap((address): Apart[] => {
+      const together = login.file === address.file ? 'yes' : loadedTogether(address, login, consumer, files);
+      // `.env.staging.local` is there to add secrets to the files that are committed.
+      const isAdded = login.file.endsWith('.local') && isChosen(login, address) && login.found !== undefined;
+      const isSent = together === 'yes' || (together === 'unknown' && (isAdded || isForThatServer(login)));
+      return isSent ? [] : [{ login, address, together }];
+    }),
+  );
 }
 
 /**
- * The target without the credentials that another env file has for its own server. The password in `.env` goes to the
- * host in `.env.staging` only if the app is known to load both files. `given`: the layers that `stack` was made of.
+ * The target without the credentials that its app wouldn't send. The password in `.env` goes to the server in
+ * `.env.staging` only if the app is known to load both files.
  */
-export function withOwnLogin(target: Target, stack: readonly Layer[], given: readonly RawLayer[]): Target {
-  const sideOf = (file: string | null) => given.find((layer) => file !== null && fileOf(layer) === file)?.loadedFor;
-  const addressIn = hostSource(target)?.place?.file ?? null;
-  const side = sideOf(addressIn);
-  if (addressIn === null || side === undefined) return target;
-  const others = stack.filter((layer) => ![undefined, side].includes(sideOf(fileOf(layer))));
-  if (!others.some(({ values }) => Object.keys(values).some(isLogin))) return target;
-  const forUse = (layers: readonly Layer[]) =>
-    targetsFromLayers(layers).find(({ fact }) => fact.use === target.fact.use);
-  const theirs = forUse(others);
-  // Without a host, an environment's file means the common one, and a common file means this machine.
-  const isTheirs =
-    theirs && hostSource(theirs)
-      ? isSameServer(theirs.fact, target.fact)
-      : side === 'all' || isLocalServer(target, addressIn, theirs?.fact.addresses[0]?.port);
-  const own = isTheirs
-    ? undefined
-    : forUse(stack.map((layer) => (others.includes(layer) ? withoutLogins(layer) : layer)));
+export function withOwnLogin(target: Target, stack: readonly Layer[], consumer: Consumer, files: Files): Target {
+  const apart = filesApart(target, stack, consumer, files);
+  if (apart.length === 0) return target;
+  const passwordsOf = ({ fact }: Target) => fact.sources.filter(({ part }) => /password/i.test(part ?? ''));
+  const used = apart.find(({ login }) => passwordsOf(target).some(({ place }) => place?.file === login.file));
+  // If the app may not even load the address, a login with the password beside it would say nothing about the app.
+  const isAddressInDoubt = used !== undefined && !isChosen(used.address, used.login);
+  const left = [...apart.map(({ login }) => login.file), ...(isAddressInDoubt ? [used.address.file] : [])];
+  const layers = stack.map((layer) => (left.includes(fileOf(layer) ?? '') ? withoutLogins(layer) : layer));
+  const own = targetsFromLayers(layers).find(({ fact }) => fact.use === target.fact.use);
   if (own === undefined) return target;
-  const lost = target.fact.sources.find(
-    ({ part, place }) => /password/i.test(part ?? '') && !own.fact.sources.some((each) => each.place === place),
-  );
+  const lost = passwordsOf(target).find(({ place }) => !own.fact.sources.some((each) => each.place === place));
   const isLacking = own.credentials.password === null || lost?.part === 'sentinelPassword';
-  const withheld = isLacking && lost?.name && lost.place && { name: lost.name, place: lost.place, addressIn };
+  if (!isLacking || !used || !lost?.name || !lost.place) return { ...own, rivals: target.rivals };
+  const withheldPassword = {
+    ...{ name: lost.name, place: lost.place, addressIn: used.address.file },
+    ...((used.together === 'unknown' || isAddressInDoubt) && { isUnsure: true as const }),
+  };
   // That the other file's server works says nothing against this address.
-  if (withheld) return { ...own, rivals: [], fact: { ...own.fact, withheldPassword: withheld } };
-  return { ...own, rivals: target.rivals };
+  return { ...own, rivals: [], fact: { ...own.fact, withheldPassword } };
 }

@@ -1,5 +1,6 @@
 import { stopwatch } from '../../../../common/own-time.ts';
 import type { AuthFact, SpeakFact } from '../../../../facts/index.ts';
+import { withheldPasswordText } from '../../../../facts/withheld-password.ts';
 import { isTooManyClients } from '../../../../redis/errors/reply.ts';
 import { type Connection, ConnectionLost, RedisError, text } from '../../../../redis/index.ts';
 import { parseAclUser } from '../../../../redis/replies/acl-list.ts';
@@ -160,6 +161,12 @@ async function logIn(
       `the app gets them from a credentials provider (${provider.file}:${provider.line}). To log in the same way, ` +
         'set `passwordFrom` or `passwordCommand` for this target in rediscue.yaml',
     );
+    return { fact: withheldLogin(false), ready: false };
+  }
+  const withheld = stage.target.fact.withheldPassword;
+  if (known?.outcome === 'missing' && withheld?.isUnsure) {
+    const { why, fix } = withheldPasswordText(withheld);
+    stage.context.skip(`${stage.target.fact.name} with your app's password`, `${why}. ${fix}`);
     return { fact: withheldLogin(false), ready: false };
   }
   if (known) return { fact: known, ready: open };

@@ -1,0 +1,59 @@
+import { basename } from 'node:path/posix';
+import { isForeign, isOwnSource } from '../path-kinds.ts';
+import { isWithin } from '../project/app-root.ts';
+import { searchedOnce } from '../project/cached-search.ts';
+import type { Files } from '../reading.ts';
+import { type LoadCall, loadCallsIn } from './load-calls.ts';
+
+/** What loads env files for the app in a folder. */
+export interface Loaders {
+  /** The calls of each source file that has some. */
+  sources: LoadCall[][];
+  /** The names of the files that each command or unit passes, with `*` for a part that is computed. */
+  commands: string[][];
+}
+
+const sourceFile = /\.(?:py|[cm]?[jt]sx?|rb|php|go|rs|java|kt)$/;
+/** Each line of these starts a program of its own. */
+const commandList = /(?:^|\/)(?:package\.json|Makefile|Procfile[^/]*|justfile|Taskfile\.ya?ml|Dockerfile[^/]*)$/;
+const startFile = /\.(?:sh|service)$/;
+
+const passing = /(?:--env-file(?:-if-exists)?["', =]+|EnvironmentFile=-?|(?:^|[\s;"])(?:source|\.) ["']?)[^\s"'&|;]+/g;
+const fileName = /[\w.*-]*\.env(?![a-z])[\w.*-]*/g;
+
+function passedIn(command: string): string[] {
+  // Compose's own `--env-file` only fills in its file.
+  if (/\bcompose\b/.test(command)) return [];
+  const line = command.replace(/\$\{[^}]*\}|\$\([^)]*\)|\$\w+|%i/g, '*');
+  // dotenv-cli's `-c staging` is the cascade of the frameworks.
+  if (/\bdotenv\b(?:(?! -- ).)* -c\b/.test(line)) return ['.env', '.env.local', '.env.*'];
+  const ofTool = /\b(?:dotenvx?|env-cmd) (?:(?! -- )[^&|;])*/.exec(line)?.[0] ?? '';
+  const names = [ofTool, ...(line.match(passing) ?? [])].flatMap((each) => each.match(fileName) ?? []);
+  return /\bdotenv\/config\b/.test(line) && !/dotenv_config_path/i.test(line) ? [...names, '.env'] : names;
+}
+
+function commandsIn(path: string, text: string): string[][] {
+  const lines = text.replace(/\\\r?\n/g, ' ').split('\n');
+  const passed = lines.filter((line) => !/^\s*#/.test(line)).map(passedIn);
+  // A script with branches may read one file or another.
+  const isOne = startFile.test(path) && !/^\s*(?:else|elif|case)\b/m.test(text);
+  return (isOne ? [passed.flat()] : passed).filter((names) => names.length > 0);
+}
+
+/** Commands in the folders above count too, as in a workspace. */
+export const loadersIn = searchedOnce((folder: string, files: Files): Loaders => {
+  const sources = files.paths.filter((path) => sourceFile.test(path) && isWithin(path, folder) && isOwnSource(path));
+  const starters = files.paths.filter(
+    (path) =>
+      (commandList.test(path) || startFile.test(path)) &&
+      !isForeign(path) &&
+      (isWithin(path, folder) || path === basename(path)),
+  );
+  // This variable moves the file that `dotenv/config` loads.
+  const isMoved = starters.some((path) => /dotenv_config_path/i.test(files.text(path) ?? ''));
+  const asStarted = (call: LoadCall): LoadCall => (isMoved && call.isDefault ? { ...call, isCertain: false } : call);
+  return {
+    sources: sources.map((path) => loadCallsIn(files.text(path) ?? '').map(asStarted)).filter(({ length }) => length),
+    commands: starters.flatMap((path) => commandsIn(path, files.text(path) ?? '')),
+  };
+});
