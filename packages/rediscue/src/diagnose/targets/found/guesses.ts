@@ -24,12 +24,17 @@ export function closedNote({ server, target }: ServerTarget, { facts }: Facts): 
   return note("it is running, but Rediscue can't connect to it from here");
 }
 
-/** Nothing shows that an app tries to write to such a replica. */
+/** Nothing shows that an app tries to write to such a replica, unless it has lost its primary and refused writes. */
 export function withReplicasReadOnly(all: Facts): Facts {
   const isReplica = (name: string | null) =>
     all.facts
       .filter((fact): fact is Fact<'info'> => fact.probe === 'info' && fact.target === name)
-      .some(({ data }) => data.state === 'ok' && data.value.role === 'slave');
+      .some(
+        ({ data }) =>
+          data.state === 'ok' &&
+          data.value.role === 'slave' &&
+          !(data.value.master_link_status === 'down' && 'errorstat_READONLY' in data.value),
+      );
   for (const { target, data } of factsOf(all.facts, 'target'))
     if (data.isSurveyed && isReplica(target)) data.readOnly = true;
   return all;

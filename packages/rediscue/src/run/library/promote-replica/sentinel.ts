@@ -1,8 +1,14 @@
 import { addressText } from '../../../common/address.ts';
 import { age } from '../../../common/text/layout.ts';
-import { isWithoutCopy } from '../../../diagnose/judge/causes/live/index.ts';
+import { isSameAddress, isWithoutCopy, primaryBehind } from '../../../diagnose/judge/causes/live/index.ts';
 import { isUsable } from '../../../diagnose/judge/causes/live/reach.ts';
-import { answeredBy, endpointAt, isFlaggedDown, watchersOf } from '../../../diagnose/judge/causes/live/topology.ts';
+import {
+  answeredBy,
+  endpointAt,
+  isFlaggedDown,
+  roleOf,
+  watchersOf,
+} from '../../../diagnose/judge/causes/live/topology.ts';
 import { outdatedReplicas } from '../../../diagnose/judge/causes/sentinel/outdated-replicas.ts';
 import { runErrors } from '../../errors.ts';
 import { sentinelFailover } from '../../operations/replication/sentinel-failover.ts';
@@ -21,6 +27,7 @@ export function withSentinel({ view }: Situation, options: PromotionOptions): Pr
   if (to !== null)
     throw runErrors.badParameter({ why: 'Sentinel chooses the new primary itself', right: 'Leave out --set to=…' });
   const { at, primary } = watcher;
+  refuseIfMisled(view, watcher);
   const able = primary.replicaList.filter((replica) => !isFlaggedDown(replica) && replica.priority > 0);
   if (able.length === 0)
     throw runErrors.notPossible({
@@ -60,4 +67,20 @@ export function withSentinel({ view }: Situation, options: PromotionOptions): Pr
     chosenBy: { server: at.subject, name: primary.name },
     notes: empty === undefined || isAlive ? usual : [lossBy(empty, from, options)],
   };
+}
+
+/** A failover by a Sentinel that names the wrong server would make a second primary. */
+function refuseIfMisled(view: Situation['view'], { at, primary }: ReturnType<typeof watchersOf>[number]): void {
+  const named = answeredBy(primary);
+  const other = watchersOf(view)
+    .flatMap((each) => primaryBehind(view, each.primary) ?? [])
+    .find((address) => {
+      const server = endpointAt(view, address);
+      return server !== undefined && roleOf(server) === 'primary' && !isSameAddress(view, address, named);
+    });
+  if (other !== undefined)
+    throw runErrors.notPossible({
+      why: `the Sentinel ${at.subject} names ${addressText(named)}, but ${addressText(other)} is a running primary`,
+      instead: 'Make the Sentinels agree first. This prints the steps: rediscue diagnose',
+    });
 }

@@ -12,16 +12,17 @@ import {
 } from '../define.ts';
 import type { EndpointExample } from '../examples.ts';
 import { administer, fix } from '../fixes/index.ts';
-import { isFlaggedDown, type MonitoredPrimary, needsPassword } from '../live/index.ts';
+import { isFlaggedDown, type MonitoredPrimary, needsPassword, roleOf } from '../live/index.ts';
 import { monitored, sentinelReports } from '../topology-examples.ts';
 
 /** A primary that answers Sentinel's PING with an error: neither dead nor disconnected. */
 const answersWithError = (primary: MonitoredPrimary): boolean => primary.lastErrorReply !== null;
 /**
  * If there are no details about the answers, a connected link means the same: Sentinel soon closes the link to a
- * primary that is really down.
+ * primary that is really down. But it also takes a primary that says it is a replica for down.
  */
-const hasLink = (primary: MonitoredPrimary): boolean => !primary.flags.includes('disconnected');
+const isUnexplained = (primary: MonitoredPrimary, at: EndpointView): boolean =>
+  !primary.flags.includes('disconnected') && roleOf(at) !== 'replica';
 /** If the disk is full or a script runs, even a PING after a login is answered with an error. */
 const refusesPing = (at: EndpointView | undefined): boolean =>
   ['MISCONF', 'BUSY'].includes(at?.get('write')?.error ?? '');
@@ -90,7 +91,9 @@ export default defineCause({
           refusesPing(at) ||
           !(
             reportsAuthError(primary) ||
-            (at?.get('speak')?.state === 'resp' && needsPassword(at) && (answersWithError(primary) || hasLink(primary)))
+            (at?.get('speak')?.state === 'resp' &&
+              needsPassword(at) &&
+              (answersWithError(primary) || isUnexplained(primary, at)))
           )
         )
           continue;

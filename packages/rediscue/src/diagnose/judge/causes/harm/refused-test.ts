@@ -1,6 +1,6 @@
 import { replyClass } from '../../../../redis/errors/reply.ts';
 import type { EndpointView } from '../define.ts';
-import { quoted, roleOf } from '../live/index.ts';
+import { isFailingOver, quoted, roleOf, sentinelsNaming } from '../live/index.ts';
 import { type HarmLine, severityOfTest } from './line.ts';
 
 export interface RefusedTest {
@@ -11,7 +11,7 @@ export interface RefusedTest {
 
 /** Our test counts as no harm. But it connects as the app does, so it shows what the app would get now. */
 export function refusedTest(at: EndpointView): RefusedTest | null {
-  if (!at.isEntry && roleOf(at) !== 'primary') return null;
+  if (!at.isEntry && roleOf(at) !== 'primary') return namedReplica(at);
   const refuses = (what: string, reply: string): RefusedTest => ({
     code: /^-?([A-Z]{2,20})\b/.exec(reply)?.[1] ?? 'ERR',
     sentence: `${at.subject} refuses ${what} now: ${quoted(reply.split('. ')[0])}.`,
@@ -26,6 +26,14 @@ export function refusedTest(at: EndpointView): RefusedTest | null {
   if (login) return refuses("your app's login", login.reply);
   if (select?.state === 'refused' && select.reply) return refuses(`database ${select.database}`, select.reply);
   return isWrite && reply && /^-?NOPERM .* to run/.test(reply) ? refuses('SET', reply) : null;
+}
+
+/** No test key goes to a replica of a group. Its INFO says what a client gets that a Sentinel sends there. */
+function namedReplica(at: EndpointView): RefusedTest | null {
+  const isUsed = sentinelsNaming(at).length > 0 && !at.target.declared?.readOnly && !isFailingOver(at.target);
+  if (!isUsed || at.info('slave_read_only') !== '1') return null;
+  const sentence = `${at.subject} refuses writes now: it is a read-only replica.`;
+  return { code: 'READONLY', sentence, severity: severityOfTest(at) };
 }
 
 /** It is about the key or the user of the test. */

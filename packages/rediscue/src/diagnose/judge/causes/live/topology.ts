@@ -66,15 +66,33 @@ export function isOnThisMachine(at: EndpointView): boolean {
   return process ? process.ownNetwork !== false : isOwnMachine(hostOf(at)) || isSocket(at);
 }
 
-/** The Sentinels that answered for a Sentinel target, each with what it says of the declared primary. */
+/** Two addresses of one Sentinel. Those that copied their ID from one file are still two processes. */
+function isSameSentinel(one: EndpointView, other: EndpointView): boolean {
+  if (one.info('run_id') !== undefined && other.info('run_id') !== undefined) return isSameServer(one, other);
+  const id = one.value('sentinel')?.myId;
+  return one === other || (!!id && id === other.value('sentinel')?.myId);
+}
+
+/** The next connection to a Service, or to a name with several addresses, may reach another server. */
+function isShared(at: EndpointView): boolean {
+  const addresses = at.get('resolve')?.addresses ?? [];
+  return (
+    (at.get('kubernetes')?.pods.length ?? 0) > 1 ||
+    new Set(addresses.map(({ family }) => family)).size < addresses.length
+  );
+}
+
+/** The Sentinels that answered for a Sentinel target, each once, and what it says of the declared primary. */
 export function sentinelsOf(target: TargetView): { at: EndpointView; primary: MonitoredPrimary | undefined }[] {
   if (target.declared?.kind !== 'sentinel') return [];
-  return target.endpoints.flatMap((at) => {
-    const answer = at.value('sentinel');
-    return answer === undefined
-      ? []
-      : [{ at, primary: answer.primaries.find(({ name }) => name === target.declared?.primaryName) }];
-  });
+  const all = target.endpoints.filter((at) => at.value('sentinel') !== undefined);
+  const preferred = all.toSorted((one, other) => Number(isShared(one)) - Number(isShared(other)));
+  return all
+    .filter((at) => preferred.find((other) => isSameSentinel(at, other)) === at)
+    .map((at) => ({
+      at,
+      primary: at.value('sentinel')?.primaries.find(({ name }) => name === target.declared?.primaryName),
+    }));
 }
 
 /** Sentinels that monitor the declared primary. */

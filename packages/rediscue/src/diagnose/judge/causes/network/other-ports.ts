@@ -15,6 +15,10 @@ interface Right {
 
 type Candidate = FactData<'elsewhere'>['candidates'][number];
 
+/** An app that only reads may use a replica. A replica or Sentinel that looks for its primary may not. */
+const takesReplica = (at: EndpointView): boolean =>
+  at.target.declared?.readOnly === true && at.get('learned')?.as !== 'primary';
+
 /**
  * Ports of this machine at which another Redis answers, without those that another declaration of the application
  * names.
@@ -27,7 +31,7 @@ function answering(at: EndpointView): Candidate[] {
   const replicas = at.target.endpoints.filter((each) => roleOf(each) === 'replica' && isOwnMachine(hostOf(each)));
   return (at.get('elsewhere')?.candidates ?? []).filter(({ port, role }) => {
     const isReplica = role === 'replica' || replicas.some((each) => portOf(each) === port);
-    return !(at.isEntry && taken.has(port)) && (!isReplica || at.target.declared?.readOnly);
+    return !(at.isEntry && taken.has(port)) && (!isReplica || takesReplica(at));
   });
 }
 
@@ -118,7 +122,10 @@ function byContainer(at: EndpointView): Right | null {
   const published = fixedPorts(at, one).find(
     ({ containerPort }) => containerPort === port || one.exposed.includes(containerPort),
   );
-  return published
+  const isReplica = at
+    .get('elsewhere')
+    ?.candidates.some(({ port, role }) => port === published?.hostPort && role === 'replica');
+  return published && (!isReplica || takesReplica(at))
     ? {
         port: published.hostPort,
         because: `the container ${one.name} publishes its port ${published.containerPort} there`,

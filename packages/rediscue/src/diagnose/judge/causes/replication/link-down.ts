@@ -184,13 +184,15 @@ function fixes(at: EndpointView, source: Address | undefined, primary: EndpointV
   if (source === undefined) return moved;
   const name = addressText(source);
   const failure = primary && connectFailure(primary);
+  const unknown =
+    primary?.get('speak')?.state === 'resp'
+      ? `Find out why ${name} refuses its replica`
+      : `Check that ${name} is running, and that ${at.subject} can reach it`;
   const restored =
     failure === 'refused'
       ? sparingReplicas(primary, startAgain(at.target, `the primary ${name}`))
       : fix(
-          failure
-            ? `Let ${at.subject} connect to ${name}: check that machine, its firewall and the network`
-            : `Find out why ${name} refuses its replica`,
+          failure ? `Let ${at.subject} connect to ${name}: check that machine, its firewall and the network` : unknown,
         );
   return [moved, restored, fix('Check the primary', diagnoseServer(at.target, name))].flat();
 }

@@ -1,7 +1,7 @@
 import { plural } from '../../../../common/plural.ts';
 import { type CauseFinding, cite, defineCause, type EndpointView, type TargetView, type Undecided } from '../define.ts';
 import { administer, call, fix, replicate, saveSnapshot } from '../fixes/index.ts';
-import { answeredBy, isSameServer, roleOf, sharesHistory, standsAt, watchersOf } from '../live/index.ts';
+import { answeredBy, isFailingOver, isSameServer, roleOf, sharesHistory, standsAt, watchersOf } from '../live/index.ts';
 import {
   history,
   learnedFrom,
@@ -179,10 +179,7 @@ function judge(target: TargetView, one: EndpointView, other: EndpointView): Caus
     );
   const watcher = lists(one, other) ?? lists(other, one);
   if (!sharesHistory(one, other) && watcher === undefined) return null;
-  if (
-    (watcher && hasJustComeBack(one, other)) ||
-    watchers.some(({ primary }) => primary.flags.includes('failover_in_progress'))
-  )
+  if ((watcher && hasJustComeBack(one, other)) || isFailingOver(target))
     return {
       undecided: `whether ${one.subject} and ${other.subject} both stay primaries`,
       needs: 'another check in a minute: Sentinel is about to make one of them a replica',

@@ -1,18 +1,24 @@
 import { type Address, addressText } from '../../../../common/address.ts';
 import { editDeclared, placeOf, sourceText } from '../declared/places.ts';
+import { listed } from '../declared/server.ts';
 import { cite, defineCause, type EndpointView } from '../define.ts';
 import { unconnected } from '../example-parts.ts';
-import { administer, fix, keepSettings, useAddress } from '../fixes/index.ts';
-import { endpointAt, hostOf, isUsable, portOf, refusesStale, roleOf, sourceOf } from '../live/index.ts';
-import { learnedFrom, primaryAt, replicaAt } from '../topology-examples.ts';
+import { type Action, administer, fix, keepSettings, useAddress } from '../fixes/index.ts';
+import {
+  endpointAt,
+  hostOf,
+  isFailingOver,
+  isUsable,
+  portOf,
+  primaryOfReplica,
+  refusesStale,
+  roleOf,
+  sentinelsNaming,
+  sourceOf,
+} from '../live/index.ts';
+import { monitorAgain } from '../sentinel/reset-monitoring.ts';
+import { learnedFrom, monitored, primaryAt, replicaAt, sentinelAt } from '../topology-examples.ts';
 import { replicasBehindService } from './behind-service.ts';
-
-/** A replica may copy another replica, which refuses writes too. */
-function primaryOf(at: EndpointView, seen = [at]): Address | undefined {
-  const source = sourceOf(at);
-  const next = source && endpointAt(at.target, source);
-  return next && roleOf(next) === 'replica' && !seen.includes(next) ? primaryOf(next, [...seen, next]) : source;
-}
 
 export default defineCause({
   code: 'replication/write-to-replica',
@@ -23,7 +29,7 @@ export default defineCause({
   detection:
     'A small test write is refused with `READONLY`, and the target is not declared for reads only. INFO and ' +
     'ROLE name the primary, which is checked too. With `--no-write`, INFO says that the replica is read-only. In ' +
-    'Kubernetes, each pod behind the Service is asked for its role.',
+    'Kubernetes, each pod behind the Service is asked for its role. So is the server that a Sentinel names.',
   advice:
     'Point the application to the primary, or to Sentinel, which always knows it. If the primary is lost for ' +
     'good, promote this replica.',
@@ -33,53 +39,39 @@ export default defineCause({
     const mixed = replicasBehindService(at);
     if (mixed) return mixed;
     const learned = at.get('learned');
-    const meant = at.isEntry
-      ? at.target.declared?.kind !== 'cluster'
-      : learned?.from === 'sentinel' && learned.as === 'primary';
+    const naming = sentinelsNaming(at);
+    const isNamed = naming.length > 0 || (learned?.from === 'sentinel' && learned.as === 'primary');
+    const meant = at.isEntry ? at.target.declared?.kind !== 'cluster' : isNamed;
     const write = at.get('write');
-    const isTried = write?.state !== 'not-asked';
+    const isTried = write !== undefined && write.state !== 'not-asked';
     // A replica in a cluster redirects writes to its primary.
-    const wouldRefuse = at.isEntry && at.info('slave_read_only') === '1' && at.info('cluster_enabled') !== '1';
-    const isRefused = isTried ? write?.error === 'READONLY' : wouldRefuse;
+    const wouldRefuse =
+      (at.isEntry ? write !== undefined : naming.length > 0) &&
+      at.info('slave_read_only') === '1' &&
+      at.info('cluster_enabled') !== '1';
+    const isRefused = isTried ? write.error === 'READONLY' : wouldRefuse;
     if (!meant || at.target.declared?.readOnly || !isRefused || refusesStale(at)) return null;
-    const source = primaryOf(at);
+    if (isFailingOver(at.target))
+      return {
+        undecided: `whether the Sentinels go on naming the replica ${at.subject}`,
+        needs: 'another check in a few seconds: a failover is in progress',
+      };
+    const writable = primaryOfReplica(at);
+    const source = writable ?? sourceOf(at);
     const primary = source && endpointAt(at.target, source);
-    const to = source ? addressText(source) : undefined;
-    const isAlive = primary && primary.get('speak')?.state === 'resp';
-    const answers = primary && isUsable(primary) ? 'works' : "answers, but couldn't be checked";
-    const state = to === undefined ? '' : ` Its primary ${to} ${isAlive ? answers : "doesn't answer"}.`;
     const link = at.info('master_link_status');
     // On one machine, only the port distinguishes the servers.
     const part = source && source.host === hostOf(at) ? 'port' : undefined;
-    const isLost = isAlive === false && link !== 'up';
-    const toPrimary =
-      source && isAlive !== false
-        ? useAddress(
-            at.target,
-            `Point ${sourceText(at.target, part)} to the primary ${to}`,
-            { host: hostOf(at), port: portOf(at) ?? 0 },
-            source,
-          )
-        : fix(`Point ${sourceText(at.target)} to the primary`, editDeclared(at.target));
+    const bySentinel = naming.length > 0 ? ' Sentinel still names it as the primary.' : '';
     return {
       summary:
-        `${at.subject} is a read-only replica${to && !primary ? ` of ${to}` : ''}, so it refuses your app's writes ` +
-        `(READONLY).${primary ? state : ''}`,
+        `${at.subject} is a read-only replica${source && !primary ? ` of ${addressText(source)}` : ''}, so it ` +
+        `refuses your app's writes (READONLY).${bySentinel}` +
+        (source && primary ? ` Its primary ${addressText(source)} ${stateOf(primary)}.` : ''),
       why: `a write to ${at.subject} is refused with READONLY${link ? `; its link to the primary is ${link}` : ''}`,
       evidence: [...(isTried ? (['write'] as const) : []), 'role', 'info', cite('role', primary)],
-      where: placeOf(at.target, part),
-      remedies: isLost
-        ? [
-            fix(
-              'If the primary is lost for good, promote this replica. Writes that it did not copy are lost',
-              [administer(at, 'REPLICAOF', 'NO', 'ONE'), keepSettings(at)],
-              { runbook: 'promote-replica', isConditional: true },
-            ),
-            fix(`If a primary is running again, point ${sourceText(at.target)} to it`, editDeclared(at.target), {
-              isConditional: true,
-            }),
-          ]
-        : toPrimary,
+      where: naming.length > 0 ? undefined : placeOf(at.target, part),
+      remedies: source && !writable ? promote(at) : toPrimary(at, writable, part),
     };
   },
   examples: {
@@ -114,6 +106,37 @@ export default defineCause({
               ...primaryAt('192.0.2.11:6379', learnedFrom('192.0.2.12:6379', 'primary', 'replication')),
               ...unconnected('refused', ['192.0.2.11']),
             },
+          },
+        },
+      },
+      {
+        name: "the primary is gone, and can't be checked from here",
+        offers: 'promote this replica',
+        facts: {
+          endpoints: {
+            '192.0.2.12:6379': replicaAt('192.0.2.12:6379', '127.0.0.1:6390', undefined, {
+              info: { slave_read_only: '1', master_link_status: 'down' },
+            }),
+          },
+        },
+      },
+      {
+        name: 'the Sentinels name a replica',
+        offers: 'Make 192.0.2.21:26379 monitor the primary 192.0.2.11:6379',
+        facts: {
+          endpoints: {
+            '192.0.2.21:26379': sentinelAt('192.0.2.21:26379', [monitored('192.0.2.12:6379', { replicaList: [] })], {
+              entry: true,
+            }),
+            '192.0.2.12:6379': replicaAt(
+              '192.0.2.12:6379',
+              '192.0.2.11:6379',
+              learnedFrom('192.0.2.21:26379', 'primary'),
+              {
+                info: { slave_read_only: '1' },
+              },
+            ),
+            '192.0.2.11:6379': primaryAt('192.0.2.11:6379', learnedFrom('192.0.2.12:6379', 'primary', 'replication')),
           },
         },
       },
@@ -161,3 +184,44 @@ export default defineCause({
     ],
   },
 });
+
+function stateOf(primary: EndpointView): string {
+  if (primary.get('speak')?.state !== 'resp') return "doesn't answer";
+  if (roleOf(primary) === 'replica') return 'is a replica too';
+  return isUsable(primary) ? 'works' : "answers, but couldn't be checked";
+}
+
+const promote = (at: EndpointView): Action[] => [
+  fix(
+    'If the primary is lost for good, promote this replica. Writes that it did not copy are lost',
+    [administer(at, 'REPLICAOF', 'NO', 'ONE'), keepSettings(at)],
+    // The runbook would ask Sentinel to replace this server.
+    { runbook: at.isEntry ? 'promote-replica' : null, isConditional: true },
+  ),
+  ...(at.isEntry
+    ? [
+        fix(`If a primary is running again, point ${sourceText(at.target)} to it`, editDeclared(at.target), {
+          isConditional: true,
+        }),
+      ]
+    : []),
+];
+
+function toPrimary(at: EndpointView, primary: Address | undefined, part: 'port' | undefined): Action {
+  const naming = sentinelsNaming(at);
+  if (primary && naming.length > 0)
+    return fix(
+      `Make ${listed(naming.map((each) => each.at.subject))} monitor the primary ${addressText(primary)}`,
+      naming.flatMap((each) => monitorAgain(each.at, each.primary, primary)),
+    );
+  const seen = primary && endpointAt(at.target, primary);
+  // The replica reaches it, but the app may not.
+  if (primary === undefined || (seen && seen.get('speak')?.state !== 'resp'))
+    return fix(`Point ${sourceText(at.target)} to the primary`, editDeclared(at.target));
+  return useAddress(
+    at.target,
+    `Point ${sourceText(at.target, part)} to the primary ${addressText(primary)}`,
+    { host: hostOf(at), port: portOf(at) ?? 0 },
+    primary,
+  );
+}

@@ -6,7 +6,7 @@ import { listensOn } from '../declared/server.ts';
 import { monitorsOf } from '../declared/topology.ts';
 import { defineCause } from '../define.ts';
 import { diagnoseTarget, fix, run, useAddress } from '../fixes/index.ts';
-import { answeredBy, hostOf, isSentinel, portOf } from '../live/index.ts';
+import { hostOf, isSentinel, portOf, primaryBehind } from '../live/index.ts';
 import { monitored, sentinelAt, sentinelGroup } from '../topology-examples.ts';
 
 const asServer = { name: 'redis://:***@192.0.2.21:26379/0', kind: 'server', primaryName: null } as const;
@@ -42,7 +42,7 @@ export default defineCause({
     const byRole = role?.role === 'sentinel' ? role.primaries : [];
     const names = primaries.length > 0 ? primaries.map(({ name }) => name) : byRole;
     const [name] = names;
-    const [primary] = primaries;
+    const primary = primaries[0] && primaryBehind(at.target, primaries[0]);
     return {
       summary:
         `The application uses ${at.subject} as a Redis server, but it is a Sentinel and holds no ` +
@@ -56,7 +56,7 @@ export default defineCause({
             at.target,
             `Point ${sourceText(at.target)} to the primary. After a failover the address changes`,
             { host: hostOf(at), port: portOf(at) ?? 0 },
-            answeredBy(primary),
+            primary,
           ),
         fix(
           `To follow failovers, use your client's Sentinel mode${name ? ` with the name "${name}"` : ''}`,

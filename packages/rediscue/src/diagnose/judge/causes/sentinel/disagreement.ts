@@ -1,9 +1,22 @@
-import { addressText, parseAddress } from '../../../../common/address.ts';
+import { type Address, addressText } from '../../../../common/address.ts';
 import { numberText } from '../../../../common/number-text.ts';
 import { plural } from '../../../../common/plural.ts';
-import { cite, defineCause, type TargetView } from '../define.ts';
+import { listed } from '../declared/server.ts';
+import { cite, defineCause, lostServer, type TargetView } from '../define.ts';
 import { type Action, fix, losingData } from '../fixes/index.ts';
-import { answeredBy, endpointAt, isSameServer, keyCounts, watchersOf } from '../live/index.ts';
+import {
+  answeredBy,
+  endpointAt,
+  hasReplaced,
+  isFailingOver,
+  isSameAddress,
+  keyCounts,
+  type MonitoredPrimary,
+  primaryBehind,
+  roleOf,
+  sourceOf,
+  watchersOf,
+} from '../live/index.ts';
 import { learnedFrom, monitored, primaryAt, sentinelAt, sentinelGroup } from '../topology-examples.ts';
 import { monitorAgain } from './reset-monitoring.ts';
 
@@ -38,47 +51,42 @@ export default defineCause({
     'one server, some to another.',
   detection:
     'Every Sentinel is asked for the address of the primary, and the answers lead to different servers (by ' +
-    'run id, if they can be asked). During a failover, the answers may differ for some seconds.',
+    'run id, if they can be asked). A Sentinel with two addresses counts once. During a failover, the answers may ' +
+    'differ for some seconds.',
   advice:
-    'Find out which primary is the right one. Make the wrong Sentinels forget theirs, and monitor the right address.',
+    'Find out which server is the primary: the one that most Sentinels name may be a replica. Make the wrong ' +
+    'Sentinels forget theirs, and monitor the right address.',
   source: 'redis.io, "High availability with Redis Sentinel", configuration propagation',
   needs: ['sentinel'],
   explains: [
+    ...lostServer,
     'sentinel/stale-topology',
     'sentinel/too-few',
     'sentinel/quorum-unreachable',
     'sentinel/no-replica-to-promote',
     'sentinel/slow-detection',
+    'replication/write-to-replica',
   ],
   reach: 'target',
   detect: (target) => {
     const watchers = watchersOf(target);
-    const groups: Group[] = [];
-    for (const watcher of watchers) {
-      const group = groups.find(
-        ([other]) =>
-          other && isSame(target, addressText(answeredBy(other.primary)), addressText(answeredBy(watcher.primary))),
-      );
-      if (group) group.push(watcher);
-      else groups.push([watcher]);
-    }
+    const groups = grouped(target, watchers, answeredBy);
     if (groups.length < 2) return null;
     const [name] = watchers.map(({ primary }) => primary.name);
-    if (watchers.some(({ primary }) => primary.flags.includes('failover_in_progress')))
+    if (isFailingOver(target))
       return {
         undecided: `whether the Sentinels agree on the primary of "${name}"`,
         needs: 'another check in a few seconds: a failover is in progress',
       };
-    const ranked = groups.toSorted((a, b) => b.length - a.length || epoch(b) - epoch(a));
     const views = groups.map(
-      (group) =>
-        `${group.map(({ at }) => at.subject).join(', ')} ${group.length === 1 ? 'says' : 'say'} ` +
-        `${addressText(answeredBy((group[0] as (typeof watchers)[number]).primary))}`,
+      ({ address, members }) =>
+        `${members.map(({ at }) => at.subject).join(', ')} ${members.length === 1 ? 'says' : 'say'} ` +
+        `${addressText(address)}${roleText(target, address, members)}`,
     );
     return {
       summary: `The Sentinels name different primaries for "${name}": ${views.join('; ')}.`,
       evidence: cite('sentinel', ...watchers.map(({ at }) => at)),
-      remedies: fixes(target, ranked),
+      remedies: fixes(target, watchers),
     };
   },
   examples: {
@@ -88,6 +96,21 @@ export default defineCause({
         facts: twoPrimaries(500),
       },
       { name: 'the other server has more keys', offers: 'Back up 192.0.2.31:6379 first', facts: twoPrimaries(200_000) },
+      {
+        name: 'most Sentinels name a replica',
+        offers: 'Make 192.0.2.21:26379 and 192.0.2.22:26379 monitor the primary 192.0.2.11:6379',
+        facts: {
+          endpoints: sentinelGroup({
+            sentinels: Object.fromEntries(
+              ['192.0.2.12:6379', '192.0.2.12:6379', '192.0.2.11:6379'].map((named, index) => {
+                const subject = `192.0.2.2${index + 1}:26379`;
+                const learned = learnedFrom('192.0.2.21:26379', 'sentinel');
+                return [subject, sentinelAt(subject, [monitored(named)], { entry: index === 0, learned })];
+              }),
+            ),
+          }),
+        },
+      },
     ],
     good: [
       { name: 'all Sentinels name the same server', facts: { endpoints: sentinelGroup() } },
@@ -108,26 +131,79 @@ export default defineCause({
   },
 });
 
-type Group = ReturnType<typeof watchersOf>;
+type Watcher = ReturnType<typeof watchersOf>[number];
+interface Group {
+  address: Address;
+  members: Watcher[];
+}
 
-/** Most Sentinels are probably right. But if another primary has more keys, that one is offered, too. */
-function fixes(target: TargetView, groups: readonly Group[]): Action[] {
-  const sides = groups.flatMap((group) =>
-    group.slice(0, 1).map(({ primary }) => {
-      const address = answeredBy(primary);
+/** The Sentinels by the server that `serverOf` finds for them. Those without one are left out. */
+function grouped(
+  target: TargetView,
+  watchers: readonly Watcher[],
+  serverOf: (primary: MonitoredPrimary) => Address | undefined,
+): Group[] {
+  const groups: Group[] = [];
+  for (const watcher of watchers) {
+    const address = serverOf(watcher.primary);
+    if (address === undefined) continue;
+    const group = groups.find((each) => isSameAddress(target, each.address, address));
+    if (group) group.members.push(watcher);
+    else groups.push({ address, members: [watcher] });
+  }
+  return groups;
+}
+
+function roleText(target: TargetView, address: Address, members: readonly Watcher[]): string {
+  const server = endpointAt(target, address);
+  const [role, source] = server ? [roleOf(server), sourceOf(server)] : [];
+  if (role === 'replica') return `, which is a replica${source ? ` of ${addressText(source)}` : ''}`;
+  if (role === 'primary') return ', which is a primary';
+  return members.some(({ primary }) => primaryBehind(target, primary))
+    ? ", whose role couldn't be checked"
+    : ", which doesn't answer";
+}
+
+/**
+ * Only a server that takes writes is offered. Of several, most Sentinels are probably right. But if another primary has
+ * more keys, that one is offered, too.
+ */
+function fixes(target: TargetView, watchers: readonly Watcher[]): Action[] {
+  const sides = grouped(target, watchers, (primary) => primaryBehind(target, primary))
+    .toSorted((a, b) => b.members.length - a.members.length || epoch(b) - epoch(a))
+    .map(({ address: behind, members }) => {
+      const right = members.filter(({ primary }) => isSameAddress(target, answeredBy(primary), behind));
+      // A replica may know its primary by an address that the Sentinels can't use.
+      const address = right[0] ? answeredBy(right[0].primary) : behind;
       const server = endpointAt(target, address);
-      return { group, address, name: addressText(address), keys: server && keyCounts(server)?.keys };
-    }),
-  );
-  const agreeOn = ({ group, address, name }: (typeof sides)[number]) => {
-    const wrong = groups.filter((other) => other !== group).flat();
+      return { members, right, address, server, name: addressText(address), keys: server && keyCounts(server)?.keys };
+    });
+  const agreeOn = ({ members, right, address, server, name, keys }: (typeof sides)[number]): Action => {
+    const wrong = watchers.filter((watcher) => !right.includes(watcher));
+    const who = listed(wrong.map(({ at }) => at.subject));
+    const steps = wrong.flatMap(({ at, primary }) => monitorAgain(at, primary, address));
+    // A primary that is only down for now may have the data that this one lacks.
+    const absent = wrong.find(
+      ({ primary }) =>
+        primaryBehind(target, primary) === undefined &&
+        (keys === 0 || !members.some((member) => hasReplaced(target, member.primary, primary))),
+    );
+    if (absent)
+      return fix(
+        `If ${addressText(answeredBy(absent.primary))} is lost for good, make ${who} monitor ${name}. Check first ` +
+          `that ${name} has your data`,
+        steps,
+        { isConditional: true },
+      );
+    const isSure = sides.length === 1 && server !== undefined && roleOf(server) === 'primary';
     return fix(
-      `If ${name} is the right primary, make ${wrong.map(({ at }) => at.subject).join(' and ')} monitor it`,
-      wrong.flatMap(({ at, primary }) => monitorAgain(at, primary, address)),
+      isSure ? `Make ${who} monitor the primary ${name}` : `If ${name} is the right primary, make ${who} monitor it`,
+      steps,
     );
   };
   const [most] = sides;
-  if (most === undefined) return [];
+  if (most === undefined)
+    return [fix('None of these servers takes writes. Start the primary again, and check once more')];
   const [fullest = most] = sides.toSorted((one, other) => (other.keys ?? 0) - (one.keys ?? 0));
   if (most.keys === undefined || (fullest.keys ?? 0) <= most.keys) return [agreeOn(most)];
   const losing = losingData(
@@ -139,15 +215,4 @@ function fixes(target: TargetView, groups: readonly Group[]): Action[] {
   return [losing, losingData(agreeOn(fullest), `Back up ${most.name} first: your app no longer sees its data`)];
 }
 
-const epoch = (group: readonly { primary: { configEpoch: number } }[]): number =>
-  Math.max(...group.map(({ primary }) => primary.configEpoch));
-
-function isSame(target: TargetView, one: string, other: string): boolean {
-  if (one === other) return true;
-  const at = (subject: string) => {
-    const address = parseAddress(subject);
-    return address === null ? undefined : endpointAt(target, address);
-  };
-  const [first, second] = [at(one), at(other)];
-  return first !== undefined && second !== undefined && isSameServer(first, second);
-}
+const epoch = ({ members }: Group): number => Math.max(...members.map(({ primary }) => primary.configEpoch));

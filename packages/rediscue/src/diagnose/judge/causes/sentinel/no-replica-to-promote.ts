@@ -11,6 +11,7 @@ import {
   type MonitoredPrimary,
   portOf,
   replicasOf,
+  roleOf,
   standsAt,
   syncStage,
   watchersOf,
@@ -48,7 +49,7 @@ export default defineCause({
     if (!watcher) return null;
     const { at, primary } = watcher;
     const seen = endpointAt(target, answeredBy(primary));
-    if (!seen || !isUsable(seen)) return null;
+    if (!seen || !isUsable(seen) || roleOf(seen) === 'replica') return null;
     // Sentinel asks the primary every ten seconds: a new replica may be known to the primary alone.
     if (
       replicasOf(seen).some(

@@ -17,6 +17,7 @@ import { isRootsData } from '../fixes/start.ts';
 import {
   answeredBy,
   endpointAt,
+  hasReplaced,
   isFlaggedDown,
   isWithoutCopy,
   type MonitoredPrimary,
@@ -79,8 +80,14 @@ export default defineCause({
     const { at, primary } = watcher;
     const address = answeredBy(primary);
     const seen = endpointAt(target, address);
-    // If the primary answers us and only Sentinel can't use it, Sentinel's credentials or network are at fault.
-    if (seen?.get('speak')?.state === 'resp' && roleOf(seen) !== 'replica') return null;
+    // If it answers us, it is a replica, or Sentinel's credentials or network are at fault.
+    if (seen?.get('speak')?.state === 'resp') return null;
+    // This Sentinel has missed the change: sentinel/disagreement says so.
+    const isReplaced = watchersOf(target).some((other) => {
+      const server = endpointAt(target, answeredBy(other.primary));
+      return server && roleOf(server) === 'primary' && hasReplaced(target, other.primary, primary);
+    });
+    if (isReplaced) return null;
     return {
       summary:
         `The primary of "${primary.name}" (${addressText(address)}) is down, and no replica has taken over: ` +

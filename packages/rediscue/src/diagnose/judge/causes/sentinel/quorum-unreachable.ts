@@ -1,7 +1,7 @@
 import { addressText } from '../../../../common/address.ts';
 import { type CauseFinding, cite, defineCause, type EndpointView, lostServer } from '../define.ts';
 import { administer, call, fix, startAgain } from '../fixes/index.ts';
-import { endpointAt, hasNoQuorum, isFlaggedDown, isSameServer, settlingSeconds, watchersOf } from '../live/index.ts';
+import { endpointAt, hasNoQuorum, isFlaggedDown, settlingSeconds, watchersOf } from '../live/index.ts';
 import { monitored, peerSeen, sentinelAt, sentinelGroup } from '../topology-examples.ts';
 import { forget } from './reset-monitoring.ts';
 
@@ -45,9 +45,7 @@ export default defineCause({
   explains: [...lostServer, 'sentinel/stale-topology', 'process/unresponsive'],
   detect: (target) => {
     const watchers = watchersOf(target);
-    const answering = watchers
-      .map(({ at }) => at)
-      .filter((at, index, all) => all.findIndex((other) => isSameServer(at, other)) === index);
+    const answering = watchers.map(({ at }) => at);
     const copies = withSameId(answering);
     if (copies !== null) return copies;
     const without = watchers.filter(({ primary }) => hasNoQuorum(primary));

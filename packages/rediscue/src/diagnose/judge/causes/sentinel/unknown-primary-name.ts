@@ -7,7 +7,7 @@ import { isWhole } from '../declared/server.ts';
 import { monitorsOf } from '../declared/topology.ts';
 import { cite, defineCause, type ProgramView, type TargetView } from '../define.ts';
 import { type Action, correct, fix } from '../fixes/index.ts';
-import { answeredBy, sentinelsOf } from '../live/index.ts';
+import { primaryBehind, sentinelsOf } from '../live/index.ts';
 import { monitored, sentinelAt, sentinelGroup } from '../topology-examples.ts';
 import { monitorAgain } from './reset-monitoring.ts';
 
@@ -33,6 +33,12 @@ export default defineCause({
     const known = [
       ...new Set(sentinels.flatMap(({ at }) => at.value('sentinel')?.primaries.map((each) => each.name) ?? [])),
     ];
+    const asAnother = sentinels.flatMap(({ at }) =>
+      (at.value('sentinel')?.primaries ?? []).flatMap((primary) => {
+        const address = primaryBehind(target, primary);
+        return address ? monitorAgain(at, primary, address, name) : [];
+      }),
+    );
     return {
       summary:
         `No Sentinel monitors "${name}"; ` +
@@ -43,15 +49,8 @@ export default defineCause({
       where: placeOf(target),
       remedies: [
         known.length > 0 && askFor(target, name, known),
-        known.length === 1
-          ? fix(
-              `Or make the Sentinels monitor the same primary as "${name}"`,
-              sentinels.flatMap(({ at }) =>
-                (at.value('sentinel')?.primaries ?? []).flatMap((primary) =>
-                  monitorAgain(at, primary, answeredBy(primary), name),
-                ),
-              ),
-            )
+        known.length === 1 && asAnother.length > 0
+          ? fix(`Or make the Sentinels monitor the same primary as "${name}"`, asAnother)
           : fix(
               `Add \`sentinel monitor ${name}\` with the address of its primary to the configuration of each Sentinel`,
             ),
