@@ -69,6 +69,18 @@ row_other_inputs() {
   echo 'services: { redis: { command: redis-server --save "" --appendonly yes } }' >"$other"
   docker compose -f compose.yaml -f "$other" up -d -t 2; whole "by the second file"
   [ -z "$(reported)" ] || wrong "false alarm for a file elsewhere"
+  sed -i 's/ --appendonly yes//' "$other"; [ "$(reported)" = error ] || wrong "a file elsewhere hides a loss"
+  chmod 600 "$other"; dev 'rediscue diagnose' && says "Not checked.*$(basename "$other")" || wrong "no word of an unread file"
+}
+row_env_file() {
+  up "$data" 'command: redis-server --appendonly yes --save "" --hz ${HZ:-10}'
+  echo HZ=20 >prod.env; docker compose --env-file prod.env up -d -t 2; whole "at first"; write
+  sed -i 's/--appendonly yes //' compose.yaml
+  ! dev 'rediscue diagnose' && says 'loses all keys' || wrong "an env file hides the loss"
+  paste_fix; dev 'rediscue diagnose' || wrong "the advice doesn't help"
+  dev 'rediscue run recreate-container --yes' && replies 20 config get hz || wrong "the new container lacks the env file"
+  docker compose --env-file prod.env down && docker compose --env-file prod.env up -d; whole "by down and up"
+  rm prod.env; dev 'rediscue diagnose' && says 'Not checked.*prod.env' || wrong "no word of the missing env file"
 }
 row_undo_with_edited_file() {
   echo 'hz 10' >redis.conf; up "$with_file" "$reads"; write; echo 'hz 15' >redis.conf

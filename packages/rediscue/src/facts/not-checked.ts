@@ -39,3 +39,6 @@ export const otherUserAdvice = (grant: string): string => `${otherUser}${grant} 
 /** The probe of a note, if a user with more rights could run it. */
 export const deniedProbe = ({ what, why }: { what: string; why: string }): string | undefined =>
   why.includes('NOPERM') && why.includes(otherUser) ? what.split(' ')[0] : undefined;
+
+/** The short report names this one: a tick must not hide that the next `compose up` may lose keys. */
+export const newContainerPart = 'whether a new container keeps the settings and keys';

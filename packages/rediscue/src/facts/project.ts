@@ -23,6 +23,8 @@ const ComposeProject = z.object({
   files: z.array(z.string()),
   /** What stands between `docker compose` and its command. */
   options: z.array(z.string()),
+  /** Compose files and env files that its running container was created from, and that this fact wasn't read with. */
+  unread: z.array(z.string()).optional(),
 });
 
 /** Something that a file of the project starts, from the file alone. Subject: `NAME in FILE`. */

@@ -17,6 +17,7 @@ import {
 } from './explanations.ts';
 import type { JudgedFinding } from './findings.ts';
 import { isHarm, type JudgedHarm, judgeHarm } from './harm.ts';
+import { unreadComposeInputs } from './not-checked/compose-inputs.ts';
 import { isJudged, nothingDeclared } from './not-checked/nothing-judged.ts';
 import { outsiders, uncheckedServices } from './not-checked/outsiders.ts';
 import { unseen } from './not-checked/refused-probes.ts';
@@ -131,6 +132,7 @@ export function judge(facts: Facts, causes: readonly Cause[]): Judgement {
       ...doubted(project),
       ...outsiders(project),
       ...deployed,
+      ...unreadComposeInputs(project),
       ...usersLeftOut(project),
       ...facts.notChecked,
       ...project.cloud.unasked,

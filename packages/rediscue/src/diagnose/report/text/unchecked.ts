@@ -1,5 +1,5 @@
 import { plural } from '../../../common/plural.ts';
-import { deniedProbe } from '../../../facts/not-checked.ts';
+import { deniedProbe, newContainerPart } from '../../../facts/not-checked.ts';
 import type { Report } from '../contract.ts';
 
 const names: Readonly<Record<string, string>> = {
@@ -15,9 +15,12 @@ const names: Readonly<Record<string, string>> = {
 export function uncheckedSentences(notes: Report['notChecked']): string[] {
   const denied = notes.flatMap((note) => deniedProbe(note) ?? []);
   const parts = [...new Set(denied.map((probe) => names[probe] ?? probe))];
-  const others = notes.length - denied.length;
+  const named = notes.filter(({ what }) => what === newContainerPart);
+  const others = notes.length - denied.length - named.length;
+  const isBesideOthers = parts.length + named.length > 0;
   return [
+    ...named.map(({ what, why }) => `Not checked: ${what}. ${why}.`),
     ...(parts.length > 0 ? [`Checking ${new Intl.ListFormat('en-GB').format(parts)} needs an admin login.`] : []),
-    ...(others > 0 ? [`${plural(others, parts.length > 0 ? 'other thing' : 'thing')} could not be checked.`] : []),
+    ...(others > 0 ? [`${plural(others, isBesideOthers ? 'other thing' : 'thing')} could not be checked.`] : []),
   ];
 }

@@ -1,8 +1,11 @@
-import { relative } from 'node:path';
+import { readFileSync, statSync } from 'node:fs';
+import { join, relative } from 'node:path';
 import { isRedisTool } from '../../../common/image-name.ts';
 import { isOwnMachine } from '../../../common/own-machine.ts';
+import { rememberSecretsIn } from '../../../common/secrets/known-secrets.ts';
+import { decodeText } from '../../../common/text-file.ts';
 import { realFolder } from '../../../redis/target/compose-origin.ts';
-import { composeName } from '../../sources/files/compose/names.ts';
+import { composeName, isDefaultName } from '../../sources/files/compose/names.ts';
 import type { FoundFiles } from '../../sources/files/project/files.ts';
 import { type DeclaredTarget, filesIn, projectModel, readersFor } from '../../sources/files/project/index.ts';
 import { isLive } from '../../sources/files/project/is-live.ts';
@@ -11,8 +14,9 @@ import type { Engine } from '../../sources/probes/runtime/engine.ts';
 import { pathIn } from './started-projects.ts';
 
 const engineMs = 5000;
+const maxFileBytes = 1024 * 1024;
 
-const hasVariant = (paths: readonly string[]): boolean => paths.some((path) => composeName(path)?.role === 'variant');
+const hasCompose = ({ paths }: Files): boolean => paths.some((path) => composeName(path) !== null);
 
 /** The files that run in each folder with a Redis. A folder whose containers come from several calls has no answer. */
 function startedFiles(engines: readonly Pick<Engine, 'listed'>[], root: string): NonNullable<Files['started']> {
@@ -38,7 +42,10 @@ function startedFiles(engines: readonly Pick<Engine, 'listed'>[], root: string):
       beside.every((other) => other.files.paths.join() === files.paths.join())
     );
   });
-  return new Map(agreed.map(({ folder, files }) => [folder, files]));
+  // Of several in one folder, one that runs has the last word.
+  return new Map(
+    agreed.toSorted((a, b) => Number(a.isUp) - Number(b.isUp)).map(({ folder, files }) => [folder, files]),
+  );
 }
 
 /** Its server is in the project, or its container has `localhost` or a mistyped name of a service. */
@@ -55,24 +62,46 @@ function isSameSystem(usual: readonly DeclaredTarget[], started: readonly Declar
   return usual.every(isOwn);
 }
 
-/** Lets these files be read as Compose was called for them, if that was with `-f`. */
+/** Null unless it is a file of a usual size that this user may read. */
+function textOutside(path: string): string | null {
+  try {
+    const stats = statSync(path);
+    if (!stats.isFile() || stats.size > maxFileBytes) return null;
+    const { text } = decodeText(readFileSync(path));
+    rememberSecretsIn(text);
+    return text;
+  } catch {
+    return null;
+  }
+}
+
+/** Lets these files be read as Compose was called for them, if that was with `-f` or `--env-file`. */
 export function followContainers(
   files: Files,
   readers: readonly Reader[],
   engines: readonly Pick<Engine, 'listed'>[],
 ): void {
-  if (!hasVariant(files.paths)) return;
-  const started = startedFiles(engines, files.root);
-  const own = [...started.values()].flatMap(({ paths }) => paths).filter((path) => files.paths.includes(path));
-  if (!hasVariant(own)) return;
+  if (!hasCompose(files)) return;
+  const started = new Map([...startedFiles(engines, files.root)].filter(([folder]) => !folder.startsWith('..')));
+  const calls = [...started.values()];
+  if (calls.every(({ paths, envFiles }) => envFiles.length === 0 && paths.every(isDefaultName))) return;
+  // The project's own files can't lead out of it, but a container's labels may: `--env-file /etc/shop.env`.
+  const { text: inside } = files;
+  const outside = new Map(
+    calls
+      .flatMap(({ paths, envFiles }) => [...paths, ...envFiles])
+      .filter((path) => inside(path) === null)
+      .map((path) => [path, textOutside(join(files.root, path))]),
+  );
+  const asStarted = { started, text: (path: string) => outside.get(path) ?? inside(path) };
   const targetsIn = (some: Files) => projectModel(some, readers).targets.filter(isLive);
-  if (isSameSystem(targetsIn({ ...files }), targetsIn({ ...files, started }))) files.started = started;
+  if (isSameSystem(targetsIn({ ...files }), targetsIn({ ...files, ...asStarted }))) Object.assign(files, asStarted);
 }
 
 /** A project's files as a diagnosis reads them. */
 export async function filesAsStarted(folder: string, environment?: Files['environment']): Promise<FoundFiles> {
   const files = filesIn(folder, environment && { environment });
-  if (!hasVariant(files.paths)) return files;
+  if (!hasCompose(files)) return files;
   const { openEngines } = await import('../../sources/probes/machine.ts');
   const { engines } = await openEngines(environment ?? process.env, engineMs, new AbortController().signal);
   followContainers(files, await readersFor(files.paths), engines);

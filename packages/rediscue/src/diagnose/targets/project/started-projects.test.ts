@@ -13,9 +13,9 @@ const more = 'services:\n  redis:\n    restart: always\n';
 const both = { 'compose.yaml': redis, 'compose.override.yaml': more };
 type Started = [project: string, state: string, ...files: string[]];
 
-async function programsOf(texts: Record<string, string>, started: Started[], ageMs = 0) {
+async function programsOf(texts: Record<string, string>, started: Started[], ageMs = 0, envFiles: string[] = []) {
   await using world = new World();
-  const folder = realFolder(world.folder);
+  const folder = join(realFolder(world.folder), 'shop');
   for (const [path, text] of Object.entries(texts)) {
     mkdirSync(dirname(join(folder, path)), { recursive: true });
     writeFileSync(join(folder, path), text);
@@ -23,7 +23,7 @@ async function programsOf(texts: Record<string, string>, started: Started[], age
   const listed = started.map(([project, state, ...files]) => ({
     ...{ id: '', names: [], image: '', command: '', state, service: 'redis', hostPorts: [], addresses: [] },
     createdMs: Date.now() - ageMs,
-    call: { origin: { project, folder, fileFolders: [] }, files, envFiles: [] },
+    call: { origin: { project, folder, fileFolders: [] }, files, envFiles },
   }));
   const found = filesIn(folder);
   followContainers(found, await readersFor(found.paths), [{ listed }]);
@@ -97,4 +97,32 @@ test.each<[string, Record<string, string>, string]>([
   const all = { 'compose.yaml': redis + web('redis'), 'compose.dev.yaml': redis + web('redis'), ...texts };
   const programs = await programsOf(all, [['shop', 'running', 'compose.dev.yaml']]);
   expect(programs.find(({ variant }) => variant === null)?.place.file).toBe(file);
+});
+
+const byVariable = {
+  'compose.yaml': `${redis}    command: redis-server --appendonly \${AOF:-no}\n`,
+  '.env': 'AOF=no\n',
+};
+const logged = 'services:\n  redis:\n    command: redis-server --appendonly yes\n';
+
+test.each<[string, string, string]>([
+  ['prod.env', 'AOF=yes\n', '--env-file prod.env'],
+  ['../prod.env', 'AOF=yes\n', '--env-file ../prod.env'],
+  ['live.yaml', logged, '-f compose.yaml -f live.yaml'],
+  ['../compose.override.yaml', logged, '-f compose.yaml -f ../compose.override.yaml'],
+])('a service is read with %s, if its container was created with that', async (file, text, options) => {
+  const [files, envFiles] = file.endsWith('.env') ? [[], [file]] : [[file], []];
+  const started: Started[] = [['shop', 'running', 'compose.yaml', ...files]];
+  const [read] = await programsOf({ ...byVariable, [file]: text }, started, 0, envFiles);
+  expect(read?.server?.settings).toMatchObject([{ name: 'appendonly', values: ['yes'] }]);
+  expect(read?.compose?.options.join(' ')).toContain(options);
+  expect(read?.compose?.unread).toBeUndefined();
+
+  const [unread] = await programsOf(byVariable, started, 0, envFiles);
+  expect(unread?.compose?.unread).toEqual([file]);
+});
+
+test('nothing is missing if the container was created with .env, and with an override that is gone', async () => {
+  const [read] = await programsOf(byVariable, [['shop', 'running', ...Object.keys(both)]], 0, ['.env']);
+  expect(read?.compose).toEqual({ name: 'shop', files: ['compose.yaml'], options: [] });
 });

@@ -1,9 +1,9 @@
 import { existsSync, statSync } from 'node:fs';
-import { basename, dirname, join, relative, resolve } from 'node:path';
+import { basename, dirname, join, posix, relative, resolve } from 'node:path';
 import { hasCrashed } from '../../../facts/app-container-state.ts';
 import type { ProgramFact } from '../../../facts/index.ts';
 import { isFrom, originOf, realFolder } from '../../../redis/target/compose-origin.ts';
-import { composeName } from '../../sources/files/compose/names.ts';
+import { composeName, isDefaultName } from '../../sources/files/compose/names.ts';
 import { composeOptions } from '../../sources/files/compose/options.ts';
 import type { Engine } from '../../sources/probes/runtime/engine.ts';
 
@@ -41,8 +41,9 @@ export function asStarted(
       const rank = 2 * Number(isUp) + Number(isSame);
       const isActive = isUp || hasCrashed(status);
       const envFiles = call.envFiles.map(shown).filter(exists).toReversed();
+      const given = { files: call.files.map(shown), envFiles: call.envFiles.map(shown) };
       return fits
-        ? [{ name, names, files, envFiles, folder, runtime, isSame, isActive, state, status, projectRank, rank }]
+        ? [{ name, names, files, envFiles, given, folder, runtime, isSame, isActive, state, status, projectRank, rank }]
         : [];
     }),
   );
@@ -62,14 +63,29 @@ export function asStarted(
   const created = ofProject.filter(({ isSame }) => isSame);
   const activeContainers = created.filter(({ isActive }) => isActive).length;
   const runningContainers = created.flatMap(({ state, names }) => (state === 'running' ? names.slice(0, 1) : []));
+  const running = created.find(({ state }) => state === 'running');
+  const unread = running ? unreadOf(running.given, compose, relative(top, own.folder)) : [];
   return {
     ...fact,
-    compose: { name, files, options },
+    compose: { name, files, options, ...(unread.length > 0 && { unread }) },
     ...(created.length > 0 && { createdIn: runtime, activeContainers }),
     ...(created.length > 0 && created.every(({ state }) => state === 'created') && { isNeverStarted: true }),
     ...(runningContainers.length > 0 && { runningContainers }),
     ...(created.some(({ status }) => /^Exited \((?!0\))/.test(status)) && { isUnfinished: true }),
   };
+}
+
+/** Compose does without a default file that was deleted or renamed, so its next call doesn't depend on that. */
+function unreadOf(
+  given: { files: readonly string[]; envFiles: readonly string[] },
+  { files, options }: NonNullable<ProgramFact['compose']>,
+  folder: string,
+): string[] {
+  const envFiles = options.filter((_, index) => options[index - 1] === '--env-file');
+  const read = [...files, ...(envFiles.length > 0 ? envFiles : [posix.join(folder, '.env')])];
+  return [...given.files.filter((file) => !isDefaultName(file)), ...given.envFiles].filter(
+    (file) => !read.includes(file),
+  );
 }
 
 /** The labels lack only the default override, and that is newer than the container: nobody left it out on purpose. */

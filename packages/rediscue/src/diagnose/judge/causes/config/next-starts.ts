@@ -87,6 +87,9 @@ export function answeringService(at: EndpointView): ProgramView | null {
 export const isOptionOf = ({ place, command, image, variables }: ProgramView, { file }: FilePlace): boolean =>
   [place, command?.place, image?.place, ...variables.map((each) => each.place)].some((each) => each?.file === file);
 
+/** Files that Compose got for the running container, and that `inNewContainer` doesn't know. */
+export const unreadInputs = (at: EndpointView): readonly string[] => answeringService(at)?.compose?.unread ?? [];
+
 /** What `compose up` would create now. Null without such a service. */
 export function inNewContainer(at: EndpointView): NextStart | null {
   const service = answeringService(at);

@@ -3,7 +3,15 @@ import { isOfStack } from '../fixes/own-stack.ts';
 import { isRendered } from '../fixes/server.ts';
 import { isWatched, keyCounts, roleOf, runningContainer } from '../live/index.ts';
 import { otherStart } from '../persistence/next-start.ts';
-import { atRestart, gives, inNewContainer, type NextStart, runningValue, type StartValue } from './next-starts.ts';
+import {
+  atRestart,
+  gives,
+  inNewContainer,
+  type NextStart,
+  runningValue,
+  type StartValue,
+  unreadInputs,
+} from './next-starts.ts';
 import { compared, differences, ownFile, wasNeverSet } from './own-file.ts';
 import { staysCache, withTooLittleMemory } from './too-little-memory.ts';
 
@@ -41,12 +49,6 @@ function harmOf(at: EndpointView, name: string, live: string, start: NextStart, 
   return isSaved || savesNothing ? 'no-log' : null;
 }
 
-/** Compose got files that a diagnosis may not have read. The same command would give the container its values again. */
-function hasOtherInputs(at: EndpointView): boolean {
-  const { folder = '', files = [], envFiles = [] } = runningContainer(at)?.createdFrom ?? {};
-  return files.some((file) => !file.startsWith(`${folder}/`)) || envFiles.some((file) => file !== `${folder}/.env`);
-}
-
 /** Harmful ones first. Without those of a server's own file, which config/drift and its neighbours report. */
 export function undoneChanges(at: EndpointView): UndoneChange[] {
   if (isOfStack(at) || isRendered(at) || runningContainer(at)?.pod || roleOf(at) === 'sentinel') return [];
@@ -66,6 +68,7 @@ export function undoneChanges(at: EndpointView): UndoneChange[] {
     const start = by === 'restart' ? restart : renewed;
     const next = start?.(name);
     if (!start || !next || !differs(next)) return [];
+    if (by === 'new container' && unreadInputs(at).length > 0) return [];
     const isSaved = gives(renewed?.(name), name, live) === true;
     const harm = harmOf(at, name, live, start, isSaved);
     const change = {
@@ -79,7 +82,7 @@ export function undoneChanges(at: EndpointView): UndoneChange[] {
     if (isSaved) return wasSet || name === 'replicaof' ? change : [];
     if (reported.includes(name) || (by === 'restart' && file !== null && next.from === 'file')) return [];
     // Whoever edits a file wants its new value, but not to lose data by it.
-    if (by === 'new container' && (harm === 'no-log' || harm === 'no-data')) return hasOtherInputs(at) ? [] : change;
+    if (by === 'new container' && (harm === 'no-log' || harm === 'no-data')) return change;
     if (by === 'new container' || !wasSet)
       return next.from !== 'default' && (harm === 'old-log' || harm === 'replica') ? change : [];
     // `stop-writes` is meant to end.

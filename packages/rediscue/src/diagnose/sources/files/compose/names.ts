@@ -34,6 +34,10 @@ export function composeName(path: string): ComposeName | null {
   return { ...own, role: 'variant', variant };
 }
 
+/** Compose finds a file of this name without `-f`, if it is in the project. */
+export const isDefaultName = (path: string): boolean =>
+  !path.startsWith('../') && [...bases, ...overrides].includes(basename(path));
+
 const rank = (names: readonly string[], path: string): number => names.indexOf(basename(path));
 
 /** The base and the override that compose takes of a folder's files. */

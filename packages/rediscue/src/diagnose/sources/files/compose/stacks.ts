@@ -2,7 +2,7 @@ import { basename, dirname } from 'node:path/posix';
 import { type ComposeCall, composeCalls } from './calls.ts';
 import { devcontainerFiles } from './devcontainer.ts';
 import { documentsOf } from './documents.ts';
-import { type ComposeName, chosen, composeName } from './names.ts';
+import { type ComposeName, chosen, composeName, isDefaultName } from './names.ts';
 import { resolvePath } from './paths.ts';
 import { projectScope, type Stack } from './project.ts';
 import type { Session } from './session.ts';
@@ -28,7 +28,7 @@ export function stacksOf(session: Session, paths: readonly string[]): { own: Sta
     const byEnvFile = named.find(({ paths: [first = ''], envFiles }) =>
       [dirname(first), dirname(envFiles[0] ?? '')].includes(folder),
     );
-    const started = byEnvFile === undefined ? startedInstead(session, folder, names, calls) : null;
+    const started = byEnvFile === undefined ? startedInstead(session, folder, calls) : null;
     const main =
       byEnvFile?.paths ??
       started?.paths ??
@@ -58,26 +58,24 @@ export function stacksOf(session: Session, paths: readonly string[]): { own: Sta
         `the folder holds more than ${maxVariants} compose files; this one and the rest are not read`,
       );
   }
-  return { own, byVariant };
+  return { own: own.map((stack) => withStartedEnv(session, stack)), byVariant };
 }
 
 /** The project that runs, if it was started with `-f`. The default files would lead to edits without any effect. */
-function startedInstead(
-  { files }: Session,
-  folder: string,
-  names: readonly ComposeName[],
-  calls: readonly ComposeCall[],
-): Stack | null {
+function startedInstead({ files }: Session, folder: string, calls: readonly ComposeCall[]): Stack | null {
   const { paths = [], envFiles = [] } = files.started?.get(folder) ?? {};
-  const variants = names.filter(({ path }) => paths.includes(path)).flatMap(({ variant }) => variant ?? []);
-  const isForTests = variants.some((variant) => /test|e2e|\bci\b/i.test(variant));
-  if (variants.length === 0 || isForTests || !paths.every((path) => files.paths.includes(path))) return null;
-  if (envFiles.some((path) => files.text(path) === null)) return null;
-  const stack = asCalled(
-    { paths, folder, envFiles: [resolvePath(folder, '.env')], variant: null, isApart: false },
-    calls,
-  );
-  return envFiles.length > 0 ? { ...stack, envFiles } : stack;
+  const named = paths.filter((path) => !isDefaultName(path));
+  const isForTests = named.some((path) => /test|e2e|\bci\b/i.test(composeName(path)?.variant ?? basename(path)));
+  if (named.length === 0 || isForTests || [...paths, ...envFiles].some((path) => files.text(path) === null))
+    return null;
+  return asCalled({ paths, folder, envFiles: [resolvePath(folder, '.env')], variant: null, isApart: false }, calls);
+}
+
+/** The `--env-file` that the running project got wins over `.env`, and over what a script says. */
+function withStartedEnv({ files }: Session, stack: Stack): Stack {
+  const { paths = [], envFiles = [] } = files.started?.get(stack.folder) ?? {};
+  const isRead = envFiles.length > 0 && envFiles.every((path) => files.text(path) !== null);
+  return isRead && paths[0] === stack.paths[0] ? { ...stack, envFiles } : stack;
 }
 
 /**
