@@ -33,28 +33,50 @@ last_step() {
   dev "$step --yes" || wrong "the last step fails"
 }
 apply() { dev "rediscue config apply $* --yes" || wrong "the change fails"; }
+# unfinished COMMAND: it works, but a restart would lose keys.
+unfinished() { dev "rediscue $* --yes"; [ $? = 1 ] && says 'A restart gives .* loses' || wrong "no exit code 1 that names the loss"; }
+log_on() { unfinished config apply appendonly=yes "$@"; }
 data='volumes: ["one:/data"]' with_file='volumes: ["one:/data", "./redis.conf:/etc/redis.conf:ro"]'
 reads='command: redis-server /etc/redis.conf'
 
-row_command() { up "$data"; write; apply appendonly=yes; last_step; lasts appendonly yes; }
+row_command() { up "$data"; write; log_on; last_step; lasts appendonly yes; }
+row_empty_server() {
+  up "$data"; log_on; write; last_step; lasts appendonly yes
+  docker compose down && docker compose up -d; whole "by down and up"; dev 'rediscue diagnose' || wrong "it isn't healthy"
+}
+row_log_off() {
+  up "$data" 'command: redis-server --appendonly yes'; write
+  unfinished config apply appendonly=no; write; last_step; lasts appendonly no
+}
+row_runbook_in_command() {
+  up "$data" 'command: redis-server --save ""'; write
+  unfinished run enable-persistence; last_step; lasts appendonly yes
+}
+row_docker_run() {
+  local start='docker run -d --name cache -p 127.0.0.1:6379:6379 -v one:/data redis:8'
+  $start --appendonly yes && within 30 replies PONG ping || broken "no Redis"
+  write; apply hz=20; unfinished config apply appendonly=no; says 'create cache again with `--appendonly no`' || wrong "no way on"
+  write; docker stop cache && docker rm cache && $start --appendonly no; whole "by the advice"
+  apply appendonly=yes; write; docker restart cache; whole "by a restart, after exit code 0"
+}
 row_typed_url() {
   up "$data"; write
   local typed='rediscue config apply appendonly=yes --target redis://127.0.0.1:6379 --yes'
   dev "cd \$(mktemp -d) && $typed" && wrong "it ends with 0"
   says 'without a URL' || wrong "no way on"
-  apply appendonly=yes; last_step; lasts appendonly yes
+  log_on; last_step; lasts appendonly yes
 }
 row_agent() {
-  up "$data"; write; apply appendonly=yes
+  up "$data"; write; log_on
   dev 'timeout 30 rediscue watch'; says 'A restart gives|next start undoes' || wrong "the agent is silent"
 }
 row_undo() {
-  up "$data"; write; apply appendonly=yes; last_step
-  dev 'rediscue config rollback --yes'; write; last_step; lasts appendonly no
+  up "$data"; write; log_on; last_step
+  unfinished config rollback; write; last_step; lasts appendonly no
 }
 row_undo_without_snapshots() {
   up "$data" 'command: redis-server --save ""'; write; replies OK config set appendonly yes
-  apply appendonly=yes; dev 'rediscue run recreate-container --yes' || wrong "no new container"
+  log_on; dev 'rediscue run recreate-container --yes' || wrong "no new container"
   dev 'rediscue undo config-1 --yes' && wrong "the undo ends with 0"
   says 'loses all keys' || wrong "the undo doesn't warn of the next container"
   says recreate-container && wrong "the undo advises a container that saves nothing"
@@ -95,19 +117,19 @@ row_terminal() {
   lasts hz 20
 }
 row_step_left_out() {
-  up "$data"; write; apply appendonly=yes; restart; write
+  up "$data"; write; log_on; restart; write
   ! dev 'rediscue diagnose' || wrong "nothing warns of the old log"
   paste_fix; last_step; lasts appendonly yes
 }
-row_step_after_reboot() { up "$data"; write; apply appendonly=yes; restart; write; last_step; lasts appendonly yes; }
+row_step_after_reboot() { up "$data"; write; log_on; restart; write; last_step; lasts appendonly yes; }
 row_down_after_reboot() {
-  up "$data"; write; apply appendonly=yes; restart; write; docker compose down
+  up "$data"; write; log_on; restart; write; docker compose down
   dev 'rediscue diagnose'; says 'set `--appendonly no`' || wrong "the advice loads the old log"
   paste_fix; says dump.rdb && sed -i 's/appendonly yes/appendonly no/' compose.yaml && docker compose up -d
   whole "by the advice"
 }
 row_restarted_empty() {
-  up "$data" 'command: redis-server --save ""'; write; apply appendonly=yes
+  up "$data" 'command: redis-server --save ""'; write; log_on
   docker compose restart -t 2 && within 20 replies PONG ping && replies OK set order:1 newer || broken "no restart"
   ! dev 'rediscue diagnose' || wrong "nothing warns of the old log"
   paste_fix; local restore=$(grep -oE 'rediscue backup restore .*' $out); last_step
@@ -128,7 +150,7 @@ row_old_log_not_copied() {
   ! dev 'rediscue config apply appendonly=yes hz=20 --yes' && says "can't be copied" &&
     replies no config get appendonly || wrong "the old log is replaced without a copy"
   says 'add --accept-data-loss' || wrong "the way on is another change"
-  apply appendonly=yes hz=20 --accept-data-loss
+  log_on hz=20 --accept-data-loss
   says 'no copy' && replies yes config get appendonly || wrong "the way on fails"
 }
 leave_log() {
@@ -136,9 +158,9 @@ leave_log() {
     docker compose restart -t 2 && within 20 replies PONG ping || broken "no old log"
 }
 row_repeated() {
-  up "$data"; write; apply appendonly=yes; apply appendonly=yes --json; says '"next"' || wrong "JSON lacks the step"
+  up "$data"; write; log_on; log_on --json; says '"next"' || wrong "JSON lacks the step"
   dev 'rediscue run config --set settings=appendonly=yes --yes'; says recreate-container || wrong "the runbook lacks it"
-  apply appendonly=yes; last_step; lasts appendonly yes
+  log_on; last_step; lasts appendonly yes
 }
 row_set_by_hand() {
   up "$data"; write; replies OK config set maxmemory 100mb notify-keyspace-events Ex appendonly yes || broken "not set"
@@ -174,7 +196,7 @@ row_acl_file() {
 }
 row_stack() {
   image=redis/redis-stack-server; up "$data" 'environment: ["REDIS_ARGS=--hz 15"]'; write
-  apply appendonly=yes; last_step; lasts appendonly yes
+  log_on; last_step; lasts appendonly yes
 }
 row_bitnami() {
   image=bitnami/redis; up 'volumes: ["one:/bitnami/redis/data"]' 'environment: ["ALLOW_EMPTY_PASSWORD=yes"]'; write
@@ -189,7 +211,7 @@ row_runbook() {
 }
 row_partner_not_in_container() {
   echo 'save 60 1' >redis.conf; up "$with_file" "$reads --appendonly no"; write
-  apply appendonly=yes; apply save=; last_step; lasts appendonly yes
+  log_on; unfinished config apply save=; last_step; lasts appendonly yes
 }
 row_shared_file() {
   echo 'appendonly no' >redis.conf; ln -s redis.conf link.conf

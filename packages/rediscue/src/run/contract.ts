@@ -85,7 +85,7 @@ export const RunDocument = z
       .array(z.strictObject({ key: z.string(), summary: z.string() }))
       .describe(
         'Problems that the run was for and that are still there, and harm that it did: ' +
-          '`run/keys-lost`, `run/new-errors`, `run/not-saved`.',
+          '`run/keys-lost`, `run/new-errors`, `run/not-saved`, `run/restart-loses-keys`.',
       ),
   })
   .meta({ title: 'Run', description: 'What `rediscue run RUNBOOK --json` prints.' });

@@ -181,6 +181,12 @@ const withChecks = (sentence: string, checked: readonly Check[]): string =>
 /** The guard saw it after the run, or after its undo. */
 export const isHarm = ({ key }: { key: string }): boolean => key === 'run/keys-lost' || key === 'run/new-errors';
 
+/** The change works now, but isn't finished. */
+export const lossKey = 'run/restart-loses-keys';
+
+export const isUnfinished = ({ remaining }: Pick<RunDocument, 'remaining'>): boolean =>
+  remaining.length > 0 && remaining.every(({ key }) => key === lossKey);
+
 const neglects = { 'no-confirmation': 'Nobody confirmed it', interruption: 'It was interrupted' } as const;
 
 /** How a run is, in one sentence without a full stop, and what that means. */
@@ -196,13 +202,12 @@ function wordsOf(known: RunProgress): Pick<RunDocument, 'sentence' | 'lead'> {
       return why === null
         ? { sentence: withChecks('Done', known.checked), lead: null }
         : { sentence: 'Done', lead: why };
-    case 'not-verified':
-      return {
-        sentence: remaining.some(isHarm)
-          ? 'Every step is done, but something is wrong now'
-          : 'Every step is done, but this is still wrong',
-        lead: remaining.map(({ summary }) => summary).join(' ') || null,
-      };
+    case 'not-verified': {
+      const lead = remaining.map(({ summary }) => summary).join(' ') || null;
+      if (isUnfinished(known)) return { sentence: 'Changed, but not finished', lead };
+      const what = remaining.some(isHarm) ? 'something is wrong now' : 'this is still wrong';
+      return { sentence: `Every step is done, but ${what}`, lead };
+    }
     case 'undone':
       return undoneWords(known);
     case 'running':
@@ -230,7 +235,9 @@ function undoneWords({
 }: RunProgress): Pick<RunDocument, 'sentence' | 'lead'> {
   const evicted =
     evictedKeys === 0 ? null : `Redis has evicted ${plural(evictedKeys, 'key')} since the change. They are gone.`;
-  const harms = remaining.filter((each) => isHarm(each) || each.key === 'run/not-saved').map(({ summary }) => summary);
+  const harms = remaining
+    .filter((each) => isHarm(each) || ['run/not-saved', lossKey].includes(each.key))
+    .map(({ summary }) => summary);
   const parts = [why, evicted, cause, ...harms].filter((each) => each !== null);
   const lead =
     parts.map((each, index) => (index < parts.length - 1 ? each.replace(/\.?$/, '.') : each)).join(' ') || null;

@@ -2,6 +2,7 @@ import { clockTime } from '../../common/local-time.ts';
 import { clean } from '../../common/text/layout.ts';
 import { commandsFor } from '../../run/commands/own-commands.ts';
 import type { RunDocument } from '../../run/contract.ts';
+import { lossKey } from '../../run/document.ts';
 import { withFullStop } from '../../run/full-stop.ts';
 import { hasUndo } from '../../run/operation.ts';
 import type { RunRecord } from '../../run/records.ts';
@@ -14,8 +15,8 @@ export interface RunWords {
   end(record: RunRecord, document: RunDocument, terminal: Terminal): string;
 }
 
-/** In `remaining`: a change that wasn't saved. */
-const unsavedKey = 'run/not-saved';
+/** In `remaining`: a change that doesn't last. Its summary says why. */
+const unsavedKeys: readonly string[] = ['run/not-saved', lossKey];
 
 const marks = { done: '✔', undone: '✔', 'not-verified': '!', stopped: '✖', interrupted: '✖' } as const;
 
@@ -82,7 +83,7 @@ function outcomeText(
         ...diff.map((line) => `    ${clean(line)}`),
         '',
         ...undo,
-        ...(remaining.every(({ key }) => key === unsavedKey) ? [] : ['  See why:      rediscue diagnose']),
+        ...(remaining.every(({ key }) => unsavedKeys.includes(key)) ? [] : ['  See why:      rediscue diagnose']),
       );
     case 'undone':
       return lines(

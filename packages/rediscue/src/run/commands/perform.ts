@@ -6,6 +6,7 @@ import { describe } from '../bind.ts';
 import { isHarm, runDocument } from '../document.ts';
 import { type Ending, type OnStep, perform, type Undone, undo } from '../engine.ts';
 import { withFullStop } from '../full-stop.ts';
+import type { Verdict } from '../guard/after.ts';
 import type { Journal } from '../journal.ts';
 import { keepLog } from '../operations/containers/keep-log.ts';
 import { createFile } from '../operations/create-file.ts';
@@ -17,6 +18,7 @@ import type { RunRecord } from '../records.ts';
 import { openTools, type Tools } from '../tools.ts';
 import type { EndedRun, RunCallbacks, RunContext } from './contract.ts';
 import { guessesOf, type LeftOver, leftOver } from './left-over.ts';
+import { exposedServers, restartLosses } from './restart-losses.ts';
 import { type ProjectSurvey, survey } from './survey.ts';
 
 const recheckDelayMs = 1500;
@@ -60,7 +62,8 @@ export async function performRun(
   } = ending.outcome === 'done'
     ? await remainingCauses(journal, options.target, context, options.known)
     : { remaining: [], others: [], starts: [] };
-  const remaining = [...causes, ...ending.verdict.harms];
+  const losses = ending.outcome === 'done' ? await lossesAfter(journal.record, options.target, context) : [];
+  const remaining = [...causes, ...ending.verdict.harms, ...losses];
   const isWhole = options.before !== undefined;
   const stopped = async () => ({
     ...(isWhole ? await undoNow(journal, target, options, context) : interrupted(journal, ending.error)),
@@ -99,21 +102,32 @@ export async function undoJournal(
 ): Promise<EndedRun> {
   const undone = await withTools(journal, target, options, context, (tools, onStep) => undo(journal, tools, onStep));
   if (context.signal.aborted) return interrupted(journal);
-  const inContainer = await leftInContainer(journal.record, options.target, context);
+  const inContainer = await leftAtStart(journal.record, options.target, context);
   const notes = [...undone.verdict.notes, ...inContainer.notes];
   const harms = [...undone.verdict.harms, ...inContainer.harms];
   endUndo(journal, { ...undone, verdict: { ...undone.verdict, notes, harms } }, cause);
   return settled(journal.record, undone.left.length + harms.length === 0 ? 0 : 1);
 }
 
-/** A container that was replaced after the run has the undone options in its command. */
-async function leftInContainer(
+async function lossesAfter(
   record: RunRecord,
   target: string | undefined,
   context: RunContext,
-): Promise<Pick<Undone['verdict'], 'notes' | 'harms'>> {
-  if (record.next === undefined) return { notes: [], harms: [] };
-  const causes = (await presentCauses(record, target, context)).filter(({ code }) => code === 'config/undone-by-start');
+): Promise<Verdict['harms']> {
+  const surveyed = exposedServers(record).size > 0 ? await presentSurvey(record, target, context) : null;
+  return surveyed === null ? [] : restartLosses(record, 'do', surveyed.all);
+}
+
+/** A server that was started after the run may have the undone options in its command. */
+async function leftAtStart(
+  record: RunRecord,
+  target: string | undefined,
+  context: RunContext,
+): Promise<Pick<Verdict, 'notes' | 'harms'>> {
+  const surveyed = exposedServers(record).size > 0 ? await presentSurvey(record, target, context) : null;
+  const losses = surveyed === null ? [] : restartLosses(record, 'undo', surveyed.all);
+  if (surveyed === null || losses.length > 0 || record.next === undefined) return { notes: [], harms: losses };
+  const causes = surveyed.causes.filter(({ code }) => code === 'config/undone-by-start');
   if (record.operations.some(({ kind }) => kind === setConfig.kind)) {
     const commands = record.next.map(({ command }) => `Run \`${command}\`.`).join(' ');
     return { notes: causes.map(({ summary }) => `${summary} ${commands}`), harms: [] };
@@ -226,18 +240,24 @@ async function harm(
   return lasting.length === 0 ? null : lasting.map(({ summary }) => summary).join(' ');
 }
 
-/** What a diagnosis finds now; nothing if somebody interrupts it, which the caller sees. */
-async function presentCauses(
+const presentCauses = async (
+  record: RunRecord,
+  target: string | undefined,
+  context: RunContext,
+): Promise<ProjectSurvey['causes']> => (await presentSurvey(record, target, context))?.causes ?? [];
+
+/** What a diagnosis finds now; null if somebody interrupts it, which the caller sees. */
+async function presentSurvey(
   { named, target: about }: RunRecord,
   target: string | undefined,
   context: RunContext,
-): Promise<ProjectSurvey['causes']> {
+): Promise<ProjectSurvey | null> {
   try {
-    return (await survey(target ?? named, context)).causes;
+    return await survey(target ?? named, context);
   } catch (error) {
     // A hosted service may be changed from a folder without a Redis.
     const isAway = about === null && isRediscueError(error) && error.code === errors.table.noTarget.code;
-    if (context.signal.aborted || isAway) return [];
+    if (context.signal.aborted || isAway) return null;
     throw error;
   }
 }

@@ -2,9 +2,11 @@ import { isRediscueError } from '../../common/errors.ts';
 import { comparable, type Target } from '../../redis/target/index.ts';
 import { isAllowed } from '../consent.ts';
 import type { RunDocument } from '../contract.ts';
+import { lossKey } from '../document.ts';
 import { runErrors } from '../errors.ts';
 import { config } from '../library/config.ts';
 import { readRun, readRuns, runsOf } from '../records.ts';
+import { lossAtRestart } from '../saving/losses.ts';
 import type { SettingsPlan } from '../settings/plan.ts';
 import { beginRun, type PlannedRun, planRun } from './begin.ts';
 import { isInEffect, recordOf, type UndoRequest, undoRun } from './continue.ts';
@@ -28,8 +30,8 @@ export type SettingsResult =
   | (EndedRun & { kept?: SettingsPlan })
   | { kind: 'planned'; status: 0; document: RunDocument; run: PlannedRun<SettingsPlan> }
   | { kind: 'declined'; status: 0; document: RunDocument }
-  /** The servers have these settings already, so a script can repeat the command. */
-  | { kind: 'unneeded'; status: 0; document: RunDocument };
+  /** The servers have these settings already, so a script can repeat the command. 1: a restart still loses keys. */
+  | { kind: 'unneeded'; status: 0 | 1; document: RunDocument };
 
 /** Plans a change of settings, asks, makes it on all servers, and undoes it if it does harm. */
 export async function changeSettings(request: SettingsRequest, context: RunContext): Promise<SettingsResult> {
@@ -39,7 +41,7 @@ export async function changeSettings(request: SettingsRequest, context: RunConte
     const run = await planned(request, mayDelete || dryRun, context).catch(ifUnneeded);
     if ('kind' in run) return run;
     const { plan } = run;
-    if (plan.operations.length === 0) return unneeded(onlyInFiles, plan.next);
+    if (plan.operations.length === 0) return onlyInFiles(plan);
     if (dryRun) return { kind: 'planned', status: 0, document: settingsDocument(run, 'planned'), run };
     const refusal = runErrors.noConsent({ runbook: 'config apply' });
     const ask = (production: string | null) => request.ask?.({ kind: 'settings', plan, production });
@@ -97,14 +99,22 @@ function ifUnneeded(error: unknown): SettingsResult {
   return unneeded(error.message);
 }
 
-const onlyInFiles = 'This is set and saved already, but a restart undoes it until the container is replaced';
+const unneeded = (title: string): SettingsResult => ({
+  kind: 'unneeded',
+  status: 0,
+  document: planDocument({ runbook: config, plan: { title, operations: [] } }, 'done'),
+});
 
-function unneeded(title: string, next: SettingsPlan['next'] = []): SettingsResult {
-  const document = planDocument({ runbook: config, plan: { title, operations: [] } }, 'done');
+function onlyInFiles({ servers, next = [] }: SettingsPlan): SettingsResult {
+  const sentence = 'This is set and saved already, but a restart undoes it until the container is replaced';
+  const losses = servers.flatMap(({ at }) => lossAtRestart(at, new Map())?.text ?? []);
+  const document = { ...unneeded(sentence).document, sentence, next: [...next] };
+  if (losses.length === 0) return { kind: 'unneeded', status: 0, document };
+  const remaining = losses.map((summary) => ({ key: lossKey, summary }));
   return {
     kind: 'unneeded',
-    status: 0,
-    document: { ...document, ...(next.length > 0 && { sentence: title, next: [...next] }) },
+    status: 1,
+    document: { ...document, outcome: 'not-verified', lead: losses.join(' '), remaining },
   };
 }
 

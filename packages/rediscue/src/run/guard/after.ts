@@ -11,7 +11,7 @@ import { hasStoppedWrites, stoppedWritesNotes } from './stopped-writes.ts';
 /** What the guard saw after a change, in whole sentences. */
 export interface Verdict {
   /** With one of these, the command doesn't exit with 0. */
-  harms: { key: 'run/keys-lost' | 'run/new-errors' | 'run/not-saved'; summary: string }[];
+  harms: { key: 'run/keys-lost' | 'run/new-errors' | 'run/not-saved' | 'run/restart-loses-keys'; summary: string }[];
   /** Warnings, and what couldn't be checked. */
   notes: string[];
   /** Those of the notes that say whether written data survives a restart. They are part of a command's result. */

@@ -8,7 +8,7 @@ import type { Verdict } from './after.ts';
 /** The input of the steps that change or save settings. */
 interface SettingsInput {
   server: string;
-  settings: readonly { name: string; to: string }[];
+  settings: readonly { name: string; from: string; to: string }[];
   lasting?: boolean;
 }
 export const settingsIn = (input: Json): SettingsInput => input as unknown as SettingsInput;

@@ -4,7 +4,7 @@ import type { Situation } from '../runbook.ts';
 import { argumentsOf } from '../saving/arguments.ts';
 import { byArgument, type Unsaved } from '../saving/overrides.ts';
 import { runningStartOf } from '../saving/running-start.ts';
-import { isInGroup, loadsOldLog, resultOf } from '../saving/save.ts';
+import { isInGroup, loadsOldLog, losesLog, resultOf } from '../saving/save.ts';
 import type { PlannedServer } from './steps.ts';
 
 /** What a plan says of arguments that override its files. `unsaved`: the notes for which it exits with 1. */
@@ -19,7 +19,10 @@ export async function overridesOf(
     const isManaged = found.length > 0 && (await isInGroup(await situation.tools.server(subject)));
     const result = resultOf(subject, { hasFile: true, unsaved: found, isManaged });
     if (result.unsaved !== null) unsaved.push(result.unsaved);
-    notes.push(...[result.unsaved, result.warning, staleLog(server, found)].filter((each) => each !== null));
+    const loss = lossBy(server, found);
+    // Where keys are at stake, a likely argument counts like a known one.
+    if (result.unsaved === null && loss !== null && found.some(({ name }) => name === 'appendonly')) unsaved.push(loss);
+    notes.push(...[result.unsaved, result.warning, loss].filter((each) => each !== null));
   }
   return { unsaved, notes };
 }
@@ -32,10 +35,12 @@ async function argumentsAgainst({ at, settings }: PlannedServer, { tools, projec
   return inFile.flatMap(({ name, to }) => byArgument(at.subject, { start, given }, name, to) ?? []);
 }
 
-/** A server prefers its append-only file to a newer snapshot. */
-function staleLog({ at, settings }: PlannedServer, overridden: readonly Unsaved[]): string | null {
-  const off = settings.find(({ name, from, to }) => name === 'appendonly' && from === 'yes' && to === 'no');
-  if (off === undefined || (off.lasting.by !== 'hand' && !overridden.some(({ name }) => name === off.name)))
-    return null;
-  return loadsOldLog(at.subject);
+/** What a restart loses if it sets `appendonly` back. A server prefers its append-only file to a newer snapshot. */
+function lossBy({ at, settings }: PlannedServer, overridden: readonly Unsaved[]): string | null {
+  const log = settings.find(({ name, from, to }) => name === 'appendonly' && from !== to);
+  if (log === undefined) return null;
+  const isOverridden = overridden.some(({ name }) => name === log.name);
+  if (log.to === 'no') return isOverridden || log.lasting.by === 'hand' ? loadsOldLog(at.subject) : null;
+  const savePoints = settings.find(({ name }) => name === 'save')?.to ?? at.config('save');
+  return isOverridden && savePoints?.trim() === '' ? losesLog : null;
 }

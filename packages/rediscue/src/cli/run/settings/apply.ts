@@ -56,8 +56,13 @@ function show(
 ): Outcome {
   const { status, document } = result;
   if (flags.json) return { status, stdout: jsonText(document) };
-  if (result.kind === 'unneeded')
-    return { status, stdout: `${document.next ? '' : 'Nothing to do: '}${document.title}.\n${nextText(document)}` };
+  if (result.kind === 'unneeded') {
+    const losses = document.remaining.map(({ summary }) => `  ${clean(summary)}\n`).join('');
+    return {
+      status,
+      stdout: `${document.next ? '' : 'Nothing to do: '}${document.title}.\n${losses}${nextText(document)}`,
+    };
+  }
   if (result.kind === 'planned') {
     const { plan, target } = result.run;
     const deletes = plan.effects.some(({ harm }) => harm === 'deletes') ? ' --accept-data-loss' : '';

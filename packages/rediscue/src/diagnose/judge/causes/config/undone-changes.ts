@@ -31,7 +31,24 @@ export interface UndoneChange {
 /** Apps and tools set other values by themselves, at each of their starts. */
 const againstDefaults = ['maxmemory', 'maxmemory-policy', 'appendonly', 'appendfsync', 'save'];
 
-function harmOf(at: EndpointView, name: string, live: string, start: NextStart, isSaved: boolean): Harm | null {
+/** Rediscue or a cluster writes the configuration of the others at each start. */
+export const hasOwnStart = (at: EndpointView): boolean =>
+  !isOfStack(at) && !isRendered(at) && !runningContainer(at)?.pod && roleOf(at) !== 'sentinel';
+
+/** Versions differ in how save points add up, so it only counts whether there are any. */
+export const differsAtStart = (next: StartValue | undefined, name: string, live: string): boolean =>
+  name === 'save'
+    ? next !== undefined && (next.value === '') !== (live.trim() === '')
+    : gives(next, name, live) === false;
+
+/** What happens if this start gives a setting another value than `live`. */
+export function harmOf(
+  at: EndpointView,
+  name: string,
+  live: string,
+  start: NextStart,
+  { isSaved, hasKeys }: { isSaved: boolean; hasKeys: boolean },
+): Harm | null {
   const value = start(name)?.value.toLowerCase() ?? '';
   if (roleOf(at) !== 'primary') return null;
   if (name === 'replicaof') return 'replica';
@@ -39,7 +56,7 @@ function harmOf(at: EndpointView, name: string, live: string, start: NextStart, 
     return Number(value) > Math.max(Number(live), Number(at.info('connected_slaves'))) ? 'few-replicas' : null;
   if (withTooLittleMemory(at, [{ name, live, file: value, place: null }]).length > 0)
     return staysCache(at, start('maxmemory-policy')?.value) ? null : 'memory';
-  if (!keyCounts(at)?.keys) return null;
+  if (!hasKeys) return null;
   const savesNothing = start('save')?.value === '' && start('appendonly')?.value.toLowerCase() === 'no';
   if (name === 'save') return savesNothing ? 'no-saves' : null;
   if (name !== 'appendonly') return null;
@@ -51,7 +68,7 @@ function harmOf(at: EndpointView, name: string, live: string, start: NextStart, 
 
 /** Harmful ones first. Without those of a server's own file, which config/drift and its neighbours report. */
 export function undoneChanges(at: EndpointView): UndoneChange[] {
-  if (isOfStack(at) || isRendered(at) || runningContainer(at)?.pod || roleOf(at) === 'sentinel') return [];
+  if (!hasOwnStart(at)) return [];
   const [restart, renewed, file] = [atRestart(at), inNewContainer(at), ownFile(at)];
   const reported = (file === null ? [] : differences(at, file)).map(({ name }) => name);
   if (otherStart(at) !== null) reported.push('appendonly', 'replicaof');
@@ -61,16 +78,14 @@ export function undoneChanges(at: EndpointView): UndoneChange[] {
   const changeOf = (name: string): UndoneChange | [] => {
     const live = runningValue(at, name);
     if (live === undefined) return [];
-    // Versions differ in how save points add up.
-    const differs = (next?: StartValue) =>
-      name === 'save' ? next && (next.value === '') !== (live.trim() === '') : gives(next, name, live) === false;
+    const differs = (next?: StartValue) => differsAtStart(next, name, live);
     const by = differs(restart(name)) ? 'restart' : 'new container';
     const start = by === 'restart' ? restart : renewed;
     const next = start?.(name);
     if (!start || !next || !differs(next)) return [];
     if (by === 'new container' && unreadInputs(at).length > 0) return [];
     const isSaved = gives(renewed?.(name), name, live) === true;
-    const harm = harmOf(at, name, live, start, isSaved);
+    const harm = harmOf(at, name, live, start, { isSaved, hasKeys: Boolean(keyCounts(at)?.keys) });
     const change = {
       name,
       live,

@@ -1,0 +1,35 @@
+import type { ProjectView } from '../../diagnose/judge/causes/view.ts';
+import { lossKey } from '../document.ts';
+import type { Verdict } from '../guard/after.ts';
+import { settingsIn } from '../guard/saving.ts';
+import { setConfig } from '../operations/set-config.ts';
+import type { RunRecord } from '../records.ts';
+import { newContainerFor } from '../saving/left-to-do.ts';
+import { keySettings, lossAtRestart } from '../saving/losses.ts';
+
+type Run = Pick<RunRecord, 'operations' | 'next' | 'unsaved'>;
+
+/** For each server that may have got another of the `keySettings`: their values before the run. */
+export function exposedServers({ operations, next = [] }: Run): Map<string, Map<string, string>> {
+  const servers = new Map(next.map(({ server }) => [server, new Map<string, string>()]));
+  for (const { input } of operations.filter(({ kind }) => kind === setConfig.kind)) {
+    const { server, settings } = settingsIn(input);
+    for (const { name, from } of settings.filter((each) => keySettings.includes(each.name)))
+      servers.set(server, (servers.get(server) ?? new Map<string, string>()).set(name, from));
+  }
+  return servers;
+}
+
+/** What a restart loses after a run or its undo, and what prevents that. `project`: as it is afterwards. */
+export function restartLosses(run: Run, way: 'do' | 'undo', project: ProjectView): Verdict['harms'] {
+  const endpoints = project.targets.flatMap((target) => target.endpoints);
+  return [...exposedServers(run)].flatMap(([server, before]) => {
+    const at = endpoints.find(({ subject }) => subject === server);
+    const loss = at && lossAtRestart(at, before);
+    if (!at || !loss) return [];
+    // The result of a run ends with its next command, or with the edit that it couldn't make.
+    const isPrinted = way === 'do' && Boolean(loss.todo === null ? run.next?.length : run.unsaved?.length);
+    const todo = loss.todo ?? `Run \`${newContainerFor(at).command}\`.`;
+    return { key: lossKey, summary: isPrinted ? loss.text : `${loss.text} ${todo}` };
+  });
+}
