@@ -1,0 +1,26 @@
+import { expect, test } from 'vitest';
+import { projectFolder, startServer, World } from '../../../../../testbed/index.ts';
+import { runCommand } from '../../run.ts';
+
+/** It reads its settings from standard input, so it has no file to save a change to. */
+const withoutFile = ['sh', '-c', 'exec "$0" - <"$1"'];
+
+test.each([
+  ['yes', '3600 1', 'config apply appendonly=no', '--appendonly no'],
+  ['no', '""', 'config apply appendonly=yes', '--appendonly yes'],
+  ['no', '""', 'run enable-persistence', '--appendonly yes'],
+  ['no', '""', 'config apply save=60,1', '--save "60 1"'],
+  ['no', '3600 1', 'config apply appendonly=yes', null],
+  ['no', '""', 'config apply hz=20', null],
+])('without a file, with appendonly %s and save %s, `%s` lacks %s', async (appendonly, save, command, option) => {
+  await using world = new World();
+  const server = await startServer(world, { through: withoutFile, config: { appendonly, save } });
+  const folder = projectFolder(world, { '.env': `REDIS_URL=redis://127.0.0.1:${server.port}\n` });
+  const words = command.split(' ').map((word) => word.replace(',', ' '));
+  const { status, stdout } = await runCommand(world, [...words, '--yes', '--json'], { folder });
+  const loss = { key: 'run/restart-loses-keys', summary: expect.stringContaining(`put \`${option}\` into`) };
+  expect({ status, ...JSON.parse(stdout) }).toMatchObject(
+    option === null ? { status: 0, remaining: [] } : { status: 1, outcome: 'not-verified', remaining: [loss] },
+  );
+  expect(await runCommand(world, ['undo', '--yes'], { folder })).toMatchObject({ status: 0 });
+});
