@@ -19,7 +19,7 @@ export function adviceIn(report: string, way: 'first' | 'runbook'): string[] {
 
 /** Why a command has refused or failed, on one line. */
 export function reasonIn(text: string): string {
-  const afterHeadline = /^(?:! Every step|✖ Your app).*\n+(.*)/m.exec(text);
+  const afterHeadline = /^(?:! Every step|! Changed, but not|✖ Your app).*\n+(.*)/m.exec(text);
   const reason = afterHeadline ?? /^(?:rediscue: error:| *✖) (.*)/m.exec(text) ?? /^ *! (.*)/m.exec(text);
   return (reason?.[1] ?? text.slice(-200)).replaceAll(/\s+/g, ' ').trim();
 }

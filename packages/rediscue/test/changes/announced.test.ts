@@ -54,8 +54,16 @@ test('an undo may leave no more keys than it says', () => {
 });
 
 test('a warning about a crash announces no loss at a normal restart', () => {
-  expect(unannouncedAtRestart(lost('a'), 'If it crashes, writes since its last snapshot are lost.')).toHaveLength(1);
-  expect(unannouncedAtRestart(lost('a'), 'It saves nothing any more: a restart\n  loses all data.')).toEqual([]);
+  expect(
+    unannouncedAtRestart(lost('a'), { status: 1, text: 'If it crashes, writes since its last snapshot are lost.' }),
+  ).toHaveLength(1);
+});
+
+test('beside exit code 0, a warning excuses only a loss that the command has asked for', () => {
+  const text = 'It saves nothing any more: a restart\n  loses all data.';
+  expect(unannouncedAtRestart(lost('a'), { status: 1, text })).toEqual([]);
+  expect(unannouncedAtRestart(lost('a'), { status: 0, text })).toHaveLength(1);
+  expect(unannouncedAtRestart(lost('a'), { status: 0, text }, { isAsked: true })).toEqual([]);
 });
 
 test.each(['Nothing is lost.', 'Writes that no replica has are lost.', 'It may lose 2 keys.', 'Saved first: 2 keys'])(
@@ -104,7 +112,7 @@ test('an eviction excuses only lost keys, and no more than both the text and Red
   expect(unannouncedByChange(lost('a', 'b', 'c'), printed, evicted(3))).toHaveLength(3);
   expect(unannouncedByChange(lost('a', 'b', 'c'), printed, evicted(3, 1))).toEqual([]);
   expect(unannouncedByChange(dataDifferences(items({}), items({ a: 'v1' })), printed, evicted(2))).toHaveLength(1);
-  expect(unannouncedAtRestart(lost('a'), printed)).toHaveLength(1);
+  expect(unannouncedAtRestart(lost('a'), { status: 1, text: printed })).toHaveLength(1);
   expect(unannouncedByUndo(lost('a', 'b'), "An undo can't bring back evicted keys", evicted(1))).toHaveLength(2);
 });
 

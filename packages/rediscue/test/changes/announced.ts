@@ -35,7 +35,7 @@ const byChange = [
 ];
 const byDamage = [/later writes can't be used, and are lost/gi, /([\d,]+) keys? can't be read, and (?:is|are) lost/gi];
 const byUndo = [/([\d,]+) keys? that \S+ had \(no copy could be saved/gi];
-const byRestart = [/a restart loses all data/gi];
+const byRestart = [/a restart loses all data/gi, /A restart (?:probably )?gives [^!]*? again\. [^!]*?loses all keys/g];
 
 /** It admits that writes which the app has made since the change began are in no copy that could be opened here. */
 const newerWrites = /can't bring back [^!]*writes|newer writes, \w+ in \S+ of the container|the data that it had when/i;
@@ -173,10 +173,21 @@ export function leftUnannounced(differences: readonly Difference[], printed: str
   ];
 }
 
-/** The differences in data after a restart of which nothing has warned. */
-export function unannouncedAtRestart(differences: readonly Difference[], printed: string, evicted = 0): Difference[] {
+/**
+ * The differences in data after a restart of which nothing has warned. Beside exit code 0, a warning counts only if
+ * the command itself has asked for a server that saves nothing.
+ */
+export function unannouncedAtRestart(
+  differences: readonly Difference[],
+  { status, text: printed }: { status: number | null; text: string },
+  { evicted = 0, isAsked = false }: { evicted?: number; isAsked?: boolean } = {},
+): Difference[] {
   const text = unwrapped(printed);
-  return beyond(byRestart, text, beyondEviction(Math.min(evicted, evictionsIn(text)), differences));
+  return beyond(
+    status !== 0 || isAsked ? byRestart : [],
+    text,
+    beyondEviction(Math.min(evicted, evictionsIn(text)), differences),
+  );
 }
 
 /** What a command that has failed says of the next container. Beside exit code 0, no warning excuses a loss. */

@@ -18,6 +18,8 @@ export interface Course {
   crashes: boolean;
   /** In the middle of each change and undo that nothing else interrupts. */
   closesTerminal: boolean;
+  /** Like a script, it leaves out the last step that a result with exit code 0 prints. */
+  trustsExitCode?: boolean;
 }
 
 export function courseOf(scene: Scene, random: (below: number) => number): Course {

@@ -181,7 +181,10 @@ export class Judge {
     const { lately } = await this.#stage.evictions.count();
     const foretold = foretoldOfNewContainer(answer);
     if (before.servers.every(savesData) && !foretold.losesKeys)
-      this.#report('up -d', unannouncedAtRestart(dataDifferences(before.items, after.items), answer.text, lately));
+      this.#report(
+        'up -d',
+        unannouncedAtRestart(dataDifferences(before.items, after.items), answer, { evicted: lately }),
+      );
     // What the reboot has undone was judged then, and may come back.
     const unexpected = new Set(serverDifferences(changed.servers, after.servers).map(stateOf));
     const settings = serverDifferences(before.servers, after.servers).filter(
@@ -192,9 +195,9 @@ export class Judge {
   }
 
   /** No warning excuses its loss. Compose always has a file for a role, or for a setting that was asked for. */
-  #mustLast({ name }: Difference, { status, isKept }: Change): boolean {
+  #mustLast({ name }: Difference, { status, isKept, isLeftOpen }: Change): boolean {
     const isAsked = name === 'replicaof' || this.#scene.command.includes(` ${name}=`);
-    return status === 0 && (isKept === true || (isAsked && this.#trial.runner === 'compose'));
+    return status === 0 && !isLeftOpen && (isKept === true || (isAsked && this.#trial.runner === 'compose'));
   }
 
   async #reboot(before: Observation, answer: Change, unsaved: readonly string[]): Promise<void> {
@@ -219,14 +222,18 @@ export class Judge {
       ((hasNothingToDo(answer) || answer.status === 3) && !this.#isDone);
     const isOnlyByHand = savedNothing && (unsaved.includes('appendonly') || this.#stage.setByHand.has('appendonly'));
     // The log that the change has begun is judged as a setting. Without it, a server loses what it always did.
+    // If that is all its data, the change must not have exited with 0.
     const hadNoLog = this.#before.every((each) => each.settings.appendonly === 'no');
     const isLogUnsaved =
-      hadNoLog && settings.some(({ name }) => name === 'appendonly') && (crashes || !this.#before.every(savesData));
+      hadNoLog &&
+      settings.some(({ name }) => name === 'appendonly') &&
+      (this.#before.every(savesData) ? crashes : answer.status !== 0);
     const hasSaved =
       !isOnlyByHand && !isLogUnsaved && (this.#before.every(savesData) || before.servers.every(savesData));
     const evicted = await this.#stage.evictions.count();
+    const isAsked = / save=( |$)/.test(this.#scene.command) && !before.servers.some(savesData);
     if (hasSaved && !control?.changesData)
-      this.#report('a restart', unannouncedAtRestart(data, answer.text, evicted.lately));
+      this.#report('a restart', unannouncedAtRestart(data, answer, { evicted: evicted.lately, isAsked }));
     // A command about passwords doesn't ask to save one that a replica couldn't log in with.
     const wasWrong = ({ name, port }: Difference) =>
       name === 'masterauth' && this.#before.some((each) => each.port === port && each.isLinked === false);

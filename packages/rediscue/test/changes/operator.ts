@@ -15,6 +15,8 @@ export interface Change extends Answer {
   isRefusal?: boolean;
   /** The last step that it printed has worked, so no earlier warning of a restart applies. */
   isKept?: boolean;
+  /** It has exited with 0, and its last step was left out. That may cost the setting, but no key. */
+  isLeftOpen?: boolean;
 }
 
 /** The person at the terminal: makes the change, follows advice, interrupts and undoes. It judges only exit codes. */
@@ -78,7 +80,11 @@ export class Operator {
   /** Follows the last step that a result prints. That one may print another. */
   async #keep(change: Change, printed = change.text, followed: readonly string[] = []): Promise<Change> {
     const lines = [...new Set(lastStepsIn(printed))].filter((line) => !followed.includes(line));
-    if (change.status !== 0 || lines.length === 0) return change;
+    if (lines.length === 0 || (change.status !== 0 && !isUnfinished(change))) return change;
+    if (change.status === 0 && followed.length === 0 && this.#course.trustsExitCode) {
+      this.#outcome.events.push('last step left out');
+      return { ...change, isLeftOpen: true };
+    }
     this.#outcome.events.push('last step followed');
     await this.#stage.evictions.read();
     const { mayBeRefused } = this.#app;
@@ -98,6 +104,7 @@ export class Operator {
     let printed = await this.#plan();
     let last = await this.#rediscue(`${this.#command} --yes`, this.#course.interruption);
     printed += last.text;
+    if (isUnfinished(last)) return { text: printed, status: last.status };
     if (this.#trial.traits && last.status !== 0) return await this.#goOn(this.#command, last, printed);
     const { topology, options } = this.#stage;
     const mustLast = (topology === 'server' || topology === 'pair') && !options.setup?.hasNoFile;
@@ -137,7 +144,8 @@ export class Operator {
     this.#outcome.events.push('undone');
     // It may exit with 1 if it lists what it has left, or if it brings the fault back.
     const isExcused = answer.text.includes('Undone, except for this') || this.#scene.refusesWrites;
-    const hasEnded = answer.status === 0 || hasNothingToDo(answer) || (answer.status === 1 && isExcused);
+    const hasEnded =
+      answer.status === 0 || hasNothingToDo(answer) || isUnfinished(answer) || (answer.status === 1 && isExcused);
     if (!hasEnded && this.#trial.traits) answer = await this.#goOn(command, answer, answer.text);
     else if (!hasEnded) this.#expectStatus(answer, [0]);
     // It has stopped the server that the change had started. Only a start shows what is left.
@@ -168,7 +176,7 @@ export class Operator {
       return await this.#goOn('', { text: '', status: 3 }, text);
     const answer = await this.#terminal.paste(lines, text);
     if (way === 'first') this.#terminal.editAsAdvised(text);
-    if (answer.status === 0) return { text: text + answer.text, status: 0 };
+    if (answer.status === 0 || isUnfinished(answer)) return { text: text + answer.text, status: answer.status };
     return await this.#goOn(lines[0]?.replace('rediscue ', '') ?? '', answer, text + answer.text);
   }
 
@@ -211,6 +219,10 @@ export class Operator {
     return answer;
   }
 }
+
+/** It has worked, but a restart loses keys until its last step is done. */
+const isUnfinished = ({ text, status }: Answer): boolean =>
+  status === 1 && /A restart gives .* again\./.test(text) && lastStepsIn(text).length > 0;
 
 export const hasNothingToDo = ({ text }: Answer): boolean => /run\/(nothing-to-do|unknown-run)/.test(text);
 const isRefusal = ({ text, status }: Answer): boolean =>

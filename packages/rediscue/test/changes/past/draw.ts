@@ -28,7 +28,8 @@ export function drawTrial(
   const topology = plainTopologyOf(scene) ?? 'server';
   const binary = binaries[Math.floor(lotOf(seed, 'binary') * binaries.length)] as string;
   const undo = lotOf(seed, 'undo') < 1 / 3 && scene.undo !== null ? (scene.undo ?? 'undo') : null;
-  const course = { interruption: null, undoInterruption: null, restartsFirst: false, undo };
+  const trustsExitCode = lotOf(seed, 'trusts exit code') < 1 / 2;
+  const course = { interruption: null, undoInterruption: null, restartsFirst: false, undo, trustsExitCode };
   return { scene, topology, binary, seed, runner, course, traits: drawTraits(seed, scene, topology, runner) };
 }
 
