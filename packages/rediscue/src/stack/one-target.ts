@@ -53,7 +53,7 @@ export type ProjectContext = Pick<Context, 'folder' | 'environment' | 'signal' |
 export const projectTargets = async (context: ProjectContext): Promise<readonly Target[]> =>
   (await readTargets(undefined, context)).found.targets;
 
-async function readTargets(
+export async function readTargets(
   text: string | undefined,
   { folder, environment, signal, budgetMs = readingMs }: ProjectContext,
   choice: Pick<DiagnoseRequest, 'skipsUnits' | 'followsSetUp'> = {},

@@ -7,6 +7,7 @@ import { targetsOf } from '../../diagnose/targets/index.ts';
 import { withoutLogin } from '../../facts/run-servers.ts';
 import type { Target } from '../../redis/target/index.ts';
 import { oneTarget } from '../../stack/one-target.ts';
+import { withProjectLogin } from '../../stack/project-login.ts';
 import { runErrors } from '../errors.ts';
 import { nameInJournal } from '../name-in-journal.ts';
 import type { RunRecord } from '../records.ts';
@@ -40,7 +41,7 @@ export async function namedAgain(
  * about files. Throws `diagnose/no-target`, `run/no-password` and `run/other-target`.
  */
 export async function targetOf(
-  { id, named, target: name, operations, context: cluster }: RunRecord,
+  { id, runbook, named, target: name, operations, context: cluster }: RunRecord,
   again: string | undefined,
   context: Context,
 ): Promise<Target | null> {
@@ -63,9 +64,11 @@ export async function targetOf(
     text === null
       ? (await targetsOf({ ...(await requestFor(null, context)), reported: name }, null, context.signal)).targets
       : [await oneTarget(text, context)];
-  const found =
+  const same =
     targets.find(({ fact }) => fact.name === name) ??
     targets.find(({ fact }) => withoutLogin(fact.name) === withoutLogin(name));
+  // The restore itself may have taken its password from the project.
+  const found = same && text !== null && runbook === 'restore-backup' ? await withProjectLogin(same, context) : same;
   if (found !== undefined && again === undefined && named !== null && name.includes('***') && !hasPassword(found))
     throw runErrors.noPassword({ id, target: name });
   if (found !== undefined) return found;

@@ -13,6 +13,7 @@ import { readableStore } from '../../../data/backup/readable-store.ts';
 import { assertOpens, type ReadableStore } from '../../../data/backup/shard-content.ts';
 import { skippedDocument, skippedLines } from '../../../data/backup/skipped-lines.ts';
 import { oneTarget } from '../../../stack/one-target.ts';
+import { withProjectLogin } from '../../../stack/project-login.ts';
 import { sourceFromFiles } from './from-files.ts';
 import { rebuiltAt } from './point-in-time.ts';
 import { refuseFolder } from './refuse-folder.ts';
@@ -28,7 +29,10 @@ export type Restore = FolderRestore | ServerRestore | KeysRestore;
 export async function restoreBackup(request: RestoreRequest, context: Context): Promise<Restore> {
   await refuseFolder(request, context);
   const { backup: id, to, pointInTime, keys } = request;
-  const into = 'folder' in to ? to : { named: to.server, target: await oneTarget(to.server, context) };
+  const into =
+    'folder' in to
+      ? to
+      : { named: to.server, target: await withProjectLogin(await oneTarget(to.server, context), context) };
   const target = 'target' in into ? into.target : null;
   const restore = (source: RestoreSource): Promise<Restore> => {
     if ('folder' in into) return restoreIntoFolder(into.folder, source, request, context);
