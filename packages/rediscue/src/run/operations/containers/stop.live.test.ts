@@ -1,3 +1,6 @@
+import { once } from 'node:events';
+import { connect, createServer } from 'node:net';
+import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { can, type Engine, eventually, startEngine, World } from '../../../../../../testbed/index.ts';
 import { EngineClient } from '../../engine-client.ts';
@@ -53,3 +56,30 @@ test.skipIf(!can('containers'))('no stop saves in a folder that a client has cho
   await engine.inside('shop', ['redis-cli', 'CONFIG', 'SET', 'dir', '/data']);
   expect(await stop(client, 'shop')).toBeNull();
 });
+
+/** The engine, with a list of processes that shows no parents, as with BusyBox's `ps`. */
+async function withoutParents(path: string): Promise<string> {
+  const proxy = createServer({ allowHalfOpen: true }, (near) => {
+    const far = connect(engine.socket).on('error', () => near.destroy());
+    near.on('data', (bytes) => far.write(bytes.toString('latin1').replace('pid,ppid,', 'pid,user,'), 'latin1'));
+    near.on('end', () => far.end()).on('error', () => far.destroy());
+    far.pipe(near);
+  });
+  await once(proxy.listen(path), 'listening');
+  world.defer(() => void proxy.close());
+  return `unix://${path}`;
+}
+
+test.skipIf(!can('containers')).each(['redis-server; exit', 'exec redis-server'])(
+  'a server saves behind `sh -c "%s"`, also if the engine shows no parents',
+  async (script) => {
+    await engine.remove('--all');
+    await engine.run('shop', ['--entrypoint=sh'], ['-c', script]);
+    const host = await withoutParents(join(world.folder, `${script.length}.sock`));
+    await untilReady();
+    expect(await count()).toBe('1');
+    expect(await restart(await EngineClient.open(host, new AbortController().signal), 'shop')).toBeNull();
+    await untilReady();
+    expect(await count()).toBe('2');
+  },
+);

@@ -19,8 +19,11 @@ const setUpMs = 2000;
 const answerMs = 30_000;
 
 /** Whether its server runs behind a shell or a script, so that the stop of the engine or of compose isn't enough. */
-const isWrapped = async (engine: EngineClient, { Id, State }: Inspected): Promise<boolean> =>
-  State.Status === 'running' && (await wrapperOf(engine.container(Id), AbortSignal.timeout(answerMs))) !== null;
+async function isWrapped(engine: EngineClient, { Id, State, Config }: Inspected): Promise<boolean> {
+  if (State.Status !== 'running') return false;
+  const started = [Config.Entrypoint ?? [], Config.Cmd ?? []].flat().map(String);
+  return (await wrapperOf(engine.container(Id), started, AbortSignal.timeout(answerMs))) !== null;
+}
 
 /** Returns a warning if its server may not have saved. A container that is stopped or gone is no error. */
 export const stop = (engine: EngineClient, container: string): Promise<string | null> =>

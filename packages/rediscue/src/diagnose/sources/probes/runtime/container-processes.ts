@@ -33,6 +33,8 @@ export function processesInTop(
       command: cells
         .slice(titles.length - 1)
         .join(' ')
+        // BusyBox puts a script's name before its command line.
+        .replace(/^\s*\{[^}]*\} /, '')
         .trim(),
     };
   });

@@ -15,7 +15,33 @@ test.each<[string[], string | null]>([
   [['/usr/bin/dumb-init /bin/sh /entrypoint.sh', '/bin/sh /entrypoint.sh'], '/bin/sh /entrypoint.sh'],
   [['sh -c tini redis-server', 'tini redis-server'], 'sh -c tini redis-server'],
 ])('a server below %j is wrapped by %s', (parents, wrapper) => {
-  expect(wrapperIn(top([...parents, '/opt/bin/redis-server *:6379']))).toBe(wrapper);
+  expect(wrapperIn(top([...parents, '/opt/bin/redis-server *:6379']), [])).toBe(wrapper);
+});
+
+const healthCheck = 'sh -c redis-cli ping';
+
+test.each<[string[], string[], string | null]>([
+  [
+    ['docker-entrypoint.sh', 'sh', '-c', 'redis-server --requirepass ***'],
+    [healthCheck, 'sh -c redis-server --requirepass a'],
+    'sh -c redis-server --requirepass a',
+  ],
+  [['tini', '--', '/start.sh'], ['tini -- /start.sh', '{start.sh} /bin/sh /start.sh'], '/bin/sh /start.sh'],
+  [['supervisord', '-n'], ['{supervisord} python3 /usr/bin/supervisord -n'], 'python3 /usr/bin/supervisord -n'],
+  [['sh', '-c', 'exec redis-server'], [healthCheck], null],
+  [
+    ['tini', '--', 'docker-entrypoint.sh', 'redis-server'],
+    ['tini -- docker-entrypoint.sh redis-server', healthCheck],
+    null,
+  ],
+])('without parents, %j beside %j is wrapped by %s', (started, others, wrapper) => {
+  const Processes = [...others, 'redis-server *:6379'].map((command, index) => [
+    String(index),
+    'root',
+    '0:00',
+    command,
+  ]);
+  expect(wrapperIn({ Titles: ['PID', 'USER', 'TIME', 'COMMAND'], Processes }, started)).toBe(wrapper);
 });
 
 test.each([
