@@ -177,14 +177,27 @@ export async function carryData(
   return `Its data was copied to the new ${folder}${progress.kept.length === 0 ? '' : aside}`;
 }
 
-/** Before the new container is removed: its volume gets back the files that it had. */
-export async function putBackOthersData(engine: EngineClient, id: string, now: string, tools: Tools): Promise<void> {
-  // A run that was killed may have left them.
-  for (const own of [viewerOf(id), helperOf(now)]) await removeOwn(engine, own);
+/** A run that was killed may have left containers of its own. */
+export async function removeHelpers(engine: EngineClient, old: string, now: string): Promise<void> {
+  for (const own of [viewerOf(old), helperOf(now)]) await removeOwn(engine, own);
+}
+
+/**
+ * The volume of the new container, which is stopped, gets back the files that it had. Returns what reverses that, so
+ * that the new container can run again.
+ */
+export async function putBackOthersData(id: string, tools: Tools): Promise<(signal: AbortSignal) => Promise<void>> {
   const progress = progressOf(id, tools);
-  if (!progress?.kept.length || (await whyNotBack({ ...progress.to, keptIn: progress.keptIn }, tools)) !== null) return;
-  await stop(engine, now);
-  await putBackIn(progress.to, progress, tools.signal);
+  if (!progress?.kept.length || (await whyNotBack({ ...progress.to, keptIn: progress.keptIn }, tools)) !== null)
+    return async () => undefined;
+  const { to } = progress;
+  const newer = await namesIn(to, namesOf(to.names), tools.signal);
+  const newerIn = await putBackIn(to, progress, tools.signal);
+  return async (signal) => {
+    const olderIn = newerIn && (await putBackIn(to, { keptIn: posix.basename(newerIn), kept: newer }, signal));
+    if (!olderIn) return;
+    await writeWhole(progressFile(id, tools), JSON.stringify({ ...progress, keptIn: posix.basename(olderIn) }));
+  };
 }
 
 const viewerOf = (id: string): string => `rediscue-old-${id.slice(0, 12)}`;

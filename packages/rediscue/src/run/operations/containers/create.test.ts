@@ -13,3 +13,19 @@ test.each([
   await createLike({ send, imageOf } as EngineClient, 'cache', old as Inspected, {});
   expect(bodies).toMatchObject([{ Image }]);
 });
+
+test.each([
+  ['oci', null],
+  ['runc', 0],
+])("with the runtime %s, a swappiness of 0 is sent as %s: Podman's means that none is set", async (Runtime, sent) => {
+  const bodies: unknown[] = [];
+  const send: EngineClient['send'] = async (_, __, body) => bodies.push(body);
+  const old = {
+    Id: 'c1',
+    Config: { Image: 'redis' },
+    HostConfig: { Runtime, MemorySwappiness: 0 },
+    NetworkSettings: {},
+  };
+  await createLike({ send } as EngineClient, 'cache', old as unknown as Inspected, { image: 'redis' });
+  expect(bodies).toMatchObject([{ HostConfig: { MemorySwappiness: sent } }]);
+});

@@ -1,5 +1,6 @@
 import { firstImage, imageLabel } from '../../../common/image-name.ts';
 import type { EngineClient, Inspected } from '../../engine-client.ts';
+import { asPodmanAccepts } from './podman-settings.ts';
 import { roleOptions, withoutOptions } from './without-options.ts';
 
 /** What a new container has in place of the old one's. */
@@ -13,7 +14,7 @@ export interface Changes {
   publish?: readonly { hostAddress: string; hostPort: number; containerPort: number }[];
 }
 
-const usualNetworks = ['bridge', 'default', 'host', 'none', 'podman', ''];
+const usualNetworks = ['bridge', 'default', 'host', 'none', 'podman', 'pasta', 'slirp4netns', ''];
 
 /** Creates a container like another one, with its volumes, ports and networks. It is not started. */
 export async function createLike(
@@ -23,7 +24,7 @@ export async function createLike(
   { image, isOpened = false, isPromoted = false, volume = null, publish = [] }: Changes,
 ): Promise<void> {
   const { Config, HostConfig, Id } = old;
-  const [hostname, ulimits] = [Config.Hostname, HostConfig.Ulimits];
+  const hostname = Config.Hostname;
   const [first, ...others] = networksOf(old);
   // Without `--bind`, Redis listens on all addresses.
   const dropped = [...(isOpened ? ['--bind'] : []), ...(isPromoted ? roleOptions : [])];
@@ -44,7 +45,7 @@ export async function createLike(
       ...Object.fromEntries(publish.map(({ containerPort }) => [`${containerPort}/tcp`, {}])),
     },
     HostConfig: {
-      ...HostConfig,
+      ...asPodmanAccepts(HostConfig),
       Binds: bindsOf(old),
       ...(volume && withVolume(old, volume)),
       PortBindings: {
@@ -56,16 +57,6 @@ export async function createLike(
           ]),
         ),
       },
-      // Podman writes names that it doesn't read.
-      ...(Array.isArray(ulimits) && {
-        Ulimits: ulimits.map((each) => ({
-          ...each,
-          Name: String(each.Name)
-            .replace(/^RLIMIT_/, '')
-            .toLowerCase(),
-        })),
-      }),
-      ...(HostConfig.Runtime === 'oci' && { Runtime: '' }),
       ...(first && { NetworkMode: first.name }),
     },
     ...(first && { NetworkingConfig: { EndpointsConfig: { [first.name]: first.endpoint } } }),

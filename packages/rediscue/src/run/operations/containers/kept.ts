@@ -62,14 +62,8 @@ export const rename = (engine: EngineClient, container: string, name: string): P
   engine.send('POST', `/containers/${encodeURIComponent(container)}/rename?name=${encodeURIComponent(name)}`);
 
 /** Creates a removed container again, with its files. */
-export async function bringBack(
-  engine: EngineClient,
-  id: string,
-  name: string,
-  tools: Tools,
-  isPromoted = false,
-): Promise<void> {
+export async function bringBack(engine: EngineClient, id: string, name: string, tools: Tools): Promise<void> {
   const old = kept(id, name, tools);
-  await createLike(engine, name, old, { isPromoted, image: await savedImage(engine, id, name) });
+  await createLike(engine, name, old, { image: await savedImage(engine, id, name) });
   if (old.State.Status === 'running') await start(engine, name);
 }

@@ -12,11 +12,12 @@ import { whenBack } from '../../restart/login.ts';
 import type { PlannedStart } from '../../restart/start.ts';
 import type { Tools } from '../../tools.ts';
 import { unsavedInContainer } from '../processes/held.ts';
-import { Carried, carryData, mountOf, putBackOthersData, saveMemory } from './carry-data.ts';
-import { createLike } from './create.ts';
-import { bringBack, discard, kept, keptImage, remove, rename, saveDescription, saveFiles, start } from './kept.ts';
+import { Carried, carryData, mountOf, saveMemory } from './carry-data.ts';
+import { type Changes, createLike } from './create.ts';
+import { discard, kept, keptImage, remove, rename, saveDescription, saveFiles, start } from './kept.ts';
 import { leftSettings } from './left-settings.ts';
 import { prepareStop, stop } from './stop.ts';
+import { assertStaysUp, isRunning, nameBefore, putBack, swapBack, tryCreating } from './swap.ts';
 
 const Words = z.array(z.string());
 const Input = z.object({
@@ -117,18 +118,23 @@ export const replaceContainer = defineOperation('replace-container', Input, {
     const { engine: named, id, name, server, compose } = input;
     const engine = await EngineClient.open(named, tools.signal);
     const old = await engine.inspect(id);
-    if (old?.State.Status === 'running') await saveData(engine, old, input, tools);
+    if (old !== null && isRunning(old)) {
+      if (compose === null) await tryCreating(engine, id, (trial) => createLike(engine, trial, old, changesOf(input)));
+      await saveData(engine, old, input, tools);
+    }
     const { note, warning } = await (compose === null
       ? replace(engine, input, tools)
       : replaceByCompose(engine, compose, input, tools));
-    if (server !== null) await untilAnswering(engine, server, input, tools);
+    await untilWorking(engine, input, tools);
+    await remove(engine, id);
     const values = (input.next?.settings ?? []).map((each) => `${each.name} ${each.to}`).join(', ');
     const created = `${name} is created again${values && ` with ${values}`}`;
     const text = `${created}${server === null ? '' : `, and ${server} answers`}`;
     return { text: note ? `${text}. ${note}` : text, warning };
   },
   undo: async (input, tools) => {
-    await goBack(input, tools);
+    const { server } = input;
+    await goBack(input, tools, async () => server === null || untilAnswering(server, input, 'undo', tools));
     const left = [await leftByUndo(input, tools), await leftByFiles(input, tools)];
     const failure = left.filter((each) => each !== null).join('. ') || null;
     const text = failure === null ? `${input.name} is as it was` : `The old ${input.name} is back`;
@@ -166,34 +172,40 @@ function startOf(server: string, input: Input, way: Way): PlannedStart {
   return { server, running, container: { engine, id, name }, mayDelete, mayLockOut };
 }
 
-async function goBack({ engine: named, id, name, isPromoted, compose }: Input, tools: Tools): Promise<void> {
+async function goBack(input: Input, tools: Tools, untilReady?: () => Promise<unknown>): Promise<void> {
+  const { engine: named, id, name, isPromoted = false, compose } = input;
   const engine = await EngineClient.open(named, tools.signal);
-  const old = kept(id, name, tools);
-  if ((await engine.inspect(id)) !== null) return putBack(engine, id, name, old.State.Status === 'running');
-  const now = await successorOf(engine, old, name);
+  const successor = await successorOf(engine, kept(id, name, tools), name);
   // It was put back after a failure, and may have newer data inside than its image.
-  if (compose !== null && isPutBack(now, { id, name }) && now?.State.Status === 'running') return;
-  if (now !== null) {
-    await putBackOthersData(engine, id, now.Id, tools);
-    await discard(engine, now.Id);
-  }
-  await bringBack(engine, id, name, tools, isPromoted);
+  const isBack = compose !== null && isPutBack(successor, input) && isRunning(successor);
+  await swapBack(engine, { id, name, isPromoted, successor, isBack, untilReady }, tools);
+}
+
+/** The reason for a failure is in the log of the container, so it is read before that is removed. */
+function untilAnswering(server: string, input: Input, way: Way, tools: Tools): Promise<unknown> {
+  // The engine lets us in if our user was only in memory. An undo may bring back another password.
+  const takesRefusal = input.canLogIn || way === 'undo';
+  const wait = (): Promise<unknown> => (takesRefusal ? whenBack(server, tools) : tools.server(server, answerMs));
+  return withServersReason(startOf(server, input, way), undefined, tools, wait);
 }
 
 /** If the new server exits at its start, the old container comes back. One that runs may have taken writes. */
-async function untilAnswering(engine: EngineClient, server: string, input: Input, tools: Tools): Promise<void> {
-  const { id, name, canLogIn, compose } = input;
-  // The engine lets us in if our user was only in memory.
-  const wait = (): Promise<unknown> => (canLogIn ? whenBack(server, tools) : tools.server(server, answerMs));
+async function untilWorking(engine: EngineClient, input: Input, tools: Tools): Promise<void> {
+  const { id, name, server, compose } = input;
+  const old = kept(id, name, tools);
+  const first = await successorOf(engine, old, name);
   try {
-    // The reason is in the log of the new container, so it is read before that is removed.
-    await withServersReason(startOf(server, input, 'do'), undefined, tools, wait);
+    if (server === null) await assertStaysUp(engine, first?.Id ?? name, name, tools.signal);
+    else await untilAnswering(server, input, 'do', tools);
   } catch (error) {
     if (tools.signal.aborted || !isRediscueError(error)) throw error;
-    const old = kept(id, name, tools);
     const now = await successorOf(engine, old, name);
-    // Without compose, the old container has the same command and files, and would fail too.
-    if (compose !== null && now?.State.Status !== 'running' && mayRunAgain(old, input)) await recover(input, tools);
+    // A restart policy keeps a server that exits running for moments.
+    const isUp = isRunning(now) && now?.State.StartedAt === first?.State.StartedAt;
+    if (isUp && server !== null) await remove(engine, id);
+    else if (compose === null && (await engine.inspect(id)) !== null)
+      await putBack(engine, id, name, mayRunAgain(old, input));
+    else if (compose !== null && mayRunAgain(old, input)) await recover(input, tools);
     throw error;
   }
 }
@@ -282,22 +294,31 @@ async function successorOf(engine: EngineClient, { Config }: Inspected, name: st
   return found === undefined ? null : engine.inspect(found.Id);
 }
 
-/** The old one is removed only when the new one runs. If that fails, the old one runs again. */
+const changesOf = ({ publish, isOpened, isPromoted }: Input): Changes => ({
+  publish,
+  isOpened,
+  isPromoted: isPromoted === true,
+});
+
+/** Starts the new container, and keeps the old one under another name. If a step fails, the old one runs again. */
 async function replace(engine: EngineClient, input: Input, tools: Tools): Promise<Replaced> {
-  const { id, name, publish, isOpened, isPromoted = false, volume, canLogIn, carried } = input;
-  if ((await engine.inspect(id)) === null) return start(engine, name).then(() => ({ note: null, warning: null }));
+  const { id, name, volume, canLogIn, carried } = input;
+  const [old, named] = [await engine.inspect(id), await engine.inspect(name)];
+  // The new container of an interrupted run may have taken writes.
+  const isStarted = named?.Id !== id && isRunning(named) && !isRunning(old);
+  if (old === null || isStarted) return start(engine, name).then(() => ({ note: null, warning: null }));
   let note: string | null = null;
   let warning: string | null = null;
   try {
     warning = await stop(engine, id);
     await saveFiles(engine, id, name);
-    if ((await engine.inspect(name))?.Id === id) await rename(engine, id, `${name}-before`);
+    if ((await engine.inspect(name))?.Id === id) await rename(engine, id, nameBefore(name));
     // An interrupted run may have created a part of it.
     else await discard(engine, name);
     // If nobody can log in, nobody says where the data is.
     const isInside = (volume !== null && !carried) || (!canLogIn && (await hasDataInside(engine, id)));
     const image = isInside ? keptImage(name, id) : null;
-    await createLike(engine, name, kept(id, name, tools), { publish, isOpened, isPromoted, volume, image });
+    await createLike(engine, name, kept(id, name, tools), { ...changesOf(input), volume, image });
     const now = await engine.inspect(name);
     if (carried && now !== null) note = await carryData(engine, input, carried, now, tools);
     await start(engine, name);
@@ -305,16 +326,7 @@ async function replace(engine: EngineClient, input: Input, tools: Tools): Promis
     if (!tools.signal.aborted) await putBack(engine, id, name, mayRunAgain(kept(id, name, tools), input));
     throw error;
   }
-  await remove(engine, id);
   return { note, warning };
-}
-
-/** Lets the old container run as before, in place of a new one. */
-async function putBack(engine: EngineClient, id: string, name: string, mayRun: boolean): Promise<void> {
-  const now = await engine.inspect(name);
-  if (now !== null && now.Id !== id) await discard(engine, name);
-  if (now?.Id !== id) await rename(engine, id, name);
-  if (mayRun) await start(engine, id);
 }
 
 /** Redis has saved data in the container, and not in a volume. */
