@@ -113,16 +113,21 @@ test.each(['', 'logfile ""'])('a start that fails quotes the server, with %j', a
 });
 
 test.each([
-  ['asks for jobs again', true],
-  ['only reconnects', false],
-])('a worker that %s after the restart', async (_, resends) => {
+  ['a worker asks for jobs again', [true], null],
+  ['a worker only reconnects', [false], '1 client waited for jobs .* \\(BRPOP\\), and none did'],
+  ['three workers ask for jobs again', [true, true, true], null],
+  ['one of two workers only reconnects', [true, false], '2 clients waited for jobs .* and only 1 asked for one'],
+])('after the restart, %s', async (_, resending, warning) => {
   await start({});
-  const worker = new Redis(server.port, { autoResendUnfulfilledCommands: resends, maxRetriesPerRequest: null });
-  world.defer(() => worker.disconnect());
-  worker.on('error', () => undefined);
-  worker.brpop('jobs', 0).catch(() => undefined);
-  await eventually('it waits', async () => String(await server.call('INFO')).includes('blocked_clients:1'));
+  for (const resends of resending) {
+    const worker = new Redis(server.port, { autoResendUnfulfilledCommands: resends, maxRetriesPerRequest: null });
+    world.defer(() => worker.disconnect());
+    worker.on('error', () => undefined);
+    worker.brpop('jobs', 0).catch(() => undefined);
+  }
+  const blocked = `blocked_clients:${resending.length}`;
+  await eventually('they wait', async () => String(await server.call('INFO')).includes(blocked));
   const { status, text } = await run();
-  const isWarned = /1 client waited for jobs .* \(BRPOP\), .* restart your workers/.test(text);
-  expect([status, isWarned], text).toEqual([0, !resends]);
+  expect([status, text.includes('restart your workers')], text).toEqual([0, warning !== null]);
+  if (warning !== null) expect(text).toMatch(new RegExp(warning));
 });
