@@ -135,11 +135,13 @@ async function stepsOn({ at, table }: GroupServer, user: string, name: string, s
   const parts = [...table.keys()].filter((each) => each.startsWith(`${name}|`));
   const uses = (parts.length > 0 ? parts : [name]).map((each) => ({ name: each, keys: [], channels: [], words: [] }));
   if (!(await tryRights(at, from, [], uses, table)).refusals.includes(null)) return [];
-  const { rights: to, refusals } = await tryRights(at, from, [`-${name}`], uses, table);
+  // A selector allows its commands whatever the user's other rules say.
+  const rules = from.rules.map((rule) => (rule.startsWith('(') ? `${rule.slice(0, -1)} -${name})` : rule));
+  const { rights: to, refusals } = await tryRights(at, { ...from, rules }, [`-${name}`], uses, table);
   if (refusals.includes(null))
     throw runErrors.notPossible({
-      why: `a selector of the user ${user} on ${at.name} would still allow ${shown}`,
-      instead: 'See its rules: rediscue acl',
+      why: `the user ${user} on ${at.name} could still send ${shown}`,
+      instead: null,
     });
   await refuseLockout(at, user, to, [], table);
   return [setRights({ server: at.name, user, from, to })];

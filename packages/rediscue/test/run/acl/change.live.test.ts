@@ -266,6 +266,18 @@ test('an edit of the ACL file that nobody has loaded is reported, and kept', asy
   expect(kept.join()).toMatch(/user staged on #\w{64} ~\* \+get/);
 });
 
+test('a denial also holds for a selector, and its undo gives that back', async () => {
+  await reset('+@all');
+  for (const server of [primary, replica]) await server.call('ACL', 'SETUSER', 'app', '-publish', '(&news +publish)');
+  const environment = { REDIS_URL: `redis://127.0.0.1:${primary.port}`, DOCKER_HOST: 'unix:///nonexistent' };
+  const answer = async () => String(await primary.call('ACL', 'DRYRUN', 'app', 'PUBLISH', 'news', 'x'));
+  const deny = ['run', 'deny-command', '--set', 'command=PUBLISH', '--set', 'user=app', '--yes'];
+  expect(await runCommand(world, deny, { environment })).toMatchObject({ status: 0 });
+  expect(await answer()).toMatch(/no permissions/);
+  expect(await runCommand(world, ['undo', '--yes'], { environment })).toMatchObject({ status: 0 });
+  expect(await answer()).toBe('OK');
+});
+
 test('undoing a denial also takes it out of the files that somebody has saved since', async () => {
   await reset('+@all');
   const environment = { REDIS_URL: `redis://127.0.0.1:${primary.port}`, DOCKER_HOST: 'unix:///nonexistent' };
