@@ -72,13 +72,6 @@ describe.skipIf(!runs && !process.env.CI)('the platform', () => {
     await Promise.all([stack.start('shop-redis-postgres-backup'), shop.up()]);
     for (const each of servers) await ready(stack, each);
     await ready(shop, 'shop');
-    // A Sentinel asks for replicas every 10 s. One that it doesn't know stays with the dead primary after a failover.
-    for (const sentinel of servers.filter((name) => name.includes('sentinel')))
-      await eventually(
-        `${sentinel} knows both replicas`,
-        async () => new Set((await engine.log(stack.container(sentinel))).match(/\+slave slave \S+/g)).size >= 2,
-        { everyMs: 500 },
-      );
   });
   afterAll(() => world.end());
 
@@ -130,8 +123,7 @@ describe.skipIf(!runs && !process.env.CI)('the platform', () => {
     const status = await engine.podman('wait', 'rush');
     expect(await engine.log('rush')).toMatch(/[1-9]\d* orders accepted, 0 lost/);
     expect(status).toBe('0');
-    const total = await eventually('the shop has its total', () => ask('/total'), { everyMs: 500 });
-    expect(JSON.parse(total)).toMatchObject({ orders: expect.any(Number) });
+    expect(JSON.parse(await ask('/total'))).toMatchObject({ orders: expect.any(Number) });
     await stack.start(first);
     await ready(stack, first);
   });

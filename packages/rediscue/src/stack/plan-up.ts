@@ -1,6 +1,6 @@
 import type { StackSettings } from '../config/schema/index.ts';
 import type { Change, StackStatus } from './contract.ts';
-import { differences, hasSecrets, prepare, refuseUnreadable, stackOf } from './files/index.ts';
+import { channelLimit, differences, hasSecrets, prepare, refuseUnreadable, stackOf } from './files/index.ts';
 import { refuseForeign, stackIn } from './owner.ts';
 import type { Stack } from './stack.ts';
 import { readStatus } from './status.ts';
@@ -46,7 +46,7 @@ export async function planUp(
     isRunning,
     wasHealthy,
     mayDiffer: isRunning && (!wasHealthy || changes.length > 0),
-    needsConsent: changes.some(({ how, what }) => how !== 'new' && what !== 'dir'),
+    needsConsent: changes.some(({ how, what, to }) => how !== 'new' && what !== 'dir' && to !== channelLimit.to),
   };
 }
 

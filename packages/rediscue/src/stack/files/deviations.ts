@@ -142,8 +142,10 @@ export async function userDeviations(
       { member: member.name, isNew: false, what: "the supervisor's credentials", from: null, to: null, correction: [] },
     ];
   const wanted = usersFile(kind, secrets, version, stack.topology);
-  return withUsers(reply.map(text).join('\n'), wanted).edits.map((edit) => {
-    const [, name, ...rules] = (wanted.split('\n').find((line) => line.startsWith(`${edit.what} `)) ?? '').split(' ');
+  const right = withUsers(reply.map(text).join('\n'), wanted);
+  return right.edits.map((edit) => {
+    const line = right.text.split('\n').find((each) => each.startsWith(`${edit.what} `)) ?? '';
+    const [, name, ...rules] = line.split(' ');
     return {
       ...edit,
       member: member.name,

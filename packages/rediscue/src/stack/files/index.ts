@@ -5,3 +5,4 @@ export { restoreFiles } from './restore.ts';
 export { hasSecrets, type Secrets, secretsOf, type UserName } from './secrets.ts';
 export { versionOf } from './server-program.ts';
 export { stackOf } from './stack-of.ts';
+export { channelLimit } from './users.ts';

@@ -1,4 +1,5 @@
 import { createClient } from '@redis/client';
+import fc from 'fast-check';
 import { Redis } from 'ioredis';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { World } from '../../../../../testbed/index.ts';
@@ -48,7 +49,7 @@ test.each<[UserName, { may: string[]; mayNot: string[] }]>([
         'INFO,ROLE,CLIENT SETNAME x,CLIENT ID,CLIENT SETINFO LIB-NAME x,CLIENT LIST,SELECT 0,SET a 1,EVAL ' +
         'return(1) 0,SCRIPT LOAD return(1),WATCH a,MULTI,EXEC,WAIT 0 1,SORT a,XADD s * a 1,PUBLISH a b'
       ).split(','),
-      mayNot: [...ruling, ...emptying, 'CLIENT KILL ID 1', 'SAVE', 'SHUTDOWN NOSAVE'],
+      mayNot: [...ruling, ...emptying, 'PUBLISH __sentinel__:hello x', 'CLIENT KILL ID 1', 'SAVE', 'SHUTDOWN NOSAVE'],
     },
   ],
   [
@@ -70,6 +71,41 @@ test.each<[UserName, { may: string[]; mayNot: string[] }]>([
 ])('the user %s may do its work, and no more', async (user, { may, mayNot }) => {
   expect(await refused(user, may)).toEqual([]);
   expect(await refused(user, mayNot)).toEqual(mayNot);
+});
+
+test("the app may publish on every channel but the Sentinels', and subscribe to any pattern", async () => {
+  const hello = '__sentinel__:hello';
+  const client = await running.client(running.node(1), 'app');
+  world.defer(() => client.close());
+  const cut = fc.nat(hello.length);
+  const near = fc
+    .tuple(cut, fc.string({ maxLength: 2 }), cut)
+    .map(([end, middle, start]) => hello.slice(0, end) + middle + hello.slice(start));
+  const starts = [...hello].map((_, end): [string] => [hello.slice(0, end)]);
+  await fc.assert(
+    fc.asyncProperty(fc.oneof(near, fc.string()), async (channel) => {
+      expect(Boolean(await client.refusal('PUBLISH', channel, 'x')), channel).toBe(channel === hello);
+    }),
+    { numRuns: 500, examples: [...starts, [hello]] },
+  );
+  expect(await client.refusal('EVAL', `return redis.call('PUBLISH', '${hello}', 'x')`, '0')).toMatch(/channel/);
+  expect(await refused('app', ['PSUBSCRIBE orders.*'])).toEqual([]);
+  expect(await refused('app', ['PSUBSCRIBE __keyevent@*'])).toEqual([]);
+});
+
+test("the app of an earlier release loses the Sentinels' channel, and keeps what a person has changed", async () => {
+  const wanted = usersFile('node', running.secrets, [7, 0], 'replicated');
+  const appIn = (text: string) => /^user app .*/m.exec(text)?.[0] ?? '';
+  const earlier = (rules: string) => wanted.replace(/ -publish \(.*/, rules);
+  expect(withUsers(earlier(''), wanted).text).toBe(wanted);
+  expect(appIn(withUsers(earlier(' +keys'), wanted).text)).toMatch(/ \+keys -publish \(/);
+  for (const own of [' -publish', ' -@pubsub', ' +publish']) expect(withUsers(earlier(own), wanted).edits).toEqual([]);
+
+  const listed = (await running.ask(running.node(1), 'ACL', 'LIST')) as string[];
+  expect(withUsers(listed.join('\n'), usersFile('node', running.secrets, [7, 0], 'standalone')).edits).toEqual([]);
+  // 6.2 doesn't start with a selector.
+  const before7 = usersFile('node', running.secrets, [6, 2], 'replicated');
+  for (const text of [wanted, listed.join('\n')]) expect(appIn(withUsers(text, before7).text)).toBe(appIn(before7));
 });
 
 test('no client gets in without credentials, and those of applications are refused nothing', async () => {

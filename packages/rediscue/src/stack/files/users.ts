@@ -6,6 +6,23 @@ import { isSince } from './server-program.ts';
 
 type Rules = (version: readonly number[], topology: Topology) => string;
 
+/** Sentinels believe what is published here: who else is a Sentinel, and which server is the primary. */
+const sentinelsChannel = '__sentinel__:hello';
+
+/**
+ * A rule can only allow channels. So these patterns are all other names: those that differ at one of its characters,
+ * the longer ones, and the shorter ones, which lack its last letter or are empty.
+ */
+const otherChannels = [
+  ...[...sentinelsChannel].map((letter, at) => `${sentinelsChannel.slice(0, at)}[^${letter}]*`),
+  `${sentinelsChannel}?*`,
+  `*[^${sentinelsChannel.at(-1)}]`,
+  '',
+];
+
+/** PSUBSCRIBE needs `&*` for any pattern, so only PUBLISH gets the narrower channels. Selectors came with 7.0. */
+const limitedPublish = `-publish (${otherChannels.map((pattern) => `&${pattern}`).join(' ')} +publish)`;
+
 /**
  * The rights that applications need. They cannot see other connections, change the server or delete all data. Clients
  * ask for INFO, ROLE and the cluster's map when they connect. Redis counts SORT as dangerous only because it may take
@@ -16,7 +33,7 @@ const app: Rules = (version) =>
     '~* &* +@all -@admin -@dangerous +info +role +sort +client|list',
     // Since 7.0 subcommands have their own categories. Before, all of CLIENT and CLUSTER belonged to administration.
     isSince(version, '7.0')
-      ? '+cluster|slots +cluster|shards +cluster|nodes +cluster|info +cluster|myid'
+      ? `+cluster|slots +cluster|shards +cluster|nodes +cluster|info +cluster|myid ${limitedPublish}`
       : '+client|setinfo +client|maint_notifications +client|id +client|getname +client|setname +client|reply ' +
         '+client|info +client|tracking +client|trackinginfo +client|caching +client|getredir +client|unblock ' +
         '+cluster|slots +cluster|nodes +cluster|info +cluster|myid +cluster|keyslot',
@@ -129,6 +146,15 @@ const grantedIn = (words: readonly string[]): string =>
 /** Rights that are insufficient on Valkey 9. Stacks of earlier versions granted them there, too. */
 const before9 = new Set([replication, sentinel].map((rules) => grantedIn(rules([8, 0], 'replicated').split(' '))));
 
+/** An edit that takes nothing from an app, so a script that runs `up` after an upgrade isn't asked about it. */
+export const channelLimit = { from: 'all channels', to: `no PUBLISH on ${sentinelsChannel}` } as const;
+
+/** As in the stacks of earlier versions. Somebody who has set rules for PUBLISH has decided about that. */
+const mayPublishAnywhere = (words: readonly string[]): boolean =>
+  words.includes('+@all') &&
+  words.some((word) => word === '&*' || word === 'allchannels') &&
+  !words.some((word) => /^\(|^[+-]publish$|^-@(all|pubsub|fast)$/.test(word));
+
 /**
  * Sets these users and passwords in an ACL file, and disables the default user. Rights and users that a person has
  * changed or added stay.
@@ -140,7 +166,10 @@ export function withUsers(text: string, wanted: string): { text: string; edits: 
     const [, name, state, password] = line.split(' ');
     const at = lines.findIndex((each) => each.split(/\s+/)[1] === name);
     const words = lines[at]?.split(/\s+/).slice(2) ?? [];
-    const isRefused = goneWith7.every((word) => words.includes(word) && !line.includes(word));
+    const isLimited = line.includes(limitedPublish);
+    const isRefused =
+      goneWith7.every((word) => words.includes(word) && !line.includes(word)) ||
+      (name === 'app' && !isLimited && words.includes(`&${sentinelsChannel}?*`));
     const had = grantedIn(words);
     const isTooLittle = before9.has(had) && had !== grantedIn(line.split(' '));
     const isValid =
@@ -148,10 +177,10 @@ export function withUsers(text: string, wanted: string): { text: string; edits: 
       !isTooLittle &&
       words.includes(state as string) &&
       (state === 'off' || (words.includes(password as string) && !words.includes('nopass')));
-    if (isValid) continue;
-    edits.push({ what: `user ${name}`, from: null, to: null });
+    if (isValid && !(isLimited && mayPublishAnywhere(words))) continue;
+    edits.push({ what: `user ${name}`, ...(isValid ? channelLimit : { from: null, to: null }) });
     if (at < 0) lines.push(line);
-    else lines[at] = line;
+    else lines[at] = isValid ? `${lines[at]?.trimEnd()} ${limitedPublish}` : line;
   }
   return { text: `${lines.join('\n')}\n`, edits };
 }

@@ -16,6 +16,35 @@ async function restart(member: Member): Promise<void> {
   await member.ready();
 }
 
+test('a new stack survives a failover as soon as it is ready', async () => {
+  const stack = await BareStack.render(world, {});
+  const [primary, early, late] = stack.nodes as [Member, Member, Member];
+  await Promise.all([primary.start(), early.start()]);
+  await early.ready();
+  for (const sentinel of stack.sentinels) await sentinel.start();
+  for (const sentinel of stack.sentinels) await sentinel.ready();
+  // The Sentinels have just asked for the replicas, and don't ask again for ten seconds.
+  await late.start();
+  for (const member of [...stack.nodes, ...stack.sentinels]) await member.ready();
+  for (const sentinel of stack.sentinels) expect(sentinel.ask('admin', 'INFO sentinel')).toContain('slaves=2');
+  await primary.crash();
+  await eventually('a new primary takes writes', () => stack.primaries()[0]?.ask('app', 'SET order paid') === 'OK');
+});
+
+test('Sentinels that are down hold no replica back, and what was ready stays ready', async () => {
+  const stack = await BareStack.render(world, { profile: 'patient' });
+  const [primary, early, late] = stack.nodes as [Member, Member, Member];
+  const [sentinel] = stack.sentinels as [Member];
+  await Promise.all([primary, early, sentinel].map((member) => member.start()));
+  await sentinel.ready();
+  await Promise.all([late.start(), early.ready()]);
+  await late.ready();
+  // It stays ready while it learns of the replicas again, or clients would find no Sentinel.
+  sentinel.ask('admin', 'SENTINEL RESET primary');
+  expect(sentinel.probe()).toBe(true);
+  expect(late.probe()).toBe(true);
+});
+
 test('TLS reaches a server that has run before', async () => {
   const stack = await (await BareStack.render(world, { topology: 'standalone' })).start();
   const [node] = stack.nodes as [Member];

@@ -5,6 +5,8 @@
 self=$REDISCUE_HOST:$REDISCUE_PORT
 # After a restart, a name server may still answer with the previous address.
 loopback=127.0.0.1:$REDISCUE_PORT
+# Exists once probe.sh has seen, since the last start, that the Sentinels know the replicas.
+introduced=$REDISCUE_DATA/introduced
 program=$(command -v redis-server || command -v valkey-server)
 cli=$(command -v redis-cli || command -v valkey-cli)
 line='
@@ -241,7 +243,7 @@ waiting() {
 # `leave` runs first. Sets `status` to the server's. As the container's first process, a shell also removes zombies that
 # probes leave; a server would not.
 run() {
-  rm -f "$REDISCUE_DATA/waiting" || not_written "$REDISCUE_DATA/waiting"
+  rm -f "$introduced" "$REDISCUE_DATA/waiting" || not_written "$REDISCUE_DATA/waiting"
   signalled='' stopping='' status=
   trap 'signalled=yes' TERM INT
   "$program" "$@" &

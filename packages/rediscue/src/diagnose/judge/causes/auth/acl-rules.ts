@@ -81,7 +81,9 @@ type Reason = 'command' | 'key' | 'channel';
 
 /** As in `~* +@read (+@write ~app:*)`: a key can only be refused for a command of a selector. */
 const limitsKeysBySelector = (self: FactData<'acl'>['self'] | undefined): boolean =>
-  self?.state === 'ok' && self.value.keys.trim() === '~*' && (self.value.selectors ?? []).length > 0;
+  self?.state === 'ok' &&
+  self.value.keys.trim() === '~*' &&
+  (self.value.selectors ?? []).some(({ keys }) => keys.trim() !== '');
 
 /** Whether the user's rules or one of its selectors allow this now; null if that can't be judged. */
 export function isAllowed({ self, categories }: FactData<'acl'>, reason: Reason, object: string): boolean | null {
