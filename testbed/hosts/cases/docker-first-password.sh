@@ -36,5 +36,7 @@ dev 'rediscue run set-app-password --yes' && docker compose down && docker compo
 
 echo REDIS_PASSWORD=kq83hvTz01mmXa7p >.env && echo TZ=UTC >prod.env && project :kq83hvTz01mmXa7p@
 docker compose down && docker compose --env-file prod.env up -d || broken "no start"
-by_hand || wrong "it counts on .env, which this project doesn't read"
+dev 'rediscue run set-app-password --yes' && docker compose down && docker compose --env-file prod.env up -d &&
+  docker compose exec -T -e REDISCLI_AUTH= redis redis-cli --user default --pass kq83hvTz01mmXa7p acl getuser default |
+  grep -qE '^[0-9a-f]{64}$' || wrong "it counts on .env, which this project doesn't read"
 right "the project works as before, with a password"
