@@ -118,6 +118,44 @@ test.skipIf(!isPossible || (!can('compose') && !process.env.CI))('another volume
 });
 
 test.skipIf(!isPossible || (!can('compose') && !process.env.CI))(
+  "if an undo can't start the old container, the new one runs on with its keys",
+  async () => {
+    await using own = new World();
+    await engine.official('redis:7');
+    const onVolume = (volume: string, morePorts = '') =>
+      file(`ports: ['127.0.0.1:6379:6379'${morePorts}]\n    container_name: shop-redis`)
+        .replaceAll('data:', `${volume}:`)
+        .replace('rediscue-test:1', 'redis:7');
+    const env = 'REDIS_URL=redis://127.0.0.1:6379\n';
+    const folder = projectFolder(world, { 'docker-compose.yml': onVolume('other'), '.env': env }, 'blocked');
+    const write = (text: string) => writeFileSync(join(folder, 'docker-compose.yml'), text);
+    const cli = (...words: string[]) => engine.inside('shop-redis', ['redis-cli', ...words]);
+    // The new volume has files of its own, which the undo puts back.
+    await composeUp(world, engine, folder);
+    await cli('SET', 'order', 'of the volume');
+    await engine.podman('stop', 'shop-redis');
+    await engine.remove('--all');
+    write(onVolume('data', ", '127.0.0.1:6390:6379'"));
+    await composeUp(world, engine, folder);
+    await cli('SET', 'order', 'paid');
+    write(onVolume('other'));
+    const compose = new Emergency(world, onMachineOf(engine), withPodmanCompose(own, engine), folder);
+    const { id } = await compose.run('recreate-container', '--set', 'use=server');
+    await cli('SET', 'order', 'shipped');
+
+    await engine.application('holder', ['--publish=127.0.0.1:6390:80']);
+    await compose.refusal('undo', id ?? '');
+    await engine.answers('shop-redis');
+    expect(await cli('GET', 'order')).toBe('shipped');
+
+    await engine.remove('holder');
+    await compose.run('undo', id ?? '');
+    expect(await cli('GET', 'order')).toBe('paid');
+    expect(await engine.podman('ps', '--all', '--format', '{{.Names}}')).toBe('shop-redis');
+  },
+);
+
+test.skipIf(!isPossible || (!can('compose') && !process.env.CI))(
   'a typed URL gets no change that the compose file would undo',
   async () => {
     const unsaved = file("ports: ['6379:6379']").replace("volumes: ['data:/data']", '');
