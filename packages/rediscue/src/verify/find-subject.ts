@@ -3,11 +3,15 @@ import { errors } from '../common/errors.ts';
 import type { Config } from '../config/read.ts';
 import { whyOtherServer } from '../diagnose/checks/other-server.ts';
 import { diagnose } from '../diagnose/index.ts';
+import { probeErrors } from '../diagnose/sources/probes/errors.ts';
 import { settingsOf } from '../diagnose/targets/app-settings.ts';
 import { configuredApp, variablesOf } from '../diagnose/targets/configured.ts';
 import { requireEnvironment, withoutShellsRedis } from '../diagnose/targets/named-environment.ts';
 import { NoTarget } from '../diagnose/targets/no-target.ts';
 import { reachTargets } from '../diagnose/targets/reach.ts';
+import type { Fact, Facts } from '../facts/index.ts';
+import { withheldPasswordText } from '../facts/withheld-password.ts';
+import type { Target } from '../redis/target/index.ts';
 import { type DiagnoseOptions, requestOf } from '../run/diagnose/request.ts';
 import { channelContextOf, channelsOf } from '../watch/notices/channels.ts';
 import separation from './checks/foundation/separation.ts';
@@ -51,6 +55,7 @@ export async function findSubject(
     if (environment !== null && !sharesKeys(shared))
       requireEnvironment(environment, { targets: own, layers, model }, request);
     const { report, facts } = await diagnose({ ...request, write: request.write && !sharesKeys(shared) }, signal);
+    for (const target of own) refuseUnknownLogin(target, facts);
     const channelContext = channelContextOf(context.folder, { environment: variables });
     const ofProject = variablesOf(variables, layers);
     const subject: Subject = {
@@ -71,6 +76,22 @@ export async function findSubject(
   } catch (thrown) {
     throw thrown instanceof NoTarget ? errors.noTarget({}, { cause: thrown }) : thrown;
   }
+}
+
+/** The app may well log in where we can't, so no check may fail for that. Throws `server/unusable`. */
+function refuseUnknownLogin({ fact: { name, withheldPassword } }: Target, { facts }: Facts): void {
+  if (!withheldPassword?.isUnsure) return;
+  const isAsked = facts.some(
+    (each) => each.probe === 'auth' && each.target === name && (each as Fact<'auth'>).data.outcome === 'withheld',
+  );
+  if (!isAsked) return;
+  const { why, fix } = withheldPasswordText(withheldPassword);
+  throw probeErrors.unusable({
+    server: name,
+    target: null,
+    why: `it needs a password, so nothing was checked. ${why}`,
+    instead: `${fix}.`,
+  });
 }
 
 function addressesOf(urls: readonly { role: string; url: string }[]): AppAddresses {

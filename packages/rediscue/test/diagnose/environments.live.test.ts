@@ -222,7 +222,7 @@ test("if nothing shows which files the app loads, its login isn't checked, and t
   await server.call('CONFIG', 'SET', 'requirepass', 'kq83nd02mx');
   for (const line of ['diagnose --env staging', 'verify --env staging --no-write --category foundation', 'keys']) {
     const { status, text } = await run(line);
-    expect(status).not.toBe(0);
+    expect([status, text.includes('✖')], text).toEqual([3, false]);
     expect(text).toContain('nothing shows that your app loads both files');
     expect(text).toContain('Set REDIS_PASSWORD in your shell');
     expect((await run(line, { REDIS_PASSWORD: 'kq83nd02mx' })).text).not.toContain('was not sent');

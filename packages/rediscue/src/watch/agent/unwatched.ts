@@ -6,6 +6,7 @@ import type { PlannedServer } from './plan.ts';
 /** Why a server isn't probed, as the second half of a sentence. */
 export const unwatchedTexts = {
   'no-token': "Rediscue can't get a token to log in",
+  'no-password': 'it needs a password, and nothing shows that your app loads the env file that has one',
   unverified: 'something answers there again, and gets no password until Rediscue has checked what it is',
   late: '`rediscue watch` itself is too slow to get an answer',
   bug: 'the probe failed because of a bug in Rediscue',
@@ -16,6 +17,7 @@ const restartStep = 'Read the error in the output of `rediscue watch`, fix it, a
 const unwatchedSteps: Readonly<Record<Unwatched['reason'], string>> = {
   'no-token':
     "Log in to the provider again as the user who runs `rediscue watch`, or fix the target's `passwordCommand`",
+  'no-password': 'Keep the address and the password in one env file, or set REDIS_PASSWORD for `rediscue watch`',
   unverified: restartStep,
   late: 'Stop other programs on the machine of `rediscue watch`, or give it more CPU',
   bug: 'Restart `rediscue watch`, and report the bug with its output',

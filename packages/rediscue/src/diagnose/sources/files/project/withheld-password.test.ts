@@ -122,3 +122,7 @@ test.each([
 test('.env and .env.local belong together', async () => {
   expect(await outcomes({ '.env': 'REDIS_PASSWORD=a', '.env.local': 'REDIS_HOST=b' }, '.env.local')).toEqual(['sent']);
 });
+
+test("if the loader is unknown, an environment's file with only credentials means the common server", async () => {
+  expect(await outcomes({ '.env': 'REDIS_HOST=a', '.env.staging': 'REDIS_PASSWORD=b' })).toEqual(['sent']);
+});

@@ -1,5 +1,5 @@
 import { isOwnMachine } from '../../../../common/own-machine.ts';
-import type { Target } from '../../../../redis/target/index.ts';
+import type { Source, Target } from '../../../../redis/target/index.ts';
 import { type Layer, targetsFromLayers } from '../environment/index.ts';
 import { isSameServer } from '../environment/same-server.ts';
 import type { Files } from '../reading.ts';
@@ -16,10 +16,13 @@ const withoutLogins = (layer: Layer): Layer => ({
   values: Object.fromEntries(Object.entries(layer.values).filter(([name]) => !isLogin(name))),
 });
 
+const sourceOf = ({ fact }: Target, wanted: string): Source | undefined =>
+  fact.sources.find(({ part = 'host' }) => part === wanted);
+
 /** The env files that choose the server: that of the host, and a stronger one with only a port, as for a tunnel. */
-function addressFiles({ fact }: Target, all: readonly EnvFile[]): EnvFile[] {
+function addressFiles(target: Target, all: readonly EnvFile[]): EnvFile[] {
   const [host, port] = ['host', 'port'].map((wanted) => {
-    const file = fact.sources.find(({ part = 'host' }) => part === wanted)?.place?.file;
+    const file = sourceOf(target, wanted)?.place?.file;
     return all.find((each) => each.file === file);
   });
   const isMoved = port !== undefined && (host === undefined || all.indexOf(port) < all.indexOf(host));
@@ -39,16 +42,17 @@ function filesApart(target: Target, stack: readonly Layer[], consumer: Consumer,
   const logins = all.filter(({ file }) =>
     stack.some((layer) => fileOf(layer) === file && Object.keys(layer.values).some(isLogin)),
   );
+  const targetsIn = ({ file }: EnvFile): Target[] => targetsFromLayers(stack.filter((layer) => fileOf(layer) === file));
   // On this machine, one address may lead to several servers in turn, as with a tunnel.
-  const isForThatServer = ({ file }: EnvFile): boolean =>
-    targetsFromLayers(stack.filter((layer) => fileOf(layer) === file)).some(
+  const isForThatServer = (login: EnvFile): boolean =>
+    targetsIn(login).some(
       ({ fact }) => isSameServer(fact, target.fact) && !fact.addresses.some(({ host }) => isOwnMachine(host)),
     );
   return logins.flatMap((login) =>
     addresses.flatMap((address): Apart[] => {
       const together = login.file === address.file ? 'yes' : loadedTogether(address, login, consumer, files);
-      // `.env.staging.local` is there to add secrets to the files that are committed.
-      const isAdded = login.file.endsWith('.local') && isChosen(login, address) && login.found !== undefined;
+      // An environment's file with credentials and no host can only mean the server that the other file names.
+      const isAdded = isChosen(login, address) && !targetsIn(login).some((each) => sourceOf(each, 'host'));
       const isSent = together === 'yes' || (together === 'unknown' && (isAdded || isForThatServer(login)));
       return isSent ? [] : [{ login, address, together }];
     }),
