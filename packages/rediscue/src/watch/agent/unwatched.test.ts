@@ -81,6 +81,15 @@ test('a server without a token is unwatched: one ticket, and neither healthy nor
   expect([sent().slice(1), statusOf(agent)]).toEqual([['resolved ticket unwatched-no-token'], 'healthy']);
 });
 
+test('a server whose password the app may have from another env file is unwatched, and not down', async () => {
+  const { agent, own, pass, sent } = await watching();
+  const withheld = { name: 'REDIS_PASSWORD', place: { file: '.env', line: 1 }, addressIn: '.env.staging' };
+  for (const { planned } of agent.members) planned.target.fact.withheldPassword = { ...withheld, isUnsure: true };
+  own.fault = 'password-missing';
+  await pass(45);
+  expect([sent(), statusOf(agent)]).toEqual([['opened ticket unwatched-no-password'], 'unknown']);
+});
+
 test("probes that the agent was too slow for make a server unwatched, and count as the agent's slowness", async () => {
   const { agent, own, pass, sent } = await watching();
   own.fault = 'not-checked';
