@@ -20,6 +20,12 @@ const faults = {
   timeout: 'redis.exceptions.TimeoutError: Timeout reading from redis.example:6379',
   'late result': 'celery.exceptions.TimeoutError: The operation timed out.',
   OOM: "ReplyError: OOM command not allowed when used memory > 'maxmemory'.",
+  READONLY: "ReplyError: READONLY You can't write against a read only replica.",
+  UNBLOCKED: 'ReplyError: UNBLOCKED force unblock from blocking operation, instance state changed (master -> replica?)',
+  MISCONF: 'ReplyError: MISCONF Redis is configured to save RDB snapshots, but it is currently not able to persist',
+  NOPERM: "ReplyError: NOPERM User default has no permissions to run the 'set' command",
+  'max clients': 'ReplyError: ERR max number of clients reached',
+  'no files': 'Redis::CannotConnectError: Too many open files - socket(2) for redis.example:6379',
   unknown: 'redis: cannot frobnicate',
 };
 
@@ -35,6 +41,9 @@ interface Scene {
   every?: number;
   maxmemory?: string;
   isGiven?: true;
+  /** More facts of the server, and more fields of its INFO. */
+  server?: object;
+  info?: Record<string, string>;
   /** The app has a second Redis, which refuses connections. */
   hasFailingServer?: true;
 }
@@ -89,9 +98,16 @@ function factsOf(runner: (typeof runners)[number], fault: keyof typeof faults, s
   const server = {
     auth: { openWithoutLogin: false },
     info: {
-      value: { uptime_in_seconds: '9000', maxmemory, used_memory: '999', maxmemory_policy: 'noeviction' },
+      value: {
+        uptime_in_seconds: '9000',
+        maxmemory,
+        used_memory: '999',
+        maxmemory_policy: 'noeviction',
+        ...scene.info,
+      },
     },
     clients: { state: 'ok', value: { total: entries.length, entries, byAddress, byUser: [] } },
+    ...scene.server,
   };
   const [endpoints, machine] = [{ 'redis.example:6379': server }, machineOf(runner, log, scene)];
   const targets = { own: { endpoints }, other: { endpoints: { 'other.example:6379': refused } } };
@@ -115,7 +131,53 @@ test.each([
   expect(loggedErrors(project)).toHaveLength(count);
 });
 
+const counting = (codes: Record<string, number> = {}, connections = 0) => ({
+  rates: { value: { errors: { codes, commands: [], connections, calls: 10 } } },
+});
+const mayRun = (commands: string) => ({
+  acl: { self: { state: 'ok', value: { commands, keys: '~*', channels: '&*' } }, categories: { set: ['@write'] } },
+});
+const asReplica = { role: { state: 'ok', value: { role: 'replica', primaryHost: '192.0.2.1', primaryPort: 6379 } } };
+type State = Pick<Scene, 'server' | 'info'>;
+/** The error, its counter, and the server with that condition and without it. */
+const refusals: [keyof typeof faults, string, State, State][] = [
+  ['OOM', 'errorstat_OOM', {}, { info: { maxmemory: '0' } }],
+  ['READONLY', 'errorstat_READONLY', { server: asReplica }, {}],
+  ['UNBLOCKED', 'errorstat_UNBLOCKED', { server: asReplica }, {}],
+  ['MISCONF', 'errorstat_MISCONF', { info: { rdb_last_bgsave_status: 'err' } }, { info: { rdb_last_save_time: '1' } }],
+  ['NOPERM', 'errorstat_NOPERM', { server: mayRun('+@all -@write') }, { server: mayRun('+@all') }],
+  ['max clients', 'rejected_connections', { info: { maxclients: '1' } }, { info: { maxclients: '10000' } }],
+];
+
 describe.each(runners)('%s', (runner) => {
+  test.each(refusals)('%s is over once the server that counted it is repaired', (fault, counter, broken, repaired) => {
+    const after = ({ info, server }: State, counted: string | null, rates = counting()) =>
+      verdict(runner, fault, {
+        age: 3,
+        connected: 80,
+        server: { ...server, ...rates },
+        info: { connected_clients: '1', ...info, ...(counted !== null && { [counter]: counted }) },
+      });
+    expect(after(repaired, 'count=5')).toBe('none');
+    expect(after(broken, 'count=5')).toBe('error');
+    // Another server has sent it, or this one still does.
+    expect(after(repaired, null)).not.toBe('none');
+    expect(after(repaired, 'count=5', counting({ [fault]: 2 }, 2))).not.toBe('none');
+  });
+
+  test("a later fault of the server doesn't bring a refusal back", () => {
+    const server = { ...asReplica, ...counting(), write: { state: 'refused', step: 'set', error: 'READONLY' } };
+    const info = { maxmemory: '0', errorstat_OOM: 'count=5' };
+    expect(verdict(runner, 'OOM', { age: 30, connected: 80, server, info })).toBe('none');
+  });
+
+  test("an older connection doesn't show that a new one works", () => {
+    // The server doesn't show which connection is the Mac's.
+    expect(verdict(runner, 'no files', { age: 15, connected: 800 }) === 'none').toBe(runner.startsWith('Mac'));
+    expect(verdict(runner, 'no files', { age: 15, connected: 12 })).toBe('none');
+    expect(verdict(runner, 'no files', { age: 700, connected: 800 })).toBe('none');
+  });
+
   test.each([
     ['refused', 'critical'],
     ['unknown name', 'critical'],

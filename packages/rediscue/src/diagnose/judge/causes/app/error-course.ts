@@ -11,6 +11,7 @@ import type { EndpointView, ProjectView, TargetView } from '../define.ts';
 import { clientsOf, isConnectedTo, isLoggedIn } from './app-clients.ts';
 import { isOfConnection, mayPass, type ReadError } from './error-kinds.ts';
 import { reportsRedisWorks, stateOf } from './health-checks.ts';
+import { isRefusalOver } from './past-refusal.ts';
 import { hasRestartedSince, hasSavedSince, hasServerChanged } from './server-since.ts';
 import { isStillDenied } from './service-errors.ts';
 
@@ -22,6 +23,7 @@ export type Course = 'ongoing' | 'over' | 'recent' | 'doubtful';
 
 export function courseOf(error: ReadError, project: ProjectView): Course {
   const hasDied = diedOfIt(error, project);
+  if (!hasDied && isRefusalOver(error) && !recurs(error, project)) return 'over';
   if (isDueAgain(error, project)) return hasDied || recurs(error, project) ? 'ongoing' : 'recent';
   // In a restart loop, only a new connection shows a repair. Other errors come after the app has connected.
   const mayBeBack = !hasDied || isOfConnection(error.row) || error.row.class === 'login';
@@ -91,8 +93,13 @@ function hasGotPast(error: ReadError, project: ProjectView): boolean {
   if (targets.some((target) => stateOf(target) !== 'healthy') || !isConnectedTo(app, targets)) return false;
   if (app.state === 'running' && isOfEarlierRun(error) && row.class !== 'login') return mayPass(row);
   // Redis counts whole seconds.
-  const newer = clientsOf(app, targets).filter(({ ageSeconds }) => ageSeconds * 1000 < ageMs + 1000);
-  if (isOfConnection(row)) return ageMs > retryMs || (newer.length > 0 && /refused|not-found|unreach/.test(row.id));
+  const clients = clientsOf(app, targets);
+  const newer = clients.filter(({ ageSeconds }) => ageSeconds * 1000 < ageMs + 1000);
+  if (isOfConnection(row)) {
+    if (newer.length > 0) return ageMs > retryMs || /refused|not-found|unreach/.test(row.id);
+    // An older connection doesn't show that a new one works. Behind a NAT, their age isn't known.
+    return ageMs > (clients.length > 0 ? quietMs.other : retryMs);
+  }
   // Without a login, that command would have led to a new error.
   if (row.class === 'login')
     return newer.some(

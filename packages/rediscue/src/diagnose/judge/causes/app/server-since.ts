@@ -4,6 +4,7 @@ import { hostAndPort } from '../../../../redis/errors/used-address.ts';
 import type { EndpointView, ProjectView } from '../define.ts';
 import type { ReadError } from './error-kinds.ts';
 import { stateOf } from './health-checks.ts';
+import { canSave, hasFreeMemory, hasRoom } from './past-refusal.ts';
 
 // What has happened at the server since an app logged an error.
 
@@ -36,8 +37,7 @@ export function hasRestartedSince(error: ReadError, { nowMs }: ProjectView): boo
 export function hasSavedSince(error: ReadError): boolean {
   const { kind, at: logged } = error.event;
   const hasSaved = (at: EndpointView) =>
-    at.info('rdb_last_bgsave_status') === 'ok' &&
-    at.info('aof_last_write_status') !== 'err' &&
+    canSave(at) &&
     // Redis counts whole seconds, and an app logs a little after the reply.
     isAbove(at.infoNumber('rdb_last_save_time'), Date.parse(logged ?? '') / 1000 - 2);
   return (
@@ -83,14 +83,6 @@ function overlapMs({ log, row, targets }: ReadError): number {
     log.pod && row.id === 'reply/wrongpass' && targets.every(({ endpoints }) => endpoints.every(hasRefusedNone));
   return isOfOldPod ? 120_000 : 0;
 }
-
-const hasFreeMemory = (at: EndpointView): boolean =>
-  at.infoNumber('maxmemory') === 0 ||
-  isAbove(at.infoNumber('maxmemory'), (at.infoNumber('used_memory') ?? Number.NaN) * 1.25);
-
-/** It has room now, or may make it. */
-const hasRoom = (at: EndpointView): boolean =>
-  hasFreeMemory(at) || at.info('maxmemory_policy')?.startsWith('allkeys-') === true;
 
 /** What to say in place of an error's own words, if the state of the server that they describe is over. */
 export function pastState(error: ReadError): string | null {
