@@ -1,10 +1,13 @@
 import { clientHost } from '../../../../common/address.ts';
 import { isLoopback } from '../../../../common/own-machine.ts';
+import { isAbove } from '../../../../facts/info.ts';
 import type { Difference, RunningApp } from '../../../../facts/running-apps.ts';
 import { placeText } from '../declared/places.ts';
 import { type CauseFinding, cite, defineCause, type EndpointView, type ProjectView } from '../define.ts';
 import type { ExampleFacts } from '../examples.ts';
 import { fix } from '../fixes/index.ts';
+import { callsOf } from '../live/index.ts';
+import { isLoggedIn } from './app-clients.ts';
 import { sentences } from './logged-words.ts';
 
 const recentSeconds = 10;
@@ -31,12 +34,33 @@ function isRefused(
   });
 }
 
+/**
+ * A client that sends no password gets NOAUTH, which ACL LOG doesn't record. The counters of its last command do: that
+ * was refused during the check, or has never been run.
+ */
+function isLockedOut({ connections }: RunningApp, at: EndpointView): boolean {
+  if (at.info('errorstat_NOAUTH') === undefined) return false;
+  const errors = at.value('rates')?.errors;
+  const own = (at.value('clients')?.entries ?? []).filter(({ address }) =>
+    connections.some(({ from }) => from === address),
+  );
+  return own.some((client) => {
+    const command = client.command.toLowerCase();
+    // Health checks and Rediscue send PING without a login, too.
+    if (isLoggedIn(client) || command === 'ping') return false;
+    const refused = errors?.commands.find((each) => each.command.toLowerCase().replace(' ', '|') === command)?.refused;
+    const hasNeverRun = callsOf(at, command) === 0 && /rejected_calls=[1-9]/.test(at.info(`cmdstat_${command}`) ?? '');
+    return hasNeverRun || (isAbove(refused, 0) && isAbove(errors?.codes.NOAUTH, 0));
+  });
+}
+
 function findingOf(app: RunningApp, difference: Difference, project: ProjectView): CauseFinding | null {
   const { part, variable, address, configured, place, isFileNewer } = difference;
   const endpoints = project.targets.find(({ name }) => name === difference.target)?.endpoints ?? [];
   const isLogin = part === 'password' || part === 'user';
   const windowMs = project.machine.get('runningApps')?.windowMs ?? 0;
-  const refusing = isLogin ? endpoints.find((at) => isRefused(app, difference, at, windowMs)) : undefined;
+  const locking = part === 'password' ? endpoints.find((at) => isLockedOut(app, at)) : undefined;
+  const refusing = locking ?? (isLogin ? endpoints.find((at) => isRefused(app, difference, at, windowMs)) : undefined);
   // It is connected, and may have taken the file's value when it started.
   if (part !== 'address' && !refusing && !isFileNewer && app.connections.some(({ isSteady }) => isSteady)) return null;
   const who = `Your running app (${app.program}, PID ${app.pid})`;
@@ -51,9 +75,9 @@ function findingOf(app: RunningApp, difference: Difference, project: ProjectView
         ? `${who} ${has}, but ${placeText(place)} has ${configured}.`
         : `${who} has another ${part} in ${variable} than ${placeText(place)}.`,
       isFileNewer && `It started before ${place.file} changed.`,
-      refusing && 'Redis is refusing logins from this machine.',
+      refusing && (locking ? 'Redis refuses its commands (NOAUTH).' : 'Redis is refusing logins from this machine.'),
     ),
-    evidence: ['runningApps', cite('acl', refusing)],
+    evidence: ['runningApps', cite(locking ? 'clients' : 'acl', refusing)],
     where: place,
     concerns: refusing && [refusing.subject],
     explainsNothing: !refusing,
@@ -88,6 +112,31 @@ function running(
   };
 }
 
+/** Its connection's last command is INCR, of which the server has run this many, and refused 16. */
+function withoutLogin(calls: number, codes: Record<string, number> = {}): ExampleFacts {
+  const client = {
+    id: 7,
+    address: '127.0.0.1:4712',
+    name: '',
+    user: 'default',
+    command: 'incr',
+    flags: 'N',
+    library: '',
+  };
+  const sizes = { ageSeconds: 9, idleSeconds: 0, outputBufferBytes: 0, queryBufferBytes: 0, totalBytes: 0 };
+  const commands = [{ command: 'INCR', calls: 0, refused: codes.NOAUTH ?? 0, failed: 0 }];
+  return {
+    ...running({}, undefined, { isConnected: true }),
+    endpoints: {
+      'redis.example:6379': {
+        info: { value: { errorstat_NOAUTH: 'count=17', cmdstat_incr: `calls=${calls},usec=0,rejected_calls=16` } },
+        clients: { value: { entries: [{ ...client, ...sizes }] } },
+        rates: { value: { errors: { codes, commands, connections: 0, calls: 3 } } },
+      },
+    },
+  };
+}
+
 export default defineCause({
   code: 'app/running-with-other-settings',
   scope: 'project',
@@ -97,8 +146,8 @@ export default defineCause({
     "Redis of the project's files can work while the application uses an old address or password.",
   detection:
     "One of your own processes in the project's folder, or that of `--pid`, is a Redis client, and its connection or " +
-    'a Redis variable differs from the files. It is an error only if its credentials differ and ACL LOG shows that ' +
-    'logins from this machine are being refused. A start time or a missing variable alone is no finding.',
+    'a Redis variable differs from the files. It is an error only if its credentials differ and Redis refuses its ' +
+    'commands, or logins from this machine. A start time or a missing variable alone is no finding.',
   advice: 'Restart the application. If its shell or service sets the variable, change or unset it there first.',
   explains: ['security/denied-attempts'],
   detect: (project) =>
@@ -115,12 +164,17 @@ export default defineCause({
         says: 'started before .env changed',
       },
       { name: 'its old password is refused', facts: running({}, 1), says: 'refusing logins' },
+      { name: 'it has never logged in', facts: withoutLogin(0), says: 'refuses its commands' },
+      { name: 'it is refused during the check', facts: withoutLogin(500, { NOAUTH: 2 }), says: 'refuses its commands' },
       {
         name: 'it was refused early in the window of --pid',
         facts: running({}, 25, { windowMs: 30_000 }),
         says: 'refusing logins',
       },
     ],
-    good: [{ name: 'it stays connected, and another client is refused', facts: running({}, 1, { isConnected: true }) }],
+    good: [
+      { name: 'another client was refused the same command', facts: withoutLogin(500) },
+      { name: 'it stays connected, and another client is refused', facts: running({}, 1, { isConnected: true }) },
+    ],
   },
 });

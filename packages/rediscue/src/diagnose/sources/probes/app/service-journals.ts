@@ -17,8 +17,12 @@ const recentMs = 120_000;
 const answerMs = 500;
 /** How long to wait for an error to come again, if it was just logged. */
 const repeatMs = 2000;
-/** Far cheaper than reading every service's errors. */
-const mayBeOfRedis = /redis|valkey|keydb|ReplyError|NOAUTH|WRONGPASS|NOPERM|MISCONF|READONLY|OOM |ECONN|\.sock/i;
+/** Far cheaper than reading every service's errors. Some clients cut off a reply's first word. */
+const mayBeOfRedis = new RegExp(
+  'redis|valkey|keydb|ReplyError|NOAUTH|WRONGPASS|NOPERM|MISCONF|READONLY|OOM |ECONN|\\.sock|Authentication required|' +
+    'username-password pair|no permissions to|read only replica|maxmemory|max number of clients',
+  'i',
+);
 
 /**
  * For a named Redis of this machine, whose apps are unknown: the errors of Redis in the journals of all
