@@ -1,5 +1,6 @@
 import { composeService } from '../declared/connections.ts';
 import { placeOf } from '../declared/places.ts';
+import { containerOf } from '../declared/seen-working.ts';
 import { type CauseFinding, defineCause, type EndpointView } from '../define.ts';
 import { application, containers, exampleContainer, unconnected } from '../example-parts.ts';
 import { type Action, change, fix, run } from '../fixes/index.ts';
@@ -32,6 +33,8 @@ function namesake(at: EndpointView): CauseFinding | null {
   const server = serverContainer(at);
   const networks = [
     ...looksFrom(at).flatMap((look) => look.networks),
+    // The engine tells any of its users these.
+    ...at.target.consumers.flatMap((consumer) => containerOf(at.target, consumer)?.networks ?? []),
     ...containersOf(at).flatMap((container) =>
       container.part === 'consumer' ? container.networks.map(({ name }) => name) : [],
     ),
