@@ -136,6 +136,8 @@ export const ClientsFact = asked(
     byUser: z.array(z.object({ user: z.string(), count: z.number() })),
     /** Of all applications' connections. At most 100 groups: the largest ones. */
     groups: z.array(ClientGroup).optional(),
+    /** The hosts from which our own connections come, as the server sees them. */
+    ownHosts: z.array(z.string()).optional(),
     /** Since when each `rediscue archive` is late that does not keep up with this server. */
     lateArchives: z.array(z.iso.datetime()).optional(),
   }),

@@ -55,16 +55,25 @@ export default defineCause({
         undecided: `whether the ${logins} logins that ${at.subject} refused came from checks of ${other.subject}`,
         needs: 'the same password on both servers',
       };
+    // Earlier checks may have had a wrong password. The server adds them to an app's entry, under the last address.
+    const ownHosts = (at.value('clients')?.ownHosts ?? []).filter((host) => !isLocal(host));
+    const isFromHere = (client: string) => ownHosts.includes(clientHost(client));
+    if (many.every(({ reason, username, client }) => reason === 'auth' && username === own && isFromHere(client)))
+      return {
+        undecided: `whose ${logins} logins ${at.subject} refused`,
+        needs: "another address than that of Rediscue's own checks, which may have sent them",
+      };
     const users = [...new Set(many.map(({ username }) => username))]
       .slice(0, 5)
       .map((name) => `"${name}"`)
       .join(', ');
     const hosts = [...new Set(many.map(({ client }) => clientHost(client)).filter((client) => client !== ''))];
     const clients = hosts.slice(0, 5).join(', ');
-    const remote = hosts.filter((host) => !isLocal(host)).slice(0, 5);
+    const remote = hosts.filter((host) => !isLocal(host) && !ownHosts.includes(host)).slice(0, 5);
+    const where = hosts.every(isLocal) ? " on the server's own machine" : '';
     const afterLogins =
       hosts.length > 0 && remote.length === 0
-        ? "Give that client on the server's own machine its new password, and restart it"
+        ? `Give that client${where} its new password, and restart it`
         : `Close the port to ${remote.join(', ') || 'them'}, or give that client its new password`;
     // A client whose commands are refused has logged in, so its password is right.
     const advice = logins >= thresholds.refusals ? afterLogins : `Check whether ${users} should have these permissions`;
@@ -159,6 +168,27 @@ export default defineCause({
       },
     ],
     good: [
+      {
+        name: 'they came from the address of our own checks',
+        facts: {
+          clients: { value: { ownHosts: ['172.18.0.1'] } },
+          acl: {
+            log: {
+              state: 'ok',
+              value: [
+                {
+                  count: 26,
+                  reason: 'auth',
+                  object: 'AUTH',
+                  username: 'default',
+                  ageSeconds: 9,
+                  client: '172.18.0.1:4711',
+                },
+              ],
+            },
+          },
+        },
+      },
       {
         name: 'they are of a replica whose password is wrong',
         facts: {

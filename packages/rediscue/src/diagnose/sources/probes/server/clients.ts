@@ -4,7 +4,7 @@ import { isAbove } from '../../../../facts/info.ts';
 import { type ClientLine, parseClientList } from '../../../../redis/index.ts';
 import { clientGroups } from './client-groups.ts';
 import { largeReplyBytes } from './keys/suspicion.ts';
-import { isOurs, lateSinceIn } from './own-traces.ts';
+import { isOurs, lateSinceIn, ownName } from './own-traces.ts';
 import { answer, defineServerProbe } from './question.ts';
 import type { ServerView } from './server-view.ts';
 
@@ -39,8 +39,10 @@ export const clients = defineServerProbe({
         .flatMap(({ name }) => lateSinceIn(name) ?? [])
         .map((since) => new Date(since).toISOString());
       const ofOthers = lines.filter((line) => !isOurs(line.name, line.address, server));
+      const own = lines.filter((line) => line.name === ownName || server.ownAddresses.has(line.address));
       return {
         ...summary(ofOthers),
+        ownHosts: [...new Set(own.map(({ address }) => clientHost(address)))],
         groups: clientGroups(ofOthers),
         ...(lateArchives.length > 0 && { lateArchives }),
       };
