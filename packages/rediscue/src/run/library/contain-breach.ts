@@ -16,6 +16,7 @@ import { newContainerFor } from '../saving/left-to-do.ts';
 import { refuseLockedOutCopies } from './set-replica-password.ts';
 import { appLog, evidenceOf } from './steps/evidence.ts';
 import { writtenToFiles } from './steps/passwords.ts';
+import { leftOutReplicas } from './steps/rotation.ts';
 import { sentinelSteps } from './steps/sentinels.ts';
 import { dataServers, refuseOwnStack } from './steps/servers.ts';
 import { withoutAttackKeys, withoutTraces } from './steps/traces.ts';
@@ -70,7 +71,7 @@ export const containBreach = defineRunbook({
       ],
       // A refused login may be the attacker's, and is no reason for an undo.
       logins: { servers: names, apps: [] },
-      unsaved: [...(written.unsaved ?? []), ...withOldUsers.map(oldUsersText)],
+      unsaved: [...(written.unsaved ?? []), ...withOldUsers.map(oldUsersText), ...leftOutReplicas(servers)],
       next: servers
         .filter(
           (at) => savedInProject.includes(at.subject) && hasOption(at, 'requirepass') && !withOldUsers.includes(at),

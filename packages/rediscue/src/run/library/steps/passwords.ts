@@ -22,7 +22,7 @@ import {
 import { knownPasswords, type PasswordSource } from '../../passwords.ts';
 import type { LoginApp } from '../../records.ts';
 import type { Situation } from '../../runbook.ts';
-import { filesOf, otherReaders } from '../../saving/readers.ts';
+import { aclFileOf, filesOf, otherReaders } from '../../saving/readers.ts';
 import { lastingOf, startOf } from '../../settings/lasting.ts';
 import { refuseCachedSettings, renewsCache } from './cached-settings.ts';
 
@@ -37,6 +37,8 @@ export interface Written {
   savedInProject: string[];
   /** The apps that run with the new password afterwards. */
   apps?: LoginApp[];
+  /** Every known client gets the new password, and is restarted with it. */
+  restartsAll?: boolean;
 }
 
 export const restartAfterwards = 'Restart your application afterwards, so that it reads the new password.';
@@ -192,12 +194,19 @@ function startedFrom(places: Places, { view, project }: Situation): string[] {
   return view.endpoints.filter((at) => isSaved(at, 'requirepass') || isSaved(at, 'user')).map(({ subject }) => subject);
 }
 
-/** Configuration files that no server of the run is known to read, such as that of a replica without a link. */
+/** Configuration and ACL files that no server of the run is known to read, such as that of a replica without a link. */
 function ofOtherServers(places: Places, { view, project }: Situation): string[] {
   const read = view.endpoints
     .flatMap((at) => [...(ownFile(at)?.directives ?? []), ...(startOf(at)?.server?.settings ?? [])])
     .map(({ place }) => resolve(project, place.file));
-  return places.map(({ file }) => file).filter((file) => isRedisConf(file) && !read.includes(resolve(project, file)));
+  const aclFiles = view.endpoints.map(
+    (at) => aclFileOf(at) ?? realFolder(resolve(at.config('dir') ?? '/', at.config('aclfile') ?? '')),
+  );
+  const isOfOther = (file: string): boolean =>
+    file.endsWith('.acl')
+      ? !aclFiles.includes(realFolder(resolve(project, file)))
+      : isRedisConf(file) && !read.includes(resolve(project, file));
+  return places.map(({ file }) => file).filter(isOfOther);
 }
 
 type Places = readonly { file: string; lines: readonly number[] }[];

@@ -1,5 +1,7 @@
 import { isRediscueError } from '../../../common/errors.ts';
-import type { EndpointView } from '../../../diagnose/judge/causes/view.ts';
+import { answeringService } from '../../../diagnose/judge/causes/config/next-starts.ts';
+import { declaredReplicas } from '../../../diagnose/judge/causes/declared/topology.ts';
+import type { EndpointView, ProgramView } from '../../../diagnose/judge/causes/view.ts';
 import { namedFields } from '../../../redis/index.ts';
 import { runErrors } from '../../errors.ts';
 import { hashOf, type PasswordSource } from '../../passwords.ts';
@@ -18,9 +20,39 @@ export async function wholeGroup(situation: Situation): Promise<EndpointView[]> 
         'and would keep the old password',
       instead: 'Start every server of the group first, or remove it from the group.',
     });
+  const [unlisted] = unlistedReplicas(servers.map(({ at }) => at));
+  if (unlisted !== undefined)
+    throw runErrors.notPossible({
+      why: `${withoutLink(unlisted)}, and would keep the old password`,
+      instead: 'Fix its link first, or remove it from the group. Find out why it has none: rediscue diagnose',
+    });
   const primaryFirst = servers.toSorted((one, other) => Number(other.isPrimary) - Number(one.isPrimary));
   return primaryFirst.map(({ at }) => at);
 }
+
+/**
+ * Running compose services that should copy from one of these servers, and aren't among them: a primary doesn't list a
+ * replica without a link. Their files would get a new password, and their running servers wouldn't.
+ */
+function unlistedReplicas(servers: readonly EndpointView[]): ProgramView[] {
+  const services = servers.flatMap((at) => answeringService(at) ?? []);
+  const [first] = servers;
+  // A server whose container isn't known may be any of them.
+  if (first === undefined || services.length < servers.length) return [];
+  return services
+    .flatMap((service) => declaredReplicas(first.target.project, service))
+    .filter(({ subject, activeContainers }) => activeContainers && !services.some((each) => each.subject === subject));
+}
+
+const withoutLink = ({ name }: ProgramView): string => `\`${name}\` runs without a link to its primary`;
+
+/** For a run that is too urgent to refuse: a sentence for each replica that it leaves out. */
+export const leftOutReplicas = (servers: readonly EndpointView[]): string[] =>
+  unlistedReplicas(servers).map(
+    (service) =>
+      `${withoutLink(service)}, so this doesn't change its users. They keep their old passwords until it restarts ` +
+      'with new ones. Its keys may be the only copy, so check it first: rediscue diagnose',
+  );
 
 /** Throws `run/not-possible` if a server couldn't change these passwords. */
 export async function refuseUnchangeable(
