@@ -20,6 +20,8 @@ export const SharedServer = z.object({
     .nullable(),
   /** Its health check runs redis-cli, which has to get the password too. */
   needsCliAuth: z.boolean().exactOptional(),
+  /** It gets a new container, so the password that its files have must change too. */
+  isRenewed: z.boolean().exactOptional(),
 });
 export type SharedServer = z.infer<typeof SharedServer>;
 
@@ -81,5 +83,6 @@ export function lackingIn(
   const variables = after.programs.find(({ subject }) => subject === server.subject)?.fact.variables ?? [];
   if (server.needsCliAuth && !variables.some(({ name }) => name === cliAuth))
     lacking.push(`the health check of ${server.subject}`);
-  return server.command !== null && clients[0]?.serverPassword !== next ? [...lacking, server.subject] : lacking;
+  const needsPassword = server.command !== null || server.isRenewed;
+  return needsPassword && clients[0]?.serverPassword !== next ? [...lacking, server.subject] : lacking;
 }

@@ -92,6 +92,12 @@ const oldPasswords = 'old-passwords.json';
 export function passwordsBefore({ folder, target }: Run): { user: string; password: string }[] {
   if (!existsSync(join(folder, oldPasswords)))
     writePrivately(folder, oldPasswords, JSON.stringify(knownPasswords(target)));
+  return keptPasswords(folder);
+}
+
+/** The same, if a step has kept them. */
+export function keptPasswords(folder: string): { user: string; password: string }[] {
+  if (folder === '' || !existsSync(join(folder, oldPasswords))) return [];
   const known: { user: string; password: string }[] = JSON.parse(readFileSync(join(folder, oldPasswords), 'utf8'));
   for (const { password } of known) rememberSecret(password);
   return known;

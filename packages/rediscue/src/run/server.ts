@@ -20,7 +20,7 @@ import { lostReplicaNamed } from './diagnose/lost-replicas.ts';
 import { runErrors } from './errors.ts';
 import { findMember } from './members.ts';
 import { refuseChanges } from './only-reads.ts';
-import { newCredentials } from './passwords.ts';
+import { keptPasswords, newCredentials } from './passwords.ts';
 
 const answerMs = 30_000;
 const everyMs = 200;
@@ -236,13 +236,19 @@ export class RunServers implements AsyncDisposable {
     }
   }
 
-  /** After this run has changed passwords, the declared ones may be old: it tries both. */
+  /**
+   * After this run has changed passwords, the declared ones may be old: it tries both. If they are new, an undo may
+   * have started a server with those from before.
+   */
   async #loggedIn<Result>(work: (target: Target) => Promise<Result>): Promise<Result> {
     const changed = newCredentials(this.#folder);
     const declared = changed.length === 0 ? [] : [this.#target.admin, this.#target.credentials];
-    const toTry = declared.flatMap((own) =>
-      own === null ? [] : [...changed.filter(({ username }) => username === (own.username ?? 'default')), own],
-    );
+    const former = keptPasswords(this.#folder).map(({ user, password }) => ({ username: user, password }));
+    const toTry = declared.flatMap((own) => {
+      if (own === null) return [];
+      const isOwn = ({ username }: Target['credentials']) => username === (own.username ?? 'default');
+      return [...changed.filter(isOwn), own, ...former.filter((each) => isOwn(each) && each.password !== own.password)];
+    });
     const openAdmin = adminWithPassword(this.#target) === null ? this.#target.admin : null;
     for (const credentials of toTry.filter((each) => each !== openAdmin))
       try {

@@ -50,7 +50,7 @@ export const removeOldPasswords = defineRunbook({
     if (force === 'no') await refuseWithoutLog(names, situation);
     const savedInProject = savedByRotation(situation, user);
     const wasRotated = lastRotation(situation.project, user, (password) => password === target.credentials.password);
-    const inFiles = wasRotated && user === 'default' ? servers.filter(isSetByCompose) : [];
+    const inFiles = wasRotated ? servers.filter((at) => isSetByCompose(at, user)) : [];
     const unsaved = outdatedContainers(inFiles, [user]).map((at) => recreateStep(at, servers));
     return {
       title: `Remove the old passwords of ${target.fact.name}`,

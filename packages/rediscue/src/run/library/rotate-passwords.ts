@@ -10,7 +10,14 @@ import { knownPasswords, type PasswordSource } from '../passwords.ts';
 import { usersText } from '../rotation/words.ts';
 import { defineRunbook, type Situation } from '../runbook.ts';
 import { refuseLockedOutCopies } from './set-replica-password.ts';
-import { isSetByCompose, outdatedContainers, recreateStep, reloadCommand, savesUsers } from './steps/after-rotation.ts';
+import {
+  isSetByCompose,
+  outdatedContainers,
+  recreateStep,
+  reloadCommand,
+  reloadStep,
+  savesUsers,
+} from './steps/after-rotation.ts';
 import { restartAfterwards, restartCommand, secretIn, writtenToFiles } from './steps/passwords.ts';
 import { notSaved, refuseUnchangeable, refuseWithoutLog, wholeGroup } from './steps/rotation.ts';
 import { sentinelSteps } from './steps/sentinels.ts';
@@ -69,11 +76,11 @@ export const rotatePasswords = defineRunbook({
     };
     const waits = withdrawn !== false && !closesOlder && withdrawn.waitMs > 0;
     const reload = written.operations.length > 0 && !isRestarted ? reloadCommand(situation) : null;
-    const isDefaultWritten = written.operations.length > 0 && users.every((user) => user === 'default');
+    const isWritten = written.operations.length > 0 && others.length === 0;
     const inFiles = servers.filter(
-      (at) => savedInProject.includes(at.subject) || (isDefaultWritten && isSetByCompose(at)),
+      (at) => savedInProject.includes(at.subject) || (isWritten && users.every((user) => isSetByCompose(at, user))),
     );
-    const toReload = reload === null ? [] : [`Your app keeps the old password until you run: ${reload}`];
+    const toReload = reload === null ? [] : [reloadStep(reload)];
     const toRecreate = outdatedContainers(inFiles, users).map((at) => recreateStep(at, servers));
     const keepsOld = toRecreate.length < servers.length || servers.some((at) => savesUsers(at) !== false);
     const nextSteps = withdrawn === false ? [...toReload, ...toRecreate, ...(keepsOld ? [removeOld] : [])] : toRecreate;

@@ -1,4 +1,5 @@
 import { isRediscueError } from '../../common/errors.ts';
+import { runningContainer } from '../../diagnose/judge/causes/live/containers.ts';
 import type { EndpointView } from '../../diagnose/judge/causes/view.ts';
 import { endpointsOf, openServer } from '../../diagnose/sources/probes/open-server.ts';
 import { runErrors } from '../errors.ts';
@@ -6,10 +7,11 @@ import { setPasswords } from '../operations/set-passwords.ts';
 import { serverPassword } from '../password-clients.ts';
 import type { PasswordSource } from '../passwords.ts';
 import { defineRunbook, type Situation } from '../runbook.ts';
-import { recreateContainer } from './recreate-container.ts';
 import { refuseLockedOutCopies } from './set-replica-password.ts';
 import { refuseCachedSettings } from './steps/cached-settings.ts';
+import { newContainer, renewedForAll, stepsLeft, withOldPassword } from './steps/password-at-start.ts';
 import { previewOf, secretIn, type Written, writtenToFiles } from './steps/passwords.ts';
+import { leftOutReplicas } from './steps/rotation.ts';
 import { sentinelSteps } from './steps/sentinels.ts';
 import { dataServers, refuseOwnStack } from './steps/servers.ts';
 import { sharedServer, writtenForAll } from './steps/shared-password.ts';
@@ -61,16 +63,23 @@ export const setAppPassword = defineRunbook({
     const source: PasswordSource = (file !== undefined && { file }) || (isAccepted ? 'server' : best);
     if (!isAccepted) await refuseWithoutRights(first, situation, file);
     const next = (source === 'own' ? target.credentials.password : known) ?? previewOf(source, project);
-    const written = async (): Promise<Written> => {
+    const inFiles = async (): Promise<Written> => {
       if (shared && (isOpen || isAccepted)) return writtenForAll(situation, shared, source, next);
       return source === 'own'
         ? { operations: [], notes: [], savedInProject: [] }
         : writtenToFiles(situation, source, [user]);
     };
-    const { operations, notes, savedInProject, unsaved = [], apps = [] } = await written();
+    // A password that the server accepts is that of its start, unless its start is known to have the app's.
+    const startsWithIt = (at: EndpointView) => isAccepted && runningContainer(at)?.start?.password !== 'same';
+    const mayBeOld = isOpen || next === target.credentials.password ? [] : servers.filter((at) => !startsWithIt(at));
+    const canRenew = shared !== null && !isRefused && withOldPassword(mayBeOld, user).length > 0;
+    const renewed = canRenew ? await renewedForAll(situation, shared, source, next) : null;
+    const written = renewed ?? (await inFiles());
+    const { operations, notes, savedInProject, unsaved = [], apps = [] } = written;
+    const left = renewed ? [] : stepsLeft(situation, written, withOldPassword(mayBeOld, user, savedInProject), servers);
     // A container keeps its command, so a restart would take the password away again.
     const hasNewCommand = shared?.command && savedInProject.length > 0;
-    const renewal = hasNewCommand ? await recreateContainer.plan({ ...situation, causes: [] }, {}) : null;
+    const renewal = hasNewCommand ? await newContainer(situation) : [];
     if (source !== 'own' && operations.length === 0)
       throw runErrors.notPossible({
         why: 'no file of this project has the address of this Redis',
@@ -92,11 +101,14 @@ export const setAppPassword = defineRunbook({
       operations: [
         ...(isAccepted ? [] : [...changes, ...(await sentinelSteps(names, [user], source, situation))]),
         ...operations,
-        ...(renewal?.operations ?? []),
+        ...renewal,
       ],
-      unsaved,
+      unsaved: [...unsaved, ...left, ...(isAccepted ? [] : leftOutReplicas(servers))],
       logins: { servers: names, apps, ...(setting && { variable: setting }) },
-      notes: isOpen ? [...notes, 'Other applications that use this Redis need the password, too.', ...unsent] : notes,
+      notes: [
+        ...notes,
+        ...(isOpen ? ['Other applications that use this Redis need the password, too.', ...unsent] : left),
+      ],
     };
   },
 });

@@ -23,6 +23,8 @@ export function reloadCommand({ view, all }: Situation): string | null {
   return shellLines(steps).join(' && ') || null;
 }
 
+export const reloadStep = (command: string): string => `Your app keeps the old password until you run: ${command}`;
+
 /** Servers whose files have the new password. A container keeps the command that it was created with. */
 export const outdatedContainers = (inFiles: readonly EndpointView[], users: readonly string[]): EndpointView[] =>
   inFiles.filter(
@@ -51,8 +53,10 @@ export const recreateStep = ({ subject }: EndpointView, servers: readonly Endpoi
   `${subject} would restart with only the old password. Once your app has the new one, run: ` +
   `rediscue run recreate-container${servers.length > 1 ? ` --set server=${subject}` : ''}`;
 
-/** Compose gives it its password, often from `.env`. If that stayed as it was, `recreate-container` refuses. */
-export function isSetByCompose(at: EndpointView): boolean {
+/** Compose gives it this user's password, often from `.env`. If that stays, `recreate-container` refuses. */
+export function isSetByCompose(at: EndpointView, user: string): boolean {
   const service = declaredStart(at);
-  return service?.format === 'compose' && Boolean(runningContainer(at) && passwordOf(service));
+  if (service?.format !== 'compose' || !runningContainer(at)) return false;
+  const hasUser = service.server?.settings.some(({ name, values }) => name === 'user' && values[0] === user) === true;
+  return hasUser || (user === 'default' && passwordOf(service) !== null);
 }

@@ -139,7 +139,8 @@ async function written(
   const stopped = services.filter((each) => !each.activeContainers);
   const active = services.filter((each) => each.activeContainers);
   const apps = active.flatMap((each) => loginApp(each, shared, all));
-  if (files.length === 0) return { operations: [], notes: defaults, savedInProject: [], apps };
+  const savedInProject = shared.command !== null || shared.isRenewed ? view.entries.map(({ subject }) => subject) : [];
+  if (files.length === 0) return { operations: [], notes: defaults, savedInProject, apps };
   const recreate = shellLines(active.map((each) => composeUp(each, each.createdIn, '--no-deps'))).join(' && ');
   const configured = await restartCommand(project);
   if (source !== 'own') refuseCachedSettings(situation, renewsCache(configured));
@@ -173,7 +174,8 @@ async function written(
       ...(others.length === 0 ? [] : [`${othersText(others)}.`]),
       ...(isOnHost && source !== 'own' ? [restartAfterwards] : []),
     ],
-    savedInProject: shared.command === null ? [] : view.entries.map(({ subject }) => subject),
+    savedInProject,
+    restartsAll: !isOnHost,
     apps: apps.length === 0 && configured !== null ? [{}] : apps,
   };
 }
