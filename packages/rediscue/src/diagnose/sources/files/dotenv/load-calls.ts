@@ -8,6 +8,8 @@ export interface LoadCall {
   isDefault: boolean;
   /** It loads all of these whenever the code runs. Otherwise a condition decides. */
   isCertain: boolean;
+  /** The conditions under which it loads all of these. Calls that have the same ones run together. */
+  condition?: string;
 }
 
 const heads = [
@@ -27,15 +29,23 @@ const text = /(['"`])((?:\$\{[^{}]*\}|\{[^{}\n]*\}|(?!\1)[^\n])*)\1/g;
 const fileName = /^(?:\.env(?:[._*-][\w.*-]*)?|[\w.*-]+\.env)$/;
 const choice =
   /\?|\|\||&&|\b(?:if|or|find|detect|first|next|getenv|Getenv|environ|ENV|slice|pop|shift)\b|\.env\b|\]\s*\[/;
+/** `files[mode]` is a choice too. */
+const lookUp = /\w\[[^\d\]]/;
 
 /** The calls in one source file. */
 export function loadCallsIn(source: string): LoadCall[] {
   if (!/dotenv|loadEnvFile|ConfigModule|read_env|env_file/i.test(source)) return [];
   const code = source.replace(/^[ \t]*\/\*[\s\S]*?\*\/|(?:^|[ \t])(?:\/\/|# ).*$|^[ \t]*#.*$/gm, '');
   const head = new RegExp(`(?:${[heads, ...importedNames(code)].join('|')})(?:\\(|(?<=Dotenv\\.\\w+!?)(?=\\s))`, 'gi');
+  const settings = [...code.matchAll(setting)].map(({ index, 0: word }) => ({
+    index,
+    path: valueAt(code, index + word.length),
+  }));
+  // Each class has its own, and the app uses one of them.
+  const rivals = new Set(settings.map(({ path }) => path.trim())).size > 1 ? settings.map(({ index }) => index) : [];
   const found = [
     ...[...code.matchAll(onImport)].map(({ index }) => ({ index, path: '' })),
-    ...[...code.matchAll(setting)].map(({ index, 0: word }) => ({ index, path: valueAt(code, index + word.length) })),
+    ...settings,
     ...[...code.matchAll(head)].map(({ index, 0: word }) => ({ index, path: pathOf(word, code, index + word.length) })),
   ].map((each) => ({ ...each, guards: guardsOf(code, each.index) }));
   // `if (exists(file))` only skips a missing file, unless another branch loads one in its place.
@@ -45,15 +55,22 @@ export function loadCallsIn(source: string): LoadCall[] {
     // After a call, the code may leave its function or its loop.
     const before = code.slice(code.lastIndexOf('\n', first) + 1, index);
     const isLeft = (index > first && /\breturn\b/.test(before)) || /^(?:.*\n){0,2}.*\bbreak\b/.test(code.slice(index));
-    const isReached = !isLeft && guards.every((line) => !hasBranches && isExistenceTest(line));
-    if (path.trim() === '') return { names: ['.env'], isDefault: true, isCertain: isReached };
+    const mayBeSkipped = isLeft || rivals.includes(index);
+    const isReached = !mayBeSkipped && guards.every((line) => !hasBranches && isExistenceTest(line));
+    const guarded = !mayBeSkipped && guards.length > 0 && { condition: guards.join('\n') };
+    if (path.trim() === '') return { names: ['.env'], isDefault: true, isCertain: isReached, ...guarded };
     const whole = withValues(withStars(path), code, 3);
     const names = [...whole.matchAll(text)].map(([, , each = '']) => each.replace(/^.*[/\\]/, ''));
     const files = names.filter((name) => fileName.test(name));
-    const isChoice = choice.test(whole.replace(text, '""'));
+    const isChoice = [choice, lookUp].some((each) => each.test(whole.replace(text, '""')));
     // `process.env.ENV_FILE || '.env'` may be any file.
     const isOpen = files.length === 0 || (isChoice && files.length === 1 && !files[0]?.includes('*'));
-    return { names: isOpen ? null : files, isDefault: false, isCertain: isReached && !isChoice };
+    return {
+      names: isOpen ? null : files,
+      isDefault: false,
+      isCertain: isReached && !isChoice,
+      ...(!isChoice && guarded),
+    };
   });
 }
 

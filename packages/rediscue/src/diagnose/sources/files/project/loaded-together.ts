@@ -33,18 +33,24 @@ export function loadedTogether(one: EnvFile, another: EnvFile, consumer: Consume
   if (!other.found || (chosen.found && variantOf(chosen) === variantOf(other))) return 'yes';
   // Frameworks such as Next.js load the file of their mode together with `.env`.
   const { readBy } = chosen.found ?? other.found;
-  if (readBy.mode !== undefined || readBy.name === 'dotenv-flow') return 'yes';
+  const isCascade = readBy.mode !== undefined || readBy.name === 'dotenv-flow';
+  if (isCascade && readBy.name !== 'Vite') return 'yes';
   const { sources, commands } = loadersIn(consumer.folder, files);
+  const passing = commands.filter((names) => has(names, chosen));
+  // Vite isn't part of a server that a command starts with an env file.
+  if (isCascade && passing.length === 0) return 'yes';
   const isBeside = other.found.folder === consumer.folder;
   const inSource = (calls: readonly LoadCall[]): Together => {
     const own = calls.filter(({ names }) => names === null || has(names, other));
-    if (own.some(({ names, isCertain, isDefault }) => names && isCertain && (isBeside || !isDefault))) return 'yes';
+    const ofChosen = calls.filter(({ names }) => names && has(names, chosen));
+    const runsToo = ({ isCertain, condition }: LoadCall): boolean =>
+      isCertain || (!!condition && ofChosen.length > 0 && ofChosen.every((each) => each.condition === condition));
+    if (own.some((call) => call.names && runsToo(call) && (isBeside || !call.isDefault))) return 'yes';
     return own.length === 0 ? 'no' : 'unknown';
   };
   // Node.js itself and its command-line loaders read only the files that they are given.
   const loadsNothing = sources.length === 0 && /^(?:Node\.js|dotenv-expand)$/.test(readBy.name);
   const byCode = loadsNothing ? 'no' : agreed(sources.map(inSource));
-  const passing = commands.filter((names) => has(names, chosen));
   const byCommands = passing.map((names) => (has(names, other) ? 'yes' : byCode));
   if (!chosen.found) {
     // A container only has the env files that its libraries read, so they count unless its code says otherwise.

@@ -41,6 +41,11 @@ test.each<[string, Project]>([
     node(`const all = [\n  '.env.' + (mode || 'dev'),\n  '.env',\n];\ndotenv.config({ path: all });`),
   ],
   ['an optional file', node(`dotenv.config();\nif (mode) {\n  dotenv.config({ path: ${ofMode} });\n}`)],
+  ['one condition', node(`if (isLocal) {\n  dotenv.config({ path: ${ofMode} });\n  dotenv.config();\n}`)],
+  ['dotenvx', packageOf('@dotenvx/dotenvx', { start: 'dotenvx run --convention=flow -- node app.js' })],
+  ['AdonisJS', packageOf('@adonisjs/core', { dev: 'node ace serve --hmr' })],
+  ['Nx', packageOf('nx', { start: 'nx serve api' })],
+  ['Vite with a passed file', packageOf('vite', { start: 'env-cmd -f .env.staging vite dev' })],
   ['Nest', node(`ConfigModule.forRoot({\n  isGlobal: true,\n  envFilePath: [${ofMode}, '.env'],\n})`)],
   ['a command and the code', node("require('dotenv').config();", { start: 'node --env-file=.env.staging app.js' })],
   ['Node.js', started('node --env-file=.env --env-file .env.staging app.js')],
@@ -93,11 +98,29 @@ test.each<[string, Project]>([
     python('for f in [f".env.{m}", ".env"]:\n    if exists(f):\n        load_dotenv(f)\n        break\n'),
   ],
   ['a fallback', go('func main() {\n\tif godotenv.Load(".env." + mode) != nil {\n\t\tgodotenv.Load()\n\t}\n}')],
+  ['a table', node("const all = { dev: '.env', staging: '.env.staging' };\ndotenv.config({ path: all[mode] });")],
+  [
+    'a class for each environment',
+    python('class A(BaseSettings):\n    env_file = ".env"\nclass B(A):\n    env_file = ".env.staging"\n'),
+  ],
+  ['branches in one line', { 'start.sh': 'if [ -n "$1" ]; then source .env.$1; else source .env; fi\n./shop\n' }],
+  ['a fallback in a script', { 'start.sh': 'source .env.$1 || source .env\n./shop\n' }],
+  ['a server beside Vite', packageOf('vite', { start: 'node --env-file=.env.staging app.js' })],
+  [
+    "a tool's own file",
+    { ...node('', { start: 'node --env-file=.env.staging app.js' }), 'prisma.config.ts': "import 'dotenv/config';" },
+  ],
   ['a path from outside', python('load_dotenv(os.getenv("ENV_FILE", ".env"))\n')],
   ['another program', { ...node(`dotenv.config({ path: ${ofMode} });`), 'seed.js': 'dotenv.config();' }],
   ['a moved default', node("import 'dotenv/config';", { start: 'DOTENV_CONFIG_PATH=.env.staging node app.js' })],
 ])("it isn't sent if that is unknown: %s", async (_, project) => {
   expect(await outcomes({ ...envFiles, ...project })).toEqual(['unsure']);
+});
+
+test('Bun loads .env together with the files of the environments that it knows', async () => {
+  const project = { ...envFiles, ...started('bun run --hot src/app.ts'), '.env.development': 'REDIS_HOST=localhost' };
+  expect(await outcomes(project, '.env.development')).toEqual(['sent']);
+  expect(await outcomes(project)).toEqual(['unsure']);
 });
 
 const loadsOne = node(`dotenv.config({ path: ${ofMode} });`);
