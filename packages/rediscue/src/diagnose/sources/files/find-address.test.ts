@@ -17,6 +17,8 @@ test('templates, documents, logs, tests and comments are not where an app gets i
   const line = 'redis://cache.internal:6379\n';
   const texts = { '.env.example': line, 'README.md': line, 'app.log': line, 'test/a.js': line, 'a.py': `# ${line}` };
   expect(found('cache.internal:6379', texts)).toEqual([]);
+  const documents = ['lib/client/README', 'lib/client/README.markdown', 'CHANGES', 'guide.adoc', 'README.rdoc'];
+  expect(found('cache.internal:6379', Object.fromEntries(documents.map((name) => [name, line])))).toEqual([]);
 });
 
 test("the default address is found in a fallback, and not in another server's localhost", () => {

@@ -14,6 +14,7 @@ const maxLength = 500;
 /** No application takes its address from these. */
 const unused =
   /\.(?:log(?:\.\d+)?|out|md|rst|txt|lock|map|svg|png|jpe?g|gif|pdf|rdb|aof)$|-lock\.\w+$|[._](?:test|spec)\./i;
+const document = /^(?:readme|change(?:s|log))$|\.(?:markdown|mdx|adoc|rdoc|pod|textile|ipynb)$/i;
 const comment = /^\s*(?:#|\/\/|\/?\*|;|--\s|<!--)/;
 /** `|| 'localhost'`, `getenv('HOST', '127.0.0.1')`, `${HOST:-localhost}`. */
 const fallback = /(?:(?:\|\||\?[?:]|\bor|,)\s*['"]|\w:-?)(?:localhost|127\.0\.0\.1)['"}]/;
@@ -51,7 +52,7 @@ export function linesWith(address: string, files: Pick<Files, 'paths' | 'text'>)
 /** Whether an application may take a setting from this file. */
 export function isInUse(path: string): boolean {
   const name = path.slice(path.lastIndexOf('/') + 1);
-  return isOwnSource(path) && !unused.test(name) && !isTemplateName(name) && !isCopyName(name);
+  return isOwnSource(path) && !unused.test(name) && !document.test(name) && !isTemplateName(name) && !isCopyName(name);
 }
 
 const literal = (text: string): string => text.replace(/[^\w]/g, '\\$&');

@@ -70,7 +70,7 @@ export default defineCause({
         (source && primary ? ` Its primary ${addressText(source)} ${stateOf(primary)}.` : ''),
       why: `a write to ${at.subject} is refused with READONLY${link ? `; its link to the primary is ${link}` : ''}`,
       evidence: [...(isTried ? (['write'] as const) : []), 'role', 'info', cite('role', primary)],
-      where: naming.length > 0 ? undefined : placeOf(at.target, part),
+      where: naming.length > 0 || at.target.declared?.isSurveyed ? undefined : placeOf(at.target, part),
       remedies: source && !writable ? promote(at) : toPrimary(at, writable, part),
     };
   },
