@@ -139,6 +139,15 @@ row_copy_cancelled() {
   rediscue run resume --yes || rediscue run recreate-container --yes || wrong "there is no way on"
   lasts
 }
+# Ctrl-C while compose has stopped the old container, and hasn't started the new one.
+row_compose_cancelled() {
+  up 'volumes: ["one:/data"]' && service 'volumes: ["one:/data"]' 'labels: { edited: "yes" }'
+  rediscue run recreate-container --yes &
+  local run=$!
+  read -r < <(timeout 60 docker events --filter event=kill --filter event=die) || broken "nothing is stopped"
+  kill -INT $run; wait $run
+  whole "by Ctrl-C"
+}
 row_no_shell() {
   printf '%s\n' 'FROM redis' 'RUN rm /bin/sh' 'ENTRYPOINT ["redis-server", "--protected-mode", "no"]' |
     docker build -q -t redis:8-alpine - || broken "no image"

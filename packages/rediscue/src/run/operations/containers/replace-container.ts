@@ -2,6 +2,7 @@ import { basename, dirname } from 'node:path';
 import { z } from 'zod';
 import { isRediscueError } from '../../../common/errors.ts';
 import { quoted } from '../../../common/quoted.ts';
+import { poll } from '../../../common/wait.ts';
 import { EngineClient, type Inspected } from '../../engine-client.ts';
 import { runErrors } from '../../errors.ts';
 import { defineOperation, type Way } from '../../operation.ts';
@@ -64,6 +65,7 @@ type Input = z.infer<typeof Input>;
 type Replaced = { note: string | null; warning: string | null };
 
 const answerMs = 60_000;
+const stoppingMs = 3000;
 
 /** Creates a container again: with other ports or another command, or from its changed file. */
 export const replaceContainer = defineOperation('replace-container', Input, {
@@ -122,9 +124,11 @@ export const replaceContainer = defineOperation('replace-container', Input, {
       if (compose === null) await tryCreating(engine, id, (trial) => createLike(engine, trial, old, changesOf(input)));
       await saveData(engine, old, input, tools);
     }
+    // Ctrl-C counts between two requests, so that it is known what to put back.
+    const patient = await EngineClient.open(named, new AbortController().signal);
     const { note, warning } = await (compose === null
-      ? replace(engine, input, tools)
-      : replaceByCompose(engine, compose, input, tools));
+      ? replace(patient, input, tools)
+      : replaceByCompose(patient, compose, input, tools));
     await untilWorking(engine, input, tools);
     await remove(engine, id);
     const values = (input.next?.settings ?? []).map((each) => `${each.name} ${each.to}`).join(', ');
@@ -270,9 +274,13 @@ async function replaceByCompose(
   } catch (error) {
     // Without its copy, whoever starts the new container would get an empty Redis.
     if (isCopying && !carried?.isInMemory) await recover(input, tools);
-    else if (!tools.signal.aborted && mayRunAgain(old, input)) {
+    else if (mayRunAgain(old, input)) {
+      // The engine goes on with a stop that compose has asked for before Ctrl-C.
+      const waitMs = tools.signal.aborted ? stoppingMs : 0;
+      const read = () => successorOf(engine, old, name);
+      const now = await poll(read, (each) => !isRunning(each), waitMs, { signal: AbortSignal.timeout(answerMs) });
       // One that runs may have taken writes.
-      if ((await successorOf(engine, old, name))?.State.Status !== 'running') await recover(input, tools);
+      if (!isRunning(now)) await recover(input, tools);
     }
     throw error;
   }
@@ -300,7 +308,7 @@ const changesOf = ({ publish, isOpened, isPromoted }: Input): Changes => ({
   isPromoted: isPromoted === true,
 });
 
-/** Starts the new container, and keeps the old one under another name. If a step fails, the old one runs again. */
+/** Starts the new container, and keeps the old one under another name. After a failure or Ctrl-C, that runs again. */
 async function replace(engine: EngineClient, input: Input, tools: Tools): Promise<Replaced> {
   const { id, name, volume, canLogIn, carried } = input;
   const [old, named] = [await engine.inspect(id), await engine.inspect(name)];
@@ -310,8 +318,10 @@ async function replace(engine: EngineClient, input: Input, tools: Tools): Promis
   let note: string | null = null;
   let warning: string | null = null;
   try {
+    tools.signal.throwIfAborted();
     warning = await stop(engine, id);
     await saveFiles(engine, id, name);
+    tools.signal.throwIfAborted();
     if ((await engine.inspect(name))?.Id === id) await rename(engine, id, nameBefore(name));
     // An interrupted run may have created a part of it.
     else await discard(engine, name);
@@ -321,9 +331,10 @@ async function replace(engine: EngineClient, input: Input, tools: Tools): Promis
     await createLike(engine, name, kept(id, name, tools), { ...changesOf(input), volume, image });
     const now = await engine.inspect(name);
     if (carried && now !== null) note = await carryData(engine, input, carried, now, tools);
+    tools.signal.throwIfAborted();
     await start(engine, name);
   } catch (error) {
-    if (!tools.signal.aborted) await putBack(engine, id, name, mayRunAgain(kept(id, name, tools), input));
+    await putBack(engine, id, name, mayRunAgain(kept(id, name, tools), input));
     throw error;
   }
   return { note, warning };

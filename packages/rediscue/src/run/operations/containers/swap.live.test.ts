@@ -84,6 +84,21 @@ test.skipIf(!can('containers')).each([['trial', /\/create/, false], ['commit', /
   },
 );
 
+test.skipIf(!can('containers')).each(steps.slice(0, 3))(
+  'after Ctrl-C at the %s of a replacement, the old container runs again',
+  async (_, step) => {
+    const [trial, interrupt] = [await shop(), new AbortController()];
+    const before = await containers();
+    vi.spyOn(EngineClient.prototype, 'send').mockImplementation(function (this: EngineClient, ...request) {
+      const answer = send.apply(this, request);
+      if (step.test(request[1])) interrupt.abort();
+      return answer;
+    });
+    await expect(doAndUndo({ ...trial, signal: interrupt.signal }, nothing, nothing)).rejects.toThrow();
+    await expectRunning(before, 'old');
+  },
+);
+
 test.skipIf(!can('containers')).each(steps)(
   'if the %s fails in an undo, the new container runs again',
   async (_, step, exits) => {
