@@ -59,6 +59,24 @@ row_docker_run() {
   write; docker stop cache && docker rm cache && $start --appendonly no; whole "by the advice"
   apply appendonly=yes; write; docker restart cache; whole "by a restart, after exit code 0"
 }
+# log_by_new_container ARGUMENTS-OF-docker-run …
+log_by_new_container() {
+  docker run -d --name cache -p 127.0.0.1:6379:6379 "$@" && within 30 replies PONG ping || broken "no Redis"
+  write; log_on ${typed:-}; write; last_step
+  write; docker restart cache; whole "by a restart"
+  replies yes config get appendonly && [ -z "$(reported)" ] || wrong "a restart undoes appendonly"
+}
+row_docker_run_log() {
+  log_by_new_container -v one:/data redis:8 --save ''
+  write; dev 'rediscue undo --yes' || wrong "the undo fails"
+  whole "by the undo"; write; docker restart cache; whole "by a restart after the undo"
+}
+row_docker_run_log_by_runbook() {
+  log_on() { unfinished run enable-persistence; }; log_by_new_container -v one:/data redis:8 --save ''
+}
+row_docker_run_log_without_volume() {
+  typed='--target redis://127.0.0.1:6379'; log_by_new_container redis:8 redis-server --appendonly no --save ''
+}
 row_typed_url() {
   up "$data"; write
   local typed='rediscue config apply appendonly=yes --target redis://127.0.0.1:6379 --yes'

@@ -30,6 +30,7 @@ import { foresee, isConfEdited, loadsLogBy } from '../restart/foreseen.ts';
 import { linesAtStart } from '../restart/lines.ts';
 import { refuseDeniedReplay } from '../restart/refusals.ts';
 import { defineRunbook, type Situation } from '../runbook.ts';
+import { needsLogOption } from '../saving/log-option.ts';
 import { newVolumeName, volumeEdits } from '../settings/volume-edits.ts';
 import { engineOf } from './engine-of.ts';
 import { canLogIn, oneServer } from './one-server.ts';
@@ -171,6 +172,7 @@ export async function replacement(
     ...(compose === null ? [] : ['from its compose file']),
     ...(isOpened ? ['listening on all its addresses'] : []),
     ...(ofServer.isPromoted ? ['without --replicaof, because it is a primary now'] : []),
+    ...(ofServer.addsLog ? ['with --appendonly yes'] : []),
     ...(ofServer.next?.demotedTo
       ? [`as a read-only replica of ${ofServer.next.demotedTo} (${name} loses its own keys)`]
       : []),
@@ -233,7 +235,9 @@ async function forServer(
   { causes, tools }: Situation,
   planned: string | undefined,
 ): Promise<
-  Partial<Pick<Replacement, 'volume' | 'loadsLog' | 'carried' | 'next' | 'isPromoted'>> & { stopped?: ExpectedRole }
+  Partial<Pick<Replacement, 'volume' | 'loadsLog' | 'carried' | 'next' | 'isPromoted' | 'addsLog'>> & {
+    stopped?: ExpectedRole;
+  }
 > {
   const { signal } = tools;
   const [mayDelete, mayLockOut] = [given['accept-data-loss'] === 'yes', given['break-clients'] === 'yes'];
@@ -272,10 +276,14 @@ async function forServer(
       ...(foreseen.areUsersEdited ? ['users'] : []),
       ...(foreseen.areSettingsEdited ? ['settings'] : []),
     ];
+    const addsLog = needsLogOption(at);
+    const settings = foreseen.settings.filter(({ name }) => !addsLog || name !== 'appendonly');
     const guarded = {
-      next: { ...next, settings: foreseen.settings, changes },
+      next: { ...next, settings, changes },
+      // Also with `addsLog`: if the new container fails, the old command runs again, and needs a snapshot.
       loadsLog: loadsLogBy(foreseen),
       ...(isPromoted && { isPromoted }),
+      ...(addsLog && { addsLog }),
       ...(stopped && { stopped }),
     };
     // Otherwise, the new container gets the same anonymous volume.

@@ -5,6 +5,7 @@ import { listed } from '../../diagnose/judge/causes/declared/server.ts';
 import { runningContainer } from '../../diagnose/judge/causes/live/containers.ts';
 import type { EndpointView } from '../../diagnose/judge/causes/view.ts';
 import { written } from '../settings/kinds.ts';
+import { needsLogOption } from './log-option.ts';
 import { pairsWith } from './save.ts';
 
 // A change that a restart merely undoes is done. One that a restart turns into lost keys isn't.
@@ -25,7 +26,7 @@ const consequences: Partial<Record<Harm, string>> = {
 export interface Loss {
   /** What a restart does, in whole sentences. */
   text: string;
-  /** What a person has to change. Null: the compose file is right, and only a new container is missing. */
+  /** What a person has to change. Null: only a new container is missing. */
   todo: string | null;
 }
 
@@ -69,7 +70,7 @@ export function lossAtRestart(at: EndpointView, before: ReadonlyMap<string, stri
     `${name} ${value.includes(' ') || !value ? `"${value}"` : value}`;
   const values = listed(undone.map(({ name, next }) => `\`${line(name, next)}\``));
   const options = undone
-    .filter(({ isSaved }) => !isSaved)
+    .filter(({ name, isSaved }) => !isSaved && !(name === 'appendonly' && needsLogOption(at)))
     .map(({ name, live }) => `--${line(name, written(name, live))}`);
   return {
     text: `A restart ${isGuess ? 'probably ' : ''}gives ${at.subject} ${values} again. ${first.consequence}`,

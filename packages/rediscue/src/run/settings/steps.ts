@@ -11,6 +11,7 @@ import { setConfig } from '../operations/set-config.ts';
 import { declaredText, planStack, setStackDirectives } from '../operations/set-stack-directives.ts';
 import type { Plan, Situation } from '../runbook.ts';
 import { diffFor, newContainerFor } from '../saving/left-to-do.ts';
+import { needsLogOption } from '../saving/log-option.ts';
 import { otherServicesChanged } from '../saving/other-services.ts';
 import { loadsOldLog, losesLog } from '../saving/save.ts';
 import type { ServerChanges, SettingChange } from './changes.ts';
@@ -89,13 +90,20 @@ export async function savingSteps(servers: readonly Server[], { project, tools }
   const files = await fileSteps(wishes, project, (file, text) =>
     otherServicesChanged({ file, text, services }, project, tools.environment),
   );
+  // With other save points, a restart may lose nothing. The check after the run knows.
+  const isForNewContainer = (at: EndpointView, { name, to }: PlannedSetting): boolean =>
+    name === 'appendonly' && !all.some((each) => each.name === 'save' && each.to !== '') && needsLogOption(at, to);
   const open = [
     ...files.refused.map(({ setting }) => setting),
     ...all.filter((setting) => setting.lasting.by === 'hand' && afterRestart(setting) !== 'kept'),
-  ];
-  const outdated = all.filter((setting) => !open.includes(setting) && staysInContainer(setting.at, setting));
-  const byHand = servers.flatMap(({ settings }) =>
+  ].filter((setting) => !isForNewContainer(setting.at, setting));
+  const outdated = all.filter(
+    (setting) =>
+      isForNewContainer(setting.at, setting) || (!open.includes(setting) && staysInContainer(setting.at, setting)),
+  );
+  const byHand = servers.flatMap(({ at, settings }) =>
     settings.flatMap((setting) => {
+      if (isForNewContainer(at, setting)) return [];
       const { lasting } = setting;
       const survival = afterRestart(setting);
       // A server may have got the value from an argument of its command.

@@ -10,6 +10,8 @@ export interface Changes {
   isOpened?: boolean;
   /** Its server was promoted, so it no longer gets `--replicaof`. */
   isPromoted?: boolean;
+  /** Its server gets `--appendonly yes`. */
+  addsLog?: boolean;
   volume?: { name: string; folder: string } | null;
   publish?: readonly { hostAddress: string; hostPort: number; containerPort: number }[];
 }
@@ -21,13 +23,17 @@ export async function createLike(
   engine: EngineClient,
   name: string,
   old: Inspected,
-  { image, isOpened = false, isPromoted = false, volume = null, publish = [] }: Changes,
+  { image, isOpened = false, isPromoted = false, addsLog = false, volume = null, publish = [] }: Changes,
 ): Promise<void> {
   const { Config, HostConfig, Id } = old;
   const hostname = Config.Hostname;
   const [first, ...others] = networksOf(old);
   // Without `--bind`, Redis listens on all addresses.
-  const dropped = [...(isOpened ? ['--bind'] : []), ...(isPromoted ? roleOptions : [])];
+  const dropped = [
+    ...(isOpened ? ['--bind'] : []),
+    ...(isPromoted ? roleOptions : []),
+    ...(addsLog ? ['--appendonly'] : []),
+  ];
   const { Cmd, Env } = withoutOptions(Config, dropped);
   const Image = image ?? (await sameImage(engine, old));
   await engine.send('POST', `/containers/create?name=${encodeURIComponent(name)}`, {
@@ -39,7 +45,7 @@ export async function createLike(
     ...(Image !== Config.Image && {
       Labels: { ...Config.Labels, [imageLabel]: firstImage(Config.Image, Config.Labels) },
     }),
-    Cmd,
+    Cmd: addsLog ? [...(Cmd ?? []), '--appendonly', 'yes'] : Cmd,
     ExposedPorts: {
       ...((Config.ExposedPorts as object | null) ?? {}),
       ...Object.fromEntries(publish.map(({ containerPort }) => [`${containerPort}/tcp`, {}])),

@@ -33,6 +33,8 @@ const Input = z.object({
   isOpened: z.boolean(),
   /** It loses `--replicaof`. An undo leaves it so, because a replica would lose its keys. */
   isPromoted: z.literal(true).exactOptional(),
+  /** It gets `--appendonly yes`. An undo leaves it so, because the old command would start without the keys. */
+  addsLog: z.literal(true).exactOptional(),
   /** For data that is on no named volume. */
   volume: z.object({ name: z.string(), folder: z.string() }).nullable(),
   /** Somebody can log in to the server now, so that it saves its data first. */
@@ -142,7 +144,10 @@ export const replaceContainer = defineOperation('replace-container', Input, {
     const left = [await leftByUndo(input, tools), await leftByFiles(input, tools)];
     const failure = left.filter((each) => each !== null).join('. ') || null;
     const text = failure === null ? `${input.name} is as it was` : `The old ${input.name} is back`;
-    return { text: `${text}${input.isPromoted ? ', but without --replicaof' : ''}`, failure };
+    const staying = [input.isPromoted && 'without --replicaof', input.addsLog && 'with --appendonly yes'].filter(
+      Boolean,
+    );
+    return { text: staying.length === 0 ? text : `${text}, but ${staying.join(' and ')}`, failure };
   },
 });
 
@@ -177,12 +182,12 @@ function startOf(server: string, input: Input, way: Way): PlannedStart {
 }
 
 async function goBack(input: Input, tools: Tools, untilReady?: () => Promise<unknown>): Promise<void> {
-  const { engine: named, id, name, isPromoted = false, compose } = input;
+  const { engine: named, id, name, isPromoted = false, addsLog = false, compose } = input;
   const engine = await EngineClient.open(named, tools.signal);
   const successor = await successorOf(engine, kept(id, name, tools), name);
   // It was put back after a failure, and may have newer data inside than its image.
   const isBack = compose !== null && isPutBack(successor, input) && isRunning(successor);
-  await swapBack(engine, { id, name, isPromoted, successor, isBack, untilReady }, tools);
+  await swapBack(engine, { id, name, isPromoted, addsLog, successor, isBack, untilReady }, tools);
 }
 
 /** The reason for a failure is in the log of the container, so it is read before that is removed. */
@@ -302,10 +307,11 @@ async function successorOf(engine: EngineClient, { Config }: Inspected, name: st
   return found === undefined ? null : engine.inspect(found.Id);
 }
 
-const changesOf = ({ publish, isOpened, isPromoted }: Input): Changes => ({
+const changesOf = ({ publish, isOpened, isPromoted, addsLog }: Input): Changes => ({
   publish,
   isOpened,
   isPromoted: isPromoted === true,
+  addsLog: addsLog === true,
 });
 
 /** Starts the new container, and keeps the old one under another name. After a failure or Ctrl-C, that runs again. */

@@ -71,6 +71,7 @@ export interface Replaced {
   id: string;
   name: string;
   isPromoted: boolean;
+  addsLog?: boolean;
   /** The new container, under whatever name. */
   successor: Inspected | null;
   /** That is a running copy of the old one already. */
@@ -81,7 +82,7 @@ export interface Replaced {
 
 /** Brings the old container back. If that fails, the new one runs on. */
 export async function swapBack(engine: EngineClient, replaced: Replaced, tools: Tools): Promise<void> {
-  const { id, name, isPromoted, successor, isBack, untilReady } = replaced;
+  const { id, name, isPromoted, addsLog = false, successor, isBack, untilReady } = replaced;
   const old = kept(id, name, tools);
   const isThere = (await engine.inspect(id)) !== null;
   const aside = `${name}-after-${id.slice(0, 12)}`;
@@ -99,7 +100,7 @@ export async function swapBack(engine: EngineClient, replaced: Replaced, tools: 
     if (hasCopy && !isCopyUsed) await discard(engine, name);
     if (isThere && (await engine.inspect(name))?.Id !== id) await rename(engine, id, name);
     if (!isThere && !isCopyUsed)
-      await createLike(engine, name, old, { isPromoted, image: await savedImage(engine, id, name) });
+      await createLike(engine, name, old, { isPromoted, addsLog, image: await savedImage(engine, id, name) });
     if (now !== null) {
       await stop(engine, now.Id);
       giveDataBack = await putBackOthersData(id, tools);
