@@ -30,7 +30,8 @@ export function oneServer({ view, causes }: Situation, named: string | undefined
   if (found === undefined || several.length > 1)
     throw runErrors.badParameter({
       why: `${view.name} has ${plural(servers.length, 'server')}. Choose one`,
-      right: right(found?.subject),
+      // People paste the example, and a server that still answers is the wrong one to restart.
+      right: right((several.find((at) => !canLogIn(at)) ?? found)?.subject),
     });
   return found;
 }
