@@ -40,6 +40,13 @@ data='volumes: ["one:/data"]' with_file='volumes: ["one:/data", "./redis.conf:/e
 reads='command: redis-server /etc/redis.conf'
 
 row_command() { up "$data"; write; log_on; last_step; lasts appendonly yes; }
+# The old container writes no log, and `up` would load the one that the new container has left.
+row_new_container_undone() {
+  up "$data"; write; log_on; last_step
+  dev 'rediscue undo --yes'; [ $? = 1 ] && says 'los(es|t)' || wrong "no exit code 1 that names the loss"
+  write; dev 'rediscue run recreate-container --yes' || wrong "there is no way on"
+  whole "by the way on"; lasts appendonly yes
+}
 row_empty_server() {
   up "$data"; log_on; write; last_step; lasts appendonly yes
   docker compose down && docker compose up -d; whole "by down and up"; dev 'rediscue diagnose' || wrong "it isn't healthy"

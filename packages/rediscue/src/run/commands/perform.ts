@@ -9,6 +9,7 @@ import { withFullStop } from '../full-stop.ts';
 import type { Verdict } from '../guard/after.ts';
 import type { Journal } from '../journal.ts';
 import { keepLog } from '../operations/containers/keep-log.ts';
+import { replaceContainer } from '../operations/containers/replace-container.ts';
 import { createFile } from '../operations/create-file.ts';
 import { editFile } from '../operations/edit-file.ts';
 import { rewriteConfig } from '../operations/rewrite-config.ts';
@@ -124,11 +125,15 @@ async function leftAtStart(
   target: string | undefined,
   context: RunContext,
 ): Promise<Pick<Verdict, 'notes' | 'harms'>> {
-  const surveyed = exposedServers(record).size > 0 ? await presentSurvey(record, target, context) : null;
+  // The old container is back, but its compose file still describes the new one.
+  const isSwapped = record.operations.some(({ kind }) => kind === replaceContainer.kind);
+  const isExposed = isSwapped || exposedServers(record).size > 0;
+  const surveyed = isExposed ? await presentSurvey(record, target, context) : null;
   const losses = surveyed === null ? [] : restartLosses(record, 'undo', surveyed.all);
-  if (surveyed === null || losses.length > 0 || record.next === undefined) return { notes: [], harms: losses };
+  if (surveyed === null || losses.length > 0 || (record.next === undefined && !isSwapped))
+    return { notes: [], harms: losses };
   const causes = surveyed.causes.filter(({ code }) => code === 'config/undone-by-start');
-  if (record.operations.some(({ kind }) => kind === setConfig.kind)) {
+  if (record.next !== undefined && record.operations.some(({ kind }) => kind === setConfig.kind)) {
     const commands = record.next.map(({ command }) => `Run \`${command}\`.`).join(' ');
     return { notes: causes.map(({ summary }) => `${summary} ${commands}`), harms: [] };
   }
@@ -137,7 +142,10 @@ async function leftAtStart(
     causes.flatMap((each) =>
       each.isSerious === isSerious ? `${each.summary} To keep it, see \`rediscue diagnose\`.` : [],
     );
-  return { notes: texts(false), harms: texts(true).map((summary) => ({ key: 'run/not-saved', summary })) };
+  return {
+    notes: record.next === undefined ? [] : texts(false),
+    harms: texts(true).map((summary) => ({ key: 'run/not-saved', summary })),
+  };
 }
 
 /** Writes how an undo has ended: why steps stay as they are, and what the guard saw. */
