@@ -1,6 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { isPipeline } from '../../common/pipelines.ts';
 import type { DeclaredTarget, ProjectModel } from '../../diagnose/sources/files/project/index.ts';
+import { envFileOf } from '../../facts/compose-env-file.ts';
 import type { FilePlace, ProgramFact } from '../../facts/index.ts';
 import { cliAuth, clientsOf, type SharedServer, savedModel } from '../password-clients.ts';
 import type { Group, Occurrence } from '../password-owners.ts';
@@ -56,7 +57,7 @@ export async function giveToAll(
   const compose = server?.compose;
   // A compose file is usually committed, so it refers to `.env` if that has the password.
   const variable = drafts
-    .find(({ file }) => file === '.env' && compose?.options.length === 0)
+    .find(({ file }) => file === '.env' && server !== undefined && envFileOf(server) === file)
     ?.lines.flatMap((line) => line.split('\n'))
     .map((line) => /^(\w*(?:REDIS|VALKEY)\w*)=(["']?)(.*)\2\r?$/.exec(line))
     .find((found) => found?.[3] === next || found?.[3] === marker)?.[1];
