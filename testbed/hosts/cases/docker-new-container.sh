@@ -57,7 +57,9 @@ row_stray_key() {
   asks '1 key' '1,000 keys'
   dev "$(choice volume) --yes" || wrong "the volume can't be chosen"
   whole "by the choice"; lasts
-  dev 'rediscue undo --yes' && replies 1 get stray || wrong "the undo doesn't give the server its key back"
+  # The compose file still names the other volume, so the next `up` would drop that key.
+  dev 'rediscue undo --yes'; [ $? = 1 ] && says 'A new container .* loses keys' || wrong "the undo names no loss"
+  replies 1 get stray || wrong "the undo doesn't give the server its key back"
 }
 row_forgotten_volume() {
   up 'command: --appendonly yes'; recreate

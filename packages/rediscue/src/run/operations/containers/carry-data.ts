@@ -184,13 +184,17 @@ export async function removeHelpers(engine: EngineClient, old: string, now: stri
 
 /**
  * The volume of the new container, which is stopped, gets back the files that it had. Returns what reverses that, so
- * that the new container can run again.
+ * that the new container can run again. `name`: the one that it has now. After `down` and `up`, it has another ID.
  */
-export async function putBackOthersData(id: string, tools: Tools): Promise<(signal: AbortSignal) => Promise<void>> {
+export async function putBackOthersData(
+  id: string,
+  name: string,
+  tools: Tools,
+): Promise<(signal: AbortSignal) => Promise<void>> {
   const progress = progressOf(id, tools);
-  if (!progress?.kept.length || (await whyNotBack({ ...progress.to, keptIn: progress.keptIn }, tools)) !== null)
-    return async () => undefined;
-  const { to } = progress;
+  if (!progress?.kept.length) return async () => undefined;
+  const to = { ...progress.to, container: { ...progress.to.container, name } };
+  if ((await whyNotBack({ ...to, keptIn: progress.keptIn }, tools)) !== null) return async () => undefined;
   const newer = await namesIn(to, namesOf(to.names), tools.signal);
   const newerIn = await putBackIn(to, progress, tools.signal);
   return async (signal) => {

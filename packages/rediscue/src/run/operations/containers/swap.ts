@@ -103,7 +103,7 @@ export async function swapBack(engine: EngineClient, replaced: Replaced, tools: 
       await createLike(engine, name, old, { isPromoted, addsLog, image: await savedImage(engine, id, name) });
     if (now !== null) {
       await stop(engine, now.Id);
-      giveDataBack = await putBackOthersData(id, tools);
+      giveDataBack = await putBackOthersData(id, aside, tools);
     }
     if (isRunning(old)) {
       await start(engine, name);
