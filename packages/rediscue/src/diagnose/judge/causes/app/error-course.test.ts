@@ -24,6 +24,7 @@ const faults = {
   UNBLOCKED: 'ReplyError: UNBLOCKED force unblock from blocking operation, instance state changed (master -> replica?)',
   MISCONF: 'ReplyError: MISCONF Redis is configured to save RDB snapshots, but it is currently not able to persist',
   NOPERM: "ReplyError: NOPERM User default has no permissions to run the 'set' command",
+  'NOPERM of another user': "ReplyError: NOPERM User jobs has no permissions to run the 'set' command",
   'max clients': 'ReplyError: ERR max number of clients reached',
   'no files': 'Redis::CannotConnectError: Too many open files - socket(2) for redis.example:6379',
   unknown: 'redis: cannot frobnicate',
@@ -131,8 +132,14 @@ test.each([
   expect(loggedErrors(project)).toHaveLength(count);
 });
 
-const counting = (codes: Record<string, number> = {}, connections = 0) => ({
-  rates: { value: { errors: { codes, commands: [], connections, calls: 10 } } },
+/** As the probe has it: without any error, it lists no codes. */
+const counting = (codes?: Record<string, number>) => ({
+  rates: {
+    value: {
+      delta: { total_error_replies: codes ? 2 : 0 },
+      ...(codes && { errors: { codes, commands: [], connections: 0, calls: 10 } }),
+    },
+  },
 });
 const mayRun = (commands: string) => ({
   acl: { self: { state: 'ok', value: { commands, keys: '~*', channels: '&*' } }, categories: { set: ['@write'] } },
@@ -146,7 +153,6 @@ const refusals: [keyof typeof faults, string, State, State][] = [
   ['UNBLOCKED', 'errorstat_UNBLOCKED', { server: asReplica }, {}],
   ['MISCONF', 'errorstat_MISCONF', { info: { rdb_last_bgsave_status: 'err' } }, { info: { rdb_last_save_time: '1' } }],
   ['NOPERM', 'errorstat_NOPERM', { server: mayRun('+@all -@write') }, { server: mayRun('+@all') }],
-  ['max clients', 'rejected_connections', { info: { maxclients: '1' } }, { info: { maxclients: '10000' } }],
 ];
 
 describe.each(runners)('%s', (runner) => {
@@ -159,10 +165,20 @@ describe.each(runners)('%s', (runner) => {
         info: { connected_clients: '1', ...info, ...(counted !== null && { [counter]: counted }) },
       });
     expect(after(repaired, 'count=5')).toBe('none');
+    expect(after(repaired, 'count=5', counting({ NOSCRIPT: 2 }))).toBe('none');
     expect(after(broken, 'count=5')).toBe('error');
     // Another server has sent it, or this one still does.
     expect(after(repaired, null)).not.toBe('none');
-    expect(after(repaired, 'count=5', counting({ [fault]: 2 }, 2))).not.toBe('none');
+    expect(after(repaired, 'count=5', counting({ [fault]: 2 }))).not.toBe('none');
+  });
+
+  test.each([
+    ['OOM', { errorstat_OOM: 'count=5', maxmemory: '9000000' }],
+    ['max clients', { rejected_connections: '5', maxclients: '30', connected_clients: '1' }],
+    ['NOPERM of another user', { errorstat_NOPERM: 'count=5' }],
+  ] as const)("%s isn't over only because the check would pass", (fault, info) => {
+    const server = { ...mayRun('+@all'), ...counting({ NOSCRIPT: 2 }) };
+    expect(verdict(runner, fault, { age: 3, connected: 80, server, info })).not.toBe('none');
   });
 
   test("a later fault of the server doesn't bring a refusal back", () => {

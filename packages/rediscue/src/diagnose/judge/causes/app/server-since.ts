@@ -4,7 +4,7 @@ import { hostAndPort } from '../../../../redis/errors/used-address.ts';
 import type { EndpointView, ProjectView } from '../define.ts';
 import type { ReadError } from './error-kinds.ts';
 import { stateOf } from './health-checks.ts';
-import { canSave, hasFreeMemory, hasRoom } from './past-refusal.ts';
+import { canSave } from './past-refusal.ts';
 
 // What has happened at the server since an app logged an error.
 
@@ -83,6 +83,14 @@ function overlapMs({ log, row, targets }: ReadError): number {
     log.pod && row.id === 'reply/wrongpass' && targets.every(({ endpoints }) => endpoints.every(hasRefusedNone));
   return isOfOldPod ? 120_000 : 0;
 }
+
+const hasFreeMemory = (at: EndpointView): boolean =>
+  at.infoNumber('maxmemory') === 0 ||
+  isAbove(at.infoNumber('maxmemory'), (at.infoNumber('used_memory') ?? Number.NaN) * 1.25);
+
+/** It has room now, or may make it. */
+const hasRoom = (at: EndpointView): boolean =>
+  hasFreeMemory(at) || at.info('maxmemory_policy')?.startsWith('allkeys-') === true;
 
 /** What to say in place of an error's own words, if the state of the server that they describe is over. */
 export function pastState(error: ReadError): string | null {
