@@ -18,7 +18,7 @@ import { kept, keptImage } from './kept.ts';
 import { addFiles, giveTo, ownerFor } from './owner.ts';
 import { stop } from './stop.ts';
 import { prepareStored, serverOrVolume, storedIn } from './stored-data.ts';
-import { copyData, namesIn, putBackIn, replaceIn, type Volume, whyNotBack } from './volume.ts';
+import { containerNow, copyData, namesIn, putBackIn, replaceIn, type Volume } from './volume.ts';
 
 /** Where the old container has the data that the new one has to start with. */
 export const Carried = z.object({
@@ -193,8 +193,10 @@ export async function putBackOthersData(
 ): Promise<(signal: AbortSignal) => Promise<void>> {
   const progress = progressOf(id, tools);
   if (!progress?.kept.length) return async () => undefined;
-  const to = { ...progress.to, container: { ...progress.to.container, name } };
-  if ((await whyNotBack({ ...to, keptIn: progress.keptIn }, tools)) !== null) return async () => undefined;
+  const named = { ...progress.to, container: { ...progress.to.container, name } };
+  const container = await containerNow(named, progress.keptIn, tools.signal);
+  if (container === null) return async () => undefined;
+  const to = { ...named, container };
   const newer = await namesIn(to, namesOf(to.names), tools.signal);
   const newerIn = await putBackIn(to, progress, tools.signal);
   return async (signal) => {

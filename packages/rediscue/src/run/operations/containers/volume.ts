@@ -140,7 +140,11 @@ export function replaceIn(
 }
 
 /** After `down` and `up`, a new container of the same name has the volume: the old files in it prove that. */
-async function containerNow(volume: Volume, keptIn: string, signal: AbortSignal): Promise<NamedContainer | null> {
+export async function containerNow(
+  volume: Volume,
+  keptIn: string,
+  signal: AbortSignal,
+): Promise<NamedContainer | null> {
   const { container } = volume;
   const engine = await EngineClient.open(container.engine, signal);
   if ((await engine.inspect(container.id)) !== null) return container;
