@@ -78,6 +78,13 @@ row_docker_run_log() {
   write; dev 'rediscue undo --yes' || wrong "the undo fails"
   whole "by the undo"; write; docker restart cache; whole "by a restart after the undo"
 }
+row_docker_run_log_with_program() {
+  docker run -d --name cache -p 127.0.0.1:6379:6379 -v one:/data redis:8 redis-server --save '' &&
+    within 30 replies PONG ping || broken "no Redis"
+  write; log_on; says recreate-container && replies yes config get appendonly || wrong "the change is undone"
+  dev 'rediscue run recreate-container --yes' || wrong "the last step fails"
+  write; docker restart cache; whole "by a restart"
+}
 row_docker_run_log_by_runbook() {
   log_on() { unfinished run enable-persistence; }; log_by_new_container -v one:/data redis:8 --save ''
 }

@@ -71,7 +71,8 @@ export async function performRun(
     ending,
   });
   if (context.signal.aborted) return stopped();
-  const cause = options.before === undefined ? null : await harm(journal, ending, options.before, options, context);
+  const { before } = options;
+  const cause = before === undefined ? null : await harm(journal, ending, before, losses.length > 0, options, context);
   if (context.signal.aborted) return stopped();
   if (cause !== null) {
     options.onHarm?.(cause);
@@ -225,6 +226,7 @@ async function harm(
   { record }: Journal,
   ending: Ending,
   before: readonly string[],
+  hasLosses: boolean,
   { target, acceptsErrors }: PerformOptions,
   context: RunContext,
 ): Promise<string | null> {
@@ -232,6 +234,8 @@ async function harm(
   const harms = ending.verdict.harms.filter(isHarm);
   if (harms.length > 0) return harms.map(({ summary }) => summary).join(' ');
   const accepted = [...ofFiles, ...(acceptsErrors ? ofRefusals : []), ...(keepsRights(record) ? ofRights : [])];
+  // The run names that loss itself, and ends with the new container that prevents it.
+  if (hasLosses && record.next?.length) accepted.push('persistence/restart-loses-data');
   const problems = async () => {
     const causes = await presentCauses(record, target, context);
     return causes.filter(
