@@ -43,6 +43,15 @@ row_undo_of_set() {
   old=none; lasts
 }
 row_set_with_host_app() { up; echo "REDIS_URL=redis://:$old@127.0.0.1:6379" >>.env; by_steps run set-app-password; }
+# A client that stays connected, in the container of the app or in one that the project doesn't have.
+client=(node -e "require('net').connect(6379, 'redis').write('AUTH $old\r\n')")
+is_connected() { within 20 as_app cmd=auth client list || broken "no client"; }
+row_set_with_connected_app() { up; docker exec -d shop-app-1 "${client[@]}"; is_connected; finished run set-app-password; }
+row_set_with_other_client() {
+  up; docker run -d --network shop_default node "${client[@]}"; is_connected
+  dev 'rediscue run set-app-password --yes'; [ $? = 1 ] && says recreate-container || wrong "the last step isn't named"
+  REDISCLI_AUTH=$old replies PONG ping || wrong "the other client is locked out"
+}
 row_set_in_older_container() {
   options=''; up; sed -i 's/command: redis-server/& --requirepass ${REDIS_PASSWORD}/' compose.yaml
   old=none; finished run set-app-password

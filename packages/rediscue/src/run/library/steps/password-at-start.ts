@@ -1,4 +1,7 @@
 import { isRediscueError } from '../../../common/errors.ts';
+import { isLoopback } from '../../../common/own-machine.ts';
+import { containerOf } from '../../../diagnose/judge/causes/declared/seen-working.ts';
+import { runningContainer } from '../../../diagnose/judge/causes/live/containers.ts';
 import type { EndpointView } from '../../../diagnose/judge/causes/view.ts';
 import type { Operation } from '../../operation.ts';
 import type { SharedServer } from '../../password-clients.ts';
@@ -25,6 +28,21 @@ export const withOldPassword = (
     [user],
   );
 
+/** It has a connection from outside the project's own apps, or its connections aren't known. */
+function mayHaveOtherClients(at: EndpointView): boolean {
+  const clients = at.value('clients');
+  if (clients === undefined) return true;
+  const known = at.target.project.targets
+    .filter(({ endpoints }) => endpoints.some((each) => runningContainer(each)?.id === runningContainer(at)?.id))
+    .flatMap((target) =>
+      target.consumers.flatMap(
+        (consumer) => (consumer.runs === 'host' ? clients.ownHosts : containerOf(target, consumer)?.addresses) ?? [],
+      ),
+    );
+  // Its own health check comes from inside the container.
+  return clients.byAddress.some(({ address }) => !isLoopback(address) && !known.includes(address));
+}
+
 /**
  * Gives a service and its clients another password, each in a new container. The old one ends with that. Null if that
  * would lock out an app that a person restarts, or if the files or the container can't be changed.
@@ -35,6 +53,7 @@ export async function renewedForAll(
   source: PasswordSource,
   next: string,
 ): Promise<Written | null> {
+  if (situation.view.entries.some(mayHaveOtherClients)) return null;
   try {
     const written = await writtenForAll(situation, { ...shared, isRenewed: true }, source, next);
     if (!written.restartsAll) return null;
