@@ -150,6 +150,18 @@ row_compose_cancelled() {
   kill -INT $run; wait $run
   whole "by Ctrl-C"
 }
+# A terminal sends Ctrl-C to compose too, which then leaves its new container beside the old one.
+row_compose_cancelled_in_terminal() {
+  up 'volumes: ["one:/data"]' && service 'volumes: ["one:/data"]' 'labels: { edited: "yes" }'
+  set -m; rediscue run recreate-container --yes &
+  local run=$!; set +m
+  read -r < <(timeout 60 docker events --filter event=kill --filter event=die) || broken "nothing is stopped"
+  kill -INT -- -$run; wait $run
+  whole "by Ctrl-C"
+  [ -z "$(docker ps -qf status=created)" ] || wrong "an unfinished container stays"
+  rediscue run resume --yes || rediscue run recreate-container --yes || wrong "there is no way on"
+  whole "by the way on"
+}
 row_no_shell() {
   printf '%s\n' 'FROM redis' 'RUN rm /bin/sh' 'ENTRYPOINT ["redis-server", "--protected-mode", "no"]' |
     docker build -q -t redis:8-alpine - || broken "no image"

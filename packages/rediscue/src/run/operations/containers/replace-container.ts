@@ -258,6 +258,7 @@ async function replaceByCompose(
   let isCopying = false;
   try {
     if (present !== null) {
+      await removeUnfinished(engine, input);
       // The image has to have what the server writes last. Otherwise it runs on while compose pulls an image.
       const isInside = carried && mountOf(old, carried.folder) === undefined;
       // Nobody could ask it to save, and compose doesn't say when it kills a server that can't.
@@ -286,9 +287,16 @@ async function replaceByCompose(
       const now = await poll(read, (each) => !isRunning(each), waitMs, { signal: AbortSignal.timeout(answerMs) });
       // One that runs may have taken writes.
       if (!isRunning(now)) await recover(input, tools);
+      if (now?.Id === id) await removeUnfinished(engine, input);
     }
     throw error;
   }
+}
+
+/** Compose first creates the new container under this name. If that stays beside the old one, its next `up` fails. */
+async function removeUnfinished(engine: EngineClient, { id, name }: Input): Promise<void> {
+  const unfinished = await engine.inspect(`${id.slice(0, 12)}_${name}`);
+  if (unfinished?.State.Status === 'created') await remove(engine, unfinished.Id);
 }
 
 /** With a tmpfs, it would start empty. The copy of its memory waits for a resume. */
