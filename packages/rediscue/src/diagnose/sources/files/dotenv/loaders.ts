@@ -34,12 +34,16 @@ function passedIn(command: string): string[] {
   // Compose's own `--env-file` only fills in its file.
   if (/\bcompose\b/.test(command)) return [];
   const line = command.replace(/\$\{[^}]*\}|\$\([^)]*\)|\$\w+|%i/g, '*');
-  if (cascading.test(line)) return ['.env', '.env.local', '.env.*'];
+  // What a build loads doesn't reach the command after it, if that is given a file.
+  const parts = line.split('&&');
+  const given = parts.findIndex((part) => part.search(fileName) >= 0);
+  const started = parts.slice(Math.max(0, given)).join('&&');
+  if (cascading.test(started)) return ['.env', '.env.local', '.env.*'];
   const ofTool = /\b(?:dotenvx?|env-cmd) (?:(?! -- )[^&|;])*/.exec(line)?.[0] ?? '';
   const names = [ofTool, ...(line.match(passing) ?? [])].flatMap((each) => each.match(fileName) ?? []);
-  if (byBun.test(line)) return [...names, '.env', '.env.local', '.env.development', '.env.production', '.env.test'];
+  if (byBun.test(started)) return [...names, '.env', '.env.local', '.env.development', '.env.production', '.env.test'];
   const isPreloaded = /\bdotenv\/config\b/.test(line) && !/dotenv_config_path/i.test(line);
-  return isPreloaded || (names.length > 0 && /\b(?:vite|astro)\b/.test(line)) ? [...names, '.env'] : names;
+  return isPreloaded || (names.length > 0 && /\b(?:vite|astro)\b/.test(started)) ? [...names, '.env'] : names;
 }
 
 function commandsIn(path: string, text: string): string[][] {

@@ -105,6 +105,8 @@ test.each<[string, Project]>([
   ],
   ['branches in one line', { 'start.sh': 'if [ -n "$1" ]; then source .env.$1; else source .env; fi\n./shop\n' }],
   ['a fallback in a script', { 'start.sh': 'source .env.$1 || source .env\n./shop\n' }],
+  ['a build by Vite', packageOf('vite', { start: 'vite build && node --env-file=.env.staging app.js' })],
+  ['a build by Nx', packageOf('nx', { start: 'nx run api:build && node --env-file=.env.staging app.js' })],
   ['a server beside Vite', packageOf('vite', { start: 'node --env-file=.env.staging app.js' })],
   [
     "a tool's own file",
