@@ -1,4 +1,5 @@
 import { basename } from 'node:path/posix';
+import { asObject, parseJson } from '../../../../common/json.ts';
 import { isForeign, isOwnSource } from '../path-kinds.ts';
 import { isWithin } from '../project/app-root.ts';
 import { searchedOnce } from '../project/cached-search.ts';
@@ -46,8 +47,15 @@ function passedIn(command: string): string[] {
   return isPreloaded || (names.length > 0 && /\b(?:vite|astro)\b/.test(started)) ? [...names, '.env'] : names;
 }
 
+/** The scripts of a package.json, one on each line. Its other parts start nothing. */
+function scriptsIn(text: string): string {
+  const parsed = parseJson(text);
+  return parsed === null ? text : Object.values(asObject(asObject(parsed).scripts)).join('\n');
+}
+
 function commandsIn(path: string, text: string): string[][] {
-  const written = text.replace(/\\\r?\n/g, ' ').replace(/^\s*#.*/gm, '');
+  const commands = basename(path) === 'package.json' ? scriptsIn(text) : text;
+  const written = commands.replace(/\\\r?\n/g, ' ').replace(/^\s*#.*/gm, '');
   const lines = written.replace(otherBranch, '\nelse ').split('\n');
   const passed = lines.map(passedIn);
   // A script with branches may read one file or another.

@@ -109,6 +109,15 @@ test.each<[string, Project]>([
   ['a build by Nx', packageOf('nx', { start: 'nx run api:build && node --env-file=.env.staging app.js' })],
   ['a server beside Vite', packageOf('vite', { start: 'node --env-file=.env.staging app.js' })],
   [
+    'the same in one line',
+    {
+      'package.json': JSON.stringify({
+        scripts: { start: 'node --env-file=.env.staging app.js' },
+        dependencies: { vite: '7' },
+      }),
+    },
+  ],
+  [
     "a tool's own file",
     { ...node('', { start: 'node --env-file=.env.staging app.js' }), 'prisma.config.ts': "import 'dotenv/config';" },
   ],
