@@ -27,6 +27,7 @@ const faults = {
   'NOPERM of another user': "ReplyError: NOPERM User jobs has no permissions to run the 'set' command",
   'max clients': 'ReplyError: ERR max number of clients reached',
   'no files': 'Redis::CannotConnectError: Too many open files - socket(2) for redis.example:6379',
+  'silent DNS': 'redis: connection pool: failed to dial after 1 attempts: dial tcp: lookup redis.example: i/o timeout',
   unknown: 'redis: cannot frobnicate',
 };
 
@@ -185,6 +186,15 @@ describe.each(runners)('%s', (runner) => {
     const server = { ...asReplica, ...counting(), write: { state: 'refused', step: 'set', error: 'READONLY' } };
     const info = { maxmemory: '0', errorstat_OOM: 'count=5' };
     expect(verdict(runner, 'OOM', { age: 30, connected: 80, server, info })).toBe('none');
+  });
+
+  test("a lookup that gave up just after the server's start may be of the outage", () => {
+    const after = (serverUptime: number, uptime: number) =>
+      verdict(runner, 'silent DNS', { age: 2, uptime, info: { uptime_in_seconds: String(serverUptime) } });
+    expect(after(8, 900)).toBe('warning');
+    expect(after(60, 900)).toBe('critical');
+    // They were started together, so the app has never found it.
+    expect(after(8, 8)).toBe('critical');
   });
 
   test("an older connection doesn't show that a new one works", () => {

@@ -33,6 +33,16 @@ export function hasRestartedSince(error: ReadError, { nowMs }: ProjectView): boo
   return serverStarts(error).some((startMs) => lastMs < startMs + 1000 + (lateMs[error.row.id] ?? 0));
 }
 
+/** Resolvers try twice for five seconds, and clients wait about as long for a connection. */
+const attemptMs = 12_000;
+
+/** The app ran while its server was down, and an attempt of that time may have given up only after the start. */
+function isOfOutage(error: ReadError): boolean {
+  if (!['connection/resolver-silent', 'connection/connect-timeout'].includes(error.row.id)) return false;
+  const [appMs, lastMs] = [Date.parse(error.writer?.startedAt ?? ''), Date.parse(error.event.at ?? '')];
+  return serverStarts(error).some((startMs) => appMs < startMs - attemptMs && lastMs < startMs + attemptMs);
+}
+
 /** MISCONF ends with the next good save. */
 export function hasSavedSince(error: ReadError): boolean {
   const { kind, at: logged } = error.event;
@@ -58,6 +68,7 @@ export function hasServerChanged(error: ReadError): boolean {
     return true;
   if (row.class === 'login' && serverStarts(error).some((startMs) => lastMs < startMs - 1000 + overlapMs(error)))
     return true;
+  if (isOfOutage(error)) return true;
   const all = working(error).flatMap(({ endpoints }) => endpoints);
   switch (event.kind) {
     case 'no-password-configured':
