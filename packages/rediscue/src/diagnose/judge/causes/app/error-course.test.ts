@@ -192,6 +192,7 @@ describe.each(runners)('%s', (runner) => {
     const after = (serverUptime: number, uptime: number) =>
       verdict(runner, 'silent DNS', { age: 2, uptime, info: { uptime_in_seconds: String(serverUptime) } });
     expect(after(8, 900)).toBe('warning');
+    expect(after(4, 14)).toBe('warning');
     expect(after(60, 900)).toBe('critical');
     // They were started together, so the app has never found it.
     expect(after(8, 8)).toBe('critical');

@@ -35,12 +35,14 @@ export function hasRestartedSince(error: ReadError, { nowMs }: ProjectView): boo
 
 /** Resolvers try twice for five seconds, and clients wait about as long for a connection. */
 const attemptMs = 12_000;
+/** Containers that are started together differ by less. */
+const togetherMs = 3000;
 
 /** The app ran while its server was down, and an attempt of that time may have given up only after the start. */
 function isOfOutage(error: ReadError): boolean {
   if (!['connection/resolver-silent', 'connection/connect-timeout'].includes(error.row.id)) return false;
   const [appMs, lastMs] = [Date.parse(error.writer?.startedAt ?? ''), Date.parse(error.event.at ?? '')];
-  return serverStarts(error).some((startMs) => appMs < startMs - attemptMs && lastMs < startMs + attemptMs);
+  return serverStarts(error).some((startMs) => appMs < startMs - togetherMs && lastMs < startMs + attemptMs);
 }
 
 /** MISCONF ends with the next good save. */
