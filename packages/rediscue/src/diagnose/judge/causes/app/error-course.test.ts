@@ -198,6 +198,11 @@ describe.each(runners)('%s', (runner) => {
     expect(after(8, 8)).toBe('critical');
   });
 
+  test('in a group, an older connection to another of its servers is enough', () => {
+    const server = { target: { kind: 'cluster' } };
+    expect(verdict(runner, 'unknown name', { age: 45, connected: 50, server })).toBe('none');
+  });
+
   test("an older connection doesn't show that a new one works", () => {
     // The server doesn't show which connection is the Mac's.
     expect(verdict(runner, 'no files', { age: 15, connected: 800 }) === 'none').toBe(runner.startsWith('Mac'));

@@ -98,7 +98,9 @@ function hasGotPast(error: ReadError, project: ProjectView): boolean {
   if (isOfConnection(row)) {
     if (newer.length > 0) return ageMs > retryMs || /refused|not-found|unreach/.test(row.id);
     // An older connection doesn't show that a new one works. Behind a NAT, their age isn't known.
-    return ageMs > (clients.length > 0 ? quietMs.other : retryMs);
+    // After a failover, a client may still try the former primary while it already works with the new one.
+    const isGroup = targets.some(({ declared }) => declared?.kind === 'sentinel' || declared?.kind === 'cluster');
+    return ageMs > (clients.length > 0 && !isGroup ? quietMs.other : retryMs);
   }
   // Without a login, that command would have led to a new error.
   if (row.class === 'login')
