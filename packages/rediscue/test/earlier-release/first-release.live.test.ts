@@ -106,7 +106,10 @@ test.each([
   await using world = new World();
   unpack(world, name);
   await moveStack(world, join(world.folder, name));
-  expect(await succeed(world, 'up', '--dir', name, '--detach', '--yes')).toMatchObject({ changes: [] });
+  // The only change, which needs no consent.
+  const limit = { what: 'user app', to: 'no PUBLISH on __sentinel__:hello' };
+  expect(await succeed(world, 'up', '--dir', name, '--detach')).toMatchObject({ changes: Array(nodes).fill(limit) });
+  expect(await succeed(world, 'up', '--dir', name, '--detach')).toMatchObject({ changes: [] });
   const status = await succeed(world, 'status', '--dir', name);
   expect(status).toMatchObject({ status: 'healthy', nodes: Array(nodes).fill({ pid: expect.any(Number) }) });
   const numbers = Array.from({ length: 20 }, (_, index) => index + 1);
