@@ -216,7 +216,7 @@ test.each([
   expect(text).toContain('Set REDIS_PASSWORD in .env.staging');
 });
 
-test("if nothing shows which files the app loads, its login isn't checked, and the shell can give the password", async () => {
+test("if the app's files are unknown, its login isn't checked, and the shell can give the password", async () => {
   await using world = new World();
   const { server, run, sent } = await twoFiles(world);
   await server.call('CONFIG', 'SET', 'requirepass', 'kq83nd02mx');

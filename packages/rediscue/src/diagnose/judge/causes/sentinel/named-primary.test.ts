@@ -54,7 +54,7 @@ const monitoredIn = (text: string): string[] => [
   ...new Set([...text.matchAll(/"MONITOR","\w+","([\d.]+)","(\d+)"/g)].map(([, host, port]) => `${host}:${port}`)),
 ];
 
-test('whatever three Sentinels name, none is told to monitor a replica or a server that is gone', () => {
+test('whatever three Sentinels name, no step makes one monitor a replica or a server that is gone', () => {
   const addresses = Object.keys(servers);
   for (const named of addresses.flatMap((a) => addresses.flatMap((b) => addresses.map((c) => [a, b, c])))) {
     const endpoints = group(named.map((address) => naming(address)));
@@ -86,7 +86,7 @@ test('a primary that is down is given up only for its successor', () => {
 test.each([
   ['its run ID', true],
   ['its ID, if INFO is refused', false],
-])('a Sentinel behind a shared name counts once, by %s, and is told at its own address', (_, hasInfo) => {
+])('a Sentinel behind a shared name counts once, by %s, and its step names its own address', (_, hasInfo) => {
   const own = '192.0.2.22:26379';
   const endpoints = group([naming(other), naming(other), naming(primary), naming(primary)]);
   const same = endpoints[own] as EndpointExample;
