@@ -94,13 +94,8 @@ export const TargetFact = z.object({
   passwordFrom: z.string().optional(),
   /** It has no password in any file, and here the app's code gives its client a credentials provider. */
   credentialsProvider: FilePlace.optional(),
-  /**
-   * This password isn't sent, because the app doesn't load its env file together with `addressIn`, which has the
-   * address. `isUnsure`: the app may have a password all the same.
-   */
-  withheldPassword: z
-    .object({ name: z.string(), place: FilePlace, addressIn: z.string(), isUnsure: z.literal(true).exactOptional() })
-    .exactOptional(),
+  /** This password isn't sent: nothing shows that the app loads its env file together with that of the address. */
+  withheldPassword: z.object({ name: z.string(), place: FilePlace, addressIn: z.string() }).exactOptional(),
   /** Only the survey has found it, and nothing shows that an app uses it. It gets no write. */
   isSurveyed: z.literal(true).exactOptional(),
   /** A second credential with more rights (`REDIS_ADMIN_URL`) was given for this target. */

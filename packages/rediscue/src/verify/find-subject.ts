@@ -80,7 +80,7 @@ export async function findSubject(
 
 /** The app may well log in where we can't, so no check may fail for that. Throws `server/unusable`. */
 function refuseUnknownLogin({ fact: { name, withheldPassword } }: Target, { facts }: Facts): void {
-  if (!withheldPassword?.isUnsure) return;
+  if (!withheldPassword) return;
   const isAsked = facts.some(
     (each) => each.probe === 'auth' && each.target === name && (each as Fact<'auth'>).data.outcome === 'withheld',
   );

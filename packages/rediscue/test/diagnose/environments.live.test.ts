@@ -213,7 +213,7 @@ test.each([
   expect(sent()).not.toContain(secret);
   expect(status).not.toBe(0);
   expect(text).toContain('REDIS_PASSWORD in .env:3 was not sent');
-  expect(text).toContain('Set REDIS_PASSWORD in .env.staging');
+  expect(text).toContain('Set REDIS_PASSWORD in your shell');
 });
 
 test("if the app's files are unknown, its login isn't checked, and the shell can give the password", async () => {
@@ -249,9 +249,8 @@ test.each([
 });
 
 test.each([
-  ['Next.js loads both files', { 'package.json': '{"dependencies":{"next":"15","ioredis":"5"}}' }],
-  ['dotenv gets both files', loading("[file, '.env']")],
-  ["staging's file has it", { '.env.staging.local': `REDIS_PASSWORD=${secret}\n` }],
+  ['dotenv-flow loads both files', { 'package.json': '{"dependencies":{"dotenv-flow":"4","ioredis":"5"}}' }],
+  ['dotenv gets both files', loading("['.env.staging', '.env']")],
 ])('the password is sent if %s', async (_, more) => {
   await using world = new World();
   const { server, run } = await twoFiles(world, more);

@@ -190,7 +190,7 @@ export class Members {
       const result = await member.probe.probe();
       if (result.failure?.reason === 'no-token') return 'no-token';
       if (result.failure?.reason === 'not-checked') return 'late';
-      const isLoginUnknown = member.planned.target.fact.withheldPassword?.isUnsure;
+      const isLoginUnknown = member.planned.target.fact.withheldPassword !== undefined;
       if (result.failure?.reason === 'password-missing' && isLoginUnknown) return 'no-password';
       member.isGone = result.failure !== null && gone.has(result.failure.reason);
       member.returnedAt = null;

@@ -84,7 +84,7 @@ test('a server without a token is unwatched: one ticket, and neither healthy nor
 test('a server whose password the app may have from another env file is unwatched, and not down', async () => {
   const { agent, own, pass, sent } = await watching();
   const withheld = { name: 'REDIS_PASSWORD', place: { file: '.env', line: 1 }, addressIn: '.env.staging' };
-  for (const { planned } of agent.members) planned.target.fact.withheldPassword = { ...withheld, isUnsure: true };
+  for (const { planned } of agent.members) planned.target.fact.withheldPassword = withheld;
   own.fault = 'password-missing';
   await pass(45);
   expect([sent(), statusOf(agent)]).toEqual([['opened ticket unwatched-no-password'], 'unknown']);

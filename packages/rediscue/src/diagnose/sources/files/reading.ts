@@ -197,6 +197,8 @@ export interface EnvProgram {
   order: readonly EnvFileKind[];
   /** Only the first of these files is read. */
   onlyFirst?: boolean;
+  /** The modes whose files it loads together with `.env` and `.env.local`. Only for loaders that were tried out. */
+  cascade?: 'any' | readonly string[];
   /** The variable that names the mode, and the mode without it. */
   mode?: { variable?: string; usual: string };
 }

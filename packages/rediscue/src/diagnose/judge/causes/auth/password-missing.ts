@@ -16,7 +16,6 @@ import { andRestartApp, change, correct, ownStackOf } from '../fixes/index.ts';
 import { passwordBesideAddress } from './password-beside-address.ts';
 import { assumedPassword, unreadPassword } from './password-beside-url.ts';
 import { examples } from './password-missing-examples.ts';
-import { withheldPassword } from './password-withheld.ts';
 import { sentinelNeedsPassword, withoutSentinelLogin } from './sentinel-login.ts';
 
 /** Clients of one server, of which some send its password. */
@@ -107,8 +106,6 @@ export default defineCause({
     if (lacking !== null) return sentinelNeedsPassword(at, lacking);
     if (at.get('auth')?.outcome === 'accepted') return assumedPassword(at);
     if (at.get('auth')?.outcome !== 'missing') return null;
-    const withheld = withheldPassword(at);
-    if (withheld !== null) return withheld;
     const user = at.target.declared?.username;
     const stack = ownStackOf(at);
     const unread = problemsOf(at.target, 'altered-value').find(({ part }) => part === 'password');

@@ -1,85 +1,73 @@
-import { basename } from 'node:path/posix';
+import { basename, dirname, join } from 'node:path/posix';
 import { asObject, parseJson } from '../../../../common/json.ts';
 import { isForeign, isOwnSource } from '../path-kinds.ts';
 import { isWithin } from '../project/app-root.ts';
 import { searchedOnce } from '../project/cached-search.ts';
 import type { Files } from '../reading.ts';
-import { type LoadCall, loadCallsIn } from './load-calls.ts';
+import { loadCallsIn } from './load-calls.ts';
 
-/** What loads env files for the app in a folder. */
-export interface Loaders {
-  /** The calls of each source file that has some. */
-  sources: LoadCall[][];
-  /** The names of the files that each command or unit passes, with `*` for a part that is computed. */
-  commands: string[][];
-}
+const sourceFile = /\.(?:py|[cm]?[jt]sx?|rb|go)$/;
+const startFile = /(?:^|\/)(?:package\.json|Makefile|Procfile[^/]*|justfile|Taskfile\.ya?ml|Dockerfile[^/]*)$|\.sh$/;
 
-const sourceFile = /\.(?:py|[cm]?[jt]sx?|rb|php|go|rs|java|kt)$/;
-/** A tool reads this, and the app doesn't. */
-const toolFile = /(?:^|\/)(?:prisma|drizzle|playwright|cypress|vitest|jest)\.config\.\w+$/;
-/** Each line of these starts a program of its own. */
-const commandList = /(?:^|\/)(?:package\.json|Makefile|Procfile[^/]*|justfile|Taskfile\.ya?ml|Dockerfile[^/]*)$/;
-const startFile = /\.(?:sh|service)$/;
+const passed = /--env-file(?:-if-exists)?["', =]+([^\s"']+)/g;
+const passedToTool = / (?:-e|-f|--file)[ =]["']?([^\s"']+)/g;
+const sourced = /^(?:source|\.) ["']?([^\s"']+)["']?\s*$/;
+const inUnit = /^EnvironmentFile=-?(\S+)/gm;
 
-const passing = /(?:--env-file(?:-if-exists)?["', =]+|EnvironmentFile=-?|(?:^|[\s;"])(?:source|\.) ["']?)[^\s"'&|;]+/g;
-const fileName = /[\w.*-]*\.env(?![a-z])[\w.*-]*/g;
+const allOf = (text: string, pattern: RegExp): string[] => [...text.matchAll(pattern)].map(([, path = '']) => path);
 
-/** Commands that load the file of an environment and `.env`: dotenv-cli's `-c`, dotenvx, AdonisJS and Nx. */
-const cascading = /\bdotenv\b(?:(?! -- ).)* -c\b|\bdotenvx\b.* --convention\b|\bace serve\b|\bnx (?:serve|run)\b/;
-/** Bun does that for three environments, unless it is given files. */
-const byBun = /\bbun (?!.*-env-file)(?:run |--\w+ )*[\w./-]+\.[cm]?[jt]sx?\b/;
-/** The second half of `a || b` or of `if …; then a; else b; fi`. */
-const otherBranch = /; *(?:else|elif)\b|(?<=(?:source|\.) \S+ (?:2>\S+ )?)\|\|(?= *(?:source|\.) )/g;
-
+/** The env files among the arguments of one command. */
 function passedIn(command: string): string[] {
   // Compose's own `--env-file` only fills in its file.
   if (/\bcompose\b/.test(command)) return [];
-  const line = command.replace(/\$\{[^}]*\}|\$\([^)]*\)|\$\w+|%i/g, '*');
-  // What a build loads doesn't reach the command after it, if that is given a file.
-  const parts = line.split('&&');
-  const given = parts.findIndex((part) => part.search(fileName) >= 0);
-  const started = parts.slice(Math.max(0, given)).join('&&');
-  if (cascading.test(started)) return ['.env', '.env.local', '.env.*'];
-  const ofTool = /\b(?:dotenvx?|env-cmd) (?:(?! -- )[^&|;])*/.exec(line)?.[0] ?? '';
-  const names = [ofTool, ...(line.match(passing) ?? [])].flatMap((each) => each.match(fileName) ?? []);
-  if (byBun.test(started)) return [...names, '.env', '.env.local', '.env.development', '.env.production', '.env.test'];
-  const isPreloaded = /\bdotenv\/config\b/.test(line) && !/dotenv_config_path/i.test(line);
-  return isPreloaded || (names.length > 0 && /\b(?:vite|astro)\b/.test(started)) ? [...names, '.env'] : names;
+  const ofTool = /\b(?:dotenvx?|env-cmd) (?:(?! -- ).)*/.exec(command)?.[0] ?? '';
+  return [...allOf(command, passed), ...allOf(ofTool, passedToTool)];
 }
 
-/** The scripts of a package.json, one on each line. Its other parts start nothing. */
-function scriptsIn(text: string): string {
-  const parsed = parseJson(text);
-  return parsed === null ? text : Object.values(asObject(asObject(parsed).scripts)).join('\n');
+/** A script, or else each line: the lines of a Makefile or a Procfile start programs of their own. */
+function scriptsIn(path: string, text: string): string[] {
+  if (basename(path) === 'package.json') return Object.values(asObject(asObject(parseJson(text)).scripts)).map(String);
+  const written = text.replace(/\\\r?\n/g, ' ').replace(/^\s*#.*/gm, '');
+  return path.endsWith('.sh') ? [written] : written.split('\n');
 }
 
-function commandsIn(path: string, text: string): string[][] {
-  const commands = basename(path) === 'package.json' ? scriptsIn(text) : text;
-  const written = commands.replace(/\\\r?\n/g, ' ').replace(/^\s*#.*/gm, '');
-  const lines = written.replace(otherBranch, '\nelse ').split('\n');
-  const passed = lines.map(passedIn);
-  // A script with branches may read one file or another.
-  const isOne = startFile.test(path) && !lines.some((line) => /^\s*(?:else|elif|case)\b/.test(line));
-  return (isOne ? [passed.flat()] : passed).filter((names) => names.length > 0);
+/** Each command of a script, with the files that it is given. `source` counts only in a script without branches. */
+function commandsIn(script: string): { command: string; paths: string[] }[] {
+  const isStraight = !/\b(?:if|case|unset)\b|\|\||\[ |\(/.test(script);
+  const commands = script.split(/&&?|\|\|?|[;\n]/).map((each) => each.trim());
+  return commands.flatMap((command, index) => {
+    if (command === '' || sourced.test(command)) return [];
+    const before = isStraight ? commands.slice(0, index).flatMap((each) => sourced.exec(each)?.[1] ?? []) : [];
+    return { command, paths: [...before, ...passedIn(command)] };
+  });
 }
 
-/** Commands in the folders above count too, as in a workspace. */
-export const loadersIn = searchedOnce((folder: string, files: Files): Loaders => {
-  const sources = files.paths.filter(
-    (path) => sourceFile.test(path) && isWithin(path, folder) && isOwnSource(path) && !toolFile.test(path),
-  );
-  const starters = files.paths.filter(
-    (path) =>
-      (commandList.test(path) || startFile.test(path)) &&
-      !isForeign(path) &&
-      (isWithin(path, folder) || path === basename(path)),
-  );
+/**
+ * The groups of env files that one program of the app in a folder certainly loads together, with their paths as they
+ * are written. Commands in the project's root count too, as in a workspace.
+ */
+export const loadsIn = searchedOnce((folder: string, files: Files): string[][] => {
+  const textOf = (path: string): string => files.text(path) ?? '';
+  const near = files.paths.filter((path) => !isForeign(path) && (isWithin(path, folder) || path === basename(path)));
+  const starters = near.filter((path) => startFile.test(path));
   // This variable moves the file that `dotenv/config` loads.
-  const isMoved = starters.some((path) => /dotenv_config_path/i.test(files.text(path) ?? ''));
-  const asStarted = (call: LoadCall): LoadCall =>
-    isMoved && call.isDefault ? { names: call.names, isDefault: true, isCertain: false } : call;
-  return {
-    sources: sources.map((path) => loadCallsIn(files.text(path) ?? '').map(asStarted)).filter(({ length }) => length),
-    commands: starters.flatMap((path) => commandsIn(path, files.text(path) ?? '')),
-  };
+  const isMoved = starters.some((path) => /dotenv_config_path/i.test(textOf(path)));
+  const sources = near
+    .filter((path) => sourceFile.test(path) && isWithin(path, folder) && isOwnSource(path))
+    .map((path) => {
+      const calls = loadCallsIn(textOf(path)).filter(({ isDefault }) => !(isDefault && isMoved));
+      const always = calls.flatMap(({ isTopLevel, paths }) => (isTopLevel ? paths : []));
+      return { path, always, groups: [always, ...calls.map(({ paths }) => paths)] };
+    })
+    .filter(({ groups }) => groups.length > 1);
+  const ofCommands = starters.flatMap((starter) =>
+    scriptsIn(starter, textOf(starter))
+      .flatMap(commandsIn)
+      .map(({ command, paths }) => {
+        const words = command.split(/[\s"',]+/).map((word) => join(dirname(starter), word));
+        return [...paths, ...sources.flatMap(({ path, always }) => (words.includes(path) ? always : []))];
+      }),
+  );
+  const ofUnits = near.filter((path) => path.endsWith('.service')).map((path) => allOf(textOf(path), inUnit));
+  return [...sources.flatMap(({ groups }) => groups), ...ofCommands, ...ofUnits].filter(({ length }) => length > 1);
 });

@@ -5,6 +5,7 @@ const localFirst = ['mode-local', 'local', 'mode', 'base'] as const;
 export const modeFirst = ['mode-local', 'mode', 'local', 'base'] as const;
 const baseOnly = ['base'] as const;
 const ofNode = { variable: 'NODE_ENV', usual: 'development' };
+const nextModes = ['development', 'production', 'test'];
 
 /** Used if nothing shows which program reads the files. */
 export const anyProgram: EnvProgram = { name: 'the application', syntax: 'usual', order: localFirst };
@@ -25,13 +26,16 @@ const manifests: readonly Manifest[] = [
     file: /^package\.json$/,
     client: /"[^"\n]*(?:redis|valkey|bull|keyv)[^"\n]*"\s*:/i,
     programs: [
-      [inJson('next'), { name: 'Next.js', syntax: 'dotenvExpand', order: localFirst, mode: ofNode }],
+      [
+        inJson('next'),
+        { name: 'Next.js', syntax: 'dotenvExpand', order: localFirst, mode: ofNode, cascade: nextModes },
+      ],
       [
         inJson('@sveltejs/kit|astro'),
         { name: 'Vite', syntax: 'dotenvExpand', order: modeFirst, mode: { usual: 'development' } },
       ],
       [inJson('nuxt'), { name: 'Nuxt', syntax: 'dotenvExpand', order: baseOnly }],
-      [inJson('dotenv-flow'), { name: 'dotenv-flow', syntax: 'dotenv', order: modeFirst }],
+      [inJson('dotenv-flow'), { name: 'dotenv-flow', syntax: 'dotenv', order: modeFirst, cascade: 'any' }],
       [inJson('nx|@nrwl/workspace'), { name: 'Nx', syntax: 'dotenvExpand', order: ['local', 'base'] }],
       [
         inJson('dotenv-expand|dotenv-cli|@dotenvx/dotenvx'),
@@ -70,7 +74,13 @@ const manifests: readonly Manifest[] = [
       ],
       [
         inJson('symfony/(?:dotenv|framework-bundle|symfony)'),
-        { name: 'Symfony', syntax: 'symfony', order: modeFirst, mode: { variable: 'APP_ENV', usual: 'dev' } },
+        {
+          name: 'Symfony',
+          syntax: 'symfony',
+          order: modeFirst,
+          cascade: 'any',
+          mode: { variable: 'APP_ENV', usual: 'dev' },
+        },
       ],
       [inJson('vlucas/phpdotenv'), { name: 'phpdotenv', syntax: 'phpdotenv', order: baseOnly }],
     ],
@@ -85,6 +95,7 @@ const manifests: readonly Manifest[] = [
           name: 'dotenv-rails',
           syntax: 'ruby',
           order: localFirst,
+          cascade: 'any',
           mode: { variable: 'RAILS_ENV', usual: 'development' },
         },
       ],

@@ -1,11 +1,7 @@
-import { basename } from 'node:path/posix';
-import type { LoadCall } from '../dotenv/load-calls.ts';
-import { loadersIn } from '../dotenv/loaders.ts';
+import { basename, dirname, isAbsolute, join, normalize, relative } from 'node:path/posix';
+import { loadsIn } from '../dotenv/loaders.ts';
 import type { Files, FolderVariables } from '../reading.ts';
 import type { Consumer } from './consumer.ts';
-
-/** Whether an app that loads one env file also loads another. */
-export type Together = 'yes' | 'no' | 'unknown';
 
 /** An env file of an app. `found` is missing if a command, a unit or a compose file passes it. */
 export interface EnvFile {
@@ -22,59 +18,38 @@ export function envFilesGiven({ given }: Consumer): EnvFile[] {
 }
 
 /** Null for `.env`, `.env.local` and the others that are for all environments. */
-const variantOf = ({ found }: EnvFile): string | null => (found?.variant === 'local' ? null : (found?.variant ?? null));
+export const variantOf = ({ found }: EnvFile): string | null =>
+  found?.variant === 'local' ? null : (found?.variant ?? null);
 
 /** The app loads this file for sure: it is passed, or it is that of the environment that is checked. */
 export const isChosen = (own: EnvFile, other: EnvFile): boolean =>
   !own.found || (other.found !== undefined && variantOf(own) !== null);
 
-export function loadedTogether(one: EnvFile, another: EnvFile, consumer: Consumer, files: Files): Together {
-  const [chosen, other] = isChosen(one, another) ? [one, another] : [another, one];
-  if (!other.found || (chosen.found && variantOf(chosen) === variantOf(other))) return 'yes';
-  // Frameworks such as Next.js load the file of their mode together with `.env`.
-  const { readBy } = chosen.found ?? other.found;
-  const isCascade = readBy.mode !== undefined || readBy.name === 'dotenv-flow';
-  if (isCascade && readBy.name !== 'Vite') return 'yes';
-  const { sources, commands } = loadersIn(consumer.folder, files);
-  const passing = commands.filter((names) => has(names, chosen));
-  // Vite isn't part of a server that a command starts with an env file.
-  if (isCascade && passing.length === 0) return 'yes';
-  const isBeside = other.found.folder === consumer.folder;
-  const inSource = (calls: readonly LoadCall[]): Together => {
-    const own = calls.filter(({ names }) => names === null || has(names, other));
-    const ofChosen = calls.filter(({ names }) => names && has(names, chosen));
-    const runsToo = ({ isCertain, condition }: LoadCall): boolean =>
-      isCertain || (!!condition && ofChosen.length > 0 && ofChosen.every((each) => each.condition === condition));
-    if (own.some((call) => call.names && runsToo(call) && (isBeside || !call.isDefault))) return 'yes';
-    return own.length === 0 ? 'no' : 'unknown';
-  };
-  // Node.js itself and its command-line loaders read only the files that they are given.
-  const loadsNothing = sources.length === 0 && /^(?:Node\.js|dotenv-expand)$/.test(readBy.name);
-  const byCode = loadsNothing ? 'no' : agreed(sources.map(inSource));
-  const byCommands = passing.map((names) => (has(names, other) ? 'yes' : byCode));
-  if (!chosen.found) {
-    // A container only has the env files that its libraries read, so they count unless its code says otherwise.
-    if (consumer.runs !== 'host') return byCode === 'no' && !byCommands.includes('yes') ? 'no' : 'yes';
-    return byCode === 'yes' || byCommands.length === 0 ? byCode : agreed(byCommands);
-  }
-  const loading = sources.filter((calls) => calls.some(({ names }) => names && has(names, chosen)));
-  // The code may load the one file, and a command or another module the other.
-  const isElsewhere = byCode !== 'no' || commands.some((names) => has(names, other));
-  const bySources = loading.map(inSource).map((each) => (each === 'no' && isElsewhere ? 'unknown' : each));
-  return agreed([...byCommands, ...bySources]);
+/** Whether the app certainly loads both files. */
+export function isLoadedTogether(one: EnvFile, another: EnvFile, consumer: Consumer, files: Files): boolean {
+  if (isPassed(one, consumer) && isPassed(another, consumer)) return true;
+  if (isOfFramework(one) && isOfFramework(another) && one.found?.folder === another.found?.folder) return true;
+  return loadsIn(consumer.folder, files).some((paths) => namesBoth(paths, one.file, another.file));
 }
 
-/** Several ways to start an app only tell something if they agree. */
-const agreed = ([first = 'unknown', ...others]: readonly Together[]): Together =>
-  others.every((each) => each === first) ? first : 'unknown';
+/** A script's files may be those of several commands, and a file that is only mounted may not be loaded. */
+const isPassed = ({ file, found }: EnvFile, { given, program, runs }: Consumer): boolean =>
+  !found &&
+  program?.format !== 'package-scripts' &&
+  (runs === 'host' || given.some(({ origin }) => origin.kind === 'env-file' && origin.file === file && origin.setting));
 
-/** A computed name, as in `.env.*`, stands for the file of an environment. */
-function has(names: readonly string[], own: EnvFile): boolean {
-  const name = basename(own.file);
-  const isOfEnvironment = own.found ? variantOf(own) !== null : !/^\.env(?:\.local)?$/.test(name);
-  return names.some((each) => {
-    if (!isOfEnvironment) return each === name;
-    const pattern = each.replaceAll('.', '\\.').replaceAll('*', '.*');
-    return new RegExp(`^${pattern}(?:\\.local)?$`).test(name);
-  });
+/** The framework's own loader has this file's name. */
+function isOfFramework(own: EnvFile): boolean {
+  const [name, mode] = /^\.env(?:\.(?!local$|defaults$)([^.]+))?(?:\.local)?$/.exec(basename(own.file)) ?? [];
+  const modes = own.found?.folder === dirname(own.file) ? own.found.readBy.cascade : undefined;
+  if (name === undefined || modes === undefined) return false;
+  return mode === undefined || modes === 'any' || modes.includes(mode);
+}
+
+/** The working folder isn't known, so two paths have to lead from one file to the other. */
+function namesBoth(paths: readonly string[], one: string, another: string): boolean {
+  const isOne = (path: string): boolean =>
+    isAbsolute(path) ? basename(path) === basename(one) : `/${one}`.endsWith(join('/', path));
+  const way = relative(join('/', dirname(one)), join('/', another));
+  return paths.some((path) => isOne(path) && paths.some((other) => normalize(other) === join(dirname(path), way)));
 }

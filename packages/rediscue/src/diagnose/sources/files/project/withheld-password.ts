@@ -1,11 +1,12 @@
 import { isOwnMachine } from '../../../../common/own-machine.ts';
 import type { Source, Target } from '../../../../redis/target/index.ts';
+import { parseDotenv } from '../dotenv/parse.ts';
 import { type Layer, targetsFromLayers } from '../environment/index.ts';
 import { isSameServer } from '../environment/same-server.ts';
 import type { Files } from '../reading.ts';
 import { partsOfName } from '../settings/name-parts.ts';
 import type { Consumer } from './consumer.ts';
-import { type EnvFile, envFilesGiven, isChosen, loadedTogether, type Together } from './loaded-together.ts';
+import { type EnvFile, envFilesGiven, isChosen, isLoadedTogether, variantOf } from './loaded-together.ts';
 
 const fileOf = ({ origin }: Layer): string | null => (origin.kind === 'env-file' ? origin.file : null);
 
@@ -33,8 +34,31 @@ function addressFiles(target: Target, all: readonly EnvFile[]): EnvFile[] {
 interface Apart {
   login: EnvFile;
   address: EnvFile;
-  together: Together;
 }
+
+/** A password that a line of one file takes from another, as in `redis://:${REDIS_PASSWORD}@host`. */
+function referredPassword(target: Target, consumer: Consumer, files: Files) {
+  const { password } = target.credentials;
+  const place = (sourceOf(target, 'password') ?? sourceOf(target, 'host'))?.place;
+  const all = envFilesGiven(consumer);
+  const own = all.find(({ file }) => file === place?.file);
+  if (!password || !own) return null;
+  const assignments = parseDotenv(files.text(own.file) ?? '');
+  const written = assignments.find(({ line }) => line === place?.line)?.value ?? '';
+  if (!written.includes('$')) return null;
+  const forms = [password, encodeURIComponent(password)];
+  for (const { origin, variables } of consumer.given) {
+    const set = variables.find(({ name, value }) => forms.includes(value ?? '') && refersTo(assignments, name));
+    if (set === undefined) continue;
+    const other = all.find(({ file }) => origin.kind === 'env-file' && file === origin.file);
+    const isOwn = !other || other.file === own.file || isLoadedTogether(own, other, consumer, files);
+    return isOwn || !set.place ? null : { name: set.name, place: set.place, addressIn: own.file };
+  }
+  return null;
+}
+
+const refersTo = (assignments: readonly { value: string }[], name: string): boolean =>
+  assignments.some(({ value }) => [...value.matchAll(/\$\{?(\w+)/g)].some(([, each]) => each === name));
 
 function filesApart(target: Target, stack: readonly Layer[], consumer: Consumer, files: Files): Apart[] {
   const all = envFilesGiven(consumer);
@@ -43,27 +67,26 @@ function filesApart(target: Target, stack: readonly Layer[], consumer: Consumer,
     stack.some((layer) => fileOf(layer) === file && Object.keys(layer.values).some(isLogin)),
   );
   const targetsIn = ({ file }: EnvFile): Target[] => targetsFromLayers(stack.filter((layer) => fileOf(layer) === file));
-  // On this machine, one address may lead to several servers in turn, as with a tunnel.
-  const isForThatServer = (login: EnvFile): boolean =>
-    targetsIn(login).some(
-      ({ fact }) => isSameServer(fact, target.fact) && !fact.addresses.some(({ host }) => isOwnMachine(host)),
-    );
-  return logins.flatMap((login) =>
-    addresses.flatMap((address): Apart[] => {
-      const together = login.file === address.file ? 'yes' : loadedTogether(address, login, consumer, files);
-      // An environment's file with credentials and no host can only mean the server that the other file names.
-      const isAdded = isChosen(login, address) && !targetsIn(login).some((each) => sourceOf(each, 'host'));
-      const isSent = together === 'yes' || (together === 'unknown' && (isAdded || isForThatServer(login)));
-      return isSent ? [] : [{ login, address, together }];
-    }),
-  );
+  // On this machine, one address may lead to another server in each environment, as with a tunnel.
+  const isForThatServer = (login: EnvFile, address: EnvFile): boolean =>
+    targetsIn(login).some((own) => sourceOf(own, 'host') && isSameServer(own.fact, target.fact)) &&
+    (!target.fact.addresses.some(({ host }) => isOwnMachine(host)) ||
+      (!!login.found && !!address.found && variantOf(login) === variantOf(address)));
+  const maySend = (login: EnvFile, address: EnvFile): boolean =>
+    login.file === address.file || isForThatServer(login, address) || isLoadedTogether(address, login, consumer, files);
+  return logins.flatMap((login) => addresses.flatMap((address) => (maySend(login, address) ? [] : { login, address })));
 }
 
 /**
- * The target without the credentials that its app wouldn't send. The password in `.env` goes to the server in
- * `.env.staging` only if the app is known to load both files.
+ * The target without the credentials that may be for another server. A password from one env file goes to an address
+ * from another only if the app certainly loads both, or if its own file has that address too.
  */
 export function withOwnLogin(target: Target, stack: readonly Layer[], consumer: Consumer, files: Files): Target {
+  const referred = referredPassword(target, consumer, files);
+  if (referred !== null) {
+    const fact = { ...target.fact, password: { ...target.fact.password, set: false }, withheldPassword: referred };
+    return { ...target, rivals: [], credentials: { ...target.credentials, password: null }, fact };
+  }
   const apart = filesApart(target, stack, consumer, files);
   if (apart.length === 0) return target;
   const passwordsOf = ({ fact }: Target) => fact.sources.filter(({ part }) => /password/i.test(part ?? ''));
@@ -77,10 +100,7 @@ export function withOwnLogin(target: Target, stack: readonly Layer[], consumer: 
   const lost = passwordsOf(target).find(({ place }) => !own.fact.sources.some((each) => each.place === place));
   const isLacking = own.credentials.password === null || lost?.part === 'sentinelPassword';
   if (!isLacking || !used || !lost?.name || !lost.place) return { ...own, rivals: target.rivals };
-  const withheldPassword = {
-    ...{ name: lost.name, place: lost.place, addressIn: used.address.file },
-    ...((used.together === 'unknown' || isAddressInDoubt) && { isUnsure: true as const }),
-  };
+  const withheldPassword = { name: lost.name, place: lost.place, addressIn: used.address.file };
   // That the other file's server works says nothing against this address.
   return { ...own, rivals: [], fact: { ...own.fact, withheldPassword } };
 }

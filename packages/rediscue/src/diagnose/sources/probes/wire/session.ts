@@ -164,7 +164,7 @@ async function logIn(
     return { fact: withheldLogin(false), ready: false };
   }
   const withheld = stage.target.fact.withheldPassword;
-  if (known?.outcome === 'missing' && withheld?.isUnsure) {
+  if (known?.outcome === 'missing' && withheld) {
     const { why, fix } = withheldPasswordText(withheld);
     stage.context.skip(`${stage.target.fact.name} with your app's password`, `${why}. ${fix}`);
     return { fact: withheldLogin(false), ready: false };
