@@ -34,7 +34,11 @@ const diagnose: Rules = {
   'diagnose/sources/probes': ['facts', 'redis', 'diagnose/sources/files', 'diagnose/sources/tokens'],
   'diagnose/sources/error-text': ['facts', 'redis'],
   'diagnose/judge/actions': ['facts'],
-  'diagnose/judge/causes': ['facts', 'redis/errors', 'redis/rdb', 'diagnose/sources/clients', 'diagnose/judge/actions'],
+  'diagnose/judge/links': ['facts', 'redis/errors', 'diagnose/judge/causes'],
+  'diagnose/judge/causes': [
+    ...['facts', 'redis/errors', 'redis/rdb', 'diagnose/sources/clients'],
+    ...['diagnose/judge/actions', 'diagnose/judge/links'],
+  ],
 };
 
 /** The folders of `packages/client/src`. */
@@ -118,6 +122,14 @@ describe('rediscue', () => {
     );
     const printing = imports.filter(({ file }) => !isIn(file, 'diagnose/report/build'));
     expect(againstRules(printing, { 'diagnose/report': ['facts', ...allowed] })).toEqual([]);
+  });
+
+  test('the links share the helpers of the causes, but ask no cause', () => {
+    const used = imports.filter(({ file }) => isIn(file, 'diagnose/judge/links')).map(({ path }) => path);
+    expect(used.length).toBeGreaterThan(20);
+    expect(used.filter((path) => /generated/.test(path) || /^export default/m.test(textOf('rediscue', path)))).toEqual(
+      [],
+    );
   });
 
   test('the parts of a stage keep their rules', () => {

@@ -25,7 +25,7 @@ failed=
 works() { dev "rediscue $1" && says "${2:-.}" && ! says kq83hv || failed+=" [$1]"; }
 name="'redis://:***@redis:6379'"
 
-works "diagnose $name" 'Redis is working'
+works "diagnose $name" '✔ '
 works 'top --once --window 1s'
 works keys '1 key'
 works "status --target $name" primary

@@ -29,7 +29,7 @@ saves() { docker logs --tail 1 "shop-$1-1" 2>&1 | grep -q saved; }
 diagnose() { dev 'rediscue diagnose --budget 30s'; }
 works() {
   within 20 saves app && saves job || wrong "$1: the app or its job doesn't work"
-  diagnose && says 'Redis is working' || wrong "$1: a healthy stack gets no tick"
+  diagnose && says '✔ ' || wrong "$1: a healthy stack gets no tick"
 }
 
 # With `hides_host`, the image has the address, so no file shows that the services use this Redis.
@@ -72,7 +72,7 @@ row_empty_password() {
 row_never_started() {
   without_password
   echo REDIS_PASSWORD=kq83hvTz01mmXa7p >.env && docker compose up -d --wait redis || broken "Redis doesn't start"
-  ! diagnose && says 'never started' && ! says 'Redis is working|shop-sockets| 2\. ' ||
+  ! diagnose && says 'never started' && ! says '✔ |shop-sockets| 2\. ' ||
     wrong "an app that never ran passes"
   paste_fix
   works "after the start"

@@ -49,7 +49,7 @@ END
   reports 2 'no-target'
   cd ../shop && sed -i s/socketprem/socketperm/ compose.yaml && up
   within 20 answers PONG redis -s /run/redis/redis.sock ping || broken "the repair fails"
-  reports 0 'Redis is working.*shop-redis-1'
+  reports 0 '(✔|Redis works, but no app).*shop-redis-1'
 }
 
 row_unknown_image() {
@@ -73,7 +73,7 @@ END
   paste_fix || wrong "the fix fails"
   docker compose down && docker compose up -d
   within 20 answers paid redis -a $secret get order:1 || wrong "the key is lost"
-  reports 0 'Redis is working'
+  reports 0 '(✔|Redis works, but no app)'
   dev 'rediscue keys delete "*" --yes' && wrong "keys are deleted on a server that nobody named"
   dev 'rediscue run restart-container --yes' && wrong "a server that nobody named is restarted"
 }
@@ -88,7 +88,7 @@ row_inside_the_app() {
     docker cp /tmp/start.sh draft:/ && docker commit draft vendor/all-in-one && docker rm draft &&
     docker run -d --name store -v "$PWD:/var/www" vendor/all-in-one && within 20 docker exec store redis-cli ping ||
     broken "no container"
-  reports 0 "Redis is working.*app's container store"
+  reports 0 "(✔|Redis works, but no app).*app's container store"
   echo 'REDIS_URL=rediss://127.0.0.1:6379' >.env
   dev 'rediscue diagnose' && wrong "the app's TLS isn't tried"
   echo 'REDIS_URL=redis://127.0.0.1:6379/20' >.env
@@ -108,7 +108,7 @@ row_inside_the_app() {
     docker exec store redis-cli config set maxmemory 4mb requirepass $secret || broken "no password"
   reports 1 'needs a password.*\.env'
   echo "REDIS_URL=redis://:$secret@127.0.0.1:6379" >.env
-  reports 0 "Redis is working.*app's container store"
+  reports 0 "(✔|Redis works, but no app).*app's container store"
   docker exec store sh -c 'echo "bind 127.0.0.1" >/etc/redis.conf' && echo 'REDIS_URL=redis://127.0.0.1:6379' >.env
   reports 1 'needs a password.*\.env'
 }
@@ -126,7 +126,7 @@ services:
 volumes: { data: {} }
 END
   up && within 20 answers NOAUTH redis ping || broken "no Redis"
-  reports 0 'Redis is working'
+  reports 0 '(✔|Redis works, but no app)'
   lists '.name == "shop-redis-1"'
   [ "$(jq '.running.servers | map(select(.isOfProject)) | length' report.json)" = 1 ] || wrong "a job counts as a server"
   dev_seconds=30 dev 'rediscue diagnose redis://redis:6379'
@@ -148,7 +148,7 @@ END
   lists '.name == "shop-redis-1" and .checkedAt == []'
   needs_host=yes reports 1 'Two servers.*redis-server.service.*shop-redis-1'
   paste_fix
-  needs_host=yes reports 0 'Redis is working'
+  needs_host=yes reports 0 '(✔|Redis works, but no app)'
   dev 'rediscue diagnose -v'
   says 'shop-redis-1: running; in this project.*checked as 127.0.0.1:6379' || wrong "-v doesn't list it"
 }

@@ -6,7 +6,8 @@ import { documentFor, projectsRedis, textFor } from '../common/printed-command.t
 import { clean } from '../common/text/layout.ts';
 import type { Report, RootCause } from '../diagnose/report/contract.ts';
 import { type Format, formats, type RenderOptions, renderers } from '../diagnose/report/index.ts';
-import { isAppUnknown } from '../diagnose/report/verdict-line.ts';
+import { verdictOf } from '../diagnose/report/verdict/index.ts';
+import { isAppUnknown } from '../diagnose/report/verdict/unproven.ts';
 import { startCommandIn } from '../diagnose/sources/files/start-command.ts';
 import { offered } from '../run/fix/offered.ts';
 import type { Outcome, World } from './command.ts';
@@ -53,8 +54,9 @@ export async function fixAndShow(
   const { report, text, tried } = await (await import('./fix/index.ts')).fix(fixable, options, world);
   const shown = await showReport(report, options, world, manual, []);
   const isUnloaded = options['fail-on'] !== 'never' && tried.some(({ toLoad }) => toLoad.length > 0);
-  const status = isUnloaded ? 1 : shown.status;
-  const outcome = { ...shown, status: isAppUnknown(report) ? 3 : status };
+  // A fix of files needs no server. But an app that was run again has to show that it helped.
+  const { exit } = verdictOf(report, { failOn: options['fail-on'], isAnswer: !isAppUnknown(report) });
+  const outcome = { ...shown, status: isUnloaded && exit === 0 ? 1 : exit };
   // Until then, the app's log is about the old settings, and the report would guess at a new fault.
   const result =
     isUnloaded && report.app === 'fails'
@@ -101,19 +103,11 @@ export async function showReport(
   }
   const stdout = options.quiet && shown === 'text' ? briefly(report) : render(shown, screen);
   return {
-    status: isBad(report, options['fail-on']) ? 1 : 0,
+    // The caller knows whether it is a failure that nothing was checked.
+    status: verdictOf(report, { failOn: options['fail-on'], isAnswer: true }).exit,
     stdout,
     stderr: options.quiet || notes.length === 0 ? '' : `${notes.join('\n')}\n`,
   };
-}
-
-const ranks = ['critical', 'error', 'warning', 'info'] as const;
-
-function isBad(report: Report, failOn: string): boolean {
-  const least = ranks.indexOf(failOn as (typeof ranks)[number]);
-  // A Redis that the app can't use is bad, even if no cause was found.
-  if (report.status === 'down' && failOn !== 'never') return true;
-  return report.rootCauses.some(({ severity }) => ranks.indexOf(severity) <= least);
 }
 
 const briefly = (report: Report): string =>

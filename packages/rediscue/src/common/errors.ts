@@ -224,8 +224,8 @@ export const errors = defineErrors({
     code: 'diagnose/app-not-seen',
     exit: 3,
     when:
-      'The app that was watched got no reply from Redis, and showed no error of Redis. With `--json`, the report ' +
-      'comes with the error.',
+      'The app that was watched got no reply from Redis, and showed no error of Redis. Or it runs, and may connect ' +
+      'in another way than the one that failed for Rediscue. With `--json`, the report comes with the error.',
     say: ({ why }: { why: string }) => `can't say whether your app works: ${why}`,
   },
   variableAsProgram: {

@@ -2,3 +2,6 @@
 export const thisMachine = 'this machine';
 /** The subject of what providers say. */
 export const theCloud = 'the cloud';
+
+/** The app of a watched command, a given log or a health URL, whose name isn't known. */
+export const yourApp = 'your app';

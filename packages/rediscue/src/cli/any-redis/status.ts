@@ -5,7 +5,7 @@ import { clean, plural, shownOn, wrap } from '../../common/text/layout.ts';
 import { isSerious } from '../../diagnose/judge/causes/traits.ts';
 import { itemsOf } from '../../diagnose/report/same-cause.ts';
 import { harmText, notableHarm } from '../../diagnose/report/text/harm.ts';
-import { verdictLine } from '../../diagnose/report/verdict-line.ts';
+import { symbols, verdictOf } from '../../diagnose/report/verdict/index.ts';
 import { type RedisStatus, redisStatus } from '../../watch/commands/status.ts';
 import { showing } from '../callbacks.ts';
 import type { Call, Outcome, Terminal, World } from '../command.ts';
@@ -14,7 +14,6 @@ import { sentences } from '../sentences.ts';
 import type { statusOptions } from '../stack/options.ts';
 
 const exitCodes = { healthy: 0, degraded: 1, down: 1, unknown: 3 } as const;
-const marks = { healthy: '✔', degraded: '!', down: '✖', unknown: '?' } as const;
 
 export async function runTargetStatus({ options }: Call<typeof statusOptions>, world: World): Promise<Outcome> {
   if (options.watch)
@@ -61,8 +60,10 @@ function textOf({ document, report }: RedisStatus, terminal: Terminal): string {
     return [`  ${clean(name)}`, ...(rows.length > 0 ? alignedRows([['ROLE', 'ADDRESS', 'STATE'], ...rows]) : [])];
   });
   const warnings = report.rootCauses.filter((cause) => !isSerious(cause)).length;
+  const { mark, sentence } = verdictOf(report);
+  const ofIncident = symbols[status === 'down' ? 'fails' : 'risk'];
   const paragraphs = [
-    [`${marks[status]} ${status === report.status ? verdictLine(report) : '`rediscue watch` has open incidents'}`],
+    [status === report.status ? `${symbols[mark]} ${sentence}` : `${ofIncident} \`rediscue watch\` has open incidents`],
     problems.flatMap((problem) =>
       wrap(clean(problem), terminal.isTerminal ? terminal.width - 4 : Infinity).map(
         (line, index) => `  ${index === 0 ? '-' : ' '} ${line}`,

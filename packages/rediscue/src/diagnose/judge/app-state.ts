@@ -1,7 +1,6 @@
 import type { LogEnvironments } from '../../facts/app.ts';
-import { gotGoodReply } from '../../facts/connection-state.ts';
 import type { AppLogFact, NotChecked } from '../../facts/index.ts';
-import { brief, isGiven, lineText, logOf, reportsRedisWorks } from './causes/app/health-checks.ts';
+import { brief, isGiven, lineText, logOf } from './causes/app/health-checks.ts';
 import { hostedErrors } from './causes/app/hosted-errors.ts';
 import { loggedErrors } from './causes/app/logged-errors.ts';
 import { attemptsOf, observedOf } from './causes/app/watched/attempts.ts';
@@ -10,8 +9,8 @@ import { quoted } from './causes/live/index.ts';
 import { lostServer } from './causes/symptoms.ts';
 import { isSerious } from './causes/traits.ts';
 import type { ProjectView } from './causes/view.ts';
-import type { JudgedFinding } from './findings.ts';
-import { isOfWatchedApp } from './seen-wins.ts';
+import { isOfWatchedApp, type JudgedFinding } from './judged-finding.ts';
+import { linksOf } from './links/index.ts';
 
 /** Findings that the application's own URL, log or sockets show. `loggedErrors` has the rest. */
 const symptoms: readonly string[] = [
@@ -46,18 +45,18 @@ export function appState(project: ProjectView, findings: readonly { finding: Jud
       lostServer.some((code) => code === cause.code) &&
       attemptsOf(project).some((attempt) => attempt.target?.name === target),
   );
+  // The links that show the app itself, and not only its settings or its server.
+  const own = linksOf(project).filter(({ witness, client }) => witness === 'app' || client !== undefined);
   const fails =
-    hasLostServer ||
-    symptoms.some(has) ||
-    serious.some(isOfWatchedApp) ||
-    errors.some(({ row }) => row.origin !== 'server-log');
+    hasLostServer || symptoms.some(has) || serious.some(isOfWatchedApp) || own.some(({ state }) => state === 'fails');
   const log = errors[0]?.log ?? logOf(project);
   const gaveUp = log?.events.findLast(
     ({ kind, isRedis, isOver }) => kind === 'readiness-timeout' && isRedis && !isOver,
   );
   const event = errors[0]?.event ?? (has('app/readiness-timeout') ? gaveUp : undefined);
-  const gotReply = attemptsOf(project).some(({ connection }) => gotGoodReply(connection));
-  const otherwise = (gotReply && !hasOtherFailure(project)) || reportsRedisWorks(project) ? 'works' : 'not-seen';
+  const works = own.some(({ state, isOfProject }) => state === 'works' && isOfProject);
+  const isOpen = own.some(({ reason }) => reason === 'maybe-over' || reason === 'not-connected');
+  const otherwise = works && !isOpen ? 'works' : 'not-seen';
   const app = fails ? 'fails' : otherwise;
   if (log === undefined || event?.error === undefined) return { app };
   const by = errors[0]?.row.origin === 'server-log' ? 'server' : 'app';

@@ -1,10 +1,8 @@
 import { isSourceCode } from '../../common/source-code.ts';
 import type { ProbeName } from '../../facts/index.ts';
 import type { CauseCode } from './causes/catalogue.ts';
-import { doubtOf, doubtText } from './causes/declared/doubt.ts';
 import { placeOf } from './causes/declared/places.ts';
-import type { Basis, Finding, ProjectView, TargetView } from './causes/define.ts';
-import type { CauseAnswer } from './detect.ts';
+import type { Basis, Finding, TargetView } from './causes/define.ts';
 
 /** These say what is written in a file, and not what its code will do. */
 const aboutContent = /^(?:security\/|config\/unparsable-file$)/;
@@ -14,7 +12,7 @@ const fromFiles: ReadonlySet<ProbeName> = new Set(['target', 'rivals', 'consumer
 const probesOf = ({ evidence }: Finding): ProbeName[] =>
   evidence.map((cited) => (typeof cited === 'string' ? cited : cited.probe));
 
-const isOnlyRead = (finding: Finding): boolean => probesOf(finding).every((probe) => fromFiles.has(probe));
+export const isOnlyRead = (finding: Finding): boolean => probesOf(finding).every((probe) => fromFiles.has(probe));
 
 /** A finding is inferred if only files show it, and one of its places, or the address of its target, is source code. */
 export function basisOf(code: CauseCode, finding: Finding, target?: TargetView): Basis {
@@ -23,22 +21,6 @@ export function basisOf(code: CauseCode, finding: Finding, target?: TargetView):
   if (aboutContent.test(code) || !isOnlyRead(finding)) return 'seen';
   const address = target && probesOf(finding).includes('target') ? placeOf(target, 'host') : undefined;
   return [...where, address].some((place) => place && isSourceCode(place.file)) ? 'inferred' : 'seen';
-}
-
-/** Faults of an address or a login. Others, such as an open port, are the same for every client. */
-const aboutConnection = /^(?:config|network|tls|auth|process|app|cluster|sentinel)\/|^container\/never-created$/;
-
-/** A fault that something in the files could undo is a warning, and says what that is. */
-export function withDoubt(answer: CauseAnswer<Finding>, { targets }: ProjectView): CauseAnswer<Finding> {
-  const { cause, says, isRead } = answer;
-  const target = answer.target ?? targets.find(({ name }) => name === says.target);
-  const doubt = target && aboutConnection.test(cause.code) ? doubtOf(target) : null;
-  if (doubt === null || !['critical', 'error'].includes(says.severity ?? cause.severity)) return answer;
-  if (doubt.kind === 'authority' && (isRead || cause.code !== 'tls/untrusted-issuer')) return answer;
-  const summary = `${says.summary} But ${doubtText(doubt)}.`;
-  // A probe's observation stays a fact. The only doubt is whether it affects the application.
-  const isGuess = doubt.kind === 'authority' || isOnlyRead(says);
-  return { ...answer, says: { ...says, severity: 'warning', summary, ...(isGuess && { basis: 'inferred' }) } };
 }
 
 /** Words that have a capital letter only because they begin a sentence. Names, such as Redis, keep theirs. */

@@ -3,11 +3,9 @@ import { containerFindings } from './causes/app/containers.ts';
 import { observedOf } from './causes/app/watched/attempts.ts';
 import { appFindings } from './causes/app/watched/index.ts';
 import { savedFaults } from './causes/declared/faults.ts';
-import { isForTests } from './causes/declared/purpose.ts';
 import { allOf, type Cause, type CauseFinding, type Finding, type Undecided, type Verdict } from './causes/define.ts';
 import { diagnoseTarget, run } from './causes/fixes/steps.ts';
 import type { EndpointView, ProjectView, TargetView } from './causes/view.ts';
-import { wasLookedAt } from './unusable.ts';
 
 /** One thing that a cause says, and what it says it of. */
 export interface CauseAnswer<T = Finding | Undecided> {
@@ -36,7 +34,7 @@ function answersOfRedis(cause: Cause, project: ProjectView): CauseAnswer[] {
     allOf(cause.inFiles).map((judge) => judge(project)),
     audit,
   );
-  const all = asRead(cause, [...read, ...answersIn(savedFaults(project, cause, read), audit)], project);
+  const all = [...read, ...answersIn(savedFaults(project, cause, read), audit)];
   return [...live, ...all.map((says) => ({ cause, says, target: null, endpoint: null, isRead: true }))];
 }
 
@@ -103,29 +101,6 @@ function joined(checked: Finding, ofApp: Finding, cause: Cause): Finding {
     where: [...(checked.where ?? []), ...(ofApp.where ?? [])],
   };
 }
-
-/**
- * A finding based only on files is at most a warning if they are test files, or if the server was checked, unless the
- * files alone prove it.
- */
-function asRead(
-  cause: Cause,
-  said: readonly (Finding | Undecided)[],
-  { look, targets }: ProjectView,
-): readonly (Finding | Undecided)[] {
-  const isCertain = look === 'files' || cause.isProvedByFiles || !targets.some(isSeen);
-  return said.map((one) =>
-    'undecided' in one ||
-    ['warning', 'info'].includes(one.severity ?? cause.severity) ||
-    (isCertain && (one.breaksTests || !isForTests(one.where?.[0]?.file)))
-      ? one
-      : { ...one, severity: 'warning' },
-  );
-}
-
-/** A server that is known to have no running container was checked, too. */
-const isSeen = (target: TargetView): boolean =>
-  wasLookedAt(target) || target.consumers.some(({ looked }) => looked === 'absent');
 
 function isScope<S extends Cause['scope']>(cause: Cause, scope: S): cause is Cause<S> & Cause {
   return cause.scope === scope;

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { type CauseCode, catalogue } from './causes/catalogue.ts';
 import { chainTo, explained, explanations, nearest } from './explanations.ts';
 import { finding } from './findings.fixture.ts';
-import type { JudgedFinding } from './findings.ts';
+import type { JudgedFinding } from './judged-finding.ts';
 
 const codes = (list: readonly JudgedFinding[]) => list.map((one) => one.cause.code);
 const refused = finding('network/nothing-listening');

@@ -1,6 +1,6 @@
 import type { Severity } from './causes/define.ts';
 import { isExplainedBy } from './detect.ts';
-import type { JudgedFinding } from './findings.ts';
+import type { JudgedFinding } from './judged-finding.ts';
 
 export const severityRank: Record<Severity, number> = { critical: 0, error: 1, warning: 2, info: 3 };
 

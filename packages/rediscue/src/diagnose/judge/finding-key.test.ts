@@ -7,7 +7,8 @@ import { factsOfFiles } from '../targets/project/model.ts';
 import { type Cause, isOfFiles, isRecorded } from './causes/define.ts';
 import { exampleFacts, exampleNow } from './causes/examples.ts';
 import { causes } from './causes/generated/index.ts';
-import { detectAll, type JudgedFinding } from './findings.ts';
+import { detectAll } from './findings.ts';
+import type { JudgedFinding } from './judged-finding.ts';
 import { projectView } from './view.ts';
 
 const findings = (cause: Cause, facts: Facts): JudgedFinding[] =>

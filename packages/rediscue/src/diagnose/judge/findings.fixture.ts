@@ -1,6 +1,6 @@
 import type { CauseCode } from './causes/catalogue.ts';
 import type { Cause, Scope, Severity } from './causes/define.ts';
-import type { JudgedFinding } from './findings.ts';
+import type { JudgedFinding } from './judged-finding.ts';
 
 /** A cause of which a test only says what matters to it. */
 export function cause<S extends Scope = 'endpoint'>(code: CauseCode, over: Partial<Cause<S>> = {}): Cause {

@@ -1,10 +1,10 @@
 import type { Fact, Facts } from '../../facts/index.ts';
 import { thisMachine } from '../../facts/subjects.ts';
 import type { Action } from './actions/action.ts';
-import { basisOf, withDoubt } from './basis.ts';
+import { basisOf } from './basis.ts';
 import { withFoundSettings } from './causes/app/settings/fixes.ts';
 import { providersWay } from './causes/cloud/managed.ts';
-import type { Basis, Cause, Citation, Finding, Severity, Undecided } from './causes/define.ts';
+import type { Cause, Citation, Finding, Undecided } from './causes/define.ts';
 import { sparingOwnReplicas } from './causes/fixes/full-replicas.ts';
 import { managersWay } from './causes/fixes/managers-way.ts';
 import { recreatingRedis } from './causes/fixes/new-container.ts';
@@ -23,31 +23,14 @@ import { withoutIntrudersFile } from './causes/security/save-place.ts';
 import type { EndpointView, ProjectView, TargetView } from './causes/view.ts';
 import { answersOf, type CauseAnswer, isFinding } from './detect.ts';
 import { withKeys } from './finding-key.ts';
-import { isSwitchedOff } from './unusable.ts';
+import type { JudgedFinding } from './judged-finding.ts';
+import { weighed } from './weigh.ts';
 
 /** Causes write their fixes for Linux. */
 const forPlatform = new Map<string | undefined, typeof forMac>([
   ['darwin', forMac],
   ['win32', forWindows],
 ]);
-
-/** A code with its evidence, as one cause reported it. */
-export interface JudgedFinding {
-  /** The same in every later report. */
-  key: string;
-  cause: Cause;
-  severity: Severity;
-  basis: Basis;
-  target: string | null;
-  /** Endpoints it is about: its own and those it names. */
-  subjects: ReadonlySet<string>;
-  isEntry: boolean;
-  isLocal: boolean;
-  /** Only files show it. */
-  isRead: boolean;
-  found: Finding;
-  evidence: string[];
-}
 
 export interface DetectionResult {
   findings: JudgedFinding[];
@@ -60,59 +43,53 @@ export interface DetectionResult {
 export function detectAll(facts: Facts, project: ProjectView, causes: readonly Cause[]): DetectionResult {
   const answers = causes.flatMap((cause) => answersOf(cause, project));
   const cite = citations(facts);
-  const isSpared = sparedBySwitch(project);
-  return {
-    findings: withKeys(answers.filter(isFinding).map((each) => withDoubt(each, project))).map(
-      (finding): JudgedFinding => {
-        const { key, cause, says, target, endpoint, isRead } = finding;
-        const subjects = subjectsOf(finding, project);
-        const about = (endpoint ? [endpoint] : (target?.endpoints ?? [])).filter((each) => subjects.has(each.subject));
-        const name = target?.name ?? says.target ?? null;
-        const severity = says.severity ?? cause.severity;
-        const remedies =
-          endpoint && says.remedies
-            ? newestCopyFirst(
-                endpoint,
-                cause,
-                sparingOwnReplicas(endpoint, cause, withoutIntrudersFile(endpoint, cause, says.remedies)),
-              ).map((action) => withWholeStart(endpoint, action))
-            : says.remedies;
-        const fixes = target && remedies ? remedies.map((remedy) => targetsWay(remedy, target)) : says.remedies;
-        const servers = endpoint ? [endpoint] : about;
-        const reached = [...servers, ...project.targets.flatMap(({ endpoints }) => endpoints)];
-        const safe =
-          fixes &&
-          keepingSkippedLog(fixes, servers).map((action) =>
-            savingWay(
-              managersWay(
-                recreatingRedis(
-                  sparingRedis(reloadingApps(withFoundSettings(action, project), project), project),
-                  reached,
-                ),
-                servers,
-              ),
-              target?.endpoints ?? [],
-            ),
-          );
-        return {
-          key,
-          cause,
-          severity: isSpared(cause, name, subjects) ? atMostWarning(severity) : severity,
-          basis: basisOf(
-            cause.code,
-            says,
-            project.targets.find((each) => each.name === name),
+  const findings = withKeys(answers.filter(isFinding)).map((finding): JudgedFinding => {
+    const { key, cause, says, target, endpoint, isRead } = finding;
+    const subjects = subjectsOf(finding, project);
+    const about = (endpoint ? [endpoint] : (target?.endpoints ?? [])).filter((each) => subjects.has(each.subject));
+    const name = target?.name ?? says.target ?? null;
+    const remedies =
+      endpoint && says.remedies
+        ? newestCopyFirst(
+            endpoint,
+            cause,
+            sparingOwnReplicas(endpoint, cause, withoutIntrudersFile(endpoint, cause, says.remedies)),
+          ).map((action) => withWholeStart(endpoint, action))
+        : says.remedies;
+    const fixes = target && remedies ? remedies.map((remedy) => targetsWay(remedy, target)) : says.remedies;
+    const servers = endpoint ? [endpoint] : about;
+    const reached = [...servers, ...project.targets.flatMap(({ endpoints }) => endpoints)];
+    const safe =
+      fixes &&
+      keepingSkippedLog(fixes, servers).map((action) =>
+        savingWay(
+          managersWay(
+            recreatingRedis(sparingRedis(reloadingApps(withFoundSettings(action, project), project), project), reached),
+            servers,
           ),
-          target: name,
-          subjects,
-          isEntry: endpoint?.isEntry ?? true,
-          isLocal: about.some(isLocal),
-          isRead,
-          found: safe ? { ...says, remedies: forPlatform.get(facts.platform)?.(safe, servers) ?? safe } : says,
-          evidence: cite(says.evidence, name, endpoint?.subject ?? null),
-        };
-      },
-    ),
+          target?.endpoints ?? [],
+        ),
+      );
+    return {
+      key,
+      cause,
+      severity: says.severity ?? cause.severity,
+      basis: basisOf(
+        cause.code,
+        says,
+        project.targets.find((each) => each.name === name),
+      ),
+      target: name,
+      subjects,
+      isEntry: endpoint?.isEntry ?? true,
+      isLocal: about.some(isLocal),
+      isRead,
+      found: safe ? { ...says, remedies: forPlatform.get(facts.platform)?.(safe, servers) ?? safe } : says,
+      evidence: cite(says.evidence, name, endpoint?.subject ?? null),
+    };
+  });
+  return {
+    findings: weighed(findings, project),
     undecided: answers.flatMap(({ cause, target, says }) =>
       'undecided' in says ? [{ cause, target: target?.name ?? null, note: says }] : [],
     ),
@@ -130,25 +107,6 @@ function subjectsOf({ says, target, endpoint }: CauseAnswer<Finding>, project: P
   if (says.concerns) return new Set(named);
   const all = target?.endpoints ?? project.targets.flatMap(({ endpoints }) => endpoints);
   return new Set(all.map(({ subject }) => subject));
-}
-
-const atMostWarning = (severity: Severity): Severity => (severity === 'info' ? 'info' : 'warning');
-
-/** If an application is configured to run without Redis, connection faults are warnings. */
-function sparedBySwitch({
-  targets,
-}: ProjectView): (cause: Cause, target: string | null, subjects: ReadonlySet<string>) => boolean {
-  const off = new Set(targets.filter(isSwitchedOff).map(({ name }) => name));
-  if (off.size === 0) return () => false;
-  const subjectsOf = (list: readonly TargetView[]) =>
-    new Set(list.flatMap(({ endpoints }) => endpoints.map(({ subject }) => subject)));
-  const used = subjectsOf(targets.filter((target) => !isSwitchedOff(target)));
-  const unused = [...subjectsOf(targets.filter(isSwitchedOff))].filter((subject) => !used.has(subject));
-  return ({ code }, target, subjects) =>
-    /^(config|network|tls|auth|process|container|replication|sentinel|cluster)\//.test(code) &&
-    (target === null
-      ? subjects.size > 0 && [...subjects].every((subject) => unused.includes(subject))
-      : off.has(target));
 }
 
 /** The endpoint is served, or should be served, by this machine. */

@@ -5,8 +5,8 @@ import type { JudgedLog } from '../checks/early-judge.ts';
 import { explainingCodes } from './causes/app/error-kinds.ts';
 import { logOf } from './causes/app/health-checks.ts';
 import { isSerious } from './causes/traits.ts';
-import type { JudgedFinding } from './findings.ts';
 import type { Judgement } from './index.ts';
+import type { JudgedFinding } from './judged-finding.ts';
 
 type Declared = FactData<'target'>;
 

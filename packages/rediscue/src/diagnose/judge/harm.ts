@@ -5,8 +5,9 @@ import type { HarmLine } from './causes/harm/line.ts';
 import { isSerious } from './causes/traits.ts';
 import type { EndpointView, ProjectView } from './causes/view.ts';
 import { keyText } from './finding-key.ts';
-import type { JudgedFinding } from './findings.ts';
-import { isSwitchedOff, wasLookedAt } from './unusable.ts';
+import type { JudgedFinding } from './judged-finding.ts';
+import { isSwitchedOff } from './links/contact.ts';
+import { wasLookedAt } from './unusable.ts';
 
 export interface JudgedHarm {
   at: EndpointView;

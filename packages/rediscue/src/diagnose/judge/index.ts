@@ -1,6 +1,7 @@
 import { plural } from '../../common/plural.ts';
 import { neverConnected } from '../../facts/connection-state.ts';
 import type { Facts, NotChecked } from '../../facts/index.ts';
+import type { Link } from '../../facts/link.ts';
 import { appState, hasOtherFailure, unclearInLog } from './app-state.ts';
 import { observedOf } from './causes/app/watched/attempts.ts';
 import type { Cause, Severity } from './causes/define.ts';
@@ -15,8 +16,9 @@ import {
   nearest,
   severityRank,
 } from './explanations.ts';
-import type { JudgedFinding } from './findings.ts';
 import { isHarm, type JudgedHarm, judgeHarm } from './harm.ts';
+import { isOfWatchedApp, type JudgedFinding } from './judged-finding.ts';
+import { linksOf } from './links/index.ts';
 import { unreadComposeInputs } from './not-checked/compose-inputs.ts';
 import { isJudged, nothingDeclared } from './not-checked/nothing-judged.ts';
 import { outsiders, uncheckedServices } from './not-checked/outsiders.ts';
@@ -24,10 +26,10 @@ import { unseen } from './not-checked/refused-probes.ts';
 import { isOutOfTime, unanswered } from './not-checked/unanswered.ts';
 import { unseenOfApp } from './not-checked/watched-app.ts';
 import { detectInSetUps } from './other-set-ups.ts';
-import { closedToUs, isOfWatchedApp, isOnlyClosedToUs, withoutContradicted } from './seen-wins.ts';
 import { doubted, unusable } from './unusable.ts';
 import { urgencyOf, urgencyRank } from './urgency.ts';
 import { projectView } from './view.ts';
+import { closedToUs, isOnlyClosedToUs } from './watched.ts';
 
 type Status = 'healthy' | 'degraded' | 'down' | 'unknown';
 
@@ -41,6 +43,7 @@ interface JudgedRoot {
 
 export interface Judgement {
   project: ProjectView;
+  links: Link[];
   status: Status;
   /** Targets whose primary didn't answer, for no known reason. */
   unanswered: string[];
@@ -72,8 +75,7 @@ export function judge(facts: Facts, causes: readonly Cause[]): Judgement {
   const project = projectView(facts);
   const { findings: detected, undecided } = detectInSetUps(facts, project, causes);
   const harm = judgeHarm(project, detected);
-  const stated = detected.filter((each) => !isHarm(each) || harm.some(({ finding }) => finding === each));
-  const findings = withoutContradicted(stated, project);
+  const findings = detected.filter((each) => !isHarm(each) || harm.some(({ finding }) => finding === each));
   const by = explanations(findings);
   const roots = findings
     .filter((finding) => (by.get(finding) ?? []).length === 0)
@@ -117,6 +119,7 @@ export function judge(facts: Facts, causes: readonly Cause[]): Judgement {
   const isAppUnknown = isAppUnseen && (!isAnswer || neverConnected(observed));
   return {
     project,
+    links: linksOf(project),
     status: isAppUnknown ? 'unknown' : status,
     unanswered: unknown.map(({ target }) => target),
     roots: roots.map(({ finding, severity, chain }) => ({ finding, severity, chain })),

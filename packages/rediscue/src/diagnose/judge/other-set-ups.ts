@@ -8,7 +8,8 @@ import type { Action } from './actions/action.ts';
 import type { Cause } from './causes/define.ts';
 import { isSerious } from './causes/traits.ts';
 import type { ProjectView } from './causes/view.ts';
-import { type DetectionResult, detectAll, type JudgedFinding } from './findings.ts';
+import { type DetectionResult, detectAll } from './findings.ts';
+import type { JudgedFinding } from './judged-finding.ts';
 import { projectView } from './view.ts';
 
 const isComposeFile = (file = ''): boolean => composeName(file) !== null;

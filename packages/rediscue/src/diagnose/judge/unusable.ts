@@ -1,6 +1,8 @@
 import type { NotChecked } from '../../facts/index.ts';
-import { answers, doubtOf, doubtText } from './causes/declared/doubt.ts';
 import type { EndpointView, ProjectView, TargetView } from './causes/view.ts';
+import { answers, isSwitchedOff, wasContacted } from './links/contact.ts';
+import { doubtOf, doubtText } from './links/doubt.ts';
+import { linksOf } from './links/index.ts';
 
 /** Targets of which no address works, each with the stage that failed last. */
 export function unusable(targets: readonly TargetView[]): NotChecked[] {
@@ -8,13 +10,16 @@ export function unusable(targets: readonly TargetView[]): NotChecked[] {
     targets
       .filter((target) => target.declared !== undefined && !isSwitchedOff(target))
       // Others report the targets that could not be checked.
-      .filter((target) => wasLookedAt(target) && !target.entries.some(answers))
+      .filter((target) => wasLookedAt(target) && (!target.entries.some(answers) || hasFailingLink(target)))
       .map((target) => ({
         what: `${target.name} does not work`,
         why: `no known cause fits. ${target.entries.map(lastStage).join('; ') || 'No server could be contacted'}`,
       }))
   );
 }
+
+const hasFailingLink = ({ project, name }: TargetView): boolean =>
+  linksOf(project).some(({ target, state, witness }) => target === name && state === 'fails' && witness !== 'app');
 
 /** Targets that failed here, and that the application may not use in this way. */
 export const doubted = ({ targets }: ProjectView): NotChecked[] =>
@@ -23,19 +28,8 @@ export const doubted = ({ targets }: ProjectView): NotChecked[] =>
     return doubt ? { what: `${target.name} as your app uses it`, why: doubtText(doubt) } : [];
   });
 
-/** The application is configured to run without it. */
-export const isSwitchedOff = ({ declared }: TargetView): boolean =>
-  declared?.problems.some(({ kind }) => kind === 'disabled') ?? false;
-
 /** It was typed, or could be checked as an application that uses it would reach it. */
 export const wasLookedAt = (target: TargetView): boolean => wasContacted(target) && doubtOf(target) === null;
-
-const wasContacted = ({ consumers, outside, entries, endpoints }: TargetView): boolean =>
-  outside === null &&
-  // A named server in a cluster that we may not reach.
-  !(consumers.length === 0 && entries.length === 0 && endpoints.some((at) => at.get('appPods'))) &&
-  !(entries.length > 0 && entries.every((at) => at.get('auth')?.outcome === 'withheld')) &&
-  (consumers.length === 0 || consumers.some(({ looked }) => looked !== 'not' && looked !== 'absent'));
 
 function lastStage(at: EndpointView): string {
   const speak = at.get('speak');

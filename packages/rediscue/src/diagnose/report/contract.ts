@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { LogEnvironments } from '../../facts/app.ts';
 import { Sides } from '../../facts/found-settings.ts';
 import { HarmKind } from '../../facts/harm.ts';
+import { Link } from '../../facts/link.ts';
 import { FilePlace } from '../../facts/shared.ts';
 import { SurveyFact } from '../../facts/survey.ts';
 import { AppsFact } from '../../facts/surveyed-app.ts';
@@ -247,11 +248,15 @@ export const Report = z
       .optional()
       .meta({
         description:
-          'What was seen of the app itself. works: it got a good reply while it was watched, ' +
-          'or its health URL says that it can use Redis. fails: its connections, its log or its URL show a failure, ' +
-          'and `status` is never healthy. not-seen: `status` is about Redis alone.',
+          'What was seen of the app itself. works: it got a good reply while it was watched, Redis runs its ' +
+          'commands, or its health URL says that it can use Redis. fails: its connections, its log, its exit or its ' +
+          'URL show a failure, and `status` is never healthy. ' +
+          'not-seen: `status` is about Redis alone.',
       }),
     loggedError: LoggedError.optional(),
+    links: z.array(Link).optional().meta({
+      description: "What was seen of each app's use of each address. The verdict follows from these. Not from `audit`.",
+    }),
     durationMs: z.number().nonnegative(),
     look: z.enum(['live', 'files']).meta({ description: 'files: only files were read, as `rediscue audit` does.' }),
     budgetMs: z.number().nonnegative().meta({ description: 'Milliseconds; 0 where nothing was contacted.' }),

@@ -1,4 +1,11 @@
+import type { Link } from '../../facts/link.ts';
 import type { Report } from './contract.ts';
+
+const tried = { app: null, isRunning: false, isOfProject: true, witness: 'probe', at: null } as const;
+const working: Link = {
+  ...tried,
+  ...{ target: 'redis://queue.example:6380/0', address: 'queue.example:6380', state: 'works', stage: 'none' },
+};
 
 /** A report by hand for the renderers' tests: two faults, a warning, something unseen, and what hostile servers say. */
 export const sample: Report = {
@@ -12,6 +19,14 @@ export const sample: Report = {
   targets: [
     { name: 'redis://app:***@cache.example:6379/0', declaredIn: [{ file: '.env', line: 3 }], looked: true },
     { name: 'redis://queue.example:6380/0', declaredIn: [], looked: true },
+  ],
+  links: [
+    {
+      ...tried,
+      ...{ target: 'redis://app:***@cache.example:6379/0', address: 'cache.example:6379' },
+      ...{ state: 'fails', stage: 'login', setting: { name: 'REDIS_URL', place: { file: '.env', line: 3 } } },
+    },
+    working,
   ],
   rootCauses: [
     {
@@ -255,6 +270,7 @@ export const sample: Report = {
 export const healthySample: Report = {
   ...sample,
   status: 'healthy',
+  links: [working],
   rootCauses: [],
   findings: [],
   notChecked: [],

@@ -184,6 +184,7 @@ describe('the text of a report', () => {
       {
         ...sample,
         targets: [target],
+        links: sample.links?.slice(0, 1).map((link) => ({ ...link, stage: 'connection' })) ?? [],
         rootCauses: [
           {
             ...root,
@@ -214,7 +215,7 @@ describe('the text of a report', () => {
       { ...plain, width: 80 },
     );
     expect(text).toMatchInlineSnapshot(`
-      "✖ Your app can't reach Redis
+      "✖ Can't reach Redis with REDIS_URL in .env
 
         Nothing is running on cache.example:6379.
         Set in .env, line 3: REDIS_URL=redis://app:***@cache.example:6379/0

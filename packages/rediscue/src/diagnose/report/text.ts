@@ -24,14 +24,15 @@ import { appList, checkedSetUp, foundServers, serverList } from './text/running.
 import { sidesText } from './text/sides.ts';
 import { uncheckedSentences } from './text/unchecked.ts';
 import { observedIn, watchedApp } from './text/watched.ts';
-import { hasDoubtfulApp, isAppUnknown, verdictLine } from './verdict-line.ts';
+import { symbols, verdictOf } from './verdict/index.ts';
+import { isAppUnknown } from './verdict/unproven.ts';
 
-/** Marks of the verdicts, with and without UTF-8. */
+/** Marks of the verdicts without UTF-8, and their colours. */
 const marks = {
-  healthy: ['✔', '[ok]', 'green'],
-  degraded: ['!', '[!]', 'yellow'],
-  down: ['✖', '[x]', 'red'],
-  unknown: ['?', '[?]', 'yellow'],
+  works: ['[ok]', 'green'],
+  risk: ['[!]', 'yellow'],
+  fails: ['[x]', 'red'],
+  unknown: ['[?]', 'yellow'],
 } as const;
 
 /** How many warnings and reasons a screen shows; the others are counted. */
@@ -59,9 +60,10 @@ export const renderText: Render = (report, given) => {
 };
 
 function verdict(report: Report, options: RenderOptions, paint: Paint): string[] {
-  const [symbol, plainSymbol, colour] = marks[hasDoubtfulApp(report) ? 'unknown' : report.status];
+  const { mark, sentence } = verdictOf(report);
+  const [plainSymbol, colour] = marks[mark];
   const took = options.verbose ? ` (${milliseconds(report.durationMs)})` : '';
-  const line = `${options.unicode ? symbol : plainSymbol} ${clean(verdictLine(report))}${took}`;
+  const line = `${options.unicode ? symbols[mark] : plainSymbol} ${clean(sentence)}${took}`;
   return wrap(line, options.width, '  ', '').map((part) => paint([colour, 'bold'], part));
 }
 
@@ -76,7 +78,10 @@ function brief(report: Report, options: RenderOptions, paint: Paint): string[][]
   );
   // If no cause is known, the list of things that couldn't be checked is the answer.
   const isAnswer = report.status === 'unknown' || isUnexplained(report);
-  const reasons = isAnswer ? reasonsOf(report).slice(0, maxReasons) : [];
+  // A warning may have the reason already.
+  const isNew = ({ why }: Report['notChecked'][number]) =>
+    !report.rootCauses.some(({ summary }) => summary.includes(why));
+  const reasons = isAnswer ? reasonsOf(report).filter(isNew).slice(0, maxReasons) : [];
   // Standing advice, however serious, doesn't hide what is happening now.
   const isOnlyAdvice = report.status === 'degraded' && !serious.some(isHappening);
   const current = isOnlyAdvice ? lesser.filter(isHappening).slice(0, maxWarnings) : [];
@@ -95,7 +100,9 @@ function brief(report: Report, options: RenderOptions, paint: Paint): string[][]
     folded,
     // A server that the app can't use explains what could not be checked.
     notChecked:
-      report.status === 'down' && serious.length > 0 ? [] : report.notChecked.filter((note) => !reasons.includes(note)),
+      report.status === 'down' && serious.length > 0
+        ? []
+        : report.notChecked.filter((note) => !reasons.includes(note) && isNew(note)),
     isMore:
       serious.length > 0 ||
       harm.length > maxHarm ||

@@ -7,7 +7,8 @@ import { milliseconds, plural } from '../../common/text/layout.ts';
 import { type Diagnosed, diagnose } from '../../diagnose/index.ts';
 import type { Report } from '../../diagnose/report/contract.ts';
 import { containersIn } from '../../diagnose/report/text/container.ts';
-import { isAppUnknown } from '../../diagnose/report/verdict-line.ts';
+import { verdictOf } from '../../diagnose/report/verdict/index.ts';
+import { doubtedApps, isAppUnknown } from '../../diagnose/report/verdict/unproven.ts';
 import type { DiagnoseRequest } from '../../diagnose/request.ts';
 import { startCommandIn } from '../../diagnose/sources/files/start-command.ts';
 import { saveFacts } from '../../diagnose/sources/saved-facts.ts';
@@ -191,7 +192,7 @@ export async function diagnosisOf(
   if (context.signal.aborted) throw errors.interrupted({});
   if (options.saveFacts !== undefined) await saveFacts(options.saveFacts, checked.facts);
   // With saved facts, the report itself is the answer.
-  const isUnchecked = report.status === 'unknown' && options.facts === undefined;
+  const isUnchecked = verdictOf(report, { isAnswer: options.facts !== undefined }).exit === 3;
   return { report, project: request.project, failure: isUnchecked ? await whyUnchecked(checked) : null };
 }
 
@@ -199,6 +200,9 @@ async function whyUnchecked({ report, facts }: Checked): Promise<RediscueError> 
   const { targets, notChecked } = report;
   if (isAppUnknown(report) || (containersIn(report)?.isNamed && targets.length === 0))
     return errors.appNotSeen({ why: notChecked[0]?.why ?? 'nothing was seen' });
+  const [doubted] = doubtedApps(report);
+  const doubt = doubted && notChecked.find(({ what }) => what.startsWith(`${doubted.target} `));
+  if (doubt) return errors.appNotSeen({ why: doubt.why });
   // Without a target, its files could not be read in time.
   const reason = notChecked.find(
     ({ what }) => targets.length === 0 || targets.some(({ name }) => what.startsWith(name)),

@@ -1,5 +1,5 @@
+import { listed } from '../../common/text/listed.ts';
 import type { OwnProblem } from '../incidents/index.ts';
-import { listed } from '../incidents/rule-sentence.ts';
 import type { Incident } from '../store/tables/incidents.ts';
 import type { PlannedServer } from './plan.ts';
 

@@ -1,11 +1,11 @@
 import { isDeepStrictEqual } from 'node:util';
 import { hourMs } from '../../common/duration.ts';
+import { listed } from '../../common/text/listed.ts';
 import { drillsAt } from '../../facts/drills.ts';
 import type { DrillTrace } from '../../facts/harm.ts';
 import type { PlannedServer } from '../agent/plan.ts';
 import { type Diagnosis, IncidentBook, idOf, isTold, type News, remindedNext } from '../incidents/index.ts';
 import { stopClientStep } from '../incidents/next-step.ts';
-import { listed } from '../incidents/rule-sentence.ts';
 import { stepFields, stepText } from '../incidents/step.ts';
 import type { Notice } from '../notices/notice.ts';
 import type { Incident } from '../store/tables/incidents.ts';

@@ -1,9 +1,9 @@
 import { parseAddress } from '../../common/address.ts';
 import { numberText } from '../../common/number-text.ts';
 import { plural } from '../../common/plural.ts';
+import { listed } from '../../common/text/listed.ts';
 import type { PlannedServer } from '../agent/plan.ts';
 import { redisCli, withTarget } from '../incidents/next-step.ts';
-import { listed } from '../incidents/rule-sentence.ts';
 import { advice, commandStep, type Step } from '../incidents/step.ts';
 import { lasted } from '../reports/times.ts';
 import type { Incident } from '../store/tables/incidents.ts';

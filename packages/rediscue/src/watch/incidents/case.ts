@@ -1,4 +1,5 @@
 import { byName } from '../../common/by-name.ts';
+import { listed } from '../../common/text/listed.ts';
 import { type AlertRule, alertRules, faultOf, keptBy, type Wake } from '../../diagnose/judge/causes/alerts/index.ts';
 import { lostServer } from '../../diagnose/judge/causes/define.ts';
 import type { RootCause } from '../../diagnose/report/contract.ts';
@@ -8,7 +9,7 @@ import type { Incident } from '../store/tables/incidents.ts';
 import { canDoHarm, rootOf } from './explains.ts';
 import { nextStep } from './next-step.ts';
 import { covers, type Diagnosis, hasInfoOf, rootCausesOf } from './root-cause.ts';
-import { listed, ruleSentence, valueText } from './rule-sentence.ts';
+import { ruleSentence, valueText } from './rule-sentence.ts';
 import { stallSince } from './slow-log.ts';
 import { advice, commandStep, type Step } from './step.ts';
 import { isCurrent, wakeFor } from './urgency.ts';

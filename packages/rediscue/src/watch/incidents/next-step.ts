@@ -1,5 +1,6 @@
 import { commandFor, projectsRedis, splitAdvice } from '../../common/printed-command.ts';
 import { quoted } from '../../common/quoted.ts';
+import { listed } from '../../common/text/listed.ts';
 import { traitsOf } from '../../diagnose/judge/causes/traits.ts';
 import { readLog, type UsualStep } from '../../diagnose/judge/causes/usual-step.ts';
 import type { RootCause } from '../../diagnose/report/contract.ts';
@@ -9,7 +10,6 @@ import { firstFix } from '../../diagnose/report/same-cause.ts';
 import { configuredName } from '../../facts/source-name.ts';
 import { tlsOptions } from '../../redis/target/tls-options.ts';
 import type { PlannedServer } from '../agent/plan.ts';
-import { listed } from './rule-sentence.ts';
 import { advice, commandStep, runbookStep, type Step } from './step.ts';
 
 type Cause = Pick<RootCause, 'remedies' | 'question'> & Partial<Pick<RootCause, 'target'>>;

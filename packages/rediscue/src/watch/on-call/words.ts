@@ -1,4 +1,4 @@
-import { listed } from '../incidents/rule-sentence.ts';
+import { listed } from '../../common/text/listed.ts';
 import { isoTime } from '../notices/words.ts';
 import type { Incident } from '../store/tables/incidents.ts';
 import type { Calls } from './calls.ts';

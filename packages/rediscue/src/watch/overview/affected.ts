@@ -1,5 +1,6 @@
 import { plural } from '../../common/text/layout.ts';
 import { lowerFirst } from '../../common/text/letter-case.ts';
+import { listed } from '../../common/text/listed.ts';
 import type { Report } from '../../diagnose/report/contract.ts';
 import { inWords, sourcesOf } from '../../diagnose/report/declared-at.ts';
 import { writtenName } from '../../facts/source-name.ts';
@@ -9,7 +10,6 @@ import type { ApplicationState } from '../applications/errors.ts';
 import { connectedTo } from '../clients/connected.ts';
 import { clientName, isUnnamed } from '../clients/group.ts';
 import { storyIn } from '../events/story.ts';
-import { listed } from '../incidents/rule-sentence.ts';
 import { waitingFor } from '../incidents/waiting.ts';
 import { isAnswering } from '../probes/answering.ts';
 import type { Overview, State } from './contract.ts';

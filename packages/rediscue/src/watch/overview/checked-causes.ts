@@ -1,6 +1,7 @@
 import { duration, hourSeconds } from '../../common/duration.ts';
 import { numberText } from '../../common/number-text.ts';
 import { milliseconds, plural } from '../../common/text/layout.ts';
+import { listed } from '../../common/text/listed.ts';
 import type { Evidence, Report } from '../../diagnose/report/contract.ts';
 import type { FactData } from '../../facts/index.ts';
 import type { LogKind } from '../../facts/log-kinds.ts';
@@ -8,7 +9,6 @@ import { isReader } from '../../facts/replica-reader.ts';
 import type { Member } from '../agent/members.ts';
 import type { Wrong } from '../agent/status.ts';
 import type { BackupList } from '../backups/desk.ts';
-import { listed } from '../incidents/rule-sentence.ts';
 import { isAnswering } from '../probes/answering.ts';
 import { failureText } from '../probes/failure-text.ts';
 import type { Incident } from '../store/tables/incidents.ts';

@@ -2,10 +2,10 @@ import { addressText } from '../../common/address.ts';
 import { bytes } from '../../common/bytes.ts';
 import { numberText } from '../../common/number-text.ts';
 import { clean, milliseconds, plural } from '../../common/text/layout.ts';
+import { listed } from '../../common/text/listed.ts';
 import type { Evidence } from '../../diagnose/report/contract.ts';
 import type { FactData, ProbeName } from '../../facts/index.ts';
 import { queueLabel } from '../../facts/queue-names.ts';
-import { listed } from '../incidents/rule-sentence.ts';
 
 type Sentence<K extends ProbeName> = (data: FactData<K>, server: string) => string | null;
 

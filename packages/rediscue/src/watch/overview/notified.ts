@@ -1,5 +1,5 @@
+import { listed } from '../../common/text/listed.ts';
 import { remindedNext } from '../incidents/index.ts';
-import { listed } from '../incidents/rule-sentence.ts';
 import type { ChannelStatus } from '../notices/queue.ts';
 import { acknowledgedWords, acknowledgerOf } from '../on-call/acknowledged.ts';
 import { nextWords } from '../on-call/words.ts';

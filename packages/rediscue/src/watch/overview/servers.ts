@@ -1,7 +1,7 @@
 import { numberText } from '../../common/number-text.ts';
 import { plural } from '../../common/text/layout.ts';
+import { listed } from '../../common/text/listed.ts';
 import type { Member } from '../agent/members.ts';
-import { listed } from '../incidents/rule-sentence.ts';
 import { failureText } from '../probes/failure-text.ts';
 import type { Overview, State } from './contract.ts';
 

@@ -1,10 +1,10 @@
 import { dayMs } from '../../common/duration.ts';
 import { clean } from '../../common/text/layout.ts';
 import { upperFirst } from '../../common/text/letter-case.ts';
+import { listed } from '../../common/text/listed.ts';
 import type { Report } from '../../diagnose/report/contract.ts';
 import { type CauseItem, itemsOf } from '../../diagnose/report/same-cause.ts';
 import type { FactData } from '../../facts/index.ts';
-import { listed } from '../incidents/rule-sentence.ts';
 import type { Overview } from './contract.ts';
 
 type UpcomingItem = Overview['coming'][number];

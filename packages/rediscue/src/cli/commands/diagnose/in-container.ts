@@ -2,7 +2,7 @@ import { quoted } from '../../../common/quoted.ts';
 import { clean, wrap } from '../../../common/text/layout.ts';
 import { isSerious } from '../../../diagnose/judge/causes/traits.ts';
 import type { Report } from '../../../diagnose/report/contract.ts';
-import { verdictLine } from '../../../diagnose/report/verdict-line.ts';
+import { verdictOf } from '../../../diagnose/report/verdict/index.ts';
 import { optionFor } from '../../../facts/app-container-state.ts';
 import type { AppContainersFact } from '../../../facts/app-containers.ts';
 import { type ContainerCopy, diagnoseInContainer } from '../../../run/diagnose/diagnose-container.ts';
@@ -63,7 +63,7 @@ function copyText({ command, hasOwnNetwork }: ContainerCopy, terminal: Terminal)
 function copyQuestion(copy: ContainerCopy, report: Report, terminal: Terminal): string {
   const summary = report.rootCauses.find(isSerious)?.summary ?? "Its log doesn't show whether your app works.";
   return [
-    paragraph(`${verdictLine(report)}. ${summary}`, terminal),
+    paragraph(`${verdictOf(report).sentence}. ${summary}`, terminal),
     '',
     paragraph(`A copy of the container ${copy.name} can show what the app does. It runs:`, terminal),
     copyText(copy, terminal),

@@ -1,15 +1,15 @@
 import { duration } from '../../../common/duration.ts';
 import { dayAndTime } from '../../../common/local-time.ts';
 import { clean, wrap } from '../../../common/text/layout.ts';
+import { listed } from '../../../common/text/listed.ts';
 import { endpointsOf } from '../../../diagnose/report/endpoint-facts.ts';
 import { harmText } from '../../../diagnose/report/text/harm.ts';
-import { verdictLine } from '../../../diagnose/report/verdict-line.ts';
+import { verdictOf } from '../../../diagnose/report/verdict/index.ts';
 import type { Unclear } from '../../../watch/agent/now.ts';
 import type { Wrong } from '../../../watch/agent/status.ts';
 import { unwatchedSentence } from '../../../watch/agent/unwatched.ts';
 import type { Happenings } from '../../../watch/commands/what-happened.ts';
 import { goneSince } from '../../../watch/incidents/current.ts';
-import { listed } from '../../../watch/incidents/rule-sentence.ts';
 import { type Step, stepText } from '../../../watch/incidents/step.ts';
 import { waitingFor } from '../../../watch/incidents/waiting.ts';
 import { acknowledgerOf } from '../../../watch/on-call/acknowledged.ts';
@@ -93,7 +93,7 @@ export function rememberedText({ document, report, incidents }: Happenings, widt
   const paragraphs = [
     lines.length > 0 ? lines : [nothing],
     unread,
-    report.status === 'healthy' ? [] : [`${verdictLine(report)}. See why: rediscue diagnose`],
+    report.status === 'healthy' ? [] : [`${verdictOf(report).sentence}. See why: rediscue diagnose`],
     wrap(
       `Counters begin at a server's last start${start}. \`rediscue watch\` records each incident with its time.`,
       width,

@@ -5,12 +5,15 @@ import { evidenceLine } from '../../../diagnose/report/evidence-line.ts';
 import { offeredRunbook, refusalOf, runsWithSudo, usableCommands } from '../../../diagnose/report/offer.ts';
 import { runbookCommand } from '../../../diagnose/report/run-command.ts';
 import { appList, checkedSetUp, serverList } from '../../../diagnose/report/text/running.ts';
+import { symbols, verdictOf } from '../../../diagnose/report/verdict/index.ts';
 import type { Kept } from '../tool.ts';
 import { data, evidence, more } from './parts.ts';
 
 export const ReportAnswer = z.object({
   status: Report.shape.status,
   app: Report.shape.app,
+  /** The report's first line, and what was seen of each app. */
+  verdict: z.object({ data }),
   causes: z.array(
     RootCause.pick({ code: true, severity: true, basis: true }).extend({
       title: z.string(),
@@ -59,7 +62,8 @@ function runningIn(report: Report): Pick<ReportAnswer, 'running'> {
 /** What an assistant needs of a report: the root causes, how to fix them, and what proves them. */
 export async function answerOf({ id, document }: Kept<Report>): Promise<ReportAnswer> {
   const { manual } = await import('../../../diagnose/verdict.ts');
-  const { status, app, rootCauses, harm, notChecked } = document;
+  const { status, app, links, rootCauses, harm, notChecked } = document;
+  const { mark, sentence } = verdictOf(document);
   const cited = new Map<Evidence, string>();
   const cite = (name: string, code: string) => {
     const found = document.evidence.find((entry) => entry.id === name);
@@ -85,6 +89,7 @@ export async function answerOf({ id, document }: Kept<Report>): Promise<ReportAn
   return {
     status,
     ...(app && { app }),
+    verdict: { data: { says: `${symbols[mark]} ${sentence}`, ...(links && { links }) } },
     causes,
     ...(harm && { harm: { data: harm.map(({ summary, next }) => ({ summary, next })) } }),
     ...runningIn(document),

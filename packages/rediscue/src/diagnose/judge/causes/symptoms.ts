@@ -24,6 +24,22 @@ export const refusedLogins = [
 /** One side uses TLS, and the other doesn't. */
 export const wrongTls = ['tls/server-is-plaintext', 'tls/server-expects-tls'] as const satisfies readonly CauseCode[];
 
+/** Faults that keep a client from getting any reply, and that depend on where and how it connects. */
+export const beforeReply = [
+  ...deadEnds,
+  ...wrongTls,
+  'tls/untrusted-issuer',
+  'tls/name-mismatch',
+  'tls/client-certificate-required',
+  'config/invalid-url',
+  'config/wrong-port',
+  'config/localhost-in-container',
+  'config/service-name-outside-network',
+  'network/port-not-published',
+  'container/never-created',
+  'process/not-running',
+] as const satisfies readonly CauseCode[];
+
 /** Symptoms of a server that could not start. */
 export const failedStart = [
   'network/nothing-listening',

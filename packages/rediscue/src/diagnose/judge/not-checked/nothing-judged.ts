@@ -3,7 +3,8 @@ import type { NotChecked } from '../../../facts/index.ts';
 import { stopsProject } from '../../../facts/stops-project.ts';
 import { isOfProject } from '../causes/cloud/cloud.ts';
 import type { ProjectView } from '../causes/view.ts';
-import { isSwitchedOff, wasLookedAt } from '../unusable.ts';
+import { isSwitchedOff } from '../links/contact.ts';
+import { wasLookedAt } from '../unusable.ts';
 
 /** Things other than programs and targets that say something of a Redis, and that causes judge. */
 const aboutRedis = [

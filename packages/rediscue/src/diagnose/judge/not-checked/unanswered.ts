@@ -4,7 +4,8 @@ import type { Facts, NotChecked } from '../../../facts/index.ts';
 import { neverAnswered, stoppedAnswering } from '../../../facts/timeouts.ts';
 import { endpointAt, isSentinel } from '../causes/live/index.ts';
 import type { EndpointView, ProjectView, TargetView } from '../causes/view.ts';
-import { isSwitchedOff, wasLookedAt } from '../unusable.ts';
+import { isSwitchedOff } from '../links/contact.ts';
+import { wasLookedAt } from '../unusable.ts';
 
 /** A target of which it is unknown whether it works. */
 interface Unanswered {

@@ -2,9 +2,8 @@ import type { Facts, FilePlace } from '../../../facts/index.ts';
 import { writtenAt } from '../../../facts/source-name.ts';
 import { appState } from '../../judge/app-state.ts';
 import { worded } from '../../judge/basis.ts';
-import type { JudgedFinding } from '../../judge/findings.ts';
 import type { Judgement } from '../../judge/index.ts';
-import { isOfWatchedApp } from '../../judge/seen-wins.ts';
+import { isOfWatchedApp, type JudgedFinding } from '../../judge/judged-finding.ts';
 import { wasLookedAt } from '../../judge/unusable.ts';
 import type { Report, RootCause } from '../contract.ts';
 import { type ReadFile, reportedFixes, withOwnTools } from './fixes.ts';
@@ -13,7 +12,7 @@ import { oneForEachMistake } from './same-mistake.ts';
 
 /** The judgement in the words of the contract. */
 export function toReport(
-  { project, status, roots, findings, harm, notChecked, unanswered }: Judgement,
+  { project, links, status, roots, findings, harm, notChecked, unanswered }: Judgement,
   facts: Facts,
   durationMs: number,
   read?: ReadFile,
@@ -54,6 +53,7 @@ export function toReport(
     takenAt: facts.takenAt,
     status,
     ...appState(project, findings),
+    ...(facts.look === 'live' && { links }),
     durationMs: Math.round(durationMs),
     look: facts.look,
     budgetMs: facts.budgetMs,

@@ -82,7 +82,8 @@ export function appNotSeen(report: Report, options: RenderOptions): string[] {
   const works = status === 'healthy' || (status === 'degraded' && missingContainers(report, options).length > 0);
   if (!works || look !== 'live' || app === undefined || observedIn(report) !== undefined) return [];
   const text = (line: string) => wrap(clean(line), width - 2, '  ');
-  if (app === 'works') return text("Your app's health URL says that it can use Redis.");
+  if (report.links?.some(({ state, witness }) => state === 'works' && witness === 'app'))
+    return text("Your app's health URL says that it can use Redis.");
   const log = evidence.find(({ probe }) => probe === 'appLog')?.data as AppLogFact | undefined;
   const hosted = evidence.find(({ probe }) => probe === 'hostedLogs')?.data as HostedLogsFact | undefined;
   if (hosted !== undefined) {
@@ -111,6 +112,8 @@ export function appNotSeen(report: Report, options: RenderOptions): string[] {
       ...text(`Your app may fail all the same. ${strange.name} has an error that Rediscue doesn't know:`),
       ...wrap(clean(strange.text), width - 4, '    '),
     ];
+  // The verdict has said what was seen of it.
+  if (app === 'works') return [];
   if (log === undefined && containersIn(report)?.isNamed) return text('Your app itself was not checked.');
   const running = runningApp(report);
   const byLog = '    rediscue diagnose --log app.log';

@@ -7,7 +7,6 @@ import { isOwnMachine, plainAddress } from '../../../common/own-machine.ts';
 import type { SurveyedApp } from '../../../facts/surveyed-app.ts';
 import { realFolder } from '../../../redis/target/compose-origin.ts';
 import { processLayer, targetsFromLayers } from '../../sources/files/environment/index.ts';
-import { environmentNamed, modeOf, namesEnvironment } from '../../sources/files/project/environments.ts';
 import type { HostApp } from '../../sources/files/project/set-up.ts';
 import { readContainerLog } from '../../sources/probes/app/container-logs.ts';
 import { serviceAround } from '../../sources/probes/host/service-processes.ts';
@@ -20,7 +19,7 @@ import { containerLog } from '../../sources/probes/runtime/service-logs.ts';
 import { resolveHost } from '../../sources/probes/wire/resolve.ts';
 import type { Survey } from '../index.ts';
 import { containerApps } from './containers.ts';
-import { runsInProject } from './processes.ts';
+import { isTestRun, modesOf, runsInProject } from './processes.ts';
 import { type UnitApp, unitApps } from './units.ts';
 
 const lookupMs = 500;
@@ -145,7 +144,7 @@ async function ofProcess(
   const isClient = peers.length > 0 || program.usesRedis;
   if (!isClient && !(program.isOfProject && sockets.some(({ peer }) => peer === null))) return null;
   const modes = await modesOf(each, all);
-  if (each.words.includes('--test') || namesEnvironment(modeOf(modes) ?? '', 'test')) return null;
+  if (isTestRun(each, modes)) return null;
   const name = `${basename(each.executable)} (PID ${each.pid})`;
   // Root must not read a file that another user names, and send it to that user's server.
   const variables = Object.entries({ ...modes, ...each.variables })
@@ -159,13 +158,6 @@ async function ofProcess(
     envFiles: envFilesIn(each.words, each.folder, all.project),
     usesOwnVariables: ofVariables.some(isConnectedTo),
   };
-}
-
-/** The variables that choose its environment. */
-async function modesOf(each: Candidate, { system }: Candidates): Promise<Record<string, string>> {
-  const names = environmentNamed('');
-  const all = (await system.environment(each)).map((line) => line.split(/=(.*)/s, 2));
-  return Object.fromEntries(all.filter(([name = '']) => Object.hasOwn(names, name)));
 }
 
 const envFilesIn = (words: readonly string[], folder: string, project: string): string[] =>

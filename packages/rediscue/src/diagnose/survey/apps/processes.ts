@@ -1,6 +1,7 @@
 import { existsSync, statSync } from 'node:fs';
 import { basename, dirname, join, relative } from 'node:path';
 import { plainApp } from '../../../facts/app-entry.ts';
+import { environmentNamed, modeOf, namesEnvironment } from '../../sources/files/project/environments.ts';
 import { errorsInFile } from '../../sources/probes/app/found-logs.ts';
 import { ifThere } from '../../sources/probes/app/usual-logs.ts';
 import { serviceAround } from '../../sources/probes/host/service-processes.ts';
@@ -19,6 +20,16 @@ interface Family {
   /** The path that opens each of their log files. */
   files: Map<string, string>;
 }
+
+/** The variables that choose its environment. */
+export async function modesOf(each: Candidate, { system }: Candidates): Promise<Record<string, string>> {
+  const names = environmentNamed('');
+  const all = (await system.environment(each)).map((line) => line.split(/=(.*)/s, 2));
+  return Object.fromEntries(all.filter(([name = '']) => Object.hasOwn(names, name)));
+}
+
+export const isTestRun = ({ words }: Candidate, modes: Record<string, string>): boolean =>
+  words.includes('--test') || namesEnvironment(modeOf(modes) ?? '', 'test');
 
 /** A process, its workers and those that write to the same log are one app. `units` are apps already. */
 export async function processApps(
@@ -47,7 +58,16 @@ export async function processApps(
     else other.members.push(...family.members);
     for (const [file, path] of family.files) other?.files.set(file, path);
   }
-  return joined.map((family) => processApp(family, candidates));
+  return Promise.all(
+    joined.map(async (family) => {
+      const app = processApp(family, candidates);
+      const areTests = await Promise.all(
+        family.members.slice(0, maxFiles).map(async (each) => isTestRun(each, await modesOf(each, candidates))),
+      );
+      if (areTests.includes(true)) app.fact.isTestRun = true;
+      return app;
+    }),
+  );
 }
 
 /** A clone inside the project, such as an example, is a project of its own. */

@@ -5,18 +5,19 @@ import { containerOf } from '../declared/seen-working.ts';
 import type { EndpointView, TargetView } from '../define.ts';
 import { isConnected } from '../live/index.ts';
 
-type Client = NonNullable<ReturnType<typeof entriesOf>>[number];
+export type Client = NonNullable<ReturnType<typeof entriesOf>>[number];
 
 const entriesOf = (at: EndpointView) => at.value('clients')?.entries;
 
-/** The app's connections, as the servers of these targets list them. */
-export const clientsOf = ({ connections, network }: SurveyedApp, targets: readonly TargetView[]): Client[] =>
-  targets
-    .flatMap(({ endpoints }) => endpoints.flatMap((at) => entriesOf(at) ?? []))
-    .filter(
-      ({ address }) =>
-        connections?.some(({ from }) => from === address) || network.includes(parseAddress(address)?.host ?? ''),
-    );
+/** The app's connections, as this server lists them. */
+export const clientsAt = ({ connections, network }: SurveyedApp, at: EndpointView): Client[] =>
+  (entriesOf(at) ?? []).filter(
+    ({ address }) =>
+      connections?.some(({ from }) => from === address) || network.includes(parseAddress(address)?.host ?? ''),
+  );
+
+export const clientsOf = (app: SurveyedApp, targets: readonly TargetView[]): Client[] =>
+  targets.flatMap(({ endpoints }) => endpoints.flatMap((at) => clientsAt(app, at)));
 
 /** Whether it has a connection to one of them. Undefined: that can't be seen. */
 export function isConnectedTo(app: SurveyedApp, targets: readonly TargetView[]): boolean | undefined {
@@ -33,18 +34,26 @@ export function isConnectedTo(app: SurveyedApp, targets: readonly TargetView[]):
 export const isLoggedIn = ({ user, name, library, database = 0, flags }: Client): boolean =>
   !['default', ''].includes(user) || name !== '' || library !== '' || database > 0 || /[bPx]/.test(flags);
 
-/** The running apps that the files give this target. */
-export function appsBehind(target: TargetView): SurveyedApp[] {
-  const { apps = [], project } = target.machine.get('apps') ?? {};
-  const containers = target.consumers.map((consumer) => containerOf(target, consumer)?.name);
-  const folders = target.consumers.filter(({ runs }) => runs === 'host').map(({ folder }) => folder);
-  const runsIn = (app: SurveyedApp, folder: string): boolean =>
+/** The files give it this target. */
+export function isBehind(app: SurveyedApp, target: TargetView): boolean {
+  const project = target.machine.get('apps')?.project;
+  const runsIn = (folder: string): boolean =>
     folder === '.' || (project !== undefined && `${app.folder}/`.startsWith(join(project, folder, '/')));
-  const isBehind = (app: SurveyedApp): boolean =>
-    app.runner === 'container' ? containers.includes(app.name) : folders.some((folder) => runsIn(app, folder));
-  return apps.filter((app) => app.isOfProject && app.state === 'running' && isBehind(app));
+  return (
+    app.isOfProject &&
+    target.consumers.some((consumer) =>
+      app.runner === 'container'
+        ? containerOf(target, consumer)?.name === app.name
+        : consumer.runs === 'host' && runsIn(consumer.folder),
+    )
+  );
 }
 
-/** It has got past its greeting there. */
+/** The running apps that the files give this target. */
+export const appsBehind = (target: TargetView): SurveyedApp[] =>
+  (target.machine.get('apps')?.apps ?? []).filter((app) => app.state === 'running' && isBehind(app, target));
+
+export const isPastGreeting = ({ command }: Client): boolean => !/^(?:auth|hello|client|ping|null|$)/i.test(command);
+
 export const sendsCommands = (app: SurveyedApp, targets: readonly TargetView[]): boolean =>
-  clientsOf(app, targets).some(({ command }) => !/^(?:auth|hello|client|ping|null|$)/i.test(command));
+  clientsOf(app, targets).some(isPastGreeting);

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { AppLogEvent } from '../../../../facts/index.ts';
 import type { ObservedConnection } from '../../../../facts/observed.ts';
 import { errorRow } from '../../../../redis/errors/table/index.ts';
-import { verdictLine } from '../../../report/verdict-line.ts';
+import { verdictOf } from '../../../report/verdict/index.ts';
 import { readAppLog } from '../../../sources/probes/app/log/index.ts';
 import { verdictOn } from '../../../verdict.ts';
 import { projectView } from '../../view.ts';
@@ -137,8 +137,8 @@ test('a restart explains a connection that was lost just before it', () => {
 
 test.each([
   [false, 'Your app logged an error, which may not be about Redis'],
-  [true, 'Your app gets errors when it uses Redis'],
+  [true, 'Your app gets errors from Redis'],
 ])('the headline for a broken pipe, if the log names Redis: %s', (isRedis, headline) => {
   const lost = event({ error: 'connection/lost', kind: 'connection-lost', address: null, dependency: null, isRedis });
-  expect(verdictLine(verdictOn(exampleFacts(withLog([lost], { lines: 1 })), 0))).toBe(headline);
+  expect(verdictOf(verdictOn(exampleFacts(withLog([lost], { lines: 1 })), 0)).sentence).toBe(headline);
 });

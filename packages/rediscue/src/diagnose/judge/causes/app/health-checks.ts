@@ -39,7 +39,7 @@ export function stateOf(target: TargetView): 'healthy' | 'failing' | 'unknown' {
   if (problems.some(({ kind }) => kind === 'disabled')) return 'unknown';
   if (target.consumers.length > 0 && target.consumers.every(({ looked }) => looked === 'not')) return 'unknown';
   const served = servedOf(target);
-  if (served.some((at) => isUsable(at) && !stops(at))) return 'healthy';
+  if (served.some((at) => isUsable(at) && !stopsApp(at))) return 'healthy';
   // The application can reach the server from where it runs, but its credentials weren't tried there.
   if (served.some((at) => isReachedInPlace(at) && at.get('auth')?.outcome === 'not-judged')) return 'unknown';
   if (served.some(wasChecked)) return 'failing';
@@ -47,7 +47,7 @@ export function stateOf(target: TargetView): 'healthy' | 'failing' | 'unknown' {
 }
 
 /** The servers that hold the data: with Sentinels, the primary that they report. */
-function servedOf(target: TargetView): readonly EndpointView[] {
+export function servedOf(target: TargetView): readonly EndpointView[] {
   if (target.declared?.kind !== 'sentinel') return target.entries;
   const primaries = target.endpoints.filter((at) => at.get('learned')?.as === 'primary');
   return primaries.length > 0 ? primaries : target.entries;
@@ -62,7 +62,7 @@ function wasChecked(at: EndpointView): boolean {
   );
 }
 
-function stops(at: EndpointView): boolean {
+export function stopsApp(at: EndpointView): boolean {
   const write = at.get('write');
   return write?.state === 'refused' && stopping.test(write.error ?? '') && at.target.declared?.readOnly !== true;
 }

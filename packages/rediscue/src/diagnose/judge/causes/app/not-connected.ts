@@ -2,6 +2,7 @@ import { minuteMs } from '../../../../common/duration.ts';
 import { upperArticle } from '../../../../common/text/letter-case.ts';
 import { appName, plainApp } from '../../../../facts/app-entry.ts';
 import type { AppError, SurveyedApp } from '../../../../facts/surveyed-app.ts';
+import { isLeftOut, unknownError } from '../../links/by-app.ts';
 import { type CauseFinding, defineCause, type ProjectView } from '../define.ts';
 import { deadServer } from '../example-servers.ts';
 import { exampleNow } from '../examples.ts';
@@ -9,9 +10,8 @@ import { type Action, fix, run } from '../fixes/index.ts';
 import { startFailedService } from '../fixes/manager.ts';
 import { quoted } from '../live/index.ts';
 import { isSerious } from '../traits.ts';
-import { isConnectedTo } from './app-clients.ts';
 import { appsOf } from './apps.ts';
-import { brief, reportsRedisWorks, stateOf } from './health-checks.ts';
+import { brief } from './health-checks.ts';
 import { errorsOfAllLogs } from './logged-errors.ts';
 import { sentences } from './logged-words.ts';
 import { refusalOf } from './service-errors.ts';
@@ -19,27 +19,10 @@ import { cannotLogIn, pointsNowhere } from './settings/compare.ts';
 import { sidesOf } from './settings/sides.ts';
 import { type ComparedApp, comparedApps, inForce } from './settings/wrong.ts';
 
-const recentMs = 10 * minuteMs;
-
-/** Of its present run, or of the runs that crashed. */
-function unknownError({ errors, restarts, startedAt }: SurveyedApp, nowMs: number): AppError | undefined {
-  const sinceMs = Math.max(nowMs - recentMs, (restarts === 0 && Date.parse(startedAt ?? '') - 1000) || 0);
-  return errors.findLast(({ error, at }) => error === null && Date.parse(at ?? '') > sinceMs);
-}
-
-/** The apps that should use Redis and don't, for no known reason. One without errors may only be idle. */
+/** The apps that should use Redis and don't, for no known reason. */
 export function unconnectedApps(project: ProjectView): SurveyedApp[] {
-  const { targets, nowMs } = project;
-  const apps = appsOf(project).filter((app) => {
-    const error = unknownError(app, nowMs);
-    const isMeant = app.isSetToUseRedis || error?.namesRedis;
-    // Another project's app only has errors outside a project, where its log is read.
-    if (!isMeant || (!app.isOfProject && app.errors.length === 0) || (app.connections?.length ?? 0) > 0) return false;
-    const isConnected = isConnectedTo(app, targets);
-    return app.keepsCrashing ? !isConnected : app.state === 'running' && isConnected === false && error !== undefined;
-  });
-  if (apps.length === 0 || reportsRedisWorks(project)) return [];
-  if (targets.some((target) => stateOf(target) === 'failing')) return [];
+  const apps = appsOf(project).filter((app) => isLeftOut(app, project));
+  if (apps.length === 0) return [];
   const explained = errorsOfAllLogs(project).flatMap((error) => (isSerious(error) ? error.writer?.name : []));
   const failed = project.machine.get('foundLogs')?.failedServices?.filter(({ error }) => error !== null) ?? [];
   return apps.filter(({ name }) => !explained.includes(name) && !failed.some((each) => each.name === name));

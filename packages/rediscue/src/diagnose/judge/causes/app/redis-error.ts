@@ -1,11 +1,47 @@
-import { defineWatchedCause } from '../define.ts';
+import { plainApp } from '../../../../facts/app-entry.ts';
+import { linksOf } from '../../links/index.ts';
+import { type CauseFinding, cite, defineCause, type ProjectView, refusedLogins } from '../define.ts';
+import type { ExampleFacts } from '../examples.ts';
+import { fix } from '../fixes/index.ts';
 import { connection, noReply, refusal, watched } from './watched/examples.ts';
 
 const notACluster = refusal('CLUSTER SLOTS', 'ERR', 'reply/not-a-cluster');
 const dropped = connection(noReply('dropped', 'ECONNRESET'));
 
-export default defineWatchedCause({
+/** Only the server shows it: the app may hide the error, or log it where we can't see. */
+function refusedApps(project: ProjectView): CauseFinding[] {
+  return linksOf(project).flatMap(({ app, state, client, quote, target: name }): CauseFinding | [] => {
+    const target = project.targets.find((each) => each.name === name);
+    if (state !== 'fails' || client === undefined || app === null || target === undefined) return [];
+    const isWithout = quote === 'NOAUTH';
+    return {
+      which: app.replace(/ \(PID \d+\)$/, ''),
+      target: target.name,
+      basis: 'seen',
+      severity: 'error',
+      summary: isWithout
+        ? `Redis refuses the commands of ${app} (NOAUTH): its connection from ${client} hasn't logged in.`
+        : `Redis keeps refusing the logins of ${app} (WRONGPASS).`,
+      evidence: cite(isWithout ? 'clients' : 'acl', ...target.endpoints),
+      concerns: target.endpoints.map(({ subject }) => subject),
+      causedBy: ['app/running-with-other-settings', 'config/change-not-applied', ...refusedLogins],
+      remedies: fix(`Give each client of ${app} the server's present password, and restart it`),
+    };
+  });
+}
+
+/** The server's ACL LOG has this many refused logins from the address of the app's container. */
+function withRefusedLogins(count: number, ageSeconds: number): ExampleFacts {
+  const entry = { count, ageSeconds, reason: 'auth', object: 'AUTH', username: 'default' } as const;
+  return {
+    endpoints: { 'redis.example:6379': { acl: { log: { value: [{ ...entry, client: '172.18.0.3:41002' }] } } } },
+    machine: { apps: { apps: [plainApp('container', 'shop-web-1', { network: ['172.18.0.3'] })] } },
+  };
+}
+
+export default defineCause({
   code: 'app/redis-error',
+  scope: 'project',
   title: 'The application gets an error when it uses Redis',
   meaning:
     'Rediscue saw a connection or a command of the application fail. That counts more than a check from here, ' +
@@ -14,8 +50,10 @@ export default defineWatchedCause({
     'With `rediscue diagnose -- COMMAND`, a connection fails or Redis refuses a command, and no later try works. ' +
     'It also counts a lost command or subscription that is never repeated. ' +
     'Errors that have a cause of their own, such as NOAUTH, are reported as that cause. If the application goes on ' +
-    'after a refused CONFIG, CLIENT, INFO or the like, it is a warning.',
+    'after a refused CONFIG, CLIENT, INFO or the like, it is a warning. ' +
+    'For an app that already runs, the server shows that it keeps refusing its logins, or its commands with NOAUTH.',
   advice: 'Go through the likely causes in the report. Then run the same command again.',
+  detect: refusedApps,
   examples: {
     bad: [
       {
@@ -28,8 +66,10 @@ export default defineWatchedCause({
         facts: watched({ connections: [connection({ goodReplies: 0, refusals: [notACluster] })] }),
         says: 'orders.js:12 sends CLUSTER SLOTS',
       },
+      { name: 'Redis keeps refusing its logins', facts: withRefusedLogins(9, 1), says: 'logins of shop-web-1' },
     ],
     good: [
+      { name: 'its logins were refused a while ago', facts: withRefusedLogins(9, 60) },
       { name: 'a later connection works', facts: watched({ connections: [{ ...dropped, isHealed: true }] }) },
       {
         name: 'a consumer group exists already',

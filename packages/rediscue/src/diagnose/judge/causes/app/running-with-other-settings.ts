@@ -1,66 +1,20 @@
-import { clientHost } from '../../../../common/address.ts';
-import { isLoopback } from '../../../../common/own-machine.ts';
-import { isAbove } from '../../../../facts/info.ts';
+import { plainApp } from '../../../../facts/app-entry.ts';
 import type { Difference, RunningApp } from '../../../../facts/running-apps.ts';
+import { isLockedOut, isLoginRefused } from '../../links/by-server.ts';
 import { placeText } from '../declared/places.ts';
 import { type CauseFinding, cite, defineCause, type EndpointView, type ProjectView } from '../define.ts';
 import type { ExampleFacts } from '../examples.ts';
 import { fix } from '../fixes/index.ts';
-import { callsOf } from '../live/index.ts';
-import { isLoggedIn } from './app-clients.ts';
+import { clientsAt } from './app-clients.ts';
 import { sentences } from './logged-words.ts';
-
-const recentSeconds = 10;
-
-/** Redis refused the login of one of its connections. Or it keeps refusing this machine, and the app has none. */
-function isRefused(
-  { connections, startedAtMs }: RunningApp,
-  { part }: Difference,
-  at: EndpointView,
-  windowMs: number,
-): boolean {
-  const log = at.get('acl')?.log;
-  if (log?.state !== 'ok' || at.get('auth')?.outcome === 'rejected') return false;
-  const user = at.target.declared?.username ?? 'default';
-  const isLocal = (client: string) =>
-    isLoopback(clientHost(client)) || connections.some(({ from }) => clientHost(from) === clientHost(client));
-  return log.value.some(({ reason, client, count, ageSeconds, username }) => {
-    if (reason !== 'auth' || (username === user) !== (part === 'password')) return false;
-    if (connections.some(({ from }) => from === client)) return true;
-    if (startedAtMs === null || at.nowMs - ageSeconds * 1000 < startedAtMs) return false;
-    // With --pid, the user does what fails at any time in the window, and maybe only once.
-    const isCurrent = ageSeconds < recentSeconds + windowMs / 1000 && (count > 1 || windowMs > 0);
-    return isCurrent && isLocal(client) && !connections.some(({ isSteady }) => isSteady);
-  });
-}
-
-/**
- * A client that sends no password gets NOAUTH, which ACL LOG doesn't record. The counters of its last command do: that
- * was refused during the check, or has never been run.
- */
-function isLockedOut({ connections }: RunningApp, at: EndpointView): boolean {
-  if (at.info('errorstat_NOAUTH') === undefined) return false;
-  const errors = at.value('rates')?.errors;
-  const own = (at.value('clients')?.entries ?? []).filter(({ address }) =>
-    connections.some(({ from }) => from === address),
-  );
-  return own.some((client) => {
-    const command = client.command.toLowerCase();
-    // Health checks and Rediscue send PING without a login, too.
-    if (isLoggedIn(client) || command === 'ping') return false;
-    const refused = errors?.commands.find((each) => each.command.toLowerCase().replace(' ', '|') === command)?.refused;
-    const hasNeverRun = callsOf(at, command) === 0 && /rejected_calls=[1-9]/.test(at.info(`cmdstat_${command}`) ?? '');
-    return hasNeverRun || (isAbove(refused, 0) && isAbove(errors?.codes.NOAUTH, 0));
-  });
-}
 
 function findingOf(app: RunningApp, difference: Difference, project: ProjectView): CauseFinding | null {
   const { part, variable, address, configured, place, isFileNewer } = difference;
   const endpoints = project.targets.find(({ name }) => name === difference.target)?.endpoints ?? [];
-  const isLogin = part === 'password' || part === 'user';
-  const windowMs = project.machine.get('runningApps')?.windowMs ?? 0;
-  const locking = part === 'password' ? endpoints.find((at) => isLockedOut(app, at)) : undefined;
-  const refusing = locking ?? (isLogin ? endpoints.find((at) => isRefused(app, difference, at, windowMs)) : undefined);
+  const seen = plainApp('process', app.program, { connections: app.connections });
+  const isLocking = (at: EndpointView) => clientsAt(seen, at).some((client) => isLockedOut(client, at));
+  const locking = part === 'password' ? endpoints.find(isLocking) : undefined;
+  const refusing = locking ?? endpoints.find((at) => isLoginRefused(app, difference, at));
   // It is connected, and may have taken the file's value when it started.
   if (part !== 'address' && !refusing && !isFileNewer && app.connections.some(({ isSteady }) => isSteady)) return null;
   const who = `Your running app (${app.program}, PID ${app.pid})`;

@@ -1,5 +1,6 @@
 import { distinct } from '../../../../common/distinct.ts';
 import type { ObjectOf } from '../../../../facts/index.ts';
+import { doubtOf } from '../../links/doubt.ts';
 import {
   allOf,
   type Cause,
@@ -19,7 +20,6 @@ import { asOneFix } from '../fixes/correct.ts';
 import { type Action, change, type ExactChange, isOtherServer, losingData } from '../fixes/steps.ts';
 import { isForwarded } from '../live/containers.ts';
 import { type DeclaredConnection, declaredConnections, declaredSentinels, declaredServers } from './connections.ts';
-import { doubtOf } from './doubt.ts';
 import { placeOf, sourceText } from './places.ts';
 import { isOwn } from './purpose.ts';
 import { isWhole, listed } from './server.ts';

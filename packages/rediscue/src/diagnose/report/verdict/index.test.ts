@@ -1,10 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import type { Finding, Report } from './contract.ts';
-import { renderJunit } from './junit.ts';
-import { renderMarkdown } from './markdown.ts';
-import { plain } from './options.ts';
-import { healthySample, sample } from './sample.fixture.ts';
-import { verdictLine } from './verdict-line.ts';
+import type { Finding, Report } from '../contract.ts';
+import { renderJunit } from '../junit.ts';
+import { renderMarkdown } from '../markdown.ts';
+import { plain } from '../options.ts';
+import { healthySample, sample } from '../sample.fixture.ts';
+import { verdictOf } from './index.ts';
+
+const verdictLine = (report: Report): string => verdictOf(report).sentence;
 
 const [{ name: target }] = healthySample.targets as [Report['targets'][number]];
 const off = {
@@ -27,15 +29,15 @@ describe('a critical problem', () => {
   };
 
   test.each([
-    ['network/nothing-listening', "Your app can't reach Redis"],
-    ['auth/password-wrong', "Your app can't use Redis"],
-    ['replication/write-to-replica', "Your app can't write to Redis"],
+    ['network/nothing-listening', "Can't reach Redis"],
+    ['auth/password-wrong', "Can't use Redis"],
+    ['replication/write-to-replica', "Can't write to Redis"],
     ['replication/split-brain', 'Your data is at risk'],
     ['security/compromise-signs', 'Your Redis has a critical security problem'],
   ])('%s: %s', (code, expected) => expect(line('live', code)).toBe(expected));
 
   test('keeps the app from Redis if one of its symptoms does', () => {
-    expect(line('live', 'replication/split-brain', 'replication/not-enough-replicas')).toBe("Your app can't use Redis");
+    expect(line('live', 'replication/split-brain', 'replication/not-enough-replicas')).toBe("Can't use Redis");
   });
 
   test('in files is counted as what it does', () => {

@@ -1,20 +1,27 @@
-import { addressText } from '../../../../common/address.ts';
-import type { ConsumerFact } from '../../../../facts/index.ts';
-import { olderPods, podAppsOf } from '../live/pods.ts';
-import { isUntrusted } from '../tls/certificate.ts';
-import type { EndpointView, TargetView } from '../view.ts';
-import { bypassedInCode } from './seen-working.ts';
+import type { ConsumerFact } from '../../../facts/index.ts';
+import { bypassedInCode } from '../causes/declared/seen-working.ts';
+import { olderPods, podAppsOf } from '../causes/live/index.ts';
+import { isUntrusted } from '../causes/tls/certificate.ts';
+import type { EndpointView, TargetView } from '../causes/view.ts';
+import { answers, isWrittenAs } from './contact.ts';
+import { type Guess, guessAbout, guessText } from './guesses.ts';
 
-export interface Doubt {
+/** Something in the files that could undo a fault. */
+interface Reservation {
   kind: NonNullable<ConsumerFact['doubt']>['kind'] | 'authority' | 'older-pods' | 'bypassed';
   place: NonNullable<ConsumerFact['doubt']>['place'];
 }
 
-/**
- * Why a fault of this target may not be one of the application. There is no doubt about a server that works, about one
- * that the application's log shows failing, or about its only Redis.
- */
-export function doubtOf(target: TargetView): Doubt | null {
+const known = new WeakMap<TargetView, Reservation | Guess | null>();
+
+/** Why a fault of this target may not be one of the application. */
+export function doubtOf(target: TargetView): Reservation | Guess | null {
+  if (!known.has(target)) known.set(target, reservationOf(target) ?? guessAbout(target));
+  return known.get(target) ?? null;
+}
+
+/** There is none about a server that works, about one that the app's log shows failing, or about its only Redis. */
+function reservationOf(target: TargetView): Reservation | null {
   const { consumers, entries, project } = target;
   const [first] = consumers;
   const older = onlyOlderPods(target);
@@ -31,7 +38,7 @@ export function doubtOf(target: TargetView): Doubt | null {
 }
 
 /** The present password is refused, but no pod has been given it yet. */
-function onlyOlderPods(target: TargetView): Doubt | null {
+function onlyOlderPods(target: TargetView): Reservation | null {
   const apps = podAppsOf(target);
   const [first] = apps;
   if (first === undefined || isInLog(target)) return null;
@@ -39,14 +46,6 @@ function onlyOlderPods(target: TargetView): Doubt | null {
   return isRefused && apps.every((app) => app.pods.every((pod) => pod.ready && olderPods(app)?.pods.includes(pod)))
     ? { kind: 'older-pods', place: first.place }
     : null;
-}
-
-/** The server took the login, or needs none. */
-export function answers(at: EndpointView): boolean {
-  const outcome = at.get('auth')?.outcome;
-  // The connection was lost before the login: this server doesn't work.
-  if (at.get('role')?.state === 'failed' && at.get('info')?.state === 'failed') return false;
-  return at.get('speak')?.state === 'resp' && outcome !== undefined && outcome !== 'rejected' && outcome !== 'missing';
 }
 
 function isOnlyUntrusted(at: EndpointView): boolean {
@@ -58,22 +57,16 @@ function isOnlyUntrusted(at: EndpointView): boolean {
 const wasSeenInUse = ({ machine, name }: TargetView): boolean =>
   machine.get('appTrace')?.connections.some(({ target }) => target === name) ?? false;
 
-export function isInLog({ machine, entries, declared }: TargetView): boolean {
-  // The `localhost` of a container isn't contacted, so it has no entry.
-  const own = [...entries.map(({ subject }) => subject), ...(declared?.addresses.map(addressText) ?? [])];
-  return (machine.get('appLog')?.events ?? []).some(
+export const isInLog = (target: TargetView): boolean =>
+  (target.machine.get('appLog')?.events ?? []).some(
     ({ isOver, isRedis, kind, address }) =>
-      !isOver && (address === null ? isRedis || kind === 'tls' : own.some((each) => isSameAddress(each, address))),
+      !isOver && (address === null ? isRedis || kind === 'tls' : isWrittenAs(target, address)),
   );
-}
-
-const isSameAddress = (subject: string, logged: string): boolean =>
-  [subject, subject.replace(/:\d+$/, '')].map(withOneLoopback).includes(withOneLoopback(logged));
-
-const withOneLoopback = (address: string): string => address.replace(/^(?:127\.0\.0\.1|\[?::1\]?)(?=:|$)/, 'localhost');
 
 /** A clause for people, without a capital letter or a full stop. */
-export function doubtText({ kind, place: { file, line } }: Doubt): string {
+export function doubtText(doubt: Reservation | Guess): string {
+  if ('app' in doubt) return guessText(doubt);
+  const { file, line } = doubt.place;
   const at = line === undefined ? file : `${file}:${line}`;
   return {
     condition: `your app may never use this address: it depends on a condition (${at})`,
@@ -84,5 +77,5 @@ export function doubtText({ kind, place: { file, line } }: Doubt): string {
     bypassed: `your app may never use the address in ${at}: it is connected to Redis at another one`,
     'older-pods': "your app's pods started before its password was last written, so they may work until they restart",
     authority: `your app may trust the certificate: ${at} names a CA. To check with it, set REDIS_TLS_CA_FILE`,
-  }[kind];
+  }[doubt.kind];
 }

@@ -1,0 +1,89 @@
+// What Rediscue's own check shows, with the settings of a target.
+
+import { isOwnMachine } from '../../../common/own-machine.ts';
+import { writtenName } from '../../../facts/source-name.ts';
+import { type Stage, stageOfCheck, stages } from '../../../facts/stage.ts';
+import type { SurveyedApp } from '../../../facts/surveyed-app.ts';
+import { stoppedAnswering } from '../../../facts/timeouts.ts';
+import { isTooManyClients } from '../../../redis/errors/reply.ts';
+import { appsBehind, sendsCommands } from '../causes/app/app-clients.ts';
+import { servedOf, stateOf, stopsApp } from '../causes/app/health-checks.ts';
+import { sourceOfPart } from '../causes/declared/places.ts';
+import { harmAt } from '../causes/harm/account.ts';
+import { cutOff } from '../causes/live/index.ts';
+import type { EndpointView, TargetView } from '../causes/view.ts';
+import { hasConnection } from './apps.ts';
+import { isKnownDown, isSwitchedOff, wasContacted } from './contact.ts';
+import { doubtOf } from './doubt.ts';
+import { isDefaultAddress } from './guesses.ts';
+import { type Sighting, stageName } from './sighting.ts';
+
+const ofWrites = /^(?:OOM|MISCONF|READONLY|NOREPLICAS)$/;
+
+/** A state of the server that stops every client, whatever its settings. */
+function stateOfServer(at: EndpointView): Pick<Sighting, 'stage' | 'reason' | 'quote'> | null {
+  if (isKnownDown(at)) return { stage: 'connection', reason: 'down' };
+  if (at.get('speak')?.state === 'silent' && at.get('process')?.isServer && !at.get('tls')?.certificate)
+    return { stage: 'connection', reason: 'no-answer' };
+  if (isTooManyClients(at.get('speak')?.reply ?? '')) return { stage: 'login', reason: 'refused' };
+  const write = at.get('write');
+  // A redirect is a matter of the client.
+  if (!stopsApp(at) || write?.error === 'MOVED') return null;
+  const isOnlyWrite = ofWrites.test(write?.error ?? '');
+  return { stage: 'command', ...(isOnlyWrite && { reason: 'writes-refused' }), quote: write?.reply ?? '' };
+}
+
+/** The server's counters show that it refuses work right now, although the check got through. */
+function refusalOf({ endpoints }: TargetView): Pick<Sighting, 'stage' | 'reason'> | null {
+  const lines = endpoints.flatMap(harmAt).filter(({ severity }) => severity !== undefined);
+  if (lines.some(({ kind }) => kind === 'connections-refused')) return { stage: 'login', reason: 'refused' };
+  const line = lines.find(({ kind }) => kind === 'commands-refused' || kind === 'writes-held');
+  if (line === undefined) return null;
+  return {
+    stage: 'command',
+    reason: line.kind === 'writes-held' || ofWrites.test(line.reason ?? '') ? 'writes-refused' : 'refused',
+  };
+}
+
+/** A container is given its own loopback address, where no server is, and has no connection to any Redis. */
+function staysInContainer(app: SurveyedApp, target: TargetView): boolean {
+  const { entries, declared } = target;
+  if (entries.length > 0 || !declared?.addresses.some(({ host }) => isOwnMachine(host))) return false;
+  return app.state === 'running' && app.network.length > 0 && !hasConnection(app, target) && !isDefaultAddress(target);
+}
+
+/** An app may never send a password that the server doesn't want. */
+const worksWithoutPassword = (target: TargetView): boolean =>
+  target.entries.some((at) => at.get('auth')?.outcome === 'server-has-none') &&
+  appsBehind(target).some((app) => sendsCommands(app, [target]));
+
+function settingOf(target: TargetView, stage: Sighting['stage']): Pick<Sighting, 'setting'> {
+  const source = sourceOfPart(target, stage === 'login' ? 'password' : 'host');
+  if (source === undefined || source.kind === 'argument') return {};
+  return { setting: { name: writtenName(source) ?? null, place: source.place } };
+}
+
+function resultOf(target: TargetView, app: SurveyedApp | undefined): Omit<Sighting, 'target'> {
+  const unknown = { state: 'unknown', stage: 'address', witness: 'inference' } as const;
+  if (isSwitchedOff(target)) return { ...unknown, reason: 'off' };
+  const doubt = doubtOf(target);
+  if (doubt !== null) return { ...unknown, reason: 'doubt' };
+  if (app && staysInContainer(app, target)) return { state: 'fails', stage: 'connection', witness: 'probe' };
+  const state = wasContacted(target) && !worksWithoutPassword(target) ? stateOf(target) : 'unknown';
+  const refusal = state === 'healthy' && refusalOf(target);
+  if (refusal) return { state: 'fails', witness: 'server', ...refusal };
+  if (state === 'healthy') return { state: 'works', stage: 'none', witness: 'probe' };
+  const served = servedOf(target);
+  const [first, ...others] = served.map(stateOfServer);
+  if (state === 'failing' && first && others.every(Boolean)) return { state: 'fails', witness: 'server', ...first };
+  // Our own deadline may be the reason.
+  if (state === 'unknown' || target.project.isOutOfTime || served.some((at) => stoppedAnswering(at.get)))
+    return { ...unknown, reason: 'not-checked' };
+  const reached = served.map((at) => Math.min(stageOfCheck(at), cutOff(at) ? stages.connection : stages.command));
+  return { state: 'fails', stage: stageName(Math.max(stages.address, ...reached) as Stage), witness: 'probe' };
+}
+
+export function byProbe(target: TargetView, app?: SurveyedApp): Sighting {
+  const result = resultOf(target, app);
+  return { ...result, target, ...settingOf(target, result.stage) };
+}

@@ -1,0 +1,93 @@
+// What a server shows of an app: its list of clients, its counters and its ACL LOG.
+import { clientHost } from '../../../common/address.ts';
+import { isLoopback } from '../../../common/own-machine.ts';
+import { isAbove } from '../../../facts/info.ts';
+import type { Difference, RunningApp } from '../../../facts/running-apps.ts';
+import type { SurveyedApp } from '../../../facts/surveyed-app.ts';
+import { type Client, clientsAt, isLoggedIn, isPastGreeting } from '../causes/app/app-clients.ts';
+import { callsOf, needsPassword } from '../causes/live/index.ts';
+import type { EndpointView, TargetView } from '../causes/view.ts';
+import type { LinkedApp } from './apps.ts';
+import type { Sighting } from './sighting.ts';
+
+const recentSeconds = 10;
+
+/** Redis refused the login of one of its connections. Or it keeps refusing this machine, and the app has none. */
+export function isLoginRefused(
+  { connections, startedAtMs }: RunningApp,
+  { part }: Difference,
+  at: EndpointView,
+): boolean {
+  const log = at.get('acl')?.log;
+  if (part !== 'password' && part !== 'user') return false;
+  if (log?.state !== 'ok' || at.get('auth')?.outcome === 'rejected') return false;
+  const windowMs = at.machine.get('runningApps')?.windowMs ?? 0;
+  const user = at.target.declared?.username ?? 'default';
+  const isLocal = (client: string) =>
+    isLoopback(clientHost(client)) || connections.some(({ from }) => clientHost(from) === clientHost(client));
+  return log.value.some(({ reason, client, count, ageSeconds, username }) => {
+    if (reason !== 'auth' || (username === user) !== (part === 'password')) return false;
+    if (connections.some(({ from }) => from === client)) return true;
+    if (startedAtMs === null || at.nowMs - ageSeconds * 1000 < startedAtMs) return false;
+    // With --pid, the user does what fails at any time in the window, and maybe only once.
+    const isCurrent = ageSeconds < recentSeconds + windowMs / 1000 && (count > 1 || windowMs > 0);
+    return isCurrent && isLocal(client) && !connections.some(({ isSteady }) => isSteady);
+  });
+}
+
+const wasEverRefused = (command: string, at: EndpointView): boolean =>
+  /rejected_calls=[1-9]/.test(at.info(`cmdstat_${command}`) ?? '');
+
+/**
+ * A client that sends no password gets NOAUTH, which ACL LOG doesn't record. The counters of its last command do: that
+ * was refused during the check, or has never been run.
+ */
+export function isLockedOut(client: Client, at: EndpointView): boolean {
+  const command = client.command.toLowerCase();
+  // Health checks and Rediscue send PING without a login, too.
+  if (at.info('errorstat_NOAUTH') === undefined || isLoggedIn(client) || command === 'ping') return false;
+  const errors = at.value('rates')?.errors;
+  const refused = errors?.commands.find((each) => each.command.toLowerCase().replace(' ', '|') === command)?.refused;
+  const hasNeverRun = callsOf(at, command) === 0 && wasEverRefused(command, at);
+  return hasNeverRun || (isAbove(refused, 0) && isAbove(errors?.codes.NOAUTH, 0));
+}
+
+/** Redis keeps refusing logins from the app's own address, and has no connection of it that works. */
+function refusedLogin({ network }: SurveyedApp, clients: readonly Client[], at: EndpointView): string | undefined {
+  const log = at.get('acl')?.log;
+  if (log?.state !== 'ok' || clients.some((each) => isLoggedIn(each) || isPastGreeting(each))) return undefined;
+  return log.value.find(
+    ({ reason, client, count, ageSeconds }) =>
+      reason === 'auth' && count > 2 && ageSeconds < recentSeconds && network.includes(clientHost(client)),
+  )?.client;
+}
+
+/** The server lists the last command of a client also if it has refused it. So something has to show that it ran. */
+function hasRun(client: Client, at: EndpointView): boolean {
+  const command = client.command.toLowerCase();
+  if (at.info(`cmdstat_${command}`) !== undefined && !wasEverRefused(command, at)) return true;
+  const log = at.get('acl')?.log;
+  return (
+    at.get('write')?.state === 'ok' &&
+    (isLoggedIn(client) || !needsPassword(at)) &&
+    log?.state === 'ok' &&
+    !log.value.some((each) => each.client === client.address && each.ageSeconds < client.idleSeconds + 1)
+  );
+}
+
+/** `mayAccuse`: a refusal of this app counts. */
+export function byServer({ seen, process }: LinkedApp, target: TargetView, mayAccuse: boolean): Sighting[] {
+  const differences = process?.differences.filter((each) => each.target === target.name) ?? [];
+  return target.endpoints.flatMap((at): Sighting | [] => {
+    const clients = clientsAt(seen, at);
+    const refusal = { witness: 'server', state: 'fails', stage: 'login', target } as const;
+    const locked = clients.find((each) => isPastGreeting(each) && isLockedOut(each, at));
+    const refused = refusedLogin(seen, clients, at);
+    if (locked) return mayAccuse ? { ...refusal, client: locked.address, quote: 'NOAUTH' } : [];
+    if (refused) return mayAccuse ? { ...refusal, client: refused, quote: 'WRONGPASS' } : [];
+    if (process && differences.some((each) => isLoginRefused(process, each, at)))
+      return { ...refusal, client: process.connections[0]?.from ?? seen.name, quote: 'WRONGPASS' };
+    const working = clients.find((each) => isPastGreeting(each) && hasRun(each, at));
+    return working ? { witness: 'server', state: 'works', stage: 'none', target, client: working.address } : [];
+  });
+}

@@ -1,0 +1,99 @@
+import { describe, expect, test } from 'vitest';
+import { unconnected } from '../causes/example-parts.ts';
+import { type EndpointExample, exampleFacts } from '../causes/examples.ts';
+import { compose, connected, factsOf, judged, type Situation, withClient } from './running.fixture.ts';
+
+const reportOn = async (situation: Situation) => judged(await factsOf(situation));
+
+async function verdict(situation: Situation): Promise<string> {
+  const { mark, exit, sentence } = await reportOn(situation);
+  return `${mark} ${exit}: ${sentence}`;
+}
+
+const unchecked = { info: null, clients: null, write: null, role: null, rates: null, config: null, acl: null };
+const needsPassword: EndpointExample = { ...unchecked, auth: { outcome: 'missing', tries: [] } };
+const needsTls: EndpointExample = {
+  ...{ ...unchecked, auth: null },
+  speak: { state: 'closed', reply: null, error: null, protocol: 'tls' },
+};
+const noAuth = { kind: 'no-auth', error: 'reply/noauth', text: 'NOAUTH Authentication required.' } as const;
+const misconf = { kind: 'misconf', error: 'reply/misconf', text: 'MISCONF Errors writing to the AOF file' } as const;
+
+describe('the tick says what was seen', () => {
+  test('a client of the app runs commands', async () => {
+    const { links, app, sentence } = await reportOn({ redis: withClient(), web: connected });
+    expect([app, sentence]).toEqual(['works', 'web is using Redis']);
+    expect(links).toMatchObject([{ app: 'web', address: 'redis:6379', state: 'works', witness: 'server' }]);
+  });
+
+  test.each<[string, Situation]>([
+    ['is between two requests', {}],
+    ["is behind a Mac's NAT", { web: { connections: null } }],
+    ['uses a server without CLIENT LIST', { web: connected, redis: { clients: { state: 'refused', reply: 'ERR' } } }],
+  ])('an app that %s has settings that work', async (_, situation) => {
+    expect(await reportOn(situation)).toMatchObject({
+      ...{ app: 'not-seen', mark: 'works', exit: 0, sentence: "Redis works with web's settings" },
+    });
+  });
+
+  test.each([[null], [{ state: 'stopped' }] as const])('no app runs, or a batch job is done', async (web) => {
+    expect(await verdict({ web })).toBe('works 0: Redis works with the settings in compose.yaml');
+  });
+});
+
+describe('a server that we found by ourselves', () => {
+  const found = (clients: EndpointExample['clients']) =>
+    judged(exampleFacts({ target: { isSurveyed: true }, clients } as EndpointExample));
+
+  test('gets no tick without a client, and no alarm', () => {
+    expect(found({ value: { groups: [] } })).toMatchObject({ mark: 'unknown', exit: 0, status: 'healthy' });
+  });
+
+  test("may have clients if it doesn't list them", () => {
+    expect(found({ state: 'refused', reply: 'ERR' }).mark).toBe('works');
+  });
+});
+
+describe('a check that fails only for lack of a password or TLS', () => {
+  test.each([
+    ['auth/password-missing', needsPassword],
+    ['tls/server-expects-tls', needsTls],
+  ])('is a warning while the app runs: %s', async (code, redis) => {
+    const report = await reportOn({ redis });
+    expect(report).toMatchObject({ mark: 'unknown', exit: 3, sentence: "Can't tell whether web can use Redis" });
+    expect(report.rootCauses).toContainEqual(expect.objectContaining({ code, severity: 'warning' }));
+  });
+
+  test('counts if the app confirms it, has crashed, or does not run', async () => {
+    expect(await verdict({ redis: needsPassword, logs: noAuth })).toBe("fails 1: web can't log in to Redis");
+    const withSettings = "fails 1: Can't log in to Redis with REDIS_URL in compose.yaml";
+    expect(await verdict({ redis: needsPassword, web: { state: 'crashed' } })).toBe(withSettings);
+    expect(await verdict({ redis: needsPassword, web: null })).toBe(withSettings);
+  });
+
+  test('does not lead if the app has got a reply', async () => {
+    const { rootCauses } = await reportOn({ redis: needsTls, logs: misconf });
+    expect(rootCauses.filter(({ severity }) => severity !== 'warning')).toMatchObject([{ code: 'app/logged-error' }]);
+    expect(rootCauses.find(({ code }) => code === 'tls/server-expects-tls')?.remedies).toEqual([]);
+  });
+});
+
+test("an image's default address is no failure while its container runs", async () => {
+  const files = { 'compose.yaml': compose('directus/directus:11', 'CACHE_STORE: redis, CACHE_ENABLED: "true"') };
+  expect(await reportOn({ files, web: { state: 'crashed' } })).toMatchObject({ mark: 'fails', exit: 1 });
+  expect((await reportOn({ files })).exit).not.toBe(1);
+  expect(await verdict({ files, redis: withClient(), web: connected })).toBe('works 0: web is using Redis');
+});
+
+test('a written address fails although the app runs, unless it is connected at another one', async () => {
+  const redis = unconnected('refused', ['192.0.2.10']);
+  expect(await verdict({ redis })).toBe("fails 1: Can't reach Redis with web's settings");
+  const elsewhere = { connections: [{ from: '172.18.0.3:41002', to: '172.18.0.9:6379' }] };
+  expect(await verdict({ redis, web: elsewhere })).toBe("unknown 3: Can't tell whether web can use Redis");
+});
+
+test('the server shows an app that is locked out, without any log', async () => {
+  const report = await reportOn({ redis: withClient(16, { errorstat_NOAUTH: 'count=17' }), web: connected });
+  expect(report).toMatchObject({ app: 'fails', exit: 1, sentence: "web can't log in to Redis" });
+  expect(report.rootCauses[0]?.summary).toContain('refuses the commands of web');
+});

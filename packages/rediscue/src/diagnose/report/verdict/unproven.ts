@@ -1,0 +1,71 @@
+import { gotGoodReply, hasHiddenReplies, hasUnfinishedTests } from '../../../facts/connection-state.ts';
+import type { FactData } from '../../../facts/index.ts';
+import type { Link } from '../../../facts/link.ts';
+import type { Report } from '../contract.ts';
+import { endpointsOf } from '../endpoint-facts.ts';
+import { isOnlySurveyed } from '../text/running.ts';
+import { observedIn } from '../text/watched.ts';
+import { targetCounts } from './problems.ts';
+import { linksIn, namesOf, type Said } from './said.ts';
+
+/** An app was watched, and neither worked nor failed. */
+export const isAppUnknown = (report: Report): boolean =>
+  report.status === 'unknown' && report.app === 'not-seen' && observedIn(report) !== undefined;
+
+function unprovenRun({ connections, run, ...rest }: FactData<'observed'>): string {
+  if (connections.some(gotGoodReply))
+    return hasUnfinishedTests(run)
+      ? "Your tests didn't finish, although Redis answered them"
+      : 'Your app failed, although Redis answered it';
+  return connections.some((each) => hasHiddenReplies(each, { connections, run, ...rest }))
+    ? "Your app connected to Redis, but the replies can't be read"
+    : "Your app wasn't seen to use Redis";
+}
+
+/** The running apps that may use Redis in another way than the one that was checked. */
+export const doubtedApps = (report: Report): Link[] =>
+  linksIn(report, ({ isRunning, reason }) => isRunning && reason === 'doubt');
+
+export function nothingChecked(report: Report): Said | null {
+  if (report.status !== 'unknown') return null;
+  const observed = observedIn(report);
+  if (observed && isAppUnknown(report)) return ['unknown', unprovenRun(observed)];
+  const doubted = doubtedApps(report);
+  if (doubted.length > 0) return ['unknown', `Can't tell whether ${namesOf(doubted).who} can use Redis`];
+  const { count, off, checked } = targetCounts(report);
+  if (count === 0) return ['unknown', 'Redis could not be checked'];
+  if (checked > 0 && checked + off === count) return ['unknown', 'Not every Redis of your app could be checked'];
+  if (checked > 0) return ['unknown', `${count - checked - off} of ${count} Redis targets could not be checked`];
+  const none = count === 1 ? `${report.targets[0]?.name} could not` : `None of the ${count} Redis targets could`;
+  return ['unknown', `${none} be checked`];
+}
+
+/** It is known, and not only unseen: the server lists its clients, and all of them are ours. */
+const hasNoClient = (report: Report): boolean =>
+  isOnlySurveyed(report) &&
+  report.targets.every(({ name }) =>
+    endpointsOf(report, name).every((at) => at.value('clients')?.groups?.length === 0),
+  );
+
+export function unseenApp(report: Report): Said | null {
+  const using = new Set(
+    linksIn(report, ({ state, witness }) => state === 'works' && witness !== 'probe').map(({ app }) => app),
+  );
+  // An app that is seen to work may have settings that it doesn't use.
+  const isOpen = ({ app, reason }: Link) =>
+    reason !== 'off' && !(using.has(app) && /doubt|not-checked|no-reply/.test(reason ?? ''));
+  const unknown = linksIn(
+    report,
+    (each) => each.isRunning && each.isOfProject && each.state === 'unknown' && isOpen(each),
+  );
+  const [lead] = unknown;
+  if (lead === undefined) return hasNoClient(report) ? ['unknown', 'Redis works, but no app is connected to it'] : null;
+  const { who, isOne } = namesOf(unknown.filter(({ reason }) => reason === lead.reason));
+  const gaps: Partial<Record<Link['reason'] & string, string>> = {
+    'not-connected': `${who} ${isOne ? "isn't" : "aren't"} connected to it`,
+    'maybe-over': `nothing shows that the errors of ${who} are over`,
+    'other-settings': `${who} ${isOne ? 'runs' : 'run'} with other settings`,
+  };
+  const gap = gaps[lead.reason ?? 'not-checked'] ?? `${who} ${isOne ? "wasn't" : "weren't"} seen to use it`;
+  return ['unknown', `Redis works, but ${gap}`];
+}
