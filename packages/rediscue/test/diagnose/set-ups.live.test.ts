@@ -114,7 +114,9 @@ test('without a running app, the host is judged, and a fault of Compose is a war
     severity: 'warning',
     summary: expect.stringMatching(/^With Compose: /),
   });
-  expect((await run(folder, 'diagnose', '--budget', '60s')).stdout).toContain('on the host, not with Compose.');
+  expect((await run(folder, 'diagnose', '--budget', '60s')).stdout.replace(/\s+/g, ' ')).toContain(
+    'on the host, not with Compose, because none of its containers runs.',
+  );
   expect((await run(folder, 'audit')).status).toBe(1);
 });
 

@@ -53,9 +53,10 @@ export function checkedSetUp(report: Report, { width }: Pick<RenderOptions, 'wid
   const unseen = setUp.by === 'shell' ? "with your shell's variables" : places.process;
   const how = apps.length === 0 ? unseen : `${where} (${apps.slice(0, maxApps).join(', ')}${more})`;
   const others = [...new Set(unchecked.map((each) => each.setUp))].slice(0, maxApps).join(' or ');
+  const why = setUp.by === 'files' ? ', because none of its containers runs' : '';
   const line = setUp.whyNoEngine
     ? `Checked what the files describe, because ${setUp.whyNoEngine}.`
-    : `Checked your app ${how}, not ${others}.`;
+    : `Checked your app ${how}, not ${others}${why}.`;
   return wrap(clean(line), width - 2, '  ');
 }
 

@@ -1,8 +1,12 @@
 import { connect } from 'node:net';
+import { resolve } from 'node:path';
 import { isOwnMachine } from '../../../common/own-machine.ts';
 import { isSourceCode } from '../../../common/source-code.ts';
+import { realFolder } from '../../../redis/target/compose-origin.ts';
 import { envFileName } from '../../sources/files/dotenv/file-name.ts';
 import type { DeclaredTarget, ProjectModel } from '../../sources/files/project/declared-target.ts';
+import { isWithin } from '../../sources/probes/running/programs.ts';
+import type { SeenApp } from '../../survey/apps/of-project.ts';
 
 const answerMs = 300;
 
@@ -18,6 +22,24 @@ export const isServiceName = ({ target }: DeclaredTarget, { programs }: ProjectM
 /** The files that have its address. */
 const filesOf = ({ target }: DeclaredTarget): string[] =>
   target.fact.sources.flatMap(({ part = 'host', place }) => (part === 'host' && place ? place.file : []));
+
+/**
+ * A service's name in a file that a running container mounts is for that container, unless an app is seen on the host.
+ */
+export function isOfMountedFile(
+  each: DeclaredTarget,
+  model: ProjectModel,
+  seen: readonly SeenApp[],
+  project: string,
+): boolean {
+  if (each.runs !== 'host' || !isServiceName(each, model)) return false;
+  if (seen.some((app) => app.runner !== 'container' && app.isClient)) return false;
+  const mounted = seen
+    .flatMap((app) => (app.runner === 'container' && app.state === 'running' ? app.container.entry.mounts : []))
+    .flatMap(({ type, source }) => (type === 'bind' ? source : []));
+  const files = filesOf(each).map((file) => resolve(realFolder(project), file));
+  return files.length > 0 && files.every((file) => mounted.some((source) => isWithin(file, realFolder(source))));
+}
 
 /** Nothing sets its address: it is the fallback of a variable in the code, or the client's own default. */
 export function hasDefaultAddress({ target }: DeclaredTarget): boolean {

@@ -23,7 +23,14 @@ import { isSame } from '../configured.ts';
 import type { ProjectFiles } from '../project/files.ts';
 import { pathIn } from '../project/started-projects.ts';
 import type { TargetRequest } from '../request.ts';
-import { answersHere, hasDefaultAddress, hasOwnEnvFile, isServiceName, isSetUpByFiles } from './host.ts';
+import {
+  answersHere,
+  hasDefaultAddress,
+  hasOwnEnvFile,
+  isOfMountedFile,
+  isServiceName,
+  isSetUpByFiles,
+} from './host.ts';
 
 /** The share of the budget in which engines and systemd have to describe the project's apps. */
 const appsShare = 0.2;
@@ -66,6 +73,22 @@ export async function setUpInUse(
     const hasContainers = seen.some(({ runner, state }) => runner === 'container' && state !== 'stopped');
     return hasContainers || (await survey.engines).failed.length > 0 ? model : project.byShell();
   }
+  const used = await runOrWritten(project, model, seen, request, survey, signal);
+  // A given log may be of a start by hand.
+  return request.log === undefined
+    ? keeping(used, (each) => !isOfMountedFile(each, model, seen, request.project))
+    : used;
+}
+
+/** The apps that were seen, or else what the files describe. */
+async function runOrWritten(
+  project: Project,
+  model: ProjectModel,
+  seen: readonly SeenApp[],
+  request: TargetRequest,
+  survey: Survey,
+  signal: AbortSignal,
+): Promise<ProjectModel> {
   const jobs = await project.failedJobs(seen, signalWithin(request.budgetMs * jobsShare, signal));
   for (const apps of byState(seen)) {
     const used = project.runBy(apps, jobs);

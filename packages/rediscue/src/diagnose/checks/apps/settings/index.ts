@@ -12,6 +12,7 @@ import { readingOfImage } from '../../../sources/files/images/index.ts';
 import { changedMs } from '../../../sources/probes/app/last-edit.ts';
 import type { ProbeContext } from '../../../sources/probes/context.ts';
 import type { Failing } from './failing.ts';
+import { settingsInUse } from './in-use.ts';
 import { type Candidate, type Checked, candidatesFor, hasOwnNetwork, meantBy } from './server.ts';
 import {
   type Surroundings,
@@ -78,9 +79,11 @@ function settingsOf(
     each.places = inEnvFiles.find(({ name, value }) => name === each.name && value === each.value)?.places ?? [];
   const names = new Set(variables.map(({ name }) => name));
   const isLoaded = (value: Value): boolean => !names.has(value.name) || !inEnvFiles.includes(value);
-  const all = [variables, words, ...read.map(({ values }) => values.filter(isLoaded))]
-    .flatMap((values) => settingsByValue(values, clues))
-    .slice(0, maxSettings);
+  const found = [variables, words, ...read.map(({ values }) => values.filter(isLoaded))].flatMap((values) =>
+    settingsByValue(values, clues),
+  );
+  const msAfterStart = (file: string) => changedMs(resolve(root, file)) - Date.parse(app.startedAt ?? '');
+  const all = settingsInUse(found, app.unread ?? [], msAfterStart).slice(0, maxSettings);
   const addressOf = ({ host, port }: ValueSetting<Value>) => ({ host, port: port?.number ?? null });
   const set = all.filter(({ host }) => host !== null).map(addressOf);
   const used = [logged, set].find(({ length }) => length > 0) ?? [{ host: 'localhost', port: 6379 }];

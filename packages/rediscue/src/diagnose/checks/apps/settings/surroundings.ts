@@ -14,6 +14,8 @@ export interface Surroundings extends GivenByRunner {
   app: string | null;
   program: ProjectModel['programs'][number] | undefined;
   declared: readonly Variable[];
+  /** The variables that its code is known not to read. */
+  unread?: readonly string[];
   command: readonly string[];
   commandAt: FilePlace | null;
   /** Where its code is on this machine. */
@@ -39,7 +41,10 @@ export async function surroundingsOf(app: FoundApp, model: ProjectModel | null, 
     ({ program: { format, name, group } }) =>
       format === 'compose' && name === container.entry.service && isFrom(container.origin, originOf(group, root)),
   );
-  return { ...own, program, ...ofProgram(program?.program, root), ...given };
+  const unread = (model?.targets ?? [])
+    .flatMap(({ consumers }) => consumers)
+    .flatMap((each) => (each.program === program?.subject ? each.unread.map(({ name }) => name) : []));
+  return { ...own, program, unread, ...ofProgram(program?.program, root), ...given };
 }
 
 const nothing = { program: undefined, declared: [], command: [], commandAt: null, folder: null, startedAt: null };

@@ -29,10 +29,19 @@ import { stacksWithoutServer } from './stack-without-server.ts';
 import { withoutServer, withServer } from './two-stacks-examples.ts';
 
 /** A running container keeps the variables that it started with until compose creates it again. */
-function recreated(project: ProjectView, program: ProgramView, action: Action): Action {
+function recreated(project: ProjectView, program: ProgramView, server: ProgramView, action: Action): Action {
   if (project.look !== 'live' || program.format !== 'compose') return action;
-  return { ...action, steps: [...action.steps, composeUp(program)] };
+  const start = isUnstarted(server, project) ? [composeUp(server)] : [];
+  return { ...action, steps: [...action.steps, ...start, composeUp(program)] };
 }
+
+/** No container of this service runs, and every container engine could be asked. */
+const isUnstarted = (server: ProgramView, { look, machine }: ProjectView): boolean =>
+  look === 'live' &&
+  server.format === 'compose' &&
+  !server.activeContainers &&
+  machine.get('setUp')?.by !== 'no-engine' &&
+  machine.get('survey')?.servers.every(({ isOfProject, state }) => !isOfProject || state !== 'running') === true;
 
 const becauseUnset = (names: readonly string[]): string =>
   names.length > 0 ? ` because ${listed(names)} ${names.length > 1 ? 'are' : 'is'} not set` : '';
@@ -184,7 +193,8 @@ export default defineCause({
           summary: ({ apps, settings }) =>
             `${theyConnect(apps)} to ${addressText(address)}${becauseUnset(settings)}, but ` +
             'in a container this is the container itself. ' +
-            `Redis is ${isApart ? 'in another one' : `at ${name}:${port}`}.`,
+            `Redis is ${isApart ? 'in another one' : `at ${name}:${port}`}.` +
+            (isUnstarted(server, project) ? ` The service \`${server.name}\` isn't running either.` : ''),
           title: ({ apps }) => `Give ${listed(apps)} the address ${name}:${port}`,
         },
         why: `inside the container of \`${program.name}\`, ${address.host} is the container itself`,
@@ -195,7 +205,12 @@ export default defineCause({
             : declarationsOf(inSettingsFiles(target)).flatMap((each) => placeOf(each, 'host') ?? []),
         isSetForEach: unset.length > 0,
         remedy: (applications) =>
-          recreated(project, program, isApart ? joinHost(program, server, address.port) : pointed(applications)),
+          recreated(
+            project,
+            program,
+            server,
+            isApart ? joinHost(program, server, address.port) : pointed(applications),
+          ),
       };
     }),
   ],

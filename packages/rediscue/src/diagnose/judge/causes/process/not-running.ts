@@ -1,4 +1,5 @@
-import { placeText } from '../declared/places.ts';
+import { isAbsolute } from 'node:path/posix';
+import { placeOf, placeText } from '../declared/places.ts';
 import { listed } from '../declared/server.ts';
 import { type CauseFinding, defineCause, type EndpointView, type ProjectView, staleReplicas } from '../define.ts';
 import { logOf, serverProcess } from '../example-parts.ts';
@@ -91,12 +92,15 @@ export default defineCause({
     // It runs, and listens elsewhere.
     if (unit?.state === 'running' && unit.pid !== null && unit.restarts === 0) return null;
     const place = expected[0]?.place ?? { file: at.get('configFile')?.file ?? '' };
+    const places = expected.length > 0 ? expected.map((each) => each.place) : [place];
+    // A package leaves its files on many machines. What asks for this server is the project's own line.
+    const asked = at.isEntry && places.every(({ file }) => isAbsolute(file)) ? placeOf(at.target) : undefined;
     // No other port is offered: without a log, an unused package looks like a server that has crashed.
     return {
       summary: `Redis isn't running on ${at.subject}.${lastWord(at)}`,
       why: `no server is running on ${at.subject}, although ${place.file} configures one`,
       evidence: ['connect', 'expected', 'unit', 'configFile', 'log'],
-      where: expected.length > 0 ? expected.map((each) => each.place) : place,
+      where: [asked, places],
       ...hurt(at, 'critical'),
       ...replicationNeighbours(at),
       remedies: [{ ...lastingStart(at), runbook: 'restart-redis' }, log && fix('See the end of its log', log)],

@@ -144,6 +144,24 @@ it.each([
   expect(shown(pairsInArguments(words), refused)).toEqual([`${name} localhost 6379`]);
 });
 
+describe('an address inside JSON', () => {
+  const json = '{"host": "cache", "port": 6380, "password": "pw"}';
+  const clues = { ...refused, logged: [{ host: '172.18.0.2', port: 6380 }] };
+
+  it.each([
+    ['a variable', [{ name: 'options', value: json }]],
+    ['a section of a variable', [{ name: 'options', value: `{"db": {"host": "db"}, "stores": [${json}]}` }]],
+    ['an env file', pairsInFile('.env', `options='${json}'`)],
+    ['a string in JSON', pairsInFile('a.json', JSON.stringify([{ id: 'a', options: json }], null, 2))],
+    ['a string in YAML', pairsInFile('a.yml', `options: '${json}'`)],
+    ['an argument', pairsInArguments(['app', `options=${json}`])],
+  ])('is found in %s', (_, values) => expect(shown(values, clues)).toEqual(['options cache 6380 pw']));
+
+  it("isn't taken from another service's JSON", () => {
+    expect(shown([{ name: 'DATABASE', value: '{"host":"localhost","port":5432}' }], refused)).toEqual([]);
+  });
+});
+
 describe('an edit of a host', () => {
   const changed = (text: string, host: string): string | null => {
     const around = writtenIn(text, host);

@@ -1,5 +1,6 @@
 import { basename } from 'node:path';
 import { anyPattern } from '../../../../common/any-pattern.ts';
+import { parseJson } from '../../../../common/json.ts';
 import { isSourceCode } from '../../../../common/source-code.ts';
 import { envFileName } from '../dotenv/file-name.ts';
 import { parseDotenv } from '../dotenv/parse.ts';
@@ -46,7 +47,7 @@ export function pairsInFile(path: string, text: string): Pair[] {
     while ((parents.at(-1)?.indent ?? Number.NEGATIVE_INFINITY) >= indent) parents.pop();
     // The items of a list have the same keys.
     if (line.startsWith('- ')) parents.push({ indent, name: String(index + 1) });
-    const [, key, tag] = opening.exec(line) ?? [];
+    const [, key, tag] = (withJson.exec(line)?.index ?? 2) < 2 ? [] : (opening.exec(line) ?? []);
     const opened = table ?? key ?? tag;
     if (opened !== undefined) parents.push({ indent: indent + (line.startsWith('- ') ? 2 : 0), name: opened });
     const above = parents.slice(-4).map(({ name }) => name);
@@ -58,7 +59,14 @@ export function pairsInFile(path: string, text: string): Pair[] {
   });
 }
 
+/** A string that holds JSON, in single quotes or with its own quotes escaped. */
+const withJson = /(?<![\w.-])([\w.-]+)["']? *(?:=>|[=:]) *(?:("[{[](?:[^"\\]|\\.)*")|'([{[][^']*)')/;
+
 function pairsInLine(line: string, isCode: boolean): [string, string][] {
+  const [whole, key, escaped, plain] = withJson.exec(line) ?? [];
+  const json = escaped === undefined ? plain : parseJson(escaped);
+  if (whole && key && typeof json === 'string' && parseJson(json) !== null)
+    return [[key, json], ...pairsInLine(line.replace(whole, ''), isCode)];
   for (const form of otherForms) {
     const [, name, value] = form.exec(line) ?? [];
     if (name !== undefined && value !== undefined) return [[name, value.trim()]];
@@ -75,9 +83,12 @@ function pairsInLine(line: string, isCode: boolean): [string, string][] {
 /** `--name=value`, `--name value`, and a word by itself, which is named `argument`. */
 export function pairsInArguments(words: readonly string[]): Omit<Pair, 'line'>[] {
   // A shell gets its whole line as one word.
-  const all = words.flatMap((word) => word.split(/\s+/)).map((word) => word.replace(/^["']|["';]+$/g, ''));
+  const isJson = (word: string) => parseJson(/^(?:[\w.-]+=)?([{[].*)$/s.exec(word)?.[1] ?? '') !== null;
+  const all = words
+    .flatMap((word) => (isJson(word) ? word : word.split(/\s+/)))
+    .map((word) => word.replace(/^["']|["';]+$/g, ''));
   return all.flatMap((word, index) => {
-    const [, name, value] = /^(-{0,2}[\w.-]+)=["']?(.*)$/.exec(word) ?? [];
+    const [, name, value] = /^(-{0,2}[\w.-]+)=["']?(.*)$/s.exec(word) ?? [];
     if (name !== undefined && value !== undefined) return { name, value };
     if (word.startsWith('-')) return [];
     const before = all[index - 1] ?? '';

@@ -1,5 +1,6 @@
 import { type AddressForm, parseAddress } from '../../../../common/address.ts';
 import { anyPattern } from '../../../../common/any-pattern.ts';
+import { parseJson } from '../../../../common/json.ts';
 import { isEveryAddress, isLoopback, isSameHost } from '../../../../common/own-machine.ts';
 import { parseTarget } from '../../../../redis/target/index.ts';
 import { partsOfName, wordsOf } from '../settings/name-parts.ts';
@@ -65,6 +66,28 @@ interface Parsed<T> {
 
 /** The settings among these values that are about Redis. They all come from one file, or from one environment. */
 export function settingsByValue<T extends Named>(values: readonly T[], clues: Clues): ValueSetting<T>[] {
+  const inside = values.flatMap((of) => {
+    const fields = /^\s*[{[]/.test(of.value) ? fieldsOf(of.name, parseJson(of.value)) : [];
+    return amongPlain(fields, clues).map(({ port, password, ...setting }) => ({
+      ...{ ...setting, of },
+      port: port && { ...port, of },
+      password: password && { ...password, of },
+    }));
+  });
+  const all = [...amongPlain(values, clues), ...inside];
+  return inside.some(({ isCertain, host }) => isCertain && host) ? all.filter(({ isCertain }) => isCertain) : all;
+}
+
+const maxDepth = 8;
+
+/** The plain values in JSON, each named by its path. */
+function fieldsOf(name: string, value: unknown, depth = 0): Named[] {
+  if (value === null || depth > maxDepth) return [];
+  if (typeof value !== 'object') return [{ name, value: String(value) }];
+  return Object.entries(value).flatMap(([key, each]) => fieldsOf(`${name}.${key}`, each, depth + 1));
+}
+
+function amongPlain<T extends Named>(values: readonly T[], clues: Clues): ValueSetting<T>[] {
   const all = values.flatMap((of): Parsed<T> | [] => {
     const words = wordsOf(of.name).join(' ');
     if (of.value === '' || of.value.length > 2000 || notItsServer.test(words)) return [];
@@ -131,7 +154,8 @@ function settingOf<T extends Named>(
   if (otherService.test(words) && !isServer) return null;
   if (port !== null) {
     const isOfServer = (isServer || isLoopback(host)) && ports.includes(port.number);
-    return isOfServer || errors.some((each) => each.port === port.number) ? setting : null;
+    // Clients often log the IP address of the server's name.
+    return isOfServer || (isServer ? logged : errors).some((each) => each.port === port.number) ? setting : null;
   }
   if (isServer || (errors.length > 0 && /redis|valkey/i.test(host))) return setting;
   // A name of one word, such as HOST, is the app's own.
