@@ -62,6 +62,18 @@ test('a refused old password is an error, and no value is kept', async () => {
   expect((await diagnose(['--facts', file])).found).toHaveLength(1);
 });
 
+test('after --fix, an app that still has the old settings gets no tick, but its last step', async () => {
+  writeFileSync(join(folder, '.env'), `REDIS_URL=${url.replace('redis://', 'rediss://')}\n`);
+  writeFileSync(
+    join(folder, 'web.cjs'),
+    "require('net').createServer().listen(0, '127.0.0.1', () => console.log('ready'));",
+  );
+  const pid = await start({});
+  const { stdout } = await rediscue(world, ['diagnose', '--budget', '60s', '--fix', '--yes'], { folder });
+  expect(stdout.replace(/\s+/g, ' ')).toContain(`isn't in use until you restart node (PID ${pid})`);
+  expect(stdout).toContain(`? Redis works, but node (PID ${pid}) runs with other settings`);
+});
+
 test('an old address is one warning for all workers, which the agent and MCP do not look for', async () => {
   const address = `127.0.0.1:${await freePort()}`;
   await Promise.all([1, 2].map(() => start({ REDIS_URL: `redis://${address}` })));

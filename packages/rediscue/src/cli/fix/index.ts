@@ -62,10 +62,11 @@ function keptLines(tried: TriedChange): string[] {
   ];
 }
 
-function resultText({ question, after, toLoad, next: [next], notChecked }: TriedChange): string {
+function resultText({ question, after, toLoad, toRestart, next: [next], notChecked }: TriedChange): string {
   const changed = question.port === undefined ? `Changed ${filesOf(question)}` : `The port is now ${question.port}`;
   if (toLoad.length > 0) return `${changed}. The change isn't in use until you load it:`;
-  if (next !== undefined) return `${changed}. The next problem: ${clean(next.summary)}`;
+  // Until then, its log is about the old settings.
+  if (next !== undefined && toRestart.length === 0) return `${changed}. The next problem: ${clean(next.summary)}`;
   if (notChecked !== null) return `${changed}. ${notChecked}`;
   const isWatched = observedIn(after) !== undefined;
   if (question.port !== undefined)

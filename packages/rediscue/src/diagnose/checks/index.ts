@@ -2,6 +2,7 @@ import type { Facts } from '../../facts/index.ts';
 import { addFact, factsOf } from '../../facts/list.ts';
 import { thisMachine } from '../../facts/subjects.ts';
 import {
+  besideDefaults,
   beyondProject,
   isEmpty,
   requireSomethingToCheck,
@@ -86,7 +87,12 @@ function mayBeOtherEnvironment({ request, sources, project }: Plan): boolean {
 async function nextPlan({ plan, facts }: Gathered, loadJudge: LoadJudge): Promise<Plan | null> {
   if (plan.isLast) return null;
   if (isEmpty(plan)) return (await hasFailingApp(facts, loadJudge)) ? null : beyondProject(plan, facts);
-  return (await withoutRefusedGuess(plan, facts)) ?? withoutClosedServers(plan, facts);
+  const isUnknown = async () => (await loadJudge()).judgementOn(facts).status === 'unknown';
+  return (
+    (await withoutRefusedGuess(plan, facts)) ??
+    (await withoutClosedServers(plan, facts)) ??
+    besideDefaults(plan, facts, isUnknown)
+  );
 }
 
 /** An app has an error of Redis that isn't over, or keeps crashing. */

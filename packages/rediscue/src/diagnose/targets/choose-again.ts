@@ -2,13 +2,14 @@
 
 import type { Fact, Facts, NotChecked } from '../../facts/index.ts';
 import { factsOf } from '../../facts/list.ts';
+import { isDefaultAddress } from '../../facts/real-host.ts';
 import { stopsProject } from '../../facts/stops-project.ts';
 import { appServices } from '../sources/files/project/app-services.ts';
 import type { ProjectModel } from '../sources/files/project/index.ts';
 import type { Survey } from '../survey/index.ts';
 import { noApp } from './app-side.ts';
 import { closedNote } from './found/guesses.ts';
-import { machineServers, withoutServers } from './found/index.ts';
+import { machineServers, withoutServers, withRunningServers } from './found/index.ts';
 import { onlyTargets } from './index.ts';
 import { NoTarget } from './no-target.ts';
 import { chooseTargets, type Plan, planFor } from './plan.ts';
@@ -35,6 +36,25 @@ export async function withoutClosedServers(plan: Plan, facts: Facts): Promise<Pl
   const closed = [...plan.closed, ...added];
   const next = { ...(await planFor(withoutServers(chosen, dropped), plan)), closed };
   return missing ? outsideProject(next, missing) : next;
+}
+
+/** Only defaults were tried, and an app runs that may use others. The list of its server's clients would show that. */
+export async function besideDefaults(
+  plan: Plan,
+  { facts }: Facts,
+  isUnknown: () => Promise<boolean>,
+): Promise<Plan | null> {
+  const { request, survey, chosen, closed, budget } = plan;
+  if (!survey || chosen.found.length > 0 || closed.length > 0) return null;
+  const areDefaults = factsOf(facts, 'target').every(({ target, data }) =>
+    isDefaultAddress(data, factsOf(facts, 'consumers').find((each) => each.target === target)?.data.consumers ?? []),
+  );
+  const runs = factsOf(facts, 'apps').some(({ data }) =>
+    data.apps.some((app) => app.isOfProject && app.state === 'running'),
+  );
+  if (!areDefaults || !runs || !(await isUnknown())) return null;
+  const more = await withRunningServers(chosen, survey, request.project, budget.signal);
+  return more.found.length === 0 ? null : planFor(more, plan);
 }
 
 /** Redis is started with an application whose env file isn't there, so that nothing says which address it uses. */

@@ -1,5 +1,6 @@
 import type { Context } from '../../common/context.ts';
 import { errors, isRediscueError, RediscueError } from '../../common/errors.ts';
+import { listed } from '../../common/text/listed.ts';
 import { isSerious } from '../../diagnose/judge/causes/traits.ts';
 import type { Report } from '../../diagnose/report/contract.ts';
 import { isUnexplained } from '../../diagnose/report/status.ts';
@@ -13,6 +14,7 @@ import { openJournal } from '../single-step.ts';
 import { openTools } from '../tools.ts';
 import { editsFor } from './edits.ts';
 import { type FileQuestion, filesOf, type Problems, problemsIn } from './question.ts';
+import { outdatedApps, withOutdated } from './unloaded.ts';
 
 export interface TriedOut {
   /** The report after the change. */
@@ -23,6 +25,8 @@ export interface TriedOut {
   against: Problems;
   /** For a change that stays: the commands that have to run before it takes effect. */
   toLoad: string[];
+  /** The apps that have to be restarted for it. */
+  toRestart: string[];
   /** The serious problems that are left with it. */
   next: Problems;
   /** What the second check could not show; null if it showed everything. */
@@ -60,12 +64,18 @@ export async function tryOut(
   await change(journal, folder, context, undo);
   using _ = context.onInterrupt(undo);
   try {
-    const after = await again();
+    const checked = await again();
+    const toRestart = outdatedApps(report, checked);
+    const after = withOutdated(checked, toRestart);
     const { record } = journal;
     const id = isLasting ? record.id : null;
     const { against, toLoad = [] } = question.judge(after);
     const next = toLoad.length > 0 ? toLoad.map(unloaded) : problemsLeft(report, after);
-    const tried = { after, against, toLoad, next, notChecked: notChecked(question, report, after), id, record };
+    const unproven =
+      toRestart.length > 0
+        ? `The change isn't in use until you restart ${listed(toRestart)}.`
+        : notChecked(question, report, after);
+    const tried = { after, against, toLoad, toRestart, next, notChecked: unproven, id, record };
     if (against.length > 0) return { ...tried, toLoad: [], kept: null, remaining: undo(against) };
     if (next.length > 0) journal.write({ event: 'ended', outcome: 'not-verified', why: null, remaining: next });
     else journal.write({ event: 'ended', outcome: 'done', why: tried.notChecked, checked: ['steps', 'diagnosis'] });

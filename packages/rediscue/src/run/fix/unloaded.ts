@@ -26,3 +26,32 @@ export function loadingCommands({ services }: { services: readonly { program: Pr
   // Compose would also replace a Redis whose settings have changed, which may lose its data.
   return withOneUp(shellLines(started.map((service) => composeUp(service, runtime, '--no-deps'))));
 }
+
+/** PHP reads its settings again for each request. */
+const rereads = /^(?:php|apache2|httpd)/;
+
+/** The processes and units that didn't work before a change of files, and have run on since. */
+export function outdatedApps(before: Report, after: Report): string[] {
+  const isUsing = ({ links = [] }: Report, name: string) =>
+    links.some(({ app, state, witness }) => app === name && state === 'works' && witness !== 'probe');
+  const hadFault = (name: string) => before.links?.some(({ app, state }) => app === name && state !== 'works');
+  return (after.running?.apps ?? [])
+    .filter(({ runner, state, name }) => runner !== 'container' && state === 'running' && !rereads.test(name))
+    .filter((app) =>
+      before.running?.apps.some(({ name, startedAt }) => name === app.name && startedAt === app.startedAt),
+    )
+    .map(({ name }) => name)
+    .filter((name) => hadFault(name) && !isUsing(after, name));
+}
+
+/** The check has tried the new settings, which these apps don't have yet. */
+export const withOutdated = (report: Report, names: readonly string[]): Report => ({
+  ...report,
+  ...(report.links && {
+    links: report.links.map((link) =>
+      link.state === 'works' && names.includes(link.app ?? '')
+        ? { ...link, state: 'unknown', stage: 'address', witness: 'inference', reason: 'other-settings' }
+        : link,
+    ),
+  }),
+});

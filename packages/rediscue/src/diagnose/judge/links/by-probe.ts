@@ -15,7 +15,7 @@ import type { EndpointView, TargetView } from '../causes/view.ts';
 import { hasConnection } from './apps.ts';
 import { isKnownDown, isSwitchedOff, wasContacted } from './contact.ts';
 import { doubtOf } from './doubt.ts';
-import { isDefaultAddress } from './guesses.ts';
+import { isDefault } from './guesses.ts';
 import { type Sighting, stageName } from './sighting.ts';
 
 const ofWrites = /^(?:OOM|MISCONF|READONLY|NOREPLICAS)$/;
@@ -49,7 +49,7 @@ function refusalOf({ endpoints }: TargetView): Pick<Sighting, 'stage' | 'reason'
 function staysInContainer(app: SurveyedApp, target: TargetView): boolean {
   const { entries, declared } = target;
   if (entries.length > 0 || !declared?.addresses.some(({ host }) => isOwnMachine(host))) return false;
-  return app.state === 'running' && app.network.length > 0 && !hasConnection(app, target) && !isDefaultAddress(target);
+  return app.state === 'running' && app.network.length > 0 && !hasConnection(app, target) && !isDefault(target);
 }
 
 /** An app may never send a password that the server doesn't want. */

@@ -1,5 +1,6 @@
 // While an app runs, a failed check of it may only show that we guessed its settings wrongly.
 import type { Link } from '../../../facts/link.ts';
+import { isDefaultAddress } from '../../../facts/real-host.ts';
 import { stages } from '../../../facts/stage.ts';
 import { errorRow } from '../../../redis/errors/table/index.ts';
 import { logOf } from '../causes/app/health-checks.ts';
@@ -20,10 +21,7 @@ export interface Guess {
   isConnected: boolean;
 }
 
-/** No file has its address: it is the default of a library, or of an image whose variables aren't set. */
-export const isDefaultAddress = ({ declared, consumers }: TargetView): boolean =>
-  declared?.sources[0]?.implicit === 'address' ||
-  (consumers.length > 0 && consumers.every(({ unset }) => unset.length > 0));
+export const isDefault = ({ declared, consumers }: TargetView): boolean => isDefaultAddress(declared, consumers);
 
 /** Its log may have the fault that the check has found. A reply shows that the app gets further than that. */
 function mayConfirm({ seen }: LinkedApp, target: TargetView): boolean {
@@ -50,13 +48,13 @@ const hasLogged = ({ seen }: LinkedApp, stage: Link['stage']): boolean =>
 function kindOf(target: TargetView, apps: readonly LinkedApp[]): Guess['kind'] | null {
   const { entries, declared } = target;
   const isElsewhere = apps.every(({ seen }) => hasConnection(seen, target) && !isConnectedAt(seen, target));
-  if (entries.some(isKnownDown)) return isElsewhere && isDefaultAddress(target) ? 'elsewhere' : null;
+  if (entries.some(isKnownDown)) return isElsewhere && isDefault(target) ? 'elsewhere' : null;
   if (isElsewhere) return 'elsewhere';
   const areAll = (holds: (at: TargetView['entries'][number]) => boolean) => entries.length > 0 && entries.every(holds);
   if (areAll((at) => at.get('auth')?.outcome === 'missing'))
     return apps.some((app) => hasLogged(app, 'login')) ? null : 'password';
   if (!declared?.tls && areAll(speaksTls)) return apps.some((app) => hasLogged(app, 'tls')) ? null : 'tls';
-  return isDefaultAddress(target) ? 'default' : null;
+  return isDefault(target) ? 'default' : null;
 }
 
 /** Null if the target answers, if no app of it runs, or if one of them shows the fault itself. */

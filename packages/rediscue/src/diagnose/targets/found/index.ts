@@ -71,6 +71,17 @@ export async function withProjectServers(
   return chosen;
 }
 
+/** Adds the project's servers that run. */
+export async function withRunningServers(
+  declared: ChosenTargets,
+  survey: Survey,
+  project: string,
+  signal: AbortSignal,
+): Promise<SurveyedTargets> {
+  const own = (await survey.servers()).filter(({ fact }) => fact.isOfProject && fact.state === 'running');
+  return adding(declared, own, survey, project, signal);
+}
+
 /** Adds the servers of this machine that the project's processes, or the `named` one, are connected to. */
 export async function withServersInUse(
   declared: ChosenTargets,
