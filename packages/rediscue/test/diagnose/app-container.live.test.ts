@@ -54,7 +54,7 @@ describe.skipIf(!can('containers') && !process.env.CI)('an app in a container (n
       ['docker-compose.yml:5'],
     ]);
     expect(typed.stderr).toContain('rediscue diagnose --service fresh');
-    expect(await text()).toMatch(/✔ Redis works.*`fresh` has no container/);
+    expect(await text()).toMatch(/✔ Redis is working.*`fresh` has no container/);
     shop.declare('typo', { image: 'shop:nope', isAdded: true });
     expect(await text('--service', 'typo')).toMatch(/container isn't running.*doesn't have its image shop:nope/);
   });

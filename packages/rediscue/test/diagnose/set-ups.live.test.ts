@@ -141,7 +141,7 @@ test("beside the shell's own server, a compose file that isn't in use only gets 
 test('commands that read follow the set-up, and a change still refuses to choose', async () => {
   const folder = projectFolder(world, { ...program, '.env': `REDIS_URL=${urlOf(port)}\n`, 'compose.yaml': inCompose });
   expect(await keysOf(folder)).toBe(`127.0.0.1:${port}`);
-  expect((await run(folder, 'status')).stdout).toContain('✔ Redis works with the settings in .env\n');
+  expect((await run(folder, 'status')).stdout).toContain('✔ Redis is working with the settings in .env\n');
   expect((await run(folder, 'backup', 'create')).status).toBe(0);
   const deleted = await run(folder, 'keys', 'delete', 'cache:*', '--yes');
   expect([deleted.status, deleted.stderr]).toEqual([2, expect.stringContaining('cli/several-targets')]);

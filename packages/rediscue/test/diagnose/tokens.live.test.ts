@@ -45,7 +45,7 @@ test('the command runs only after it was allowed, for this command and this serv
   expect(hasRun()).toBe(false);
 
   expect(await onTerminal(world, folder, ['keys'], { keys: 'y\n' })).toEqual(ends(0, /Allow this from now on/));
-  expect(await run('diagnose')).toEqual(ends(0, /✔ Redis works/));
+  expect(await run('diagnose')).toEqual(ends(0, /✔ Redis is working/));
   edit('echo >> runs; cat token', server.port + 1);
   expect(await run('diagnose')).toMatchObject({ status: 2 });
   edit('cat ./token');

@@ -41,7 +41,7 @@ const behindProxy = each('INFO', 'twemproxy');
 
 /** In the order in which they run, on one server with seven keys. */
 export const rows: readonly Row[] = [
-  { title: 'diagnose', command: 'diagnose --budget 60s', says: /✔ Redis works/, refused: {} },
+  { title: 'diagnose', command: 'diagnose --budget 60s', says: /✔ Redis is working/, refused: {} },
   { title: 'watch', command: 'watch --once', says: /Redis is working/, refused: {} },
   {
     title: 'top',

@@ -78,7 +78,7 @@ describe.runIf(canImitateMac())("Homebrew's Redis", () => {
     await using world = new World();
     const { here, ask, launch } = await withFormula(world);
     await launch();
-    expect(await ask('diagnose')).toContain('✔ Redis works');
+    expect(await ask('diagnose')).toContain('✔ Redis is working');
     rmSync(here('var/db/redis'), { recursive: true });
     expect(await ask('diagnose', '--json')).toMatch(/was deleted while.*--rdb.*SHUTDOWN.*brew services start redis/s);
     mkdirSync(here('var/db/redis'));

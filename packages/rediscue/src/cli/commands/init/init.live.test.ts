@@ -68,7 +68,7 @@ it.each([
   });
   await runCommand(world, ['init'], { folder });
   const { stdout } = await runCommand(world, ['diagnose'], { folder });
-  expect(stdout).toContain('✔ Redis works');
+  expect(stdout).toContain('✔ Redis is working');
   expect(stdout).toContain('redis://app:***@');
   await server.call('ACL', 'SETUSER', 'app', 'resetpass', `>${world.secret()}`);
   expect((await runCommand(world, ['diagnose', '-v'], { folder })).stdout).not.toContain('a name without a password');

@@ -32,12 +32,12 @@ describe('the tick says what was seen', () => {
     ['uses a server without CLIENT LIST', { web: connected, redis: { clients: { state: 'refused', reply: 'ERR' } } }],
   ])('an app that %s has settings that work', async (_, situation) => {
     expect(await reportOn(situation)).toMatchObject({
-      ...{ app: 'not-seen', mark: 'works', exit: 0, sentence: "Redis works with web's settings" },
+      ...{ app: 'not-seen', mark: 'works', exit: 0, sentence: "Redis is working with web's settings" },
     });
   });
 
   test.each([[null], [{ state: 'stopped' }] as const])('no app runs, or a batch job is done', async (web) => {
-    expect(await verdict({ web })).toBe('works 0: Redis works with the settings in compose.yaml');
+    expect(await verdict({ web })).toBe('works 0: Redis is working with the settings in compose.yaml');
   });
 });
 

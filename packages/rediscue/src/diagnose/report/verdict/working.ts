@@ -25,10 +25,10 @@ function whatWorks(report: Report): string {
   const isOfApp = works.some(({ isRunning }) => isRunning);
   if (count > 1 && !isOfApp) return `All ${count} Redis targets are working`;
   const file = works[0]?.setting?.place?.file;
-  if (isOfApp) return `Redis works with ${settingsOf(works)}`;
+  if (isOfApp) return `Redis is working with ${settingsOf(works)}`;
   // The files of our own stack are nobody's settings.
   const isWritten = file !== undefined && !file.startsWith('.rediscue/') && !isOnlySurveyed(report);
-  return isWritten ? `Redis works with the settings in ${file}` : 'Redis is working';
+  return isWritten ? `Redis is working with the settings in ${file}` : 'Redis is working';
 }
 
 export function working(report: Report): Said {
