@@ -36,19 +36,33 @@ asks() {
 }
 choice() { grep -oE "(sudo )?rediscue run .*use=$1.*" $out; }
 
+# After writes to a new place, the undo has older keys. It says so, and its command brings the newer ones back.
+undo_to_older() {
+  local visits=$(redis-cli get visits)
+  replies OK set newer yes
+  dev 'rediscue undo --yes'; [ $? = 1 ] && says 'older keys' || wrong "the undo names no loss"
+  whole "by the undo"
+  dev "$(grep -om1 'rediscue backup restore .* --overwrite' $out) --yes" || wrong "the printed command fails"
+  replies yes get newer && [ "$(redis-cli get visits)" = "$visits" ] || wrong "the newer keys aren't back"
+}
+
+row_undo_of_move() { alone redis; recreate; undo_to_older; }
+row_undo_without_writes() {
+  alone redis; dev 'rediscue run recreate-container --yes' || wrong "the run fails"; undo
+}
 row_stray_volume() { up 'volumes: ["one:/var/lib/redis"]'; recreate; lasts; }
 row_anonymous_volume() { image=redis:7; up 'command: --appendonly yes'; recreate; lasts; }
 row_no_volume() { up 'command: --dir /tmp'; service 'volumes: ["one:/data"]' 'command: --appendonly yes'; recreate; lasts; }
 row_other_names() {
   up 'volumes: ["one:/data"]'
   service 'volumes: ["./saved:/data"]' 'command: --dbfilename shop.rdb' 'container_name: cache'
-  recreate; undo
+  recreate; undo_to_older
 }
 row_volume_with_data() {
   up 'volumes: ["two:/data"]' && redis-cli set earlier yes && up 'volumes: ["one:/data"]'
   service 'volumes: ["two:/data"]'
   asks '1,000 keys' '1,001 keys'
-  recreate "$(choice server)"; lasts; undo; lasts
+  recreate "$(choice server)"; lasts; undo_to_older; lasts
   replies yes get earlier || wrong "the undo doesn't give the volume its own data back"
 }
 row_stray_key() {

@@ -56,6 +56,37 @@ row_set_in_older_container() {
   options=''; up; sed -i 's/command: redis-server/& --requirepass ${REDIS_PASSWORD}/' compose.yaml
   old=none; finished run set-app-password
 }
+# cancelled COMMAND: Ctrl-C when the container of Redis has stopped.
+cancelled() {
+  rediscue "$@" --yes >$out 2>&1 &
+  local run=$!
+  read -r < <(timeout 60 docker events --filter event=die --filter label=com.docker.compose.service=redis) ||
+    broken "nothing is stopped"
+  kill -INT $run; wait $run; cat $out
+}
+row_set_cancelled() {
+  up; cancelled run set-app-password; whole "by Ctrl-C"
+  ! says 'locked out' || wrong "false alarm"
+  rediscue run resume --yes || { rediscue undo --yes && rediscue run set-app-password --yes; } || wrong "no way on"
+  lasts
+}
+row_undo_of_set_cancelled() {
+  up; rediscue run set-app-password --yes || wrong "the run doesn't finish"
+  cancelled undo
+  within 5 as_app PONG ping || says 'locked out.*rediscue undo' || wrong "nothing says that the app is locked out"
+  rediscue undo --yes || wrong "the undo fails"
+  old=none; lasts
+}
+row_set_with_failed_start() {
+  up; sed -i 's/command: redis-server/& --loadmodule missing.so/' compose.yaml
+  ! dev 'rediscue run set-app-password --yes' && says 'missing.so' || wrong "no failure"
+  whole "by the failure"
+}
+row_restart_with_blind_health_check() {
+  up; sed -i '/command: redis-server/a\    healthcheck: { test: redis-cli -a outdated incr ping, interval: 300ms }' compose.yaml
+  compose up -d && within 30 as_app errorstat_WRONGPASS info errorstats || broken "no health check"
+  dev 'rediscue run restart-redis --yes' || wrong "false alarm"
+}
 row_rotate() { up; by_steps run rotate-passwords; }
 row_rotate_env_file() { env_file=prod.env; row_rotate; }
 row_rotate_named_user() {

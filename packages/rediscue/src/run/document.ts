@@ -215,11 +215,14 @@ function wordsOf(known: RunProgress): Pick<RunDocument, 'sentence' | 'lead'> {
       return present === -1
         ? { sentence: done === steps.length ? 'Checking whether it helped' : 'Starting', lead: count }
         : { sentence: steps[present]?.title ?? '', lead: `Step ${present + 1} of ${steps.length}.` };
-    default:
+    default: {
+      const state =
+        present === -1 ? count : `${done === 0 ? '' : `${count} `}Step ${present + 1} may have taken effect.`;
       return {
         sentence: `Stopped: ${(why ?? 'it was interrupted').replace(/\.$/, '')}`,
-        lead: present === -1 ? count : `${done === 0 ? '' : `${count} `}Step ${present + 1} may have taken effect.`,
+        lead: [state, ...remaining.filter(isHarm).map(({ summary }) => summary)].join(' '),
       };
+    }
   }
 }
 

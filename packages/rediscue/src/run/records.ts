@@ -1,5 +1,6 @@
 import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { isSystemError } from '../common/system-error.ts';
 import type { Check } from './contract.ts';
 import { runErrors } from './errors.ts';
 import type { Description, Json, Operation } from './operation.ts';
@@ -182,6 +183,16 @@ export function readRuns(runs: string, since: string | null = null): RunRecord[]
     .filter((id) => since === null || changedAt(fileOf(runs, id)) >= Date.parse(since))
     .flatMap((id) => parse(fileOf(runs, id)) ?? [])
     .toSorted((one, other) => (one.startedAt < other.startedAt ? 1 : -1));
+}
+
+/** The same for advice. Another user's journals must not stop a run, or hide its result. */
+export function readableRuns(project: string): RunRecord[] {
+  try {
+    return readRuns(runsOf(project));
+  } catch (error) {
+    if (isSystemError(error)) return [];
+    throw error;
+  }
 }
 
 export const changedAt = (file: string): number => statSync(file, { throwIfNoEntry: false })?.mtimeMs ?? 0;

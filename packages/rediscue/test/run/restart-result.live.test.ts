@@ -1,4 +1,5 @@
 import { appendFileSync, readFileSync, utimesSync, writeFileSync } from 'node:fs';
+import { connect } from 'node:net';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Redis } from 'ioredis';
@@ -130,4 +131,55 @@ test.each([
   const { status, text } = await run();
   expect([status, text.includes('restart your workers')], text).toEqual([0, warning !== null]);
   if (warning !== null) expect(text).toMatch(new RegExp(warning));
+});
+
+/** Sends `greeting` on each connection, and `request` five times a second. It reconnects half a second after a loss. */
+function client(greeting: string, request: string): void {
+  const open = () => {
+    const opened = connect(server.port, '127.0.0.1');
+    opened.on('error', () => undefined).resume();
+    opened.write(greeting);
+    return opened;
+  };
+  let [socket, missed] = [open(), 0];
+  const timer = setInterval(() => {
+    if (!socket.destroyed) socket.write(request);
+    else if (++missed % 3 === 0) socket = open();
+  }, 200);
+  world.defer(() => {
+    clearInterval(timer);
+    socket.destroy();
+  });
+}
+
+const [auth, incr] = [`AUTH ${password}\r\n`, 'INCR visits\r\n'];
+
+test.each([
+  ['no password', ''],
+  ['an outdated password', 'AUTH former\r\n'],
+])('the plan warns of an app with %s, and its lockout ends with 1', async (_, greeting) => {
+  await start(greeting ? { requirepass: 'former' } : {});
+  client(greeting, incr);
+  const folder = projectFolder(world, {
+    '.env': `REDIS_URL=redis://${greeting && ':former@'}127.0.0.1:${server.port}\n`,
+    'password.txt': password,
+  });
+  const options = { folder, environment: { DOCKER_HOST: 'unix:///nonexistent' } };
+  await runCommand(world, ['run', 'set-app-password', 'password.txt', '--yes'], options);
+  const admin = new Redis(server.port, { password });
+  await admin.call('ACL', 'SETUSER', 'default', 'resetpass', `>${password}`);
+  await admin.config('REWRITE');
+  admin.disconnect();
+  const { status, stdout } = await runCommand(world, ['run', 'restart-redis', '--yes', '--json'], options);
+  const { remaining, warnings } = JSON.parse(stdout);
+  expect([status, remaining[0]?.summary]).toEqual([1, expect.stringMatching(/from 127.0.0.1 .*Restart your app/)]);
+  expect(String(warnings)).toContain('older than the password');
+});
+
+test('a health check without a password, and a greeting before the login, are no lockout', async () => {
+  await start({ requirepass: password });
+  client(auth, incr);
+  client('', 'PING\r\n');
+  client('', `RESET\r\nHELLO 3\r\nCLIENT SETINFO LIB-NAME shop\r\n${auth}${incr}`);
+  expect(await run(`:${password}@`)).toEqual(ends(0, 'Done'));
 });

@@ -7,6 +7,7 @@ import { isHarm, runDocument } from '../document.ts';
 import { type Ending, type OnStep, perform, type Undone, undo } from '../engine.ts';
 import { withFullStop } from '../full-stop.ts';
 import type { Verdict } from '../guard/after.ts';
+import { changesPasswords, lockoutsAfterStop } from '../guard/logins/after-stop.ts';
 import type { Journal } from '../journal.ts';
 import { keepLog } from '../operations/containers/keep-log.ts';
 import { replaceContainer } from '../operations/containers/replace-container.ts';
@@ -15,7 +16,7 @@ import { editFile } from '../operations/edit-file.ts';
 import { rewriteConfig } from '../operations/rewrite-config.ts';
 import { setConfig } from '../operations/set-config.ts';
 import { setStackDirectives } from '../operations/set-stack-directives.ts';
-import type { RunRecord } from '../records.ts';
+import { type RunRecord, readableRuns } from '../records.ts';
 import { openTools, type Tools } from '../tools.ts';
 import type { EndedRun, RunCallbacks, RunContext } from './contract.ts';
 import { guessesOf, type LeftOver, leftOver } from './left-over.ts';
@@ -23,6 +24,7 @@ import { exposedServers, restartLosses } from './restart-losses.ts';
 import { type ProjectSurvey, survey } from './survey.ts';
 
 const recheckDelayMs = 1500;
+const lockoutCheckMs = 15_000;
 
 /** A run that changes a file makes it newer than its server. */
 const ofFiles: readonly string[] = ['config/change-not-applied', 'config/drift', 'config/undone-by-start'];
@@ -64,10 +66,11 @@ export async function performRun(
     ? await remainingCauses(journal, options.target, context, options.known)
     : { remaining: [], others: [], starts: [] };
   const losses = ending.outcome === 'done' ? await lossesAfter(journal.record, options.target, context) : [];
-  const remaining = [...causes, ...ending.verdict.harms, ...losses];
   const isWhole = options.before !== undefined;
+  const lockouts = ending.outcome === 'done' || isWhole ? [] : await lockoutsNow(journal, target, context);
+  const remaining = [...causes, ...ending.verdict.harms, ...losses, ...lockouts];
   const stopped = async () => ({
-    ...(isWhole ? await undoNow(journal, target, options, context) : interrupted(journal, ending.error)),
+    ...(isWhole ? await undoNow(journal, target, options, context) : interrupted(journal, lockouts, ending.error)),
     ending,
   });
   if (context.signal.aborted) return stopped();
@@ -103,12 +106,19 @@ export async function undoJournal(
   cause: string | null = null,
 ): Promise<EndedRun> {
   const undone = await withTools(journal, target, options, context, (tools, onStep) => undo(journal, tools, onStep));
-  if (context.signal.aborted) return interrupted(journal);
+  if (context.signal.aborted) return interrupted(journal, await lockoutsNow(journal, target, context));
   const inContainer = await leftAtStart(journal.record, options.target, context);
   const notes = [...undone.verdict.notes, ...inContainer.notes];
   const harms = [...undone.verdict.harms, ...inContainer.harms];
   endUndo(journal, { ...undone, verdict: { ...undone.verdict, notes, harms } }, cause);
   return settled(journal.record, undone.left.length + harms.length === 0 ? 0 : 1);
+}
+
+/** It also runs after Ctrl-C. A second Ctrl-C ends it. */
+async function lockoutsNow(journal: Journal, target: Target | null, context: RunContext): Promise<Verdict['harms']> {
+  if (target === null || !changesPasswords(journal.record)) return [];
+  const patient = { ...context, signal: AbortSignal.timeout(lockoutCheckMs) };
+  return withTools(journal, target, {}, patient, (tools) => lockoutsAfterStop(journal.record, tools));
 }
 
 async function lossesAfter(
@@ -117,7 +127,7 @@ async function lossesAfter(
   context: RunContext,
 ): Promise<Verdict['harms']> {
   const surveyed = exposedServers(record).size > 0 ? await presentSurvey(record, target, context) : null;
-  return surveyed === null ? [] : restartLosses(record, 'do', surveyed.all);
+  return surveyed === null ? [] : restartLosses(record, 'do', surveyed.all, readableRuns(context.folder));
 }
 
 /** A server that was started after the run may have the undone options in its command. */
@@ -130,7 +140,7 @@ async function leftAtStart(
   const isSwapped = record.operations.some(({ kind }) => kind === replaceContainer.kind);
   const isExposed = isSwapped || exposedServers(record).size > 0;
   const surveyed = isExposed ? await presentSurvey(record, target, context) : null;
-  const losses = surveyed === null ? [] : restartLosses(record, 'undo', surveyed.all);
+  const losses = surveyed === null ? [] : restartLosses(record, 'undo', surveyed.all, readableRuns(context.folder));
   if (surveyed === null || losses.length > 0 || (record.next === undefined && !isSwapped))
     return { notes: [], harms: losses };
   const causes = surveyed.causes.filter(({ code }) => code === 'config/undone-by-start');
@@ -174,13 +184,13 @@ const undoNow = async (
 });
 
 /** The journal stays open: `run resume` and `run undo` go on from there. */
-function interrupted({ record }: Journal, error?: unknown): EndedRun {
+function interrupted({ record }: Journal, lockouts: Verdict['harms'], error?: unknown): EndedRun {
   // A restore of keys names the copies of all its attempts. Other steps know only of this attempt.
   const namesCopies = record.operations.every(({ kind }) => kind === 'restore-keys');
   const isExplained = namesCopies && isRediscueError(error) && error.code === 'backup/interrupted';
   const document = isExplained
     ? runDocument({ ...record, why: `it was ${error.message}` }, false)
-    : { ...runDocument(record, false), why: 'it was interrupted' };
+    : { ...runDocument({ ...record, remaining: lockouts }, false), why: 'it was interrupted' };
   return { kind: 'interrupted', status: 130, document, record };
 }
 

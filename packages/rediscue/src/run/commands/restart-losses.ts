@@ -1,4 +1,5 @@
-import type { ProjectView } from '../../diagnose/judge/causes/view.ts';
+import type { EndpointView, ProjectView } from '../../diagnose/judge/causes/view.ts';
+import { serverStartMs } from '../../facts/info.ts';
 import { lossKey } from '../document.ts';
 import type { Verdict } from '../guard/after.ts';
 import { settingsIn } from '../guard/saving.ts';
@@ -20,12 +21,31 @@ export function exposedServers({ operations, next = [] }: Run): Map<string, Map<
   return servers;
 }
 
+/** What a server had before the first run that changed each setting since its start. `runs`: the newest first. */
+function originalValues(at: EndpointView, runs: readonly RunRecord[]): Map<string, string> {
+  const startMs = serverStartMs({ get: at.info }, at.nowMs) ?? Number.POSITIVE_INFINITY;
+  const changes = runs.toReversed().flatMap(({ operations, steps }) =>
+    operations.flatMap(({ kind, input }, index) => {
+      const isSinceStart = Date.parse(steps[index]?.startedAt ?? '') >= startMs;
+      return kind === setConfig.kind && isSinceStart && settingsIn(input).server === at.subject
+        ? settingsIn(input).settings
+        : [];
+    }),
+  );
+  return new Map(changes.toReversed().map(({ name, from }) => [name, from]));
+}
+
 /** What a restart loses after a run or its undo, and what prevents that. `project`: as it is afterwards. */
-export function restartLosses(run: Run, way: 'do' | 'undo', project: ProjectView): Verdict['harms'] {
+export function restartLosses(
+  run: Run,
+  way: 'do' | 'undo',
+  project: ProjectView,
+  runs: readonly RunRecord[],
+): Verdict['harms'] {
   const endpoints = project.targets.flatMap((target) => target.endpoints);
   return [...exposedServers(run)].flatMap(([server, before]) => {
     const at = endpoints.find(({ subject }) => subject === server);
-    const loss = at && lossAtRestart(at, before);
+    const loss = at && lossAtRestart(at, before, originalValues(at, runs));
     if (!at || !loss) return [];
     // The result of a run ends with its next command, or with the edit that it couldn't make.
     const isPrinted = way === 'do' && Boolean(loss.todo === null ? run.next?.length : run.unsaved?.length);

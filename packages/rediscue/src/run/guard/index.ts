@@ -7,11 +7,10 @@
  */
 
 import { isRediscueError } from '../../common/errors.ts';
-import { isSystemError } from '../../common/system-error.ts';
 import type { Target } from '../../redis/target/index.ts';
 import { describe, lossOf } from '../bind.ts';
 import type { Operation, Way } from '../operation.ts';
-import { readRuns, runsOf } from '../records.ts';
+import { readableRuns } from '../records.ts';
 import type { Tools } from '../tools.ts';
 import { type Judge, noVerdict, watchChange } from './after.ts';
 import { expectedOf, firstAid, onlyFiles } from './expected.ts';
@@ -45,16 +44,10 @@ export async function writesLeftStopped(tools: Tools): Promise<string[]> {
 }
 
 function hasStoppedWrites(project: string): boolean {
-  try {
-    const last = readRuns(runsOf(project)).find(
-      ({ runbook, outcome }) => runbook === 'stop-writes' || (runbook === 'allow-writes' && outcome === 'done'),
-    );
-    return last?.runbook === 'stop-writes';
-  } catch (error) {
-    // Another user's journals must not hide the result of this run.
-    if (isSystemError(error)) return false;
-    throw error;
-  }
+  const last = readableRuns(project).find(
+    ({ runbook, outcome }) => runbook === 'stop-writes' || (runbook === 'allow-writes' && outcome === 'done'),
+  );
+  return last?.runbook === 'stop-writes';
 }
 
 const startsEmpty = (operation: Operation): boolean =>

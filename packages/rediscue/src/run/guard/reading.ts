@@ -169,7 +169,7 @@ async function readingOf(server: RunServer, endpoint: Endpoint, refused: Map<str
 }
 
 export const unlessAway =
-  <Value>(value: Value, { signal }: Tools) =>
+  <Value>(value: Value, { signal }: Pick<Tools, 'signal'>) =>
   (error: unknown): Value => {
     if (signal.aborted || !isOfServer(error)) throw error;
     return value;

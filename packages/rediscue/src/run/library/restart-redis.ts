@@ -18,6 +18,7 @@ import { unitOfProcess } from '../../diagnose/sources/probes/systemd/units.ts';
 import { stackIn } from '../../stack/owner.ts';
 import { EngineClient } from '../engine-client.ts';
 import { runErrors } from '../errors.ts';
+import { unlessAway } from '../guard/reading.ts';
 import { mountOf } from '../operations/containers/carry-data.ts';
 import { restartServer } from '../operations/processes/restart-server.ts';
 import { knownProcess } from '../operations/processes/same-process.ts';
@@ -33,6 +34,7 @@ import {
   refuseOtherStart,
   refuseUnreadable,
 } from '../restart/refusals.ts';
+import { olderLogins } from '../restart/refused-clients.ts';
 import { defineRunbook, type Situation } from '../runbook.ts';
 import { dataToLoad } from '../stopped-server.ts';
 import { engineOf } from './engine-of.ts';
@@ -66,8 +68,13 @@ export const restartRedis = defineRunbook({
     const { needsRoot, name } = managerOf(at);
     // polkit may let this user do it.
     const notes = needsRoot && !isRoot() ? [`Usually only root may start ${name}. ${againWithSudo}`] : [];
-    if (!isDown(at))
-      return { title: `Restart ${at.subject}`, operations: [await restartOf(at, situation, waived)], notes };
+    if (!isDown(at)) {
+      const { tools, project, target } = situation;
+      const operations = [await restartOf(at, situation, waived)];
+      const older = tools.server(at.subject).then((running) => olderLogins(running, project, target));
+      notes.push(...(await older.catch(unlessAway([], tools))));
+      return { title: `Restart ${at.subject}`, operations, notes };
+    }
     const title = `Start ${stopped ? 'your stack' : at.subject}`;
     return {
       title,

@@ -32,6 +32,8 @@ export interface Before {
   version?: string | undefined;
   /** The commands in which workers waited for jobs. */
   waiting?: string[];
+  /** For each connection of an app, its host. */
+  appHosts?: string[];
   /** Its log file, and how long that was. */
   log?: { file: string; bytes: number } | undefined;
   /** Sentinels give it its role. */

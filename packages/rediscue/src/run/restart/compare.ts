@@ -2,6 +2,7 @@ import { join, relative } from 'node:path';
 import { listed } from '../../diagnose/judge/causes/declared/server.ts';
 import type { Verdict } from '../guard/after.ts';
 import { answerOf } from '../guard/answer.ts';
+import { changesPasswords } from '../guard/logins/after-stop.ts';
 import { restoreCommand } from '../guard/restore-command.ts';
 import type { Journal } from '../journal.ts';
 import { loaded } from '../operations/processes/held.ts';
@@ -17,6 +18,7 @@ import { lastingCopies, letExpire } from './copies.ts';
 import { differencesAfter, versionIn } from './differences.ts';
 import { takesApp, whenBack } from './login.ts';
 import { compareKeys, compareWithFiles, type DataAnswer, newestCopy } from './lost-data.ts';
+import { refusedClients } from './refused-clients.ts';
 import { isPlanned, type PlannedStart } from './start.ts';
 import { missingWorkers } from './workers.ts';
 
@@ -97,6 +99,11 @@ export async function compare(
       live === null ? 'See why: rediscue diagnose' : `To let it in again: rediscue undo ${journal.record.id}`;
     verdict.harms.push({ key: 'run/new-errors', summary: `${server} refuses the credentials of your app. ${next}` });
   }
+  // A run that changes passwords checks the logins after its last step.
+  if (!start.mayLockOut && !changesPasswords(journal.record) && verdict.harms.length === 0)
+    await askServer('whether your app logs in again', async (at) =>
+      verdict.harms.push(...(await refusedClients(start, before.appHosts ?? [], at, tools))),
+    );
   if (before.waiting?.length && !isReplica && !start.mayLockOut && verdict.harms.length === 0)
     await askServer('whether your workers are back', async (at) =>
       verdict.notes.push(...(await missingWorkers(before.waiting ?? [], at, tools))),

@@ -23,6 +23,7 @@ import { logBefore, withServersReason } from './failed-start.ts';
 import { Keeper, saveForStart } from './keep.ts';
 import { allInfo } from './keys.ts';
 import { isRefusedLogin, takesApp } from './login.ts';
+import { appHostsIn } from './refused-clients.ts';
 import { setByHand } from './set-by-hand.ts';
 import type { PlannedStart } from './start.ts';
 import { waitingIn } from './workers.ts';
@@ -97,6 +98,7 @@ async function readServer(at: RunServer, tools: Tools): Promise<Before> {
     byHand: setByHand((field) => info.get(field)),
     version: versionIn(info),
     waiting: waitingIn(clients),
+    appHosts: appHostsIn(clients),
     isWatched: tools.target.fact.primaryName != null || (await isWatched(at.connection, tools.signal)),
   };
   const unread = await answerOf(`whether ${at.name} has its keys, users and settings`, async () => {

@@ -30,8 +30,9 @@ export interface Loss {
   todo: string | null;
 }
 
-/** `before`: the values that the change has replaced. */
-function restartOf(at: EndpointView, before: ReadonlyMap<string, string>): { start: NextStart; isGuess: boolean } {
+type Values = ReadonlyMap<string, string>;
+
+function restartOf(at: EndpointView, before: Values, original: Values): { start: NextStart; isGuess: boolean } {
   const start = atRestart(at);
   if (runningContainer(at)?.start?.isPlain) return { start, isGuess: false };
   const hasNoFile = at.info('config_file') === '' && managedBy(at.target) === null;
@@ -41,7 +42,7 @@ function restartOf(at: EndpointView, before: ReadonlyMap<string, string>): { sta
     // Hidden arguments may override a file, so the step that saves to it has the last word.
     start: (name) => {
       if (isOption(name)) return start(name);
-      const value = hasNoFile ? (before.get(name) ?? at.config(name)) : undefined;
+      const value = hasNoFile ? (original.get(name) ?? before.get(name) ?? at.config(name)) : undefined;
       return value === undefined ? undefined : { value, from: 'option', place: null };
     },
   };
@@ -49,11 +50,12 @@ function restartOf(at: EndpointView, before: ReadonlyMap<string, string>): { sta
 
 /**
  * The keys that a restart of this server loses after a change; null if it loses none. Other people's unsaved settings
- * don't count. An empty server does: its keys may come before its restart.
+ * don't count. An empty server does: its keys may come before its restart. `before`: the values that the change has
+ * replaced. `original`: those that the server had before any run changed them.
  */
-export function lossAtRestart(at: EndpointView, before: ReadonlyMap<string, string>): Loss | null {
+export function lossAtRestart(at: EndpointView, before: Values, original: Values = before): Loss | null {
   if (!hasOwnStart(at)) return null;
-  const { start, isGuess } = restartOf(at, before);
+  const { start, isGuess } = restartOf(at, before, original);
   const changed = pairsWith([...before.keys()]);
   const undone = keySettings.flatMap((name) => {
     const [live, next] = [at.config(name), start(name)];

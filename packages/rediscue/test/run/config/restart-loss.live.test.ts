@@ -24,3 +24,16 @@ test.each([
   );
   expect(await runCommand(world, ['undo', '--yes'], { folder })).toMatchObject({ status: 0 });
 });
+
+test.each([
+  ['3600 1', ['save=', 'save=60 1'], [0, 0]],
+  ['""', ['save=60 1', 'save=30 1', 'save='], [1, 1, 0]],
+])('without a file, a start has save %s, whatever %j has set since', async (save, changes, statuses) => {
+  await using world = new World();
+  const server = await startServer(world, { through: withoutFile, config: { appendonly: 'no', save } });
+  const folder = projectFolder(world, { '.env': `REDIS_URL=redis://127.0.0.1:${server.port}\n` });
+  const seen = [];
+  for (const change of changes)
+    seen.push((await runCommand(world, ['config', 'apply', change, '--yes'], { folder })).status);
+  expect(seen).toEqual(statuses);
+});

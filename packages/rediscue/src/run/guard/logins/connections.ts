@@ -35,7 +35,7 @@ export async function sampleOf(server: RunServer): Promise<Sample | null> {
 }
 
 /** How much a counter has risen. Without `from`: since the server started. */
-function rise(from: Sample | undefined, to: Sample, field: string, part: string): number {
+export function rise(from: Sample | undefined, to: Sample, field: string, part: string): number {
   const count = (sample?: Sample) =>
     Number(new RegExp(`(?:^|,)${part}=(\\d+)`).exec(sample?.info.get(field) ?? '')?.[1] ?? 0);
   return count(to) - count(from);

@@ -50,6 +50,9 @@ const memoryFile = (id: string, { folder }: Tools): string => join(folder, `memo
 const progressOf = (id: string, tools: Tools): Progress | null =>
   existsSync(progressFile(id, tools)) ? JSON.parse(readFileSync(progressFile(id, tools), 'utf8')) : null;
 
+/** The new container has got a copy of the data, so the old place has none of its writes. */
+export const wasCarried = (id: string, tools: Tools): boolean => progressOf(id, tools)?.isDone === true;
+
 /** The innermost mount that has a folder; undefined if it is inside the container. */
 export function mountOf({ Mounts, HostConfig }: Inspected, folder: string) {
   // Docker doesn't list those of `--tmpfs` among the mounts.

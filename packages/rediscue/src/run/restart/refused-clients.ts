@@ -1,0 +1,110 @@
+import { join } from 'node:path';
+import { clientHost } from '../../common/address.ts';
+import { plural } from '../../common/plural.ts';
+import { until } from '../../common/wait.ts';
+import { listed } from '../../diagnose/judge/causes/declared/server.ts';
+import { isApplication } from '../../diagnose/sources/probes/server/own-traces.ts';
+import type { ClientLine } from '../../redis/index.ts';
+import type { Target } from '../../redis/target/index.ts';
+import { EngineClient } from '../engine-client.ts';
+import type { Verdict } from '../guard/after.ts';
+import { loginsIn, rise, type Sample, sampleOf } from '../guard/logins/connections.ts';
+import { readableRuns, runsOf } from '../records.ts';
+import { connectionsOf, readMark } from '../rotation/connections.ts';
+import type { RunServer } from '../server.ts';
+import type { Tools } from '../tools.ts';
+import type { PlannedStart } from './start.ts';
+
+// A connection stays logged in when its password changes. So an outdated one shows only when a restart closes it.
+
+/** Usual clients reconnect sooner after a short outage. */
+const returnMs = 3000;
+/** Refusals are over when none was counted for this long. */
+const quietMs = 2500;
+/** Health checks, client libraries and Rediscue itself send these before a login, or without one. */
+const greetings = ['ping', 'hello', 'client', 'command', 'quit'];
+
+/** For each connection of an app, its host. */
+export const appHostsIn = (clients: readonly ClientLine[]): string[] =>
+  clients.flatMap((client) => (isApplication(client) && client.command !== 'ping' ? clientHost(client.address) : []));
+
+/** For a plan: warns of connections that were there before a run changed the server's password. */
+export async function olderLogins(at: RunServer, project: string, target: Target): Promise<string[]> {
+  const run = (await at.info()).get('run_id');
+  for (const { id, operations, outcome } of readableRuns(project)) {
+    const mark = outcome === 'undone' ? null : readMark(join(runsOf(project), id), at.name);
+    // With `own`, the server got the password that the app had already.
+    const isNew = !operations.some(({ input }) => (input as { source?: unknown }).source === 'own');
+    if (mark === null || mark.run !== run || !isNew) continue;
+    const all = await connectionsOf(at, [target.credentials.username ?? 'default']);
+    const hosts = appHostsIn(all.filter((each) => each.id <= mark.id));
+    if (hosts.length === 0) return [];
+    return [
+      `${plural(hosts.length, 'connection')} from ${listed([...new Set(hosts)])} ` +
+        `${hosts.length === 1 ? 'is' : 'are'} older than the password from ${id}. ` +
+        'The restart may lock that app out, so restart the app first.',
+    ];
+  }
+  return [];
+}
+
+/**
+ * Waits for the apps of a started server, and reports refused logins that go on. `hosts`: from `appHostsIn`, before the
+ * stop. Only the time after our own logins counts.
+ */
+export async function refusedClients(
+  start: PlannedStart,
+  hosts: readonly string[],
+  at: RunServer,
+  tools: Tools,
+): Promise<Verdict['harms']> {
+  const first = await sampleOf(at);
+  if (first === null) return [];
+  const check = await healthCheckOf(start, tools);
+  const samples = [first];
+  const logins = () => loginsIn(samples, null);
+  const awaited = tools.target.credentials.password === null ? 0 : hosts.length;
+  const times: number[] = [];
+  const goOn = () => (times.at(-1) ?? 0) - (times[0] ?? 0) >= 1000;
+  const refusedEarlier = refusalsIn(undefined, first, check) > 0 ? first.at : Number.NEGATIVE_INFINITY;
+  const isSettled = async () => {
+    const [last, now] = [samples.at(-1), await sampleOf(at)];
+    if (now === null) return true;
+    samples.push(now);
+    if (refusalsIn(last, now, check) > 0) times.push(now.at);
+    const areBack = logins().filter(({ is }) => is === 'accepted').length >= awaited || now.at - first.at > returnMs;
+    return goOn() || (areBack && now.at - (times.at(-1) ?? refusedEarlier) > quietMs);
+  };
+  tools.progress('Waiting for your app to log in again');
+  await until(isSettled, returnMs + 2 * quietMs, { everyMs: 100, maxEveryMs: 250, signal: tools.signal });
+  if (!goOn()) return [];
+  const withState = (state: string) => logins().flatMap(({ host, is }) => (is === state ? host : []));
+  const missing = hosts.filter((host) => !withState('accepted').includes(host));
+  const refused = [...new Set(withState('refused').filter((host) => hosts.includes(host)))];
+  const who = refused.length > 0 ? refused : [...new Set(missing)];
+  const summary =
+    `${at.name} keeps refusing ${who.length === 0 ? 'a client' : `clients from ${listed(who)}`} since its start, ` +
+    'for a missing or wrong password. Restart your app, so that it reads the current password.';
+  return [{ key: 'run/new-errors', summary }];
+}
+
+/** The words of its container's health check, in lower case. */
+async function healthCheckOf({ container }: PlannedStart, { signal }: Tools): Promise<string[]> {
+  if (container === undefined) return [];
+  const inspected = await (await EngineClient.open(container.engine, signal)).inspect(container.name ?? container.id);
+  const { Test = [] } = (inspected?.Config.Healthcheck ?? {}) as { Test?: string[] | null };
+  return (Test ?? []).flatMap((part) => part.toLowerCase().split(/[\s'"]+/));
+}
+
+/** Requests that were refused for a missing or wrong password, without those of health checks and greetings. */
+function refusalsIn(from: Sample | undefined, to: Sample, check: readonly string[]): number {
+  const rejected = (isMeant: (command: string) => boolean) =>
+    [...to.info.keys()]
+      .filter((field) => field.startsWith('cmdstat_') && isMeant(field.slice(8).split('|')[0] ?? ''))
+      .reduce((sum, field) => sum + rise(from, to, field, 'rejected_calls'), 0);
+  const errors = (code: string) => rise(from, to, `errorstat_${code}`, 'count');
+  const ofApps = rejected((command) => !greetings.includes(command) && !check.includes(command));
+  // A health check with a wrong password can't be told from an app, but the app's next command is refused too.
+  const wrong = check.some((word) => /^(-a|--pass)$|cli_auth=/.test(word)) ? 0 : errors('WRONGPASS');
+  return wrong + Math.min(errors('NOAUTH'), ofApps);
+}
