@@ -149,7 +149,7 @@ test.skipIf(!isPossible || (!can('compose') && !process.env.CI))(
     expect(await cli('GET', 'order')).toBe('shipped');
 
     await engine.remove('holder');
-    await compose.run('undo', id ?? '');
+    await expect(compose.run('undo', id ?? '')).rejects.toThrow(/ended with 1: .*has its older keys again/s);
     expect(await cli('GET', 'order')).toBe('paid');
     expect(await engine.podman('ps', '--all', '--format', '{{.Names}}')).toBe('shop-redis');
   },
