@@ -168,6 +168,8 @@ export const AppLogFact = z.object({
   cleanContainers: z.array(z.string()).optional(),
   /** Targets were named, so the application may use servers that were not checked. */
   isBesideNamed: z.literal(true).optional(),
+  /** The running app, among `apps`, that has a given log open. */
+  writtenBy: z.string().optional(),
   /** When the file was created and last changed, in ms since 1970. */
   written: z.object({ fromMs: z.number(), untilMs: z.number() }).optional(),
   /** The line where its last entry begins. */
@@ -198,6 +200,10 @@ export const AppLogFact = z.object({
       count: z.number().int(),
       /** ISO time of the last one. */
       at: z.string().nullable(),
+      /** ISO time of the first one, if there are several. */
+      firstAt: z.string().optional(),
+      /** Lately, it came at this interval. */
+      everyMs: z.number().optional(),
       /** The dependency that failed, as the log names it: `redis`, `postgres`, `conversation-memory`. */
       dependency: z.string().nullable(),
       isRedis: z.boolean(),
@@ -220,6 +226,10 @@ export const AppLogFact = z.object({
       cameBackAfterMs: z.number().optional(),
       /** A later line says that it works again, but it has come back after such a line before. */
       hasRecoveryLine: z.literal(true).optional(),
+      /** The line after the last one that says that the app has started. */
+      startLine: z.number().int().nullable().optional(),
+      /** It is over each time, and comes back at its interval up to the end of the log. */
+      comesBack: z.literal(true).optional(),
       /** A later line says that it works again. */
       isOver: z.boolean(),
     }),

@@ -33,8 +33,8 @@ async function start(code: string, cwd = folder): Promise<void> {
   await eventually('it logs', () => readFileSync(join(cwd, 'app.log'), 'utf8') !== '');
 }
 
-async function diagnose() {
-  const { status, stdout } = await rediscue(world, ['diagnose', '--budget', '60s', '--json'], { folder });
+async function diagnose(...more: string[]) {
+  const { status, stdout } = await rediscue(world, ['diagnose', '--budget', '60s', '--json', ...more], { folder });
   const report = Report.parse(JSON.parse(stdout));
   const ofApps = report.rootCauses.filter(({ code }) => code.startsWith('app/'));
   return { status, report, found: ofApps.map(({ severity, code }) => `${severity} ${code}`) };
@@ -54,6 +54,17 @@ test('an edit of .env leaves a warning while the app has not restarted', async (
   expect(await diagnose()).toMatchObject({ status: 1, found: ['critical app/logged-error'] });
   appendFileSync(join(folder, '.env'), 'DEBUG=1\n');
   expect(await diagnose()).toMatchObject({ status: 0, found: ['warning app/logged-error'] });
+});
+
+test('a given log counts until the app that has it open is past its error', async () => {
+  const old = `${new Date(Date.now() - 60_000).toISOString()} Error: connect ECONNREFUSED 127.0.0.1:6379 (redis)`;
+  const commands = JSON.stringify(`AUTH ${password}\r\nINCR visits\r\n`);
+  await start(
+    `require('net').connect(${port}, '127.0.0.1').once('data', () => console.log('${old}')).write(${commands});`,
+  );
+  writeFileSync(join(folder, 'copy.log'), readFileSync(join(folder, 'app.log')));
+  expect(await diagnose('--log', 'app.log')).toMatchObject({ status: 0, found: [] });
+  expect(await diagnose('--log', 'copy.log')).toMatchObject({ status: 1 });
 });
 
 test('an app that loads .env by itself, and hides its error, gets no tick', async () => {

@@ -76,8 +76,19 @@ export async function readApps(
     tick,
   );
   await checked;
+  await recordWriter(all, context);
   await recordApps(all, (all.length > 0 && (await survey?.servers())) || [], context, tick);
   return all.filter(({ fact }) => isApp(fact));
+}
+
+/** Only the app that has a given log open can show that it is past that log's errors. */
+async function recordWriter(apps: readonly FoundApp[], context: ProbeContext): Promise<void> {
+  const log = context.get('appLog', thisMachine, null);
+  if (log?.from !== 'argument' || log.file === '-' || log.events.every(({ isOver }) => isOver)) return;
+  const path = realFolder(resolve(context.options.project, log.file));
+  const open = await Promise.all(apps.map(async (app) => (await app.openLogs?.()) ?? []));
+  const [writer, ...more] = apps.filter((_, index) => open[index]?.includes(path));
+  if (writer && more.length === 0) log.writtenBy = writer.fact.name;
 }
 
 const searchFor = (targets: readonly Target[], { options: { project } }: ProbeContext): Search => ({

@@ -27,6 +27,8 @@ export interface FoundApp {
   command: readonly string[];
   /** Only the errors of its present run count, or of the runs that crashed. */
   readLogs(search: Search, context: ProbeContext): Promise<RecentLog[]>;
+  /** The log files that it has open, by their real paths. */
+  openLogs?(): Promise<string[]>;
   given(): Promise<GivenByRunner>;
   /** Null: they can't be seen. */
   sockets(): Promise<Omit<Socket, 'pid'>[] | null>;

@@ -43,6 +43,8 @@ export async function unitApps(project: string, signal: AbortSignal, onlyOwn = f
 const isInClone = ({ folder }: InstalledService, project: string): boolean =>
   existsSync(join(project, '.git')) && runsInProject(realFolder(folder), realFolder(project));
 
+const pidsOf = (unit: string): number[] => processIds().filter((pid) => serviceAround(pid) === unit);
+
 function unitApp(unit: Unit, service: InstalledService, project: string, signal: AbortSignal): UnitApp {
   const { name, state, restarts, lastStop, startedAt } = unit;
   const isLooping = restarts >= repeatedRestarts && (hasFailed(unit) || Date.now() - startMs(unit) < recoveredMs);
@@ -92,9 +94,13 @@ function unitApp(unit: Unit, service: InstalledService, project: string, signal:
       if (isLooping && isUp) fact.keepsCrashing = (stopsIn(entries ?? []).at(-1)?.result ?? 'success') !== 'success';
       return logs;
     },
+    async openLogs() {
+      const open = await Promise.all(pidsOf(name).map((pid) => thisSystem(signal).logFiles(pid)));
+      return open.flat().map(({ file }) => file);
+    },
     async sockets() {
       if (!isUp) return [];
-      const pids = processIds().filter((pid) => serviceAround(pid) === name);
+      const pids = pidsOf(name);
       const isSeen = pids.length > 0 && !unit.hasOwnNetwork && pids.every((pid) => socketsOf(pid) !== null);
       return isSeen ? thisSystem(signal).sockets(pids) : null;
     },

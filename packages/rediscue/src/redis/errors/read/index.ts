@@ -16,6 +16,7 @@ import { endOf, monitoredIn, type OpenError, recoveryOfApp } from './ending.ts';
 import { EntrySplitter } from './entries.ts';
 import { type Entry, fullMessage } from './entry.ts';
 import { InfoCounters, isCounter } from './info-counters.ts';
+import { Interval, type Steady } from './interval.ts';
 import { LastUnknown, type UnknownError } from './last-unknown.ts';
 import { overlap } from './lines.ts';
 import { LogOrder } from './order.ts';
@@ -66,6 +67,8 @@ export interface ErrorMatch extends Reading {
   relapse: Relapse | null;
   /** Null unless it came equally long after every connection. `dueAt`: when the newest one will have failed too. */
   afterEachConnect: { dueAt: string | null } | null;
+  /** Null unless it comes at an even interval. */
+  steady: Steady | null;
   /** The container or process that a collector names before the line. */
   writer: string | null;
   module: string | null;
@@ -113,6 +116,7 @@ interface Group extends OpenError {
   recovery: { kind: Recovery['kind']; index: number; time: Time } | null;
   relapse: Relapse | null;
   rhythm: Rhythm;
+  interval: Interval;
 }
 
 const maxGroups = 40;
@@ -233,9 +237,11 @@ export class ErrorReader {
       ...{ entry, rows, service, dependency, address, source },
       ...{ count: 0, firstTime: time, last: entry, lastTime: time, logKind, recovery: null, relapse: null },
       rhythm: new Rhythm(this.#connects.get(entry.writer) ?? null),
+      interval: new Interval(),
     };
     const { end = entry } = entry;
     group.rhythm.failed({ index: end.index, time: this.#options.times?.[end.index] ?? end.time ?? time });
+    group.interval.take({ index: entry.index, time }, group.recovery?.kind === 'recovered');
     if (group.recovery !== null)
       group.relapse = relapseOf(row, { index: group.last.index, time: group.lastTime }, { index: entry.index, time });
     group.count += 1;
@@ -363,6 +369,7 @@ export class ErrorReader {
       hasRecoveryLine: group.recovery?.kind === 'recovered',
       relapse,
       afterEachConnect: group.rhythm.until(this.#end, iso),
+      steady: group.interval.until(this.#end),
       writer: entry.writer?.trim() ?? null,
       module: module === null ? null : mask(module, 80),
       source: source && { ...source, file: mask(source.file, 160) },

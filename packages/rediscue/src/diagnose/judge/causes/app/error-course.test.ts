@@ -41,6 +41,8 @@ interface Scene {
   restarts?: number;
   /** Seconds between two errors. After each, the app logs that it has connected. */
   every?: number;
+  /** Seconds before the last error, for each of them. No other line is between them. */
+  ages?: number[];
   maxmemory?: string;
   isGiven?: true;
   /** More facts of the server, and more fields of its INFO. */
@@ -86,8 +88,8 @@ function machineOf(
 
 function factsOf(runner: (typeof runners)[number], fault: keyof typeof faults, scene: Scene) {
   const { age, every } = scene;
-  const ages = every ? [age + every, age + every - 1, age, age - 1] : [age];
-  const text = ages.map((_, index) => (index % 2 ? 'Connected to Redis' : faults[fault])).join('\n');
+  const ages = (every ? [every, every - 1, 0, -1] : (scene.ages ?? [0])).map((before) => age + before);
+  const text = ages.map((_, index) => (every && index % 2 ? 'Connected to Redis' : faults[fault])).join('\n');
   const tail = { text, times: ages.map(ago), skippedBytes: 0, skippedLines: 0 };
   const log = readAppLog('app.log', tail, {});
   const { connected, command = 'incr', maxmemory = '1000' } = scene;
@@ -194,13 +196,36 @@ describe.each(runners)('%s', (runner) => {
     expect(after(8, 900)).toBe('warning');
     expect(after(4, 14)).toBe('warning');
     expect(after(60, 900)).toBe('critical');
-    // They were started together, so the app has never found it.
-    expect(after(8, 8)).toBe('critical');
+  });
+
+  test("after the server's start, an app without a connection may have given up", () => {
+    const info = { uptime_in_seconds: '20' };
+    expect(verdict(runner, 'refused', { age: 25, info })).toBe('warning');
+    expect(verdict(runner, 'refused', { age: 25, connected: 19, info })).toBe('none');
+    expect(verdict(runner, 'refused', { age: 700, info })).toBe('none');
+  });
+
+  test.each(['refused', 'timeout', 'OOM', 'no files'] as const)('%s is over after 10 quiet minutes', (fault) => {
+    expect(verdict(runner, fault, { age: 590 })).not.toBe('none');
+    expect(verdict(runner, fault, { age: 610 })).toBe('none');
+  });
+
+  test('an error that comes every 15 minutes is over after 45', () => {
+    const after = (age: number) => verdict(runner, 'timeout', { age, ages: [1800, 900, 0], uptime: 8000 });
+    expect([after(2600), after(2800)]).toEqual(['warning', 'none']);
+  });
+
+  test("quiet doesn't end an error after which a client gives up, or one that the check gets too", () => {
+    expect(verdict(runner, 'wrong password', { age: 800 })).toBe('critical');
+    expect(verdict(runner, 'refused', { age: 800, server: refused })).not.toBe('none');
   });
 
   test('in a group, an older connection to another of its servers is enough', () => {
     const server = { target: { kind: 'cluster' } };
     expect(verdict(runner, 'unknown name', { age: 45, connected: 50, server })).toBe('none');
+    // That is a limit of the app, at any server.
+    if (!runner.startsWith('Mac'))
+      expect(verdict(runner, 'no files', { age: 15, connected: 50, server })).toBe('critical');
   });
 
   test("an older connection doesn't show that a new one works", () => {

@@ -3,7 +3,7 @@ import type { AppLogEvent, AppLogFact, LoggedAddress } from '../../../../facts/i
 import type { SurveyedApp } from '../../../../facts/surveyed-app.ts';
 import type { ErrorRow } from '../../../../redis/errors/row.ts';
 import { type CauseCode, catalogue } from '../catalogue.ts';
-import type { Severity, TargetView } from '../define.ts';
+import type { ProjectView, Severity, TargetView } from '../define.ts';
 import { refusedLogins, stopsApplications, wrongTls } from '../symptoms.ts';
 import { isGiven } from './health-checks.ts';
 
@@ -26,16 +26,26 @@ export interface LoggedError {
   /** It names an address that is set for no target, although there are targets. */
   isOtherAddress: boolean;
   /** Why it may be over although no line says so. */
-  doubt: 'server-came-later' | 'not-recent' | null;
+  doubt: 'server-came-later' | 'not-recent' | 'older' | null;
   /** It counts only because it is recent: nothing shows whether it would happen again. */
   isUnconfirmed?: true;
 }
 
 export type ReadError = Omit<LoggedError, 'severity' | 'doubt'>;
 
+/** NaN without a time. */
+export const timeOf = ({ event }: ReadError): number => Date.parse(event.at ?? '');
+
+export const ageOf = (error: ReadError, { nowMs }: ProjectView): number => nowMs - timeOf(error);
+
+export const isOfEarlierRun = (error: ReadError): boolean =>
+  timeOf(error) < Date.parse(error.writer?.startedAt ?? '') - 1000;
+
 /** The connection failed. Other errors need a connection, or never try one. */
 export const isOfConnection = ({ origin, level }: ErrorRow): boolean =>
   origin === 'connection' || (origin === 'client' && level === 'vague');
+
+export const isOfGettingIn = (row: ErrorRow): boolean => isOfConnection(row) || row.class === 'login';
 
 export const stoppingCodes = (): CauseCode[] => (Object.keys(catalogue) as CauseCode[]).filter(stopsApplications);
 

@@ -1,5 +1,5 @@
 import { cutEnd } from '../../../../common/cut.ts';
-import { dayMs } from '../../../../common/duration.ts';
+import { dayMs, duration } from '../../../../common/duration.ts';
 import type { AppLogEvent, AppLogFact, AppLook, NeighboursFact } from '../../../../facts/index.ts';
 import { isTimeOut, timeOutsRecur } from '../../../../facts/time-out.ts';
 import type { EndpointView, FilePlace, ProjectView, TargetView } from '../define.ts';
@@ -144,8 +144,10 @@ export function eventPlaces({ file, container, pod }: AppLogFact, { lastLine, so
 
 /** `"No connection available" (app.log:42, 12 times, in app.cache at src/cache.py:42)`. */
 export const eventText = (log: AppLogFact, event: AppLogEvent, raised = event): string =>
-  `${quoted(brief(event.text))} (${lineText(log, event)}${event.count > 1 ? `, ${event.count} times` : ''}` +
-  `${originText(raised)})`;
+  `${quoted(brief(event.text))} (${lineText(log, event)}${timesText(event)}${originText(raised)})`;
+
+const timesText = ({ count, everyMs }: AppLogEvent): string =>
+  (count > 1 ? `, ${count} times` : '') + (everyMs === undefined ? '' : `, every ${duration(everyMs)}`);
 
 /** `, in app.cache at src/cache.py:42`; empty where the log doesn't say. */
 function originText({ module, source }: AppLogEvent): string {

@@ -26,6 +26,7 @@ import { loggedErrors, namesOf, wentToDefaultBroker } from './logged-errors.ts';
 import { difference, isClientDefault, pingText, sentences } from './logged-words.ts';
 import { checkInItsFolder } from './not-connected.ts';
 import { inOtherEnvironment } from './other-environment.ts';
+import { repeatedErrors } from './repeated-errors.ts';
 import { pastState } from './server-since.ts';
 import { isStillDenied } from './service-errors.ts';
 import { compared } from './settings/compare.ts';
@@ -56,6 +57,7 @@ function causesOf({ row, event, address, targets, isOtherAddress }: LoggedError)
 const doubts = {
   'server-came-later': 'Redis started while this log was written, and the log goes on without the error.',
   'not-recent': 'It may be over, although no later line says so.',
+  older: 'It may be over: it stops before a newer error begins.',
 } as const;
 
 /** A client that still fails logs it again within seconds, or with the next request. */
@@ -245,16 +247,17 @@ export default defineCause({
     'something else: it runs in another place, or has other settings.',
   detection:
     'The log has an error from the table of errors, and no later line says that Redis works again. A log given with ' +
-    '`--log` counts whatever its dates. The logs of containers, pods, units and processes count since the app last ' +
-    'started, and all by one rule. An error counts if the app died of it, or if it recurs during the check. It is ' +
-    'over once the app has got past the same stage. Otherwise it counts while it is recent, and is a warning once ' +
-    'the app or the server has changed. With `--cloud`, the log of the current revision counts, at Cloud Run and ' +
-    'Railway. Errors of other services do not count. If another finding explains the error, that one is the root ' +
-    'cause.',
+    '`--log` counts whatever its dates, unless its app runs here and is past the error. The logs of containers, ' +
+    'pods, units and processes count since the app last started, and all by one rule. An error counts if the app ' +
+    'died of it, or if it recurs during the check. It is over once the app has got past the same stage, or after 10 ' +
+    'quiet minutes. Otherwise it counts while it is recent, and is a warning once the app or the server has ' +
+    'changed. With `--cloud`, the log of the current revision counts, at Cloud Run and Railway. Errors of other ' +
+    'services do not count. If another finding explains the error, that one is the root cause.',
   advice: 'Go through the likely causes in the report. Then restart the application, and check its new log.',
   explains: ['app/endpoint-failing', 'app/readiness-timeout'],
   detect: (project) => [
     ...loggedErrors(project).map((error) => findingOf(error, project)),
+    ...repeatedErrors(project),
     ...hostedErrors(project).map(hostedFinding),
   ],
   examples: {

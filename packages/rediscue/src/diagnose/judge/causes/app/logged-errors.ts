@@ -9,8 +9,8 @@ import { problemsOf } from '../declared/places.ts';
 import type { EndpointView, ProjectView, Severity, TargetView } from '../define.ts';
 import { isSerious } from '../traits.ts';
 import { writerOf } from './apps.ts';
-import { courseOf, hasChanged, hasRecovered } from './error-course.ts';
-import { isOfConnection, type LoggedError, type ReadError, severityOf } from './error-kinds.ts';
+import { courseOf, hasChanged, hasEndedInGiven } from './error-course.ts';
+import { isOfConnection, isOfGettingIn, type LoggedError, type ReadError, severityOf, timeOf } from './error-kinds.ts';
 import { isGiven, logOf, stateOf } from './health-checks.ts';
 import { cameWhileWritten, hasRestartedSince } from './server-since.ts';
 import { hasCounted, isOfCheckedServer, withOwnSocket } from './service-errors.ts';
@@ -29,8 +29,30 @@ export function errorsOfAllLogs(project: ProjectView): LoggedError[] {
   const ofRedis = all.filter((each) => isOfRedis(each, project));
   const meant = ofRedis.some(isSerious) ? ofRedis : [...all.filter((each) => isMeant(each, project)), ...ofRedis];
   const found = (project.machine.get('foundLogs')?.logs ?? []).flatMap((each) => errorsOf(each.log, each, project));
-  return [...new Set(meant), ...found.filter((each) => isOfRedis(each, project) && needsFinding(each, project))];
+  const own = [...new Set(meant)];
+  return [
+    ...own.map((each) => besideNewer(each, own)),
+    ...found.filter((each) => isOfRedis(each, project) && needsFinding(each, project)),
+  ];
 }
+
+/** Clients that fail together log it within this time. */
+const togetherMs = 10_000;
+
+/** It ended before the other began, and that one is no mere consequence of it. */
+function isBefore(error: LoggedError, other: LoggedError): boolean {
+  const { row, event } = other;
+  const isOfItsOwn = row.origin === 'reply' || (row.origin === 'connection' && other.severity === 'critical');
+  if (!isSerious(other) || !isOfItsOwn || row.level === 'vague' || isSame(error, other)) return false;
+  const hasStartedBetween = (error.event.startLine ?? Number.NaN) < (event.line ?? 0);
+  return hasStartedBetween || Date.parse(event.firstAt ?? event.at ?? '') - timeOf(error) > togetherMs;
+}
+
+/** A given log may span several faults and repairs. The newest error leads, and keeps the exit code. */
+const besideNewer = (error: LoggedError, all: readonly LoggedError[]): LoggedError =>
+  isGiven(error.log) && isSerious(error) && isOfGettingIn(error.row) && all.some((other) => isBefore(error, other))
+    ? { ...error, severity: 'warning', doubt: 'older' }
+    : error;
 
 const errorsOf = (log: AppLogFact, found: RecentLog | undefined, project: ProjectView): LoggedError[] =>
   log.events.flatMap((event) => {
@@ -38,10 +60,10 @@ const errorsOf = (log: AppLogFact, found: RecentLog | undefined, project: Projec
     return (error && judged(error, project)) ?? [];
   });
 
-/** Whether an error has stopped. In a given log, a line has to say so. */
+/** Whether an error has stopped. */
 export function hasStopped(event: AppLogEvent, log: AppLogFact, project: ProjectView): boolean {
   const error = read(event, log, undefined, project);
-  return error !== null && (isGiven(log) ? hasRecovered(error, project) : courseOf(error, project) === 'over');
+  return error !== null && (isGiven(log) ? hasEndedInGiven(error, project) : courseOf(error, project) === 'over');
 }
 
 /** False if another finding has a better fix, or if nothing ties the log to this Redis. */
@@ -66,6 +88,7 @@ export function mostRelevant<T extends LoggedError>(errors: readonly T[]): T[] {
       (a, b) =>
         ranks.indexOf(a.severity) - ranks.indexOf(b.severity) ||
         Number(a.found !== undefined) - Number(b.found !== undefined) ||
+        timeOf(b) - timeOf(a) ||
         (b.event.lastLine ?? 0) - (a.event.lastLine ?? 0),
     )
     .filter((each, _, others) => !others.some((other) => follows(each, other)));
@@ -122,7 +145,7 @@ function judged(error: ReadError, project: ProjectView): LoggedError | null {
   const { log, row, event, targets, isOtherAddress } = error;
   const severity = severityOf(row, event, log);
   if (isGiven(log)) {
-    if (hasRecovered(error, project)) return null;
+    if (hasEndedInGiven(error, project)) return null;
     const isOver = cameWhileWritten(error);
     return { ...error, severity: isOver ? 'warning' : severity, doubt: isOver ? 'server-came-later' : null };
   }

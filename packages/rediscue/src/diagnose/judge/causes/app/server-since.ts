@@ -25,24 +25,15 @@ const lateMs: Readonly<Record<string, number>> = {
   'connection/refused': 1000,
   // Linux looks for a machine for three seconds before it fails the connection.
   'connection/unreachable': 3000,
+  // Resolvers try twice for five seconds, and clients wait about as long for a connection.
+  'connection/resolver-silent': 11_000,
+  'connection/connect-timeout': 11_000,
 };
 
 export function hasRestartedSince(error: ReadError, { nowMs }: ProjectView): boolean {
   const lastMs = error.event.at === null ? nowMs : Date.parse(error.event.at);
   // Redis counts whole seconds.
   return serverStarts(error).some((startMs) => lastMs < startMs + 1000 + (lateMs[error.row.id] ?? 0));
-}
-
-/** Resolvers try twice for five seconds, and clients wait about as long for a connection. */
-const attemptMs = 12_000;
-/** Containers that are started together differ by less. */
-const togetherMs = 3000;
-
-/** The app ran while its server was down, and an attempt of that time may have given up only after the start. */
-function isOfOutage(error: ReadError): boolean {
-  if (!['connection/resolver-silent', 'connection/connect-timeout'].includes(error.row.id)) return false;
-  const [appMs, lastMs] = [Date.parse(error.writer?.startedAt ?? ''), Date.parse(error.event.at ?? '')];
-  return serverStarts(error).some((startMs) => appMs < startMs - togetherMs && lastMs < startMs + attemptMs);
 }
 
 /** MISCONF ends with the next good save. */
@@ -70,7 +61,6 @@ export function hasServerChanged(error: ReadError): boolean {
     return true;
   if (row.class === 'login' && serverStarts(error).some((startMs) => lastMs < startMs - 1000 + overlapMs(error)))
     return true;
-  if (isOfOutage(error)) return true;
   const all = working(error).flatMap(({ endpoints }) => endpoints);
   switch (event.kind) {
     case 'no-password-configured':

@@ -1,0 +1,67 @@
+// What an app has done since it logged an error.
+import { minuteMs } from '../../../../common/duration.ts';
+import { dueIntervals } from '../../../../redis/errors/read/interval.ts';
+import { errorRow } from '../../../../redis/errors/table/index.ts';
+import type { EndpointView, ProjectView, TargetView } from '../define.ts';
+import { type Client, clientsOf, isConnectedTo, isLoggedIn } from './app-clients.ts';
+import { ageOf, isOfConnection, isOfEarlierRun, mayPass, type ReadError, timeOf } from './error-kinds.ts';
+import { stateOf } from './health-checks.ts';
+
+/** A second client that still fails would have logged that again within this time. */
+const retryMs = 10_000;
+
+/** A server wasn't there. Other errors may come from the app's own limits, and hit any server. */
+const missesServer = ({ row }: ReadError): boolean => /refused|not-found|unreach/.test(row.id);
+
+function hasConnectedSince(error: ReadError, clients: readonly Client[], ageMs: number): boolean {
+  // Redis counts whole seconds.
+  if (clients.some(({ ageSeconds }) => ageSeconds * 1000 < ageMs + 1000)) return missesServer(error) || ageMs > retryMs;
+  // The client of a group tries servers that are gone while it works with the others.
+  const isGroup = error.targets.some(({ declared }) => declared?.kind === 'sentinel' || declared?.kind === 'cluster');
+  // An older connection doesn't show that a new one works. Behind a NAT, their age isn't known.
+  return ageMs > retryMs && (clients.length === 0 || (isGroup && (missesServer(error) || isOfWaiting(error))));
+}
+
+const isOfWaiting = ({ row }: ReadError): boolean => /connect-timeout|resolver-silent|\/lost/.test(row.id);
+
+/** Without a login, its command would have led to a new error. */
+const hasLoggedInSince = (client: Client, ageMs: number): boolean =>
+  client.ageSeconds * 1000 < ageMs + 1000 &&
+  ((client.ageSeconds * 1000 + 1000 < ageMs && isLoggedIn(client)) ||
+    (client.idleSeconds * 1000 + 1000 < ageMs && !/^(?:NULL|auth|hello|info|client)/.test(client.command)));
+
+/** States of a server that stop every client, so the check from here would get them too. */
+const ofAllClients = /^(?:read-only|loading|misconf|out-of-memory|cluster-down|max-clients)$/;
+
+/** Its connections show that the app has since got past the stage at which it failed. */
+export function hasGotPast(error: ReadError, project: ProjectView): boolean {
+  const { writer: app, row, event, targets, isOtherAddress } = error;
+  const ageMs = ageOf(error, project);
+  if (app === undefined || isOtherAddress || !(ageMs >= 0)) return false;
+  if (targets.some((target) => stateOf(target) !== 'healthy') || !isConnectedTo(app, targets)) return false;
+  const clients = clientsOf(app, targets);
+  if (row.class === 'login') return clients.some((each) => hasLoggedInSince(each, ageMs));
+  if (app.state === 'running' && isOfEarlierRun(error)) return mayPass(row);
+  if (isOfConnection(row)) return hasConnectedSince(error, clients, ageMs);
+  return ofAllClients.test(event.kind) && ageMs > Math.max(minuteMs, dueIntervals * (event.everyMs ?? 0));
+}
+
+/** An app follows a cluster or a Sentinel to other servers, but not a plain server to its primary or its replicas. */
+const serversOfApp = ({ entries, endpoints }: TargetView): readonly EndpointView[] =>
+  entries.every((at) => at.info('cluster_enabled') === '0') ? entries : endpoints;
+
+/** From another folder, the checked servers aren't the app's. */
+const hasOneServer = ({ writer }: ReadError, { targets }: ProjectView): boolean =>
+  writer?.isOfProject === false
+    ? writer.uses.filter(({ seenBy }) => seenBy === 'variable').length <= 1
+    : targets.flatMap(serversOfApp).length === 1;
+
+/** Even a refusal shows that the app reaches its only Redis again. But one that loads may fail at each start. */
+export const gotReplySince = (error: ReadError, project: ProjectView): boolean =>
+  isOfConnection(error.row) &&
+  !error.isOtherAddress &&
+  hasOneServer(error, project) &&
+  error.log.events.some(
+    ({ error: id, kind, at }) =>
+      kind !== 'loading' && errorRow(id ?? '')?.origin === 'reply' && Date.parse(at ?? '') > timeOf(error),
+  );
