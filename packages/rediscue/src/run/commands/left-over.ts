@@ -1,3 +1,4 @@
+import type { Verdict } from '../../diagnose/report/verdict/index.ts';
 import type { RunDocument } from '../contract.ts';
 import { writePasswords } from '../operations/write-passwords.ts';
 import { guessText } from '../password-edits/guessed.ts';
@@ -26,7 +27,12 @@ export const guessesOf = (run: Run): string[] =>
   passwordSteps(run).flatMap(({ input }) => (input as { guessed?: string[] }).guessed ?? []);
 
 /** Sorts what a diagnosis finds after a run. `known`: the keys of the serious causes before it. */
-export function leftOver(run: Run, causes: readonly Cause[], known: readonly string[]): LeftOver {
+export function leftOver(
+  run: Run,
+  causes: readonly Cause[],
+  known: readonly string[],
+  verdict?: Verdict | null,
+): LeftOver {
   const stayed = run.causes.filter(({ key }) => causes.some((cause) => cause.key === key));
   const critical = causes.filter(({ key, isCritical }) => isCritical && !stayed.some((cause) => cause.key === key));
   // With a password in the files, a refused login has another cause than before. A typed URL keeps its old password.
@@ -38,9 +44,11 @@ export function leftOver(run: Run, causes: readonly Cause[], known: readonly str
     key,
     summary: [summary, ...(index === 0 ? guessesOf(run).map(guessText) : [])].join(' '),
   }));
+  // Where `diagnose` would say that the app fails, the run doesn't end with a tick.
+  const isUnnamed = verdict?.mark === 'fails' && remaining.length + others.length === 0;
   return {
     remaining,
-    others: others.map(({ summary }) => summary),
+    others: isUnnamed ? [`${verdict.sentence}.`] : others.map(({ summary }) => summary),
     starts: others.flatMap(({ start }) => start ?? []),
   };
 }

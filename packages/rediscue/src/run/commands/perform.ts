@@ -292,5 +292,6 @@ export async function remainingCauses(
   known: readonly string[] = [],
 ): Promise<LeftOver> {
   const isChecked = record.causes.length > 0 || guessesOf(record).length > 0;
-  return leftOver(record, isChecked ? await presentCauses(record, target, context) : [], known);
+  const surveyed = isChecked ? await presentSurvey(record, target, context) : null;
+  return leftOver(record, surveyed?.causes ?? [], known, surveyed?.verdict());
 }

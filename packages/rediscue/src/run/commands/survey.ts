@@ -8,6 +8,7 @@ import type { Action } from '../../diagnose/judge/actions/action.ts';
 import type { ProjectView } from '../../diagnose/judge/causes/view.ts';
 import type { Judgement } from '../../diagnose/judge/index.ts';
 import { type SettingsOfServers, withSettings } from '../../diagnose/judge/with-settings.ts';
+import { type Verdict, verdictOf } from '../../diagnose/report/verdict/index.ts';
 import type { DiagnoseRequest } from '../../diagnose/request.ts';
 import type { DeclaredTarget } from '../../diagnose/sources/files/project/index.ts';
 import { isPublishedTwin } from '../../diagnose/targets/containers.ts';
@@ -30,6 +31,8 @@ export interface ProjectSurvey {
   /** What the files say about them. */
   declared?: readonly DeclaredTarget[] | undefined;
   causes: readonly SeenCause[];
+  /** The first line that `diagnose` would print; null without a Redis. */
+  verdict(): Verdict | null;
   /** The same causes if servers had other settings. */
   foresee(settings: SettingsOfServers): SeenCause[];
 }
@@ -80,8 +83,9 @@ export async function surveyOf(
   chosen?: ChosenTargets,
 ): Promise<ProjectSurvey> {
   // A part of its own: most commands that can change something never judge, and all causes take long to load.
-  const { judgementOn } = await import('../../diagnose/verdict.ts');
-  const { project, roots } = judgementOn(facts);
+  const { judgementOn, toReport } = await import('../../diagnose/verdict.ts');
+  const judgement = judgementOn(facts);
+  const { project, roots } = judgement;
   const { targets: found, model } = chosen ?? (await targetsOf(request, null, signal));
   // The diagnosis drops a guessed server that refuses our login.
   const dropped = (model?.targets ?? []).filter(
@@ -95,6 +99,7 @@ export async function surveyOf(
     ...(chosen?.written && { needsName: true }),
     declared: model?.targets,
     causes: roots.map(seen),
+    verdict: () => verdictOf(toReport(judgement, facts, 0)),
     foresee: (settings) => judgementOn(withSettings(facts, settings)).roots.map(seen),
   };
 }
@@ -114,7 +119,14 @@ export async function surveyFor(
       ...{ schema: 1, tool: 'rediscue', takenAt: new Date().toISOString(), budgetMs: 0, look: 'files' },
       ...{ facts: [], notChecked: [] },
     });
-    return { request: await requestFor(named, context), all: project, targets: [], causes: [], foresee: () => [] };
+    return {
+      request: await requestFor(named, context),
+      all: project,
+      targets: [],
+      causes: [],
+      verdict: () => null,
+      foresee: () => [],
+    };
   }
 }
 

@@ -5,6 +5,7 @@ import { isSerious } from '../../diagnose/judge/causes/traits.ts';
 import type { Report } from '../../diagnose/report/contract.ts';
 import { isUnexplained } from '../../diagnose/report/status.ts';
 import { observedIn } from '../../diagnose/report/text/watched.ts';
+import { verdictOf } from '../../diagnose/report/verdict/index.ts';
 import { perform } from '../engine.ts';
 import { fileFix } from '../file-fix.ts';
 import type { Journal } from '../journal.ts';
@@ -105,9 +106,10 @@ function notChecked({ causes }: FileQuestion, before: Report, after: Report): st
       : "The error didn't come again, but no good reply to your app was seen, so the fix isn't proven.";
   if (before.rootCauses.some(({ key, basis }) => basis === 'inferred' && causes.some((each) => each.key === key)))
     return "The files no longer show the problem. Your app wasn't run, so the fix isn't proven.";
-  return after.status === 'unknown'
-    ? 'No problem is left in these files. The server itself could not be checked from here.'
-    : null;
+  if (after.status === 'unknown')
+    return 'No problem is left in these files. The server itself could not be checked from here.';
+  const { mark, sentence } = verdictOf(after);
+  return mark === 'unknown' ? `${sentence}, so the fix isn't proven.` : null;
 }
 
 /** Throws `fix/not-changed`, and then no file is changed. */
