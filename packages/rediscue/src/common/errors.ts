@@ -225,7 +225,8 @@ export const errors = defineErrors({
     exit: 3,
     when:
       'The app that was watched got no reply from Redis, and showed no error of Redis. Or it runs, and may connect ' +
-      'in another way than the one that failed for Rediscue. With `--json`, the report comes with the error.',
+      'in another way than the one that failed for Rediscue. Or Redis is out of reach only from this machine. With ' +
+      '`--json`, the report comes with the error.',
     say: ({ why }: { why: string }) => `can't say whether your app works: ${why}`,
   },
   variableAsProgram: {

@@ -7,6 +7,7 @@ import type { Report } from './report/contract.ts';
 import type { DiagnoseRequest } from './request.ts';
 import { startBudget } from './sources/budget.ts';
 import { openSources } from './sources/index.ts';
+import { checkedFrom } from './sources/probes/host/checked-from.ts';
 import { startSurvey } from './survey/index.ts';
 import { markContainers } from './targets/containers.ts';
 import type { ChosenTargets } from './targets/index.ts';
@@ -34,6 +35,7 @@ export async function diagnose(request: DiagnoseRequest, signal: AbortSignal): P
   const survey = request.surveys ? startSurvey(request, signal) : undefined;
   const firstPlan = await chooseTargets({ request, sources, survey, budget });
   const { plan, facts, durationMs } = await checkTargets(firstPlan, loadJudge);
+  if (request.mayRunElsewhere) facts.checkedFrom = checkedFrom(request.environment);
   const { judgementOn, toReport } = await loadJudge();
   const judgement = judgementOn(facts);
   const report = toReport(judgement, facts, durationMs, filesOf(request));

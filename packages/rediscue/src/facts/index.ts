@@ -3,6 +3,7 @@ import * as app from './app.ts';
 import { AppContainersFact } from './app-containers.ts';
 import { AppTraceFact } from './app-trace.ts';
 import { BackupsFact, OtherStoresFact } from './backups.ts';
+import { CheckedFrom } from './checked-from.ts';
 import { CloudFact } from './cloud.ts';
 import { ContainerFact } from './containers.ts';
 import { asSavedToday } from './earlier-facts.ts';
@@ -166,6 +167,8 @@ export const FactsFile = z.object({
   platform: z.string().optional(),
   /** The person who asked has no root shell, so fixes are written with sudo. */
   usesSudo: z.boolean().optional(),
+  /** Absent for the agent and for a watched app, whose place is the one that counts. */
+  checkedFrom: CheckedFrom.optional(),
   /** Files, or parts of them, were left out: a fault may be there. */
   isCutShort: z.boolean().optional(),
   /** How many files the project has that may say something. */
@@ -184,6 +187,7 @@ export interface Facts {
   look: 'live' | 'files';
   platform?: string | undefined;
   usesSudo?: boolean | undefined;
+  checkedFrom?: CheckedFrom | undefined;
   isCutShort?: boolean | undefined;
   filesRead?: number | undefined;
   outOfTime?: OutOfTime | undefined;

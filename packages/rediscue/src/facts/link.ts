@@ -12,7 +12,16 @@ const failures = [
   'in-client',
   'crashes',
 ] as const;
-const gaps = ['not-checked', 'not-connected', 'no-reply', 'maybe-over', 'other-settings', 'doubt', 'off'] as const;
+const gaps = [
+  'not-checked',
+  'not-connected',
+  'no-reply',
+  'maybe-over',
+  'other-settings',
+  'doubt',
+  'wrong-place',
+  'off',
+] as const;
 
 /** One app's use of one address, as far as it was seen. */
 export const Link = z.object({

@@ -108,7 +108,7 @@ export function projectView(facts: Facts): ProjectView {
     const byProbe = byTarget.get(target)?.get(subject);
     return (probe) => byProbe?.get(probe)?.data as never;
   };
-  const machine = { get: getter(null, thisMachine), platform: facts.platform };
+  const machine = { get: getter(null, thisMachine), platform: facts.platform, checkedFrom: facts.checkedFrom };
   const nowMs = Date.parse(facts.takenAt);
   const targets: TargetView[] = [];
   const unused: TargetView[] = [];

@@ -14,6 +14,7 @@ import { isOfWatchedApp, type JudgedFinding } from './judged-finding.ts';
 import { isKnownDown, isSwitchedOff } from './links/contact.ts';
 import { doubtOf, doubtText } from './links/doubt.ts';
 import { linksOf } from './links/index.ts';
+import type { WrongPlace } from './links/wrong-place.ts';
 import { wasLookedAt } from './unusable.ts';
 import { attemptsAt, gotIn, isOpaque } from './watched.ts';
 
@@ -48,12 +49,19 @@ const onlyInFiles: Rule = (finding, { project: { look, targets } }) => {
 /** Faults of an address or a login. Others, such as an open port, are the same for every client. */
 const aboutConnection = /^(?:config|network|tls|auth|process|app|cluster|sentinel)\/|^container\/never-created$/;
 
+/** The cause's own words and fix would blame a set-up that may be right. What the files show stays as it is. */
+function fromWrongPlace(finding: JudgedFinding, { codes, seen, why, next }: WrongPlace): JudgedFinding {
+  if (finding.isRead || !codes.test(finding.cause.code)) return finding;
+  return asWarning({ ...finding, found: { ...finding.found, summary: seen, remedies: [next] } }, why);
+}
+
 /** The app may not use its target in the way that was checked. An edit could then break what works. */
 const doubted: Rule = (finding, { target }) => {
   const { cause, found, isRead } = finding;
   const doubt = target && isSerious(finding) && aboutConnection.test(cause.code) ? doubtOf(target) : null;
   if (doubt === null || (doubt.kind === 'authority' && (isRead || cause.code !== 'tls/untrusted-issuer')))
     return finding;
+  if (doubt.kind === 'wrong-place') return fromWrongPlace(finding, doubt);
   const remedies = (found.remedies ?? []).map(({ edits: _, ...byHand }) => byHand);
   const safe = 'isConnected' in doubt && doubt.isConnected ? { ...finding, found: { ...found, remedies } } : finding;
   // A probe's observation stays a fact. The only doubt is whether it affects the application.

@@ -8,7 +8,7 @@ import { type Diagnosed, diagnose } from '../../diagnose/index.ts';
 import type { Report } from '../../diagnose/report/contract.ts';
 import { containersIn } from '../../diagnose/report/text/container.ts';
 import { verdictOf } from '../../diagnose/report/verdict/index.ts';
-import { doubtedApps, isAppUnknown } from '../../diagnose/report/verdict/unproven.ts';
+import { doubtedApps, isAppUnknown, outOfReach } from '../../diagnose/report/verdict/unproven.ts';
 import type { DiagnoseRequest } from '../../diagnose/request.ts';
 import { startCommandIn } from '../../diagnose/sources/files/start-command.ts';
 import { saveFacts } from '../../diagnose/sources/saved-facts.ts';
@@ -94,6 +94,7 @@ async function withRunningApps(options: CheckOptions, context: Context): Promise
   if (running?.pid === undefined) {
     let request = await requestOf(options, context);
     if (!running || request.kubernetes) return request;
+    request = { ...request, mayRunElsewhere: true };
     const { named } = request;
     if (named !== undefined) {
       const { runsHere, withoutShellsRedis } = await import('../../diagnose/targets/named-environment.ts');
@@ -200,7 +201,7 @@ async function whyUnchecked({ report, facts }: Checked): Promise<RediscueError> 
   const { targets, notChecked } = report;
   if (isAppUnknown(report) || (containersIn(report)?.isNamed && targets.length === 0))
     return errors.appNotSeen({ why: notChecked[0]?.why ?? 'nothing was seen' });
-  const [doubted] = doubtedApps(report);
+  const [doubted] = [...doubtedApps(report), ...outOfReach(report)];
   const doubt = doubted && notChecked.find(({ what }) => what.startsWith(`${doubted.target} `));
   if (doubt) return errors.appNotSeen({ why: doubt.why });
   // Without a target, its files could not be read in time.

@@ -1,4 +1,13 @@
-import type { Answer, AskedProbe, CloudFact, FactData, ObjectKind, ObjectOf, ProbeName } from '../../../facts/index.ts';
+import type {
+  Answer,
+  AskedProbe,
+  CloudFact,
+  FactData,
+  Facts,
+  ObjectKind,
+  ObjectOf,
+  ProbeName,
+} from '../../../facts/index.ts';
 
 /** A cause's view of one endpoint. Everything may be missing: `undefined` means unknown, never zero. */
 export interface EndpointView {
@@ -28,6 +37,7 @@ export interface EndpointView {
     get<K extends ProbeName>(probe: K): FactData<K> | undefined;
     /** `linux`, `darwin`, `win32`; undefined in facts that don't say. */
     readonly platform?: string | undefined;
+    readonly checkedFrom?: Facts['checkedFrom'];
   };
 }
 

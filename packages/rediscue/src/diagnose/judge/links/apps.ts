@@ -41,7 +41,7 @@ export const isConnectedAt = (app: SurveyedApp, target: TargetView): boolean =>
 export const hasConnection = (app: SurveyedApp, { project }: TargetView): boolean =>
   (app.connections?.length ?? 0) > 0 || project.targets.some((each) => isConnectedAt(app, each));
 
-function hasVariableFor({ uses }: SurveyedApp, { declared }: TargetView): boolean {
+export function hasVariableFor({ uses }: SurveyedApp, { declared }: TargetView): boolean {
   const addresses = declared?.path ? [declared.path] : (declared?.addresses.map(addressText) ?? []);
   return uses.some(({ seenBy, address }) => seenBy === 'variable' && addresses.includes(address));
 }

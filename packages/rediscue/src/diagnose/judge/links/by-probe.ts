@@ -67,7 +67,7 @@ function resultOf(target: TargetView, app: SurveyedApp | undefined): Omit<Sighti
   const unknown = { state: 'unknown', stage: 'address', witness: 'inference' } as const;
   if (isSwitchedOff(target)) return { ...unknown, reason: 'off' };
   const doubt = doubtOf(target);
-  if (doubt !== null) return { ...unknown, reason: 'doubt' };
+  if (doubt !== null) return { ...unknown, reason: doubt.kind === 'wrong-place' ? doubt.kind : 'doubt' };
   if (app && staysInContainer(app, target)) return { state: 'fails', stage: 'connection', witness: 'probe' };
   const state = wasContacted(target) && !worksWithoutPassword(target) ? stateOf(target) : 'unknown';
   const refusal = state === 'healthy' && refusalOf(target);

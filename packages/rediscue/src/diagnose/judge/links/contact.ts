@@ -34,3 +34,9 @@ export const isWrittenAs = ({ entries, declared }: TargetView, logged: string): 
     .flatMap((own) => [own, own.replace(/:\d+$/, '')])
     .map(withOneLoopback)
     .includes(withOneLoopback(logged));
+
+export const isInLog = (target: TargetView): boolean =>
+  (target.machine.get('appLog')?.events ?? []).some(
+    ({ isOver, isRedis, kind, address }) =>
+      !isOver && (address === null ? isRedis || kind === 'tls' : isWrittenAs(target, address)),
+  );

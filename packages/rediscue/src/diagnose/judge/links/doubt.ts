@@ -3,8 +3,9 @@ import { bypassedInCode } from '../causes/declared/seen-working.ts';
 import { olderPods, podAppsOf } from '../causes/live/index.ts';
 import { isUntrusted } from '../causes/tls/certificate.ts';
 import type { EndpointView, TargetView } from '../causes/view.ts';
-import { answers, isWrittenAs } from './contact.ts';
+import { answers, isInLog } from './contact.ts';
 import { type Guess, guessAbout, guessText } from './guesses.ts';
+import { type WrongPlace, wrongPlaceOf } from './wrong-place.ts';
 
 /** Something in the files that could undo a fault. */
 interface Reservation {
@@ -12,11 +13,13 @@ interface Reservation {
   place: NonNullable<ConsumerFact['doubt']>['place'];
 }
 
-const known = new WeakMap<TargetView, Reservation | Guess | null>();
+type Doubt = WrongPlace | Reservation | Guess;
+
+const known = new WeakMap<TargetView, Doubt | null>();
 
 /** Why a fault of this target may not be one of the application. */
-export function doubtOf(target: TargetView): Reservation | Guess | null {
-  if (!known.has(target)) known.set(target, reservationOf(target) ?? guessAbout(target));
+export function doubtOf(target: TargetView): Doubt | null {
+  if (!known.has(target)) known.set(target, wrongPlaceOf(target) ?? reservationOf(target) ?? guessAbout(target));
   return known.get(target) ?? null;
 }
 
@@ -57,14 +60,9 @@ function isOnlyUntrusted(at: EndpointView): boolean {
 const wasSeenInUse = ({ machine, name }: TargetView): boolean =>
   machine.get('appTrace')?.connections.some(({ target }) => target === name) ?? false;
 
-export const isInLog = (target: TargetView): boolean =>
-  (target.machine.get('appLog')?.events ?? []).some(
-    ({ isOver, isRedis, kind, address }) =>
-      !isOver && (address === null ? isRedis || kind === 'tls' : isWrittenAs(target, address)),
-  );
-
 /** A clause for people, without a capital letter or a full stop. */
-export function doubtText(doubt: Reservation | Guess): string {
+export function doubtText(doubt: Doubt): string {
+  if (doubt.kind === 'wrong-place') return doubt.why;
   if ('app' in doubt) return guessText(doubt);
   const { file, line } = doubt.place;
   const at = line === undefined ? file : `${file}:${line}`;

@@ -26,6 +26,9 @@ function unprovenRun({ connections, run, ...rest }: FactData<'observed'>): strin
 export const doubtedApps = (report: Report): Link[] =>
   linksIn(report, ({ isRunning, reason }) => isRunning && reason === 'doubt');
 
+/** Only our own check has failed, and the app may run somewhere else. */
+export const outOfReach = (report: Report): Link[] => linksIn(report, ({ reason }) => reason === 'wrong-place');
+
 export function nothingChecked(report: Report): Said | null {
   if (report.status !== 'unknown') return null;
   const observed = observedIn(report);
@@ -33,6 +36,7 @@ export function nothingChecked(report: Report): Said | null {
   const doubted = doubtedApps(report);
   if (doubted.length > 0) return ['unknown', `Can't tell whether ${namesOf(doubted).who} can use Redis`];
   const { count, off, checked } = targetCounts(report);
+  if (checked === 0 && outOfReach(report).length > 0) return ['unknown', "Redis can't be checked from this machine"];
   if (count === 0) return ['unknown', 'Redis could not be checked'];
   if (checked > 0 && checked + off === count) return ['unknown', 'Not every Redis of your app could be checked'];
   if (checked > 0) return ['unknown', `${count - checked - off} of ${count} Redis targets could not be checked`];

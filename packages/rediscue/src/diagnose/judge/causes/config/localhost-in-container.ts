@@ -2,7 +2,7 @@ import { addressText } from '../../../../common/address.ts';
 import { runsOnce } from '../../../../common/one-off.ts';
 import { isOwnMachine } from '../../../../common/own-machine.ts';
 import { workloadName } from '../../../../facts/program-name.ts';
-import { isInLog } from '../../links/doubt.ts';
+import { isInLog } from '../../links/contact.ts';
 import { compose } from '../compose-examples.ts';
 import { declaredServers } from '../declared/connections.ts';
 import { inSharedConnections, programs } from '../declared/faults.ts';

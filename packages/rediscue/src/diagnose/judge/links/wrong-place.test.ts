@@ -1,0 +1,73 @@
+import { describe, expect, test } from 'vitest';
+import { plainApp } from '../../../facts/app-entry.ts';
+import type { CheckedFrom } from '../../../facts/checked-from.ts';
+import { event, withLog } from '../causes/app/example-looks.ts';
+import { notConnected, unconnected } from '../causes/example-parts.ts';
+import { type EndpointExample, exampleFacts } from '../causes/examples.ts';
+import { judged } from './running.fixture.ts';
+
+const laptop: CheckedFrom = { inside: [], networks: ['192.168.1.20/24', 'fe80::1/64'] };
+const railway = 'redis.railway.internal:6379';
+const elastiCache = 'shop.x4k2ab.ng.0001.use1.cache.amazonaws.com:6379';
+
+const notFound: EndpointExample = {
+  ...{ ...notConnected, connect: null },
+  resolve: { state: 'not-found', addresses: [], code: 'ENOTFOUND' },
+};
+const leadsTo = (address: string, state: Parameters<typeof unconnected>[0] = 'timed-out'): EndpointExample => ({
+  ...unconnected(state, [address]),
+  resolve: { state: 'ok', addresses: [{ address, family: address.includes(':') ? 6 : 4 }] },
+});
+
+function reportOn(subject: string, found: EndpointExample, from: CheckedFrom | null = laptop, machine = {}) {
+  const facts = exampleFacts({ endpoints: { [subject]: found }, machine });
+  return judged({ ...facts, ...(from && { checkedFrom: from }) });
+}
+
+const fails = { mark: 'fails', exit: 1 };
+
+describe('a private address', () => {
+  test.each<[string, EndpointExample]>([
+    [railway, notFound],
+    ['cache.flycast:6379', notFound],
+    ['red-c6l2qk1hp8u0abcd1234:6379', notFound],
+    ['redis.shop.svc.cluster.local:6379', notFound],
+    ['fly-shop.upstash.io:6379', leadsTo('fdaa:0:1::3', 'unreachable')],
+    [elastiCache, leadsTo('10.0.3.7')],
+    ['shop.redis.cache.windows.net:6380', leadsTo('10.0.3.7', 'unreachable')],
+  ])("can't be checked from a laptop: %s", (subject, found) => {
+    const report = reportOn(subject, found);
+    expect(report).toMatchObject({ mark: 'unknown', exit: 3, sentence: "Redis can't be checked from this machine" });
+    expect(report.links).toMatchObject([{ state: 'unknown', reason: 'wrong-place' }]);
+    expect(report.rootCauses).toMatchObject([
+      { severity: 'warning', remedies: [{ title: expect.stringContaining('--log') }] },
+    ]);
+  });
+
+  test.each<[string, string, EndpointExample, CheckedFrom | null]>([
+    ['an ordinary name', 'redis.example.com:6379', notFound, laptop],
+    ['a managed name that is gone', elastiCache, notFound, laptop],
+    ['a public address', 'shop.redis.cache.windows.net:6380', leadsTo('192.0.2.10'), laptop],
+    ['a refusal', elastiCache, leadsTo('10.0.3.7', 'refused'), laptop],
+    ['an instance of the platform', railway, notFound, { ...laptop, inside: ['Railway'] }],
+    ['a machine in that cloud', elastiCache, leadsTo('10.0.3.7'), { ...laptop, inside: ['AWS'] }],
+    ['a pod', elastiCache, leadsTo('10.0.3.7'), { ...laptop, inside: ['Kubernetes'] }],
+    ['a machine in that network', elastiCache, leadsTo('10.0.3.7'), { inside: [], networks: ['10.0.0.9/20'] }],
+    ['the agent', elastiCache, leadsTo('10.0.3.7'), null],
+  ])('fails for %s', (_, subject, found, from) => {
+    expect(reportOn(subject, found, from)).toMatchObject(fails);
+  });
+
+  test('fails if a log confirms it', () => {
+    const logged = event({ address: elastiCache, error: 'connection/timeout', text: 'connect ETIMEDOUT' });
+    const report = reportOn(elastiCache, leadsTo('10.0.3.7'), laptop, withLog([logged]).machine);
+    expect(report).toMatchObject(fails);
+    expect(report.rootCauses[0]).toMatchObject({ code: 'network/filtered', severity: 'critical' });
+  });
+
+  test('fails if an app of this machine uses it', () => {
+    const uses = [{ seenBy: 'variable' as const, address: railway, server: null, login: null, setAt: ['REDIS_URL'] }];
+    const apps = [plainApp('process', 'node (PID 7)', { state: 'running', uses })];
+    expect(reportOn(railway, notFound, laptop, { apps: { apps } })).toMatchObject(fails);
+  });
+});

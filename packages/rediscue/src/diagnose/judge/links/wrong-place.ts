@@ -1,0 +1,120 @@
+// A probe from the wrong place shows nothing about the app: from a laptop for a private address, or as the person's own
+// user for a service's socket.
+import { BlockList, isIPv6 } from 'node:net';
+import type { CheckedFrom, HostingPlace } from '../../../facts/checked-from.ts';
+import { serverKind } from '../../../facts/server-kind.ts';
+import { hostedErrors } from '../causes/app/hosted-errors.ts';
+import { errorsOfAllLogs } from '../causes/app/logged-errors.ts';
+import { instanceOf, isPrivate } from '../causes/cloud/cloud.ts';
+import { type Action, fix } from '../causes/fixes/index.ts';
+import { connectFailure } from '../causes/live/index.ts';
+import type { EndpointView, TargetView } from '../causes/view.ts';
+import { hasVariableFor, isConnectedAt, linkedApps } from './apps.ts';
+import { isInLog } from './contact.ts';
+
+export interface WrongPlace {
+  kind: 'wrong-place';
+  /** The findings that only describe our own failure. */
+  codes: RegExp;
+  /** What the probe ran into, as a sentence. */
+  seen: string;
+  /** Why the app may not run into it, as a clause. */
+  why: string;
+  next: Action;
+}
+
+type Reason = Omit<WrongPlace, 'kind'>;
+
+const privateNames: readonly (readonly [RegExp, HostingPlace])[] = [
+  [/\.railway\.internal$/, 'Railway'],
+  [/^fly-.*\.upstash\.io$|\.flycast$/, 'Fly.io'],
+  [/^red-[a-z0-9]{20}$/, 'Render'],
+  [/\.svc(?:\.cluster\.local)?$/, 'Kubernetes'],
+];
+
+const clouds: Readonly<Record<string, HostingPlace>> = { aws: 'AWS', azure: 'Azure' };
+
+const platformOf = (host: string): HostingPlace | undefined =>
+  privateNames.find(([name]) => name.test(host.toLowerCase().replace(/\.$/, '')))?.[1];
+
+const ofNetwork = /^network\/(?:name-not-found|resolver-unreachable|filtered|unreachable)$/;
+
+const orLog = "Or add your app's log with `--log`";
+
+const runThere = (platform: HostingPlace | undefined): Action =>
+  fix(
+    platform === 'Kubernetes'
+      ? `Check it through the cluster: add \`--context\` or \`--namespace\`, or run this in a pod. ${orLog}`
+      : `Run this where your app runs, or give it the address of a tunnel into that network. ${orLog}`,
+  );
+
+function isInNetworks(address: string, networks: readonly string[]): boolean {
+  const familyOf = (each: string) => (isIPv6(each) ? 'ipv6' : 'ipv4');
+  const own = new BlockList();
+  for (const [start = '', bits] of networks.map((each) => each.split('/')))
+    own.addSubnet(start, Number(bits), familyOf(start));
+  return own.check(address, familyOf(address));
+}
+
+function privateName(at: EndpointView, { inside }: CheckedFrom): Reason | null {
+  const resolve = at.get('resolve');
+  const platform = resolve?.addresses.length === 0 ? platformOf(resolve.host) : undefined;
+  if (resolve === undefined || platform === undefined || inside.includes(platform)) return null;
+  const network = platform === 'Kubernetes' ? 'its Kubernetes cluster' : `the private network at ${platform}`;
+  return {
+    codes: ofNetwork,
+    seen: `The host name \`${resolve.host}\` isn't found here.`,
+    why: `that name works only inside ${network}`,
+    next: runThere(platform),
+  };
+}
+
+function privateAddress(at: EndpointView, { inside, networks }: CheckedFrom): Reason | null {
+  const { host = '', addresses = [] } = at.get('resolve') ?? {};
+  const [first] = addresses;
+  const failure = connectFailure(at);
+  if (first === undefined || (failure !== 'timed-out' && failure !== 'unreachable')) return null;
+  if (!addresses.every(({ address }) => isPrivate(address) && !isInNetworks(address, networks))) return null;
+  const [platform, kind] = [platformOf(host), serverKind({ host })];
+  const provider = platform ?? clouds[kind?.service?.provider ?? ''];
+  if (platform === undefined && !kind?.service) return null;
+  // An instance of a platform is where an app runs, whoever runs its Redis. A machine in another cloud need not be.
+  if (inside.some((place) => place === provider || !Object.values(clouds).includes(place))) return null;
+  return {
+    codes: ofNetwork,
+    seen: `${at.subject} ${failure === 'timed-out' ? "doesn't answer" : 'has no route from'} here.`,
+    why:
+      `${first.address} is a private address of ${platform ?? kind?.product}, and nothing shows that this machine ` +
+      'is in that network',
+    next: runThere(platform),
+  };
+}
+
+function reasonAt(at: EndpointView, from: CheckedFrom): Reason | null {
+  const resolve = at.get('resolve');
+  // The probe has taken the app's own way.
+  if (at.get('kubernetes') || resolve?.standIn || resolve?.from || at.get('connect')?.from) return null;
+  return privateName(at, from) ?? privateAddress(at, from);
+}
+
+const isUsedHere = (target: TargetView): boolean =>
+  linkedApps(target.project).some(
+    ({ seen, targets }) => targets.includes(target) || hasVariableFor(seen, target) || isConnectedAt(seen, target),
+  );
+
+const isLogged = (target: TargetView): boolean =>
+  isInLog(target) ||
+  [...errorsOfAllLogs(target.project), ...hostedErrors(target.project)].some(({ targets }) => targets.includes(target));
+
+/** The provider has said what there is at this address, or that there is nothing. */
+const isKnownToCloud = (target: TargetView): boolean =>
+  instanceOf(target) !== null || target.project.cloud.refusals.some(({ is }) => is === 'not-found');
+
+/** Null for the agent and for a watched app: they check from the place that counts. */
+export function wrongPlaceOf(target: TargetView): WrongPlace | null {
+  const { checkedFrom } = target.machine;
+  if (checkedFrom === undefined) return null;
+  const [first, ...others] = target.entries.map((at) => reasonAt(at, checkedFrom));
+  if (!first || others.includes(null) || isUsedHere(target) || isLogged(target) || isKnownToCloud(target)) return null;
+  return { kind: 'wrong-place', ...first };
+}
