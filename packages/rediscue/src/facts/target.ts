@@ -89,7 +89,8 @@ export const TargetFact = z.object({
     }),
   ),
   clientCertificate: z.object({ given: z.boolean(), file: z.string().nullable(), keyFile: z.string().optional() }),
-  authority: z.object({ given: z.boolean(), file: z.string().nullable() }),
+  /** `isExtra`: it is only in NODE_EXTRA_CA_CERTS, which isn't about one server. */
+  authority: z.object({ given: z.boolean(), file: z.string().nullable(), isExtra: z.literal(true).optional() }),
   /** The password is a token from this source, as a noun phrase. */
   passwordFrom: z.string().optional(),
   /** It has no password in any file, and here the app's code gives its client a credentials provider. */

@@ -108,6 +108,8 @@ export const SocketFact = z.object({
   user: z.string(),
   /** That user is a system account, and owns the file that names the socket. */
   ownsSettings: z.literal(true).optional(),
+  /** That user is only the person who asks: the settings that name the socket aren't theirs. */
+  isOnlyCaller: z.literal(true).optional(),
   /** A process listens on this path, perhaps in its own view of the files. */
   isBound: z.boolean(),
   obstacle: Obstacle.nullable(),

@@ -127,6 +127,7 @@ export function buildTarget(parts: Parts): Target {
     authority: {
       given: tls !== null && (tls.authorityFile ?? tls.extraAuthorityFile) !== null,
       file: tls?.authorityFile ?? tls?.extraAuthorityFile ?? null,
+      ...(tls?.extraAuthorityFile && !tls.authorityFile && { isExtra: true as const }),
     },
     adminGiven: false,
     shadowOf: null,

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { plainApp } from '../../../facts/app-entry.ts';
 import type { CheckedFrom } from '../../../facts/checked-from.ts';
 import { event, withLog } from '../causes/app/example-looks.ts';
-import { notConnected, unconnected } from '../causes/example-parts.ts';
+import { notConnected, notSpoken, tls, unconnected } from '../causes/example-parts.ts';
 import { type EndpointExample, exampleFacts } from '../causes/examples.ts';
 import { judged } from './running.fixture.ts';
 
@@ -69,5 +69,77 @@ describe('a private address', () => {
     const uses = [{ seenBy: 'variable' as const, address: railway, server: null, login: null, setAt: ['REDIS_URL'] }];
     const apps = [plainApp('process', 'node (PID 7)', { state: 'running', uses })];
     expect(reportOn(railway, notFound, laptop, { apps: { apps } })).toMatchObject(fails);
+  });
+});
+
+describe("Heroku's certificate", () => {
+  const heroku = 'ec2-192-0-2-1.compute-1.amazonaws.com:18940';
+  const selfSigned = (authority = {}): EndpointExample => ({
+    ...notSpoken,
+    target: { tls: true, authority: { given: false, file: null, ...authority } },
+    tls: tls({ verifyError: 'SELF_SIGNED_CERT_IN_CHAIN', issuerTrusted: false }),
+  });
+
+  test.each([{}, { given: true, file: '/etc/ssl/company.pem', isExtra: true }])(
+    'shows nothing about an app whose code was not read: %o',
+    (authority) => {
+      const report = reportOn(heroku, selfSigned(authority));
+      expect(report).toMatchObject({ mark: 'unknown', exit: 3 });
+      expect(report.rootCauses).toMatchObject([{ code: 'tls/untrusted-issuer', remedies: [{ commands: [] }] }]);
+    },
+  );
+
+  test('gets a fix for the app if its log confirms the error', () => {
+    const logged = event({
+      address: null,
+      kind: 'tls',
+      error: 'connection/tls-untrusted',
+      text: 'certificate verify failed',
+    });
+    const report = reportOn(heroku, selfSigned(), laptop, withLog([logged]).machine);
+    expect(report).toMatchObject(fails);
+    const found = report.rootCauses.find(({ code }) => code === 'tls/untrusted-issuer');
+    expect(found?.remedies[0]?.title).toContain('clients have to skip the check');
+  });
+
+  test('differs from that of another server, and from one whose CA was given', () => {
+    expect(reportOn('cache.example.com:6380', selfSigned())).toMatchObject(fails);
+    expect(reportOn(heroku, selfSigned({ given: true, file: 'ca.pem' }))).toMatchObject(fails);
+  });
+});
+
+describe('a closed socket', () => {
+  const path = '/run/redis/redis.sock';
+  const socket = (mode: string, more = {}): EndpointExample => ({
+    target: { path, addresses: [] },
+    resolve: null,
+    socket: {
+      ...{ user: 'dev', isOnlyCaller: true, isBound: true, members: ['www-data'] },
+      obstacle: { kind: 'denied', at: path, owner: 'redis', group: 'redis', mode },
+      ...more,
+    },
+  });
+  const refused = (more = {}): EndpointExample => ({ ...unconnected('not-permitted', [path]), ...socket('770', more) });
+
+  test("can't be checked as the person who asks", () => {
+    const report = reportOn(path, refused());
+    expect(report).toMatchObject({ mark: 'unknown', exit: 3, sentence: "Redis can't be checked as this user" });
+    expect(report.rootCauses).toMatchObject([
+      { summary: expect.stringContaining('The group redis has www-data.'), remedies: [{ commands: [] }] },
+    ]);
+  });
+
+  test.each([
+    ['owns the settings', { isOnlyCaller: undefined }],
+    ['runs a service', { services: ['shop.service'] }],
+  ])('fails for a person who %s', (_, more) => {
+    expect(reportOn(path, refused(more))).toMatchObject(fails);
+  });
+
+  test("with sudo, is opened for the group's members, and not for the caller", () => {
+    const [found] = reportOn(path, { ...socket('700'), info: { value: { connected_clients: '1' } } }).rootCauses;
+    expect(found?.summary).toContain('The group redis, which has www-data, may not open');
+    expect(found?.remedies[0]?.commands).toContain(`chmod 770 ${path}`);
+    expect(found?.remedies[0]?.commands.join()).not.toContain('usermod');
   });
 });

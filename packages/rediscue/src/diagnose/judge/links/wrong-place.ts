@@ -8,6 +8,9 @@ import { errorsOfAllLogs } from '../causes/app/logged-errors.ts';
 import { instanceOf, isPrivate } from '../causes/cloud/cloud.ts';
 import { type Action, fix } from '../causes/fixes/index.ts';
 import { connectFailure } from '../causes/live/index.ts';
+import { closedToCaller } from '../causes/network/closed-socket.ts';
+import { isUntrusted, ownHandshake } from '../causes/tls/certificate.ts';
+import { isOfHeroku } from '../causes/tls/skip-check.ts';
 import type { EndpointView, TargetView } from '../causes/view.ts';
 import { hasVariableFor, isConnectedAt, linkedApps } from './apps.ts';
 import { isInLog } from './contact.ts';
@@ -90,17 +93,38 @@ function privateAddress(at: EndpointView, { inside, networks }: CheckedFrom): Re
   };
 }
 
+/** Every client of Heroku's Redis has to skip the check. Only the app's code or log shows whether it does. */
+function skippedCheck(at: EndpointView): Reason | null {
+  const { target } = at;
+  const tls = ownHandshake(at);
+  if (!tls || tls.verificationOff || tls.ownFileProblem || !isUntrusted(tls) || !isOfHeroku(at)) return null;
+  if (target.consumers.some(({ selfSigned, client }) => selfSigned ?? client)) return null;
+  return {
+    codes: /^tls\/untrusted-issuer$/,
+    seen: `The certificate of ${at.subject} is self-signed, so Rediscue doesn't trust it.`,
+    why: "that is usual at Heroku, and your app's code may skip the check",
+    next: fix(
+      `To check your app's clients, run \`rediscue diagnose\` in its folder, with the URL in REDIS_URL. ${orLog}`,
+    ),
+  };
+}
+
 function reasonAt(at: EndpointView, from: CheckedFrom): Reason | null {
   const resolve = at.get('resolve');
   // The probe has taken the app's own way.
   if (at.get('kubernetes') || resolve?.standIn || resolve?.from || at.get('connect')?.from) return null;
-  return privateName(at, from) ?? privateAddress(at, from);
+  const socket = closedToCaller(at);
+  if (socket) return { codes: ofNetwork, ...socket };
+  return privateName(at, from) ?? privateAddress(at, from) ?? skippedCheck(at);
 }
 
+/** At a socket, the user counts: a unit or a container has its own. */
 const isUsedHere = (target: TargetView): boolean =>
-  linkedApps(target.project).some(
-    ({ seen, targets }) => targets.includes(target) || hasVariableFor(seen, target) || isConnectedAt(seen, target),
-  );
+  linkedApps(target.project)
+    .filter(({ seen }) => !target.declared?.path || seen.runner === 'process')
+    .some(
+      ({ seen, targets }) => targets.includes(target) || hasVariableFor(seen, target) || isConnectedAt(seen, target),
+    );
 
 const isLogged = (target: TargetView): boolean =>
   isInLog(target) ||

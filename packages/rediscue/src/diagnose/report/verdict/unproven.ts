@@ -36,7 +36,12 @@ export function nothingChecked(report: Report): Said | null {
   const doubted = doubtedApps(report);
   if (doubted.length > 0) return ['unknown', `Can't tell whether ${namesOf(doubted).who} can use Redis`];
   const { count, off, checked } = targetCounts(report);
-  if (checked === 0 && outOfReach(report).length > 0) return ['unknown', "Redis can't be checked from this machine"];
+  const [closed] = checked === 0 ? outOfReach(report) : [];
+  if (closed)
+    return [
+      'unknown',
+      `Redis can't be checked ${closed.address?.startsWith('/') ? 'as this user' : 'from this machine'}`,
+    ];
   if (count === 0) return ['unknown', 'Redis could not be checked'];
   if (checked > 0 && checked + off === count) return ['unknown', 'Not every Redis of your app could be checked'];
   if (checked > 0) return ['unknown', `${count - checked - off} of ${count} Redis targets could not be checked`];

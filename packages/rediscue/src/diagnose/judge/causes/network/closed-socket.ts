@@ -1,4 +1,5 @@
 import { againWithSudo } from '../../../../common/os/root.ts';
+import { listed } from '../../../../common/text/listed.ts';
 import type { RecentLog } from '../../../../facts/app.ts';
 import type { Obstacle } from '../../../../facts/unit.ts';
 import { composeService } from '../declared/connections.ts';
@@ -19,6 +20,26 @@ const isOpenToGroup = (path: string, { at, mode }: Denial): boolean => (Number(m
 
 const denialText = (path: string, { at, owner, group, mode }: Denial): string =>
   `may not open the socket ${path}: ${at === path ? 'it' : at} belongs to ${owner}:${group}, with mode ${mode}.`;
+
+/** Only the person who asks was kept out, and nothing shows that the app runs as that user. */
+export function closedToCaller(at: EndpointView): { seen: string; why: string; next: Action } | null {
+  const { user = '', obstacle, members = [], isOnlyCaller, services = [], shared } = at.get('socket') ?? {};
+  if (!isOnlyCaller || obstacle?.kind !== 'denied' || connectFailure(at) !== 'not-permitted') return null;
+  if (
+    shared ||
+    services.length > 0 ||
+    at.machine.get('foundLogs')?.logs.some((log) => isSocketOf(at, log.socket?.path))
+  )
+    return null;
+  const letsGroupIn = isOpenToGroup(at.subject, obstacle);
+  const inGroup = `has ${listed(members) || 'no members'}${letsGroupIn ? '' : ', and that mode keeps it out, too'}`;
+  const stale = letsGroupIn && members.includes(user) ? 'Log in again to get that group. ' : '';
+  return {
+    seen: `The user ${user} ${denialText(at.subject, obstacle)} The group ${obstacle.group} ${inGroup}.`,
+    why: `your app may run as another user than ${user}`,
+    next: fix(`${stale}Root can check Redis, and see your app's user and its errors. ${againWithSudo}`),
+  };
+}
 
 /** The mode of the socket or its folder keeps the user out. */
 export function closedSocket(at: EndpointView): CauseFinding | null {
@@ -54,6 +75,15 @@ export function closedSocket(at: EndpointView): CauseFinding | null {
       remedies: joinGroup(at, shared.app, group, letsGroupIn ? null : first),
     };
   }
+  // Somebody has put these users in the group, so one of them is more likely the app than the caller of sudo.
+  const others = isRefused || ownsSettings || isSeen ? [] : members.filter((member) => member !== user);
+  if (others[0] !== undefined)
+    return {
+      ...hurt(at, 'error'),
+      summary: `The group ${group}, which has ${listed(members)}, ${why}`,
+      evidence: ['connect', 'socket'],
+      remedies: letIn(at, { path: at.subject, user: others[0], members, obstacle }, [], `Let the group ${group} in`),
+    };
   const again = `${ownsSettings ? '' : 'log in again, or '}restart the service of your app`;
   const names = services.join(', ');
   const unitHasGroup = names === logged?.unit?.name ? logged.socket?.unitHasGroup : undefined;

@@ -50,7 +50,7 @@ export default defineCause({
         `(${tls.verifyError ?? 'not trusted'})${tls.nameMismatch ? '; it is also for another name' : ''}.`,
       why: `the certificate of ${at.subject} is not trusted`,
       evidence: ['tls', 'target'],
-      remedies: [skipCheck(at.target) ?? trustAuthority(at), fix('Show the certificate', showCertificate(at))],
+      remedies: [skipCheck(at) ?? trustAuthority(at), fix('Show the certificate', showCertificate(at))],
     };
   },
   inFiles: selfSignedOnPlatforms,
@@ -90,6 +90,25 @@ export default defineCause({
           tls: tls({ verifyError: 'SELF_SIGNED_CERT_IN_CHAIN', issuerTrusted: false }),
         },
         offers: 'None}` to the cache in settings.py:8',
+      },
+      {
+        name: 'Sidekiq on Heroku has no options yet',
+        facts: {
+          ...notSpoken,
+          target: { tls: true },
+          consumers: {
+            consumers: [
+              consumer({
+                selfSigned: {
+                  platform: 'Heroku',
+                  clients: [{ library: 'sidekiq', place: { file: 'Gemfile', line: 4 }, isForResults: false }],
+                },
+              }),
+            ],
+          },
+          tls: tls({ verifyError: 'SELF_SIGNED_CERT_IN_CHAIN', issuerTrusted: false }),
+        },
+        offers: 'in config/initializers/sidekiq.rb',
       },
       {
         name: 'self-signed',

@@ -149,7 +149,13 @@ export function usesFor(named: string | null, all: readonly Use[]): Use[] {
   const read = uses
     .filter((use) => !isAtHome(environmentOf(use)) && environmentOf(use) !== 'test' && use.variable !== null)
     .map((use) => ({ ...use, fallback: null }));
-  return [...layered(home), ...read];
+  // A client that only another environment has, such as that of Rails' cable.yml, keeps its way to check certificates.
+  const unchecked = uses.filter(({ means, variable, place }) => {
+    const url = means.replace(/_TLS_INSECURE$/, '_URL');
+    const isRead = read.some((use) => use.means === url && use.place.file === place.file);
+    return variable === null && url !== means && isRead && !home.some((use) => [url, means].includes(use.means));
+  });
+  return [...layered(home), ...read, ...unchecked];
 }
 
 const settingOf = ({ means }: Use): string | null => {

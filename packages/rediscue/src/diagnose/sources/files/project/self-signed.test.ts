@@ -63,3 +63,17 @@ test.each([
 test("without options, Celery's broker works on Heroku", async () => {
   expect((await targetsOf({ Procfile, 'settings.py': broker }, { REDIS_URL }))[0]?.target.tls?.insecure).toBe(true);
 });
+
+test("the option in Rails' cable.yml counts beside another client", async () => {
+  const cable = (option: string) =>
+    `development:\n  adapter: async\nproduction:\n  adapter: redis\n  url: <%= ENV["REDIS_URL"] %>\n  ${option}\n`;
+  const [yaml, ruby] = ['config/cable.yml', 'config/initializers/sidekiq.rb'];
+  const options = `url: ENV['REDIS_URL'], ${adviceFor('sidekiq', ruby)?.unchecked}`;
+  const isUnchecked = async (option = '') => {
+    const sidekiq = `Sidekiq.configure_server { |config| config.redis = { ${options} } }`;
+    const all = await targetsOf({ Procfile, [yaml]: cable(option), [ruby]: sidekiq }, { REDIS_URL });
+    return all.map(({ target }) => target.tls?.insecure);
+  };
+  expect(await isUnchecked()).toEqual([false]);
+  expect(await isUnchecked(adviceFor('actioncable', yaml)?.unchecked)).toEqual([true]);
+});

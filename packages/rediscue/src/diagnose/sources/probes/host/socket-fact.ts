@@ -11,14 +11,13 @@ import { unixInodes } from './sockets.ts';
 
 const firstPersonUid = 1000;
 
-/** A system account that owns the app's settings, such as www-data, probably runs the app. */
-function settingsOwner({ fact }: Target, project: string): string | null {
+/** The ID of the user who owns the app's settings. */
+function settingsUid({ fact }: Target, project: string): number | null {
   const file = fact.sources.find(({ kind }) => kind === 'file')?.place?.file;
   // A redis.conf belongs to the server.
   if (file === undefined || file.endsWith('.conf')) return null;
   try {
-    const { uid } = statSync(resolve(project, file));
-    return uid > 0 && uid < firstPersonUid ? userName(uid) : null;
+    return statSync(resolve(project, file)).uid;
   } catch {
     return null;
   }
@@ -45,7 +44,9 @@ function ofServices(
 export function recordSocket(path: string, subject: string, target: Target, context: ProbeContext): void {
   const startTick = context.clock.tick();
   const uid = process.getuid?.() ?? 0;
-  const owner = settingsOwner(target, context.options.project);
+  const ownerUid = settingsUid(target, context.options.project);
+  // A system account that owns the app's settings, such as www-data, probably runs the app.
+  const owner = ownerUid && ownerUid < firstPersonUid ? userName(ownerUid) : null;
   const ownsSettings = owner !== null && (uid === 0 || obstacleTo(path, identityNamed(owner), 'write') !== null);
   const user =
     (ownsSettings && owner) || (uid === 0 && context.options.environment.SUDO_USER) || userName(uid) || String(uid);
@@ -57,12 +58,15 @@ export function recordSocket(path: string, subject: string, target: Target, cont
   const obstacle = running && uid === 0 ? running.obstacle : (running?.obstacle ?? ofUser);
   const members = obstacle?.kind === 'denied' ? membersOf(obstacle.group) : [];
   const isBound = unixInodes(path).length > 0;
+  const isOwnSetting =
+    ownerUid === (uid === 0 ? identityNamed(user)?.uid : uid) || target.fact.sources[0]?.kind === 'environment';
   const fact = {
     user,
     isBound,
     obstacle,
     members,
     ...(ownsSettings && { ownsSettings }),
+    ...(!ownsSettings && !isOwnSetting && { isOnlyCaller: true as const }),
     ...(running && { services: running.services }),
   };
   context.record('socket', subject, target.fact.name, fact, startTick);
