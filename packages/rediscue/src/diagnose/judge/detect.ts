@@ -6,6 +6,7 @@ import { savedFaults } from './causes/declared/faults.ts';
 import { allOf, type Cause, type CauseFinding, type Finding, type Undecided, type Verdict } from './causes/define.ts';
 import { diagnoseTarget, run } from './causes/fixes/steps.ts';
 import type { EndpointView, ProjectView, TargetView } from './causes/view.ts';
+import { doubtOf } from './links/doubt.ts';
 
 /** One thing that a cause says, and what it says it of. */
 export interface CauseAnswer<T = Finding | Undecided> {
@@ -28,7 +29,9 @@ export function answersOf(cause: Cause, project: ProjectView): CauseAnswer[] {
 
 function answersOfRedis(cause: Cause, project: ProjectView): CauseAnswer[] {
   const live = liveAnswers(cause, project);
-  if (cause.inFiles === undefined || live.some(isFinding)) return live;
+  // A failure that only this machine has is no reason to leave out what the files show.
+  const isOnlyOurs = ({ target }: CauseAnswer) => target !== null && doubtOf(target)?.kind === 'wrong-place';
+  if (cause.inFiles === undefined || live.some((each) => isFinding(each) && !isOnlyOurs(each))) return live;
   const audit = run('rediscue', 'audit');
   const read = answersIn(
     allOf(cause.inFiles).map((judge) => judge(project)),

@@ -42,7 +42,9 @@ const onlyInFiles: Rule = (finding, { project: { look, targets } }) => {
   if (!isRead) return finding;
   // A server that is known to have no running container was checked, too.
   const isSeen = (each: TargetView) => wasLookedAt(each) || each.consumers.some(({ looked }) => looked === 'absent');
-  const isCertain = look === 'files' || cause.isProvedByFiles || !targets.some(isSeen);
+  // A check from the wrong place doesn't make a guess from the files more certain.
+  const wasTried = (each: TargetView) => isSeen(each) || doubtOf(each)?.kind === 'wrong-place';
+  const isCertain = look === 'files' || cause.isProvedByFiles || !targets.some(wasTried);
   return isCertain && (found.breaksTests || !isForTests(found.where?.[0]?.file)) ? finding : asWarning(finding);
 };
 

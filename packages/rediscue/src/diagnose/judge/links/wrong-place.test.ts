@@ -1,6 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { plainApp } from '../../../facts/app-entry.ts';
 import type { CheckedFrom } from '../../../facts/checked-from.ts';
+import { filesOf } from '../../sources/files/files.fixture.ts';
+import { factsOfFiles } from '../../targets/project/model.ts';
 import { event, withLog } from '../causes/app/example-looks.ts';
 import { notConnected, notSpoken, tls, unconnected } from '../causes/example-parts.ts';
 import { type EndpointExample, exampleFacts } from '../causes/examples.ts';
@@ -22,6 +24,13 @@ const leadsTo = (address: string, state: Parameters<typeof unconnected>[0] = 'ti
 function reportOn(subject: string, found: EndpointExample, from: CheckedFrom | null = laptop, machine = {}) {
   const facts = exampleFacts({ endpoints: { [subject]: found }, machine });
   return judged({ ...facts, ...(from && { checkedFrom: from }) });
+}
+
+async function reportWithFiles(subject: string, found: EndpointExample, files: Record<string, string>) {
+  const live = exampleFacts({ endpoints: { [subject]: found } });
+  const read = (await factsOfFiles(filesOf(files))).facts.filter(({ probe }) => probe === 'objects');
+  const facts = [...live.facts, ...read].map((fact, index) => ({ ...fact, id: `e${index}` }));
+  return judged({ ...live, facts, checkedFrom: laptop });
 }
 
 const fails = { mark: 'fails', exit: 1 };
@@ -63,6 +72,28 @@ describe('a private address', () => {
     const report = reportOn(elastiCache, leadsTo('10.0.3.7'), laptop, withLog([logged]).machine);
     expect(report).toMatchObject(fails);
     expect(report.rootCauses[0]).toMatchObject({ code: 'network/filtered', severity: 'critical' });
+  });
+
+  test('does not hide a fault of the same kind in the files', async () => {
+    const terraform =
+      'resource "aws_vpc" "main" {\n  cidr_block = "10.0.0.0/16"\n}\n' +
+      'resource "aws_security_group" "redis" {\n  vpc_id = aws_vpc.main.id\n' +
+      '  ingress {\n    from_port = 6379\n    to_port = 6379\n    protocol = "tcp"\n  }\n}\n' +
+      'resource "aws_elasticache_cluster" "cache" {\n  engine = "redis"\n}\n';
+    const report = await reportWithFiles(elastiCache, leadsTo('10.0.3.7'), { 'main.tf': terraform });
+    expect(report).toMatchObject(fails);
+    expect(report.rootCauses[0]).toMatchObject({ code: 'network/filtered', severity: 'critical' });
+    expect(report.rootCauses[0]?.where[0]?.file).toBe('main.tf');
+  });
+
+  test('leaves a guess from the files a warning', async () => {
+    const report = await reportWithFiles(railway, notFound, {
+      '.env': `REDIS_URL=redis://${railway}\n`,
+      'package.json': '{"dependencies":{"ioredis":"5.4.1"}}',
+      'app.js': "import Redis from 'ioredis';\nnew Redis(process.env.REDIS_URL);\n",
+    });
+    expect(report).toMatchObject({ mark: 'unknown', exit: 3 });
+    expect(report.rootCauses.map(({ summary }) => summary).join()).toContain('asks for IPv4');
   });
 
   test('fails if an app of this machine uses it', () => {
