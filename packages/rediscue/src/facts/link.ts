@@ -19,6 +19,9 @@ const gaps = [
   'maybe-over',
   'other-settings',
   'doubt',
+  'unused',
+  'refusals',
+  'copying',
   'wrong-place',
   'off',
 ] as const;

@@ -176,6 +176,19 @@ test.each([
   expect(String(warnings)).toContain('older than the password');
 });
 
+test('ioredis, which sends nothing after a refused HELLO, is locked out too', async () => {
+  await start({});
+  const [app, admin] = [new Redis(server.port), new Redis(server.port)];
+  world.defer(() => app.disconnect());
+  app.on('error', () => undefined);
+  await app.incr('visits');
+  await admin.config('SET', 'requirepass', password);
+  await admin.config('REWRITE');
+  admin.disconnect();
+  const { status, text } = await run(`:${password}@`);
+  expect([status, text]).toEqual([1, expect.stringContaining('Restart your app')]);
+});
+
 test('a health check without a password, and a greeting before the login, are no lockout', async () => {
   await start({ requirepass: password });
   client(auth, incr);

@@ -64,6 +64,7 @@ export async function refusedClients(
   const samples = [first];
   const logins = () => loginsIn(samples, null);
   const awaited = tools.target.credentials.password === null ? 0 : hosts.length;
+  const areBack = () => logins().filter(({ is }) => is === 'accepted').length >= awaited;
   const times: number[] = [];
   const goOn = () => (times.at(-1) ?? 0) - (times[0] ?? 0) >= 1000;
   const refusedEarlier = refusalsIn(undefined, first, check) > 0 ? first.at : Number.NEGATIVE_INFINITY;
@@ -71,9 +72,11 @@ export async function refusedClients(
     const [last, now] = [samples.at(-1), await sampleOf(at)];
     if (now === null) return true;
     samples.push(now);
-    if (refusalsIn(last, now, check) > 0) times.push(now.at);
-    const areBack = logins().filter(({ is }) => is === 'accepted').length >= awaited || now.at - first.at > returnMs;
-    return goOn() || (areBack && now.at - (times.at(-1) ?? refusedEarlier) > quietMs);
+    // Some clients greet before they log in. Others, such as ioredis, get no further without a password.
+    const hellos = areBack() ? 0 : rise(last, now, 'cmdstat_hello', 'failed_calls');
+    if (refusalsIn(last, now, check) + hellos > 0) times.push(now.at);
+    const hasWaited = areBack() || now.at - first.at > returnMs;
+    return goOn() || (hasWaited && now.at - (times.at(-1) ?? refusedEarlier) > quietMs);
   };
   tools.progress('Waiting for your app to log in again');
   await until(isSettled, returnMs + 2 * quietMs, { everyMs: 100, maxEveryMs: 250, signal: tools.signal });
@@ -82,9 +85,13 @@ export async function refusedClients(
   const missing = hosts.filter((host) => !withState('accepted').includes(host));
   const refused = [...new Set(withState('refused').filter((host) => hosts.includes(host)))];
   const who = refused.length > 0 ? refused : [...new Set(missing)];
+  const advice =
+    awaited > 0 && areBack()
+      ? 'As many connections as before have logged in again, so it may be another client. See ACL LOG.'
+      : 'Restart your app, so that it reads the current password.';
   const summary =
     `${at.name} keeps refusing ${who.length === 0 ? 'a client' : `clients from ${listed(who)}`} since its start, ` +
-    'for a missing or wrong password. Restart your app, so that it reads the current password.';
+    `for a missing or wrong password. ${advice}`;
   return [{ key: 'run/new-errors', summary }];
 }
 

@@ -10,10 +10,10 @@ import { appsBehind, sendsCommands } from '../causes/app/app-clients.ts';
 import { servedOf, stateOf, stopsApp } from '../causes/app/health-checks.ts';
 import { sourceOfPart } from '../causes/declared/places.ts';
 import { harmAt } from '../causes/harm/account.ts';
-import { cutOff } from '../causes/live/index.ts';
+import { cutOff, syncStage } from '../causes/live/index.ts';
 import type { EndpointView, TargetView } from '../causes/view.ts';
 import { hasConnection } from './apps.ts';
-import { isKnownDown, isSwitchedOff, wasContacted } from './contact.ts';
+import { answers, isKnownDown, isSwitchedOff, wasContacted } from './contact.ts';
 import { doubtOf } from './doubt.ts';
 import { isDefault } from './guesses.ts';
 import { type Sighting, stageName } from './sighting.ts';
@@ -52,6 +52,8 @@ function staysInContainer(app: SurveyedApp, target: TargetView): boolean {
   return app.state === 'running' && app.network.length > 0 && !hasConnection(app, target) && !isDefault(target);
 }
 
+const isCopying = (at: EndpointView): boolean => answers(at) && syncStage(at) !== null;
+
 /** An app may never send a password that the server doesn't want. */
 const worksWithoutPassword = (target: TargetView): boolean =>
   target.entries.some((at) => at.get('auth')?.outcome === 'server-has-none') &&
@@ -67,13 +69,17 @@ function resultOf(target: TargetView, app: SurveyedApp | undefined): Omit<Sighti
   const unknown = { state: 'unknown', stage: 'address', witness: 'inference' } as const;
   if (isSwitchedOff(target)) return { ...unknown, reason: 'off' };
   const doubt = doubtOf(target);
-  if (doubt !== null) return { ...unknown, reason: doubt.kind === 'wrong-place' ? doubt.kind : 'doubt' };
+  if (doubt?.kind === 'wrong-place') return { ...unknown, reason: doubt.kind };
+  if (doubt) return { ...unknown, reason: doubt.kind === 'elsewhere' && !isDefault(target) ? 'unused' : 'doubt' };
   if (app && staysInContainer(app, target)) return { state: 'fails', stage: 'connection', witness: 'probe' };
   const state = wasContacted(target) && !worksWithoutPassword(target) ? stateOf(target) : 'unknown';
   const refusal = state === 'healthy' && refusalOf(target);
   if (refusal) return { state: 'fails', witness: 'server', ...refusal };
   if (state === 'healthy') return { state: 'works', stage: 'none', witness: 'probe' };
   const served = servedOf(target);
+  // That is how a replica starts, and it ends by itself.
+  if (state === 'failing' && target.declared?.readOnly && served.length > 0 && served.every(isCopying))
+    return { state: 'unknown', stage: 'command', witness: 'server', reason: 'copying' };
   const [first, ...others] = served.map(stateOfServer);
   if (state === 'failing' && first && others.every(Boolean)) return { state: 'fails', witness: 'server', ...first };
   // Our own deadline may be the reason.

@@ -1,10 +1,10 @@
 // What a server shows of an app: its list of clients, its counters and its ACL LOG.
 import { clientHost } from '../../../common/address.ts';
 import { isLoopback } from '../../../common/own-machine.ts';
-import { isAbove } from '../../../facts/info.ts';
 import type { Difference, RunningApp } from '../../../facts/running-apps.ts';
 import type { SurveyedApp } from '../../../facts/surveyed-app.ts';
 import { type Client, clientsAt, isLoggedIn, isPastGreeting } from '../causes/app/app-clients.ts';
+import { harmAt } from '../causes/harm/account.ts';
 import { callsOf, needsPassword } from '../causes/live/index.ts';
 import type { EndpointView, TargetView } from '../causes/view.ts';
 import type { LinkedApp } from './apps.ts';
@@ -42,14 +42,34 @@ const wasEverRefused = (command: string, at: EndpointView): boolean =>
  * A client that sends no password gets NOAUTH, which ACL LOG doesn't record. The counters of its last command do: that
  * was refused during the check, or has never been run.
  */
-export function isLockedOut(client: Client, at: EndpointView): boolean {
+export function isLockedOut(client: Client, own: readonly Client[], at: EndpointView): boolean {
   const command = client.command.toLowerCase();
   // Health checks and Rediscue send PING without a login, too.
   if (at.info('errorstat_NOAUTH') === undefined || isLoggedIn(client) || command === 'ping') return false;
-  const errors = at.value('rates')?.errors;
-  const refused = errors?.commands.find((each) => each.command.toLowerCase().replace(' ', '|') === command)?.refused;
-  const hasNeverRun = callsOf(at, command) === 0 && wasEverRefused(command, at);
-  return hasNeverRun || (isAbove(refused, 0) && isAbove(errors?.codes.NOAUTH, 0));
+  if (callsOf(at, command) === 0 && wasEverRefused(command, at)) return true;
+  const { errors, windowMs = 0 } = at.value('rates') ?? {};
+  const counted = errors?.commands.find((each) => each.command.toLowerCase().replace(' ', '|') === command);
+  // The counters are those of all clients. Each new connection may be a health check, and get one refusal.
+  if (!errors || !counted || Math.min(counted.refused, errors.codes.NOAUTH ?? 0) <= errors.connections) return false;
+  const senders = (at.value('clients')?.entries ?? []).filter(
+    (each) => each.command === client.command && !isLoggedIn(each) && each.idleSeconds * 1000 <= windowMs + 1000,
+  );
+  return senders.includes(client) && (counted.calls === 0 || senders.every((each) => own.includes(each)));
+}
+
+/** Fewer refusals during one check may be those of a health check. */
+const manyRefusals = 3;
+/** Older ones may be of an earlier check. */
+const justNowSeconds = 2;
+
+/** Redis keeps refusing a client, and nothing shows whether that is this app. */
+function mayBeRefused({ network }: SurveyedApp, at: EndpointView): boolean {
+  const isOfApp = (host: string) => (network.length === 0 ? isLoopback(host) : network.includes(host));
+  return harmAt(at).some(({ kind, reason = '', isOngoing, severity, ageSeconds = Number.NaN, clients = [] }) => {
+    if (kind === 'logins-refused') return ageSeconds < justNowSeconds && clients.some(isOfApp);
+    const inWindow = at.value('rates')?.errors?.codes[reason] ?? 0;
+    return kind === 'commands-refused' && isOngoing && severity === undefined && inWindow >= manyRefusals;
+  });
 }
 
 /** Redis keeps refusing logins from the app's own address, and has no connection of it that works. */
@@ -76,17 +96,19 @@ function hasRun(client: Client, at: EndpointView): boolean {
 }
 
 /** `mayAccuse`: a refusal of this app counts. */
-export function byServer({ seen, process }: LinkedApp, target: TargetView, mayAccuse: boolean): Sighting[] {
+export function byServer({ seen, process, targets }: LinkedApp, target: TargetView, mayAccuse: boolean): Sighting[] {
   const differences = process?.differences.filter((each) => each.target === target.name) ?? [];
   return target.endpoints.flatMap((at): Sighting | [] => {
     const clients = clientsAt(seen, at);
     const refusal = { witness: 'server', state: 'fails', stage: 'login', target } as const;
-    const locked = clients.find((each) => isPastGreeting(each) && isLockedOut(each, at));
+    const locked = clients.find((each) => isPastGreeting(each) && isLockedOut(each, clients, at));
     const refused = refusedLogin(seen, clients, at);
     if (locked) return mayAccuse ? { ...refusal, client: locked.address, quote: 'NOAUTH' } : [];
     if (refused) return mayAccuse ? { ...refusal, client: refused, quote: 'WRONGPASS' } : [];
     if (process && differences.some((each) => isLoginRefused(process, each, at)))
       return { ...refusal, client: process.connections[0]?.from ?? seen.name, quote: 'WRONGPASS' };
+    if (mayAccuse && targets.includes(target) && mayBeRefused(seen, at))
+      return { witness: 'server', state: 'unknown', stage: 'login', reason: 'refusals', target };
     const working = clients.find((each) => isPastGreeting(each) && hasRun(each, at));
     return working ? { witness: 'server', state: 'works', stage: 'none', target, client: working.address } : [];
   });

@@ -97,3 +97,46 @@ test('the server shows an app that is locked out, without any log', async () => 
   expect(report).toMatchObject({ app: 'fails', exit: 1, sentence: "web can't log in to Redis" });
   expect(report.rootCauses[0]?.summary).toContain('refuses the commands of web');
 });
+
+describe('refusals during the check, of the command that the app sent last', () => {
+  const during = (counted: { refused: number; calls: number; connections?: number }, others: object[] = []) => {
+    const { refused, calls, connections = 0 } = counted;
+    const own = withClient(
+      0,
+      { cmdstat_set: 'calls=90,usec=9,rejected_calls=40', errorstat_NOAUTH: 'count=40' },
+      others,
+    );
+    const commands = [{ command: 'SET', calls, refused, failed: 0 }];
+    const errors = { codes: { NOAUTH: refused }, commands, connections, calls };
+    return verdict({ redis: { ...own, rates: { value: { errors } } }, web: connected });
+  };
+  const stranger = { id: 8, address: '172.18.0.9:41000' };
+
+  test("are the app's if no other client may have got them", async () => {
+    expect(await during({ refused: 4, calls: 0 })).toBe("fails 1: web can't log in to Redis");
+    expect(await during({ refused: 4, calls: 0 }, [stranger])).toBe("fails 1: web can't log in to Redis");
+  });
+
+  test('may be those of a health check', async () => {
+    expect(await during({ refused: 1, calls: 0, connections: 1 })).toMatch(/^works 0/);
+  });
+
+  test('take the tick away, and accuse nobody, if one of two clients is refused', async () => {
+    expect(await during({ refused: 4, calls: 4 }, [stranger])).toBe(
+      'unknown 0: Redis works, but it keeps refusing a client, which may be web',
+    );
+  });
+});
+
+test("one connection doesn't vouch for another address that is written for the app", async () => {
+  const other = 'redis://queue:6379';
+  const files = { 'compose.yaml': compose('shop:1', `REDIS_URL: "redis://redis:6379", QUEUE_REDIS_URL: "${other}"`) };
+  const queue = {
+    ...unconnected('refused', ['192.0.2.99']),
+    resolve: { addresses: [{ address: '192.0.2.99', family: 4 as const }] },
+  };
+  const more = { [other]: { endpoints: { 'queue:6379': queue } } };
+  expect(await verdict({ files, redis: withClient(), web: connected, more })).toBe(
+    'unknown 0: Redis works, but not at queue:6379, which web may need',
+  );
+});

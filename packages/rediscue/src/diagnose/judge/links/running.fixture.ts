@@ -20,8 +20,14 @@ const client = { id: 7, address: from, name: '', user: 'default', command: 'set'
 export const connected: Partial<SurveyedApp> = { connections: [{ from, to: '192.0.2.10:6379' }] };
 
 /** A server that lists a connection of the app, and has refused this many of its commands. */
-export const withClient = (refused = 0, more: Record<string, string> = {}): EndpointExample => ({
-  clients: { value: { entries: [client], byAddress: [{ address, count: 1 }] } },
+export const withClient = (
+  refused = 0,
+  more: Record<string, string> = {},
+  others: readonly object[] = [],
+): EndpointExample => ({
+  clients: {
+    value: { entries: [client, ...others.map((each) => ({ ...client, ...each }))], byAddress: [{ address, count: 1 }] },
+  },
   info: { value: { cmdstat_set: `calls=${refused > 0 ? 0 : 90},usec=9,rejected_calls=${refused}`, ...more } },
 });
 
@@ -29,13 +35,15 @@ export interface Situation {
   files?: Record<string, string>;
   /** What the check finds at `redis:6379`. */
   redis?: EndpointExample;
+  /** What it finds for further URLs. */
+  more?: Record<string, { endpoints: Record<string, EndpointExample> }>;
   /** Null: its container doesn't exist. */
   web?: Partial<SurveyedApp> | null;
   logs?: Partial<AppLogEvent>;
 }
 
 /** A compose project whose service `web` runs. */
-export async function factsOf({ files, redis = {}, web = {}, logs }: Situation): Promise<Facts> {
+export async function factsOf({ files, redis = {}, more, web = {}, logs }: Situation): Promise<Facts> {
   const container = { name: 'shop-web-1', runtime: 'docker', state: 'running' } as const;
   const running = { isSetToUseRedis: true, network: [address], connections: [], startedAt: '2026-11-20T09:00:00.000Z' };
   const machine = web && {
@@ -43,11 +51,11 @@ export async function factsOf({ files, redis = {}, web = {}, logs }: Situation):
     appContainers: { containers: [{ ...container, service: 'web', restartCount: 0, addresses: [address] }] },
     ...(logs && withLog([event({ address: null, at: exampleNow, ...logs })], { from: 'container', container }).machine),
   };
-  const example = { targets: { [url]: { endpoints: { 'redis:6379': redis } } }, machine: machine ?? {} };
+  const example = { targets: { [url]: { endpoints: { 'redis:6379': redis } }, ...more }, machine: machine ?? {} };
   const live = exampleFacts(example as ExampleFacts);
   const read = await factsOfFiles(filesOf({ 'compose.yaml': compose(), ...files }));
   const checked = read.facts.map((fact): Fact => {
-    if (fact.probe !== 'consumers' || fact.target !== url) return fact;
+    if (fact.probe !== 'consumers' || !((fact.target ?? '') in example.targets)) return fact;
     const { consumers } = (fact as Fact<'consumers'>).data;
     return { ...fact, data: { consumers: consumers.map((each) => ({ ...each, looked: 'by-container-address' })) } };
   });

@@ -61,7 +61,7 @@ function serversText(report: Report, failing: readonly Link[]): string {
     new Set(links.flatMap(({ target, address }) => (target && address) ?? []));
   const [hurt, all] = [
     addresses(failing).size,
-    addresses(linksIn(report, ({ reason }) => !/^(?:off|doubt|wrong-place)$/.test(reason ?? ''))).size,
+    addresses(linksIn(report, ({ reason }) => !/^(?:off|doubt|unused|wrong-place)$/.test(reason ?? ''))).size,
   ];
   // By a guess at its code, the app uses one address in place of another.
   const isInPlace = report.rootCauses[0]?.basis === 'inferred';

@@ -24,7 +24,7 @@ function unprovenRun({ connections, run, ...rest }: FactData<'observed'>): strin
 
 /** The running apps that may use Redis in another way than the one that was checked. */
 export const doubtedApps = (report: Report): Link[] =>
-  linksIn(report, ({ isRunning, reason }) => isRunning && reason === 'doubt');
+  linksIn(report, ({ isRunning, reason }) => isRunning && (reason === 'doubt' || reason === 'unused'));
 
 /** Only our own check has failed, and the app may run somewhere else. */
 export const outOfReach = (report: Report): Link[] => linksIn(report, ({ reason }) => reason === 'wrong-place');
@@ -57,6 +57,8 @@ const hasNoClient = (report: Report): boolean =>
   );
 
 export function unseenApp(report: Report): Said | null {
+  const [copying] = linksIn(report, ({ reason }) => reason === 'copying');
+  if (copying) return ['unknown', `The replica ${copying.address} refuses reads until it has copied its data`];
   const using = new Set(
     linksIn(report, ({ state, witness }) => state === 'works' && witness !== 'probe').map(({ app }) => app),
   );
@@ -74,6 +76,8 @@ export function unseenApp(report: Report): Said | null {
     'not-connected': `${who} ${isOne ? "isn't" : "aren't"} connected to it`,
     'maybe-over': `nothing shows that the errors of ${who} are over`,
     'other-settings': `${who} ${isOne ? 'runs' : 'run'} with other settings`,
+    unused: `not at ${lead.address}, which ${who} may need`,
+    refusals: `it keeps refusing a client, which may be ${who}`,
   };
   const gap = gaps[lead.reason ?? 'not-checked'] ?? `${who} ${isOne ? "wasn't" : "weren't"} seen to use it`;
   return ['unknown', `Redis works, but ${gap}`];

@@ -4,6 +4,9 @@ import { observedIn } from '../text/watched.ts';
 import { failingCommands, targetCounts } from './problems.ts';
 import { asSubject, linksIn, namesOf, type Said, settingsOf } from './said.ts';
 
+const isOnHost = (app: string | null, { running }: Report): boolean =>
+  running?.apps.some(({ name, runner }) => name === app && runner === 'process') ?? false;
+
 function whatWorks(report: Report): string {
   const observed = observedIn(report);
   if (observed && report.app === 'works')
@@ -25,7 +28,9 @@ function whatWorks(report: Report): string {
   const isOfApp = works.some(({ isRunning }) => isRunning);
   if (count > 1 && !isOfApp) return `All ${count} Redis targets are working`;
   const file = works[0]?.setting?.place?.file;
-  if (isOfApp) return `Redis is working with ${settingsOf(works)}`;
+  // A process may have read its file before an edit.
+  const isOfFile = file !== undefined && works.every(({ app }) => isOnHost(app, report));
+  if (isOfApp && !isOfFile) return `Redis is working with ${settingsOf(works)}`;
   // The files of our own stack are nobody's settings.
   const isWritten = file !== undefined && !file.startsWith('.rediscue/') && !isOnlySurveyed(report);
   return isWritten ? `Redis is working with the settings in ${file}` : 'Redis is working';

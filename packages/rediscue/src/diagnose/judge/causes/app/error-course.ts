@@ -105,6 +105,7 @@ const mayHaveGivenUp = (error: ReadError, project: ProjectView): boolean =>
   isOfConnection(error.row) &&
   error.writer?.state === 'running' &&
   isConnectedTo(error.writer, error.targets) === false &&
+  !goesOnWithout(error) &&
   !(isOfEarlierRun(error) || gotReplySince(error, project) || reportsRedisWorks(project) || isQuiet(error, project));
 
 /** A client that can't connect logs it again and again. */
@@ -138,6 +139,8 @@ const mayCrashAgain = ({ restarts, startedAt }: SurveyedApp, { nowMs }: ProjectV
 /** An error and the lines that come with it are written within this time. */
 const togetherMs = 2000;
 
+const goesOnWithout = (error: ReadError): boolean => (error.found?.untilMs ?? 0) - timeOf(error) > togetherMs;
+
 const isEditedSince = (error: ReadError, { machine }: ProjectView): boolean =>
   timeOf(error) <= (machine.get('foundLogs')?.editedMs ?? 0) &&
   (error.writer?.readsFolder ?? error.found !== undefined);
@@ -149,8 +152,5 @@ export function hasChanged(error: ReadError, project: ProjectView): boolean {
   if (row.id === 'connection/socket-denied' && found?.unit) return !isStillDenied(error, found);
   if (app) return isOfEarlierRun(error) && (!mayCrashAgain(app, project) || isConnectedTo(app, targets) === true);
   // Nothing shows which run wrote to this file, or when a variable of the shell was changed.
-  return (
-    found !== undefined &&
-    (found.untilMs - timeOf(error) > togetherMs || targets.some((target) => placeOf(target) === undefined))
-  );
+  return found !== undefined && (goesOnWithout(error) || targets.some((target) => placeOf(target) === undefined));
 }

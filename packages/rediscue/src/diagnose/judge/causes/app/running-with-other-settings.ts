@@ -12,7 +12,7 @@ function findingOf(app: RunningApp, difference: Difference, project: ProjectView
   const { part, variable, address, configured, place, isFileNewer } = difference;
   const endpoints = project.targets.find(({ name }) => name === difference.target)?.endpoints ?? [];
   const seen = plainApp('process', app.program, { connections: app.connections });
-  const isLocking = (at: EndpointView) => clientsAt(seen, at).some((client) => isLockedOut(client, at));
+  const isLocking = (at: EndpointView) => clientsAt(seen, at).some((each, _, own) => isLockedOut(each, own, at));
   const locking = part === 'password' ? endpoints.find(isLocking) : undefined;
   const refusing = locking ?? endpoints.find((at) => isLoginRefused(app, difference, at));
   // It is connected, and may have taken the file's value when it started.
