@@ -17,8 +17,8 @@ import type { PlannedStart } from './start.ts';
 
 // A connection stays logged in when its password changes. So an outdated one shows only when a restart closes it.
 
-/** Usual clients reconnect sooner after a short outage. */
-const returnMs = 3000;
+/** ioredis waits up to 5.2 seconds between two tries. Other usual clients reconnect sooner. */
+const returnMs = 5500;
 /** Refusals are over when none was counted for this long. */
 const quietMs = 2500;
 /** Health checks, client libraries and Rediscue itself send these before a login, or without one. */
@@ -72,15 +72,15 @@ export async function refusedClients(
     const [last, now] = [samples.at(-1), await sampleOf(at)];
     if (now === null) return true;
     samples.push(now);
-    // Some clients greet before they log in. Others, such as ioredis, get no further without a password.
-    const hellos = areBack() ? 0 : rise(last, now, 'cmdstat_hello', 'failed_calls');
-    if (refusalsIn(last, now, check) + hellos > 0) times.push(now.at);
+    if (refusalsIn(last, now, check) > 0) times.push(now.at);
     const hasWaited = areBack() || now.at - first.at > returnMs;
     return goOn() || (hasWaited && now.at - (times.at(-1) ?? refusedEarlier) > quietMs);
   };
   tools.progress('Waiting for your app to log in again');
   await until(isSettled, returnMs + 2 * quietMs, { everyMs: 100, maxEveryMs: 250, signal: tools.signal });
-  if (!goOn()) return [];
+  // Without a password, ioredis gets no further than HELLO, and tries again only after seconds.
+  const isTurnedAway = !areBack() && rise(undefined, samples.at(-1) ?? first, 'cmdstat_hello', 'failed_calls') > 0;
+  if (!goOn() && !isTurnedAway) return [];
   const withState = (state: string) => logins().flatMap(({ host, is }) => (is === state ? host : []));
   const missing = hosts.filter((host) => !withState('accepted').includes(host));
   const refused = [...new Set(withState('refused').filter((host) => hosts.includes(host)))];
