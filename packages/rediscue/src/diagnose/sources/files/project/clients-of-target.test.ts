@@ -254,3 +254,29 @@ describe('the form of an address', () => {
     expect(await targetsOf({ 'app.py': 'import redis\nREDIS_INSIGHT_URL = "http://localhost:8001"\n' })).toEqual([]);
   });
 });
+
+describe('a host for a client that takes a URL', () => {
+  const node = (code: string) => ({
+    'package.json': '{"dependencies":{"redis":"^4"}}',
+    'app.js': `const { createClient } = require('redis');\nconst host = process.env.REDIS_HOST;\n${code}\n`,
+  });
+  const python = (condition: string) => ({
+    'app.py': `import os, redis\nH = os.getenv('REDIS_HOST')\nif ${condition}:\n  redis.from_url(H)\nelse:\n  redis.Redis(host=H)\n`,
+  });
+  const problemsOf = async (files: Record<string, string>) =>
+    (await targetsOf({ '.env': 'REDIS_HOST=localhost\n', ...files })).flatMap(({ fact }) => fact.problems);
+
+  test('is invalid', async () => {
+    expect(await problemsOf(node('createClient({ url: host })'))).toMatchObject([{ kind: 'invalid-url' }]);
+  });
+
+  test.each([
+    node("createClient({ url: host.includes('://') ? host : 'redis://' + host })"),
+    node("host.startsWith('redis') ? createClient({ url: host }) : createClient({ socket: { host } })"),
+    node("createClient({ url: /^rediss?:/.test(host) ? host : 'redis://' + host })"),
+    python("H.startswith(('redis://', 'rediss://'))"),
+    python("'://' in H"),
+  ])('is fine if the code looks for a scheme first: %#', async (files) => {
+    expect(await problemsOf(files)).toEqual([]);
+  });
+});

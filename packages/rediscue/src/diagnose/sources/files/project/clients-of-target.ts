@@ -6,7 +6,7 @@ import type { Files, IgnoredSetting, Misfit, Use } from '../reading.ts';
 import { misfitOf } from '../settings/form.ts';
 import { aboutOf } from './beside-variables.ts';
 import { markIgnoredOptions } from './ignored-options.ts';
-import { acceptUnreadScheme } from './unread-scheme.ts';
+import { acceptUnreadScheme, takesBothForms } from './unread-scheme.ts';
 
 /** The uses that read what a target was declared by, or fix it. */
 export const readersOf = ({ fact }: Target, uses: readonly Use[]): Use[] =>
@@ -54,7 +54,7 @@ export function markClientBehaviour(target: Target, uses: readonly Use[], stack:
   const clients = readers.filter(({ library }) => library !== null);
   if (target.tls && readers.length > 0 && uses.some(isInsecure) && checkingCertificate(target, uses).length === 0)
     target.tls.insecure = true;
-  if (clients.length > 0) markAddressForm(target, readers, stack);
+  if (clients.length > 0) markAddressForm(target, readers, stack, files);
   acceptUnreadScheme(target, readers, files);
   markIgnoredOptions(target, clients);
 }
@@ -115,7 +115,7 @@ const connectionOptions = ({ username, password, tls, database }: Target['fact']
     .join('');
 
 /** Records an address whose form doesn't fit the clients that read it. */
-function markAddressForm({ fact }: Target, readers: readonly Use[], stack: readonly Layer[]): void {
+function markAddressForm({ fact }: Target, readers: readonly Use[], stack: readonly Layer[], files: Files): void {
   const [source] = fact.sources;
   if (source === undefined) return;
   const text = textOf(source, stack);
@@ -135,11 +135,12 @@ function markAddressForm({ fact }: Target, readers: readonly Use[], stack: reado
   };
   const misfits = own.flatMap((use) => {
     const misfit = misfitFor(use);
-    return misfit ? [{ use, misfit }] : [];
+    const isHandled = (misfit === 'no-scheme' || misfit === 'has-scheme') && takesBothForms(use, files);
+    return misfit && !isHandled ? [{ use, misfit }] : [];
   });
   // A client that takes a host and a port needs no scheme, and accepts none.
   const isPlain = clients.length > 0 && clients.every(({ form }) => form === 'address' || form === 'host');
-  if (misfits.length > 0 || isPlain)
+  if (misfits.length > 0 || isPlain || clients.some((use) => takesBothForms(use, files)))
     fact.problems = fact.problems.filter(({ part, tolerated }) => part !== 'scheme' || !(tolerated || isPlain));
   // A login, a database and TLS have no place in a host and a port.
   const isUrl = /^[a-z][\w+.-]*:\/\//i.test(text ?? '');

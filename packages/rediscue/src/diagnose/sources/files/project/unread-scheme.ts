@@ -4,6 +4,13 @@ import type { Files, Use } from '../reading.ts';
 const parsesUrl = /\b(?:urlparse|urlsplit|URI\.(?:parse|create)|new UR[LI]|parse_url|url\.[Pp]arse)\(/;
 const takesHost = /\.(?:host(?:name)?|Host(?:name)?|getHost)\b|\[["']host["']\]/;
 
+const scheme = `["'](?:rediss?:?|(?:rediss?)?://)["']`;
+const asks = String.raw`(?:starts?_?with|includes?|contains|indexOf|HasPrefix)\??\([^)\n]{0,80}`;
+const testsScheme = new RegExp(String.raw`${asks}${scheme}|${scheme} (?:not )?in\b|/\^rediss?\??:`, 'i');
+
+/** Code that asks whether its address has a scheme takes it in both forms. */
+export const takesBothForms = ({ place }: Use, files: Files): boolean => testsScheme.test(files.text(place.file) ?? '');
+
 /** If the way to the client wasn't followed, the file that reads the URL shows what happens to it. */
 function ignoresScheme({ library, lost, place }: Use, files: Files): boolean {
   if (library !== null) return lost?.parts.includes('tls') === true;
