@@ -45,7 +45,7 @@ lists() { jq -e "any((.report // .).running.apps[]; $1)" /tmp/report.json >/dev/
 repaired() {
   within 20 writes || broken "$fault isn't repaired"
   fault+=" (repaired)"
-  verdict 0 not-seen '-( warning:app/logged-error)?$'
+  verdict 0 "${seen_as:-works}" '-( warning:app/logged-error)?$'
   lists ".runner == \"$runner\" and .isOfProject and .state == \"running\" and any(.uses[]; .server == \"redis-server.service\")"
 }
 breaks() { fault=$1 && use "$2" && sleep 3 && verdict "${@:3}"; }
@@ -60,13 +60,15 @@ table() {
   fault='wrong password, from another folder' diagnose="cd /tmp && $diagnose" verdict 1 fails reply/wrongpass
   use $good && repaired
   fault=OOM && cli config set maxmemory 1 && sleep 1 && verdict 1 fails 'reply/oom critical:memory/full'
+  # Redis has refused INCR now, so a client's last command no longer shows that it ran.
+  seen_as='(works|not-seen)'
   cli config set maxmemory 0 && repaired
   breaks 'an unknown error' unknown 0 not-seen '- warning:app/not-connected$'
   dev "$diagnose"
   says 'cannot frobnicate' && ! says '✔|\[ok\]' || wrong "$fault isn't quoted, or gets a tick"
   use $good && repaired
   [ $runner != process ] || return 0
-  fault='a restart loop' && use crash && sleep 8 && verdict 1 not-seen '- error:app/not-connected$'
+  fault='a restart loop' && use crash && sleep 8 && verdict 1 fails '- error:app/not-connected$'
   use $good && repaired
 }
 

@@ -63,22 +63,28 @@ const manyRefusals = 3;
 const justNowSeconds = 2;
 
 /** Redis keeps refusing a client, and nothing shows whether that is this app. */
-function mayBeRefused({ network }: SurveyedApp, at: EndpointView): boolean {
+function mayBeRefused({ network }: SurveyedApp, own: readonly Client[], at: EndpointView): boolean {
   const isOfApp = (host: string) => (network.length === 0 ? isLoopback(host) : network.includes(host));
   return harmAt(at).some(({ kind, reason = '', isOngoing, severity, ageSeconds = Number.NaN, clients = [] }) => {
-    if (kind === 'logins-refused') return ageSeconds < justNowSeconds && clients.some(isOfApp);
+    const hasGotIn = own.some((each) => isPastGreeting(each) && each.ageSeconds <= ageSeconds + 1);
+    if (kind === 'logins-refused') return ageSeconds < justNowSeconds && clients.some(isOfApp) && !hasGotIn;
     const inWindow = at.value('rates')?.errors?.codes[reason] ?? 0;
     return kind === 'commands-refused' && isOngoing && severity === undefined && inWindow >= manyRefusals;
   });
 }
 
 /** Redis keeps refusing logins from the app's own address, and has no connection of it that works. */
-function refusedLogin({ network }: SurveyedApp, clients: readonly Client[], at: EndpointView): string | undefined {
+function refusedLogin(app: SurveyedApp, clients: readonly Client[], at: EndpointView): string | undefined {
   const log = at.get('acl')?.log;
   if (log?.state !== 'ok' || clients.some((each) => isLoggedIn(each) || isPastGreeting(each))) return undefined;
+  // Whoever started it anew may have repaired it. A restart after a crash changes nothing.
+  const runSeconds = (app.restarts === 0 && (at.nowMs - Date.parse(app.startedAt ?? '')) / 1000) || recentSeconds;
   return log.value.find(
     ({ reason, client, count, ageSeconds }) =>
-      reason === 'auth' && count > 2 && ageSeconds < recentSeconds && network.includes(clientHost(client)),
+      reason === 'auth' &&
+      count > 2 &&
+      ageSeconds < Math.min(recentSeconds, runSeconds) &&
+      app.network.includes(clientHost(client)),
   )?.client;
 }
 
@@ -107,7 +113,7 @@ export function byServer({ seen, process, targets }: LinkedApp, target: TargetVi
     if (refused) return mayAccuse ? { ...refusal, client: refused, quote: 'WRONGPASS' } : [];
     if (process && differences.some((each) => isLoginRefused(process, each, at)))
       return { ...refusal, client: process.connections[0]?.from ?? seen.name, quote: 'WRONGPASS' };
-    if (mayAccuse && targets.includes(target) && mayBeRefused(seen, at))
+    if (mayAccuse && targets.includes(target) && mayBeRefused(seen, clients, at))
       return { witness: 'server', state: 'unknown', stage: 'login', reason: 'refusals', target };
     const working = clients.find((each) => isPastGreeting(each) && hasRun(each, at));
     return working ? { witness: 'server', state: 'works', stage: 'none', target, client: working.address } : [];

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { unconnected } from '../causes/example-parts.ts';
-import { type EndpointExample, exampleFacts } from '../causes/examples.ts';
+import { type EndpointExample, exampleFacts, exampleNow } from '../causes/examples.ts';
 import { compose, connected, factsOf, judged, type Situation, withClient } from './running.fixture.ts';
 
 const reportOn = async (situation: Situation) => judged(await factsOf(situation));
@@ -127,6 +127,31 @@ describe('refusals during the check, of the command that the app sent last', () 
     );
   });
 });
+
+test('refused logins from its address go on beside an older connection, and are over with a newer one', async () => {
+  const entry = { reason: 'auth', count: 16, ageSeconds: 1, client: '172.18.0.3:40000', username: 'default' };
+  const withAge = (ageSeconds: number) => {
+    const own = withClient(0, {}, [{ id: 8, address: '172.18.0.3:41003', ageSeconds }]);
+    const acl = { log: { state: 'ok', value: [{ ...entry, object: 'AUTH', context: 'toplevel' }] } };
+    return verdict({ redis: { ...own, acl } as EndpointExample, web: connected });
+  };
+  expect(await withAge(500)).toMatch(/^unknown 0: .* keeps refusing/);
+  expect(await withAge(1)).toBe('works 0: web is using Redis');
+});
+
+test.each([
+  [600, 0, /^fails 1/],
+  [3, 0, /^(?!fails)\w+ 0/],
+  [3, 4, /^fails 1/],
+])(
+  'logins were refused 5 s ago: an app that started %d s ago, after %d crashes',
+  async (seconds, restarts, expected) => {
+    const entry = { reason: 'auth', count: 16, ageSeconds: 5, client: '172.18.0.3:40000', username: 'default' };
+    const acl = { log: { state: 'ok', value: [{ ...entry, object: 'AUTH', context: 'toplevel' }] } };
+    const startedAt = new Date(Date.parse(exampleNow) - seconds * 1000).toISOString();
+    expect(await verdict({ redis: { acl } as EndpointExample, web: { startedAt, restarts } })).toMatch(expected);
+  },
+);
 
 test("one connection doesn't vouch for another address that is written for the app", async () => {
   const other = 'redis://queue:6379';
