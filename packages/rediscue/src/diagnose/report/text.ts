@@ -24,6 +24,7 @@ import { appList, checkedSetUp, foundServers, serverList } from './text/running.
 import { sidesText } from './text/sides.ts';
 import { uncheckedSentences } from './text/unchecked.ts';
 import { observedIn, watchedApp } from './text/watched.ts';
+import { withRoot } from './text/with-root.ts';
 import { symbols, verdictOf } from './verdict/index.ts';
 import { isAppUnknown } from './verdict/unproven.ts';
 
@@ -94,7 +95,7 @@ function brief(report: Report, options: RenderOptions, paint: Paint): string[][]
   const harm = notableHarm(report, shown);
   // A fault fits on one screen.
   const maxHarm = serious.some(isHappening) ? 1 : 3;
-  const journal = closedJournal(report, options);
+  const sudoHints = [withRoot(report, options), closedJournal(report, options), rootHint(report, options, paint)];
   const hidden = {
     warnings: lesser.length - warnings.length - current.length,
     folded,
@@ -123,7 +124,7 @@ function brief(report: Report, options: RenderOptions, paint: Paint): string[][]
     addressFromShell(report, options),
     appNotSeen(report, options),
     observedIn(report) === undefined ? copyHint(report, options) : [],
-    journal.length > 0 ? journal : rootHint(report, options, paint),
+    sudoHints.find((lines) => lines.length > 0) ?? [],
     footer(report, hidden, warnings.length + current.length > 0, options, paint),
   ];
 }
