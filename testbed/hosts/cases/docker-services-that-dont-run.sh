@@ -29,7 +29,10 @@ saves() { docker logs --tail 1 "shop-$1-1" 2>&1 | grep -q saved; }
 diagnose() { dev 'rediscue diagnose --budget 30s'; }
 works() {
   within 20 saves app && saves job || wrong "$1: the app or its job doesn't work"
-  diagnose && says '✔ ' || wrong "$1: a healthy stack gets no tick"
+  # Between two requests, nothing shows where an app connects whose address is hidden.
+  local verdict='✔ '
+  [ -z "${hides_host:-}" ] || verdict="✔ app is using|\? Redis works, but app wasn't seen"
+  diagnose && says "$verdict" || wrong "$1: a healthy stack gets an alarm, or no tick"
 }
 
 # With `hides_host`, the image has the address, so no file shows that the services use this Redis.
