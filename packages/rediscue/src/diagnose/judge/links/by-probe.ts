@@ -74,12 +74,12 @@ function resultOf(target: TargetView, app: SurveyedApp | undefined): Omit<Sighti
   if (app && staysInContainer(app, target)) return { state: 'fails', stage: 'connection', witness: 'probe' };
   const state = wasContacted(target) && !worksWithoutPassword(target) ? stateOf(target) : 'unknown';
   const refusal = state === 'healthy' && refusalOf(target);
-  if (refusal) return { state: 'fails', witness: 'server', ...refusal };
-  if (state === 'healthy') return { state: 'works', stage: 'none', witness: 'probe' };
   const served = servedOf(target);
   // That is how a replica starts, and it ends by itself.
-  if (state === 'failing' && target.declared?.readOnly && served.length > 0 && served.every(isCopying))
+  if ((refusal || state === 'failing') && target.declared?.readOnly && served.length > 0 && served.every(isCopying))
     return { state: 'unknown', stage: 'command', witness: 'server', reason: 'copying' };
+  if (refusal) return { state: 'fails', witness: 'server', ...refusal };
+  if (state === 'healthy') return { state: 'works', stage: 'none', witness: 'probe' };
   const [first, ...others] = served.map(stateOfServer);
   if (state === 'failing' && first && others.every(Boolean)) return { state: 'fails', witness: 'server', ...first };
   // Our own deadline may be the reason.
