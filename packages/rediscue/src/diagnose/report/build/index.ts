@@ -4,8 +4,10 @@ import { appState } from '../../judge/app-state.ts';
 import { worded } from '../../judge/basis.ts';
 import type { Judgement } from '../../judge/index.ts';
 import { isOfWatchedApp, type JudgedFinding } from '../../judge/judged-finding.ts';
+import { linkedApps } from '../../judge/links/apps.ts';
 import { wasLookedAt } from '../../judge/unusable.ts';
 import type { Report, RootCause } from '../contract.ts';
+import { withClientNames } from './client-names.ts';
 import { type ReadFile, reportedFixes, withOwnTools } from './fixes.ts';
 import { reportedHarm } from './harm.ts';
 import { oneForEachMistake } from './same-mistake.ts';
@@ -27,6 +29,8 @@ export function toReport(
     if (own.length > 0 || !isConnection) return own;
     return (sources.get(finding.target ?? '') ?? []).flatMap((source) => writtenAt(source).place ?? []).slice(0, 1);
   };
+  const named = withClientNames(linkedApps(project));
+  const summaryOf = ({ found, basis }: JudgedFinding): string => worded(named(found.summary), basis);
   const reported = ({ finding, severity, chain }: Judgement['roots'][number]): RootCause => ({
     key: finding.key,
     code: finding.cause.code,
@@ -37,7 +41,7 @@ export function toReport(
     where: withAppPlaces(where(finding), chain),
     chain: chain.map((link) => ({
       code: link.cause.code,
-      why: link.found.why ?? summaryOf(link),
+      why: link.found.why === undefined ? summaryOf(link) : named(link.found.why),
       evidence: link.evidence,
     })),
     evidence: finding.evidence,
@@ -80,7 +84,9 @@ export function toReport(
       evidence: finding.evidence,
       explainedBy: explainedBy?.cause.code ?? null,
     })),
-    ...(harm.length > 0 && { harm: harm.map((line) => reportedHarm(line, facts)) }),
+    ...(harm.length > 0 && {
+      harm: harm.map((line) => reportedHarm(line, facts)).map((line) => ({ ...line, summary: named(line.summary) })),
+    }),
     evidence: facts.facts.map(({ id, probe, subject, target, at, durationMs: took, data }) => ({
       id,
       probe,
@@ -104,8 +110,6 @@ function withAppPlaces(own: FilePlace[], chain: readonly JudgedFinding[]): FileP
     (place, index) => all.findIndex(({ file, line }) => file === place.file && line === place.line) === index,
   );
 }
-
-const summaryOf = ({ found, basis }: JudgedFinding): string => worded(found.summary, basis);
 
 /** One switch for several targets is one thing to do: it is reported once. */
 function distinct(roots: Judgement['roots']): Judgement['roots'] {
