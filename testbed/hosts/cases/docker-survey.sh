@@ -157,7 +157,9 @@ row_of_a_stranger() {
   docker run -d --name cache -p 127.0.0.1:6390:6379 redis --requirepass $secret
   docker run --name client redis redis-cli -p 1 ping
   within 20 replies NOAUTH -p 6390 ping || broken "no container"
-  REDIS_PASSWORD=of-another-server needs_host=yes reports 2 'rediscue diagnose redis://127.0.0.1:6390'
+  REDIS_PASSWORD=of-another-server needs_host=yes reports 2 'Found on this machine: the container cache'
+  REDIS_PASSWORD=of-another-server dev "sleep 1 | script -qec 'rediscue keys' /dev/null" && ! says "Y/n|$secret" ||
+    wrong "keys doesn't take it with its own password"
   lists '.name == "cache" and (.isOfProject | not)'
   redis-cli -p 6390 -a $secret config set maxmemory 1
   needs_host=yes reports 1 'container cache.*maxmemory'

@@ -32,6 +32,28 @@ near() {
 # typed LINES: types them into the shell of a new login.
 typed() { echo "db1\$ $1"; near <<<"$1"; }
 
+# The server has a password, and a service of another user that works with it.
+row_first_command() {
+  local secret=Zk81hhQpw7Lm2 line
+  install -D /dev/stdin /srv/shop/main.sh <<'END'
+#!/bin/bash
+exec 3<>/dev/tcp/127.0.0.1/6379
+[[ $REDIS_URL =~ ://:(.*)@ ]] && printf 'AUTH %s\r\n' "${BASH_REMATCH[1]}" >&3
+while printf 'EXISTS order:1\r\n' >&3; do read -r -u 3 && sleep 0.2; done
+END
+  echo "REDIS_URL=redis://:$secret@127.0.0.1:6379" | install -m 600 /dev/stdin /etc/shop.env
+  printf '%s\n' '[Service]' User=www-data WorkingDirectory=/srv/shop EnvironmentFile=/etc/shop.env \
+    ExecStart=/srv/shop/main.sh >/etc/systemd/system/shop.service
+  echo "requirepass $secret" >>$conf && systemctl restart redis-server && systemctl start shop || broken "no app"
+  typed 'rediscue diagnose'
+  [ $? = 2 ] && [ "$(grep -c sudo $out)" = 1 ] && grep -q ': sudo rediscue diagnose$' $out ||
+    wrong "the shell doesn't get one short line on sudo"
+  typed 'sudo rediscue diagnose' && says ✔ && ! says $secret || wrong "root's first command isn't healthy"
+  near -- diagnose </dev/null
+  line=$(grep -om 1 'sudo .*rediscue diagnose$' $out) || wrong "a single call doesn't name sudo"
+  "${laptop[@]}" ssh db1 "$line" || wrong "its command doesn't work in a plain shell"
+}
+
 row_unit_wont_start() {
   local fix
   systemctl stop redis-server && echo 'maxmemroy 1gb' >>$conf && systemctl start --no-block redis-server &&

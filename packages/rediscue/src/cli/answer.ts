@@ -169,6 +169,7 @@ async function call(command: Command, given: readonly string[], outerWorld: Worl
     if (!lacksRedis || allowing.isUnattended) throw error;
     const { withoutTarget } = await import('./any-redis/index.ts');
     const taken = await withoutTarget(error, { command, call: read, words: rest }, allowing);
+    if (taken.found) printer.found(taken.found);
     return await call(command, taken.words, taken.world, printer);
   }
 }

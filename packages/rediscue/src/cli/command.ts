@@ -1,6 +1,6 @@
 import type { QuestionOptions } from '../common/consent.ts';
 import type { Context, ProgressOptions } from '../common/context.ts';
-import type { WhichRedis } from '../common/printed-command.ts';
+import type { FoundServers, WhichRedis } from '../common/printed-command.ts';
 
 /** An option as data: parsing, help, completion and the manual's page all come from it. */
 export interface OptionSpec {
@@ -98,6 +98,8 @@ export interface World extends Context {
   redis?(): WhichRedis;
   /** Names the Redis of this call where the command line doesn't: a journal has it, without a password. */
   aboutTarget?(target: string | null): void;
+  /** The servers that this call has found by itself. */
+  aboutFound?(found: FoundServers): void;
   /** The Redis that `--env` has led to, by its name in a report. */
   aboutEnvironment?(target: string): void;
   /** The Redis that `-n` has led to, by its name in a report. */

@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
 import { isRediscueError, type RediscueError } from '../common/errors.ts';
 import { launcherToType } from '../common/os/launcher.ts';
-import { documentFor, projectsRedis, textFor, type WhichRedis } from '../common/printed-command.ts';
+import { documentFor, type FoundServers, projectsRedis, textFor, type WhichRedis } from '../common/printed-command.ts';
 import { quoted } from '../common/quoted.ts';
 import { mayHavePassword, withoutPassword } from '../common/secrets/without-password.ts';
 import type { Call, Command, Outcome, Terminal, World } from './command.ts';
@@ -57,6 +57,7 @@ export class Printer {
       aboutTarget: (target) => {
         this.#named.redis.target ??= target;
       },
+      aboutFound: (found) => this.found(found),
       aboutEnvironment: (name) => {
         const { redis } = this.#named;
         if (redis.target !== null) return;
@@ -77,6 +78,11 @@ export class Printer {
       note: (note) => world.note(this.#text(note, world.stderr)),
       ask: (question, options) => world.ask(this.#text(question, world.stderr), options),
     };
+  }
+
+  /** The servers that this call has found by itself. */
+  found(found: FoundServers): void {
+    this.#named.redis.found = found;
   }
 
   /** Call it before the failure is printed. */

@@ -14,5 +14,7 @@ test('sudo keeps what the command needs', () => {
     'sudo --preserve-env=BROKER,REDIS_PASSWORD rediscue diagnose',
   );
   expect(withOwnSudo(`Set REDISCLI_AUTH first.\n${line}`, {}, installed)).toContain('--preserve-env=REDISCLI_AUTH ');
+  const ofSsh = { REDISCUE_BIN: '/home/dev/bin', REDISCUE_SHELL: '/home/dev/far', REDISCUE_SUDO: '1' };
+  expect(withOwnSudo(line, ofSsh, ['/home/dev/libexec/node'])).toBe(line);
   expect(withOwnSudo(line, {}, ['/home/dev/.nvm/bin/node'])).toBe('sudo env "PATH=$PATH" rediscue diagnose');
 });

@@ -109,3 +109,19 @@ test('a pipeline that ends a line of advice stays whole', () => {
   const command = 'du -xh /data | sort -h';
   expect(splitAdvice(`See what fills it: ${command}`)).toEqual({ words: 'See what fills it:', command });
 });
+
+test('commands for a found server keep its password', () => {
+  const found = { confs: [{ url: 'redis://127.0.0.1:6379', conf: '/etc/redis/redis.conf' }], withSudo: true };
+  const lines = [
+    ['  rediscue keys redis://127.0.0.1:6379/0', '  sudo rediscue keys /etc/redis/redis.conf'],
+    [
+      '  sudo rediscue run stop --target redis://127.0.0.1:6379',
+      '  sudo rediscue run stop --target /etc/redis/redis.conf',
+    ],
+    ['Details: rediscue diagnose -v', 'Details: sudo rediscue diagnose -v'],
+    ['  rediscue diagnose redis://127.0.0.1:6380', '  sudo rediscue diagnose redis://127.0.0.1:6380'],
+    ['  rediscue diagnose -- npm start', '  rediscue diagnose -- npm start'],
+    ['  rediscue explain memory/full-noeviction', '  rediscue explain memory/full-noeviction'],
+  ] as const;
+  for (const [line, expected] of lines) expect(textFor(line, { ...projectsRedis, found })).toBe(expected);
+});

@@ -2,6 +2,13 @@ import type { CommandShape } from './command-shape.ts';
 import { commandShapes } from './generated/command-shapes.ts';
 import { quoted } from './quoted.ts';
 
+/** Servers that a call has found by itself, and what a command needs to get into them too. */
+export interface FoundServers {
+  /** A URL has no password, so commands name the redis.conf that has it. */
+  confs: readonly { url: string; conf: string }[];
+  withSudo: boolean;
+}
+
 /** Which Redis a call is about, and how its person calls us. Every command that we offer is built from it. */
 export interface WhichRedis {
   /** As it was typed, but without a password. Null: the project's own. */
@@ -12,6 +19,7 @@ export interface WhichRedis {
   env?: string | null;
   /** With the project's own Redis, `-n` has led to `target`. Commands that only read get this instead. */
   database?: number;
+  found?: FoundServers;
   /** Of Kubernetes. */
   context: string | null;
   namespace: string | null;
@@ -51,7 +59,7 @@ export function commandFor(line: string, redis: WhichRedis): string {
   const name = [words.slice(0, 2).join(' '), words[0] ?? ''].find((each) => Object.hasOwn(commandShapes, each));
   const shape = name === undefined ? undefined : commandShapes[name];
   if (name === undefined || shape === undefined) return line.replace(/^rediscue(?= [a-zA-Z[-])/, redis.program);
-  const given = words.slice(name.split(' ').length);
+  const given = words.slice(name.split(' ').length).map((each) => confFor(each, redis) ?? each);
   const has = (option: string) => given.some((each) => each === option || each.startsWith(`${option}=`));
   const added: string[] = [];
   const findsIt = redis.isInUse === true && takesRedisCliOptions(name);
@@ -77,6 +85,21 @@ export function commandFor(line: string, redis: WhichRedis): string {
   return [redis.program, name, ...(shape.runsProgram ? [...added, ...given] : [...given, ...added])].join(' ') + rest;
 }
 
+const withoutDatabase0 = (url: string): string => url.replace(/\/0$/, '');
+
+function confFor(typed: string, { found }: WhichRedis): string | undefined {
+  const own = found?.confs.find(({ url }) => quoted(withoutDatabase0(url)) === withoutDatabase0(typed));
+  return own && quoted(own.conf);
+}
+
+/** Commands that connect need sudo again. Those about a project's files don't. */
+function sudoFor(line: string, { found }: WhichRedis): string {
+  const [, first = '', second = ''] = line.split(' ');
+  const shape = [`${first} ${second}`, first].find((each) => Object.hasOwn(commandShapes, each));
+  const connects = shape !== undefined && commandShapes[shape]?.target !== undefined && !aboutOthers.test(line);
+  return found?.withSudo && connects ? 'sudo ' : '';
+}
+
 const argumentsIn = (given: readonly string[], { valued = [] }: CommandShape): string[] =>
   given.filter((each, at) => !each.startsWith('-') && ![...valued, '-n'].includes(given[at - 1] ?? ''));
 
@@ -94,7 +117,7 @@ function targetWords(target: string, given: readonly string[], shape: CommandSha
 
 const colour = String.raw`(?:\x1b\[[\d;]+m)*`;
 /** A command to paste begins a line, or follows a colon, a label or `cd`. */
-const start = `(?<=(^${colour} *|: +|^ *[A-Z][A-Za-z ]* {2})${colour}(cd ${word} && )?(?:sudo )?)`;
+const start = `(?<=(^${colour} *|: +|^ *[A-Z][A-Za-z ]* {2})${colour}(cd ${word} && )?(sudo )?)`;
 /** It ends its line. */
 const end = `(?=${colour}$)`;
 const offered = new RegExp(`(?=rediscue )${start}rediscue(?: (?:${part}|[|&;<>])+)+${end}`, 'gm');
@@ -107,14 +130,15 @@ const beforeEcho = new RegExp(`(?:cd ${word} && (?:sudo )?|sudo )(?=echo "')`, '
 export function textFor(text: string, redis: WhichRedis): string {
   if (!text.includes('rediscue ')) return text;
   return text
-    .replace(offered, (line: string, before: string, cd: string | undefined) => {
+    .replace(offered, (line: string, before: string, cd: string | undefined, hasSudo: string | undefined) => {
       const stop = before.startsWith(':') && /\w\.$/.test(line) ? '.' : '';
       const command = line.slice(0, line.length - stop.length);
       if (/\w[.,]( |$)/.test(command.replace(/'[^']*'/g, ''))) return line;
-      return commandFor(command, cd === undefined ? redis : { ...redis, project: null }) + stop;
+      const sudo = hasSudo ? '' : sudoFor(command, redis);
+      return sudo + commandFor(command, cd === undefined ? redis : { ...redis, project: null }) + stop;
     })
     .replace(beforeEcho, '')
-    .replace(inSentence, (line) => commandFor(line, { ...redis, program: 'rediscue' }));
+    .replace(inSentence, (line) => sudoFor(line, redis) + commandFor(line, { ...redis, program: 'rediscue' }));
 }
 
 /** A line of advice, as its words and the command that ends it. */

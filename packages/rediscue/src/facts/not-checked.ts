@@ -42,3 +42,9 @@ export const deniedProbe = ({ what, why }: { what: string; why: string }): strin
 
 /** The short report names this one: a tick must not hide that the next `compose up` may lose keys. */
 export const newContainerPart = 'whether a new container keeps the settings and keys';
+
+/** Why a server of this machine wasn't checked, if root could check it. */
+export const closedToUser = {
+  password: 'it needs a password that only root can read',
+  socket: "this user can't connect to its socket",
+} as const;

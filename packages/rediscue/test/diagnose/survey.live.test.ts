@@ -1,4 +1,4 @@
-import { mkdirSync } from 'node:fs';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { can, World } from '../../../../testbed/index.ts';
@@ -48,5 +48,53 @@ describe.skipIf(!can('namespaces'))('without a URL', () => {
     // The one login is that of this test.
     expect(stderr).toContain('cmdstat_auth:calls=1,');
     expect(stderr).not.toMatch(/cmdstat_(set|del|hello):/);
+  });
+});
+
+/** Diagnoses in `folder`, on a machine whose only server is used by a process in the project `shop`. */
+function besideApp(folder: string, words: string[], hasApp = true) {
+  for (const each of ['home', 'shop', 'other']) mkdirSync(join(world.folder, each), { recursive: true });
+  writeFileSync(join(world.folder, 'shop/package.json'), '{}');
+  writeFileSync(join(world.folder, 'other/package.json'), '{}');
+  const app = "const c = net.connect(6379, '127.0.0.1').resume(); setInterval(() => c.write('GET a' + os.EOL), 50)";
+  const script = `redis-server --bind 127.0.0.1 --dir ../home --daemonize yes >/dev/null
+    until redis-cli ping >/dev/null 2>&1; do sleep 0.05; done
+    if ${hasApp}; then
+      (cd ../shop && exec "$NODE" -e "${app}" >/dev/null 2>&1) &
+      until redis-cli info commandstats | grep -q cmdstat_get; do sleep 0.05; done
+    fi
+    "$@"`;
+  return rediscue(world, ['diagnose', ...words], {
+    folder: join(world.folder, folder),
+    through: [...apart, 'sh', '-c', script, 'sh'],
+    environment: { DOCKER_HOST: 'unix:///nonexistent', NODE: process.execPath },
+  });
+}
+
+describe.skipIf(!can('namespaces'))('a healthy server of the machine', () => {
+  test('is the answer outside a project, if an app uses it', async () => {
+    const { status, stdout, stderr } = await besideApp('home', []);
+    expect([status, stderr]).toEqual([0, '']);
+    expect(stdout).toContain('Found on this machine');
+  });
+
+  test('keeps exit code 2 and the error for a program', async () => {
+    const { status, stdout } = await besideApp('home', ['--json']);
+    expect([status, JSON.parse(stdout)]).toMatchObject([
+      2,
+      { error: { code: 'diagnose/no-target' }, report: { status: 'healthy' } },
+    ]);
+  });
+
+  test('is reported with exit code 2 and one line of advice, if no app is seen', async () => {
+    const { status, stdout, stderr } = await besideApp('home', [], false);
+    expect([status, stderr.trim()]).toEqual([2, 'To check a certain app, run this in its folder, or set REDIS_URL.']);
+    expect(stdout).toContain('no app is connected');
+  });
+
+  test("doesn't turn another project green", async () => {
+    const { status, stdout, stderr } = await besideApp('other', []);
+    expect([status, stdout]).toEqual([2, '']);
+    expect(stderr).toContain('diagnose/no-target');
   });
 });

@@ -1,5 +1,6 @@
 import { quoted } from '../../common/quoted.ts';
 import { clean } from '../../common/text/layout.ts';
+import type { Report } from '../../diagnose/report/contract.ts';
 import { type OtherApps, otherApps } from '../../diagnose/survey/apps/of-other-projects.ts';
 import { startSurvey } from '../../diagnose/survey/index.ts';
 import type { World } from '../command.ts';
@@ -22,9 +23,15 @@ export const appLines = ({ apps, containers }: OtherApps): string[] => [
     ]),
 ];
 
-/** Follows a report on this machine's servers: in an app's folder, the diagnosis knows more. */
-export async function appsText(folder: string, { environment, signal }: World): Promise<string> {
+/** Follows a report on this machine's servers, for the apps that it has missed: in their folders, it knows more. */
+export async function appsText(
+  folder: string,
+  { links = [] }: Report,
+  { environment, signal }: World,
+): Promise<string> {
   const survey = startSurvey({ project: folder, environment, budgetMs: surveyMs }, signal);
-  const lines = appLines(await otherApps(folder, survey, signal));
+  const { apps, containers } = await otherApps(folder, survey, signal);
+  const isMissed = (name: string): boolean => !links.some(({ app, isOfProject }) => app === name && isOfProject);
+  const lines = appLines({ apps: apps.filter(({ name }) => isMissed(name)), containers: containers.filter(isMissed) });
   return lines.length === 0 ? '' : `\n${lines.join('\n')}\n`;
 }

@@ -1,39 +1,41 @@
-import { relative, resolve } from 'node:path';
+import { resolve } from 'node:path';
 import { signalWithin } from '../../common/deadline.ts';
 import type { RediscueError } from '../../common/errors.ts';
-import { readProc as textOf } from '../../common/os/proc.ts';
 import { againWithSudo } from '../../common/os/root.ts';
-import { quoted } from '../../common/quoted.ts';
-import { rememberSecretsOf } from '../../common/secrets/known-secrets.ts';
 import { clean } from '../../common/text/layout.ts';
 import { appList, serverList } from '../../diagnose/report/text/running.ts';
+import { withRoot } from '../../diagnose/report/text/with-root.ts';
 import { appUnits } from '../../diagnose/sources/probes/systemd/app-units.ts';
 import { otherApps } from '../../diagnose/survey/apps/of-other-projects.ts';
 import { startSurvey } from '../../diagnose/survey/index.ts';
-import { type LocalServer, offeredServers } from '../../diagnose/targets/found/offers.ts';
+import { offeredServers } from '../../diagnose/targets/found/offers.ts';
 import { runningStacks } from '../../stack/render/running.ts';
 import type { World } from '../command.ts';
 import { reportOfFailure } from '../failure.ts';
 import { lineWithTarget } from '../with-target.ts';
-import { requireLogin } from './guessed-login.ts';
+import { commandStart, type FoundCall, withAnyPassword, withOwnPassword } from './found-call.ts';
+import { clusterCommand } from './in-cluster.ts';
 import { appLines, surveyMs } from './other-apps.ts';
+import { serverLines } from './server-lines.ts';
 import { type TypedCall, targetNames, withoutStackOptions } from './without-stack.ts';
 
 /** The commands that may take this machine's Redis, with the options that keep them from writing. */
 const readers: Record<string, string[]> = { diagnose: ['--no-write'], top: [], keys: [] };
 /** With one of these, the person means another Redis. */
 const elsewhere = ['context', 'namespace', 'env', 'service', 'container', 'facts', 'cloud'];
-const maxShown = 5;
+
+type TakenCall = Omit<FoundCall, 'target'> & { words: string[] };
 
 /**
- * For a command that found no Redis. Returns the call for this machine's, if a person at a terminal takes it. Otherwise
- * it throws `failure`, with that call as the hint: a script must never reach a server that nobody named.
+ * For a command that found no Redis. At a terminal, it returns the call for the only server of this machine, or in a
+ * project for the one that the person agrees to. Otherwise it throws `failure`, with that call as the hint: a script
+ * must never reach a server that nobody named.
  */
 export async function withoutTarget(
   failure: RediscueError,
   { command, call: { options }, words }: TypedCall,
   world: World,
-): Promise<{ words: string[]; world: World }> {
+): Promise<TakenCall> {
   const isOfStack = failure.code === 'stack/none';
   const own = isOfStack && !command.runsProgram ? withoutStackOptions(words, command) : words;
   const lineFor = (url: string) => lineWithTarget(command.name, own, url);
@@ -62,29 +64,34 @@ export async function withoutTarget(
     });
 
   const added = readers[command.name];
-  const mayOffer = added && world.stdout.isTerminal && !options.json && options.format !== 'json' && !options.fix;
+  const mayTake = added && world.stdout.isTerminal && !options.json && options.format !== 'json' && !options.fix;
+  const callWith = ({ target, ...rest }: FoundCall): TakenCall => ({
+    ...rest,
+    words: [target, ...(added ?? []), ...words],
+  });
+  const isInProject =
+    survey.project.isProject || stacks.length > 0 || servers.some(({ surveyed }) => surveyed?.server.fact.isOfProject);
+  // Outside a project, `diagnose` has already tried every server that it can.
+  const mayAsk = mayTake && (isInProject || command.name !== 'diagnose');
+  const isOnly = mayAsk && !isInProject && servers.length === 1 && first?.surveyed?.server.fact.state === 'running';
+  const taken = isOnly ? await withOwnPassword(first, world) : null;
+  if (taken) return callWith(taken);
+
   const others = servers.length > 1 ? ` (1 of ${servers.length})` : '';
   const agrees = (found: string, what: string) =>
     world.ask(`No Redis URL found. ${clean(found)}.\nCheck ${clean(what)}?`, { enterAgrees: true });
-  if (mayOffer && app && (await agrees(`${app.name} uses Redis`, `the app in ${app.folder}`)))
+  if (mayAsk && app && (await agrees(`${app.name} uses Redis`, `the app in ${app.folder}`)))
     return { words: ['--project', app.folder, ...added, ...words], world };
-  if (mayOffer && container && (await agrees(`The container ${container} uses Redis`, 'that app')))
+  if (mayAsk && container && (await agrees(`The container ${container} uses Redis`, 'that app')))
     return { words: ['--container', container, ...added, ...words], world };
-  if (mayOffer && first && (await agrees(first.state, first.url + others))) {
-    const password = first.passwordFile && textOf(first.passwordFile)?.trim();
-    const environment = { ...world.environment, ...(password && { REDIS_PASSWORD: password }) };
-    rememberSecretsOf(environment);
-    if (command.name === 'diagnose') await requireLogin(first.url, { ...world, environment });
-    if (password) world.note(`For the next commands: export ${passwordFrom(first, world).trim()}\n`);
-    return { words: [first.url, ...added, ...words], world: { ...world, environment } };
+  const offer = mayAsk && first ? await withAnyPassword(first, world) : null;
+  if (offer && first && (await agrees(first.state, first.url + others))) {
+    if (first.passwordFile) world.note(`For the next commands: export ${commandStart(first, world).trim()}\n`);
+    return callWith(offer);
   }
-  const lines = servers
-    .slice(0, maxShown)
-    .flatMap((server, at) => [
-      ...(server.state === servers[at - 1]?.state ? [] : [`${clean(server.state)}. If you mean that Redis:`]),
-      `  ${passwordFrom(server, world)}${lineFor(clean(server.url))}`,
-    ]);
-  if (servers.length > maxShown) lines.push(`  … and ${servers.length - maxShown} more`);
+
+  const mayConnect = Boolean(mayTake) || command.name === 'diagnose';
+  const { lines, needsRoot } = await serverLines(servers, { lineFor, mayConnect }, world);
   for (const [title, list] of [
     ['Servers', serverList],
     ['Apps', appList],
@@ -92,22 +99,13 @@ export async function withoutTarget(
     const listed = report && options.verbose ? list(report, world.stderr.width) : [];
     if (listed.length > 0) lines.push(`${title} on this machine:`, ...listed);
   }
-  const ofCluster = isPlainDiagnosis ? await clusterLines(world) : [];
+  const inCluster = isPlainDiagnosis ? await clusterCommand(world.environment) : null;
+  if (inCluster !== null) lines.push('If your app runs in Kubernetes, put in its namespace:', `  ${inCluster}`);
+  const again = `rediscue ${command.name}`;
+  const ofReport = report ? withRoot(report, { again }).map((line) => line.trim()) : [];
+  const sudo = needsRoot ? [`Root can read the password of Redis: sudo ${again}`] : ofReport;
+  const hasSudo = failure.hint?.includes(againWithSudo);
   throw Object.assign(failure, {
-    hint: [failure.hint, ...(found ? appLines(found) : []), ...lines, ...ofCluster].join('\n'),
+    hint: [...(hasSudo ? [] : sudo), failure.hint, ...(found ? appLines(found) : []), ...lines].join('\n'),
   });
 }
-
-async function clusterLines({ environment }: World): Promise<string[]> {
-  const context = await (await import('../../diagnose/sources/probes/kubernetes/kubeconfig.ts')).currentContext(
-    environment,
-  );
-  if (context === null) return [];
-  return [
-    'If your app runs in Kubernetes, put in its namespace:',
-    `  rediscue diagnose --context ${quoted(clean(context))} --namespace NAMESPACE`,
-  ];
-}
-
-const passwordFrom = ({ passwordFile }: LocalServer, { folder }: World): string =>
-  passwordFile === undefined ? '' : `REDIS_PASSWORD=$(cat ${quoted(relative(folder, passwordFile))}) `;

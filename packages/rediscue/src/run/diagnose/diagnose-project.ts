@@ -15,6 +15,7 @@ import { saveFacts } from '../../diagnose/sources/saved-facts.ts';
 import { NoTarget } from '../../diagnose/targets/no-target.ts';
 import type { AppRun } from '../../diagnose/watched-app.ts';
 import type { NotChecked } from '../../facts/index.ts';
+import type { Link } from '../../facts/link.ts';
 import { serverStateText } from '../../facts/server-name.ts';
 import { offered } from '../fix/offered.ts';
 import { exactFix } from '../fix/plan.ts';
@@ -26,6 +27,8 @@ export interface CheckOptions extends DiagnoseOptions, Pick<Progress, 'progress'
   saveFacts?: string | undefined;
   /** Also checks the apps that already run, or only the one with this ID. The agent doesn't ask for that. */
   running?: { pid: string | undefined; staysInProject?: boolean };
+  /** A program reads the answer, and expects the error document unless the machine is broken. */
+  isJson?: boolean;
 }
 
 export type Checked = Diagnosed;
@@ -38,6 +41,8 @@ export interface Diagnosis {
   failure: RediscueError | null;
   /** The project has no Redis, and the report is about the other servers of this machine. */
   isOfMachine?: true;
+  /** The same, in a folder that is no project: the machine is then the subject. */
+  isOutsideProject?: boolean;
   /** Checks again after a fix. Absent if a changed file doesn't reach the app. */
   again?: () => Promise<Report>;
 }
@@ -70,10 +75,20 @@ export async function diagnoseServers(options: CheckOptions, context: Context & 
   const diagnosis = await diagnosisOf(checked, request, options, context);
   if (checked.missing === undefined) return { ...diagnosis, again };
   const { error, isInProject, closed } = checked.missing;
-  const isBroken = ['down', 'degraded'].includes(diagnosis.report.status);
-  // A stranger's healthy Redis must not turn a script green, nor a broken one turn a project red.
-  const failure = isBroken && !isInProject ? null : noTargetError(error, request, context, closed);
-  return { ...diagnosis, failure, isOfMachine: true };
+  const isAnswer = isInProject ? hasOwnApp(diagnosis.report) : answersForMachine(diagnosis.report, options);
+  const failure = isAnswer ? null : noTargetError(error, request, context, closed);
+  return { ...diagnosis, failure, isOfMachine: true, isOutsideProject: !isInProject };
+}
+
+const runningApps = ({ links = [] }: Report): Link[] => links.filter(({ app, isRunning }) => app !== null && isRunning);
+
+/** Without an app of its own, a stranger's healthy Redis must not turn a project green, nor a broken one red. */
+const hasOwnApp = (report: Report): boolean =>
+  report.status !== 'unknown' && runningApps(report).some(({ isOfProject }) => isOfProject);
+
+function answersForMachine(report: Report, { isJson }: CheckOptions): boolean {
+  if (report.status === 'down' || report.status === 'degraded') return true;
+  return !isJson && report.status === 'healthy' && runningApps(report).some(({ state }) => state === 'works');
 }
 
 /** Each error of the log has a cause that `--fix` can change. */

@@ -4,4 +4,5 @@ if command -sq sudo; and not functions -q sudo
   function sudo
     /bin/sh $REDISCUE_SHELL/sudo.sh $argv
   end
+  set -gx REDISCUE_SUDO 1
 end

@@ -8,5 +8,9 @@ esac
 
 # A function or alias of the user stays.
 case $(command -v sudo) in
-  /*) eval 'sudo() { /bin/sh "$REDISCUE_SHELL/sudo.sh" "$@"; }' ;;
+  /*)
+    eval 'sudo() { /bin/sh "$REDISCUE_SHELL/sudo.sh" "$@"; }'
+    # Printed commands can then be short.
+    export REDISCUE_SUDO=1
+    ;;
 esac

@@ -8,6 +8,13 @@ import { realFolder } from '../../redis/target/compose-origin.ts';
 import { schemeOf } from '../../redis/target/index.ts';
 import { primaryName } from '../stack.ts';
 
+const renderedIn = (project: string): string[] =>
+  ['.', 'compose', 'systemd', 'deploy/compose', 'deploy/systemd']
+    .map((at) => join(project, at))
+    .filter((folder) => existsSync(join(folder, 'server/start-node.sh')));
+
+export const hasRenderedStack = (project: string): boolean => renderedIn(project).length > 0;
+
 /** The stacks of `render compose` and `render systemd` in this folder that run on this machine. */
 export async function runningStacks(
   project: string,
@@ -15,8 +22,7 @@ export async function runningStacks(
   signal: AbortSignal,
 ): Promise<LocalServer[]> {
   const found: LocalServer[] = [];
-  for (const folder of ['.', 'compose', 'systemd', 'deploy/compose', 'deploy/systemd'].map((at) => join(project, at))) {
-    if (!existsSync(join(folder, 'server/start-node.sh'))) continue;
+  for (const folder of renderedIn(project)) {
     // Only servers that run from these files count: another one on their port must not get the password.
     const members = existsSync(join(folder, 'machines')) ? units(folder) : await containers(folder, engines, signal);
     const sentinels = members.filter(({ isSentinel }) => isSentinel);

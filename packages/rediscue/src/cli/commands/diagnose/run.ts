@@ -1,4 +1,5 @@
 import { errors } from '../../../common/errors.ts';
+import { isOnlySurveyed } from '../../../diagnose/report/text/running.ts';
 import {
   type CheckOptions,
   type Diagnosis,
@@ -19,11 +20,17 @@ import { appControls, startText } from './watch-app.ts';
 export async function runDiagnose(given: DiagnoseCall, world: World): Promise<Outcome> {
   const isJson = formatOf(given.options) === 'json';
   const { diagnosis, call, command, isContainer } = await check(given, world);
-  const { report, project, failure, again, isOfMachine } = diagnosis;
+  const { report, project, failure, again, isOfMachine = false, isOutsideProject } = diagnosis;
   // Most commands have no --env, and would mean the Redis of this machine.
   if (call.options.env !== undefined && report.targets[0]) world.aboutEnvironment?.(report.targets[0].name);
-  // On a terminal, the person is then asked which Redis they mean.
-  if (isOfMachine && failure && !['down', 'degraded'].includes(report.status)) throw withReport(failure, report);
+  const isBroken = ['down', 'degraded'].includes(report.status);
+  const isFound = isOfMachine || isOnlySurveyed(report);
+  const machine = isFound ? await import('./of-machine.ts') : null;
+  const isShown = isBroken || (isOutsideProject && machine?.isWorthShowing(report, project));
+  // The error then lists the ways to name a Redis. In a project, a person is asked which one they mean.
+  if (isOfMachine && failure && !isShown) throw withReport(failure, report);
+  const found = machine?.foundIn(report, isOfMachine);
+  if (found) world.aboutFound?.(found);
   const { observedIn } = await import('../../../diagnose/report/text/watched.ts');
   const repeated = repeatedCall('diagnose', call, command, observedIn(report)?.run.command);
   const options = { ...call.options, again: repeated, folder: project, canFix: !isContainer && !isOfMachine };
@@ -31,9 +38,16 @@ export async function runDiagnose(given: DiagnoseCall, world: World): Promise<Ou
   const { manual } = await import('../../../diagnose/verdict.ts');
   if (options.fix && again && failure === null) return fixAndShow({ report, project, again }, options, world, manual);
   const shown = await showReport(report, options, world, manual, notes);
-  if (isOfMachine)
-    shown.stderr = (shown.stderr ?? '') + (await (await import('../../any-redis/index.ts')).appsText(project, world));
+  if (isOfMachine && isBroken) {
+    const { appsText } = await import('../../any-redis/index.ts');
+    shown.stderr = (shown.stderr ?? '') + (await appsText(project, report, world));
+  }
   if (failure === null) return shown;
+  if (machine && isOutsideProject) {
+    const { hint, exit } = await machine.withShortHint(failure, world);
+    if (formatOf(options) === 'text' && !options.quiet)
+      return { ...shown, status: exit, stderr: `${shown.stderr ?? ''}\n${hint}\n` };
+  }
   // The report itself says why an app wasn't seen, and what is unclear in a log.
   const isOfLog = options.log !== undefined && report.targets.length === 0;
   const isSaid = failure.code === errors.table.appNotSeen.code || (isOfLog && formatOf(given.options) === 'text');
@@ -93,6 +107,7 @@ function refuseBesidePid({ options, arguments: words, dashesAt = words.length }:
 const optionsOf = ({ arguments: targets, options }: DiagnoseCall, { progress }: World): CheckOptions => ({
   ...options,
   targets,
+  isJson: formatOf(options) === 'json',
   readHistory,
   cloudFacts: options['cloud-facts'],
   noWrite: options['no-write'],

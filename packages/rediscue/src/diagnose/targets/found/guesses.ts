@@ -1,6 +1,9 @@
+import { isRoot } from '../../../common/os/root.ts';
 import type { Fact, Facts, NotChecked, ProbeName } from '../../../facts/index.ts';
 import { factsOf } from '../../../facts/list.ts';
+import { closedToUser } from '../../../facts/not-checked.ts';
 import { runnerName } from '../../../facts/server-name.ts';
+import { hasClosedConf } from './offers.ts';
 import type { ServerTarget } from './server-target.ts';
 
 // The address and the login of a server that only the survey has found are ours, so their faults are not the app's.
@@ -11,7 +14,8 @@ export function closedNote({ server, target }: ServerTarget, { facts }: Facts): 
   const get = <K extends ProbeName>(probe: K) =>
     facts.findLast((fact): fact is Fact<K> => fact.probe === probe && fact.target === target.fact.name)?.data;
   const note = (why: string): NotChecked => ({ what: runnerName(server.fact), why });
-  if (['missing', 'rejected', 'withheld'].includes(get('auth')?.outcome ?? '')) return note('it needs a password');
+  if (['missing', 'rejected', 'withheld'].includes(get('auth')?.outcome ?? ''))
+    return note(hasClosedConf(server) ? closedToUser.password : 'it needs a password');
   if (get('auth')?.outcome === 'server-has-none') return note('it runs without the password of its configuration');
   const [speak, tls] = [get('speak'), get('tls')];
   const hasLocalClients = server.fact.socket !== null || (server.hasApp && server.fact.listeners.length === 0);
@@ -21,6 +25,7 @@ export function closedNote({ server, target }: ServerTarget, { facts }: Facts): 
   // It hangs, or has stopped since the survey.
   const hasStopped = ['exited', 'crashed'].includes(get('log')?.ended ?? '');
   if (speak?.state === 'silent' || hasStopped || server.container?.inspected.entry.state === 'paused') return null;
+  if (target.fact.path !== null && server.container === undefined && !isRoot()) return note(closedToUser.socket);
   return note("it is running, but Rediscue can't connect to it from here");
 }
 

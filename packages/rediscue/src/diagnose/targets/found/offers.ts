@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import { isRoot } from '../../../common/os/root.ts';
 import { serverStateText } from '../../../facts/server-name.ts';
 import type { SurveyedServer } from '../../survey/servers/server.ts';
 import { hostsOfServer } from './server-host.ts';
@@ -10,7 +11,18 @@ export interface LocalServer {
   /** A clause: `Redis is running on this machine`. */
   state: string;
   passwordFile?: string;
+  /** Its redis.conf, if that has its password. As a target, the file logs in where the URL doesn't. */
+  conf?: string;
+  /** `all`: the servers of this machine. */
+  surveyed?: { server: SurveyedServer; all: readonly SurveyedServer[] };
 }
+
+/** Root could read the password of this server, and this user can't. */
+export const hasClosedConf = ({ fact, conf }: SurveyedServer): boolean =>
+  fact.runner === 'unit' && conf === undefined && !isRoot();
+
+const confWithPassword = ({ fact, conf }: SurveyedServer): Pick<LocalServer, 'conf'> =>
+  conf !== undefined && fact.passwordSetAt && fact.state === 'running' && fact.mode === 'server' ? { conf } : {};
 
 /** The likeliest first. */
 export function offeredServers(servers: readonly SurveyedServer[], folder: string): LocalServer[] {
@@ -27,6 +39,11 @@ export function offeredServers(servers: readonly SurveyedServer[], folder: strin
   if (named.length === 0 && ['dump.rdb', 'appendonlydir'].some((name) => existsSync(join(folder, name))))
     return [{ url: 'redis://127.0.0.1:6379', state: "This folder has the data of a Redis that isn't running" }];
   return (used.length > 0 ? used : named)
-    .map((server) => ({ url: urlOf(server) ?? '', state: serverStateText(server.fact) }))
+    .map((server) => ({
+      url: urlOf(server) ?? '',
+      state: serverStateText(server.fact),
+      ...confWithPassword(server),
+      surveyed: { server, all: servers },
+    }))
     .filter(({ url }, at, all) => all.findIndex((other) => other.url === url) === at);
 }

@@ -73,14 +73,6 @@ export async function serviceJournals(
   return { logs, isClosed };
 }
 
-/** The services that have logged an error of Redis lately, and since their last start. */
-export async function servicesWithErrors(signal: AbortSignal): Promise<string[]> {
-  const search: Search = { project: '/', sinceMs: Date.now() - recentMs, secrets: [], redisAddresses: [] };
-  const output = await readServiceOutput(search.sinceMs, signal);
-  const logs = output ? await errorsIn(output, search, Date.now(), signal) : [];
-  return logs.flatMap(({ unit }) => unit?.name ?? []);
-}
-
 async function errorsIn(
   output: ServiceOutput,
   search: Search,
