@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# No project. Right: `diagnose` reports on the package's Redis, `top` and `keys` take it on a terminal, and other commands
-# name it. Nothing asks, and no printed command drops its password. If it fails, it is reported.
+# No project. Right: `diagnose` reports on the package's Redis, `top` and `keys` take it on a terminal, and other
+# commands name it. Nothing asks, and no printed command drops its password. If it fails, it is reported.
 . "$(dirname "$0")/lib.sh" && on systemd || exit 2
 
 for command in top keys status 'backup create' 'run restart-redis' 'cli ping' 'config apply hz=20' logs; do

@@ -1,3 +1,4 @@
+import { isRoot, usesSudo } from '../../common/os/root.ts';
 import { clean } from '../../common/text/layout.ts';
 import { hasClosedConf, type LocalServer } from '../../diagnose/targets/found/offers.ts';
 import type { World } from '../command.ts';
@@ -28,16 +29,18 @@ export async function serverLines(
   const shown = await Promise.all(
     servers.slice(0, maxShown).map(async (server) => {
       const locked = await isLocked(server, mayConnect, world.signal);
-      const lead = `${clean(server.state)}. If you mean that Redis${locked ? ', set REDIS_PASSWORD, and run' : ''}:`;
-      return { server, locked, lead };
+      const needsRoot = locked && server.surveyed !== undefined && hasClosedConf(server.surveyed.server);
+      const set = needsRoot ? 'If you know it, set' : 'Set';
+      const give = `, and Rediscue needs its password. ${set} REDIS_PASSWORD, and run`;
+      const lead = `${clean(server.state)}${locked ? give : '. If you mean that Redis'}:`;
+      // With the password, root also sees which service Redis refuses.
+      const start = locked && isRoot() && usesSudo() ? 'sudo ' : commandStart(server, world);
+      return { needsRoot, lead, line: `  ${start}${lineFor(clean(server.conf ?? server.url))}` };
     }),
   );
-  const lines = shown.flatMap(({ server, lead }, at) => [
-    ...(lead === shown[at - 1]?.lead ? [] : [lead]),
-    `  ${commandStart(server, world)}${lineFor(clean(server.conf ?? server.url))}`,
-  ]);
+  const lines = shown.flatMap(({ lead, line }, at) => (lead === shown[at - 1]?.lead ? [line] : [lead, line]));
   return {
     lines: [...lines, ...(servers.length > maxShown ? [`  … and ${servers.length - maxShown} more`] : [])],
-    needsRoot: shown.some(({ server: { surveyed }, locked }) => locked && surveyed && hasClosedConf(surveyed.server)),
+    needsRoot: shown.some(({ needsRoot }) => needsRoot),
   };
 }
