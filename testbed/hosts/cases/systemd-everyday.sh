@@ -197,9 +197,13 @@ works() {
   has_project || name_server
   (check_healthy) || touch /root/false-alarm
 }
-# Without a target, the error names the next call, and asks for the password.
+# Outside a project, the first answer may name the next call: with sudo, or with a target and its password.
 name_server() {
   dev "$diagnose"
+  if grep -q '^ *Root can .*: sudo rediscue diagnose$' $out; then
+    diagnose='sudo rediscue diagnose' commands=$((commands + 1))
+    dev "$diagnose"
+  fi
   says diagnose/no-target || return 0
   diagnose=$(grep -m 1 -E '^ +(sudo |cd .* && )?rediscue diagnose' $out) || wrong "no Redis is found"
   commands=$((commands + 1))
