@@ -260,7 +260,9 @@ export const FoundLogsFact = z.object({
       untilMs: z.number(),
       /** The name of the app that wrote it, among `apps`. */
       app: z.string().optional(),
-      /** The systemd unit whose journal it is. */
+      /** That app is another project's, so its errors are warnings. */
+      isOfOther: z.literal(true).optional(),
+      /** The systemd unit whose journal or file it is. */
       unit: z.object({ name: z.string(), hasFailed: z.boolean() }).optional(),
       /** A socket that the unit has failed to open, and still may not. */
       socket: SocketFact.pick({ user: true, obstacle: true, members: true })

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { FilePlace } from './shared.ts';
+import { SocketFact } from './unit.ts';
 
 /** A value is in this line exactly once, if the characters around it count too. */
 const Written = z.object({ file: z.string(), line: z.number(), before: z.string(), after: z.string() });
@@ -11,12 +12,37 @@ const FoundPassword = z.object({
   isServers: z.boolean().nullable().meta({ description: "Null: the server's password isn't known." }),
 });
 
+/** Where a service's setting leads. Another machine is never contacted, and a password is only compared. */
+const Tried = z.object({
+  reach: z.enum([
+    'server',
+    'stopped-server',
+    'closed-port',
+    'no-socket',
+    'closed-socket',
+    'no-name',
+    'no-resolver',
+    'other-machine',
+    'unknown',
+  ]),
+  /** Its name in the survey. */
+  server: z.string().nullable(),
+  /** What the named setting holds. */
+  part: z.enum(['host', 'port', 'address']),
+  /** unwanted: the server has no password. */
+  login: z.enum(['right', 'wrong', 'missing', 'unwanted', 'unknown']),
+  socket: SocketFact.pick({ user: true, obstacle: true, members: true })
+    .extend({ path: z.string(), unitHasGroup: z.literal(true).optional() })
+    .optional(),
+});
+export type Tried = z.infer<typeof Tried>;
+
 /** A setting that is about Redis by its value, whatever its name is. */
 const FoundSetting = z.object({
   name: z.string(),
   source: z.enum(['variable', 'argument', 'file']),
   place: FilePlace.nullable(),
-  /** Null: only a password is set. */
+  /** Null: only a password is set. It may be the path of a socket. */
   host: z.string().nullable(),
   port: z.number().nullable(),
   /** False: it has the host of the app's error, but may be another service's. */
@@ -29,6 +55,7 @@ const FoundSetting = z.object({
   isUnloaded: z.literal(true).optional(),
   /** The app's image is known not to read this variable, but that one, which isn't set. */
   instead: z.object({ name: z.string(), at: Written.nullable() }).optional(),
+  tried: Tried.optional(),
 });
 export type FoundSetting = z.infer<typeof FoundSetting>;
 
@@ -39,6 +66,7 @@ const MeantServer = z.object({
   service: z.string().nullable(),
   /** The best one first. None: no port is published. */
   hosts: z.array(z.string()),
+  /** 0: it only has a socket, which `hosts` names. */
   port: z.number(),
   /** Its ports on the host, if the app is in a container. */
   published: z.array(z.number()),
@@ -72,7 +100,7 @@ const SettingsOfApp = z.object({
 });
 export type SettingsOfApp = z.infer<typeof SettingsOfApp>;
 
-/** Only of apps that log errors, or keep crashing. Subject: this machine. */
+/** Of apps that log errors or keep crashing, and of services that no target stands for. Subject: this machine. */
 export const FoundSettingsFact = z.object({ apps: z.array(SettingsOfApp) });
 
 /** What an app uses, beside what its Redis has. */

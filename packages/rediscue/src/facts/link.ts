@@ -37,7 +37,7 @@ export const Link = z.object({
         'or a health URL. Null: only the settings were tried.',
     }),
   isRunning: z.boolean().meta({ description: 'The app runs, or tries to.' }),
-  isOfProject: z.boolean(),
+  isOfProject: z.boolean().meta({ description: 'It counts for the verdict. Outside a project, every app does.' }),
   target: z.string().nullable().meta({ description: 'Null: no checked target is known to have this address.' }),
   address: z.string().nullable(),
   state: z.enum(['works', 'fails', 'unknown']),

@@ -45,6 +45,7 @@ export const AclFact = z.object({
     z.object({
       enabled: z.boolean(),
       noPassword: z.boolean(),
+      hasSeveralPasswords: z.literal(true).optional(),
       commands: z.string(),
       keys: z.string(),
       channels: z.string(),
@@ -91,6 +92,8 @@ const ClientEntry = z.object({
   queryBufferBytes: z.number(),
   totalBytes: z.number(),
   database: z.number().optional(),
+  /** Only of a connection to a Unix socket: those all have one address. */
+  descriptor: z.number().optional(),
   flags: z.string(),
   library: z.string(),
 });

@@ -2,13 +2,15 @@ import { z } from 'zod';
 
 const AppUse = z.object({
   address: z.string(),
-  seenBy: z.enum(['connection', 'error', 'variable']),
+  seenBy: z.enum(['connection', 'error', 'variable', 'setting']).meta({
+    description: 'setting: a search by value has found it in a variable, an argument or a file of a service.',
+  }),
   server: z
     .string()
     .nullable()
     .meta({ description: 'The name of the server of this machine that it is connected to.' }),
   login: z.enum(['password', 'none']).nullable().meta({ description: 'By its variables. Null: not seen.' }),
-  setAt: z.array(z.string()).meta({ description: 'The variables that have the address.' }),
+  setAt: z.array(z.string()).meta({ description: 'The variables or settings that have the address.' }),
 });
 export type AppUse = z.infer<typeof AppUse>;
 
@@ -38,7 +40,13 @@ export const SurveyedApp = z.object({
   network: z.array(z.string()).meta({ description: 'Its own IP addresses. None: it has those of this machine.' }),
   startedAt: z.string().nullable(),
   connections: z
-    .array(z.object({ from: z.string(), to: z.string() }))
+    .array(
+      z.object({
+        from: z.string(),
+        to: z.string(),
+        descriptor: z.number().optional().meta({ description: "Over a socket: that of the server's end." }),
+      }),
+    )
     .nullable()
     .meta({
       description: "At most 20 of those to Redis. Null: they can't be seen.",
@@ -53,4 +61,6 @@ export const AppsFact = z.object({
   apps: z.array(SurveyedApp),
   /** The real path of the folder that was checked. */
   project: z.string().optional(),
+  /** That folder is no project, so every app of this machine counts. */
+  isOfMachine: z.literal(true).optional(),
 });

@@ -1,5 +1,6 @@
 import type { Step } from './actions/action.ts';
 import { containerFindings } from './causes/app/containers.ts';
+import { serviceFindings } from './causes/app/settings/of-services.ts';
 import { observedOf } from './causes/app/watched/attempts.ts';
 import { appFindings } from './causes/app/watched/index.ts';
 import { savedFaults } from './causes/declared/faults.ts';
@@ -22,8 +23,14 @@ export const isFinding = (answer: CauseAnswer): answer is CauseAnswer<Finding> =
 
 /** Asks a cause about all that it judges. A live finding isn't repeated from the files. */
 export function answersOf(cause: Cause, project: ProjectView): CauseAnswer[] {
-  const ofContainers = answersIn(containerFindings(project, cause.code), run('rediscue', 'diagnose'));
-  const own = ofContainers.map((says) => ({ cause, says, target: null, endpoint: null, isRead: false }));
+  const ofApps = [containerFindings(project, cause.code), serviceFindings(project, cause.code)];
+  const own = answersIn(ofApps, run('rediscue', 'diagnose')).map((says) => ({
+    cause,
+    says,
+    target: null,
+    endpoint: null,
+    isRead: false,
+  }));
   return [...answersOfRedis(cause, project), ...own];
 }
 

@@ -5,6 +5,7 @@ import { type ProbeOptions, patience } from '../sources/probes/context.ts';
 import type { Candidates } from '../sources/probes/running/find.ts';
 import type { Engines } from '../sources/probes/runtime/engine.ts';
 import { openEngines } from '../sources/probes/runtime/engines.ts';
+import type { ServiceSearch } from './apps/services.ts';
 import { type ProjectFolder, projectFolder } from './project-folder.ts';
 import type { SurveyedServer } from './servers/server.ts';
 
@@ -17,11 +18,13 @@ export interface Survey {
   servers(): Promise<SurveyedServer[]>;
   /** The processes in the project. */
   processes(): Promise<Candidates>;
+  /** The services of systemd that are connected to Redis, complain of it, or are set to use it. */
+  services(): Promise<ServiceSearch>;
   notChecked: NotChecked[];
 }
 
 /** Shares of the budget. An engine that hangs must leave time for the servers. */
-const [openingShare, waitingShare, inspectingShare] = [0.25, 0.1, 0.2];
+const [openingShare, waitingShare, inspectingShare, searchingShare] = [0.25, 0.1, 0.2, 0.25];
 
 export function startSurvey(
   {
@@ -76,6 +79,10 @@ export function startSurvey(
   let containers: Promise<SurveyedServer[]> | undefined;
   let all: Promise<SurveyedServer[]> | undefined;
   const inContainers = () => (containers ??= readContainers());
+  const servers = () => (all ??= readAll());
+  let services: Promise<ServiceSearch> | undefined;
+  const search = async () =>
+    (await import('./apps/services.ts')).searchServices(servers(), shareOf(searchingShare), signal);
   return {
     project,
     get engines() {
@@ -84,7 +91,8 @@ export function startSurvey(
     notChecked,
     inContainers,
     processes,
-    servers: () => (all ??= readAll()),
+    servers,
+    services: () => (services ??= search()),
   };
 }
 

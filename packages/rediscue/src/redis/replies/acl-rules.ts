@@ -5,6 +5,7 @@ import { clip, fields, list } from './shape.ts';
 export interface AclRules {
   enabled: boolean;
   noPassword: boolean;
+  hasSeveralPasswords?: true;
   /** `+@all -debug`. */
   commands: string;
   /** `~*`; several patterns are separated by spaces. */
@@ -31,6 +32,7 @@ export function parseAclGetUser(reply: Reply): AclRules | null | undefined {
   return {
     enabled: flags.includes('on'),
     noPassword: flags.includes('nopass'),
+    ...((list(named.get('passwords'))?.length ?? 0) > 1 && { hasSeveralPasswords: true }),
     ...rightsIn(named),
     ...(selectors.length > 0 && { selectors }),
     ...(databases !== undefined && { databases }),

@@ -22,6 +22,8 @@ export interface ClientLine {
   /** `psub`: its PSUBSCRIBE patterns. */
   patterns: number | undefined;
   database?: number | undefined;
+  /** `fd`, only for a connection to a Unix socket. */
+  descriptor?: number | undefined;
   flags: string;
   library: string;
 }
@@ -67,6 +69,7 @@ export function parseClientLine(line: string): ClientLine | undefined {
     commands: count('tot-cmds'),
     patterns: count('psub'),
     database: count('db'),
+    ...(address.startsWith('/') && { descriptor: count('fd') }),
     flags: clip(parts.get('flags') ?? '', 32),
     library: clip([parts.get('lib-name'), parts.get('lib-ver')].filter(Boolean).join(' '), 128),
   };

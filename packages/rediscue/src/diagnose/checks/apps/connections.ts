@@ -3,6 +3,8 @@ import { acceptsAddress, isOwnMachine, plainAddress } from '../../../common/own-
 import type { Fact } from '../../../facts/index.ts';
 import { factsOf } from '../../../facts/list.ts';
 import type { AppUse, SurveyedApp } from '../../../facts/surveyed-app.ts';
+import { socketsOf } from '../../sources/probes/host/sockets.ts';
+import type { SocketClient } from '../../sources/probes/services/connections.ts';
 import type { FoundApp } from '../../survey/apps/app.ts';
 import type { SurveyedServer } from '../../survey/servers/server.ts';
 
@@ -16,6 +18,7 @@ export async function connectionsOf(
   app: FoundApp,
   facts: readonly Fact[],
   servers: readonly SurveyedServer[],
+  overSockets: readonly SocketClient[],
 ): Promise<Connections> {
   const sockets = await app.sockets();
   if (sockets === null) return byClientLists(app.fact, facts);
@@ -28,10 +31,13 @@ export async function connectionsOf(
     ...addresses.map((address) => parseAddress(address)?.port),
     ...servers.flatMap(({ fact }) => [fact.port, ...fact.listeners.map(({ port }) => port)]),
   ]);
-  const found = sockets.flatMap(({ local, peer, isOpening }) =>
+  const overTcp = sockets.flatMap(({ local, peer, isOpening }) =>
     peer && !isOpening && ports.has(peer.port) ? { from: plain(local), to: plain(peer) } : [],
   );
-  // Only TCP is seen.
+  const inodes = new Set(overSockets.length === 0 ? [] : app.pids?.().flatMap((pid) => [...(socketsOf(pid) ?? [])]));
+  const own = overSockets.filter(({ inode }) => inodes.has(inode));
+  const found = [...overTcp, ...own.map(({ path, descriptor }) => ({ from: `${path}:0`, to: path, descriptor }))];
+  // Not every system shows whose connection to a socket is.
   const mayUseSocket = app.fact.state === 'running' && addresses.some((address) => address.startsWith('/'));
   return found.length === 0 && mayUseSocket ? null : found.slice(0, maxConnections);
 }
@@ -70,7 +76,9 @@ export function usesByConnections(app: SurveyedApp, servers: readonly SurveyedSe
   };
   return [...new Set(app.connections?.map(({ to }) => to))].map((address) => {
     const at = parseAddress(address);
-    const [server, ...others] = servers.filter((each) => at && each.fact.state === 'running' && has(each, at));
+    const [server, ...others] = servers.filter(
+      (each) => each.fact.state === 'running' && (at ? has(each, at) : each.fact.socket === address),
+    );
     const name = others.length === 0 ? server?.fact.name : undefined;
     return { address, seenBy: 'connection', server: name ?? null, login: null, setAt: [] };
   });

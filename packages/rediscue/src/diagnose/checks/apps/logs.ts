@@ -20,6 +20,7 @@ import { changedMs, lastEditMs } from '../../sources/probes/app/last-edit.ts';
 import { serviceJournals } from '../../sources/probes/app/service-journals.ts';
 import type { ProbeContext } from '../../sources/probes/context.ts';
 import { describeContainer } from '../../sources/probes/runtime/app-containers.ts';
+import { socketClients } from '../../sources/probes/services/connections.ts';
 import type { FoundApp } from '../../survey/apps/app.ts';
 import { type AppSearch, type FoundApps, findApps } from '../../survey/apps/index.ts';
 import { secretsOfEnvFiles, secretsOfSettings } from '../../survey/apps/secrets.ts';
@@ -39,12 +40,14 @@ export async function readApps(
 ): Promise<FoundApp[]> {
   const [{ app: settings, windowMs }, { scope, survey }] = [context.options, where];
   const tick = context.clock.tick();
+  const isTyped = Boolean(context.options.targets?.length);
   const hasLog = Boolean(settings?.log || settings?.podLogs);
   const local = targets.filter(isOnThisMachine);
   const ports = local.flatMap(({ fact }) => fact.addresses.map(({ port }) => port));
+  const hasDeclared = !isTyped && targets.some(({ fact }) => !fact.isSurveyed);
   const isOfAny = scope !== 'project' && survey && !hasLog && local.length > 0;
   const [found, ofAny] = await Promise.all([
-    findApps(hasLog ? [] : (settings?.services ?? []), ports, where, context),
+    findApps(hasLog ? [] : (settings?.services ?? []), { ports, hasDeclared }, where, context),
     isOfAny ? serviceJournals(local, checked, context) : null,
   ]);
   // An error that is logged during the check isn't over, so the logs come after it.
@@ -55,8 +58,9 @@ export async function readApps(
   const isInUse = ({ isOfProject, state, runner, keepsCrashing }: SurveyedApp): boolean =>
     isOfProject &&
     (state !== 'crashed' || keepsCrashing || inUse.length === 0 || inUse.some((each) => each.runner === runner));
+  const services = hasLog ? [] : found.units.filter(({ isFound, fact }) => isFound && (isTyped || fact.isOfProject));
   const counts = (app: FoundApp): boolean =>
-    found.declared.some((each) => each === app) ||
+    [...found.declared, ...services].some((each) => each === app) ||
     (!hasLog && app.fact.state !== 'stopped' && (scope === 'machine' || (scope === 'project' && isInUse(app.fact))));
   const counted = all
     .filter(counts)
@@ -66,9 +70,15 @@ export async function readApps(
   const search = searchFor(targets, context);
   const logs = (await Promise.all(counted.slice(0, maxRead).map((app) => logsOf(app, search, context)))).flat();
   const main = recordContainers(found, logs, context, tick);
-  const others = logs.filter(({ log }) => log.file !== main && log.events.some(({ isRedis }) => isRedis));
+  const others = logs
+    .filter(({ log }) => log.file !== main && log.events.some(({ isRedis }) => isRedis))
+    // Beside a typed URL, a journal counts as it does for any service.
+    .filter(({ app }) => !isTyped || !ofAny?.logs.some(({ unit }) => unit?.name === app))
+    .map((log) =>
+      isTyped && services.some(({ fact }) => fact.name === log.app) ? { ...log, isOfOther: true as const } : log,
+    );
   await recordOthers(
-    found,
+    found.units.filter(({ fact, journal }) => journal && (scope === 'machine' || (fact.isOfProject && !isTyped))),
     others,
     ofAny,
     hasLog || scope !== 'project' ? null : searchInFiles(search, targets),
@@ -77,7 +87,7 @@ export async function readApps(
   );
   await checked;
   await recordWriter(all, context);
-  await recordApps(all, (all.length > 0 && (await survey?.servers())) || [], context, tick);
+  await recordApps(all, (all.length > 0 && (await survey?.servers())) || [], scope === 'machine', context, tick);
   return all.filter(({ fact }) => isApp(fact));
 }
 
@@ -153,14 +163,13 @@ function recordContainers(found: FoundApps, logs: readonly RecentLog[], context:
 
 /** The logs of the other apps and of any service. With `search`, also the project's log files. */
 async function recordOthers(
-  { units }: FoundApps,
+  own: FoundApps['units'],
   ofApps: readonly RecentLog[],
   ofAny: Awaited<ReturnType<typeof serviceJournals>> | null,
   search: Search | null,
   context: ProbeContext,
   tick: number,
 ): Promise<void> {
-  const own = units.filter(({ fact, journal }) => fact.isOfProject && journal);
   // A unit's last start ends the errors of its files too.
   const starts = own.map(({ fact }) => Date.parse(fact.startedAt ?? '') + (fact.state === 'running' ? 1000 : 0));
   const isExplained =
@@ -184,11 +193,19 @@ async function recordOthers(
 async function recordApps(
   found: readonly FoundApp[],
   servers: readonly SurveyedServer[],
+  isOfMachine: boolean,
   context: ProbeContext,
   tick: number,
 ): Promise<void> {
+  const overSockets = await socketClients(
+    servers.map(({ fact }) => fact),
+    context.signal,
+  );
   for (const { fact, connections } of await Promise.all(
-    found.map(async (app) => ({ fact: app.fact, connections: await connectionsOf(app, context.facts, servers) })),
+    found.map(async (app) => ({
+      fact: app.fact,
+      connections: await connectionsOf(app, context.facts, servers, overSockets),
+    })),
   )) {
     fact.connections = connections;
     fact.uses.unshift(...usesByConnections(fact, servers));
@@ -200,5 +217,6 @@ async function recordApps(
   );
   const apps = [...found.map(({ fact }) => fact).filter(isApp), ...missing];
   const project = realFolder(context.options.project);
-  if (apps.length > 0) context.record('apps', thisMachine, null, { apps, project }, tick);
+  if (apps.length > 0)
+    context.record('apps', thisMachine, null, { apps, project, ...(isOfMachine && { isOfMachine }) }, tick);
 }

@@ -21,6 +21,10 @@ export interface LinkedApp {
 
 export const isTyped = ({ declared }: TargetView): boolean => declared?.sources[0]?.kind === 'argument';
 
+/** It counts for the verdict. */
+export const isSubject = (app: SurveyedApp, { machine }: ProjectView): boolean =>
+  app.isOfProject || machine.get('apps')?.isOfMachine === true;
+
 export const isRunning = ({ state, keepsCrashing }: SurveyedApp): boolean => state === 'running' || keepsCrashing;
 
 /** A socket's peer is an IP address. The loopback address of a container is not that of this machine. */

@@ -17,7 +17,8 @@ import { reasonOfError, type Sighting, stageName, stageOfError } from './sightin
 /** An error without an address is about a target only if the app has no other. */
 export function byError(error: LoggedError, own: readonly TargetView[]): Sighting[] {
   const { row, event, address, doubt, isOtherAddress } = error;
-  if (row.origin === 'server-log' || (!isSerious(error) && doubt === null)) return [];
+  const isOfOther = error.found?.isOfOther === true;
+  if (row.origin === 'server-log' || (!isSerious(error) && doubt === null && !isOfOther)) return [];
   const possible = isOtherAddress ? [] : error.targets;
   const narrowed = own.filter(
     (target) => possible.includes(target) || (address !== null && isWrittenAs(target, address)),
@@ -25,9 +26,9 @@ export function byError(error: LoggedError, own: readonly TargetView[]): Sightin
   const [target = null, ...more] = narrowed.length > 0 ? narrowed : possible;
   const seen = { witness: 'app', stage: stageOfError(row), at: event.at, quote: event.text } as const;
   const state: Pick<Sighting, 'state' | 'reason'> =
-    doubt === null
+    doubt === null && !isOfOther
       ? { state: 'fails', ...reasonOfError(row, error.severity === 'critical') }
-      : { state: 'unknown', reason: 'maybe-over' };
+      : { state: 'unknown', reason: isOfOther ? 'errors' : 'maybe-over' };
   if (address === null && more.length > 0) return [{ ...seen, ...state, target: null }];
   return [target, ...more].map((each) => ({ ...seen, ...state, target: each, ...(each === null && { address }) }));
 }

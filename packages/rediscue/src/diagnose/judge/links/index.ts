@@ -8,10 +8,11 @@ import { reportsRedisWorks } from '../causes/app/health-checks.ts';
 import { hostedErrors } from '../causes/app/hosted-errors.ts';
 import { errorsOfAllLogs } from '../causes/app/logged-errors.ts';
 import type { ProjectView, TargetView } from '../causes/view.ts';
-import { isRunning, isTyped, type LinkedApp, linkedApps } from './apps.ts';
+import { isRunning, isSubject, isTyped, type LinkedApp, linkedApps } from './apps.ts';
 import { byError, bySilence, byUnnamedApp } from './by-app.ts';
 import { byProbe } from './by-probe.ts';
 import { byServer } from './by-server.ts';
+import { bySettings } from './by-setting.ts';
 import type { Sighting } from './sighting.ts';
 
 type Owner = Pick<Link, 'app' | 'isRunning' | 'isOfProject'>;
@@ -64,15 +65,17 @@ const byDifference = ({ process, targets }: LinkedApp): Sighting[] =>
 function sightingsOf(app: LinkedApp, errors: readonly LoggedError[], project: ProjectView): Sighting[] {
   const { seen, targets } = app;
   const logged = errors.filter(({ writer }) => writer?.name === seen.name).flatMap((each) => byError(each, targets));
-  const mayAccuse = seen.isOfProject || project.machine.get('foundLogs')?.isOfMachine === true;
+  const mayAccuse = isSubject(seen, project) || project.machine.get('foundLogs')?.isOfMachine === true;
   const all = [
     ...logged,
     ...(logged.some(({ state }) => state === 'fails') ? [] : bySilence(seen, targets, project)),
     ...(seen.state === 'running' ? project.targets.flatMap((target) => byServer(app, target, mayAccuse)) : []),
     ...byDifference(app),
     ...targets.map((target) => byProbe(target, seen)),
+    ...(targets.length === 0 ? bySettings(seen, project) : []),
   ];
-  const isMissed = all.length === 0 && seen.isOfProject && seen.isSetToUseRedis && !project.targets.some(isTyped);
+  const isMissed =
+    all.length === 0 && isSubject(seen, project) && seen.isSetToUseRedis && !project.targets.some(isTyped);
   if (!isMissed || seen.state !== 'running') return all;
   const address = seen.uses[0]?.address ?? null;
   return [{ target: null, address, witness: 'inference', state: 'unknown', stage: 'address', reason: 'not-checked' }];
@@ -90,19 +93,23 @@ function gathered(project: ProjectView): Link[] {
     ...byUnnamedApp(project),
   ];
   const isOfUnnamed = (target: TargetView) => unnamed.some((each) => each.target === target);
-  const isNobodys = (target: TargetView) => !isOfUnnamed(target) && !apps.some((app) => app.targets.includes(target));
   // Replicas of one service are one app.
   const named = [...Map.groupBy(apps, ({ name }) => name)].flatMap(([app, all]) =>
     linksFrom(
       {
         app,
         isRunning: all.some(({ seen }) => isRunning(seen)),
-        isOfProject: all.some(({ seen }) => seen.isOfProject),
+        isOfProject: all.some(({ seen }) => isSubject(seen, project)),
       },
       all.flatMap((each) => sightingsOf(each, errors, project)),
       project,
     ),
   );
+  const isUsed = (target: TargetView) =>
+    apps.some((app) => app.targets.includes(target)) ||
+    (target.declared?.isSurveyed === true &&
+      named.some((each) => each.target === target.name && each.isOfProject && each.setting && each.state === 'works'));
+  const isNobodys = (target: TargetView) => !isOfUnnamed(target) && !isUsed(target);
   const hosted = [...Map.groupBy(hostedErrors(project), ({ app }) => app.service)].flatMap(([app, all]) =>
     linksFrom(
       { app, isRunning: all.some((each) => each.app.state === 'running'), isOfProject: true },

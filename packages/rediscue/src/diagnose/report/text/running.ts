@@ -92,7 +92,7 @@ export function appList({ running }: Report, width: number): string[] {
     const parts = [
       state === 'declared' ? 'no container' : state,
       isOfProject ? 'in this project' : folder && `in ${folder}`,
-      ...by('variable').map(({ address, setAt }) => `set to ${address} by ${setAt.join(', ')}`),
+      ...[...by('variable'), ...by('setting')].map(({ address, setAt }) => `set to ${address} by ${setAt.join(', ')}`),
       connected.length > 0 && `connected to ${connected.join(', ')}`,
       state === 'running' && connected.length === 0 && (connections ? 'not connected' : 'connections not visible'),
       last && `last logged "${last.text}"`,

@@ -68,8 +68,12 @@ function serversText(report: Report, failing: readonly Link[]): string {
   return hurt > 0 && hurt < all && !isInPlace ? `${hurt} of ${all} Redis servers` : 'Redis';
 }
 
+/** The settings of another project's app are shown, and decide nothing. */
+const counts = ({ state, isOfProject, witness }: Link): boolean =>
+  state === 'fails' && (isOfProject || witness !== 'probe');
+
 export function failingLink(report: Report): Said | null {
-  const failing = report.status === 'healthy' ? [] : linksIn(report, ({ state }) => state === 'fails');
+  const failing = report.status === 'healthy' ? [] : linksIn(report, counts);
   const [lead] = ['app', 'server', 'probe'].flatMap((by) => failing.filter(({ witness }) => witness === by));
   if (lead === undefined) return null;
   const { witness, reason, isRunning } = lead;

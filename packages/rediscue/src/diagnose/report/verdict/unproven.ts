@@ -70,7 +70,10 @@ export function unseenApp(report: Report): Said | null {
     (each) => each.isRunning && each.isOfProject && each.state === 'unknown' && isOpen(each),
   );
   const [lead] = unknown;
-  if (lead === undefined) return hasNoClient(report) ? ['unknown', 'Redis works, but no app is connected to it'] : null;
+  // An app that connects for each request is often between two.
+  const isSet = linksIn(report, (each) => each.isRunning && each.isOfProject && each.state === 'works').length > 0;
+  if (lead === undefined)
+    return !isSet && hasNoClient(report) ? ['unknown', 'Redis works, but no app is connected to it'] : null;
   const { who, isOne } = namesOf(unknown.filter(({ reason }) => reason === lead.reason));
   const gaps: Partial<Record<Link['reason'] & string, string>> = {
     'not-connected': `${who} ${isOne ? "isn't" : "aren't"} connected to it`,

@@ -2,6 +2,7 @@ import { addressText } from '../../../common/address.ts';
 import type { RecentLog } from '../../../facts/app.ts';
 import type { FilePlace } from '../../../facts/index.ts';
 import type { AppUse, SurveyedApp } from '../../../facts/surveyed-app.ts';
+import type { Unit } from '../../../facts/unit.ts';
 import type { Target } from '../../../redis/target/types.ts';
 import { processLayer, targetsFromLayers } from '../../sources/files/environment/index.ts';
 import type { Variable } from '../../sources/files/reading.ts';
@@ -9,6 +10,7 @@ import type { Search } from '../../sources/probes/app/found-logs.ts';
 import type { ProbeContext } from '../../sources/probes/context.ts';
 import type { Socket } from '../../sources/probes/running/system.ts';
 import type { InspectedContainer } from '../../sources/probes/runtime/inspect.ts';
+import type { SearchedSettings } from '../../sources/probes/services/settings.ts';
 
 /** What an app's runner knows about its settings. It holds secrets. */
 export interface GivenByRunner {
@@ -30,6 +32,10 @@ export interface FoundApp {
   /** The log files that it has open, by their real paths. */
   openLogs?(): Promise<string[]>;
   given(): Promise<GivenByRunner>;
+  /** What the search of a service has found, if no target stands for its settings. */
+  searched?: SearchedSettings & { unit: Unit };
+  /** Its processes on this machine. */
+  pids?(): readonly number[];
   /** Null: they can't be seen. */
   sockets(): Promise<Omit<Socket, 'pid'>[] | null>;
 }

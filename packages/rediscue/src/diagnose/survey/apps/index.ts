@@ -1,15 +1,19 @@
 import { signalWithin } from '../../../common/deadline.ts';
 import type { AppService } from '../../sources/files/app/index.ts';
 import type { ProbeContext } from '../../sources/probes/context.ts';
+import { reachableFrom } from '../../sources/probes/host/mounts.ts';
 import { Candidates } from '../../sources/probes/running/find.ts';
 import { thisSystem } from '../../sources/probes/running/system.ts';
 import { engineLimit, enginesFor } from '../../sources/probes/runtime/engines.ts';
 import { serviceContainers } from '../../sources/probes/runtime/service-logs.ts';
+import { connectedProcesses, socketClients } from '../../sources/probes/services/connections.ts';
+import { hasSystemd } from '../../sources/probes/systemd/units.ts';
 import type { Survey } from '../index.ts';
 import { projectFolder } from '../project-folder.ts';
 import type { FoundApp } from './app.ts';
 import { type ContainerApp, containerApp, containerApps } from './containers.ts';
 import { processApps } from './processes.ts';
+import { withServices } from './service-apps.ts';
 import { type UnitApp, unitApps } from './units.ts';
 
 /** Where apps are searched. */
@@ -35,18 +39,22 @@ const engineMs = 1200;
 
 export async function findApps(
   services: readonly AppService[],
-  redisPorts: readonly number[],
+  { ports: redisPorts, hasDeclared }: { ports: readonly number[]; hasDeclared: boolean },
   { survey, scope, processes }: AppSearch,
   context: ProbeContext,
 ): Promise<FoundApps> {
   const { project } = context.options;
   const folder = survey?.project ?? projectFolder(project);
-  const [ofServices, listed, units, candidates] = await Promise.all([
+  // An empty folder's own plan only leads to that of the machine.
+  const isSearched = survey && (scope !== 'project' || folder.isProject) && hasSystemd();
+  const [ofServices, listed, installed, candidates, search] = await Promise.all([
     services.length === 0 ? [] : serviceContainers(services, context),
     survey ? containersHere(survey, context) : [],
     survey ? unitApps(project, context.signal) : [],
-    scope === 'machine' ? processesOfProjects(context) : processes,
+    scope === 'machine' && survey ? processesOfMachine(survey, context) : processes,
+    isSearched ? survey.services() : null,
   ]);
+  const units = search ? await withServices(installed, search, { folder, scope, hasDeclared }, context) : installed;
   const declared = ofServices.map((found) => {
     const app = containerApp(found, folder, true);
     app.fact.isSetToUseRedis ||= services.some(
@@ -72,8 +80,15 @@ async function containersHere(survey: Survey, context: ProbeContext): Promise<Co
   return (await Promise.all(here.map((engine) => containerApps(engine, survey, context.notChecked, signal)))).flat();
 }
 
-async function processesOfProjects({ options, signal }: ProbeContext): Promise<Candidates> {
+/** Those in any project, and those that are connected. */
+async function processesOfMachine(survey: Survey, { options, signal }: ProbeContext): Promise<Candidates> {
   const candidates = new Candidates(options.project, thisSystem(signal));
-  await candidates.find(undefined, (folder) => projectFolder(folder).isProject);
+  const servers = (await survey.servers()).map(({ fact }) => fact);
+  const connected = connectedProcesses(servers, await socketClients(servers, signal));
+  const isReachable = reachableFrom(options.project);
+  await candidates.find(
+    undefined,
+    (folder, pid) => isReachable(folder) && (connected.has(pid) || projectFolder(folder).isProject),
+  );
   return candidates;
 }

@@ -116,6 +116,7 @@ function processApp({ members, files }: Family, { project, system }: Candidates)
         );
       return (await Promise.all(logs)).flat();
     },
+    pids: () => members.map((each) => each.pid),
     openLogs: async () => [...files.keys()],
     sockets: () => system.sockets(members.map((each) => each.pid)),
   };

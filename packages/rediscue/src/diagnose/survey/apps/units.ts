@@ -23,6 +23,8 @@ import { secretsIn } from './secrets.ts';
 
 export interface UnitApp extends FoundApp {
   service: InstalledService;
+  /** The search of this machine's services has found it. */
+  isFound?: true;
   /** Known once its journal has been read. */
   journal?: { isClosed: boolean; failed: FailedService | null };
 }
@@ -45,7 +47,7 @@ const isInClone = ({ folder }: InstalledService, project: string): boolean =>
 
 const pidsOf = (unit: string): number[] => processIds().filter((pid) => serviceAround(pid) === unit);
 
-function unitApp(unit: Unit, service: InstalledService, project: string, signal: AbortSignal): UnitApp {
+export function unitApp(unit: Unit, service: InstalledService, project: string, signal: AbortSignal): UnitApp {
   const { name, state, restarts, lastStop, startedAt } = unit;
   const isLooping = restarts >= repeatedRestarts && (hasFailed(unit) || Date.now() - startMs(unit) < recoveredMs);
   // Many apps exit with 143 when somebody stops them.
@@ -94,6 +96,7 @@ function unitApp(unit: Unit, service: InstalledService, project: string, signal:
       if (isLooping && isUp) fact.keepsCrashing = (stopsIn(entries ?? []).at(-1)?.result ?? 'success') !== 'success';
       return logs;
     },
+    pids: () => pidsOf(name),
     async openLogs() {
       const open = await Promise.all(pidsOf(name).map((pid) => thisSystem(signal).logFiles(pid)));
       return open.flat().map(({ file }) => file);

@@ -9,6 +9,8 @@ import type { FoundApp } from '../../../survey/apps/app.ts';
 /** Whose settings are searched. */
 export interface Failing {
   apps: FoundApp[];
+  /** No target stands for their settings, so those are tried whether or not they fail. */
+  services: FoundApp[];
   /** Their writers weren't surveyed. */
   logs: Pick<RecentLog, 'log' | 'unit'>[];
   /** A target on another machine can't be reached. */
@@ -27,7 +29,9 @@ export function failingOf(all: readonly FoundApp[], context: ProbeContext): Fail
   // The settings of this machine say nothing about a log from elsewhere.
   const isForeign = logPlatform !== undefined || logEnvironments !== undefined;
   const isCutOff = typed.length === 0 && !isForeign && context.facts.some(isUnreached);
-  const apps = all.filter(({ fact: { isOfProject, runner, state, errors, keepsCrashing } }) =>
+  const services = all.filter(({ searched }) => searched);
+  const others = all.filter(({ searched }) => !searched);
+  const apps = others.filter(({ fact: { isOfProject, runner, state, errors, keepsCrashing } }) =>
     isOfProject
       ? errors.length > 0 || keepsCrashing || (isCutOff && state === 'running')
       : errors.length > 0 && runner === 'unit',
@@ -38,5 +42,5 @@ export function failingOf(all: readonly FoundApp[], context: ProbeContext): Fail
   const logs = [...(isUnsurveyed ? [{ log: main }] : []), ...found]
     .filter(({ log }) => log.events.some(({ isRedis, isOver }) => isRedis && !isOver))
     .slice(0, maxLogs);
-  return apps.length + logs.length > 0 || isCutOff ? { apps, logs, isCutOff } : null;
+  return apps.length + services.length + logs.length > 0 || isCutOff ? { apps, services, logs, isCutOff } : null;
 }

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { settingsByValue } from '../../../sources/files/by-value/settings.ts';
+import type { Value } from '../../../sources/files/by-value/values.ts';
 import { settingsInUse } from './in-use.ts';
-import type { Value } from './values.ts';
 
 const setting = (source: Value['source'], name: string, value = 'redis://cache:6380') =>
   settingsByValue<Value>([{ name, value, source, places: [{ file: 'app.ini', line: 1 }] }], {

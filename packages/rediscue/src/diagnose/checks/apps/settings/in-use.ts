@@ -1,5 +1,5 @@
 import type { ValueSetting } from '../../../sources/files/by-value/settings.ts';
-import type { Value } from './values.ts';
+import type { Value } from '../../../sources/files/by-value/values.ts';
 
 type Setting = ValueSetting<Value>;
 

@@ -6,6 +6,7 @@ import { thisMachine } from '../../../../facts/subjects.ts';
 import { hostAndPort, usedAddress } from '../../../../redis/errors/used-address.ts';
 import { realFolder } from '../../../../redis/target/compose-origin.ts';
 import { type Clues, settingsByValue, type ValueSetting } from '../../../sources/files/by-value/settings.ts';
+import { argumentsOf, type Value, variablesOf } from '../../../sources/files/by-value/values.ts';
 import { writtenIn } from '../../../sources/files/by-value/written.ts';
 import { envFileName } from '../../../sources/files/dotenv/file-name.ts';
 import { readingOfImage } from '../../../sources/files/images/index.ts';
@@ -13,6 +14,7 @@ import { changedMs } from '../../../sources/probes/app/last-edit.ts';
 import type { ProbeContext } from '../../../sources/probes/context.ts';
 import type { Failing } from './failing.ts';
 import { settingsInUse } from './in-use.ts';
+import { settingsOfService } from './of-service.ts';
 import { type Candidate, type Checked, candidatesFor, hasOwnNetwork, meantBy } from './server.ts';
 import {
   type Surroundings,
@@ -21,7 +23,7 @@ import {
   surroundingsOfLog,
   surroundingsOfUnit,
 } from './surroundings.ts';
-import { argumentsOf, filesOf, shownPath, textOf, type Value, valuesInFile, variablesOf } from './values.ts';
+import { filesOf, shownPath, textOf, valuesInFile } from './values.ts';
 
 const searchMs = 1000;
 const maxFiles = 60;
@@ -30,7 +32,7 @@ const shownFiles = 3;
 
 /** Searches what these apps are given for the settings of Redis. Passwords are only compared, and never tried. */
 export async function findSettings(
-  { apps, logs, isCutOff }: Failing,
+  { apps, services, logs, isCutOff }: Failing,
   checked: Checked,
   context: ProbeContext,
 ): Promise<void> {
@@ -41,12 +43,13 @@ export async function findSettings(
     const logged = addresses.flatMap((address) => hostAndPort(address) ?? []);
     return settingsOf(app, logged, candidatesFor(app, checked), root, () => context.clock.tick() > until);
   };
-  const found: SettingsOfApp[] = [];
+  const found = await Promise.all(services.map((app) => settingsOfService(app, checked, context)));
   for (const app of apps) {
     const logged = app.fact.uses.flatMap(({ seenBy, address }) => (seenBy === 'error' ? address : []));
     found.push(search(await surroundingsOf(app, checked.model, root), logged));
   }
   for (const { log, unit } of logs) {
+    if (found.some(({ app }) => app === unit?.name)) continue;
     const app = unit
       ? await surroundingsOfUnit(unit.name, context.signal)
       : surroundingsOfLog(log, checked.model, context);

@@ -16,6 +16,8 @@ export interface Candidate {
   passwords: Map<string, string>;
   /** Neither the project nor a target leads to it, so only the app's own address can. */
   isForeign?: boolean;
+  /** Its name in the survey. */
+  surveyed?: string;
 }
 
 /** What the check has found. */
@@ -73,7 +75,7 @@ export function candidatesFor(app: Surroundings, checked: Checked): Candidate[] 
         passwordAt: hasPassword === false ? null : (declared?.place ?? fact.passwordSetAt),
       };
       const meant = { name: (!isForeign(fact) && service) || fact.name, service, ...way, ...login, answers };
-      return { passwords, fact: meant, isForeign: isForeign(fact) };
+      return { passwords, fact: meant, isForeign: isForeign(fact), surveyed: fact.name };
     });
   const others = logins.filter(
     ({ subject, target }) =>
@@ -110,6 +112,8 @@ type Way = Pick<MeantServer, 'hosts' | 'port' | 'published' | 'otherNetworks'>;
 /** Null: it isn't known how the app gets there. */
 function wayTo({ fact, container }: SurveyedServer, app: Surroundings, { targets }: Checked): Way | null {
   const own = app.container;
+  if (fact.port === null && fact.socket !== null && app.mayUseSocket)
+    return { hosts: [fact.socket], port: 0, published: [] };
   if (fact.port === null || own?.networkMode.startsWith('container:')) return null;
   if (own && own.entry.id === fact.identity.container) return { hosts: ['localhost'], port: fact.port, published: [] };
   if (!hasOwnNetwork(app)) {

@@ -21,6 +21,8 @@ export interface Surroundings extends GivenByRunner {
   /** Where its code is on this machine. */
   folder: string | null;
   startedAt: string | null;
+  /** Its settings were searched for a socket, too. */
+  mayUseSocket?: true;
 }
 
 const ofProgram = (program: Program | undefined, root: string) => ({
@@ -47,7 +49,14 @@ export async function surroundingsOf(app: FoundApp, model: ProjectModel | null, 
   return { ...own, program, unread, ...ofProgram(program?.program, root), ...given };
 }
 
-const nothing = { program: undefined, declared: [], command: [], commandAt: null, folder: null, startedAt: null };
+export const nothing = {
+  program: undefined,
+  declared: [],
+  command: [],
+  commandAt: null,
+  folder: null,
+  startedAt: null,
+};
 
 /** For whatever is started from the project's folder, with this shell's variables. */
 export function surroundingsOfFolder({ options: { project, environment } }: ProbeContext): Surroundings {

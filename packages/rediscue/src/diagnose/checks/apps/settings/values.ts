@@ -2,45 +2,10 @@ import { isAbsolute, join, posix, relative, resolve } from 'node:path';
 import { bytesOf } from '../../../../common/bytes-of.ts';
 import { withSlashes } from '../../../../common/os/windows.ts';
 import { decodeText } from '../../../../common/text-file.ts';
-import type { FoundSetting } from '../../../../facts/found-settings.ts';
-import type { FilePlace } from '../../../../facts/index.ts';
-import { pairsInArguments, pairsInFile } from '../../../sources/files/by-value/pairs.ts';
-import type { Variable } from '../../../sources/files/reading.ts';
+import { pairsInFile } from '../../../sources/files/by-value/pairs.ts';
+import type { Value } from '../../../sources/files/by-value/values.ts';
 import { isSmallFile, settingsFilesIn } from './files.ts';
 import type { Surroundings } from './surroundings.ts';
-
-/** A value that an app is given. It may be a secret. */
-export interface Value {
-  name: string;
-  value: string;
-  source: FoundSetting['source'];
-  /** The lines that may have its text, the most likely first. */
-  places: FilePlace[];
-  /** The variable as its file has it. */
-  declared?: Variable | undefined;
-}
-
-export function variablesOf({ variables, declared }: Surroundings): Value[] {
-  const byName = new Map(declared.toReversed().map((each) => [each.name, each]));
-  const pairs =
-    variables?.map((line) => line.split(/=(.*)/s, 2)) ?? [...byName].map(([name, { value }]) => [name, value ?? '']);
-  return [...new Map(pairs.map(([name = '', value = '']) => [name, value]))].map(([name, value]) => {
-    const own = byName.get(name);
-    const places = own ? [own.from?.place ?? [], (own.parts ?? []).map(({ place }) => place), own.place].flat() : [];
-    return { name, value, source: 'variable', places, declared: own };
-  });
-}
-
-const maxWords = 4096;
-/** A list in YAML has a line for each word. */
-const maxListLines = 30;
-
-export function argumentsOf({ command, commandAt: at }: Surroundings): Value[] {
-  const count = at?.line === undefined ? 0 : Math.min(command.length + 1, maxListLines);
-  const below = Array.from({ length: count }, (_, index) => ({ file: at?.file ?? '', line: (at?.line ?? 0) + index }));
-  const places = below.length > 0 || at === null ? below : [at];
-  return pairsInArguments(command.slice(0, maxWords)).map((pair) => ({ ...pair, source: 'argument', places }));
-}
 
 /** The files of this machine that the app may read: those that its values name, its mounts, then its folder. */
 export function filesOf(app: Surroundings, values: readonly Value[]): { files: string[]; isWhole: boolean } {

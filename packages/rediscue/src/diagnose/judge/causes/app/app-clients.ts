@@ -12,8 +12,9 @@ const entriesOf = (at: EndpointView) => at.value('clients')?.entries;
 /** The app's connections, as this server lists them. */
 export const clientsAt = ({ connections, network }: SurveyedApp, at: EndpointView): Client[] =>
   (entriesOf(at) ?? []).filter(
-    ({ address }) =>
-      connections?.some(({ from }) => from === address) || network.includes(parseAddress(address)?.host ?? ''),
+    ({ address, descriptor }) =>
+      connections?.some((each) => each.from === address && each.descriptor === descriptor) ||
+      network.includes(parseAddress(address)?.host ?? ''),
   );
 
 export const clientsOf = (app: SurveyedApp, targets: readonly TargetView[]): Client[] =>
@@ -22,7 +23,8 @@ export const clientsOf = (app: SurveyedApp, targets: readonly TargetView[]): Cli
 /** Whether it has a connection to one of them. Undefined: that can't be seen. */
 export function isConnectedTo(app: SurveyedApp, targets: readonly TargetView[]): boolean | undefined {
   const listed = app.network.length === 0 ? [] : targets.map((target) => isConnected(target, app.network));
-  if (listed.includes(true)) return true;
+  const isOverSocket = app.network.length === 0 && clientsOf(app, targets).length > 0;
+  if (listed.includes(true) || isOverSocket) return true;
   // Outside a cluster, a server may see another address than the app's own.
   if (app.connections === null)
     return app.runner === 'pod' && listed.length > 0 && !listed.includes(undefined) ? false : undefined;

@@ -53,7 +53,7 @@ const serversOfApp = ({ entries, endpoints }: TargetView): readonly EndpointView
 /** From another folder, the checked servers aren't the app's. */
 const hasOneServer = ({ writer }: ReadError, { targets }: ProjectView): boolean =>
   writer?.isOfProject === false
-    ? writer.uses.filter(({ seenBy }) => seenBy === 'variable').length <= 1
+    ? writer.uses.filter(({ seenBy }) => seenBy === 'variable' || seenBy === 'setting').length <= 1
     : targets.flatMap(serversOfApp).length === 1;
 
 /** Even a refusal shows that the app reaches its only Redis again. But one that loads may fail at each start. */

@@ -30,6 +30,7 @@ import { repeatedErrors } from './repeated-errors.ts';
 import { pastState } from './server-since.ts';
 import { isStillDenied } from './service-errors.ts';
 import { compared } from './settings/compare.ts';
+import { codesOfService } from './settings/of-services.ts';
 import { startedAt, startedTooEarly } from './started-too-early.ts';
 import { unaskedPassword } from './unasked-password.ts';
 import { attemptsFor } from './watched/attempts.ts';
@@ -206,7 +207,7 @@ function findingOf(error: LoggedError, project: ProjectView): CauseFinding {
       ? [written, isLogin && setAt, event.source, !isLogin && setAt]
       : !error.found?.unit && eventPlaces(log, event),
     concerns: isOtherAddress ? [] : usedEndpoints(failing.length > 0 ? failing : targets),
-    causedBy: causesOf(error),
+    causedBy: [...causesOf(error), ...codesOfService(error.writer?.name, project)],
     explainsNothing: !isSerious(error),
     likely: doubt === null && likely,
     remedies: isSerious(error)

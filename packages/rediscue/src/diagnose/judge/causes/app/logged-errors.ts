@@ -7,6 +7,7 @@ import { errorRow } from '../../../../redis/errors/table/index.ts';
 import { hostAndPort, usedAddress } from '../../../../redis/errors/used-address.ts';
 import { problemsOf } from '../declared/places.ts';
 import type { EndpointView, ProjectView, Severity, TargetView } from '../define.ts';
+import { isSocketOf } from '../network/closed-socket.ts';
 import { isSerious } from '../traits.ts';
 import { writerOf } from './apps.ts';
 import { courseOf, hasChanged, hasEndedInGiven } from './error-course.ts';
@@ -138,7 +139,7 @@ function read(
 function isUsedBy({ uses, network }: SurveyedApp, target: TargetView, error: ReadError): boolean {
   if (network.length > 0) return false;
   if (uses.length === 0) return hasCounted(target, error);
-  return uses.some(({ address }) => target.entries.some((at) => hasAddress(at, address)));
+  return uses.some(({ address }) => target.entries.some((at) => hasAddress(at, address) || isSocketOf(at, address)));
 }
 
 function judged(error: ReadError, project: ProjectView): LoggedError | null {
@@ -154,6 +155,7 @@ function judged(error: ReadError, project: ProjectView): LoggedError | null {
   const course = courseOf(error, project);
   // Nobody has asked about this log, so a warning in it is not worth a line.
   if (severity === 'warning' || course === 'over') return null;
+  if (error.found?.isOfOther) return { ...error, severity: 'warning', doubt: null };
   if (course === 'doubtful') return { ...error, severity: 'warning', doubt: 'not-recent' };
   return { ...error, severity, doubt: null, ...(course === 'recent' && { isUnconfirmed: true }) };
 }

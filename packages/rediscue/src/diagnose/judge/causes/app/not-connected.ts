@@ -3,6 +3,7 @@ import { upperArticle } from '../../../../common/text/letter-case.ts';
 import { appName, plainApp } from '../../../../facts/app-entry.ts';
 import type { AppError, SurveyedApp } from '../../../../facts/surveyed-app.ts';
 import { isLeftOut, unknownError } from '../../links/by-app.ts';
+import { isSearched } from '../../links/by-setting.ts';
 import { type CauseFinding, defineCause, type ProjectView } from '../define.ts';
 import { deadServer } from '../example-servers.ts';
 import { exampleNow } from '../examples.ts';
@@ -16,6 +17,7 @@ import { errorsOfAllLogs } from './logged-errors.ts';
 import { sentences } from './logged-words.ts';
 import { refusalOf } from './service-errors.ts';
 import { cannotLogIn, pointsNowhere } from './settings/compare.ts';
+import { codesOfService } from './settings/of-services.ts';
 import { sidesOf } from './settings/sides.ts';
 import { type ComparedApp, comparedApps, inForce } from './settings/wrong.ts';
 
@@ -25,7 +27,12 @@ export function unconnectedApps(project: ProjectView): SurveyedApp[] {
   if (apps.length === 0) return [];
   const explained = errorsOfAllLogs(project).flatMap((error) => (isSerious(error) ? error.writer?.name : []));
   const failed = project.machine.get('foundLogs')?.failedServices?.filter(({ error }) => error !== null) ?? [];
-  return apps.filter(({ name }) => !explained.includes(name) && !failed.some((each) => each.name === name));
+  return apps.filter(
+    ({ name }) =>
+      !explained.includes(name) &&
+      codesOfService(name, project).length === 0 &&
+      !failed.some((each) => each.name === name),
+  );
 }
 
 /** From another folder, its settings aren't read. */
@@ -36,7 +43,7 @@ export const checkInItsFolder = (app: SurveyedApp): Action =>
 
 function nextStep(app: SurveyedApp, error: AppError | undefined, { machine }: ProjectView): Action {
   const { runner, name, isOfProject } = app;
-  if (!isOfProject) return checkInItsFolder(app);
+  if (!isOfProject && !isSearched(app)) return checkInItsFolder(app);
   if (runner === 'container')
     return fix('Read its log', run(machine.get('appContainers')?.runtime ?? 'docker', 'logs', '--tail', '50', name));
   if (runner === 'unit') return fix('Read its log', run('sudo', 'journalctl', '--unit', name, '--lines', '50'));
@@ -51,7 +58,7 @@ function refusalBefore({ name }: SurveyedApp, { machine, targets }: ProjectView)
 
 function findingOf(app: SurveyedApp, own: ComparedApp | undefined, project: ProjectView): CauseFinding {
   const error = unknownError(app, project.nowMs);
-  const set = app.uses.find(({ seenBy }) => seenBy === 'variable');
+  const set = app.uses.find(({ seenBy }) => seenBy === 'variable' || seenBy === 'setting');
   const uses = set ? `is set to use Redis at ${set.address} (${set.setAt[0]})` : 'should use Redis';
   const crashes = app.restarts === 1 ? 'has just crashed' : 'keeps crashing';
   const otherReason = set?.setAt[0]

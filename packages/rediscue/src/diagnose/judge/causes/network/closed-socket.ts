@@ -113,7 +113,7 @@ export function closedSocket(at: EndpointView): CauseFinding | null {
 /** For a service whose journal says that it may not open the socket. */
 export function closedToService(
   at: EndpointView,
-  { socket, unit }: RecentLog,
+  { socket, unit }: Pick<RecentLog, 'socket' | 'unit'>,
 ): Pick<CauseFinding, 'summary' | 'likely' | 'remedies'> | null {
   const obstacle = socket?.obstacle;
   if (!socket || !unit || obstacle?.kind !== 'denied') return null;

@@ -16,16 +16,18 @@ export interface Pair {
 const maxLength = 500;
 const comment = /^(?:#|\/\/|\/?\*|;|<!--)/;
 const section = /^\[+ *"?([A-Za-z][\w.-]*)[^\]=]*\]+ *(?:[#;].*)?$/;
-/** `redis:`, `"redis": {`, `'redis' => [`, `redis {`, `<redis>`, `<redis host="…"/>` */
-const opening = anyPattern(
-  /^(?:- +)?["']?\$?([\w.-]+)["']? *(?:(?:=>|[:=]) *(?:$|#|[{[(]|array *\(|&\S+$)|(?:"[^"]*" *)?\{)/,
-  /^<([\w.-]+)(?:>$| )/,
-);
+const blockName = /^(?:- +)?(?:\$?\w+(?:\[["']\w+["']\])*\[)?["']?\$?([\w.-]+)["']?\]? */;
+const blockStart = /(?:(?:=>|[:=]) *(?:$|#|[{[(]|array *\(|&\S+$)|(?:"[^"]*" *)?\{)/;
+/** `redis:`, `"redis": {`, `'redis' => [`, `$caches['redis'] = [`, `redis {`, `<redis>`, `<redis host="…"/>` */
+const opening = anyPattern(new RegExp(blockName.source + blockStart.source), /^<([\w.-]+)(?:>$| )/);
 const assignment = /(?<![\w.-])([\w.-]+)["'\]]* *(?:=>|=|:(?!\/\/)) *(?:"([^"]*)"|'([^']*)'|([^\s"'{[(][^\s"']*))/g;
-/** `define('NAME', 'value')`, `<name>value</name>`, and a line of only two words. */
+const listOfOne = /^["']?([\w.-]+)["']? *(?:=>|[=:]) *(?:\[|array *\() *["']([^"']+)["'] *,? *[\])][,;]?$/;
+/** `define('NAME', 'value')`, `<name>value</name>`, `'name' => ['value']`, `set $name value;`, and only two words. */
 const otherForms = [
   /^define\( *["']([\w.-]+)["'] *, *["']?([^"')]*)/,
   /^<([\w.-]+)>([^<]+)<\//,
+  listOfOne,
+  /^(?:set +\$)?([\w.-]+)\s+["']?([^\s"'=:;][^\s"';]*)["']?;$/,
   /^([\w.-]+) +["']?([^\s"'=:][^\s"']*)["']?$/,
 ];
 
@@ -47,7 +49,8 @@ export function pairsInFile(path: string, text: string): Pair[] {
     while ((parents.at(-1)?.indent ?? Number.NEGATIVE_INFINITY) >= indent) parents.pop();
     // The items of a list have the same keys.
     if (line.startsWith('- ')) parents.push({ indent, name: String(index + 1) });
-    const [, key, tag] = (withJson.exec(line)?.index ?? 2) < 2 ? [] : (opening.exec(line) ?? []);
+    const isValue = (withJson.exec(line)?.index ?? 2) < 2 || listOfOne.test(line);
+    const [, key, tag] = isValue ? [] : (opening.exec(line) ?? []);
     const opened = table ?? key ?? tag;
     if (opened !== undefined) parents.push({ indent: indent + (line.startsWith('- ') ? 2 : 0), name: opened });
     const above = parents.slice(-4).map(({ name }) => name);

@@ -17,6 +17,8 @@ export interface Clues {
   /** The names and ports of the servers that it may be meant to use. */
   hosts: readonly string[];
   ports: readonly number[];
+  /** Their sockets. Only with these is the path of a socket a setting, whose host it then is. */
+  sockets?: readonly string[];
 }
 
 /** It holds a secret. */
@@ -30,6 +32,7 @@ export interface ValueSetting<T extends Named> {
   password: { text: string | null; user: string | null; of: T } | null;
   /** False: only the logged host speaks for it. */
   isCertain: boolean;
+  usesTls?: true;
 }
 
 type Role = 'host' | 'port' | 'user' | 'password' | 'url' | null;
@@ -38,7 +41,7 @@ const roles: readonly [Role, RegExp][] = [
   ['password', /(?:^| )(?:PASSWORD|PASSWD|PASS|PWD|AUTH)$/],
   ['user', /(?:^| )USER(?: ?NAME)?$/],
   ['port', /(?:^| )PORT$/],
-  ['host', /(?:^| )(?:HOSTS?|HOST ?NAME|ADDR|ADDRESS|SERVER|IP|ENDPOINT)$/],
+  ['host', /(?:^| )(?:HOSTS?|HOST ?NAME|ADDR|ADDRESS|SERVERS?|IP|ENDPOINT|(?:UNIX ?)?SOCKET(?: PATH)?)$/],
   ['url', /(?:^| )(?:URL|URI|DSN)$/],
 ];
 
@@ -132,8 +135,14 @@ function settingOf<T extends Named>(
   { of, words, role }: Parsed<T>,
   portBeside: T | undefined,
   loginBeside: ValueSetting<T>['password'],
-  { logged, hosts, ports }: Clues,
+  { logged, hosts, ports, sockets }: Clues,
 ): ValueSetting<T> | null {
+  const socket = sockets && socketIn(of.value.trim());
+  if (socket) {
+    const isOfRedis = sockets.includes(socket.path) || /redis|valkey/i.test(`${words} ${of.value}`);
+    const password = socket.password ? { text: socket.password, user: null, of } : loginBeside;
+    return isOfRedis ? { of, form: null, host: socket.path, port: null, password, isCertain: true } : null;
+  }
   const address = role === 'user' || role === 'password' || role === 'port' ? null : addressIn(of.value.trim());
   if (address === null || isEveryAddress(address.host)) return null;
   const { host, form, isRedis } = address;
@@ -142,7 +151,8 @@ function settingOf<T extends Named>(
   const password = address.password
     ? { text: address.password, user: address.user, of }
     : loginBeside && { ...loginBeside, user: address.user ?? loginBeside.user };
-  const setting = { of, form, host, port, password, isCertain: true };
+  const tls = /^(?:(?:redis|valkey)s|tls):|,\s*ssl=true/i.test(of.value.trim()) && { usesTls: true as const };
+  const setting = { of, form, host, port, password, isCertain: true, ...tls };
   if (isRedis) return setting;
   const hasName = /\b(?:REDIS|VALKEY)$/.test(words) || /^(?:HOST|URL)$/.test(partsOfName(of.name)?.setting ?? '');
   const isServer = hosts.includes(host.toLowerCase());
@@ -161,6 +171,17 @@ function settingOf<T extends Named>(
   // A name of one word, such as HOST, is the app's own.
   const mayBe = errors.length > 0 && words.includes(' ') && !/^APP HOST/.test(words);
   return mayBe ? { ...setting, isCertain: false } : null;
+}
+
+const socketScheme = /^(?:unix|(?:redis|valkey)(?:[+-](?:socket|unix))?):(?:\/\/(?:[^:@/]*:([^@/]+)@)?)?/;
+
+/** `/run/redis.sock`, `unix:/run/redis.sock`, `redis+socket://:secret@/run/redis.sock?db=1` */
+function socketIn(value: string): { path: string; password: string | null } | null {
+  const [scheme = '', login] = socketScheme.exec(value) ?? [];
+  const [, path, options = ''] =
+    /^(\/[\w./@-]{1,200}?\.sock(?:et)?)(?::\d*)?(\?.*)?$/.exec(value.slice(scheme.length)) ?? [];
+  const password = login ?? /[?&](?:auth|password)=([^&]+)/.exec(options)?.[1] ?? null;
+  return path === undefined ? null : { path: path.replace(/^\/var\/run\//, '/run/'), password };
 }
 
 interface WrittenAddress {

@@ -31,12 +31,14 @@ export const hasErrors = ({ log }: RecentLog): boolean => log.events.length > 0;
 export const startMs = ({ startedAt }: Unit): number => Date.parse(startedAt ?? '');
 export const hasFailed = ({ state }: Unit): boolean => state === 'failed' || state === 'waiting';
 
-export function errorsOfUnit(unit: Unit, entries: readonly JournalEntry[], search: Search): RecentLog[] {
-  return errorsInJournal(unit.name, entries, search).map((found) => {
-    const path = found.log.events.findLast(({ error }) => error === 'connection/socket-denied')?.address;
-    const socket = path?.startsWith('/') ? socketOfService(path, unit) : undefined;
-    return { ...found, unit: { name: unit.name, hasFailed: hasFailed(unit) }, ...(socket && { socket }) };
-  });
+export const errorsOfUnit = (unit: Unit, entries: readonly JournalEntry[], search: Search): RecentLog[] =>
+  errorsInJournal(unit.name, entries, search).map((found) => withUnit(found, unit));
+
+/** Adds who wrote it, and what keeps that unit from a socket that it names. */
+export function withUnit(found: RecentLog, unit: Unit): RecentLog {
+  const path = found.log.events.findLast(({ error }) => error === 'connection/socket-denied')?.address;
+  const socket = path?.startsWith('/') ? socketOfService(path, unit) : undefined;
+  return { ...found, unit: { name: unit.name, hasFailed: hasFailed(unit) }, ...(socket && { socket }) };
 }
 
 export function errorsInJournal(name: string, entries: readonly JournalEntry[], search: Search): RecentLog[] {

@@ -18,9 +18,10 @@ const answerMs = 500;
 /** How long to wait for an error to come again, if it was just logged. */
 const repeatMs = 2000;
 /** Far cheaper than reading every service's errors. Some clients cut off a reply's first word. */
-const mayBeOfRedis = new RegExp(
+export const mayBeOfRedis = new RegExp(
   'redis|valkey|keydb|ReplyError|NOAUTH|WRONGPASS|NOPERM|MISCONF|READONLY|OOM |ECONN|\\.sock|Authentication required|' +
-    'username-password pair|no permissions to|read only replica|maxmemory|max number of clients',
+    'username-password pair|no permissions to|read only replica|maxmemory|max number of clients|' +
+    ':63[78]\\d\\b|AUTH <password>',
   'i',
 );
 

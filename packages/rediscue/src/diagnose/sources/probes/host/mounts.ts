@@ -42,6 +42,21 @@ export function mountOf(mounts: readonly Mount[], path: string): Mount | null {
   return best;
 }
 
+/** Another machine or a program answers for these, and may never do so. `autofs` would ask one to be mounted. */
+const remoteType = /^(?:nfs4?|cifs|smb3?|ceph|glusterfs|lustre|afs|davfs|autofs|fuse(?:\.(?!.*overlay).+)?)$/;
+
+/** The mount point above a path that may hang, as far as the path's text shows. */
+export function remoteMountOf(path: string, mounts: readonly Mount[]): string | null {
+  const isAbove = ({ point }: Mount) => point !== '/' && `${path}/`.startsWith(`${point}/`);
+  return mounts.find((each) => remoteType.test(each.type) && isAbove(each))?.point ?? null;
+}
+
+/** Whether another app's folder may be opened. Somebody who works on a mount knows that it answers. */
+export function reachableFrom(project: string): (folder: string) => boolean {
+  const mounts = mountsOf('self') ?? [];
+  return (folder) => [null, remoteMountOf(project, mounts)].includes(remoteMountOf(folder, mounts));
+}
+
 /** As many as Linux follows. */
 const maxLinks = 40;
 

@@ -24,6 +24,14 @@ export const serviceAround = (pid: number): string | undefined =>
 const bystanders =
   /^(?:rediscue|user@|systemd-|kubelet|k3s|podman|netdata|telegraf|datadog|zabbix)|exporter|^(?:redis|valkey)[.@]/;
 
+/** These name Redis to watch it or to guard it. */
+const watchers =
+  /^(?:prometheus|grafana-agent|alloy|collectd|monit\b|munin|nagios|icinga|filebeat|metricbeat|fail2ban)/;
+
+/** A web server has settings of Redis too, if it runs code itself. */
+export const mayUseRedis = (service: string): boolean =>
+  (mayBeApp(service) || /^(?:nginx|caddy|lighttpd)[.@]/.test(service)) && !watchers.test(service);
+
 export const mayBeApp = (service: string): boolean =>
   !others.test(service) && !bystanders.test(service) && !isBystander(service) && service !== serviceAround(process.pid);
 

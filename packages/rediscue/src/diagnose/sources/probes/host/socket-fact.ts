@@ -79,7 +79,7 @@ export function recordSocket(path: string, subject: string, target: Target, cont
 }
 
 /** What keeps a service from a socket. Undefined if nothing was seen. */
-export function socketOfService(path: string, unit: Unit): RecentLog['socket'] {
+export function socketOfService(path: string, unit: Pick<Unit, 'name' | 'user' | 'groups'>): RecentLog['socket'] {
   const running = identitiesIn(unit.name);
   for (const identity of running.length > 0 ? running : [identityNamed(unit.user ?? 'root', unit.groups)]) {
     const obstacle = obstacleTo(path, identity, 'write');

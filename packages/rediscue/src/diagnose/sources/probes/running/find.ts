@@ -37,9 +37,9 @@ export class Candidates {
   }
 
   /** Finds the named process, or else those in these folders. Only root sees those of other users. */
-  async find(pid?: number, isWanted = (folder: string) => isWithin(folder, this.project)): Promise<void> {
+  async find(pid?: number, isWanted = (folder: string, _pid: number) => isWithin(folder, this.project)): Promise<void> {
     const all = await this.system.folders();
-    const wanted = all?.filter((each) => (pid === undefined ? isWanted(each.folder) : each.pid === pid));
+    const wanted = all?.filter((each) => (pid === undefined ? isWanted(each.folder, each.pid) : each.pid === pid));
     const found = wanted && (await this.system.processes(wanted.map((each) => each.pid)));
     if (!all || !found) {
       this.notChecked.push({ what, why: 'this system has no /proc, and `ps` or `lsof` gave no answer' });

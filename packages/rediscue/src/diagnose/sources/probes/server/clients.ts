@@ -124,6 +124,7 @@ function entryOf(line: ClientLine): Entry | undefined {
     // Before 6.2 only the sum of the two buffers is known.
     totalBytes: line.totalBytes ?? outputBufferBytes + queryBufferBytes,
     ...(line.database !== undefined && { database: line.database }),
+    ...(line.descriptor !== undefined && { descriptor: line.descriptor }),
     flags: line.flags,
     library: line.library,
   };

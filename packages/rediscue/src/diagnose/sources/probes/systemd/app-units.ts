@@ -11,6 +11,7 @@ import { readEnvironmentFile } from '../../files/systemd/environment-file.ts';
 import { programOf } from '../../files/systemd/program.ts';
 import { isUnitFile, readUnits, type Unit } from '../../files/systemd/units.ts';
 import { startsServer } from '../host/arguments.ts';
+import { reachableFrom } from '../host/mounts.ts';
 import { hasSystemd } from './units.ts';
 
 /** A service of this machine that uses a Redis. It holds secrets. */
@@ -81,13 +82,15 @@ function withInstances(units: readonly Unit[], enabled: readonly string[]): Unit
 }
 
 /** The services that run an app on this machine itself. */
-function servicesIn(unitFolder: string) {
+function servicesIn(unitFolder: string, project = process.cwd()) {
+  const isReachable = reachableFrom(project);
   const below = (folder: string) => (namesIn(folder) ?? []).map((name) => join(folder, name));
   const paths = below(unitFolder).flatMap((path) => (path.endsWith('.service.d') ? below(path) : path));
   const { units } = readUnits(paths.filter(isUnitFile), machine);
   const enabled = paths.filter((path) => path.endsWith('.wants')).flatMap((path) => namesIn(path) ?? []);
   return withInstances(units, enabled).flatMap((unit) => {
     const working = unit.entries.findLast(({ key }) => key === 'WorkingDirectory')?.value.replace(/^-/, '');
+    if (unit.entries.some(({ value }) => value.split(/[\s=]-?|^-/).some((word) => !isReachable(word)))) return [];
     const { layers, command } = programOf(unit, machine, []);
     const folder = working ?? folderOfCode(command?.value ?? []);
     if (!/^\/[^%]+$/.test(folder)) return [];
@@ -112,7 +115,7 @@ export interface InstalledService extends Pick<AppUnit, 'name' | 'folder' | 'tar
 }
 
 export function installedServices(project: string, unitFolder = hasSystemd() ? installed : null): InstalledService[] {
-  return (unitFolder === null ? [] : servicesIn(unitFolder)).map((service) => {
+  return (unitFolder === null ? [] : servicesIn(unitFolder, project)).map((service) => {
     const { unit, folder, layers, command, commandAt } = service;
     const way = relative(realFolder(project), realFolder(folder)).split('/');
     const isInside = way[0] !== '..' && way.length <= 2 && project !== '/';

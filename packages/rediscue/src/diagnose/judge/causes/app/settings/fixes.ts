@@ -20,12 +20,13 @@ export function listedFew(all: readonly string[]): string {
 export const namesOf = (apps: readonly ComparedApp[]): string =>
   listedFew(apps.map(({ name }) => (name === null ? 'your app' : `\`${name}\``)));
 
+/** Without a port, it is the path of its socket. */
 export const serverAddress = ({ server: { hosts, port } }: ComparedApp): string | null =>
-  hosts[0] === undefined ? null : addressText({ host: hosts[0], port });
+  hosts[0] === undefined || port === 0 ? (hosts[0] ?? null) : addressText({ host: hosts[0], port });
 
 /** Makes an app read these settings again. Nothing says how to restart a process. */
 export function reload(
-  { declared, app }: ComparedApp,
+  { declared, app }: Pick<ComparedApp, 'declared' | 'app'>,
   settings: readonly Pick<FoundSetting, 'source' | 'place'>[],
 ): Step[] {
   const files = settings.flatMap(({ source, place }) => (source === 'file' && place ? place.file : []));

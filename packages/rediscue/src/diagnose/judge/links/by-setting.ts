@@ -1,0 +1,111 @@
+// What the settings of a service show that were found by a search. Nothing proves that it reads them.
+import { addressText } from '../../../common/address.ts';
+import type { FoundSetting, Tried } from '../../../facts/found-settings.ts';
+import type { SurveyedApp } from '../../../facts/surveyed-app.ts';
+import { clientsOf, isLoggedIn, isPastGreeting } from '../causes/app/app-clients.ts';
+import type { ProjectView, TargetView } from '../causes/view.ts';
+import { byProbe } from './by-probe.ts';
+import { byServer } from './by-server.ts';
+import type { Sighting } from './sighting.ts';
+
+export type Fault = Exclude<Tried['reach'] | Tried['login'], 'server' | 'other-machine' | 'unknown' | 'right'>;
+
+/** One setting of one service. */
+export interface Use {
+  setting: FoundSetting;
+  tried: Tried;
+  address: string;
+  /** The checked server that it leads to. */
+  target: TargetView | null;
+  fault: Fault | null;
+  /** Something shows that the app may do without this setting, or may add what it lacks. */
+  isDoubted: boolean;
+}
+
+export const isSearched = ({ uses }: SurveyedApp): boolean => uses.some(({ seenBy }) => seenBy === 'setting');
+
+function targetOf({ server }: Tried, { machine, targets }: ProjectView): TargetView | null {
+  const checkedAt = machine.get('survey')?.servers.find(({ name }) => name === server)?.checkedAt ?? [];
+  return targets.find(({ entries }) => entries.some(({ subject }) => checkedAt.includes(subject))) ?? null;
+}
+
+/** During a change of passwords, a user has several. */
+const hasOnePassword = ({ entries }: TargetView): boolean =>
+  entries.every((at) => {
+    const self = at.get('acl')?.self;
+    return self?.state !== 'ok' || !self.value.hasSeveralPasswords;
+  });
+
+function faultOf({ reach, login }: Tried, target: TargetView | null): Fault | null {
+  if (reach === 'other-machine' || reach === 'unknown') return null;
+  // The check of that server says why it is down.
+  if (reach === 'stopped-server') return target === null ? reach : null;
+  if (reach !== 'server') return reach;
+  if (target === null || login === 'right' || login === 'unknown') return null;
+  return login !== 'wrong' || hasOnePassword(target) ? login : null;
+}
+
+const isOfLogin = (fault: Fault): boolean => fault === 'wrong' || fault === 'missing' || fault === 'unwanted';
+
+export function usesOf(app: SurveyedApp, project: ProjectView): Use[] {
+  const { machine, targets } = project;
+  const settings = machine.get('foundSettings')?.apps.find((each) => each.app === app.name)?.settings ?? [];
+  const all = settings.flatMap((setting) => {
+    const { tried, host, port } = setting;
+    if (tried === undefined || host === null) return [];
+    const [address, target] = [
+      host.startsWith('/') ? host : addressText({ host, port: port ?? 6379 }),
+      targetOf(tried, project),
+    ];
+    return { setting, tried, address, target, fault: faultOf(tried, target) };
+  });
+  if (all.length === 0) return [];
+  const byServers = targets.flatMap((each) =>
+    byServer({ name: app.name, seen: app, process: undefined, targets: [] }, each, true),
+  );
+  const hasLoggedIn =
+    byServers.some(({ state }) => state === 'works') ||
+    clientsOf(app, targets).some((each) => isLoggedIn(each) && isPastGreeting(each));
+  const isRefused =
+    byServers.some(({ state }) => state === 'fails') ||
+    app.errors.some(({ error }) => /^reply\/(?:noauth|wrongpass|no-password)/.test(error ?? ''));
+  const hasServer = (machine.get('survey')?.servers.length ?? 0) > 0;
+  return all.map((use) => {
+    const { fault, address } = use;
+    if (fault === null) return { ...use, isDoubted: false };
+    const mayUseOther = all.some((other) => other.fault === null);
+    if (isOfLogin(fault))
+      return { ...use, isDoubted: hasLoggedIn || (!isRefused && (mayUseOther || fault === 'missing')) };
+    const isLogged = app.uses.some((each) => each.seenBy === 'error' && each.address === address);
+    const isConnected = (app.connections?.length ?? 0) > 0;
+    // A package may ship a default that nobody uses.
+    return { ...use, isDoubted: !isLogged && (isConnected || mayUseOther || !hasServer) };
+  });
+}
+
+function stageOf(fault: Fault): Sighting['stage'] {
+  if (isOfLogin(fault)) return 'login';
+  return fault === 'no-name' || fault === 'no-resolver' || fault === 'no-socket' ? 'address' : 'connection';
+}
+
+function resultOf({ target, tried, fault, isDoubted }: Use): Omit<Sighting, 'target'> {
+  const { witness, state, stage, reason, quote } = target ? byProbe(target) : { witness: 'inference' as const };
+  if (fault !== null && !isDoubted) return { witness: 'probe', state: 'fails', stage: stageOf(fault) };
+  if (state === 'fails' && witness === 'server') return { witness, state, stage, reason, quote };
+  const unknown = { witness: 'inference', state: 'unknown' } as const;
+  if (fault !== null) return { ...unknown, stage: stageOf(fault), reason: isOfLogin(fault) ? 'doubt' : 'unused' };
+  return state === 'works' && tried.login === 'right'
+    ? { witness: 'probe', state, stage: 'none' }
+    : { ...unknown, stage: tried.reach === 'server' ? 'login' : 'address', reason: 'not-checked' };
+}
+
+export const bySettings = (app: SurveyedApp, project: ProjectView): Sighting[] =>
+  usesOf(app, project)
+    .map(
+      (use): Sighting => ({
+        ...resultOf(use),
+        ...{ target: use.target, address: use.address },
+        setting: { name: use.setting.name, place: use.setting.place },
+      }),
+    )
+    .filter(({ state }) => app.state === 'running' || state === 'fails');
