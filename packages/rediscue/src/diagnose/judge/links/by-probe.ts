@@ -11,6 +11,8 @@ import { servedOf, stateOf, stopsApp } from '../causes/app/health-checks.ts';
 import { sourceOfPart } from '../causes/declared/places.ts';
 import { harmAt } from '../causes/harm/account.ts';
 import { cutOff, syncStage } from '../causes/live/index.ts';
+import { isOverLimit, whyNothing } from '../causes/memory/at-limit.ts';
+import { failure } from '../causes/persistence/save-fault.ts';
 import type { EndpointView, TargetView } from '../causes/view.ts';
 import { hasConnection } from './apps.ts';
 import { answers, isKnownDown, isSwitchedOff, wasContacted } from './contact.ts';
@@ -33,8 +35,19 @@ function stateOfServer(at: EndpointView): Pick<Sighting, 'stage' | 'reason' | 'q
   return { stage: 'command', ...(isOnlyWrite && { reason: 'writes-refused' }), quote: write?.reply ?? '' };
 }
 
-/** The server's counters show that it refuses work right now, although the check got through. */
-function refusalOf({ endpoints }: TargetView): Pick<Sighting, 'stage' | 'reason'> | null {
+/** No write was tried, but the server is in a state in which it takes none. */
+function takesNoWrites(at: EndpointView): boolean {
+  if (at.get('write')?.state !== 'not-asked' || at.target.declared?.readOnly) return false;
+  const isReplica =
+    at.info('role') === 'slave' && at.info('slave_read_only') === '1' && at.info('cluster_enabled') !== '1';
+  return isReplica || failure(at)?.effect === 'writes-refused' || (isOverLimit(at) && whyNothing(at) !== null);
+}
+
+/** The server's state or its counters show that it refuses work right now, although the check got through. */
+function refusalOf(target: TargetView): Pick<Sighting, 'stage' | 'reason'> | null {
+  const { endpoints, declared } = target;
+  if (declared?.kind === 'server' && servedOf(target).some(takesNoWrites))
+    return { stage: 'command', reason: 'writes-refused' };
   const lines = endpoints.flatMap(harmAt).filter(({ severity }) => severity !== undefined);
   if (lines.some(({ kind }) => kind === 'connections-refused')) return { stage: 'login', reason: 'refused' };
   const line = lines.find(({ kind }) => kind === 'commands-refused' || kind === 'writes-held');

@@ -35,7 +35,7 @@ export function isLoginRefused(
   });
 }
 
-const wasEverRefused = (command: string, at: EndpointView): boolean =>
+export const wasEverRefused = (command: string, at: EndpointView): boolean =>
   /rejected_calls=[1-9]/.test(at.info(`cmdstat_${command}`) ?? '');
 
 /**

@@ -2,10 +2,13 @@
 import { addressText } from '../../../common/address.ts';
 import type { FoundSetting, Tried } from '../../../facts/found-settings.ts';
 import type { SurveyedApp } from '../../../facts/surveyed-app.ts';
-import { clientsOf, isLoggedIn, isPastGreeting } from '../causes/app/app-clients.ts';
+import { clientsAt, clientsOf, isLoggedIn, isPastGreeting } from '../causes/app/app-clients.ts';
+import { counted } from '../causes/app/service-errors.ts';
+import { denials, isRepeated } from '../causes/auth/acl-rules.ts';
+import { callsOf } from '../causes/live/index.ts';
 import type { ProjectView, TargetView } from '../causes/view.ts';
 import { byProbe } from './by-probe.ts';
-import { byServer } from './by-server.ts';
+import { byServer, wasEverRefused } from './by-server.ts';
 import type { Sighting } from './sighting.ts';
 
 export type Fault = Exclude<Tried['reach'] | Tried['login'], 'server' | 'other-machine' | 'unknown' | 'right'>;
@@ -47,6 +50,21 @@ function faultOf({ reach, login }: Tried, target: TargetView | null): Fault | nu
 
 const isOfLogin = (fault: Fault): boolean => fault === 'wrong' || fault === 'missing' || fault === 'unwanted';
 
+const manyRefusals = 10;
+
+/**
+ * NOAUTH has no time and no client. It confirms a missing password if it fits the last command of the app's own
+ * connection, or if the server has refused more commands than it has seen logins.
+ */
+function countsRefusals(app: SurveyedApp, { entries }: TargetView): boolean {
+  return entries.some((at) => {
+    const [refusals, clients] = [counted(at, 'NOAUTH'), clientsAt(app, at).filter(isPastGreeting)];
+    if (clients.length > 0)
+      return refusals > 0 && clients.some(({ command }) => wasEverRefused(command.toLowerCase(), at));
+    return refusals >= Math.max(manyRefusals, (callsOf(at, 'auth') ?? 0) + (callsOf(at, 'hello') ?? 0));
+  });
+}
+
 export function usesOf(app: SurveyedApp, project: ProjectView): Use[] {
   const { machine, targets } = project;
   const settings = machine.get('foundSettings')?.apps.find((each) => each.app === app.name)?.settings ?? [];
@@ -71,11 +89,12 @@ export function usesOf(app: SurveyedApp, project: ProjectView): Use[] {
     app.errors.some(({ error }) => /^reply\/(?:noauth|wrongpass|no-password)/.test(error ?? ''));
   const hasServer = (machine.get('survey')?.servers.length ?? 0) > 0;
   return all.map((use) => {
-    const { fault, address } = use;
+    const { fault, address, target } = use;
     if (fault === null) return { ...use, isDoubted: false };
     const mayUseOther = all.some((other) => other.fault === null);
-    if (isOfLogin(fault))
-      return { ...use, isDoubted: hasLoggedIn || (!isRefused && (mayUseOther || fault === 'missing')) };
+    const isConfirmed =
+      isRefused || (!mayUseOther && (fault !== 'missing' || (!!target && countsRefusals(app, target))));
+    if (isOfLogin(fault)) return { ...use, isDoubted: hasLoggedIn || !isConfirmed };
     const isLogged = app.uses.some((each) => each.seenBy === 'error' && each.address === address);
     const isConnected = (app.connections?.length ?? 0) > 0;
     // A package may ship a default that nobody uses.
@@ -88,10 +107,25 @@ function stageOf(fault: Fault): Sighting['stage'] {
   return fault === 'no-name' || fault === 'no-resolver' || fault === 'no-socket' ? 'address' : 'connection';
 }
 
+const deniedSeconds = 60;
+
+/** Redis has just refused writes of the user that the app logs in as, and that user still may not write. */
+function deniesWrites({ entries }: TargetView): boolean {
+  return entries.some((at) => {
+    const { self, categories = {} } = at.get('acl') ?? {};
+    const recent = denials(at, 'command').filter(
+      ({ ageSeconds, object }) => ageSeconds < deniedSeconds && categories[object]?.includes('@write'),
+    );
+    return isRepeated(recent) && self?.state === 'ok' && self.value.commands.split(' ').includes('-@write');
+  });
+}
+
 function resultOf({ target, tried, fault, isDoubted }: Use): Omit<Sighting, 'target'> {
   const { witness, state, stage, reason, quote } = target ? byProbe(target) : { witness: 'inference' as const };
   if (fault !== null && !isDoubted) return { witness: 'probe', state: 'fails', stage: stageOf(fault) };
   if (state === 'fails' && witness === 'server') return { witness, state, stage, reason, quote };
+  if (target && tried.login === 'right' && deniesWrites(target))
+    return { witness: 'server', state: 'fails', stage: 'command', reason: 'writes-refused' };
   const unknown = { witness: 'inference', state: 'unknown' } as const;
   if (fault !== null) return { ...unknown, stage: stageOf(fault), reason: isOfLogin(fault) ? 'doubt' : 'unused' };
   return state === 'works' && tried.login === 'right'

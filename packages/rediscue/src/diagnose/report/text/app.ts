@@ -1,6 +1,6 @@
 import { minuteMs } from '../../../common/duration.ts';
 import { numberText } from '../../../common/number-text.ts';
-import { clean, wrap } from '../../../common/text/layout.ts';
+import { clean, place, wrap } from '../../../common/text/layout.ts';
 import type { FoundLogsFact } from '../../../facts/app.ts';
 import { errorsIn } from '../../../facts/app-entry.ts';
 import type { AppLogFact, HostedLogsFact } from '../../../facts/index.ts';
@@ -74,6 +74,12 @@ function strangeError({ running, takenAt }: Report, log: AppLogFact | undefined)
   return error && { name: error.log.replace(/^the /, 'The '), text: error.text };
 }
 
+const maxServices = 3;
+
+/** A search has found its settings, and has read its logs. */
+const isService = (name: string | null, { running }: Report): boolean =>
+  running?.apps.some((app) => app.name === name && app.uses.some(({ seenBy }) => seenBy === 'setting')) ?? false;
+
 /** A green tick is about Redis. This says what it covers of the app. */
 export function appNotSeen(report: Report, options: RenderOptions): string[] {
   const { width, startCommand } = options;
@@ -114,6 +120,12 @@ export function appNotSeen(report: Report, options: RenderOptions): string[] {
     ];
   // The verdict has said what was seen of it.
   if (app === 'works') return [];
+  const services = report.links?.filter(({ app: name, isOfProject }) => isOfProject && isService(name, report)) ?? [];
+  if (log === undefined && services.length > 0)
+    return services.slice(0, maxServices).flatMap(({ app: name, address, setting }) => {
+      const where = setting?.place ? ` (${place(setting.place)})` : '';
+      return text(`${name} is set to use ${address}${where}, but wasn't seen to run a command there.`);
+    });
   if (log === undefined && containersIn(report)?.isNamed) return text('Your app itself was not checked.');
   const running = runningApp(report);
   const byLog = '    rediscue diagnose --log app.log';

@@ -30,6 +30,12 @@ function plain(line: string): string {
     .replace(/&(quot|gt|lt|#0?39|#x27);/g, (whole, name: string) => entities[name] ?? whole);
 }
 
+/** A web server adds the request to an error. Its addresses aren't those of Redis, and its query may hold a token. */
+const withoutRequest = (line: string): string =>
+  line
+    .replace(/, client: [\w.:]{1,45}, server: .*/, (request) => /, upstream: "[^"/]{1,100}"/.exec(request)?.[0] ?? '')
+    .replace(/\[(?:client|remote) [\da-f.:]{1,51}\] |, referer: \S+$/g, '');
+
 /** `12:M 20 Nov 2026 10:00:00.123 # text`, and the forms of older servers and of Windows. */
 const serverPrefix =
   /^\s*(?:\d{1,8}:[MSCX] |\[\d{1,8}\] )(\d{1,2} \w{3}(?: \d{4})? [\d:.]{8,12}|[\dT:.+Z-]{12,35}) [#*.-] /;
@@ -100,7 +106,7 @@ export class EntrySplitter {
     if (rest === '') return;
     const origin = { ...outer, writer: prefix.writer ?? outer.writer, time: outer.time ?? prefix.time };
     const fields = fieldsOf(rest.trimStart());
-    if (fields === null) this.#takeText(plain(rest), origin);
+    if (fields === null) this.#takeText(withoutRequest(plain(rest)), origin);
     else if (isUnwrapped || !this.#unwrap(fields, origin)) this.#takeJson(fields, origin);
   }
 

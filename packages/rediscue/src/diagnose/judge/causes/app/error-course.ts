@@ -4,12 +4,13 @@ import { isOwnMachine } from '../../../../common/own-machine.ts';
 import { recoveredMs, repeatedRestarts } from '../../../../facts/app-container-state.ts';
 import { isAbove } from '../../../../facts/info.ts';
 import type { SurveyedApp } from '../../../../facts/surveyed-app.ts';
+import { isTimeOut } from '../../../../facts/time-out.ts';
 import { dueIntervals } from '../../../../redis/errors/read/interval.ts';
 import { quietIntervals } from '../../../../redis/errors/read/relapse.ts';
 import { hostAndPort } from '../../../../redis/errors/used-address.ts';
 import { placeOf } from '../declared/places.ts';
 import type { EndpointView, ProjectView } from '../define.ts';
-import { isConnectedTo, sendsCommands } from './app-clients.ts';
+import { clientsOf, isConnectedTo, isPastGreeting, sendsCommands } from './app-clients.ts';
 import { appsOf } from './apps.ts';
 import {
   ageOf,
@@ -46,6 +47,7 @@ export function courseOf(error: ReadError, project: ProjectView): Course {
   const unconfirmed = hasRecoveryLine ? 'over' : 'doubtful';
   if (reportsRedisWorks(project)) return unconfirmed;
   if (isLive) return 'ongoing';
+  if (worksSinceTimeOut(error, project)) return unconfirmed;
   // It is no longer due, so the line counts.
   if (hasRecoveryLine && cameBackAfterMs !== undefined) return 'over';
   return isRecent(error, project) && !hasChanged(error, project) ? 'recent' : unconfirmed;
@@ -77,6 +79,16 @@ function isDueAgain(error: ReadError, project: ProjectView): boolean {
     !(isServerBack(error, project) || hasServerChanged(error) || isEditedSince(error, project)) &&
     !reportsRedisWorks(project)
   );
+}
+
+/** Nobody has asked about this app, and a newer connection of it runs commands. The stall may still come back. */
+function worksSinceTimeOut(error: ReadError, project: ProjectView): boolean {
+  const { writer: app, event, targets } = error;
+  const ageMs = ageOf(error, project);
+  if (app?.isOfProject !== false || !isTimeOut(event) || ageMs <= dueIntervals * (event.everyMs ?? 0)) return false;
+  // Redis counts whole seconds.
+  const newer = clientsOf(app, targets).filter(({ ageSeconds }) => ageSeconds * 1000 < ageMs + 1000);
+  return newer.some(isPastGreeting) && targets.every((target) => stateOf(target) === 'healthy');
 }
 
 /** An app logs more while it shuts down. */

@@ -4,6 +4,7 @@ import { placeholderIn } from '../../../../common/secrets/placeholder.ts';
 import { isTimeOut } from '../../../../facts/time-out.ts';
 import { askSentinel } from '../../../../redis/errors/table/server-log.ts';
 import { hostAndPort } from '../../../../redis/errors/used-address.ts';
+import { isSearched, usesOf } from '../../links/by-setting.ts';
 import { declaredConnections, declaredServers } from '../declared/connections.ts';
 import { hasUnknownNeighbours } from '../declared/neighbours.ts';
 import { placeOf, placeText, sourceOfPart } from '../declared/places.ts';
@@ -76,7 +77,7 @@ const warningOf = ({ log, event, row, doubt }: LoggedError): string =>
 
 /** The next step. It never suggests checking a server that was just checked. */
 function nextStep({ row, log, event, address, targets, found, writer: app }: LoggedError): Action {
-  if (app?.isOfProject === false) return checkInItsFolder(app);
+  if (app?.isOfProject === false && !isSearched(app)) return checkInItsFolder(app);
   const named = hostAndPort(address ?? '');
   const scheme = event.usesTls ? 'rediss' : 'redis';
   const url = named === null ? `unix://${address}` : `${scheme}://${address}${named.port === null ? ':6379' : ''}`;
@@ -87,7 +88,7 @@ function nextStep({ row, log, event, address, targets, found, writer: app }: Log
     return fix("Check the server's files and settings on its machine", run('rediscue', 'diagnose'));
   if (targets.length === 0 && row.origin !== 'client')
     return fix("No Redis URL was found here. To check the server too, add its URL, or run this in your app's folder");
-  if (found?.unit && !found.unit.hasFailed && row.kind === 'no-auth')
+  if (found?.unit && !found.unit.hasFailed && row.kind === 'no-auth' && !(app && isSearched(app)))
     return fix(
       `Give the password to each client of ${found.unit.name}, and restart it. To find the client's line, run ` +
         "`rediscue diagnose --` with the app's start command, in its folder",
@@ -180,7 +181,10 @@ function findingOf(error: LoggedError, project: ProjectView): CauseFinding {
   const isServer = row.origin === 'server-log';
   const isPlain = doubt === null && !isServer && !isOtherAddress;
   const isLogin = row.class === 'login';
-  const setAt = isPlain && declared && placeOf(declared, isLogin ? 'password' : 'host');
+  // The settings of a server that we have found are its own, and not the app's.
+  const [ofService] = error.writer ? usesOf(error.writer, project) : [];
+  const ofTarget = declared && !declared.declared?.isSurveyed && placeOf(declared, isLogin ? 'password' : 'host');
+  const setAt = isPlain && (ofService?.setting.place ?? ofTarget);
   const title = `${row.title}${address === null ? '' : ` (${address})`}`;
   const age = ageOf(error, project);
   const { evidence, likely, step } = explainError({ ...error, attempts: attemptsFor(error, project) });

@@ -16,7 +16,7 @@ export const isStillDenied = ({ row, address }: ReadError, { socket }: RecentLog
   row.id === 'connection/socket-denied' && socket?.path === address;
 
 /** Without the PINGs that lacked a login: each diagnosis sends one, and so do many health checks. */
-function counted(at: EndpointView, code: string): number {
+export function counted(at: EndpointView, code: string): number {
   const pings = code === 'NOAUTH' ? (/rejected_calls=(\d+)/.exec(at.info('cmdstat_ping') ?? '')?.[1] ?? 0) : 0;
   return Number(/\d+/.exec(at.info(`errorstat_${code}`) ?? '')?.[0]) - Number(pings);
 }

@@ -1,11 +1,11 @@
 import { bytes, mebibyte } from '../../../../common/bytes.ts';
-import { sumOfReported } from '../../../../facts/info.ts';
 import { overriddenLimit } from '../config/mounted-file.ts';
 import { ifRaisedInVain, overriddenLine } from '../config/overridden-line.ts';
 import { defineCause, type EndpointView } from '../define.ts';
 import { debianUnit } from '../example-units.ts';
 import { changeSettings, fix, showKeys } from '../fixes/index.ts';
 import { keyCounts } from '../live/index.ts';
+import { isOverLimit, whyNothing } from './at-limit.ts';
 import { fillerOf, withLastingAdvice } from './filler.ts';
 import { keyGroups, sumOf } from './key-groups.ts';
 import { raiseLimit } from './raise-limit.ts';
@@ -18,19 +18,6 @@ function mostlyExpires(at: EndpointView): boolean {
   const groups = keyGroups(at);
   const expiring = groups.filter((each) => (each.expiring ?? 0) > each.keys * 0.9);
   return expires < keys && sumOf(expiring, 'bytes') > sumOf(groups, 'bytes') * 0.9;
-}
-
-/** Why nothing can be evicted, in a few words; null when the policy leaves keys to evict. */
-function whyNothing(at: EndpointView, policy: string | undefined): string | null {
-  if (policy === undefined) return 'nothing could be evicted';
-  if (policy === 'noeviction') return 'noeviction keeps Redis from deleting keys';
-  const expiring = keyCounts(at)?.expires;
-  if (policy.startsWith('volatile-') && expiring !== undefined && expiring * 100 < (keyCounts(at)?.keys ?? 0) + 1) {
-    return expiring === 0
-      ? `the policy ${policy} evicts only keys with a TTL, and no key has one`
-      : `the policy ${policy} evicts only keys with a TTL, and only ${expiring} have one`;
-  }
-  return null;
 }
 
 /** The limit is reached for larger writes although the probe's small one still passed. */
@@ -72,17 +59,9 @@ export default defineCause({
     const write = at.get('write');
     const used = at.infoNumber('used_memory');
     const limit = at.infoNumber('maxmemory') ?? at.configNumber('maxmemory');
-    const policy = at.info('maxmemory_policy') ?? at.config('maxmemory-policy');
-    const reason = whyNothing(at, policy);
+    const reason = whyNothing(at);
     const isRefused = write?.error === 'OOM';
-    const uncounted = sumOfReported({ get: at.info }, 'mem_not_counted_for_evict');
-    const isOver =
-      write?.state !== 'ok' &&
-      at.info('role') === 'master' &&
-      used !== undefined &&
-      limit !== undefined &&
-      limit > 0 &&
-      used - uncounted > limit;
+    const isOver = isOverLimit(at);
     const isPartly = !isRefused && !isOver && reason !== null && refusesLargeWrites(at, used, limit);
     if (!isRefused && !(reason !== null && (isOver || isPartly))) return null;
     const numbers = used !== undefined && limit ? ` (${bytes(used)} of ${bytes(limit)})` : '';

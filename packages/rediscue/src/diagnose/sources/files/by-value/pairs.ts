@@ -14,12 +14,14 @@ export interface Pair {
 
 /** Longer lines are data or generated code. */
 const maxLength = 500;
-const comment = /^(?:#|\/\/|\/?\*|;|<!--)/;
+const comment = /^(?:#|\/\/|\/?\*|;|<!--|%|--(?: |$))/;
+const commentEnds: Readonly<Record<string, string>> = { '/*': '*/', '<!--': '-->', '--[[': ']]' };
 const section = /^\[+ *"?([A-Za-z][\w.-]*)[^\]=]*\]+ *(?:[#;].*)?$/;
-const blockName = /^(?:- +)?(?:\$?\w+(?:\[["']\w+["']\])*\[)?["']?\$?([\w.-]+)["']?\]? */;
-const blockStart = /(?:(?:=>|[:=]) *(?:$|#|[{[(]|array *\(|&\S+$)|(?:"[^"]*" *)?\{)/;
-/** `redis:`, `"redis": {`, `'redis' => [`, `$caches['redis'] = [`, `redis {`, `<redis>`, `<redis host="…"/>` */
-const opening = anyPattern(new RegExp(blockName.source + blockStart.source), /^<([\w.-]+)(?:>$| )/);
+/** `redis:`, `"redis": {`, `'redis' => [`, `redis {`, `<redis>`, `<redis host="…"/>` */
+const opening = anyPattern(
+  /^(?:- +)?["']?\$?([\w.-]+)["']? *(?:(?:=>|[:=]) *(?:$|#|[{[(]|array *\(|&\S+$)|(?:"[^"]*" *)?\{)/,
+  /^<([\w.-]+)(?:>$| )/,
+);
 const assignment = /(?<![\w.-])([\w.-]+)["'\]]* *(?:=>|=|:(?!\/\/)) *(?:"([^"]*)"|'([^']*)'|([^\s"'{[(][^\s"']*))/g;
 const listOfOne = /^["']?([\w.-]+)["']? *(?:=>|[=:]) *(?:\[|array *\() *["']([^"']+)["'] *,? *[\])][,;]?$/;
 /** `define('NAME', 'value')`, `<name>value</name>`, `'name' => ['value']`, `set $name value;`, and only two words. */
@@ -39,9 +41,11 @@ export function pairsInFile(path: string, text: string): Pair[] {
   if (envFileName(basename(path))) return parseDotenv(text).map(({ name, value, line }) => ({ name, value, line }));
   const isCode = isSourceCode(path);
   const parents: { indent: number; name: string }[] = [];
-  return text.split('\n').flatMap((raw, index) => {
-    const line = raw.trim();
-    if (line === '' || raw.length > maxLength || comment.test(line)) return [];
+  return withoutBlockComments(text.split(/\r\n?|\n/)).flatMap((raw, index) => {
+    if (raw.length > maxLength) return [];
+    // `$caches['redis']['host']` is a path like any other.
+    const line = raw.trim().replace(/(?<=[\w\]])\[["']([\w.-]+)["']\]/g, '.$1');
+    if (line === '' || comment.test(line)) return [];
     const table = isCode ? undefined : section.exec(line)?.[1];
     const indent = table === undefined ? raw.search(/\S/) : -1;
     // PHP's `var_export` puts `array (` below its key.
@@ -59,6 +63,16 @@ export function pairsInFile(path: string, text: string): Pair[] {
       value,
       line: index + 1,
     }));
+  });
+}
+
+function withoutBlockComments(lines: readonly string[]): string[] {
+  let end: string | undefined;
+  return lines.map((line) => {
+    end ??= commentEnds[/^\s{0,200}(\/\*|<!--|--\[\[)/.exec(line)?.[1] ?? ''];
+    if (end === undefined) return line;
+    if (line.includes(end)) end = undefined;
+    return '';
   });
 }
 

@@ -70,7 +70,7 @@ interface Parsed<T> {
 /** The settings among these values that are about Redis. They all come from one file, or from one environment. */
 export function settingsByValue<T extends Named>(values: readonly T[], clues: Clues): ValueSetting<T>[] {
   const inside = values.flatMap((of) => {
-    const fields = /^\s*[{[]/.test(of.value) ? fieldsOf(of.name, parseJson(of.value)) : [];
+    const fields = /^\s*[{[]/.test(of.value) ? fieldsOf(of.name, parseJson(of.value)) : partsOf(of);
     return amongPlain(fields, clues).map(({ port, password, ...setting }) => ({
       ...{ ...setting, of },
       port: port && { ...port, of },
@@ -79,6 +79,13 @@ export function settingsByValue<T extends Named>(values: readonly T[], clues: Cl
   });
   const all = [...amongPlain(values, clues), ...inside];
   return inside.some(({ isCertain, host }) => isCertain && host) ? all.filter(({ isCertain }) => isCertain) : all;
+}
+
+/** The parts of `addr=cache:6379,db=0` and of `redis:host=cache:port=6379`, each named after the whole. */
+function partsOf({ name, value }: Named): Named[] {
+  const [, kind = '', list] = /^(?:(\w+):)?(\w+=.{1,500})$/.exec(value) ?? [];
+  const parts = list?.split(/[,;:](?=\w+=)/).map((part) => part.split(/=(.*)/, 2)) ?? [];
+  return parts.length < 2 ? [] : parts.map(([key, text = '']) => ({ name: `${name}.${kind}.${key}`, value: text }));
 }
 
 const maxDepth = 8;

@@ -96,7 +96,7 @@ export class LocalFiles {
       const [mayEnter, isWanted] = [walk.enters(entry.name, above), walk.wants(entry.name, above)];
       const mayFit = entry.isDirectory() ? mayEnter : isWanted || (mayEnter && !entry.isFile());
       const next = mayFit ? this.find(entry.name, folder) : null;
-      if (next?.stats.isFile() && isWanted) found.push(next);
+      if (next && isWanted && this.mayRead(next)) found.push(next);
       else if (next && mayEnter) found.push(...(await this.filesIn(next, walk, [...above, entry.name])));
     }
     return found;

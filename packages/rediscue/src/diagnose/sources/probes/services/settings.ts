@@ -66,10 +66,11 @@ export async function settingsInFiles(
 ): Promise<SearchedSettings> {
   const hint = new RegExp([namesRedis.source, ...[6379, ...clues.ports].map((port) => `\\b${port}\\b`)].join('|'), 'i');
   const found: SearchedSettings = { settings: [], files: [], mayUseTls: false };
-  for (const file of all) {
+  for (const file of all.filter((each) => files.mayRead(each))) {
     if (!(await files.mayGoOn())) break;
     const text = files.text(file);
-    const pairs = hint.test(`${basename(file.path)} ${text}`) ? pairsInFile(file.path, text) : [];
+    const mayHave = hint.test(`${basename(file.path)} ${text}`) || clues.sockets?.some((path) => text.includes(path));
+    const pairs = mayHave ? pairsInFile(file.path, text) : [];
     const values = pairs.map(
       ({ name, value, line }): Value => ({ name, value, source: 'file', places: [{ file: file.path, line }] }),
     );

@@ -56,6 +56,10 @@ const isTypedOnly = ({ targets }: ProjectView): boolean =>
 export const codesOfService = (name: string | undefined, project: ProjectView): CauseCode[] =>
   faultsOf(project).flatMap(({ app, fault, isDoubted }) => (app.name === name && !isDoubted ? codes[fault] : []));
 
+/** The line to change. */
+const writtenOf = ({ fault, setting }: Faulty): Pick<Use['setting'], 'name' | 'place'> =>
+  ((fault === 'wrong' || fault === 'unwanted') && setting.password) || setting;
+
 type Said = Pick<CauseFinding, 'summary' | 'remedies'>;
 
 const deadEnds: Partial<Record<Fault, string>> = {
@@ -88,9 +92,7 @@ function saidOf(same: readonly [Faulty, ...Faulty[]], own: ComparedApp | undefin
   const [{ fault, address, setting, tried, target, app }] = same;
   const names = [...new Set(same.map((each) => each.app.name))];
   const [who, is, has] = [listedFew(names), ...(names.length === 1 ? ['is', 'has'] : ['are', 'have'])];
-  const written = same.map((each) =>
-    fault === 'wrong' || fault === 'unwanted' ? (each.setting.password ?? each.setting) : each.setting,
-  );
+  const written = same.map(writtenOf);
   const settings = listedFew(written.map(({ name }) => name));
   const restarts = names.flatMap((name) => reload({ declared: undefined, app: name }, [setting]));
   const edit = (title: string): Action =>
@@ -154,9 +156,7 @@ function findingOf(same: readonly [Faulty, ...Faulty[]], project: ProjectView): 
     severity: isCertain ? 'critical' : 'warning',
     summary: sentences(summary, isDoubted && doubt),
     evidence: 'foundSettings',
-    where: same.map((each) =>
-      fault === 'wrong' || fault === 'unwanted' ? each.setting.password?.place : each.setting.place,
-    ),
+    where: same.map((each) => writtenOf(each).place),
     concerns: target?.entries.map(({ subject }) => subject) ?? [],
     // It is this app's own fault, and explains only the errors that name it.
     explainsNothing: true,

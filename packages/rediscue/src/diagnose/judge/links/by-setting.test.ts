@@ -1,0 +1,75 @@
+import { expect, test } from 'vitest';
+import { plainApp } from '../../../facts/app-entry.ts';
+import type { Tried } from '../../../facts/found-settings.ts';
+import type { SurveyedApp } from '../../../facts/surveyed-app.ts';
+import { unknownServer } from '../../survey/servers/server.ts';
+import { type EndpointExample, type ExampleFacts, exampleFacts } from '../causes/examples.ts';
+import { connected, judged, withClient } from './running.fixture.ts';
+
+const [address, server] = ['127.0.0.1:6379', 'redis-server.service'];
+const right: Tried = { reach: 'server', server, login: 'right', part: 'address' };
+const closed: Tried = { reach: 'closed-port', server: null, login: 'unknown', part: 'address' };
+
+interface Machine {
+  app?: Partial<SurveyedApp>;
+  redis?: EndpointExample;
+  hasServer?: boolean;
+}
+
+/** A server on which `mail.service` has these settings. */
+function verdict(all: readonly Tried[], { app = {}, redis = {}, hasServer = true }: Machine = {}): string {
+  const settings = all.map((tried, index) => ({
+    ...{ name: 'url', source: 'file', place: { file: '/etc/mail/main.conf', line: index + 1 }, isCertain: true },
+    ...{ host: '127.0.0.1', port: tried.server ? 6379 : 6380, hostAt: null, portAt: null, password: null, tried },
+  }));
+  const searched = { variables: true, arguments: true, files: [], moreFiles: 0, isCutShort: false };
+  const servers = [{ ...unknownServer(), runner: 'unit', name: server, state: 'running', checkedAt: [address] }];
+  const mail = plainApp('unit', 'mail.service', { isOfProject: false, isSetToUseRedis: true, connections: [], ...app });
+  const machine = {
+    apps: { apps: [mail], isOfMachine: true },
+    survey: { servers: hasServer ? servers : [] },
+    foundSettings: {
+      apps: [{ app: mail.name, program: null, hasOwnNetwork: false, settings, searched, server: null }],
+    },
+  };
+  const endpoints = { [address]: { target: { isSurveyed: true }, write: { state: 'not-asked' }, ...redis } };
+  const { mark, exit, rootCauses } = judged(exampleFacts({ endpoints, machine } as ExampleFacts));
+  const codes = rootCauses.filter(({ where }) => where[0]?.file === '/etc/mail/main.conf');
+  return [mark, exit, ...codes.map(({ code, severity }) => `${severity}:${code}`)].join(' ');
+}
+
+const refusals = (count: number): EndpointExample => ({ info: { value: { errorstat_NOAUTH: `count=${count}` } } });
+
+test.each<[string, Tried[], Machine, string]>([
+  ['leads to the server', [right], {}, 'works 0'],
+  ['leads nowhere', [closed], {}, 'fails 1 critical:config/wrong-port'],
+  ['leads nowhere, beside one that works', [right, closed], {}, 'unknown 0 warning:config/wrong-port'],
+  [
+    'leads nowhere, but the app is connected',
+    [closed],
+    { app: connected, redis: withClient() },
+    'unknown 0 warning:config/wrong-port',
+  ],
+  ['leads nowhere, on a machine without Redis', [closed], { hasServer: false }, 'unknown 0 warning:config/wrong-port'],
+  ['leads to another machine', [{ ...closed, reach: 'other-machine' }], {}, 'unknown 0'],
+  ['has a wrong password', [{ ...right, login: 'wrong' }], {}, 'fails 1 critical:auth/password-wrong'],
+  ["has a password that can't be compared", [{ ...right, login: 'unknown' }], {}, 'unknown 0'],
+  [
+    'has no password',
+    [{ ...right, login: 'missing' }],
+    { redis: refusals(2) },
+    'unknown 0 warning:auth/password-missing',
+  ],
+  [
+    'has no password, and Redis has refused many commands',
+    [{ ...right, login: 'missing' }],
+    { redis: refusals(90) },
+    'fails 1 critical:auth/password-missing',
+  ],
+  [
+    'belongs to a service that has failed',
+    [right],
+    { app: { state: 'crashed' }, redis: { clients: { value: { groups: [] } } } },
+    'unknown 0',
+  ],
+])('a setting that %s', (_, settings, machine, expected) => expect(verdict(settings, machine)).toBe(expected));
