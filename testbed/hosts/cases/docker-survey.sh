@@ -190,7 +190,7 @@ row_one_service_twice() {
   within 20 docker exec b-store-1 redis-cli config set maxmemory 1 || broken "no Redis"
   reports 1 'b-store-1:6379.*memory is full'
   paste_fix
-  needs_host=yes reports 0 'All 2 Redis targets are working'
+  needs_host=yes reports 0 'Redis works, but no app is connected to it'
 }
 
 row_one_known_service_twice() {

@@ -20,5 +20,8 @@ export async function addSurvey(facts: Facts, { survey, request, chosen, closed 
 function dropOtherProjects({ facts }: Facts): void {
   for (const { data } of factsOf(facts, 'survey'))
     data.servers = data.servers.filter(({ isOfProject, checkedAt }) => isOfProject || checkedAt.length > 0);
+  const others = factsOf(facts, 'apps').flatMap(({ data }) => data.apps.filter(({ isOfProject }) => !isOfProject));
+  for (const { data } of factsOf(facts, 'foundSettings'))
+    data.apps = data.apps.filter(({ app }) => !others.some(({ name }) => name === app));
   for (const { data } of factsOf(facts, 'apps')) data.apps = data.apps.filter(({ isOfProject }) => isOfProject);
 }

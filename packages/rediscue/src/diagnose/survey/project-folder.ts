@@ -20,6 +20,8 @@ const hasProject = (folder: string): boolean =>
 /** The folder in which the diagnosis runs. */
 export interface ProjectFolder {
   isProject: boolean;
+  /** Such as a home folder. What is below it belongs to many projects. */
+  isShared: boolean;
   /** Whether something that runs in this path, or mounts it, belongs to the project. */
   has(path: string | null | undefined): boolean;
 }
@@ -29,6 +31,7 @@ export function projectFolder(given: string): ProjectFolder {
   const isProject = hasProject(folder);
   return {
     isProject,
+    isShared: isShared(folder),
     has(path) {
       if (!path) return false;
       const real = realFolder(path);

@@ -2,6 +2,7 @@ import type { Target } from '../../redis/target/index.ts';
 import type { AppSettings } from '../sources/files/app/index.ts';
 import type { Sources } from '../sources/index.ts';
 import type { ProbeOptions } from '../sources/probes/context.ts';
+import { hasSystemd } from '../sources/probes/systemd/units.ts';
 import type { AppSearch } from '../survey/apps/index.ts';
 import type { Survey } from '../survey/index.ts';
 import { settingsOf } from './app-settings.ts';
@@ -24,15 +25,16 @@ export const noApp: AppSide = { settings: async () => null, search: {} };
 
 /** An app of this machine, or of the cluster. */
 export function appHere(
-  { layers, model }: ChosenTargets,
+  { layers, model, targets: chosen }: ChosenTargets,
   request: TargetRequest,
   { cluster, process: named }: Sources,
   survey: Survey | undefined,
 ): AppSide {
   const podLogs = cluster && model && (() => cluster.appLogs(model.targets));
+  // A checkout below the home folder must not hide the services of a server.
+  const scope = survey?.project.isShared && chosen.length > 0 && hasSystemd() ? 'machine' : 'project';
   // A typed target may be used by an app of any project.
-  const ofProject = survey &&
-    request.targets.length === 0 && { scope: 'project' as const, processes: survey.processes() };
+  const ofProject = survey && request.targets.length === 0 && ({ scope, processes: survey.processes() } as const);
   return {
     settings: (targets) => settingsOf(configuredApp(request.config), layers, targets, request, model, podLogs),
     search: { ...(survey && { survey }), ...ofProject, ...(named && { processes: Promise.resolve(named) }) },

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { plainApp } from '../../../facts/app-entry.ts';
-import type { Tried } from '../../../facts/found-settings.ts';
+import type { FoundSetting, Tried } from '../../../facts/found-settings.ts';
 import type { SurveyedApp } from '../../../facts/surveyed-app.ts';
 import { unknownServer } from '../../survey/servers/server.ts';
 import { type EndpointExample, type ExampleFacts, exampleFacts } from '../causes/examples.ts';
@@ -14,13 +14,15 @@ interface Machine {
   app?: Partial<SurveyedApp>;
   redis?: EndpointExample;
   hasServer?: boolean;
+  setting?: Partial<FoundSetting>;
 }
 
 /** A server on which `mail.service` has these settings. */
-function verdict(all: readonly Tried[], { app = {}, redis = {}, hasServer = true }: Machine = {}): string {
+function verdict(all: readonly Tried[], { app = {}, redis = {}, hasServer = true, setting }: Machine = {}): string {
   const settings = all.map((tried, index) => ({
     ...{ name: 'url', source: 'file', place: { file: '/etc/mail/main.conf', line: index + 1 }, isCertain: true },
     ...{ host: '127.0.0.1', port: tried.server ? 6379 : 6380, hostAt: null, portAt: null, password: null, tried },
+    ...setting,
   }));
   const searched = { variables: true, arguments: true, files: [], moreFiles: 0, isCutShort: false };
   const servers = [{ ...unknownServer(), runner: 'unit', name: server, state: 'running', checkedAt: [address] }];
@@ -38,7 +40,10 @@ function verdict(all: readonly Tried[], { app = {}, redis = {}, hasServer = true
   return [mark, exit, ...codes.map(({ code, severity }) => `${severity}:${code}`)].join(' ');
 }
 
-const refusals = (count: number): EndpointExample => ({ info: { value: { errorstat_NOAUTH: `count=${count}` } } });
+const refusals = (count: number, command = 'get'): EndpointExample => ({
+  info: { value: { errorstat_NOAUTH: `count=${count}`, [`cmdstat_${command}`]: `calls=1,rejected_calls=${count}` } },
+});
+const wrongpass = { error: 'reply/wrongpass', namesRedis: true, text: 'WRONGPASS', at: null, log: 'error.log' };
 
 test.each<[string, Tried[], Machine, string]>([
   ['leads to the server', [right], {}, 'works 0'],
@@ -51,6 +56,25 @@ test.each<[string, Tried[], Machine, string]>([
     'unknown 0 warning:config/wrong-port',
   ],
   ['leads nowhere, on a machine without Redis', [closed], { hasServer: false }, 'unknown 0 warning:config/wrong-port'],
+  ['is the default of a template', [closed], { setting: { port: 6379 } }, 'unknown 0 warning:config/wrong-port'],
+  [
+    'has changed since the start',
+    [right],
+    { setting: { isUnloaded: true } },
+    'unknown 0 warning:config/change-not-applied',
+  ],
+  [
+    'has no password, and Redis has refused an exporter',
+    [{ ...right, login: 'missing' }],
+    { redis: refusals(90, 'info') },
+    'unknown 0 warning:auth/password-missing',
+  ],
+  [
+    "has a wrong password that is refused, beside another site's connection",
+    [right, { ...right, login: 'wrong' }],
+    { app: { ...connected, errors: [wrongpass] }, redis: withClient() },
+    'fails 1 critical:auth/password-wrong',
+  ],
   ['leads to another machine', [{ ...closed, reach: 'other-machine' }], {}, 'unknown 0'],
   ['has a wrong password', [{ ...right, login: 'wrong' }], {}, 'fails 1 critical:auth/password-wrong'],
   ["has a password that can't be compared", [{ ...right, login: 'unknown' }], {}, 'unknown 0'],

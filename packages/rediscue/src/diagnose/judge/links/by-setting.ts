@@ -6,12 +6,14 @@ import { clientsAt, clientsOf, isLoggedIn, isPastGreeting } from '../causes/app/
 import { counted } from '../causes/app/service-errors.ts';
 import { denials, isRepeated } from '../causes/auth/acl-rules.ts';
 import { callsOf } from '../causes/live/index.ts';
-import type { ProjectView, TargetView } from '../causes/view.ts';
+import type { EndpointView, ProjectView, TargetView } from '../causes/view.ts';
 import { byProbe } from './by-probe.ts';
 import { byServer, wasEverRefused } from './by-server.ts';
 import type { Sighting } from './sighting.ts';
 
-export type Fault = Exclude<Tried['reach'] | Tried['login'], 'server' | 'other-machine' | 'unknown' | 'right'>;
+export type Fault =
+  | Exclude<Tried['reach'] | Tried['login'], 'server' | 'other-machine' | 'unknown' | 'right'>
+  | 'unloaded';
 
 /** One setting of one service. */
 export interface Use {
@@ -51,6 +53,13 @@ function faultOf({ reach, login }: Tried, target: TargetView | null): Fault | nu
 const isOfLogin = (fault: Fault): boolean => fault === 'wrong' || fault === 'missing' || fault === 'unwanted';
 
 const manyRefusals = 10;
+/** Exporters and health checks send these. */
+const ofMonitors = /^cmdstat_(?:ping|info|config|client|slowlog|latency|command|hello|select|cluster|memory|role|acl)/;
+
+const refusedForData = (at: EndpointView): number =>
+  Object.entries(at.value('info') ?? {})
+    .filter(([name]) => name.startsWith('cmdstat_') && !ofMonitors.test(name))
+    .reduce((sum, [, text]) => sum + Number(/rejected_calls=(\d+)/.exec(text)?.[1] ?? 0), 0);
 
 /**
  * NOAUTH has no time and no client. It confirms a missing password if it fits the last command of the app's own
@@ -58,7 +67,10 @@ const manyRefusals = 10;
  */
 function countsRefusals(app: SurveyedApp, { entries }: TargetView): boolean {
   return entries.some((at) => {
-    const [refusals, clients] = [counted(at, 'NOAUTH'), clientsAt(app, at).filter(isPastGreeting)];
+    const [refusals, clients] = [
+      Math.min(counted(at, 'NOAUTH'), refusedForData(at)),
+      clientsAt(app, at).filter(isPastGreeting),
+    ];
     if (clients.length > 0)
       return refusals > 0 && clients.some(({ command }) => wasEverRefused(command.toLowerCase(), at));
     return refusals >= Math.max(manyRefusals, (callsOf(at, 'auth') ?? 0) + (callsOf(at, 'hello') ?? 0));
@@ -89,16 +101,21 @@ export function usesOf(app: SurveyedApp, project: ProjectView): Use[] {
     app.errors.some(({ error }) => /^reply\/(?:noauth|wrongpass|no-password)/.test(error ?? ''));
   const hasServer = (machine.get('survey')?.servers.length ?? 0) > 0;
   return all.map((use) => {
-    const { fault, address, target } = use;
+    const { fault, address, target, setting } = use;
+    if (fault === null && setting.isUnloaded && target && !hasLoggedIn)
+      return { ...use, fault: 'unloaded', isDoubted: true };
     if (fault === null) return { ...use, isDoubted: false };
     const mayUseOther = all.some((other) => other.fault === null);
     const isConfirmed =
       isRefused || (!mayUseOther && (fault !== 'missing' || (!!target && countsRefusals(app, target))));
-    if (isOfLogin(fault)) return { ...use, isDoubted: hasLoggedIn || !isConfirmed };
+    // One service may run several sites, and a connection that works may be another one's.
+    if (isOfLogin(fault)) return { ...use, isDoubted: !isConfirmed || (hasLoggedIn && !mayUseOther) };
     const isLogged = app.uses.some((each) => each.seenBy === 'error' && each.address === address);
     const isConnected = (app.connections?.length ?? 0) > 0;
-    // A package may ship a default that nobody uses.
-    return { ...use, isDoubted: !isLogged && (isConnected || mayUseOther || !hasServer) };
+    // Packages and templates ship this one, also for programs that don't use Redis.
+    const isDefault =
+      setting.source === 'file' && /^(?:localhost|127\.0\.0\.1):6379$/.test(address) && !setting.password;
+    return { ...use, isDoubted: !isLogged && (isConnected || mayUseOther || isDefault || !hasServer) };
   });
 }
 
@@ -127,7 +144,7 @@ function resultOf({ target, tried, fault, isDoubted }: Use): Omit<Sighting, 'tar
   if (target && tried.login === 'right' && deniesWrites(target))
     return { witness: 'server', state: 'fails', stage: 'command', reason: 'writes-refused' };
   const unknown = { witness: 'inference', state: 'unknown' } as const;
-  if (fault !== null) return { ...unknown, stage: stageOf(fault), reason: isOfLogin(fault) ? 'doubt' : 'unused' };
+  if (fault !== null) return { ...unknown, stage: stageOf(fault), reason: target ? 'doubt' : 'unused' };
   return state === 'works' && tried.login === 'right'
     ? { witness: 'probe', state, stage: 'none' }
     : { ...unknown, stage: tried.reach === 'server' ? 'login' : 'address', reason: 'not-checked' };

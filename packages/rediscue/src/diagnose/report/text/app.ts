@@ -121,11 +121,15 @@ export function appNotSeen(report: Report, options: RenderOptions): string[] {
   // The verdict has said what was seen of it.
   if (app === 'works') return [];
   const services = report.links?.filter(({ app: name, isOfProject }) => isOfProject && isService(name, report)) ?? [];
+  // A setting that is in doubt has a warning of its own.
   if (log === undefined && services.length > 0)
-    return services.slice(0, maxServices).flatMap(({ app: name, address, setting }) => {
-      const where = setting?.place ? ` (${place(setting.place)})` : '';
-      return text(`${name} is set to use ${address}${where}, but wasn't seen to run a command there.`);
-    });
+    return services
+      .filter(({ reason }) => reason !== 'doubt' && reason !== 'unused')
+      .slice(0, maxServices)
+      .flatMap(({ app: name, address, setting }) => {
+        const where = setting?.place ? ` (${place(setting.place)})` : '';
+        return text(`${name} is set to use ${address}${where}, but wasn't seen to run a command there.`);
+      });
   if (log === undefined && containersIn(report)?.isNamed) return text('Your app itself was not checked.');
   const running = runningApp(report);
   const byLog = '    rediscue diagnose --log app.log';

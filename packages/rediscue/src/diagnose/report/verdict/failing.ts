@@ -68,9 +68,9 @@ function serversText(report: Report, failing: readonly Link[]): string {
   return hurt > 0 && hurt < all && !isInPlace ? `${hurt} of ${all} Redis servers` : 'Redis';
 }
 
-/** The settings of another project's app are shown, and decide nothing. */
-const counts = ({ state, isOfProject, witness }: Link): boolean =>
-  state === 'fails' && (isOfProject || witness !== 'probe');
+/** Another project's app leads only if it was seen to fail itself. */
+const counts = ({ state, isOfProject, witness, client }: Link): boolean =>
+  state === 'fails' && (isOfProject || witness === 'app' || client !== undefined);
 
 export function failingLink(report: Report): Said | null {
   const failing = report.status === 'healthy' ? [] : linksIn(report, counts);

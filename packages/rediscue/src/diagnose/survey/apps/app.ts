@@ -10,6 +10,7 @@ import type { Search } from '../../sources/probes/app/found-logs.ts';
 import type { ProbeContext } from '../../sources/probes/context.ts';
 import type { Socket } from '../../sources/probes/running/system.ts';
 import type { InspectedContainer } from '../../sources/probes/runtime/inspect.ts';
+import type { Service } from '../../sources/probes/services/list.ts';
 import type { SearchedSettings } from '../../sources/probes/services/settings.ts';
 
 /** What an app's runner knows about its settings. It holds secrets. */
@@ -33,7 +34,7 @@ export interface FoundApp {
   openLogs?(): Promise<string[]>;
   given(): Promise<GivenByRunner>;
   /** What the search of a service has found, if no target stands for its settings. */
-  searched?: SearchedSettings & { unit: Unit };
+  searched?: SearchedSettings & { unit: Unit; service: Service };
   /** Its processes on this machine. */
   pids?(): readonly number[];
   /** Null: they can't be seen. */

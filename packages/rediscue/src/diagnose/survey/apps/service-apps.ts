@@ -6,7 +6,7 @@ import type { Unit } from '../../../facts/unit.ts';
 import { errorsInFile, hasFailed, type Search, startMs, withUnit } from '../../sources/probes/app/found-logs.ts';
 import type { ProbeContext } from '../../sources/probes/context.ts';
 import { LocalFiles } from '../../sources/probes/services/local-files.ts';
-import { hasAddress, type SearchedSettings } from '../../sources/probes/services/settings.ts';
+import { hasAddress } from '../../sources/probes/services/settings.ts';
 import type { InstalledService } from '../../sources/probes/systemd/app-units.ts';
 import { showUnits } from '../../sources/probes/systemd/units.ts';
 import type { ProjectFolder } from '../project-folder.ts';
@@ -38,7 +38,7 @@ export async function withServices(
     if (unit === undefined) return [];
     const known = installed.find(({ fact }) => fact.name === unit.name);
     const app = known ?? unitApp(unit, asInstalled(each, folder), context.options.project, context.signal);
-    if (!(app.fact.isOfProject && hasDeclared)) addSettings(app, { ...each.searched, unit });
+    if (!(app.fact.isOfProject && hasDeclared)) addSettings(app, { ...each.searched, unit, service: each.service });
     addLogs(app, unit, each, known === undefined);
     return app;
   });
@@ -58,18 +58,25 @@ function isOwn({ service, searched, webRoots }: FoundService, project: ProjectFo
 }
 
 function asInstalled(found: FoundService, project: ProjectFolder): InstalledService {
-  const { name, command, commandAt, layers, variables, processes, folder } = found.service;
+  const { name, command, commandAt, layers, processes, folder } = found.service;
   const working = [...found.webRoots.map(({ path }) => path), folder, ...processes.map((each) => each.folder)];
   const files = new LocalFiles(0);
   return {
-    ...{ name, command, commandAt, layers, targets: [], variables: variables ?? [] },
+    ...{
+      name,
+      command,
+      commandAt,
+      layers,
+      targets: [],
+      variables: processes.flatMap(({ variables }) => variables ?? []),
+    },
     folder: working.flatMap((path) => (path && files.find(path)?.path) || []).find((path) => path !== '/') ?? '/',
     place: isOwn(found, project) ? 'here' : 'elsewhere',
     isSetToUseRedis: hasAddress(found.searched),
   };
 }
 
-function addSettings(app: UnitApp, searched: SearchedSettings & { unit: Unit }): void {
+function addSettings(app: UnitApp, searched: NonNullable<UnitApp['searched']>): void {
   const uses = searched.settings.flatMap(({ of, host, port, password }): AppUse | [] => {
     if (host === null) return [];
     const address = host.startsWith('/') ? host : addressText({ host, port: port?.number ?? 6379 });
@@ -106,7 +113,7 @@ function addLogs(app: UnitApp, unit: Unit, { logs, searched }: FoundService, isP
     const [ofJournal, ...ofFiles] = await Promise.all([readJournal(search, context), ...read]);
     const mayQuote = !isPackaged || (app.fact.state === 'crashed' && app.fact.isSetToUseRedis);
     for (const { log } of [...(mayQuote ? [] : ofJournal), ...ofFiles.flat()])
-      if (!(log.lastUnknown?.namesRedis && app.fact.isSetToUseRedis)) delete log.lastUnknown;
+      if (!log.lastUnknown?.namesRedis) delete log.lastUnknown;
     return [...ofJournal, ...ofFiles.flat()];
   };
 }

@@ -7,6 +7,7 @@ import { type Fields, fieldsOf, jsonEntry } from './json-entry.ts';
 import { LineSplitter } from './lines.ts';
 import { prefixOf } from './prefix.ts';
 import { timeIn } from './time.ts';
+import { isAboutPath, withoutRequest } from './web-server.ts';
 
 const isDecorated = /[\0\x1b\u00a0\u2018\u2019\u201c\u201d\ufeff]|&(?:#|quot|gt|lt)|\\["']|\[[\d;]{1,12}m/;
 const entities: Readonly<Record<string, string>> = {
@@ -29,12 +30,6 @@ function plain(line: string): string {
     .replaceAll('\u00a0', ' ')
     .replace(/&(quot|gt|lt|#0?39|#x27);/g, (whole, name: string) => entities[name] ?? whole);
 }
-
-/** A web server adds the request to an error. Its addresses aren't those of Redis, and its query may hold a token. */
-const withoutRequest = (line: string): string =>
-  line
-    .replace(/, client: [\w.:]{1,45}, server: .*/, (request) => /, upstream: "[^"/]{1,100}"/.exec(request)?.[0] ?? '')
-    .replace(/\[(?:client|remote) [\da-f.:]{1,51}\] |, referer: \S+$/g, '');
 
 /** `12:M 20 Nov 2026 10:00:00.123 # text`, and the forms of older servers and of Windows. */
 const serverPrefix =
@@ -103,7 +98,7 @@ export class EntrySplitter {
     const prefix = prefixOf(colourless);
     this.platform ??= prefix.platform;
     const rest = colourless.slice(prefix.length).trimEnd();
-    if (rest === '') return;
+    if (rest === '' || isAboutPath(rest)) return;
     const origin = { ...outer, writer: prefix.writer ?? outer.writer, time: outer.time ?? prefix.time };
     const fields = fieldsOf(rest.trimStart());
     if (fields === null) this.#takeText(withoutRequest(plain(rest)), origin);

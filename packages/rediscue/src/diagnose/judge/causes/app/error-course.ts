@@ -81,14 +81,16 @@ function isDueAgain(error: ReadError, project: ProjectView): boolean {
   );
 }
 
-/** Nobody has asked about this app, and a newer connection of it runs commands. The stall may still come back. */
+/** Nobody has asked about this app, and it goes on without the error. The stall may still come back. */
 function worksSinceTimeOut(error: ReadError, project: ProjectView): boolean {
   const { writer: app, event, targets } = error;
   const ageMs = ageOf(error, project);
   if (app?.isOfProject !== false || !isTimeOut(event) || ageMs <= dueIntervals * (event.everyMs ?? 0)) return false;
   // Redis counts whole seconds.
   const newer = clientsOf(app, targets).filter(({ ageSeconds }) => ageSeconds * 1000 < ageMs + 1000);
-  return newer.some(isPastGreeting) && targets.every((target) => stateOf(target) === 'healthy');
+  return (
+    (newer.some(isPastGreeting) || goesOnWithout(error)) && targets.every((target) => stateOf(target) === 'healthy')
+  );
 }
 
 /** An app logs more while it shuts down. */

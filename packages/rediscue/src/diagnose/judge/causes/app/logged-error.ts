@@ -25,7 +25,7 @@ import { eventPlaces, eventText, follow, isGiven, lineText, stateOf, usedEndpoin
 import { hostedErrors, hostedFinding } from './hosted-errors.ts';
 import { loggedErrors, namesOf, wentToDefaultBroker } from './logged-errors.ts';
 import { difference, isClientDefault, pingText, sentences } from './logged-words.ts';
-import { checkInItsFolder } from './not-connected.ts';
+import { checkInItsFolder, hasUnreadFolder } from './not-connected.ts';
 import { inOtherEnvironment } from './other-environment.ts';
 import { repeatedErrors } from './repeated-errors.ts';
 import { pastState } from './server-since.ts';
@@ -77,7 +77,7 @@ const warningOf = ({ log, event, row, doubt }: LoggedError): string =>
 
 /** The next step. It never suggests checking a server that was just checked. */
 function nextStep({ row, log, event, address, targets, found, writer: app }: LoggedError): Action {
-  if (app?.isOfProject === false && !isSearched(app)) return checkInItsFolder(app);
+  if (app && hasUnreadFolder(app)) return checkInItsFolder(app);
   const named = hostAndPort(address ?? '');
   const scheme = event.usesTls ? 'rediss' : 'redis';
   const url = named === null ? `unix://${address}` : `${scheme}://${address}${named.port === null ? ':6379' : ''}`;

@@ -130,9 +130,9 @@ function read(
     writer: app,
     ...(found && { found }),
   };
-  if (app?.isOfProject === false)
-    return { ...error, targets: own.filter((each) => isUsedBy(app, each, error)), isOtherAddress: false };
-  return found ? withOwnSocket(error, project) : error;
+  const tied = found ? withOwnSocket(error, project) : error;
+  if (app?.isOfProject !== false) return tied;
+  return { ...error, targets: tied.targets.filter((each) => isUsedBy(app, each, error)), isOtherAddress: false };
 }
 
 /** Seen from another folder, an app may use any Redis. Without its address, the server's counters show which. */

@@ -35,15 +35,18 @@ export function unconnectedApps(project: ProjectView): SurveyedApp[] {
   );
 }
 
-/** From another folder, its settings aren't read. */
+/** A diagnosis in its own folder would read more of it. */
+export const hasUnreadFolder = (app: SurveyedApp): boolean =>
+  !app.isOfProject && !isSearched(app) && (app.runner !== 'unit' || app.isSetToUseRedis);
+
 export const checkInItsFolder = (app: SurveyedApp): Action =>
   app.folder === null
     ? fix(`Check the settings of ${appName(app)}`, run('rediscue', 'diagnose', '--container', app.name))
     : fix(`Check the settings of ${appName(app)}`, run('rediscue', 'diagnose', '--project', app.folder));
 
 function nextStep(app: SurveyedApp, error: AppError | undefined, { machine }: ProjectView): Action {
-  const { runner, name, isOfProject } = app;
-  if (!isOfProject && !isSearched(app)) return checkInItsFolder(app);
+  const { runner, name } = app;
+  if (hasUnreadFolder(app)) return checkInItsFolder(app);
   if (runner === 'container')
     return fix('Read its log', run(machine.get('appContainers')?.runtime ?? 'docker', 'logs', '--tail', '50', name));
   if (runner === 'unit') return fix('Read its log', run('sudo', 'journalctl', '--unit', name, '--lines', '50'));

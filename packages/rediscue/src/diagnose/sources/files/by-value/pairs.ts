@@ -24,11 +24,15 @@ const opening = anyPattern(
 );
 const assignment = /(?<![\w.-])([\w.-]+)["'\]]* *(?:=>|=|:(?!\/\/)) *(?:"([^"]*)"|'([^']*)'|([^\s"'{[(][^\s"']*))/g;
 const listOfOne = /^["']?([\w.-]+)["']? *(?:=>|[=:]) *(?:\[|array *\() *["']([^"']+)["'] *,? *[\])][,;]?$/;
-/** `define('NAME', 'value')`, `<name>value</name>`, `'name' => ['value']`, `set $name value;`, and only two words. */
+/**
+ * `define('NAME', 'value')`, `<name>value</name>`, `'name' => ['value']`, `call('name', 'a=1;b=2')`,
+ * `set $name value;`, and a line of only two words.
+ */
 const otherForms = [
   /^define\( *["']([\w.-]+)["'] *, *["']?([^"')]*)/,
   /^<([\w.-]+)>([^<]+)<\//,
   listOfOne,
+  /^\w+\( *["']([\w.-]+)["'].*, *["'](\w+=[^"']+)["'] *\)/,
   /^(?:set +\$)?([\w.-]+)\s+["']?([^\s"'=:;][^\s"';]*)["']?;$/,
   /^([\w.-]+) +["']?([^\s"'=:][^\s"']*)["']?$/,
 ];
@@ -44,7 +48,10 @@ export function pairsInFile(path: string, text: string): Pair[] {
   return withoutBlockComments(text.split(/\r\n?|\n/)).flatMap((raw, index) => {
     if (raw.length > maxLength) return [];
     // `$caches['redis']['host']` is a path like any other.
-    const line = raw.trim().replace(/(?<=[\w\]])\[["']([\w.-]+)["']\]/g, '.$1');
+    const line = raw
+      .trim()
+      .replace(/(?<=[\w\]])\[["']([\w.-]+)["']\]/g, '.$1')
+      .replace(/^environment *= *(?=\w+=)/i, '');
     if (line === '' || comment.test(line)) return [];
     const table = isCode ? undefined : section.exec(line)?.[1];
     const indent = table === undefined ? raw.search(/\S/) : -1;

@@ -11,7 +11,8 @@ const tools = anyPattern(
   /^-?(?:(?:ba|da|z|k|t?c|fi|a)?sh|nu|pwsh|busybox|tmux.*|screen|sudo|sleep|tail|tee|less|git|make)$/,
   /^(?:[gn]?vim?(?:\..*)?|nano|emacs.*|hx|zed|code|cursor|idea|electron)$/,
   /^(?:(?:redis|valkey|keydb)-(?:cli|server|sentinel|benchmark|check-.*|commander)|iredis|redis_exporter)$/,
-  /^(?:ssh|socat|nc(?:\..*)?|ncat|telnet|stunnel\d?|haproxy|kubectl|docker.*|podman)$/,
+  /^(?:ssh|socat|nc(?:\..*)?|ncat|telnet|stunnel\d?|haproxy|kubectl|podman)$/,
+  /^docker(?:d|-(?:compose|proxy|init|buildx|desktop|credential-.*))?$/,
   /^(?:pytest|unittest|jest|vitest|mocha|rspec|phpunit)$/,
 );
 const ofEditor = /\/\.(?:vscode|cursor)[\w-]*\/|^\/Applications\/|JetBrains|lang(?:uage)?-?server/;

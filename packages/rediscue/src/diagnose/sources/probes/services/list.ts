@@ -1,5 +1,5 @@
 import { basename } from 'node:path';
-import { argumentsOf, linkOf, processIds, procPath, readProc, statusOf } from '../../../../common/os/proc.ts';
+import { argumentsOf, linkOf, processIds, procPath, readProc, statOf, statusOf } from '../../../../common/os/proc.ts';
 import type { FilePlace } from '../../../../facts/index.ts';
 import type { Files, VariableLayer } from '../../files/reading.ts';
 import { programOf } from '../../files/systemd/program.ts';
@@ -17,6 +17,9 @@ interface ServiceProcess {
   /** Null: this user may not see it. */
   folder: string | null;
   identity: Identity | null;
+  /** Null: they can't be seen, or it has overwritten them with its title. */
+  variables: string[] | null;
+  startedAtMs: number | null;
 }
 
 /** A service of systemd that runs, or has failed. It holds secrets. */
@@ -31,12 +34,12 @@ export interface Service {
   layers: VariableLayer[];
   folder: string | null;
   user: Identity | null;
-  /** The real variables of its first process. Null: they can't be seen, or it has overwritten them with its title. */
-  variables: string[] | null;
+  /** Its unit may keep it from the network, or from sockets. */
+  isConfined: { tcp: boolean; socket: boolean };
 }
 
 const unitFolders = ['/etc', '/run', '/usr/local/lib', '/usr/lib', '/lib'].map((each) => `${each}/systemd/system`);
-const maxProcesses = 8;
+const maxProcesses = 24;
 
 /** All that may be an app, whatever their programs are. */
 export async function listServices(files: LocalFiles, signal: AbortSignal): Promise<Service[]> {
@@ -44,10 +47,12 @@ export async function listServices(files: LocalFiles, signal: AbortSignal): Prom
     ['systemctl', 'list-units', '--type=service', '--state=failed,activating', '--plain', '--no-legend'],
     signal,
   );
-  const running = Map.groupBy(processIds(), serviceAround);
+  // One in a restart loop may start or exit while systemd is asked.
+  const before = processIds().map(serviceAround);
   const failed = (await asked).stdout.match(/^\S+\.service/gm) ?? [];
+  const running = Map.groupBy(processIds(), serviceAround);
   const services: Service[] = [];
-  for (const name of new Set([...running.keys(), ...failed])) {
+  for (const name of new Set([...running.keys(), ...before, ...failed])) {
     if (name === undefined || !mayUseRedis(name) || !(await files.mayGoOn())) continue;
     const service = serviceNamed(name, running.get(name) ?? [], files);
     if (service) services.push(service);
@@ -63,11 +68,10 @@ function serviceNamed(name: string, pids: number[], files: LocalFiles): Service 
   const here = chosen.filter((pid) => (linkOf(procPath(pid, 'ns/net')) ?? network) === network);
   const processes = here.map(processOf);
   const unit = unitOf(name, files);
-  const commands = pids.length > 0 ? processes.map(({ words }) => words) : [[...unit.command]];
-  if (!commands.some(mayBeProgram)) return null;
-  const variables = readProc(procPath(here[0] ?? 0, 'environ'))?.split('\0') ?? [];
-  const areReal = variables.some((each) => each.startsWith('INVOCATION_ID='));
-  return { name, pids, processes, ...unit, variables: areReal ? variables : null };
+  if (pids.length > 0 && here.length === 0) return null;
+  // Just after its start, a process is still systemd's, and one that exits has no arguments.
+  if (![[...unit.command], ...processes.map(({ words }) => words)].some(mayBeProgram)) return null;
+  return { name, pids, processes, ...unit };
 }
 
 function mayBeProgram(words: string[]): boolean {
@@ -81,10 +85,13 @@ function mayBeProgram(words: string[]): boolean {
 function processOf(pid: number): ServiceProcess {
   const status = statusOf(pid);
   const identity = status?.uid == null ? null : { ...status, uid: status.uid };
-  return { pid, words: argumentsOf(pid), folder: linkOf(procPath(pid, 'cwd')), identity };
+  const all = readProc(procPath(pid, 'environ'))?.split('\0') ?? [];
+  const variables = all.some((each) => /^(?:INVOCATION_ID|PATH)=/.test(each)) ? all : null;
+  const [folder, startedAtMs = null] = [linkOf(procPath(pid, 'cwd')), statOf(pid)?.startedAtMs];
+  return { pid, words: argumentsOf(pid), folder, identity, variables, startedAtMs };
 }
 
-function unitOf(name: string, local: LocalFiles): Omit<Service, 'name' | 'pids' | 'processes' | 'variables'> {
+function unitOf(name: string, local: LocalFiles): Omit<Service, 'name' | 'pids' | 'processes'> {
   const [, instance = ''] = /@(.+)\.service$/.exec(name) ?? [];
   const names = [...new Set([name, name.replace(`@${instance}.`, '@.')])];
   const own = names
@@ -102,8 +109,14 @@ function unitOf(name: string, local: LocalFiles): Omit<Service, 'name' | 'pids' 
   const { units } = readUnits([own ?? [], dropIns.filter((path) => path.endsWith('.conf'))].flat(), files);
   const unit = units.findLast((each) => `${each.name}.service` === name) ?? units[0];
   const program = unit && programOf(unit, files, []);
+  const textOf = (name: string) =>
+    unit?.entries.flatMap(({ key, value }) => (key === name ? value : [])).join(' ') ?? '';
   const folder = unit?.entries.findLast(({ key }) => key === 'WorkingDirectory')?.value.replace(/^-/, '');
+  const families = textOf('RestrictAddressFamilies');
+  const lacks = (family: string) => families !== '' && families.includes(family) === families.startsWith('~');
+  const isDenied = textOf('IPAddressDeny') !== '' && !/localhost|127\./.test(textOf('IPAddressAllow'));
   return {
+    isConfined: { tcp: lacks('AF_INET') || isDenied, socket: lacks('AF_UNIX') },
     command: program?.command?.value ?? [],
     commandAt: program?.command?.place ?? null,
     layers: program?.layers ?? [],

@@ -56,12 +56,12 @@ const shared = anyPattern(
 const isShared = (folder: string): boolean => shared.test(folder);
 
 /** What its command, its arguments and its variables name. A title has them in brackets. */
-function namedBy({ processes, command, layers, variables, folder, user }: Service, files: LocalFiles): Local[] {
+function namedBy({ processes, command, layers, folder, user }: Service, files: LocalFiles): Local[] {
   const declared = layers.flatMap((layer) => layer.variables.map(({ name, value }) => `${name}=${value}`));
   const ofVariables = (lines: readonly string[]) => lines.filter((line) => /^\w*(?:CONF|SETTINGS|INI)\w*=/i.test(line));
   const sources = [
     { words: [...command, ...ofVariables(declared)], folder, identity: null },
-    ...processes.map((each) => ({ ...each, words: [...each.words.slice(1), ...ofVariables(variables ?? [])] })),
+    ...processes.map((each) => ({ ...each, words: [...each.words.slice(1), ...ofVariables(each.variables ?? [])] })),
   ];
   return sources.flatMap(({ words, folder: cwd, identity }, index) => {
     // A process may give itself any title.
@@ -123,6 +123,18 @@ export async function webRootsOf(service: Service, all: readonly Service[], file
   return distinctFiles(webRootsIn(own, files));
 }
 
+/** PHP's own settings, such as where it keeps sessions. */
+function settingsOfPhp(service: Service, files: LocalFiles): Local[] {
+  const modules = service.name === 'apache2.service' ? files.find('/etc/apache2/mods-enabled') : null;
+  const versions = (modules ? files.list(modules, 500) : []).flatMap(
+    ({ name }) => /^php([\d.]+)\.load$/.exec(name)?.[1] ?? [],
+  );
+  const ofAll = service.name === 'httpd.service' || isFastCgi(service) ? ['/etc/php.ini', '/etc/php.d'] : [];
+  return [...versions.map((version) => `/etc/php/${version}/apache2`), ...ofAll].flatMap(
+    (path) => files.find(path) ?? [],
+  );
+}
+
 /** The likeliest first: the files that it is given, and then the folders that are its own. */
 export async function* settingsFilesOf(
   service: Service,
@@ -141,7 +153,12 @@ export async function* settingsFilesOf(
   const inEtcNamed = around.filter(
     ({ path }) => path.startsWith('/etc/') && !isShared(path) && !/-available/.test(path),
   );
-  const own = [...named.filter((each) => !given.includes(each)), ...working, ...around];
+  const own = [
+    ...named.filter((each) => !given.includes(each)),
+    ...working,
+    ...around,
+    ...settingsOfPhp(service, files),
+  ];
   const sites: Local[] = [];
   for (const root of webRoots) sites.push(...(await files.filesIn(root, inWebRoot)));
   const others = await filesAt([...own, ...(inEtcNamed.length > 0 ? [] : foldersInEtc(service, files))], files);

@@ -44,6 +44,8 @@ test.each([
   ['app.ini', '[queue]\nCONN = redis+socket://:pw@/run/a.sock?db=1', '/run/a.sock pw'],
   ['dns.conf', 'cachedb:\n  backend: "redis"\n  redis-server-host: cache\n  redis-server-port: 6380', 'cache 6380'],
   ['main.json', '{ "sessions": "/run/store.sock" }', '/run/store.sock'],
+  ['sip.cfg', 'modparam("db_redis", "server", "name=one;addr=cache;port=6380;pass=pw")', 'cache 6380 pw'],
+  ['web.conf', '[program:web]\nenvironment=REDIS_URL="redis://cache:6380",TZ="UTC"', 'cache 6380'],
   ['mail.conf', 'dict = redis:host=cache:port=6380', 'cache 6380'],
 ])('%s: %s', async (name, text, expected) => expect(await settingsIn(name, text)).toEqual([expected]));
 
@@ -53,6 +55,7 @@ test.each([
   ['a.xml', '<!--\n<url>redis://cache:6380</url>\n-->'],
   ['a.yml', 'redis:\n  enabled: false\n  host: cache'],
   ['a.yml', 'output:\n  enabled: no\n  redis:\n    server: cache'],
+  ['a.yml', 'development:\n  url: redis://cache:6380'],
   ['a.env', 'REDIS_ENABLED=false\nREDIS_HOST=cache'],
   ['a.ini', '[cache]\nADAPTER = memcache\nHOST = cache:11211\n[queue]\nTYPE = redis'],
   ['a.ini', 'extension = redis.so\nlisten = /run/php/fpm.sock'],

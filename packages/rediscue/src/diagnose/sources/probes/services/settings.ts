@@ -19,16 +19,20 @@ const namesRedis = /redis(?!tribut|cover|play)|valkey/i;
 const parentOf = (name: string): string => name.slice(0, Math.max(0, name.lastIndexOf('.')));
 const keyOf = (name: string): string => name.slice(name.lastIndexOf('.') + 1);
 
-/** Without the sections that are switched off. Many packages ship one for Redis. */
+/** Without the sections that are switched off, or are for another environment. Many packages ship one for Redis. */
 function switchedOn(values: readonly Value[]): Value[] {
-  const off = values
-    .filter(({ value }) => /^(?:false|no|off|0)$/i.test(value))
-    .flatMap(
-      ({ name }) =>
-        /^(.+[._])enabled?$/i.exec(name)?.[1] ?? /^(?:.*\.)?(?:use|enable)_?(redis)$/i.exec(name)?.[1] ?? [],
-    );
-  return values.filter(({ name }) => !off.some((start) => name.toLowerCase().startsWith(start.toLowerCase())));
+  const off = new Set(
+    values
+      .filter(({ value }) => /^(?:false|no|off|0)$/i.test(value))
+      .flatMap(
+        ({ name }) => /^(.+)[._]enabled?$|^(?:.*\.)?(?:use|enable)_?(redis)$/.exec(name.toLowerCase())?.slice(1) ?? [],
+      ),
+  );
+  const isOff = (name: string) => [...name.matchAll(/[._]/g)].some(({ index }) => off.has(name.slice(0, index)));
+  return values.filter(({ name }) => !isOff(name.toLowerCase()) && !parentOf(name).split('.').some(isOfOtherUse));
 }
+
+const isOfOtherUse = (section: string): boolean => /^(?:dev|development|test|testing|staging)$/i.test(section);
 
 /** A file's name, or a section's `driver = redis`, says what `host` means there. */
 function withSubject(values: readonly Value[], file: string): (Value & { written?: Value })[] {
@@ -98,18 +102,36 @@ export async function settingsOf(
   clues: Clues,
   files: LocalFiles,
 ): Promise<SearchedSettings> {
-  const { command, commandAt, variables, layers, processes } = service;
-  const given = { command, commandAt, variables, declared: layers.flatMap((layer) => layer.variables) };
-  const ofProcesses = processes.map(({ words }) => argumentsOf({ ...given, command: words, commandAt: null }));
-  const [ofVariables = [], ...ofArguments] = [variablesOf(given), argumentsOf(given), ...ofProcesses].map((values) =>
-    settingsAmong(values, '', clues),
+  const { command, commandAt, layers, processes } = service;
+  const given = { command, commandAt, variables: null, declared: layers.flatMap((layer) => layer.variables) };
+  // A supervisor gives each of its programs variables of its own.
+  const real = processes.flatMap(({ variables }) => (variables ? [variablesOf({ ...given, variables })] : []));
+  const variables = processes[0]?.variables ? real : [variablesOf(given), ...real];
+  const words = [given, ...processes.map((each) => ({ ...given, command: each.words, commandAt: null }))].map(
+    argumentsOf,
   );
-  const settings = [...ofVariables, ...(ofArguments.find(({ length }) => length > 0) ?? [])];
-  let found: SearchedSettings = { settings, files: [], mayUseTls: variablesOf(given).some(switchesTls) };
+  const all = [...variables, ...words].flatMap((values) => settingsAmong(values, '', clues));
+  const settings = all.filter((each, at) => all.findIndex((other) => isSame(each, other)) === at);
+  let found: SearchedSettings = { settings, files: [], mayUseTls: variables.flat().some(switchesTls) };
   for await (const next of settingsFilesOf(service, webRoots, files)) {
     const unread = next.filter(({ path }) => !found.files.some((each) => each.path === path));
     found = joined(found, await settingsInFiles(unread, clues, files));
-    if (hasAddress(found)) break;
+    const unplaced = settings
+      .flatMap(({ of, port, password }) => [of, port?.of ?? of, password?.of ?? of])
+      .filter(({ places }) => places.length === 0);
+    for (const value of unplaced) value.places = placesOf(value, found);
+    if (hasAddress(found) && unplaced.every(({ places }) => places.length > 0)) break;
   }
   return found;
 }
+
+type Setting = ValueSetting<Value>;
+
+const isSame = (one: Setting, other: Setting): boolean =>
+  one.host === other.host && one.port?.number === other.port?.number && one.password?.text === other.password?.text;
+
+/** A script or a supervisor may have set a variable. A file with the same name and value shows where. */
+const placesOf = ({ name, value }: Value, { settings }: SearchedSettings): Value['places'] =>
+  settings
+    .flatMap(({ of, port, password }) => [of, port?.of ?? of, password?.of ?? of])
+    .find((each) => each.source === 'file' && keyOf(each.name) === name && each.value === value)?.places ?? [];

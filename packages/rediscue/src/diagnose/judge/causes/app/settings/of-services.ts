@@ -19,6 +19,7 @@ const codes: Readonly<Record<Fault, CauseCode>> = {
   'closed-socket': 'network/nothing-listening',
   'no-name': 'network/name-not-found',
   'no-resolver': 'network/resolver-unreachable',
+  unloaded: 'config/change-not-applied',
   wrong: 'auth/password-wrong',
   missing: 'auth/password-missing',
   unwanted: 'auth/server-has-no-password',
@@ -104,6 +105,11 @@ function saidOf(same: readonly [Faulty, ...Faulty[]], own: ComparedApp | undefin
   const unit = { name: app.name, hasFailed: false };
   const closed = at && tried.socket && closedToService(at, { socket: tried.socket, unit });
   if (closed) return closed;
+  if (fault === 'unloaded')
+    return {
+      summary: `${setting.place?.file ?? settings} has changed since ${who} started, and may not be in use yet.`,
+      remedies: fix(`Restart ${who}`, restarts),
+    };
   if (fault === 'closed-socket')
     return {
       summary: `The user ${tried.socket?.user}, who runs ${who}, may not open the socket ${address}.`,
@@ -154,14 +160,14 @@ function findingOf(same: readonly [Faulty, ...Faulty[]], project: ProjectView): 
     which: [app.name, address],
     basis: 'seen',
     severity: isCertain ? 'critical' : 'warning',
-    summary: sentences(summary, isDoubted && doubt),
+    summary: sentences(summary, isDoubted && fault !== 'unloaded' && doubt),
     evidence: 'foundSettings',
     where: same.map((each) => writtenOf(each).place),
     concerns: target?.entries.map(({ subject }) => subject) ?? [],
     // It is this app's own fault, and explains only the errors that name it.
     explainsNothing: true,
     sparesApp: !isCertain,
-    sides: own && fault !== 'closed-socket' && sidesOf(own, null, [setting]),
+    sides: own && fault !== 'closed-socket' && fault !== 'unloaded' && sidesOf(own, null, [setting]),
     remedies,
   };
 }
