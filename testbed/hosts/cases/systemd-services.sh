@@ -95,6 +95,15 @@ row_what_is_not_in_use() {
   ! says '6380|cache.invalid' || wrong "something that isn't in use is reported"
 }
 
+row_a_report_of_our_own() {
+  service shop redis://127.0.0.1:6380 '' /var/log/shop/shop.log
+  printf '%s\n' '#!/bin/sh' 'rediscue diagnose | tee /var/log/nightly.log' 'exit 1' >/usr/local/bin/nightly
+  printf '%s\n' '[Service]' Type=oneshot 'ExecStart=/bin/sh /usr/local/bin/nightly' >/lib/systemd/system/nightly.service
+  ! systemctl start nightly && grep -q ECONNREFUSED /var/log/nightly.log || broken "the job has no report"
+  service shop redis://127.0.0.1:6379 '' /var/log/shop/shop.log
+  exits 0 '✔ shop.service is using Redis'
+}
+
 row_a_users_link() {
   service shop redis://127.0.0.1:6379 && install -d -m 700 /root/private
   echo 'redis_url = redis://hidden.invalid:6380' >/root/private/app.conf

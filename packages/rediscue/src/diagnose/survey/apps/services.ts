@@ -4,7 +4,7 @@ import { isRoot, needsSudo } from '../../../common/os/root.ts';
 import type { NotChecked } from '../../../facts/index.ts';
 import { otherUsersServices } from '../../../facts/subjects.ts';
 import type { Clues } from '../../sources/files/by-value/settings.ts';
-import { mayBeOfRedis } from '../../sources/probes/app/service-journals.ts';
+import { mayComplain, ownOutput } from '../../sources/probes/app/service-journals.ts';
 import { connectedProcesses, socketClients } from '../../sources/probes/services/connections.ts';
 import { listServices, namesOf, type Service } from '../../sources/probes/services/list.ts';
 import { type Local, LocalFiles } from '../../sources/probes/services/local-files.ts';
@@ -65,10 +65,12 @@ export async function searchServices(
   const [logs, output] = [await complainingLogs(all, apps, sinceMs, files), await journal];
   for (const each of searched) each.logs = logs.get(each.service) ?? [];
   const complains = ({ service, logs }: FoundService) =>
-    logs.length > 0 || output?.get(service.name)?.some(({ text }) => mayBeOfRedis.test(text));
+    logs.length > 0 || mayComplain(output?.get(service.name) ?? []);
   const seen = searched.filter((each) => isConnected(each.service) || complains(each));
   await searchEtc(seen, clues, files);
-  const found = [...new Set([...configured, ...seen, ...searched.filter(({ service }) => service.pids.length === 0)])];
+  const isOurs = ({ name }: Service) => output?.get(name)?.some(({ text }) => ownOutput.test(text));
+  const failed = searched.filter(({ service }) => service.pids.length === 0 && !isOurs(service));
+  const found = [...new Set([...configured, ...seen, ...failed])];
   const notChecked = [
     ...gapsOf(files, ms),
     ...(found.length > maxFound

@@ -8,7 +8,7 @@ import { passwordsOf } from '../../../../redis/target/passwords-of.ts';
 import type { Target } from '../../../../redis/target/types.ts';
 import type { ProbeContext } from '../context.ts';
 import { mayBeApp } from '../host/service-processes.ts';
-import { isJournalClosed, readServiceOutput, type ServiceOutput } from '../systemd/journal.ts';
+import { isJournalClosed, type JournalEntry, readServiceOutput, type ServiceOutput } from '../systemd/journal.ts';
 import { hasSystemd, showUnits } from '../systemd/units.ts';
 import { errorsInJournal, errorsOfUnit, hasErrors, maxUnits, type Search, startMs } from './found-logs.ts';
 
@@ -24,6 +24,12 @@ export const mayBeOfRedis = new RegExp(
     ':63[78]\\d\\b|AUTH <password>',
   'i',
 );
+
+/** A report of Rediscue quotes the errors of others. */
+export const ownOutput = /\brediscue (?:diagnose|run|keys|top|status)\b|"tool": ?"rediscue /;
+
+export const mayComplain = (entries: readonly JournalEntry[]): boolean =>
+  entries.some(({ text }) => mayBeOfRedis.test(text)) && !entries.some(({ text }) => ownOutput.test(text));
 
 /**
  * For a named Redis of this machine, whose apps are unknown: the errors of Redis in the journals of all
@@ -81,7 +87,7 @@ async function errorsIn(
   signal: AbortSignal,
 ): Promise<RecentLog[]> {
   const names = [...output]
-    .filter(([name, entries]) => mayBeApp(name) && entries.some(({ text }) => mayBeOfRedis.test(text)))
+    .filter(([name, entries]) => mayBeApp(name) && mayComplain(entries))
     .filter(([name, entries]) => errorsInJournal(name, entries, search).some(hasErrors))
     .map(([name]) => name);
   const units = names.length === 0 ? null : await showUnits(names, false, signal);

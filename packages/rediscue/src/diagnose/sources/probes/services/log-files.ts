@@ -3,7 +3,7 @@ import { lstatSync } from 'node:fs';
 import { basename } from 'node:path';
 import { anyPattern } from '../../../../common/any-pattern.ts';
 import { linkOf, namesIn, procPath } from '../../../../common/os/proc.ts';
-import { mayBeOfRedis } from '../app/service-journals.ts';
+import { mayBeOfRedis, ownOutput } from '../app/service-journals.ts';
 import { ifThere } from '../app/usual-logs.ts';
 import { isFastCgi, isWebServer, namesOf, type Service } from './list.ts';
 import type { Local, LocalFiles, Walk } from './local-files.ts';
@@ -15,7 +15,6 @@ const neverRead = anyPattern(
   /^(?:daemon|user|kern|cron|mail|boot|dpkg|ufw|fail2ban|cloud-init.*)\.(?:log|err|warn|info)/i,
   /^(?:journal|apt|unattended-upgrades|containers|pods)$|^(?:redis|valkey|keydb|sentinel)|\.(?:\d+|gz|xz|zst|old)$/i,
 );
-const ownOutput = /\brediscue (?:diagnose|run|keys|top|status)\b|"tool": ?"rediscue /;
 
 const inVarLog: Walk = {
   enters: (name, { length }) => length < 3 && !neverRead.test(name),
