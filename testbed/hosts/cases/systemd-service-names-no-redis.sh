@@ -11,7 +11,7 @@ END
 printf '%s\n' '[Service]' User=scan 'ExecStart=sh /opt/scan.sh' >/etc/systemd/system/scan.service
 restart_unit && systemctl start scan && sleep 3 || broken "it doesn't start"
 dev "rediscue diagnose $url"
-says "journal: sudo rediscue" || wrong "nothing leads to the journal"
+says "services: sudo rediscue" || wrong "nothing leads to the journal"
 dev 'rediscue diagnose unix:///run/redis/redis.sock'
 says 'another user than dev' || wrong "the caller stands in for the app"
 dev "sudo rediscue diagnose $url"
@@ -21,7 +21,7 @@ dev "sudo rediscue diagnose $url" || wrong "it isn't healthy after the fix"
 
 replies OK config set requirepass k3Jd82hQm5Zx && sleep 3
 dev "(sleep 5; echo) | script -qec 'sudo rediscue diagnose' /dev/null"
-says 'needs its' && ! says "app can't" || wrong "the app is blamed for a guess"
+says "scan.service can't log in.*Give the password to each client" || wrong "its own error doesn't lead"
 dev "sudo REDIS_PASSWORD=k3Jd82hQm5Zx rediscue diagnose $url"
 says 'but `scan.service` sends none' || wrong "the refused service isn't named"
 says 'Then restart `scan.service`' || wrong "a restart looks like the whole fix"

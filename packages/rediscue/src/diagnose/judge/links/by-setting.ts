@@ -54,7 +54,7 @@ const isOfLogin = (fault: Fault): boolean => fault === 'wrong' || fault === 'mis
 
 const manyRefusals = 10;
 /** Exporters and health checks send these. */
-const ofMonitors = /^cmdstat_(?:ping|info|config|client|slowlog|latency|command|hello|select|cluster|memory|role|acl)/;
+const ofMonitors = /^cmdstat_(?:ping|info|config|client|slowlog|latency|command|hello|cluster|memory|role|acl)/;
 
 const refusedForData = (at: EndpointView): number =>
   Object.entries(at.value('info') ?? {})
@@ -148,6 +148,15 @@ function resultOf({ target, tried, fault, isDoubted }: Use): Omit<Sighting, 'tar
   return state === 'works' && tried.login === 'right'
     ? { witness: 'probe', state, stage: 'none' }
     : { ...unknown, stage: tried.reach === 'server' ? 'login' : 'address', reason: 'not-checked' };
+}
+
+/** It was started with the server's password. The counters of refusals are those of all clients, and so another's. */
+export function hasRightPassword(app: SurveyedApp, { machine }: ProjectView): boolean {
+  const settings = machine.get('foundSettings')?.apps.find((each) => each.app === app.name)?.settings ?? [];
+  return (
+    settings.length > 0 &&
+    settings.every(({ tried, password, isUnloaded }) => tried?.login === 'right' && password !== null && !isUnloaded)
+  );
 }
 
 export const bySettings = (app: SurveyedApp, project: ProjectView): Sighting[] =>

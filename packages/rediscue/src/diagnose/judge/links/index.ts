@@ -12,7 +12,7 @@ import { isRunning, isSubject, isTyped, type LinkedApp, linkedApps } from './app
 import { byError, bySilence, byUnnamedApp } from './by-app.ts';
 import { byProbe } from './by-probe.ts';
 import { byServer } from './by-server.ts';
-import { bySettings } from './by-setting.ts';
+import { bySettings, hasRightPassword } from './by-setting.ts';
 import type { Sighting } from './sighting.ts';
 
 type Owner = Pick<Link, 'app' | 'isRunning' | 'isOfProject'>;
@@ -65,7 +65,8 @@ const byDifference = ({ process, targets }: LinkedApp): Sighting[] =>
 function sightingsOf(app: LinkedApp, errors: readonly LoggedError[], project: ProjectView): Sighting[] {
   const { seen, targets } = app;
   const logged = errors.filter(({ writer }) => writer?.name === seen.name).flatMap((each) => byError(each, targets));
-  const mayAccuse = isSubject(seen, project) || project.machine.get('foundLogs')?.isOfMachine === true;
+  const counts = isSubject(seen, project) || project.machine.get('foundLogs')?.isOfMachine === true;
+  const mayAccuse = counts && !hasRightPassword(seen, project);
   const all = [
     ...logged,
     ...(logged.some(({ state }) => state === 'fails') ? [] : bySilence(seen, targets, project)),

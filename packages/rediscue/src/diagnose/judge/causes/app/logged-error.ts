@@ -86,7 +86,7 @@ function nextStep({ row, log, event, address, targets, found, writer: app }: Log
     return fix('Check that address where your app runs', run('rediscue', 'diagnose', url));
   if (row.origin === 'server-log')
     return fix("Check the server's files and settings on its machine", run('rediscue', 'diagnose'));
-  if (targets.length === 0 && row.origin !== 'client')
+  if (targets.length === 0 && row.origin !== 'client' && !found?.unit)
     return fix("No Redis URL was found here. To check the server too, add its URL, or run this in your app's folder");
   if (found?.unit && !found.unit.hasFailed && row.kind === 'no-auth' && !(app && isSearched(app)))
     return fix(
