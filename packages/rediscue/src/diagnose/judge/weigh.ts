@@ -3,7 +3,7 @@ import type { Link } from '../../facts/link.ts';
 import { isOfLogin } from '../../facts/real-host.ts';
 import { stages } from '../../facts/stage.ts';
 import { isOnlyRead } from './basis.ts';
-import { reportsRedisWorks } from './causes/app/health-checks.ts';
+import { logOf, reportsRedisWorks } from './causes/app/health-checks.ts';
 import { attemptsOf } from './causes/app/watched/attempts.ts';
 import { isForTests } from './causes/declared/purpose.ts';
 import { beforeReply, lostServer, stopsApplications } from './causes/symptoms.ts';
@@ -11,7 +11,7 @@ import { isSerious, traitsOf } from './causes/traits.ts';
 import type { ProjectView, TargetView } from './causes/view.ts';
 import { isExplainedBy } from './detect.ts';
 import { isOfWatchedApp, type JudgedFinding } from './judged-finding.ts';
-import { isKnownDown, isSwitchedOff } from './links/contact.ts';
+import { isKnownDown, isSwitchedOff, isWrittenAs } from './links/contact.ts';
 import { doubtOf, doubtText } from './links/doubt.ts';
 import { linksOf } from './links/index.ts';
 import type { WrongPlace } from './links/wrong-place.ts';
@@ -102,11 +102,14 @@ const beforeItsReply: Rule = (finding, { project, target, links }) => {
 };
 
 /** An inference may explain a link that fails, but never makes one fail. Files don't overrule a link that works. */
-const besideRunningApp: Rule = (finding, { links }) => {
+const besideRunningApp: Rule = (finding, { links, project, target: checked }) => {
   const { cause, basis, isRead, target } = finding;
   if (!traitsOf(cause.code).isAboutUse || !stopsApplications(cause.code) || isOfWatchedApp(finding)) return finding;
   const running = links.filter(({ isRunning }) => isRunning);
   if (running.length === 0 || links.some(({ state }) => state === 'fails')) return finding;
+  // In the facts of early releases, a logged error has no ID, and so makes no link.
+  const old = logOf(project)?.events.filter(({ error, isOver }) => error === undefined && !isOver) ?? [];
+  if (checked && old.some(({ address }) => address !== null && isWrittenAs(checked, address))) return finding;
   const isUsed = running.every(({ state, witness }) => state === 'works' && witness !== 'probe');
   return basis === 'inferred' || (isRead && target !== null && isUsed) ? asWarning(finding) : finding;
 };

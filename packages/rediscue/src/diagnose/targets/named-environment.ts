@@ -121,7 +121,8 @@ export function requireEnvironment(
     );
   const exists =
     cloud !== undefined || layers.some(({ variables }) => variables.some(({ place }) => isNamed(place?.file)));
-  const isItsOwn = ({ fact: { sources, addresses } }: Target) =>
+  const isItsOwn = ({ fact: { sources, addresses, withheldPassword } }: Target) =>
+    (withheldPassword !== undefined && isItsFile(withheldPassword.place.file)) ||
     // An environment may inherit the address of a shared server, but not that of a developer's own.
     (exists && addresses.some(({ host }) => !isOwnMachine(host))) ||
     sources.some(({ kind, place, part = 'host' }) =>
