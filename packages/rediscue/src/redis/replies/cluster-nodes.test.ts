@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { parseClusterNodes, parseOwnEpoch } from './cluster-nodes.ts';
+import { parseClusterNodes, parseOwnEpoch, parsePrimarySilence } from './cluster-nodes.ts';
 
 const [a, b] = ['a'.repeat(40), 'b'.repeat(40)];
 
@@ -45,6 +45,16 @@ it('tells an overdue ping from one that is on its way', () => {
     true,
     undefined,
   ]);
+});
+
+it.each([
+  ['has not answered a ping', 'master,fail - 91000 90000', 9000],
+  ['was asked after the last answer of any node', 'master - 100500 99000', 0],
+  ['answers', 'master - 0 99000', 0],
+])('tells for how long a primary is silent that %s', (_, primary, ms) => {
+  const lines = ['master,fail - 50000 49000', primary, `myself,slave ${'1'.repeat(40)} 0 0`, 'master - 0 100000'];
+  const table = lines.map((line, index) => `${String(index).repeat(40)} 192.0.2.1:6379@16379 ${line} 1 connected`);
+  expect(parsePrimarySilence(table.join('\n'))).toBe(ms);
 });
 
 it("the epoch is the one in a node's own line", () => {

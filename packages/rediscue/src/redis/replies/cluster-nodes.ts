@@ -34,9 +34,8 @@ export const maxClusterNodes = 1000;
 export function parseClusterNodes(reply: Reply): ClusterNode[] | undefined {
   const whole = text(reply);
   if (whole === undefined) return undefined;
-  const lines = whole.split('\n', maxClusterNodes).map((line) => line.trim().split(' '));
-  // The reply has no time of its own, but a node hears from some other every second.
-  const lastPongAt = Math.max(...lines.map((words) => numberOf(words[5]) ?? 0));
+  const lines = linesOf(whole);
+  const lastPongAt = lastPongIn(lines);
   const nodes = lines.flatMap((words) => parseLine(words, lastPongAt) ?? []);
   return nodes.length > 0 ? nodes : undefined;
 }
@@ -47,6 +46,19 @@ export function parseOwnEpoch(reply: Reply): { role: ClusterNode['role']; epoch:
   const [role, epoch] = [parseLine(words, 0)?.role, numberOf(words[6])];
   return role === undefined || epoch === undefined ? undefined : { role, epoch };
 }
+
+/** From a replica's CLUSTER NODES: for how long its primary has left a ping unanswered, at least. */
+export function parsePrimarySilence(reply: Reply): number {
+  const lines = linesOf(text(reply) ?? '');
+  const primaryId = lines.find((words) => words[2]?.startsWith('myself,'))?.[3];
+  const pingAt = numberOf(lines.find(([id]) => id === primaryId)?.[4]);
+  return pingAt ? Math.max(0, lastPongIn(lines) - pingAt) : 0;
+}
+
+const linesOf = (whole: string): string[][] => whole.split('\n', maxClusterNodes).map((line) => line.trim().split(' '));
+
+/** The reply has no time of its own, but a node hears from some other every second. */
+const lastPongIn = (lines: readonly string[][]): number => Math.max(...lines.map((words) => numberOf(words[5]) ?? 0));
 
 const overdueMs = 5000;
 

@@ -3,8 +3,8 @@ import { join } from 'node:path';
 import { z } from 'zod';
 import { addressText } from '../../../common/address.ts';
 import { until } from '../../../common/wait.ts';
-import { parseClusterInfo, parseClusterNodes } from '../../../redis/index.ts';
-import { parseOwnEpoch } from '../../../redis/replies/cluster-nodes.ts';
+import { parseClusterInfo, parseClusterNodes, text } from '../../../redis/index.ts';
+import { parseOwnEpoch, parsePrimarySilence } from '../../../redis/replies/cluster-nodes.ts';
 import { redisCli } from '../../by-hand.ts';
 import { runErrors } from '../../errors.ts';
 import { defineOperation } from '../../operation.ts';
@@ -114,10 +114,12 @@ export async function takeOver(name: string, how: How, tools: Tools): Promise<vo
   const isPrimary = async () => (await primaryOf(server)) === null;
   const isLinked = async () => (await server.info()).get('master_link_status') === 'up';
   if (how === 'planned' && !(await isPrimary())) await until(isLinked, linkMs, tools);
-  // A replica asks for votes once in four node timeouts, and at most every 4 s. Source: clusterHandleSlaveFailover.
-  const votesAgainMs = 4 * Math.max(1000, Number((await server.setting('cluster-node-timeout')) ?? 15_000)) + 1000;
+  // Votes count for two node timeouts, and a replica asks for them once in four. Source: clusterHandleSlaveFailover.
+  const votesCountMs = 2 * Math.max(1000, Number((await server.setting('cluster-node-timeout')) ?? 15_000));
+  const votesAgainMs = 2 * votesCountMs + 1000;
+  if (how === 'voted' && !(await isPrimary())) await untilOldVotesExpire(server, votesCountMs, tools);
   // A replica that won an election a moment ago counts those votes again. It then says that it is a primary, with its
-  // old epoch, until the others correct it.
+  // old epoch, until its primary corrects it.
   const epochToBeat = how === 'alone' ? undefined : await epochAs('replica', server);
   const hasWon =
     epochToBeat === undefined ? isPrimary : async () => ((await epochAs('primary', server)) ?? 0) > epochToBeat;
@@ -138,6 +140,18 @@ export async function takeOver(name: string, how: How, tools: Tools): Promise<vo
     });
   }
   if (tools.folder) rmSync(join(tools.folder, requestFile(server)), { force: true });
+}
+
+/**
+ * A dead primary can't correct a replica that wins with old votes: it would take writes, while the others go on
+ * refusing its slots. No command shows when it got those votes, but it was before its primary fell silent.
+ */
+async function untilOldVotesExpire(replica: RunServer, votesCountMs: number, tools: Tools): Promise<void> {
+  const hasHadVotes = text(await replica.call('CLUSTER', 'INFO'))?.includes('auth-ack_received');
+  const haveExpired = async () => parsePrimarySilence(await replica.call('CLUSTER', 'NODES')) > votesCountMs;
+  if (!hasHadVotes || (await haveExpired())) return;
+  tools.progress('Waiting until the votes of its last election have expired');
+  await until(haveExpired, votesCountMs, { signal: tools.signal, everyMs: 200 });
 }
 
 /** The epoch of a node's shard. Undefined if the node has another role, or doesn't say. */

@@ -1,10 +1,18 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { eventually, type Server, startCluster, startSentinels, World } from '../../../../../../testbed/index.ts';
+import {
+  eventually,
+  patientReplicas,
+  type Server,
+  startCluster,
+  startSentinels,
+  World,
+} from '../../../../../../testbed/index.ts';
 import { crashEverywhere, doAndUndo, stopAndUndo, targetAt } from '../../crashes.fixture.ts';
 import { runErrors } from '../../errors.ts';
 import { RunServer } from '../../server.ts';
-import { clusterFailover } from './cluster-failover.ts';
+import { openTools } from '../../tools.ts';
+import { clusterFailover, takeOver } from './cluster-failover.ts';
 import { sentinelFailover } from './sentinel-failover.ts';
 import { startWriting } from './writers.fixture.ts';
 
@@ -84,6 +92,25 @@ test('a replica takes over from its primary in a cluster, and gives the slots ba
     'slow',
   );
   expect(crashes).toBe(process.env.RUN_KILLS === 'all' ? 8 : 2);
+});
+
+test('the others accept a replica that takes over from a dead primary, right after an election of its own', async () => {
+  const { nodes, target } = await startCluster(world, { primaries: 3, replicas: 1, config: patientReplicas });
+  const [primary, , , replica] = nodes as [Server, Server, Server, Server];
+  const place = { project: world.folder, folder: world.folder, environment: {}, progress: () => undefined };
+  await using tools = openTools({ ...place, target: targetAt(target), signal: new AbortController().signal });
+  const allSee = (server: Server, line: string) =>
+    eventually(`the other primaries see ${at(server)} as ${line}`, async () => {
+      const views = await Promise.all(nodes.slice(1, 3).map((node) => node.call('CLUSTER', 'NODES')));
+      return views.every((view) => new RegExp(`${at(server)}@\\S+ ${line}`).test(String(view)));
+    });
+  await takeOver(at(replica), 'planned', tools);
+  await allSee(primary, 'slave');
+  await takeOver(at(primary), 'planned', tools);
+  await allSee(replica, 'slave');
+  await primary.stop('SIGKILL');
+  await takeOver(at(replica), 'voted', tools);
+  await allSee(replica, 'master.* 0-5461');
 });
 
 /** Stops the run as soon as a server has accepted its request for a failover. */
