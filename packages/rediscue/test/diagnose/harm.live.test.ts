@@ -118,7 +118,8 @@ describe.each(serverBinaries)('%s', { timeout: 180_000 }, (binary) => {
   });
 
   test.each([
-    ['BRPOP page:1999 1', /working, but some commands fail.*It holds queues/],
+    // Neither error needs a key, because the server may evict any.
+    ['BRPOP jobs -1', /working, but some commands fail.*It holds queues/],
     ['XREADGROUP GROUP g w STREAMS runs >', /needs attention.*probably evicted a stream.*MAXLEN/],
   ])('evictions are shown if workers fail at %s', async (command, said) => {
     const server = await start({ maxmemory: '8mb', 'maxmemory-policy': 'allkeys-lru' });

@@ -84,10 +84,15 @@ describe.skipIf(!can('sshd'))('rediscue ssh', () => {
       const password = world.secret();
       const redis = await farRedis(world, host, password);
       const words = ['diagnose', redis.url, '--window', '60s'];
+      // The message mentions the test key only if it was written, so both runs are interrupted after that.
+      const haveWritten = (runs: number) =>
+        eventually('it has written its test key', () =>
+          redis.cli('info', 'commandstats').includes(`_set:calls=${runs},`),
+        );
       const { status, stderr } = await ssh(world, host, [to, '--', ...words], {
         isJob: true,
         during: async (pid) => {
-          await eventually('it is connected', () => clientsOf(redis) > 0);
+          await haveWritten(1);
           expect(argumentLists().filter((line) => line.includes(password))).toEqual([expect.stringContaining(' ssh ')]);
           process.kill(-pid, 'SIGINT');
         },
@@ -95,7 +100,7 @@ describe.skipIf(!can('sshd'))('rediscue ssh', () => {
       const local = await rediscue(world, words, {
         through: host.network.exec,
         during: async (pid) => {
-          await eventually('it is connected', () => clientsOf(redis) > 0);
+          await haveWritten(2);
           process.kill(pid, 'SIGINT');
         },
       });

@@ -94,14 +94,9 @@ test.runIf(can('pythonClients'))('a watched app blocks for longer than its time-
   await using world = new World();
   const { port } = await startServer(world);
   const folder = nodeProject(world, { 'worker.py': worker });
-  const { status, first } = await diagnose(world, folder, [
-    '--keep',
-    '--',
-    '/usr/bin/python3',
-    'worker.py',
-    `${port}`,
-    '5',
-  ]);
+  // On a busy machine, three rounds are over before its sockets are sampled, and a quarter of all must be seen.
+  const command = ['/usr/bin/python3', 'worker.py', `${port}`, '15'];
+  const { status, first } = await diagnose(world, folder, ['--keep', '--', ...command]);
   expect([status, first]).toEqual([1, blocksTooLong]);
 });
 
