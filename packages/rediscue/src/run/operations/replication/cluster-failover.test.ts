@@ -56,6 +56,39 @@ test('a win with the votes of an earlier election is no failover', async () => {
   expect(states).toEqual([{ role: 'master', epoch: 9 }]);
 });
 
+test.each([
+  ['has never had votes', { askedAt: 0 }, { info: 'cluster_state:fail' }],
+  ['may not show its counters', { askedAt: 0 }, { info: null }],
+  ['lost its primary long ago', { askedAt: 0 }, { silentMs: 31_000 }],
+  ['lost its primary 16 s ago', { askedAt: 15_000 }, {}],
+  ['is promoted by the cluster meanwhile', { askedAt: null, endedAt: 5000 }, { promotedAt: 5000 }],
+])('old votes are waited for only while they may count: a replica that %s', async (_, expected, given) => {
+  const { info, silentMs, promotedAt } = { info: 'auth-ack_received:3', silentMs: 16_000, promotedAt: 1e9, ...given };
+  let [now, askedAt] = [0, null as number | null];
+  vi.spyOn(performance, 'now').mockImplementation(() => now);
+  const role = () => (askedAt !== null || now >= promotedAt ? 'master' : 'slave');
+  const [own, dead] = ['a'.repeat(40), 'b'.repeat(40)];
+  let isWaiting = false;
+  const server = {
+    setting: async () => '15000',
+    info: async () => {
+      if (isWaiting && role() === 'slave' && silentMs + now <= 30_000) now += 5000;
+      return new Map([['role', role()]]);
+    },
+    call: async (_: string, command: string) => {
+      if (command === 'INFO') return info ?? refuse();
+      if (command === 'FAILOVER') askedAt = now;
+      const epoch = role() === 'master' ? 9 : 8;
+      return `${own} a:1@2 myself,${role()} ${dead} 0 ${1 + silentMs + now} ${epoch}\n${dead} b:1@2 master,fail - 1 0 8`;
+    },
+  };
+  const progress = () => {
+    isWaiting = true;
+  };
+  await takeOver('a:1', 'voted', { server: async () => server, progress } as unknown as Tools);
+  expect({ askedAt, endedAt: now }).toMatchObject(expected);
+});
+
 test('a replica that has lost its primary for a moment is asked again', async () => {
   let asked = 0;
   const tools = replica(() => ++asked > 1 || refuse());

@@ -117,7 +117,7 @@ export async function takeOver(name: string, how: How, tools: Tools): Promise<vo
   // Votes count for two node timeouts, and a replica asks for them once in four. Source: clusterHandleSlaveFailover.
   const votesCountMs = 2 * Math.max(1000, Number((await server.setting('cluster-node-timeout')) ?? 15_000));
   const votesAgainMs = 2 * votesCountMs + 1000;
-  if (how === 'voted' && !(await isPrimary())) await untilOldVotesExpire(server, votesCountMs, tools);
+  if (how === 'voted') await untilOldVotesExpire(server, votesCountMs, tools);
   // A replica that won an election a moment ago counts those votes again. It then says that it is a primary, with its
   // old epoch, until its primary corrects it.
   const epochToBeat = how === 'alone' ? undefined : await epochAs('replica', server);
@@ -147,11 +147,14 @@ export async function takeOver(name: string, how: How, tools: Tools): Promise<vo
  * refusing its slots. No command shows when it got those votes, but it was before its primary fell silent.
  */
 async function untilOldVotesExpire(replica: RunServer, votesCountMs: number, tools: Tools): Promise<void> {
-  const hasHadVotes = text(await replica.call('CLUSTER', 'INFO'))?.includes('auth-ack_received');
-  const haveExpired = async () => parsePrimarySilence(await replica.call('CLUSTER', 'NODES')) > votesCountMs;
-  if (!hasHadVotes || (await haveExpired())) return;
+  const read = (what: string) => replica.call('CLUSTER', what).catch(() => null);
+  const hasHadVotes = text(await read('INFO'))?.includes('auth-ack_received');
+  // The cluster may promote it meanwhile.
+  const isOver = async () =>
+    (await primaryOf(replica)) === null || parsePrimarySilence(await read('NODES')) > votesCountMs;
+  if (!hasHadVotes || (await isOver())) return;
   tools.progress('Waiting until the votes of its last election have expired');
-  await until(haveExpired, votesCountMs, { signal: tools.signal, everyMs: 200 });
+  await until(isOver, votesCountMs, { signal: tools.signal, everyMs: 200 });
 }
 
 /** The epoch of a node's shard. Undefined if the node has another role, or doesn't say. */
