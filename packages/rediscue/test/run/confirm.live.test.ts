@@ -2,6 +2,9 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { eventually, type Server, startServer, World } from '../../../../testbed/index.ts';
+import { unattendedContext } from '../../src/common/context.ts';
+import { takeBack } from '../../src/run/commands/confirm/take-back.ts';
+import { hasGuard } from '../../src/run/confirmation.ts';
 import { holderOf } from '../../src/run/lock.ts';
 import { runsOf } from '../../src/run/records.ts';
 import { onTerminal } from '../on-terminal.ts';
@@ -82,6 +85,15 @@ test('the question on the terminal confirms it, or undoes it at once', async () 
   await run('run', 'undo', '--yes');
 });
 
+test('a guard that took a run for interrupted at the moment of its end has to stay', async () => {
+  const { id } = JSON.parse((await run(...raise('5m'), '--json')).stdout) as { id: string };
+  const context = unattendedContext({ environment, folder, signal: new AbortController().signal });
+  expect(await takeBack(id, undefined, context)).toMatchObject({ isDone: false });
+  expect(await limit()).toBe(80);
+  await run('run', 'undo', '--yes');
+  expect(await takeBack(id, undefined, context)).toMatchObject({ isDone: true });
+});
+
 test('a run that is continued after its guard has died is still undone in time', async () => {
   const steps = '[{ run: cp ready done, check: test -e done, undo: rm -f done }]';
   const runbook = `{ what: Switch, owner: us, reviewed: '2026-12-21', steps: ${steps} }`;
@@ -89,6 +101,7 @@ test('a run that is continued after its guard has died is still undone in time',
   expect(await run('run', 'switch', '--confirm-within', '5m', '--yes')).toMatchObject({ status: 3 });
   const guard = () => JSON.parse(readFileSync(join(runsOf(folder), 'switch-1/guard'), 'utf8')).pid;
   process.kill(guard(), 'SIGKILL');
+  await eventually('its guard has died', () => !hasGuard(runsOf(folder), 'switch-1'));
   writeFileSync(join(folder, 'ready'), '');
   expect(await run('run', 'resume', '--yes')).toMatchObject({ status: 0 });
   expect(existsSync(join(folder, 'done'))).toBe(true);

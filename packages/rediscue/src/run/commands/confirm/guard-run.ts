@@ -40,7 +40,7 @@ export async function guardRun(id: string, target: string | undefined): Promise<
       failedSince ??= performance.now();
       if (performance.now() - failedSince > givesUpMs) return;
       pauseMs = Math.min(pauseMs * 2, maxMs);
-    }
+    } else [failedSince, pauseMs] = [null, everyMs];
     await sleep(pauseMs);
   }
 }

@@ -26,9 +26,9 @@ export async function takeBack(
   using lock = lockIfFree(runs, id);
   const record = readRun(runs, id);
   if (lock === null) return { record, isDone: false };
-  // Somebody may have confirmed or undone it until now.
+  // Somebody may have confirmed or undone it until now. Or it has just ended, and is due later.
   const { is } = awaited(record, false);
-  if (is !== 'due' && !(isEarly && is === 'confirmation')) return { record, isDone: true };
+  if (is !== 'due' && !(isEarly && is === 'confirmation')) return { record, isDone: is === 'nothing' };
   const neglect = record.neglect ?? (record.outcome === null ? 'interruption' : 'no-confirmation');
   using journal = Journal.resume(runs, id, neglect);
   await using tools = openTools({
