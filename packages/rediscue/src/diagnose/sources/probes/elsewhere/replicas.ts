@@ -6,6 +6,7 @@ import { linkOf, procPath } from '../../../../common/os/proc.ts';
 import { isHostOfContainers, isOwnMachine } from '../../../../common/own-machine.ts';
 import type { FactData } from '../../../../facts/index.ts';
 import { infoNumber } from '../../../../facts/info.ts';
+import { isErrorOf } from '../../../../redis/errors/reply.ts';
 import { Connection, ConnectionLost, parseInfo } from '../../../../redis/index.ts';
 import { type Endpoint, endpointAt, type Target } from '../../../../redis/target/index.ts';
 import type { RedisConf } from '../../files/redis-conf/index.ts';
@@ -131,7 +132,7 @@ function replicaOf({ subject }: Endpoint, info: Info): Replica {
   };
 }
 
-/** A server that no file of the project describes may be anybody's: it gets one INFO, without credentials. */
+/** A server that no file of the project describes may be anybody's: it gets no credentials. */
 async function infoOf(
   endpoint: Endpoint,
   target: Target | undefined,
@@ -145,6 +146,8 @@ async function infoOf(
     connection = target
       ? (await openDirectly(endpoint, target, signal, timeoutMs)).connection
       : new Connection(createConnection({ host, port }));
+    // A refused INFO is how a locked-out app shows in the counters of a server. A refused PING is only a health check.
+    if (!target && isErrorOf(await connection.call(['PING'], { timeoutMs, signal }), 'login')) return null;
     return parseInfo(await connection.call(['INFO'], { timeoutMs, signal })) ?? null;
   } catch (error) {
     if (error instanceof ConnectionLost || isRediscueError(error) || signal.aborted) return null;
