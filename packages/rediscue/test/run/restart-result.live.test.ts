@@ -189,8 +189,10 @@ test('ioredis, which sends nothing after a refused HELLO, is locked out too', as
   expect([status, text]).toEqual([1, expect.stringContaining('Restart your app')]);
 });
 
-test('a health check without a password, and a greeting before the login, are no lockout', async () => {
+test('a check of the port, a PING without a password, and a greeting before the login are no lockout', async () => {
   await start({ requirepass: password });
+  const silent = connect(server.port, '127.0.0.1').on('error', () => undefined);
+  world.defer(() => silent.destroy());
   client(auth, incr);
   client('', 'PING\r\n');
   client('', `RESET\r\nHELLO 3\r\nCLIENT SETINFO LIB-NAME shop\r\n${auth}${incr}`);

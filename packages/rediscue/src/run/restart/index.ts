@@ -98,7 +98,8 @@ async function readServer(at: RunServer, tools: Tools): Promise<Before> {
     byHand: setByHand((field) => info.get(field)),
     version: versionIn(info),
     waiting: waitingIn(clients),
-    appHosts: appHostsIn(clients),
+    // A connection that has sent nothing has not logged in, so it isn't expected to do that again.
+    appHosts: appHostsIn(clients.filter(({ command }) => command !== 'NULL')),
     isWatched: tools.target.fact.primaryName != null || (await isWatched(at.connection, tools.signal)),
   };
   const unread = await answerOf(`whether ${at.name} has its keys, users and settings`, async () => {
