@@ -155,7 +155,11 @@ describe.each(clients)('%s', (_, open, wrap) => {
     await begin(server);
     await expect(state.set('changed')).rejects.toMatchObject({ code });
     if (code !== 'auth/command-denied')
-      await eventually('it has lasted', () => Date.now() - Number(stateOf(mine).since ?? Date.now()) > 5000);
+      await eventually('it has lasted', async () => {
+        // After a stall, the client only tests whether Redis answers. Its next write shows the refusal again.
+        if (stateOf(mine).since === null) await expect(state.set('changed')).rejects.toThrow();
+        return Date.now() - Number(stateOf(mine).since ?? Date.now()) > 5000;
+      });
     const calls: Record<keyof typeof whileWritesAreRefused, () => Promise<unknown>> = {
       'cache.get, stored': () => cache.get('stored', () => 'loaded'),
       'cache.get, missing': () => cache.get('missing', () => 'loaded'),

@@ -116,18 +116,23 @@ test('a login that is refused here wins over the files of another environment', 
 test("only --env contacts another environment's server, and printed commands keep it", async () => {
   await using world = new World();
   const server = await startServer(world);
-  const connections = async () => /total_connections_received:(\d+)/.exec(String(await server.call('INFO')))?.[1];
-  const { run } = await shop(world, `redis://127.0.0.1:${server.port}`, noAuth, (await startServer(world)).port);
-  const [first, before] = [Number(await connections()), Number(await connections())];
+  // The server itself also gets connections from the diagnoses of other tests.
+  let connections = 0;
+  const { port } = await listen(world, (near) => {
+    connections += 1;
+    const far = connect(server.port, '127.0.0.1').on('error', () => near.destroy());
+    near.pipe(far).pipe(near);
+  });
+  const { run } = await shop(world, `redis://127.0.0.1:${port}`, noAuth, (await startServer(world)).port);
   expect((await run('--log', 'given.txt')).stdout).toContain('--env staging');
-  expect(Number(await connections()) - before).toBe(before - first);
+  expect(connections).toBe(0);
 
   await server.call('CONFIG', 'SET', 'maxmemory', '1');
   const { stdout, status } = await run('--env', 'staging');
   expect(status).toBe(1);
   const commands = stdout.match(/(?<!`)rediscue [a-z].*/g) ?? [];
   expect(commands).toContain('rediscue diagnose --env staging -v');
-  expect(commands.filter((line) => !line.includes('--env staging') && !line.includes(`:${server.port}`))).toEqual([]);
+  expect(commands.filter((line) => !line.includes('--env staging') && !line.includes(`:${port}`))).toEqual([]);
 });
 
 test.each([

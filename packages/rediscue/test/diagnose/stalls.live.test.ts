@@ -224,7 +224,10 @@ describe('a long window', () => {
   });
 
   test('leaves its PINGs out of the rates, also those for another target on the server', async () => {
-    const url = `redis://127.0.0.1:${(await startServer(world)).port}`;
+    // The password keeps out the diagnoses of other tests.
+    const password = world.secret();
+    const { port } = await startServer(world, { config: { requirepass: password }, login: { password } });
+    const url = `redis://:${password}@127.0.0.1:${port}`;
     const one = await over('2s', url);
     expect(dataOf(one, 'rates')).toMatchObject([{ value: { delta: { total_commands_processed: 0 } } }]);
     expect(dataOf(one, 'traffic')).toMatchObject([{ value: { commands: [] } }]);

@@ -137,6 +137,8 @@ test("a user who may not delete gets the server's own refusal", async () => {
 
 test("what its script calls isn't taken for the load of an app", async () => {
   const { app, server, remove } = await start([]);
+  // This keeps out the diagnoses of other tests. Open connections stay logged in.
+  await app.call('CONFIG', 'SET', 'requirepass', world.secret());
   const ofOthers = async () => Number(await app.info('total_commands_processed')) - server.pacer.commands;
   const before = await ofOthers();
   await remove();
