@@ -122,3 +122,26 @@ test("the undo of a stack's failover is checked with the stack's login", async (
   expect(text).toContain('Undone');
   expect(text).not.toContain('Not checked');
 });
+
+test('a failover waits for a Sentinel that is about to check a former primary again', async () => {
+  const { primary, replicas, sentinels } = await startSentinels(world, { lines: patientSentinels });
+  const [[replica], [first, , last]] = [replicas as [Server], sentinels as [Server, Server, Server]];
+  /** Since the last Sentinel saw the old primary in that role; null if it doesn't list it so. */
+  const seenMs = async () => {
+    const seen = String(await last.call('SENTINEL', 'REPLICAS', 'mymaster'));
+    const isListed = seen.includes(`port,${primary.port},`) && seen.includes('role-reported,master');
+    return isListed ? Number(/info-refresh,(\d+)/.exec(seen)?.[1]) : null;
+  };
+  await eventually('it fails over', () => first.call('SENTINEL', 'FAILOVER', 'mymaster'));
+  await eventually('the old primary was seen as one', async () => (await seenMs()) !== null);
+  await primary.call('REPLICAOF', host, String(replica.port));
+  await eventually('its next check is near', async () => ((await seenMs()) ?? Number.POSITIVE_INFINITY) > 5000);
+
+  await succeeds('run', 'promote-replica', '--target', `sentinel://${host}:${first.port}/mymaster`);
+  const timesOf = (server: Server, event: string) =>
+    [...server.log().matchAll(new RegExp(`:X (.*) [#*] ${event}`, 'g'))].map(([, time = '']) => Date.parse(time));
+  const [switched = Number.NaN] = timesOf(last, '\\+switch-master');
+  const [, again = Number.NaN] = timesOf(first, '\\+try-failover');
+  expect(again - switched).toBeGreaterThan(9900);
+  expect(sentinels.flatMap((each) => timesOf(each, '\\+convert-to-slave'))).toEqual([]);
+});

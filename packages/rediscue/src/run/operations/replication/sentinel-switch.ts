@@ -3,12 +3,14 @@ import { addressText } from '../../../common/address.ts';
 import { until } from '../../../common/wait.ts';
 import { infoNumber } from '../../../facts/info.ts';
 import {
+  namedFields,
   parseInfoReplicas,
   parseSentinelAddress,
   parseSentinelPeers,
   parseSentinelPrimaries,
   parseSentinelReplicas,
   type Reply,
+  text,
 } from '../../../redis/index.ts';
 import { runErrors } from '../../errors.ts';
 import { type RunServer, refusalIn } from '../../server.ts';
@@ -29,6 +31,8 @@ export const tiltMs = 30_000 + failoverMs;
 const answerMs = 5000;
 /** Sentinels announce a new primary to each other at once, and again every two seconds. */
 const agreeMs = 3000;
+/** Sentinel asks a replica for INFO every ten seconds. Between these ages of its answer, the next one is near. */
+const [checkNearMs, checkOverMs] = [5000, 12_000];
 const everyMs = 50;
 
 /**
@@ -44,6 +48,7 @@ export async function relieve(
   const peers = await peersOf(sentinel, name, tools);
   await untilActive(sentinel, tools);
   await refuseCutOff(sentinel, name, from, tools);
+  await until(async () => !(await mayDemote(peers, name)), checkOverMs - checkNearMs, tools);
   const old = await tools.server(from);
   const pause = ['CLIENT', 'PAUSE', String(pauseMs), 'WRITE'];
   let pausedAt = performance.now();
@@ -92,8 +97,8 @@ async function follow(old: string, to: string, tools: Tools): Promise<string> {
   const connected = await steadily(old, tools, async (server) =>
     (await primaryOf(server)) === to ? '' : demote(server, to),
   );
-  const { text } = await steadily(old, tools, (server) => keepRole(server, { folder: '' }));
-  return `${text}${connected}`;
+  const kept = await steadily(old, tools, (server) => keepRole(server, { folder: '' }));
+  return `${kept.text}${connected}`;
 }
 
 /** Finishes a failover that Sentinel has made while we were interrupted. */
@@ -159,6 +164,24 @@ async function allKnow(sentinels: readonly RunServer[], name: string, old: strin
     ),
   );
   return replies.map(parseSentinelAddress).every((address) => !address || addressText(address) !== old);
+}
+
+/**
+ * Whether one of these Sentinels last saw a replica as a primary, as after a failover, and will soon check it again. If
+ * it is promoted just then, that Sentinel takes it for a primary that never stepped down, and makes it a replica. The
+ * two servers then copy each other. Source: sentinel.c, `+convert-to-slave`.
+ */
+async function mayDemote(sentinels: readonly RunServer[], name: string): Promise<boolean> {
+  const replies = await Promise.all(
+    sentinels.map(({ connection }) =>
+      connection.call(['SENTINEL', 'SLAVES', name], { timeoutMs: agreeMs }).catch(() => null),
+    ),
+  );
+  return replies
+    .flatMap((reply) => (Array.isArray(reply) ? reply.map(namedFields) : []))
+    .filter((replica) => /^(master|primary)$/.test(text(replica?.get('role-reported')) ?? ''))
+    .map((replica) => Number(text(replica?.get('info-refresh'))))
+    .some((ageMs) => ageMs > checkNearMs && ageMs < checkOverMs);
 }
 
 /** All connected replicas have every write. */
