@@ -9,7 +9,7 @@ import { runAgain } from './check/run-again.ts';
 import { type Check, type Outcome, runCheck } from './check/run-check.ts';
 import { Scratch } from './check/scratch.ts';
 import { summary } from './check/summary.ts';
-import { kindOf, onlyFilesIn, testFiles } from './check/test-kinds.ts';
+import { kindOf, measuresWaits, onlyFilesIn, testFiles } from './check/test-kinds.ts';
 
 const isShort = process.argv.includes('--changed');
 const changed = isShort ? changedFiles() : [];
@@ -47,10 +47,15 @@ const types = (project: string): Check => ({
 });
 /**
  * Unit tests only compute, and a process for each core is enough: each further one would compile all parsers again. The
- * others mostly wait for servers, so more of them run at a time, in a vitest of their own.
+ * others mostly wait for servers, so more of them run at a time, in a vitest of their own. Those that measure waits run
+ * afterwards, when the machine is quiet.
  */
-function tests(which: 'unit' | 'others'): Check[] {
-  const files = choice.files.filter((file) => (kindOf(file) === 'unit') === (which === 'unit'));
+function tests(which: 'unit' | 'others' | 'waits'): Check[] {
+  const groupOf = (file: string): typeof which => {
+    if (kindOf(file) === 'unit') return 'unit';
+    return measuresWaits(file) ? 'waits' : 'others';
+  };
+  const files = choice.files.filter((file) => groupOf(file) === which);
   if (files.length === 0) return [];
   const list = join(scratch.folder, `${which}.json`);
   writeFileSync(list, JSON.stringify(files));
@@ -97,7 +102,11 @@ const beside: Lane[] = [
   ],
   isShort ? [] : [lintAll, build, compareDocs],
 ];
-const stages: Lane[][] = [isShort ? [[lintChanged, writeDocs]] : [], beside, [[build, gauntlet('alone', 1)]]];
+const stages: Lane[][] = [
+  isShort ? [[lintChanged, writeDocs]] : [],
+  beside,
+  [[build, ...tests('waits'), gauntlet('alone', 1)]],
+];
 
 const stop = new AbortController();
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => stop.abort());

@@ -22,6 +22,10 @@ export function kindOf(file: string): TestKind {
   return file.endsWith('.journey.test.ts') ? 'journey' : 'unit';
 }
 
+/** In these tests, a diagnosis measures waits of a few hundred milliseconds. A busy machine makes all that long. */
+export const measuresWaits = (file: string): boolean =>
+  kindOf(file) === 'live' && ['test/time-outs', 'test/diagnose/stalls.live.test.ts'].some((at) => isInFolder(file, at));
+
 /** All test files, relative to the root of the repository. */
 export function testFiles(): string[] {
   return globSync(patterns, { exclude: ['**/node_modules'] }).map((file) => file.replaceAll('\\', '/'));
