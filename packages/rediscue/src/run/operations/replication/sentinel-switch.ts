@@ -47,8 +47,9 @@ export async function relieve(
 ): Promise<{ to: string; connected: string }> {
   const peers = await peersOf(sentinel, name, tools);
   await untilActive(sentinel, tools);
-  await refuseCutOff(sentinel, name, from, tools);
   await until(async () => !(await mayDemote(peers, name)), checkOverMs - checkNearMs, tools);
+  // After every other wait, because a replica can be cut off meanwhile.
+  await refuseCutOff(sentinel, name, from, tools);
   const old = await tools.server(from);
   const pause = ['CLIENT', 'PAUSE', String(pauseMs), 'WRITE'];
   let pausedAt = performance.now();
