@@ -99,7 +99,7 @@ async function byTitles(project: ProjectFolder, signal: AbortSignal): Promise<Su
 const boundTo = ({ bind, port }: { bind?: string | undefined; port: number | null }): Listeners =>
   port === null ? [] : bindAddresses(bind).map((address) => ({ address: address === '*' ? '0.0.0.0' : address, port }));
 
-function ofUnit(
+export function ofUnit(
   { unit, conf, port, tlsPort, socket }: RedisUnit,
   process: SurveyedServer | undefined,
   project: ProjectFolder,
@@ -116,6 +116,8 @@ function ofUnit(
   const planned = (port ?? tlsPort ?? socket) ? urlBySettings((name) => settings[name]?.toString()) : conf?.file;
   // A title doesn't say that its port speaks TLS.
   const url = (port === null && tlsPort !== null ? planned : process?.url) ?? planned ?? null;
+  // Its value is masked, so root doesn't get in either.
+  const hasPasswordOption = unit.command.some((word) => /(?:^|\s)--requirepass\b/.test(word));
   const ifNotFailing = unit.state === 'stopped' ? 'stopped' : 'running';
   const fact: RunningServer = {
     ...unknownServer(),
@@ -137,5 +139,6 @@ function ofUnit(
     url: isSentinel ? null : url,
     isExpected: fact.state !== 'stopped' || unit.isEnabled,
     ...(conf?.unreadable === null && { conf: conf.file, password: conf.setting('requirepass') }),
+    ...(conf?.unreadable === 'EACCES' && !hasPasswordOption && { isConfClosed: true }),
   };
 }

@@ -13,6 +13,8 @@ export interface SurveyedServer {
   isExpected: boolean;
   /** The redis.conf that its unit starts it with. */
   conf?: string;
+  /** This user may not read that file, and no option of the unit overrides its password. */
+  isConfClosed?: true;
   /** The `requirepass` of that file. */
   password?: string | undefined;
   /** An app runs in its container, whoever's it is. */

@@ -18,8 +18,7 @@ export interface LocalServer {
 }
 
 /** Root could read the password of this server, and this user can't. */
-export const hasClosedConf = ({ fact, conf }: SurveyedServer): boolean =>
-  fact.runner === 'unit' && conf === undefined && !isRoot();
+export const hasClosedConf = ({ isConfClosed }: SurveyedServer): boolean => isConfClosed === true && !isRoot();
 
 const confWithPassword = ({ fact, conf }: SurveyedServer): Pick<LocalServer, 'conf'> =>
   conf !== undefined && fact.passwordSetAt && fact.state === 'running' && fact.mode === 'server' ? { conf } : {};

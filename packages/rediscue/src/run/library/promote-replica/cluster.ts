@@ -1,5 +1,6 @@
 import { addressText } from '../../../common/address.ts';
 import { clusterViews, hasLostMajority } from '../../../diagnose/judge/causes/cluster/nodes.ts';
+import { oldVotesSeconds } from '../../../diagnose/judge/causes/cluster/old-votes.ts';
 import { isWithoutCopy } from '../../../diagnose/judge/causes/live/index.ts';
 import { isUsable } from '../../../diagnose/judge/causes/live/reach.ts';
 import { endpointAt, roleOf, sourceOf } from '../../../diagnose/judge/causes/live/topology.ts';
@@ -52,9 +53,10 @@ export function inCluster(situation: Situation, options: PromotionOptions): Prom
   const forced = isFenced ? 'alone' : 'voted';
   return {
     title: chosen.length === 1 ? `Make ${first.name} a primary` : `Make ${chosen.length} replicas primaries`,
-    operations: chosen.map(({ name, from, isStopped }) =>
-      clusterFailover({ from, to: name, how: isStopped ? forced : 'planned' }),
-    ),
+    operations: chosen.map(({ at, name, from, isStopped }) => {
+      const how = isStopped ? forced : 'planned';
+      return clusterFailover({ from, to: name, how, ...(how === 'voted' && { waitSeconds: oldVotesSeconds(at) }) });
+    }),
     successors: chosen,
     notes: chosen.flatMap(({ at, from, isStopped }) => (isStopped ? lossBy(at, from, options) : [])),
   };

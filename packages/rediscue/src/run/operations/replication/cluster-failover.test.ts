@@ -58,7 +58,7 @@ test('a win with the votes of an earlier election is no failover', async () => {
 
 test.each([
   ['has never had votes', { askedAt: 0 }, { info: 'cluster_state:fail' }],
-  ['may not show its counters', { askedAt: 0 }, { info: null }],
+  ['may not show its counters', { askedAt: 15_000 }, { info: null }],
   ['lost its primary long ago', { askedAt: 0 }, { silentMs: 31_000 }],
   ['lost its primary 16 s ago', { askedAt: 15_000 }, {}],
   ['is promoted by the cluster meanwhile', { askedAt: null, endedAt: 5000 }, { promotedAt: 5000 }],
@@ -79,7 +79,8 @@ test.each([
       if (command === 'INFO') return info ?? refuse();
       if (command === 'FAILOVER') askedAt = now;
       const epoch = role() === 'master' ? 9 : 8;
-      return `${own} a:1@2 myself,${role()} ${dead} 0 ${1 + silentMs + now} ${epoch}\n${dead} b:1@2 master,fail - 1 0 8`;
+      const myself = `${own} a:1@2 myself,${role()} ${dead} 0 ${1 + silentMs + now} ${epoch}`;
+      return `${myself}\n${dead} b:1@2 master,fail - 1 0 8`;
     },
   };
   const progress = () => {

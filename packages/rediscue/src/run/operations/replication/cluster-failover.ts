@@ -23,6 +23,8 @@ const Input = z.object({
    * are never two. `alone`: too few are left to vote, and somebody has made sure that the old primary stays off.
    */
   how: z.enum(['planned', 'voted', 'alone']),
+  /** By hand, `voted` waits this long first. The run asks the replica instead. */
+  waitSeconds: z.number().exactOptional(),
 });
 type How = z.infer<typeof Input>['how'];
 
@@ -35,12 +37,12 @@ const rejoinMs = 5000;
 
 /** A replica of a cluster takes over the slots of its primary. */
 export const clusterFailover = defineOperation('cluster-failover', Input, {
-  describe: ({ from, to, how }) => ({
+  describe: ({ from, to, how, waitSeconds }) => ({
     title: `Make ${to} the primary instead of ${from}`,
     changes: [{ what: 'primary of these slots', from, to }],
     effect: 'disruptive',
     undo: `Make ${from} the primary again`,
-    commands: [redisCli(to, 'CLUSTER', 'FAILOVER', ...option[how])],
+    commands: [...(waitSeconds ? [`sleep ${waitSeconds}`] : []), redisCli(to, 'CLUSTER', 'FAILOVER', ...option[how])],
     seconds: 3,
   }),
   loses: ({ from, how }, way) => ({ keys: 'stay', ...(way === 'do' && how !== 'planned' && { gone: onlyOn(from) }) }),
@@ -148,7 +150,8 @@ export async function takeOver(name: string, how: How, tools: Tools): Promise<vo
  */
 async function untilOldVotesExpire(replica: RunServer, votesCountMs: number, tools: Tools): Promise<void> {
   const read = (what: string) => replica.call('CLUSTER', what).catch(() => null);
-  const hasHadVotes = text(await read('INFO'))?.includes('auth-ack_received');
+  // Without its counters, it may have had some.
+  const hasHadVotes = text(await read('INFO'))?.includes('auth-ack_received') ?? true;
   // The cluster may promote it meanwhile.
   const isOver = async () =>
     (await primaryOf(replica)) === null || parsePrimarySilence(await read('NODES')) > votesCountMs;

@@ -1,13 +1,15 @@
 import { z } from 'zod';
+import { quoted } from '../../../common/quoted.ts';
 import { parseSentinelPrimaries } from '../../../redis/index.ts';
 import { redisCli } from '../../by-hand.ts';
 import { clientsLeftOn } from '../../guard/readonly.ts';
 import { defineOperation } from '../../operation.ts';
 import type { RunServer } from '../../server.ts';
 import { lockOutByUndo } from './app-login.ts';
-import { currentPrimary, onlyOn, refuseReturned } from './role.ts';
+import { disconnectByHand } from './clients.ts';
+import { currentPrimary, hostAndPort, onlyOn, refuseReturned } from './role.ts';
 import { failBack } from './sentinel-fail-back.ts';
-import { failOver, finish, relieve, untilActive } from './sentinel-switch.ts';
+import { failOver, finish, pauseMs, relieve, untilActive } from './sentinel-switch.ts';
 
 const Input = z.object({
   sentinel: z.string(),
@@ -29,6 +31,22 @@ const setDownAfter = (name: string, ms: number): string[] => [
   String(ms),
 ];
 
+/**
+ * After SENTINEL FAILOVER alone, the old primary accepts writes for ten more seconds, and then loses them. A pause
+ * isn't enough, because it also delays Sentinel's REPLICAOF.
+ */
+const relieveByHand = (sentinel: string, name: string, from: string): string[] => [
+  redisCli(from, 'CLIENT', 'PAUSE', String(pauseMs), 'WRITE'),
+  'sleep 1',
+  redisCli(sentinel, 'SENTINEL', 'FAILOVER', name),
+  'sleep 5',
+  // If Sentinel still names the old primary, that one must not copy itself.
+  `${redisCli(sentinel, 'SENTINEL', 'GET-MASTER-ADDR-BY-NAME', name)} | xargs | ` +
+    `grep -vxF ${quoted(hostAndPort(from).join(' '))} | xargs -r ${redisCli(from, 'REPLICAOF')}`,
+  ...disconnectByHand(from),
+  redisCli(from, 'CLIENT', 'UNPAUSE'),
+];
+
 const answerMs = 5000;
 
 /** Also after an interruption: a Sentinel with the raised value wouldn't notice the next failure. */
@@ -41,14 +59,14 @@ async function resetDownAfter({ name, downAfterMs }: Input, { connection }: RunS
 
 /** Sentinel makes a replica the primary. Until the old one is a replica, it accepts no writes. */
 export const sentinelFailover = defineOperation('sentinel-failover', Input, {
-  describe: ({ sentinel, name, from, downAfterMs }) => ({
+  describe: ({ sentinel, name, from, isStopped, downAfterMs }) => ({
     title: `Let Sentinel make a replica the primary instead of ${from}`,
     changes: [{ what: `primary of ${name}`, from, to: 'the replica with the newest data' }],
     effect: 'disruptive',
     undo: `Let Sentinel fail over again, until ${from} is the primary`,
     commands: [
       ...(downAfterMs ? [redisCli(sentinel, ...setDownAfter(name, downAfterMs.raised))] : []),
-      redisCli(sentinel, 'SENTINEL', 'FAILOVER', name),
+      ...(isStopped ? [redisCli(sentinel, 'SENTINEL', 'FAILOVER', name)] : relieveByHand(sentinel, name, from)),
       ...(downAfterMs ? ['sleep 5', redisCli(sentinel, ...setDownAfter(name, downAfterMs.usual))] : []),
     ],
     seconds: 5,

@@ -12,6 +12,7 @@ import {
   diagnoseServer,
   diagnoseTarget,
   fix,
+  run,
   sparingReplicas,
   startAgain,
 } from '../fixes/index.ts';
@@ -22,6 +23,7 @@ import { createCluster } from './create-cluster.ts';
 import { localHost } from './cut-off.ts';
 import { forgotten, introduced, strangersIn } from './forgotten-cluster.ts';
 import { clusterViews, endpointOfNode, hasLostMajority, isNodeGone, type NodeView, nodeName } from './nodes.ts';
+import { oldVotesSeconds } from './old-votes.ts';
 
 const [a, b, c] = ['192.0.2.11:6379', '192.0.2.12:6379', '192.0.2.13:6379'] as const;
 const healthy = [nodeSeen(a, { slots: 5461 }), nodeSeen(b, { slots: 5462 }), nodeSeen(c, { slots: 5461 })];
@@ -56,7 +58,9 @@ export default defineCause({
     'has lost its connection to the cluster, Rediscue cannot reach it either, and no replica has taken over yet. ' +
     'Or a node has no address, because its server started without its `nodes.conf` and has a new ID.',
   advice:
-    'Start the node that owns the slots, or promote its replica (CLUSTER FAILOVER FORCE or TAKEOVER). As a last ' +
+    'Start the node that owns the slots, or promote its replica (CLUSTER FAILOVER FORCE or TAKEOVER). Before ' +
+    'FORCE, wait until the node has been down for twice `cluster-node-timeout`: until then, the replica may win with ' +
+    'the votes of an earlier election, and the other nodes ignore that. As a last ' +
     'resort, assign the slots to other nodes: the keys in them are then lost. If a node has forgotten the ' +
     'cluster, add it again with its slots. Do not use `redis-cli --cluster fix` for this, because it gives the ' +
     'slots to other nodes.',
@@ -130,6 +134,7 @@ export default defineCause({
         .toSorted((x, y) => (y.infoNumber('slave_repl_offset') ?? -1) - (x.infoNumber('slave_repl_offset') ?? -1))
         .slice(0, 1),
     );
+    const waitSeconds = cannotVote ? 0 : Math.max(0, ...successors.map(oldVotesSeconds));
     const isNew = !areApart && unassigned === allSlots && view.knownNodes === 1;
     const symptom =
       missing > 0
@@ -156,7 +161,10 @@ export default defineCause({
           fix(
             `If ${gone.length === 1 ? 'it is off and stays' : 'they are off and stay'} off, promote ` +
               `${someOf(successors.map(({ subject }) => subject))}. Writes that weren't copied are lost`,
-            successors.map((replica) => administer(replica, 'CLUSTER', 'FAILOVER', cannotVote ? 'TAKEOVER' : 'FORCE')),
+            [
+              waitSeconds > 0 && run('sleep', String(waitSeconds)),
+              successors.map((each) => administer(each, 'CLUSTER', 'FAILOVER', cannotVote ? 'TAKEOVER' : 'FORCE')),
+            ],
             { verify, runbook: 'promote-replica', isConditional: true },
           ),
         returned.length > 0 &&
@@ -233,6 +241,16 @@ export default defineCause({
               { entry: true },
             ),
             [c]: { ...clusterNodeAt(c, healthy), ...unconnected('refused', ['192.0.2.13']), cluster: null },
+          },
+        },
+      },
+      {
+        name: 'the votes of an earlier election may count for 12 more seconds',
+        offers: '["sleep","12"]',
+        facts: {
+          endpoints: {
+            [a]: clusterNodeAt(a, [...oneFailed, namedReplica], { entry: true }),
+            [d]: clusterNodeAt(d, [...oneFailed, namedReplica], { info: { master_link_down_since_seconds: '18' } }),
           },
         },
       },

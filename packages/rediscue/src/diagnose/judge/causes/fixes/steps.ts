@@ -13,6 +13,7 @@ import {
   serverContainer,
 } from '../live/containers.ts';
 import { hostOf, isSocket, portOf } from '../live/reach.ts';
+import { withSharedRestarts } from './shared-units.ts';
 
 export type { Action, Edit, Step };
 
@@ -30,7 +31,7 @@ type More = Partial<Omit<Action, 'title' | 'steps'>>;
  * found the fault can't check it.
  */
 export const fix = (title: string, steps?: Some<Step>, more: More = {}): Action => ({
-  title,
+  title: withSharedRestarts(title, allOf(steps)),
   steps: allOf(steps),
   runbook: null,
   ...more,
