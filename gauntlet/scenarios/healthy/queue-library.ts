@@ -15,7 +15,8 @@ export default scenario({
     }
     const worker = await server.client();
     await worker.call('CLIENT', 'SETNAME', `bull:${Buffer.from('mail').toString('base64')}`);
-    void worker.connection.call(['BZPOPMIN', 'bull:mail:marker', '0'], { timeoutMs: 600_000 }).catch(() => undefined);
+    await worker.call('RPOPLPUSH', 'bull:mail:wait', 'bull:mail:active');
+    await worker.call('SET', 'bull:mail:1:lock', 'worker', 'EX', '600');
     return {
       targets: [`redis://127.0.0.1:${server.port}`],
       expect: { root: null, never: ['persistence/off', 'memory/policy-misfit'] },

@@ -6,7 +6,8 @@ export default scenario({
   arrange: async (world) => {
     const server = await startServer(world, { config: { appendonly: 'yes' } });
     const client = await server.client();
-    const listenTo = (...queues: string[]) => client.call('HSET', 'host:1:a', 'info', JSON.stringify({ queues }));
+    const listenTo = (...queues: string[]) =>
+      client.call('HSET', 'host:1:a', 'info', JSON.stringify({ queues }), 'busy', '1');
     await client.call('SADD', 'queues', 'default', 'mail');
     await client.call('SADD', 'processes', 'host:1:a');
     await listenTo('default');

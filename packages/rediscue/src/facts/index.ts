@@ -15,7 +15,7 @@ import { ObjectsFact } from './objects.ts';
 import { ObservedFact } from './observed.ts';
 import * as place from './place.ts';
 import * as project from './project.ts';
-import { QueuesFact } from './queues.ts';
+import { QueuesFact, SchedulesFact } from './queues.ts';
 import { RunningAppsFact } from './running-apps.ts';
 import { UnfinishedRunsFact } from './runs.ts';
 import * as server from './server.ts';
@@ -95,6 +95,7 @@ export const factSchemas = {
   waits: WaitsFact,
   survey: SurveyFact,
   apps: AppsFact,
+  schedules: SchedulesFact,
   setUp: SetUpFact,
   switchedOff: app.SwitchedOffFact,
   unfinishedRuns: UnfinishedRunsFact,

@@ -11,6 +11,7 @@ const failures = [
   'refused',
   'in-client',
   'crashes',
+  'jobs-overdue',
 ] as const;
 const gaps = [
   'not-checked',
@@ -24,6 +25,7 @@ const gaps = [
   'copying',
   'wrong-place',
   'off',
+  'jobs-wait',
 ] as const;
 
 /** One app's use of one address, as far as it was seen. */
@@ -54,7 +56,15 @@ export const Link = z.object({
     .optional()
     .meta({ description: 'How it fails, where the stage says too little, or why it is unknown.' }),
   at: z.iso.datetime({ offset: true }).nullable().meta({ description: 'When it was seen. Null: a log has no time.' }),
-  quote: z.string().optional().meta({ description: 'The error, without secrets.' }),
+  quote: z.string().optional().meta({ description: 'The error, without secrets. For a queue: its waiting jobs.' }),
+  queue: z
+    .object({ name: z.string(), database: z.number(), waiting: z.number().nullable() })
+    .optional()
+    .meta({
+      description:
+        'The link is about a queue whose jobs nobody takes. `app` should take them, or else adds them. ' +
+        'Its use of the address has a link of its own.',
+    }),
   client: z.string().optional().meta({ description: "A connection of the app, as the server's list has it." }),
   setting: z
     .object({ name: z.string().nullable(), place: FilePlace.nullable() })

@@ -23,9 +23,16 @@ export const Queue = z.object({
   finished: Count,
   /** The age of the job that is next in line. */
   oldestMs: Count,
+  /** When the job that is last in line was added, in Unix milliseconds by its app's clock. */
+  newestAt: Count.optional(),
   isPaused: z.boolean().nullable(),
   /** 0 only where it was seen that nobody works on it. */
   workers: Count,
+  /**
+   * True: one of its workers is busy, maybe with another queue, or waits for a rate limit. False: it was seen that none
+   * is. A job that has run for very long, or whose worker gives no sign of life, shows neither.
+   */
+  isBusy: z.boolean().nullable().optional(),
   /** The queues of the library's other workers, if this one has none. */
   workersListenTo: z.array(z.string()),
   /** Only for a stream: its length, and how long ago the last of its 100 oldest pending entries was delivered. */
@@ -45,6 +52,8 @@ export type Queue = z.infer<typeof Queue>;
 export const Queues = z.object({
   /** The longest first. */
   queues: z.array(Queue),
+  /** Only for `diagnose`: the queues in the server's other databases that have waiting jobs. */
+  inOtherDatabases: z.array(Queue.extend({ database: z.number() })).optional(),
   /** Further queues that were found, and not read. */
   leftOut: z.number(),
   /** All keys of the types that clients have written were searched. Otherwise there may be more queues. */
@@ -57,6 +66,12 @@ export const Queues = z.object({
 export type Queues = z.infer<typeof Queues>;
 
 export const QueuesFact = asked(Queues);
+
+/** Subject: this machine. Cron jobs and timers that may start a worker. Only read if jobs wait. */
+export const SchedulesFact = z.object({
+  /** `name`: a crontab's file, or a timer's unit. Commands may have secrets, and are not kept. */
+  schedules: z.array(z.object({ kind: z.enum(['cron', 'timer']), name: z.string() })),
+});
 
 /** What an earlier diagnosis of `watch` has read on one server. */
 export interface KnownQueues {

@@ -24,7 +24,7 @@ async function queueFindings(target: string): Promise<string[]> {
 async function sidekiqQueues(client: Client, listensTo: string[]): Promise<void> {
   await client.call('SADD', 'queues', 'mail', ...listensTo);
   await client.call('SADD', 'processes', 'host:1');
-  await client.call('HSET', 'host:1', 'info', JSON.stringify({ queues: listensTo }));
+  await client.call('HSET', 'host:1', 'info', JSON.stringify({ queues: listensTo }), 'busy', '1');
   await client.call('LPUSH', 'queue:mail', '{"args":["private"],"jid":1}', '{"args":["private"],"jid":2}');
 }
 
@@ -71,6 +71,28 @@ test.each(['+@all', '-@scripting'])(
     expect(commands.length, commands.join(' ')).toBeLessThan(40);
   },
 );
+
+test('jobs that wait in another database get no tick, unless that database is closed to the user', async () => {
+  const server = await startServer(world, { config });
+  const client = await server.client();
+  await client.call('SELECT', '3');
+  await sidekiqQueues(client, ['default']);
+  const diagnose = (...more: string[]) =>
+    runCommand(world, ['diagnose', `redis://127.0.0.1:${server.port}`, '--budget', '60s', ...more]);
+  const report = async () => Report.parse(JSON.parse((await diagnose('--json')).stdout));
+  const { stdout } = await diagnose();
+  expect(stdout.trim().split('\n')[0]).toBe('? Redis works, but 2 jobs wait in the queue mail');
+  const { status, links } = await report();
+  expect(status).toBe('healthy');
+  expect(links?.filter(({ queue }) => queue)).toMatchObject([
+    { state: 'unknown', reason: 'jobs-wait', queue: { name: 'mail', database: 3, waiting: 2 } },
+  ]);
+
+  await client.call('ACL', 'SETUSER', 'default', '-select');
+  const closed = await report();
+  expect(closed.links?.filter(({ queue }) => queue)).toEqual([]);
+  expect(closed.notChecked.map(({ what }) => what)).toContainEqual(expect.stringContaining('queues in database 3'));
+});
 
 test('top shows the queues, and not its own look-ups', async () => {
   const server = await startServer(world, { config });

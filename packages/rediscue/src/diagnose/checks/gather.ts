@@ -5,9 +5,11 @@ import { usesSudo } from '../../common/os/root.ts';
 import { stopwatch, wasLate } from '../../common/own-time.ts';
 import { version } from '../../common/version.ts';
 import type { AppLogEvent, Facts } from '../../facts/index.ts';
+import { factsOf } from '../../facts/list.ts';
 import { thisMachine } from '../../facts/subjects.ts';
 import type { SurveyedApp } from '../../facts/surveyed-app.ts';
 import { isTimeOut } from '../../facts/time-out.ts';
+import { mayBeStalled } from '../../facts/waiting-jobs.ts';
 import type { Rival, Target } from '../../redis/target/types.ts';
 import { envFileName } from '../sources/files/dotenv/file-name.ts';
 import type { DeclaredTarget, ProjectModel } from '../sources/files/project/index.ts';
@@ -58,6 +60,7 @@ export async function gather(
     checkApplication(targets, run),
   ]);
   const all = Promise.all([checked, checkApps(targets, checked, window, options, run)]).then(async ([, apps]) => {
+    await searchSchedules(apps, context);
     await searchSettings(apps, targets, options, run);
     await followLogs(options, run);
     await followTimeOuts(apps, targets, options, run);
@@ -168,6 +171,18 @@ async function checkApps(
   const apps = await (await import('./apps/logs.ts')).readApps(targets, checked, where, context);
   unfinished.delete(what);
   return apps;
+}
+
+/** Jobs may wait for a worker that is started from time to time. */
+async function searchSchedules(apps: readonly FoundApp[], context: ProbeContext): Promise<void> {
+  const queues = factsOf(context.facts, 'queues').flatMap(({ data }) =>
+    data.state === 'ok' ? [...data.value.queues, ...(data.value.inOtherDatabases ?? [])] : [],
+  );
+  if (!queues.some(mayBeStalled)) return;
+  const tick = context.clock.tick();
+  const { findSchedules } = await import('../sources/probes/host/schedules.ts');
+  const folders = [context.options.project, ...apps.flatMap(({ fact }) => fact.folder ?? [])];
+  context.record('schedules', thisMachine, null, { schedules: await findSchedules(folders, context.signal) }, tick);
 }
 
 async function searchSettings(

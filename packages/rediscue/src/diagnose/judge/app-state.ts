@@ -46,7 +46,9 @@ export function appState(project: ProjectView, findings: readonly { finding: Jud
       attemptsOf(project).some((attempt) => attempt.target?.name === target),
   );
   // The links that show the app itself, and not only its settings or its server.
-  const own = linksOf(project).filter(({ witness, client }) => witness === 'app' || client !== undefined);
+  const own = linksOf(project).filter(
+    ({ witness, client, queue }) => witness === 'app' || client !== undefined || queue !== undefined,
+  );
   const fails =
     hasLostServer || symptoms.some(has) || serious.some(isOfWatchedApp) || own.some(({ state }) => state === 'fails');
   const log = errors[0]?.log ?? logOf(project);

@@ -19,7 +19,9 @@ export function unusable(targets: readonly TargetView[]): NotChecked[] {
 }
 
 const hasFailingLink = ({ project, name }: TargetView): boolean =>
-  linksOf(project).some(({ target, state, witness }) => target === name && state === 'fails' && witness !== 'app');
+  linksOf(project).some(
+    ({ target, state, witness, queue }) => target === name && !queue && state === 'fails' && witness !== 'app',
+  );
 
 /** Targets that failed here, and that the application may not use in this way. */
 export const doubted = ({ targets }: ProjectView): NotChecked[] =>

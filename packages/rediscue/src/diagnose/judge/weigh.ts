@@ -153,7 +153,7 @@ const besideWatchedApp: Rule = (finding, { project, others }) => {
 const rules: readonly Rule[] = [onlyInFiles, beforeItsReply, doubted, switchedOff, besideWatchedApp, besideRunningApp];
 
 export function weighed(findings: readonly JudgedFinding[], project: ProjectView): JudgedFinding[] {
-  const all = linksOf(project).filter(({ isOfProject }) => isOfProject);
+  const all = linksOf(project).filter(({ isOfProject, queue }) => isOfProject && !queue);
   return findings.flatMap((finding) => {
     const target = project.targets.find(({ name }) => name === finding.target);
     // An error without an address may be about any target.

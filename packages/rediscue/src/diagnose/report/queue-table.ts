@@ -76,7 +76,9 @@ export function queueTableOf(report: Report, root: RootCause, { width }: RenderO
   const roots = report.rootCauses.filter((each) => each.code.startsWith('queue/') && factOf(each) === fact);
   if (data?.state !== 'ok' || roots[0] !== root) return [];
   const isNamed = ({ name }: Queue) => Number(roots.some(({ summary }) => summary.includes(`\`${name}\``)));
-  const queues = data.value.queues.toSorted((a, b) => isNamed(b) - isNamed(a));
+  const queues = [...data.value.queues, ...(data.value.inOtherDatabases ?? [])].toSorted(
+    (a, b) => isNamed(b) - isNamed(a),
+  );
   return [...queueTable(queues, width, rowsOfFinding), ''];
 }
 

@@ -453,6 +453,7 @@ const rows = {
     acuteConfirmMs: 30_000,
     usualStep: { text: 'Start the workers of this queue. See the queue', command: 'rediscue top' },
   },
+  'queue/stalled': { severity: 'warning', urgency: 'now', effect: 'other' },
   'queue/backlog': {
     severity: 'warning',
     urgency: 'now',

@@ -11,6 +11,7 @@ import type { ProjectView, TargetView } from '../causes/view.ts';
 import { isRunning, isSubject, isTyped, type LinkedApp, linkedApps } from './apps.ts';
 import { byError, bySilence, byUnnamedApp } from './by-app.ts';
 import { byProbe } from './by-probe.ts';
+import { byQueue } from './by-queue.ts';
 import { byServer } from './by-server.ts';
 import { bySettings, hasRightPassword } from './by-setting.ts';
 import type { Sighting } from './sighting.ts';
@@ -131,6 +132,7 @@ function gathered(project: ProjectView): Link[] {
       project.targets.filter(isNobodys).map((target) => byProbe(target)),
       project,
     ),
+    ...byQueue(project),
   ];
 }
 

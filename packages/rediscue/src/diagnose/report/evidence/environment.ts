@@ -160,6 +160,7 @@ export const environment = {
   switchedOff: ({ since }) => `Redis is switched off in the application since ${since}`,
   apps: ({ apps }) => plural(apps.length, 'app'),
   setUp: ({ others }) => `${plural(others.length, 'target')} of other set-ups`,
+  schedules: ({ schedules }) => list(schedules.map(({ name }) => name)) || 'no cron job or timer starts a worker',
   survey: ({ servers }) => plural(servers.length, 'server'),
   otherStores: ({ stores }) =>
     list(

@@ -158,9 +158,11 @@ export const server = {
     ),
   keys: (data) => answered<'keys'>(data, ({ total, sampled }) => `${total} keys, ${sampled} sampled`),
   queues: (data) =>
-    answered<'queues'>(data, ({ queues }) =>
+    answered<'queues'>(data, ({ queues, inOtherDatabases = [] }) =>
       list(
-        queues.slice(0, 3).map((queue) => `${queueLabel(queue)} has ${queue.waiting ?? 'an unknown number'} waiting`),
+        [...queues, ...inOtherDatabases]
+          .slice(0, 3)
+          .map((queue) => `${queueLabel(queue)} has ${queue.waiting ?? 'an unknown number'} waiting`),
       ),
     ),
   cluster: (data) =>

@@ -5,6 +5,7 @@ import type { Report, RootCause } from '../contract.ts';
 import { isOfAppContainer } from '../text/container.ts';
 import { observedIn } from '../text/watched.ts';
 import { failingCommands, isOnlyAtRisk } from './problems.ts';
+import { overdueLinks } from './queues.ts';
 import { asSubject, linksIn, namesOf, type Said, settingsOf } from './said.ts';
 
 /** Many programs have the log's error, and neither an address nor a check ties it to Redis. */
@@ -30,7 +31,7 @@ export function failingApp(report: Report): Said | null {
     ];
   if (loggedError?.by === 'server') return [mark, 'Redis has an error in its log'];
   if (loggedError && mayBeForeign(report)) return [mark, 'Your app logged an error, which may not be about Redis'];
-  const own = traitsOf(worst.code).verdict;
+  const own = overdueLinks(report).length > 0 ? undefined : traitsOf(worst.code).verdict;
   return app === 'fails' && status === 'degraded' && own !== undefined ? ['fails', own] : null;
 }
 
@@ -69,8 +70,8 @@ function serversText(report: Report, failing: readonly Link[]): string {
 }
 
 /** Another project's app leads only if it was seen to fail itself. */
-const counts = ({ state, isOfProject, witness, client }: Link): boolean =>
-  state === 'fails' && (isOfProject || witness === 'app' || client !== undefined);
+const counts = ({ state, isOfProject, witness, client, queue }: Link): boolean =>
+  state === 'fails' && !queue && (isOfProject || witness === 'app' || client !== undefined);
 
 export function failingLink(report: Report): Said | null {
   const failing = report.status === 'healthy' ? [] : linksIn(report, counts);

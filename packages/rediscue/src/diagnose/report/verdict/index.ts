@@ -3,6 +3,7 @@
 import type { Report } from '../contract.ts';
 import { failingApp, failingLink, failingServer } from './failing.ts';
 import { ofAudit, risk } from './problems.ts';
+import { failingQueue, waitingJobs } from './queues.ts';
 import type { Said } from './said.ts';
 import { nothingChecked, unseenApp } from './unproven.ts';
 import { working } from './working.ts';
@@ -28,8 +29,10 @@ const rows: readonly ((report: Report) => Said | null)[] = [
   nothingChecked,
   failingApp,
   failingLink,
+  failingQueue,
   failingServer,
   risk,
+  waitingJobs,
   unseenApp,
 ];
 

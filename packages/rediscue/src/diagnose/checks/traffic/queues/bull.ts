@@ -1,5 +1,5 @@
 import { numberOf, type Reply, text } from '../../../../redis/index.ts';
-import { type Address, addressIn, ageOf, type Library, type Source, sum } from './library.ts';
+import { type Address, addressIn, ageOf, isBusySince, type Library, type Source, sum } from './library.ts';
 
 /** With the usual prefix, any key of a queue shows it, also a job's. */
 const usualKey = /^((?:.*:)?\{?bull(?:mq)?\}?):([^:]+):[^:]/;
@@ -66,13 +66,15 @@ export const bull: Library = {
     // Both count their jobs in `id`, from the first one on.
     if (id === null && maxEvents === undefined) return [];
     const waiting = sum(wait, paused, prioritized);
+    const [newest, isBusy] = waiting ? await Promise.all([newestJob(keyOf, source), hasBusyWorker(keyOf, source)]) : [];
     return [
       {
         library: maxEvents === undefined ? 'bull' : 'bullmq',
         name: address.name.replace(/^\{(.+)\}$/, '$1'),
         key: keyOf('wait'),
-        ...{ waiting, active, delayed, failed, finished, workers, position },
+        ...{ waiting, active, delayed, failed, finished, workers, position, isBusy },
         oldestMs: ageOf(dueAt(job), nowMs),
+        newestAt: newest,
         isPaused: pausedFlag !== undefined || (paused ?? 0) > 0 || (Array.isArray(meta) ? isBullPaused : null),
         addedTotal: id,
       },
@@ -94,6 +96,27 @@ function dueAt(job: Reply | undefined): number | undefined {
   } catch {
     return createdAt;
   }
+}
+
+async function newestJob(keyOf: (part: string) => string, { lookup }: Source): Promise<number | undefined> {
+  const id = text(await lookup.get('LINDEX', keyOf('wait'), '0'));
+  return id === undefined ? undefined : numberOf(text(await lookup.get('HGET', keyOf(id), 'timestamp')));
+}
+
+/** A worker renews the lock of its job. Without one, it has crashed, is frozen, or computes without a break. */
+async function hasBusyWorker(keyOf: (part: string) => string, { lookup, nowMs }: Source): Promise<boolean | null> {
+  const [isLimited, latest] = await Promise.all([
+    lookup.exists(keyOf('limiter')),
+    lookup.get('LINDEX', keyOf('active'), '0'),
+  ]);
+  if (isLimited !== false) return isLimited;
+  const id = text(latest);
+  if (id === undefined) return latest === null ? false : null;
+  const [isLocked, begun] = await Promise.all([
+    lookup.exists(keyOf(`${id}:lock`)),
+    lookup.get('HGET', keyOf(id), 'processedOn'),
+  ]);
+  return isLocked ? isBusySince(numberOf(text(begun)), nowMs) : null;
 }
 
 /** Some services and cluster clients drop the names of connections. Such a worker still leaves keys that expire. */

@@ -1,7 +1,7 @@
-import { text } from '../../../../redis/index.ts';
+import { numberOf, text } from '../../../../redis/index.ts';
 import { parseBinding, usualSeparator } from './kombu-binding.ts';
-import { type Library, readList, sum } from './library.ts';
-import type { Lookup } from './lookup.ts';
+import { type Client, isBusySince, type Library, readList, type Source, sum } from './library.ts';
+import { type Lookup, texts } from './lookup.ts';
 
 /** `priority_steps` chooses among these. Each has a list of its own, and priority 0 has the queue's name. */
 const priorities = [1, 2, 3, 4, 5, 6, 7, 8, 9];
@@ -45,9 +45,25 @@ export const celery: Library = {
     // If it is not blocked, the worker is busy, and may be ours.
     const hasNoWorker = clients?.every(({ command, flags }) => command !== 'brpop' || flags.includes('b'));
     const ends = waiting === list.waiting ? list.ends : undefined;
-    return [{ library: 'celery', name, key, otherKeys, waiting, ends, workers: hasNoWorker ? 0 : null }];
+    const isBusy = clients && !hasNoWorker ? await hasBusyWorker(prefix, clients, source) : null;
+    return [{ library: 'celery', name, key, otherKeys, waiting, ends, isBusy, workers: hasNoWorker ? 0 : null }];
   },
 };
+
+/** A worker publishes a heartbeat every 2 seconds. */
+const recentSeconds = 3;
+
+/**
+ * A worker has just taken a task, or it is alive and has tasks in reserve. Never false: the solo pool gives no sign of
+ * life during a task, and so looks like a worker that is stuck.
+ */
+async function hasBusyWorker(prefix: string, clients: readonly Client[], source: Source): Promise<true | null> {
+  const recent = clients.filter(({ idleSeconds = Number.NaN }) => idleSeconds <= recentSeconds);
+  if (recent.some(({ command, flags }) => command === 'brpop' && !flags.includes('b'))) return true;
+  if (!recent.some(({ command }) => command === 'publish')) return null;
+  const [, reservedAt] = texts(await source.lookup.get('ZRANGE', `${prefix}unacked_index`, '-1', '-1', 'WITHSCORES'));
+  return reservedAt === undefined ? null : isBusySince(numberOf(reservedAt), source.nowMs);
+}
 
 /** With a separator such as `:`, the name may be that of another key of the app. */
 async function lengthOf(key: string, lookup: Lookup): Promise<number | null> {

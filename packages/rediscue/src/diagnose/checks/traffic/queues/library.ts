@@ -1,5 +1,6 @@
 import type { QueueLibrary } from '../../../../facts/queue-names.ts';
 import type { Queue } from '../../../../facts/queues.ts';
+import { overdueMs } from '../../../../facts/waiting-jobs.ts';
 import { type ClientLine, numberOf, text } from '../../../../redis/index.ts';
 import { numberIn } from '../../../sources/probes/server/keys/rows.ts';
 import type { Lookup } from './lookup.ts';
@@ -38,7 +39,7 @@ export interface State
   otherKeys?: readonly string[];
 }
 
-export type Client = Pick<ClientLine, 'name' | 'command' | 'flags' | 'database'>;
+export type Client = Pick<ClientLine, 'name' | 'command' | 'flags' | 'database' | 'idleSeconds'>;
 
 /** The context in which a library's queues are read. */
 export interface Source {
@@ -89,13 +90,27 @@ export function ageOf(time: number | undefined, nowMs: number): number | null {
   return ms === undefined ? null : Math.max(0, Math.round(nowMs - ms));
 }
 
+/** Such a time in milliseconds. */
+function timeOf(time: number | undefined, nowMs: number): number | null {
+  const age = ageOf(time, nowMs);
+  return age === null ? null : Math.round(nowMs - age);
+}
+
+/** A worker that began its latest job at this time is busy. After very long, that job may hang. */
+export const isBusySince = (time: number | undefined, nowMs: number): true | null =>
+  (ageOf(time, nowMs) ?? 0) < overdueMs ? true : null;
+
+/** One busy worker is enough. All must be known to be idle. */
+export const isAnyBusy = (workers: readonly (boolean | null)[]): boolean | null =>
+  workers.includes(true) || (workers.includes(null) ? null : false);
+
 /** A list of jobs. `side`: where workers take them. `timeField`: a Lua pattern for the JSON field with a job's time. */
 export async function readList(
   { lookup, earlier, nowMs }: Source,
   key: string,
   side: 'left' | 'right',
   timeField = '',
-): Promise<{ waiting: number | null; oldestMs: number | null; ends?: Ends }> {
+): Promise<{ waiting: number | null; oldestMs: number | null; newestAt?: number | null; ends?: Ends }> {
   const before = earlier(key)?.ends;
   const reply = await lookup.get('ENDS', key, side, timeField, before?.oldest ?? '', before?.newest ?? '');
   if (!Array.isArray(reply)) return { waiting: await lookup.count('LLEN', key), oldestMs: null };
@@ -107,7 +122,8 @@ export async function readList(
   ];
   const oldestMs = ageOf(numberOf(text(reply[3])), nowMs);
   if (oldest === undefined || newest === undefined) return { waiting, oldestMs };
-  return { waiting, oldestMs, ends: { oldest, newest, added: added < 0 ? null : added, hasTwins: reply[5] === 1 } };
+  const ends = { oldest, newest, added: added < 0 ? null : added, hasTwins: reply[5] === 1 };
+  return { waiting, oldestMs, newestAt: timeOf(numberOf(text(reply[6])), nowMs), ends };
 }
 
 /** How many of these workers take jobs from a queue, and if none does, what they take instead. */

@@ -16,6 +16,8 @@ export interface QueueServer {
   ask(commands: readonly Command[]): Promise<Outcome[]>;
   /** Whether this key may be asked for. A cluster node would answer MOVED, and count that as an error. */
   mayRead?(key: string): boolean;
+  /** Read this database instead. A script selects it, which leaves the connection as it is. */
+  otherDatabase?: number;
 }
 
 /** Limits the time for which one call of the script holds the server. */
@@ -83,6 +85,13 @@ export class Lookup {
   }
 
   async #send(commands: string[][]): Promise<(Reply | undefined)[]> {
+    const { otherDatabase } = this.#server;
+    if (otherDatabase === undefined) return this.#sendHere(commands);
+    const [selected, ...replies] = await this.#sendHere([['SELECT', `${otherDatabase}`], ...commands]);
+    return selected === undefined ? [] : replies;
+  }
+
+  async #sendHere(commands: string[][]): Promise<(Reply | undefined)[]> {
     if (this.#scriptCommand !== null) {
       const words = commands.flatMap((command) => [String(command.length), ...command]);
       const [outcome] = await this.#server.ask([[this.#scriptCommand, batchScript, '0', ...words]]);
@@ -94,6 +103,7 @@ export class Lookup {
         if (replies.some((reply) => reply !== undefined)) return replies;
       }
     }
+    if (this.#server.otherDatabase !== undefined) return [];
     const sent = commands.filter(([name]) => !isOnlyInScript(name)).slice(0, this.singlesLeft);
     this.singlesLeft -= sent.length;
     const outcomes = sent.length === 0 ? [] : await this.#server.ask(sent);

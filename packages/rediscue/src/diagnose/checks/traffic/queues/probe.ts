@@ -4,12 +4,14 @@ import { isPattern } from '../../../../common/key-tokens.ts';
 import type { FactData } from '../../../../facts/index.ts';
 import { dataSizeIn, isAbove } from '../../../../facts/info.ts';
 import type { Queue, Queues } from '../../../../facts/queues.ts';
+import { mayBeStalled } from '../../../../facts/waiting-jobs.ts';
 import { keyPattern, parseInfo } from '../../../../redis/index.ts';
 import type { Asker } from '../../../sources/probes/server/asker.ts';
 import { readScan, shownKey } from '../../../sources/probes/server/keys/rows.ts';
 import { answer, type Outcome } from '../../../sources/probes/server/question.ts';
 import type { ServerView } from '../../../sources/probes/server/server-view.ts';
 import { isInSlots, listClients, type QueueServer } from './lookup.ts';
+import { otherDatabases } from './other-databases.ts';
 import { withEarlierReading } from './rates.ts';
 import { QueueReader } from './reader.ts';
 
@@ -21,8 +23,8 @@ const windowMs = { least: 1000, most: 3000 };
 const searchSteps = 20;
 
 /**
- * The queues of the app's database, for `diagnose`. Null if there is no sign of any. A server whose queues seem healthy
- * is read once, with a few commands. Otherwise more keys are searched, and rates are measured.
+ * The queues of the app's database, and the waiting jobs of the others. Null if there is no sign of any. A server whose
+ * queues seem healthy is read once, with a few commands. Otherwise more keys are searched, and rates are measured.
  */
 export async function probeQueues(
   sample: Outcome | undefined,
@@ -49,22 +51,29 @@ export async function probeQueues(
   const isFilling =
     Boolean(limitBytes) && isAbove(usedBytes, (limitBytes ?? 0) * 0.8) && info.get('maxmemory_policy') === 'noeviction';
   if (!isBig && !isFilling) reader.limitSingleCommands(singleCommands);
-  if (!(await reader.find({ ...search, steps: 1 }))) return null;
-
+  const mayHaveQueues = await reader.find({ ...search, steps: 1 });
   const known = listed !== undefined && listed.entries.length === listed.total ? listed.entries : null;
-  const queues = withEarlierReading(await reader.read(info, async () => known), earlier, Date.now());
+  const others = await otherDatabases(asked, info, known, server);
+  if (!mayHaveQueues && others.length === 0) return null;
+
+  const own = withEarlierReading(await reader.read(info, async () => known), earlier, Date.now());
   if (reader.isCutShort) {
     const why = 'the server refuses scripts, so they would take too many commands. `rediscue top` reads them';
     context.skip(`the queues of ${server.target.fact.name}`, why);
     return { state: 'not-asked', why };
   }
+  const queues = withOthers(
+    own,
+    others.flatMap(({ waiting }) => waiting),
+  );
+  const all = [...own.queues, ...(queues.inOtherDatabases ?? [])];
   const isLate = context.signal.aborted || context.remaining() === 0;
-  if (queues.queues.length === 0) return isLate && earlier ? { state: 'not-asked', why: 'the time was over' } : null;
+  if (all.length === 0) return isLate && earlier ? { state: 'not-asked', why: 'the time was over' } : null;
   const wantedMs = Math.min(windowMs.most, Math.max(windowMs.least, context.options.windowMs));
   // The diagnoses of `watch` have little time, and a shorter window is better than none.
   const waitMs = Math.min(wantedMs, Math.max(windowMs.least, context.remaining() / 2));
   const hasTime = context.options.windowMs > 0 && context.remaining() > 1.5 * waitMs;
-  if (!hasTime || !queues.queues.some((queue) => isSuspect(queue, queues, known !== null)))
+  if (!hasTime || !all.some((queue) => mayBeStalled(queue) || isSuspect(queue, queues, known !== null)))
     return { state: 'ok', value: queues };
 
   reader.limitSingleCommands(Number.POSITIVE_INFINITY);
@@ -73,12 +82,20 @@ export async function probeQueues(
     await sleep(pauseMs, undefined, { signal: context.signal }).catch(() => undefined);
     const now = answer((await asker.ask([['INFO']]))[0], parseInfo);
     if (now.state !== 'ok') break;
-    const next = await reader.read(now.value, () => listClients((commands) => asker.ask(commands)));
+    let listing: ReturnType<typeof listClients> | undefined;
+    const clients = () => (listing ??= listClients((commands) => asker.ask(commands)));
+    const [next, waiting] = await Promise.all([
+      reader.read(now.value, clients),
+      Promise.all(others.map((other) => other.read(now.value, clients))),
+    ]);
     // The first of the two comes too soon after the one before to have rates.
-    if (pauseMs > 0) return { state: 'ok', value: next };
+    if (pauseMs > 0) return { state: 'ok', value: withOthers(next, waiting.flat()) };
   }
   return { state: 'ok', value: queues };
 }
+
+const withOthers = (own: Queues, inOtherDatabases: NonNullable<Queues['inOtherDatabases']>): Queues =>
+  inOtherDatabases.length === 0 ? own : { ...own, inOtherDatabases };
 
 /** Worth a second reading. The rules in `causes/queue/` need at least this much. */
 function isSuspect(

@@ -32,8 +32,10 @@ export function queueBetween(before: State | undefined, after: State, windowMs: 
     failed: after.failed ?? null,
     finished: after.finished ?? null,
     oldestMs: after.oldestMs ?? null,
+    newestAt: after.newestAt ?? null,
     isPaused: after.isPaused ?? null,
     workers: after.workers === 0 && isDoubtful ? null : (after.workers ?? null),
+    isBusy: isBusyIn(after, before),
     workersListenTo: (after.workersListenTo ?? []).map(withoutTokens),
     entries: after.entries ?? null,
     unacknowledgedMs: after.unacknowledgedMs ?? null,
@@ -44,6 +46,14 @@ export function queueBetween(before: State | undefined, after: State, windowMs: 
     failedPerSecond: perSecond(change(before?.failed, after.failed)),
     finishedPerSecond: perSecond(change(before?.finished, after.finished)),
   };
+}
+
+/** Between two jobs, a busy worker is idle for a moment. */
+function isBusyIn(after: State, before: State | undefined): boolean | null {
+  const [now, earlier] = [after, before ?? after].map(({ isBusy, active }) =>
+    isBusy === undefined ? Boolean(active) || null : isBusy,
+  );
+  return now === false && earlier !== false ? null : (now ?? null);
 }
 
 /** The job that was next in line is gone. */

@@ -173,7 +173,7 @@ test.skipIf(isBefore7)('a stream has a row for each group, and none without one'
 
 test('without scripts there are lengths, and what is refused is unknown', async () => {
   const login = { username: 'few', password: world.secret() };
-  await client.call('ACL', 'SETUSER', 'few', 'on', `>${login.password}`, '~*', '+@all', '-@scripting', '-hget');
+  await client.call('ACL', 'SETUSER', 'few', 'on', `>${login.password}`, '~*', '+@all', '-@scripting', '-hmget');
   await client.call('SADD', 'queues', 'mail');
   await client.call('SADD', 'processes', 'host:1');
   await client.call('LPUSH', 'queue:mail', ...jobs(10, { text: 'private' }));

@@ -1,9 +1,9 @@
 import { dataSizeIn, infoNumber } from '../../../../facts/info.ts';
 import type { Queues } from '../../../../facts/queues.ts';
-import { isAtLeast, parseKeyspace, parseVersion } from '../../../../redis/index.ts';
+import { isAtLeast, parseKeyspace, parseVersion, text } from '../../../../redis/index.ts';
 import { type Candidate, libraries, QueueFinder, type ScannedType, type SeenKey } from './finder.ts';
 import type { Client, Source, State } from './library.ts';
-import { Lookup, type QueueServer } from './lookup.ts';
+import { Lookup, type QueueServer, texts } from './lookup.ts';
 import { queueBetween } from './rates.ts';
 
 export type { QueueServer } from './lookup.ts';
@@ -42,7 +42,7 @@ export class QueueReader {
   #isComplete = false;
   #earlier: { atMs: number; dataBytes: number | undefined; states: Map<string, State> } | null = null;
 
-  /** `database` is the one that the connection to the server has selected. */
+  /** `database` is the one that is read. */
   constructor(server: QueueServer, info: Info, database = 0) {
     this.#database = database;
     const { version = '0', flavour } = parseVersion(info) ?? {};
@@ -57,6 +57,13 @@ export class QueueReader {
   /** Look-ups may have been left out because of that limit. */
   get isCutShort(): boolean {
     return this.#lookup.singlesLeft <= 0;
+  }
+
+  /** Some keys of a database that no other probe has sampled. Null: it can't be read. */
+  async sample(): Promise<Pick<Search, 'keys' | 'hasAllKeys'> | null> {
+    const reply = await this.#lookup.send(['SCAN', '0', 'COUNT', '100']);
+    if (!Array.isArray(reply)) return null;
+    return { keys: texts(reply[1]).map((key) => ({ key })), hasAllKeys: text(reply[0]) === '0' };
   }
 
   /** Searches for more queues. Returns whether there may be any. */

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { describe, test } from 'vitest';
 import { can, capabilities, eventually, startServer, World } from '../../../../../../../testbed/index.ts';
 import type { Queue } from '../../../../facts/queues.ts';
+import { mayBeStalled } from '../../../../facts/waiting-jobs.ts';
 import { queueProblems } from '../../../judge/causes/queue/rules.ts';
 import { watchQueues } from './reader.fixture.ts';
 
@@ -52,7 +53,7 @@ else {
     work: (queue) => [process.execPath, 'app.mjs', queue],
     isReady: (clients) => clients.includes('cmd=bzpopmin'),
     alone: { key: 'bull:mail:wait', delayed: 1, active: 0 },
-    busy: { waiting: 19, active: 1, workers: 1 },
+    busy: { waiting: 19, active: 1, workers: 1, isBusy: true },
     done: { finished: 20, failed: 0, delayed: 1, workers: 1 },
   },
   {
@@ -89,7 +90,7 @@ if __name__ == '__main__':
     work: (queue) => [python, 'app.py', queue],
     isReady: (clients) => clients.includes('cmd=blpop') || clients.includes('cmd=blmove'),
     alone: { key: 'rq:queue:mail', active: 0 },
-    busy: { waiting: 19, active: 1, workers: 1 },
+    busy: { waiting: 19, active: 1, workers: 1, isBusy: true },
     done: { finished: 20, failed: 0, workers: 1 },
   },
   {
@@ -111,7 +112,7 @@ end
     work: (queue) => ['/usr/bin/sidekiq', '-r', './app.rb', '-c', '1', '-q', queue],
     isReady: (_, keys) => keys.includes('processes'),
     alone: { key: 'queue:mail', workersListenTo: ['other'] },
-    busy: { waiting: 19, workers: 1 },
+    busy: { waiting: 19, workers: 1, isBusy: true },
     done: { workers: 1 },
   },
 ];
@@ -149,6 +150,8 @@ describe.skipIf(!can('queueLibraries') && !process.env.CI)(`real queues (${capab
     const alone = await mailIs({ library: app.library, waiting: 20, workers: 0, outPerSecond: 0, ...app.alone });
     expect(queueProblems(alone).map(({ headline }) => headline)).toEqual(['The queue `mail` has no worker']);
     expect(alone.queues[0]?.oldestMs === null).toBe(app.library === 'celery');
+    expect(alone.queues[0]?.newestAt === null).toBe(app.library === 'celery');
+    expect(alone.queues.filter(mayBeStalled)).toHaveLength(1);
 
     start(app.work('mail'));
     await eventually('a job runs', () => client.call('EXISTS', 'started'));

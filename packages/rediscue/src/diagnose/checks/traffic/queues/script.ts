@@ -1,10 +1,13 @@
 /**
- * Runs a batch of read-only commands, each given as its number of words and the words. Two more commands look at jobs
+ * Runs a batch of read-only commands, each given as its number of words and the words. Three more commands look at jobs
  * inside the server, so that no job's content is sent:
  *
  * `ENDS key side field oldest newest`: the length of a list whose oldest job is on this side, a checksum of its oldest
  * and of its newest job, the number in the oldest job's JSON field, how many jobs came after the one with the checksum
- * `newest` (-1: not found), and whether the oldest job equals the next. One call searches at most 2,000 jobs and 1 MB.
+ * `newest` (-1: not found), whether the oldest job equals the next, and the number in the newest job's field. One call
+ * searches at most 2,000 jobs and 1 MB.
+ *
+ * `BEGUN key`: the latest `run_at` in a hash of Sidekiq's running jobs, or 0.
  *
  * `NEXT key id`: the ID of the stream's entry after this one, or an empty text.
  */
@@ -29,6 +32,13 @@ local function addedAfter(key, isLeft, length, wanted)
   end
   return -1
 end
+local function timeIn(job, field)
+  local time = ''
+  if field ~= '' then
+    for found in job:sub(-2048):gmatch('"' .. field .. '": ?"?(%d+%.?%d*)[",}]') do time = found end
+  end
+  return time
+end
 local own = {}
 function own.ENDS(key, side, field, oldestBefore, newestBefore)
   local length = redis.call('LLEN', key)
@@ -36,14 +46,16 @@ function own.ENDS(key, side, field, oldestBefore, newestBefore)
   local isLeft = side == 'left'
   local first = isLeft and redis.call('LRANGE', key, 0, 1) or redis.call('LRANGE', key, -2, -1)
   local oldest = first[isLeft and 1 or #first]
-  local time = ''
-  if field ~= '' then
-    for found in oldest:sub(-2048):gmatch('"' .. field .. '": ?"?(%d+%.?%d*)[",}]') do time = found end
-  end
   local hasMoved = newestBefore ~= '' and sum(oldest) ~= oldestBefore
   local added = hasMoved and addedAfter(key, isLeft, length, newestBefore) or -1
   local newest = redis.call('LINDEX', key, isLeft and -1 or 0)
-  return {length, sum(oldest), sum(newest), time, added, first[1] == first[2] and 1 or 0}
+  local hasTwins = first[1] == first[2] and 1 or 0
+  return {length, sum(oldest), sum(newest), timeIn(oldest, field), added, hasTwins, timeIn(newest, field)}
+end
+function own.BEGUN(key)
+  local latest = 0
+  for _, job in ipairs(redis.call('HVALS', key)) do latest = math.max(latest, tonumber(timeIn(job, 'run_at')) or 0) end
+  return latest
 end
 function own.NEXT(key, id)
   local entry = redis.call('XRANGE', key, '(' .. id, '+', 'COUNT', 1)[1]
@@ -60,4 +72,4 @@ while at <= #ARGV do
 end
 return replies`;
 
-export const isOnlyInScript = (command: string | undefined): boolean => command === 'ENDS' || command === 'NEXT';
+export const isOnlyInScript = (command: string | undefined): boolean => /^(?:ENDS|BEGUN|NEXT)$/.test(command ?? '');

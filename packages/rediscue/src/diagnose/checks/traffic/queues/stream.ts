@@ -49,6 +49,8 @@ async function readGroup(
     oldestMs: next ? ageOf(Number.parseInt(next, 10), nowMs) : null,
     unacknowledgedMs: delivered.length > 0 ? Math.min(...delivered) : null,
     takenTotal: count('entries-read'),
+    // Pending entries stay when their consumer is gone.
+    isBusy: idle?.some((ms) => ms < minuteMs) || null,
     workers: idle === null ? null : countWorkers(idle, Boolean(next || waiting), active),
   };
 }

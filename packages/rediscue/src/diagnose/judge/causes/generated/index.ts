@@ -200,6 +200,7 @@ import processUnresponsive from '../process/unresponsive.ts';
 import queueBacklog from '../queue/backlog.ts';
 import queueJobsPileUp from '../queue/jobs-pile-up.ts';
 import queueNoWorker from '../queue/no-worker.ts';
+import queueStalled from '../queue/stalled.ts';
 import queueUnacknowledged from '../queue/unacknowledged.ts';
 import replicationCascadeLoop from '../replication/cascade-loop.ts';
 import replicationEmptyPrimaryRisk from '../replication/empty-primary-risk.ts';
@@ -393,6 +394,7 @@ export const causes: readonly Cause[] = [
   timeoutPath as Cause<Scope>,
   timeoutServer as Cause<Scope>,
   queueNoWorker as Cause<Scope>,
+  queueStalled as Cause<Scope>,
   queueBacklog as Cause<Scope>,
   queueUnacknowledged as Cause<Scope>,
   queueJobsPileUp as Cause<Scope>,

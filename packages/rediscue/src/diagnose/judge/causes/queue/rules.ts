@@ -34,7 +34,7 @@ interface QueueMessage {
 const grows = (perSecond: number | null, { windowMs }: Queues): perSecond is number =>
   perSecond !== null && windowMs !== null && Math.round((perSecond * windowMs) / 1000) >= 3;
 
-const subjectOf = ({ name, group }: Queue): string =>
+export const subjectOf = ({ name, group }: Queue): string =>
   group === null ? `the queue \`${name}\`` : `the group \`${group}\` of the stream \`${name}\``;
 
 const unitOf = ({ group }: Queue) =>
@@ -43,7 +43,7 @@ const unitOf = ({ group }: Queue) =>
     : ({ one: 'entry', many: 'entries', worker: 'consumer' } as const);
 
 /** `61,200 jobs wait in queue:default, the oldest for 3 min.` */
-function waitingText(queue: Queue): string {
+export function waitingText(queue: Queue): string {
   const { waiting, oldestMs, key, name } = queue;
   const { one, many } = unitOf(queue);
   const subject = waiting === null ? upperFirst(many) : plural(waiting, one, many);
@@ -64,7 +64,7 @@ const startWorker: Readonly<Partial<Record<QueueLibrary, (name: string) => strin
   asynq: (name) => `Start an asynq server that has \`${name}\` in Config.Queues`,
 };
 
-const keepJobs = (queue: Queue): string =>
+export const keepJobs = (queue: Queue): string =>
   queue.group === null ? "Don't delete the queue: its jobs have not run" : "Don't trim the stream: they are unread";
 
 function noWorker(queue: Queue, all: Queues): QueueMessage | null {
@@ -221,8 +221,9 @@ export function queueProblems(all: Queues): QueueProblem[] {
  * Whether a reading shows that a problem of this queue is over. That its rule finds nothing doesn't show it: the rates
  * or the workers may be unknown, or the workers that fell behind may be gone.
  */
-export function hasRecovered(code: QueueCode, queue: Queue, all: Queues): boolean {
+export function hasRecovered(code: QueueCode | 'queue/stalled', queue: Queue, all: Queues): boolean {
   const { waiting, oldestMs, workers, isPaused, growthPerSecond: growth, outPerSecond: out } = queue;
+  if (code === 'queue/stalled') return !hasWaiting(queue) || Boolean(out || queue.isBusy) || (growth ?? 0) < 0;
   if (rules[code](queue, all) !== null) return false;
   if (code === 'queue/unacknowledged') return (queue.active ?? 1000) < 1000 || queue.activePerSecond !== null;
   if (code === 'queue/jobs-pile-up') {

@@ -1,0 +1,18 @@
+import type { Queue } from './queues.ts';
+
+/** A job that has waited or run for 15 minutes is overdue. */
+export const overdueMs = 900_000;
+
+/** Workers that don't register may poll, with a pause of some seconds. */
+const pollingMs = 10_000;
+/** A short list of no known library may hold anything. */
+const longList = 100;
+
+/** Jobs wait, and nothing in one reading explains why. */
+export function mayBeStalled({ library, waiting, oldestMs, isPaused, isBusy, active, workers }: Queue): boolean {
+  // Facts of earlier releases only count the active jobs.
+  if (isPaused || (isBusy === undefined ? active : isBusy) || (waiting === null ? oldestMs === null : waiting === 0))
+    return false;
+  if (library === 'list') return (waiting ?? 0) >= longList;
+  return workers !== null || (oldestMs ?? pollingMs) >= pollingMs;
+}
