@@ -12,7 +12,7 @@ import { steadily } from '../../steadily.ts';
 import type { Tools } from '../../tools.ts';
 import { answers } from '../processes/answers.ts';
 import { currentPrimary, primaryOf } from './role.ts';
-import { candidatesOf, failoverMs, finish, hasStarted, pauseMs, relieve, tiltMs } from './sentinel-switch.ts';
+import { candidatesOf, failoverMs, finish, hasStarted, lostRole, pauseMs, relieve, tiltMs } from './sentinel-switch.ts';
 
 const setPriority = ['CONFIG', 'SET', 'replica-priority'];
 const priorityFile = 'replica-priority';
@@ -39,7 +39,8 @@ export async function failBack(
     }
     if (now === from) {
       const failures = await Promise.all([...demoted].map((each) => clientsLeftOn(each, tools)));
-      return { text: `${from} is the primary again${connected}`, failure: failures.find((each) => each) ?? null };
+      const failure = (await lostRole(from, tools)) ?? failures.find((each) => each) ?? null;
+      return { text: `${from} is the primary again${connected}`, failure };
     }
     // While it is down, each failover would interrupt the writes for nothing.
     await tools.server(from);

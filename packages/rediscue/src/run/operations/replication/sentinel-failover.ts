@@ -9,7 +9,7 @@ import { lockOutByUndo } from './app-login.ts';
 import { disconnectByHand } from './clients.ts';
 import { currentPrimary, hostAndPort, onlyOn, refuseReturned } from './role.ts';
 import { failBack } from './sentinel-fail-back.ts';
-import { failOver, finish, pauseMs, relieve, untilActive } from './sentinel-switch.ts';
+import { failOver, finish, lostRole, pauseMs, relieve, untilActive } from './sentinel-switch.ts';
 
 const Input = z.object({
   sentinel: z.string(),
@@ -101,8 +101,11 @@ export const sentinelFailover = defineOperation('sentinel-failover', Input, {
     return `${to} is the primary now, and ${from} copies it${connected}`;
   },
   check: async ({ sentinel, name, from, isStopped }, tools) => {
-    if ((await currentPrimary(await tools.server(sentinel), name)) === from) return 'it had no effect';
-    return isStopped ? null : clientsLeftOn(from, tools);
+    const now = await currentPrimary(await tools.server(sentinel), name);
+    if (now === from) return 'it had no effect';
+    // Afterwards, because a late demotion may come while the clients are watched.
+    const left = isStopped ? null : await clientsLeftOn(from, tools);
+    return (await lostRole(now, tools)) ?? left;
   },
   undo: async (input, tools) => {
     await resetDownAfter(input, await tools.server(input.sentinel));

@@ -33,6 +33,8 @@ const answerMs = 5000;
 const agreeMs = 3000;
 /** Sentinel asks a replica for INFO every ten seconds. Between these ages of its answer, the next one is near. */
 const [checkNearMs, checkOverMs] = [5000, 12_000];
+/** One Sentinel sees a new role after one such period, and can then speak for the others after a second one. */
+const settleMs = 2 * checkOverMs;
 const everyMs = 50;
 
 /**
@@ -47,7 +49,7 @@ export async function relieve(
 ): Promise<{ to: string; connected: string }> {
   const peers = await peersOf(sentinel, name, tools);
   await untilActive(sentinel, tools);
-  await until(async () => !(await mayDemote(peers, name)), checkOverMs - checkNearMs, tools);
+  await untilSettled(sentinel, peers, name, tools);
   // After every other wait, because a replica can be cut off meanwhile.
   await refuseCutOff(sentinel, name, from, tools);
   const old = await tools.server(from);
@@ -81,6 +83,7 @@ export async function relieve(
     });
     // A client that asks another Sentinel must not be sent back to the old primary.
     await until(() => allKnow(peers, name, from), agreeMs, tools);
+    await keepPromoted(to, from, tools);
     const connected = await follow(from, to, tools);
     isOnlyPrimary = true;
     return { to, connected };
@@ -88,6 +91,26 @@ export async function relieve(
     // If we are interrupted meanwhile, the pause lasts until Sentinel has made it a replica.
     if (isOnlyPrimary) await old.connection.call(['CLIENT', 'UNPAUSE'], { timeoutMs: 1000 }).catch(() => undefined);
   }
+}
+
+/** Takes back what `mayDemote` describes. All Sentinels name the new primary now, and the old one is still paused. */
+async function keepPromoted(to: string, old: string, tools: Tools): Promise<void> {
+  // If it doesn't answer us, it may still answer the app.
+  if ((await steadily(to, tools, primaryOf).catch(() => null)) !== old) return;
+  await steadily(to, tools, async (server) => {
+    await server.call('REPLICAOF', 'NO', 'ONE');
+    await keepRole(server, { folder: '' });
+  });
+}
+
+/** Says that the server that Sentinel names is a replica. Null if it is a primary, or doesn't answer. */
+export async function lostRole(primary: string, tools: Tools): Promise<string | null> {
+  const source = await steadily(primary, tools, primaryOf).catch(() => null);
+  return (
+    source &&
+    `Sentinel names ${primary} as the primary, but it copies ${source}, and refuses writes. ` +
+      'This prints the way on: rediscue diagnose'
+  );
 }
 
 /**
@@ -149,21 +172,21 @@ export async function candidatesOf(
   );
 }
 
-/** The other Sentinels that answer. */
-async function peersOf(sentinel: RunServer, name: string, tools: Tools): Promise<RunServer[]> {
+/** Another Sentinel that runs. Null: we can't connect to it. */
+type Peer = RunServer | null;
+
+async function peersOf(sentinel: RunServer, name: string, tools: Tools): Promise<Peer[]> {
   const [reply = null] = await sentinel.all([['SENTINEL', 'SENTINELS', name]]);
   const running = (parseSentinelPeers(reply) ?? []).filter(({ flags }) => flags.join() === 'sentinel');
-  const opened = await Promise.allSettled(running.map((peer) => tools.server(addressText(peer))));
-  return opened.flatMap((each) => (each.status === 'fulfilled' ? [each.value] : []));
+  return Promise.all(running.map((peer) => tools.server(addressText(peer)).catch(() => null)));
 }
 
+const ask = async (sentinel: Peer, ...words: string[]): Promise<Reply> =>
+  (await sentinel?.connection.call(['SENTINEL', ...words], { timeoutMs: agreeMs }).catch(() => null)) ?? null;
+
 /** Whether none of these Sentinels names the old primary any more. */
-async function allKnow(sentinels: readonly RunServer[], name: string, old: string): Promise<boolean> {
-  const replies = await Promise.all(
-    sentinels.map(({ connection }) =>
-      connection.call(['SENTINEL', 'GET-MASTER-ADDR-BY-NAME', name], { timeoutMs: agreeMs }).catch(() => null),
-    ),
-  );
+async function allKnow(sentinels: readonly Peer[], name: string, old: string): Promise<boolean> {
+  const replies = await Promise.all(sentinels.map((each) => ask(each, 'GET-MASTER-ADDR-BY-NAME', name)));
   return replies.map(parseSentinelAddress).every((address) => !address || addressText(address) !== old);
 }
 
@@ -172,17 +195,44 @@ async function allKnow(sentinels: readonly RunServer[], name: string, old: strin
  * it is promoted just then, that Sentinel takes it for a primary that never stepped down, and makes it a replica. The
  * two servers then copy each other. Source: sentinel.c, `+convert-to-slave`.
  */
-async function mayDemote(sentinels: readonly RunServer[], name: string): Promise<boolean> {
-  const replies = await Promise.all(
-    sentinels.map(({ connection }) =>
-      connection.call(['SENTINEL', 'SLAVES', name], { timeoutMs: agreeMs }).catch(() => null),
-    ),
-  );
-  return replies
-    .flatMap((reply) => (Array.isArray(reply) ? reply.map(namedFields) : []))
-    .filter((replica) => /^(master|primary)$/.test(text(replica?.get('role-reported')) ?? ''))
-    .map((replica) => Number(text(replica?.get('info-refresh'))))
-    .some((ageMs) => ageMs > checkNearMs && ageMs < checkOverMs);
+async function mayDemote(sentinel: RunServer, peers: readonly Peer[], name: string): Promise<boolean> {
+  const views = await Promise.all(peers.map((peer) => replicasSeenBy(peer, name)));
+  const isCheckNear = ({ isPrimary, checkedMs }: SeenReplica) =>
+    isPrimary && checkedMs > checkNearMs && checkedMs < checkOverMs;
+  if (views.some((replicas) => replicas?.some(isCheckNear))) return true;
+  if (!views.includes(null)) return false;
+  // One that doesn't say has seen every role that is older than its period.
+  const own = (await replicasSeenBy(sentinel, name)) ?? [];
+  return own.some(({ isPrimary, checkedMs, roleMs }) => checkedMs < checkOverMs && (isPrimary || roleMs < checkOverMs));
+}
+
+/** A server that a Sentinel lists as a replica: its role at the last check, and the ages of that check and role. */
+interface SeenReplica {
+  isPrimary: boolean;
+  checkedMs: number;
+  roleMs: number;
+}
+
+/** Null after an error, or without an answer. */
+async function replicasSeenBy(sentinel: Peer, name: string): Promise<SeenReplica[] | null> {
+  const reply = await ask(sentinel, 'SLAVES', name);
+  if (!Array.isArray(reply)) return null;
+  return reply.map(namedFields).map((fields) => ({
+    isPrimary: /^(master|primary)$/.test(text(fields?.get('role-reported')) ?? ''),
+    checkedMs: Number(text(fields?.get('info-refresh')) ?? Number.NaN),
+    roleMs: Number(text(fields?.get('role-reported-time')) ?? Number.NaN),
+  }));
+}
+
+async function untilSettled(sentinel: RunServer, peers: readonly Peer[], name: string, tools: Tools): Promise<void> {
+  const isSettled = async () => !(await mayDemote(sentinel, peers, name));
+  if (await isSettled()) return;
+  tools.progress(`waiting up to ${settleMs / 1000} s until every Sentinel knows the roles of the servers`);
+  if (await until(isSettled, settleMs, tools)) return;
+  throw runErrors.notPossible({
+    why: `a Sentinel may still take a replica of ${name} for a primary, and would demote it right after a failover`,
+    instead: 'rediscue diagnose',
+  });
 }
 
 /** All connected replicas have every write. */
