@@ -34,6 +34,8 @@ export interface Before {
   waiting?: string[];
   /** For each connection of an app, its host. */
   appHosts?: string[];
+  /** Commands of monitors that it had refused for a missing password. */
+  refusedEarlier?: string[];
   /** Its log file, and how long that was. */
   log?: { file: string; bytes: number } | undefined;
   /** Sentinels give it its role. */

@@ -101,9 +101,12 @@ export async function compare(
   }
   // A run that changes passwords checks the logins after its last step.
   if (!start.mayLockOut && !changesPasswords(journal.record) && verdict.harms.length === 0)
-    await askServer('whether your app logs in again', async (at) =>
-      verdict.harms.push(...(await refusedClients(start, before.appHosts ?? [], at, tools))),
-    );
+    await askServer('whether your app logs in again', async (at) => {
+      const clients = { hosts: before.appHosts ?? [], earlier: before.refusedEarlier ?? [] };
+      const { harms, notes } = await refusedClients(start, clients, at, tools);
+      verdict.harms.push(...harms);
+      verdict.notes.push(...notes);
+    });
   if (before.waiting?.length && !isReplica && !start.mayLockOut && verdict.harms.length === 0)
     await askServer('whether your workers are back', async (at) =>
       verdict.notes.push(...(await missingWorkers(before.waiting ?? [], at, tools))),

@@ -23,7 +23,7 @@ import { logBefore, withServersReason } from './failed-start.ts';
 import { Keeper, saveForStart } from './keep.ts';
 import { allInfo } from './keys.ts';
 import { isRefusedLogin, takesApp } from './login.ts';
-import { appHostsIn } from './refused-clients.ts';
+import { appHostsIn, refusedEarlierIn } from './refused-clients.ts';
 import { setByHand } from './set-by-hand.ts';
 import type { PlannedStart } from './start.ts';
 import { waitingIn } from './workers.ts';
@@ -88,6 +88,7 @@ async function readServer(at: RunServer, tools: Tools): Promise<Before> {
   const info = await allInfo(at);
   const [list = null] = await at.all([['CLIENT', 'LIST']]);
   const clients = parseClientList(list) ?? [];
+  const refusedEarlier = refusedEarlierIn(info);
   const before: Before = {
     ...nothingKnown(),
     runId: info.get('run_id') ?? null,
@@ -98,8 +99,9 @@ async function readServer(at: RunServer, tools: Tools): Promise<Before> {
     byHand: setByHand((field) => info.get(field)),
     version: versionIn(info),
     waiting: waitingIn(clients),
-    // A connection that has sent nothing has not logged in, so it isn't expected to do that again.
-    appHosts: appHostsIn(clients.filter(({ command }) => command !== 'NULL')),
+    // A connection that has sent nothing, or is a refused monitor's, isn't expected to log in.
+    appHosts: appHostsIn(clients.filter(({ command }) => !['NULL', ...refusedEarlier].includes(command))),
+    refusedEarlier,
     isWatched: tools.target.fact.primaryName != null || (await isWatched(at.connection, tools.signal)),
   };
   const unread = await answerOf(`whether ${at.name} has its keys, users and settings`, async () => {

@@ -24,6 +24,21 @@ const quietMs = 2500;
 /** Health checks, client libraries and Rediscue itself send these before a login, or without one. */
 const greetings = ['ping', 'hello', 'client', 'command', 'quit'];
 
+/** A monitor sends these. But without a password, ioredis gets no further than INFO or HELLO either. */
+const ofMonitors = ['info', 'hello', 'config', 'slowlog', 'latency', 'memory', 'dbsize', 'role'];
+
+const commandOf = (field: string): string => field.replace(/^cmdstat_/, '').split('|')[0] ?? '';
+
+/** What a client without a password has sent before the stop. More refusals of that say nothing about the restart. */
+export function refusedEarlierIn(info: ReadonlyMap<string, string>): string[] {
+  if (!info.has('errorstat_NOAUTH')) return [];
+  const refused = [...info].filter(
+    ([field, value]) =>
+      /rejected_calls=[1-9]/.test(value) || (field === 'cmdstat_hello' && /failed_calls=[1-9]/.test(value)),
+  );
+  return ofMonitors.filter((command) => refused.some(([field]) => commandOf(field) === command));
+}
+
 /** For each connection of an app, its host. */
 export const appHostsIn = (clients: readonly ClientLine[]): string[] =>
   clients.flatMap((client) => (isApplication(client) && client.command !== 'ping' ? clientHost(client.address) : []));
@@ -49,38 +64,47 @@ export async function olderLogins(at: RunServer, project: string, target: Target
 }
 
 /**
- * Waits for the apps of a started server, and reports refused logins that go on. `hosts`: from `appHostsIn`, before the
- * stop. Only the time after our own logins counts.
+ * Waits for the apps of a started server, and reports refused logins that go on. `hosts` and `earlier`: from
+ * `appHostsIn` and `refusedEarlierIn`, before the stop. Only the time after our own logins counts.
  */
 export async function refusedClients(
   start: PlannedStart,
-  hosts: readonly string[],
+  { hosts, earlier }: { hosts: readonly string[]; earlier: readonly string[] },
   at: RunServer,
   tools: Tools,
-): Promise<Verdict['harms']> {
+): Promise<Pick<Verdict, 'harms' | 'notes'>> {
   const first = await sampleOf(at);
-  if (first === null) return [];
-  const check = await healthCheckOf(start, tools);
+  if (first === null) return { harms: [], notes: [] };
+  const check = [...(await healthCheckOf(start, tools)), ...earlier];
   const samples = [first];
   const logins = () => loginsIn(samples, null);
   const awaited = tools.target.credentials.password === null ? 0 : hosts.length;
   const areBack = () => logins().filter(({ is }) => is === 'accepted').length >= awaited;
   const times: number[] = [];
   const goOn = () => (times.at(-1) ?? 0) - (times[0] ?? 0) >= 1000;
-  const refusedEarlier = refusalsIn(undefined, first, check) > 0 ? first.at : Number.NEGATIVE_INFINITY;
+  const refusedAtStart = refusalsIn(undefined, first, check) > 0 ? first.at : Number.NEGATIVE_INFINITY;
   const isSettled = async () => {
     const [last, now] = [samples.at(-1), await sampleOf(at)];
     if (now === null) return true;
     samples.push(now);
     if (refusalsIn(last, now, check) > 0) times.push(now.at);
     const hasWaited = areBack() || now.at - first.at > returnMs;
-    return goOn() || (hasWaited && now.at - (times.at(-1) ?? refusedEarlier) > quietMs);
+    return goOn() || (hasWaited && now.at - (times.at(-1) ?? refusedAtStart) > quietMs);
   };
   tools.progress('Waiting for your app to log in again');
   await until(isSettled, returnMs + 2 * quietMs, { everyMs: 100, maxEveryMs: 250, signal: tools.signal });
-  // Without a password, ioredis gets no further than HELLO, and tries again only after seconds.
-  const isTurnedAway = !areBack() && rise(undefined, samples.at(-1) ?? first, 'cmdstat_hello', 'failed_calls') > 0;
-  if (!goOn() && !isTurnedAway) return [];
+  // Without a password, ioredis gets no further than its first command, and tries again only after seconds.
+  const since = (field: string, part: string) => rise(undefined, samples.at(-1) ?? first, field, part) > 0;
+  const stoppedAt = [
+    ...(!areBack() && since('cmdstat_hello', 'failed_calls') ? ['hello'] : []),
+    ...(!areBack() && since('cmdstat_info', 'rejected_calls') ? ['info'] : []),
+  ];
+  if (!goOn() && !(stoppedAt.includes('hello') && !earlier.includes('hello'))) {
+    const doubt =
+      `Not all connections to ${at.name} have logged in again, and it has refused a client without a password. ` +
+      'That may be a monitor, or your app: check that your app works.';
+    return { harms: [], notes: stoppedAt.length > 0 ? [doubt] : [] };
+  }
   const withState = (state: string) => logins().flatMap(({ host, is }) => (is === state ? host : []));
   const missing = hosts.filter((host) => !withState('accepted').includes(host));
   const refused = [...new Set(withState('refused').filter((host) => hosts.includes(host)))];
@@ -92,7 +116,7 @@ export async function refusedClients(
   const summary =
     `${at.name} keeps refusing ${who.length === 0 ? 'a client' : `clients from ${listed(who)}`} since its start, ` +
     `for a missing or wrong password. ${advice}`;
-  return [{ key: 'run/new-errors', summary }];
+  return { harms: [{ key: 'run/new-errors', summary }], notes: [] };
 }
 
 /** The words of its container's health check, in lower case. */
@@ -103,11 +127,11 @@ async function healthCheckOf({ container }: PlannedStart, { signal }: Tools): Pr
   return (Test ?? []).flatMap((part) => part.toLowerCase().split(/[\s'"]+/));
 }
 
-/** Requests that were refused for a missing or wrong password, without those of health checks and greetings. */
+/** Requests that were refused for a missing or wrong password, without greetings and the words in `check`. */
 function refusalsIn(from: Sample | undefined, to: Sample, check: readonly string[]): number {
   const rejected = (isMeant: (command: string) => boolean) =>
     [...to.info.keys()]
-      .filter((field) => field.startsWith('cmdstat_') && isMeant(field.slice(8).split('|')[0] ?? ''))
+      .filter((field) => field.startsWith('cmdstat_') && isMeant(commandOf(field)))
       .reduce((sum, field) => sum + rise(from, to, field, 'rejected_calls'), 0);
   const errors = (code: string) => rise(from, to, `errorstat_${code}`, 'count');
   const ofApps = rejected((command) => !greetings.includes(command) && !check.includes(command));

@@ -38,6 +38,17 @@ export function isLoginRefused(
 export const wasEverRefused = (command: string, at: EndpointView): boolean =>
   /rejected_calls=[1-9]/.test(at.info(`cmdstat_${command}`) ?? '');
 
+/** With these, a server also refuses the commands of a client that is logged in. */
+const otherRefusals =
+  'OOM READONLY MISCONF NOREPLICAS NOPERM LOADING BUSY MASTERDOWN CLUSTERDOWN MOVED ASK CROSSSLOT'.split(' ');
+
+const countIn = (text: string | undefined, part: string): number =>
+  Number(new RegExp(`(?:^|,)${part}=(\\d+)`).exec(text ?? '')?.[1] ?? 0);
+
+/** The refusals of a command that are left if all with another code were its own. */
+const withoutOthers = (refused: number, countOf: (code: string) => number): number =>
+  otherRefusals.reduce((rest, code) => rest - countOf(code), refused);
+
 /**
  * A client that sends no password gets NOAUTH, which ACL LOG doesn't record. The counters of its last command do: that
  * was refused during the check, or has never been run.
@@ -46,13 +57,18 @@ export function isLockedOut(client: Client, own: readonly Client[], at: Endpoint
   const command = client.command.toLowerCase();
   // Health checks and Rediscue send PING without a login, too.
   if (at.info('errorstat_NOAUTH') === undefined || isLoggedIn(client) || command === 'ping') return false;
-  if (callsOf(at, command) === 0 && wasEverRefused(command, at)) return true;
+  const ever = countIn(at.info(`cmdstat_${command}`), 'rejected_calls');
+  const everOf = (code: string) => countIn(at.info(`errorstat_${code}`), 'count');
+  if (callsOf(at, command) === 0 && withoutOthers(ever, everOf) > 0) return true;
   const { errors, windowMs = 0 } = at.value('rates') ?? {};
   const counted = errors?.commands.find((each) => each.command.toLowerCase().replace(' ', '|') === command);
+  if (!errors || !counted) return false;
+  const refused = withoutOthers(counted.refused, (code) => errors.codes[code] ?? 0);
   // The counters are those of all clients. Each new connection may be a health check, and get one refusal.
-  if (!errors || !counted || Math.min(counted.refused, errors.codes.NOAUTH ?? 0) <= errors.connections) return false;
+  if (Math.min(refused, errors.codes.NOAUTH ?? 0) <= errors.connections) return false;
+  // Whatever another client has sent last, it may have sent this command before.
   const senders = (at.value('clients')?.entries ?? []).filter(
-    (each) => each.command === client.command && !isLoggedIn(each) && each.idleSeconds * 1000 <= windowMs + 1000,
+    (each) => !isLoggedIn(each) && each.idleSeconds * 1000 <= windowMs + 1000,
   );
   return senders.includes(client) && (counted.calls === 0 || senders.every((each) => own.includes(each)));
 }

@@ -126,6 +126,16 @@ describe('refusals during the check, of the command that the app sent last', () 
       'unknown 0: Redis works, but it keeps refusing a client, which may be web',
     );
   });
+
+  test('may be those of a client that has sent another command since', async () => {
+    expect(await during({ refused: 4, calls: 4 }, [{ ...stranger, command: 'ping' }])).toMatch(/^unknown 0/);
+  });
+});
+
+test("a health check's NOAUTH doesn't turn the app's refused writes into a refused login", async () => {
+  const redis = withClient(16, { errorstat_OOM: 'count=16', errorstat_NOAUTH: 'count=90' });
+  const { links } = await reportOn({ redis, web: connected });
+  expect(links).not.toContainEqual(expect.objectContaining({ state: 'fails', stage: 'login' }));
 });
 
 test('refused logins from its address go on beside an older connection, and are over with a newer one', async () => {
