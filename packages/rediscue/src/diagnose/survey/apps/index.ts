@@ -47,11 +47,15 @@ export async function findApps(
   const folder = survey?.project ?? projectFolder(project);
   // An empty folder's own plan only leads to that of the machine.
   const isSearched = survey && (scope !== 'project' || folder.isProject) && hasSystemd();
+  // Beside a Redis that the project names, other apps' mounts would only be noise.
+  const isReachable = reachableFrom(project, ({ what, why }) => {
+    if (scope !== 'project' || !hasDeclared) context.skip(what, why);
+  });
   const [ofServices, listed, installed, candidates, search] = await Promise.all([
     services.length === 0 ? [] : serviceContainers(services, context),
     survey ? containersHere(survey, context) : [],
-    survey ? unitApps(project, context.signal) : [],
-    scope === 'machine' && survey ? processesOfMachine(survey, context) : processes,
+    survey ? unitApps(project, context.signal, false, isReachable) : [],
+    scope === 'machine' && survey ? processesOfMachine(survey, isReachable, context) : processes,
     isSearched ? survey.services() : null,
   ]);
   const units = search ? await withServices(installed, search, { folder, scope, hasDeclared }, context) : installed;
@@ -81,11 +85,14 @@ async function containersHere(survey: Survey, context: ProbeContext): Promise<Co
 }
 
 /** Those in any project, and those that are connected. */
-async function processesOfMachine(survey: Survey, { options, signal }: ProbeContext): Promise<Candidates> {
+async function processesOfMachine(
+  survey: Survey,
+  isReachable: (folder: string) => boolean,
+  { options, signal }: ProbeContext,
+): Promise<Candidates> {
   const candidates = new Candidates(options.project, thisSystem(signal));
   const servers = (await survey.servers()).map(({ fact }) => fact);
   const connected = connectedProcesses(servers, await socketClients(servers, signal));
-  const isReachable = reachableFrom(options.project);
   await candidates.find(
     undefined,
     (folder, pid) => isReachable(folder) && (connected.has(pid) || projectFolder(folder).isProject),

@@ -5,6 +5,7 @@ import type { NotChecked } from '../../../facts/index.ts';
 import { otherUsersServices } from '../../../facts/subjects.ts';
 import type { Clues } from '../../sources/files/by-value/settings.ts';
 import { mayComplain, ownOutput } from '../../sources/probes/app/service-journals.ts';
+import { skippedMount } from '../../sources/probes/host/mounts.ts';
 import { connectedProcesses, socketClients } from '../../sources/probes/services/connections.ts';
 import { listServices, namesOf, type Service } from '../../sources/probes/services/list.ts';
 import { type Local, LocalFiles } from '../../sources/probes/services/local-files.ts';
@@ -108,9 +109,5 @@ function gapsOf({ remote, isCutShort }: LocalFiles, ms: number): NotChecked[] {
     what: "the rest of this machine's services, their settings and their logs",
     why: `the search ends after ${duration(ms)}; use \`--budget\` to allow more time`,
   };
-  const mounts = [...remote].map((point) => ({
-    what: `the settings and logs in ${point}`,
-    why: 'a search could hang on this mount. To check an app there, run this in its folder',
-  }));
-  return [...(isCutShort ? [late] : []), ...mounts];
+  return [...(isCutShort ? [late] : []), ...[...remote].map(skippedMount)];
 }

@@ -11,6 +11,7 @@ import { realFolder } from '../../../redis/target/compose-origin.ts';
 import { passwordsOf } from '../../../redis/target/passwords-of.ts';
 import { failedService } from '../../sources/probes/app/failed-service.ts';
 import { errorsOfUnit, hasFailed, startMs } from '../../sources/probes/app/found-logs.ts';
+import { reachableFrom } from '../../sources/probes/host/mounts.ts';
 import { mayBeApp, serviceAround } from '../../sources/probes/host/service-processes.ts';
 import { socketsOf } from '../../sources/probes/host/sockets.ts';
 import { thisSystem } from '../../sources/probes/running/system.ts';
@@ -30,8 +31,13 @@ export interface UnitApp extends FoundApp {
 }
 
 /** The services that run in the project, and those of others that are set to use Redis. */
-export async function unitApps(project: string, signal: AbortSignal, onlyOwn = false): Promise<UnitApp[]> {
-  const services = installedServices(project).filter(
+export async function unitApps(
+  project: string,
+  signal: AbortSignal,
+  onlyOwn = false,
+  isReachable = reachableFrom(project),
+): Promise<UnitApp[]> {
+  const services = installedServices(project, isReachable).filter(
     ({ name, place, isSetToUseRedis }) => place !== 'elsewhere' || (!onlyOwn && isSetToUseRedis && mayBeApp(name)),
   );
   const names = services.map(({ name }) => name);

@@ -1,6 +1,7 @@
 import { readlink } from 'node:fs/promises';
 import { isAbsolute, join } from 'node:path';
 import { procPath, readProc } from '../../../../common/os/proc.ts';
+import type { NotChecked } from '../../../../facts/index.ts';
 
 export interface Mount {
   point: string;
@@ -51,10 +52,23 @@ export function remoteMountOf(path: string, mounts: readonly Mount[]): string | 
   return mounts.find((each) => remoteType.test(each.type) && isAbove(each))?.point ?? null;
 }
 
-/** Whether another app's folder may be opened. Somebody who works on a mount knows that it answers. */
-export function reachableFrom(project: string): (folder: string) => boolean {
-  const mounts = mountsOf('self') ?? [];
-  return (folder) => [null, remoteMountOf(project, mounts)].includes(remoteMountOf(folder, mounts));
+export const skippedMount = (point: string): NotChecked => ({
+  what: `the settings and logs in ${point}`,
+  why: 'a search could hang on this mount. To check an app there, run this in its folder',
+});
+
+/** Whether another app's file or folder may be opened. Somebody who works on a mount knows that it answers. */
+export function reachableFrom(
+  project: string,
+  onSkip?: (skipped: NotChecked) => void,
+  mounts: readonly Mount[] = mountsOf('self') ?? [],
+): (path: string) => boolean {
+  return (path) => {
+    const point = remoteMountOf(path, mounts);
+    if (point === null || point === remoteMountOf(project, mounts)) return true;
+    onSkip?.(skippedMount(point));
+    return false;
+  };
 }
 
 /** As many as Linux follows. */

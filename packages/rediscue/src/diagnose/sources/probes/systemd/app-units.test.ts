@@ -2,6 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+import { reachableFrom } from '../host/mounts.ts';
 import { appUnitsIn, installedServices, targetsOfUnits } from './app-units.ts';
 import { earlyAppsIn } from './early-apps.ts';
 
@@ -25,7 +26,7 @@ test('a folder has the Redis of the service that runs in it', () => {
 
   write('mail.service', `ExecStart=/usr/bin/node ${folder}/main.js`);
   write('requirements.txt', 'flask');
-  const mail = () => installedServices('/', folder).find(({ name }) => name === 'mail.service');
+  const mail = () => installedServices('/', undefined, folder).find(({ name }) => name === 'mail.service');
   expect(mail()?.isSetToUseRedis).toBe(false);
   write('requirements.txt', 'celery[redis]');
   expect(mail()).toMatchObject({ folder, isSetToUseRedis: true, place: 'elsewhere' });
@@ -71,4 +72,25 @@ test("an app is early if it failed before Redis was ready, and doesn't wait for 
     app('waits', 'failed', 4000, 'basic.target redis.service'),
   ];
   expect(earlyAppsIn(shown.join('\n\n'))).toEqual(['early']);
+});
+
+test('a service is left out only if its code or settings are on a network mount, and that mount is named', () => {
+  const folder = mkdtempSync(join(tmpdir(), 'units-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const units = {
+    shop: 'WorkingDirectory=/srv/shop\nReadWritePaths=/mnt/uploads\nExecStart=/bin/shop --files /mnt/uploads',
+    blog: 'WorkingDirectory=-/mnt/code/blog',
+    mail: 'WorkingDirectory=/srv/mail\nEnvironmentFile=-/mnt/secrets/mail.env',
+  };
+  for (const [name, lines] of Object.entries(units))
+    writeFileSync(join(folder, `${name}.service`), `[Service]\n${lines}`);
+  const mounts = ['uploads', 'code', 'secrets'].map((name) => ({
+    point: `/mnt/${name}`,
+    type: 'nfs4',
+    readOnly: false,
+  }));
+  const skipped: string[] = [];
+  const isReachable = reachableFrom('/', ({ what }) => skipped.push(what), mounts);
+  expect(installedServices('/', isReachable, folder).map(({ name }) => name)).toEqual(['shop.service']);
+  expect(skipped.toSorted()).toEqual(['the settings and logs in /mnt/code', 'the settings and logs in /mnt/secrets']);
 });

@@ -82,15 +82,19 @@ function withInstances(units: readonly Unit[], enabled: readonly string[]): Unit
 }
 
 /** The services that run an app on this machine itself. */
-function servicesIn(unitFolder: string, project = process.cwd()) {
-  const isReachable = reachableFrom(project);
+function servicesIn(unitFolder: string, isReachable = reachableFrom(process.cwd())) {
   const below = (folder: string) => (namesIn(folder) ?? []).map((name) => join(folder, name));
   const paths = below(unitFolder).flatMap((path) => (path.endsWith('.service.d') ? below(path) : path));
   const { units } = readUnits(paths.filter(isUnitFile), machine);
   const enabled = paths.filter((path) => path.endsWith('.wants')).flatMap((path) => namesIn(path) ?? []);
   return withInstances(units, enabled).flatMap((unit) => {
     const working = unit.entries.findLast(({ key }) => key === 'WorkingDirectory')?.value.replace(/^-/, '');
-    if (unit.entries.some(({ value }) => value.split(/[\s=]-?|^-/).some((word) => !isReachable(word)))) return [];
+    // Only these are opened. An app that merely keeps its uploads on a mount is checked like any other.
+    const opened = working === undefined ? ['EnvironmentFile', 'ExecStart'] : ['EnvironmentFile', 'WorkingDirectory'];
+    const words = unit.entries.flatMap(({ key, value }) =>
+      opened.includes(key) ? value.split(/[\s"']-?|^[-@+!:]+/) : [],
+    );
+    if (!words.every(isReachable)) return [];
     const { layers, command } = programOf(unit, machine, []);
     const folder = working ?? folderOfCode(command?.value ?? []);
     if (!/^\/[^%]+$/.test(folder)) return [];
@@ -114,8 +118,12 @@ export interface InstalledService extends Pick<AppUnit, 'name' | 'folder' | 'tar
   layers: VariableLayer[] | null;
 }
 
-export function installedServices(project: string, unitFolder = hasSystemd() ? installed : null): InstalledService[] {
-  return (unitFolder === null ? [] : servicesIn(unitFolder, project)).map((service) => {
+export function installedServices(
+  project: string,
+  isReachable = reachableFrom(project),
+  unitFolder = hasSystemd() ? installed : null,
+): InstalledService[] {
+  return (unitFolder === null ? [] : servicesIn(unitFolder, isReachable)).map((service) => {
     const { unit, folder, layers, command, commandAt } = service;
     const way = relative(realFolder(project), realFolder(folder)).split('/');
     const isInside = way[0] !== '..' && way.length <= 2 && project !== '/';
