@@ -198,12 +198,20 @@ export class Breaker {
   }
 
   async #untilOver(trouble: Trouble): Promise<void> {
+    /** A refusal of writes that a stall has hidden. A PONG doesn't show that it is over. */
+    let hidden: Fault | null = null;
     for (let pauseMs = firstPauseMs; ; pauseMs = Math.min(2 * pauseMs, maxPauseMs)) {
       await this.#pause(pauseMs * (0.5 + Math.random() / 2));
       // A wrong password that is sent again and again looks like an attack. The client notices when it is right.
       if (trouble.fault.meaning === 'settings' && this.#adapter.isOpen && !this.#adapter.isReady) continue;
       if (this.#state === 'open') this.#enter('half-open');
-      const fault = await this.tester.test(trouble.fault, this.options.isProtected);
+      let tested = trouble.fault;
+      let fault = await this.tester.test(tested, this.options.isProtected);
+      if (fault === null && hidden !== null && !concernsWrites(tested)) {
+        tested = hidden;
+        fault = await this.tester.test(tested, this.options.isProtected);
+      }
+      if (concernsWrites(tested)) hidden = fault?.code === 'process/unresponsive' ? tested : null;
       // The application may have closed the client meanwhile.
       if (fault === null || !this.#adapter.isOpen) break;
       // Redis works again, and only this client has to connect.

@@ -155,11 +155,7 @@ describe.each(clients)('%s', (_, open, wrap) => {
     await begin(server);
     await expect(state.set('changed')).rejects.toMatchObject({ code });
     if (code !== 'auth/command-denied')
-      await eventually('it has lasted', async () => {
-        // After a stall, the client only tests whether Redis answers. Its next write shows the refusal again.
-        if (stateOf(mine).since === null) await expect(state.set('changed')).rejects.toThrow();
-        return Date.now() - Number(stateOf(mine).since ?? Date.now()) > 5000;
-      });
+      await eventually('it has lasted', () => Date.now() - Number(stateOf(mine).since ?? Date.now()) > 5000);
     const calls: Record<keyof typeof whileWritesAreRefused, () => Promise<unknown>> = {
       'cache.get, stored': () => cache.get('stored', () => 'loaded'),
       'cache.get, missing': () => cache.get('missing', () => 'loaded'),
@@ -203,6 +199,20 @@ describe.each(clients)('%s', (_, open, wrap) => {
     ]);
     expect((await history.read('a')).messages).toEqual(['stored']);
   });
+});
+
+test.concurrent.for(['OOM', 'READONLY'] as const)('%s is still known after a stall', async (name, { expect }) => {
+  const { code, begin, end } = refusals[name];
+  const { server, mine, status } = await start(nodeRedis);
+  await begin(server);
+  await expect(createState(mine, 'a').set('changed')).rejects.toMatchObject({ code });
+  server.freeze();
+  await eventually('it has stalled', () => stateOf(mine).fault?.code === 'process/unresponsive');
+  server.thaw();
+  expect(await status()).toMatchObject({ status: 'down' });
+  await eventually('it knows the refusal without a write', () => stateOf(mine).fault?.code === code);
+  await end(server);
+  await eventually('it is over', () => stateOf(mine).fault === null);
 });
 
 describe.each(openers)('%s', (_, open) => {
