@@ -52,7 +52,7 @@ export const SurveyedApp = z.object({
       description: "At most 20 of those to Redis. Null: they can't be seen.",
     }),
   uses: z.array(AppUse),
-  errors: z.array(AppError).meta({ description: "The latest of each kind. Other projects' logs aren't read." }),
+  errors: z.array(AppError).meta({ description: "The latest of each kind. Empty if its logs don't count here." }),
 });
 export type SurveyedApp = z.infer<typeof SurveyedApp>;
 

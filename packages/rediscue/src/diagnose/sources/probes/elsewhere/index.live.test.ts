@@ -10,8 +10,8 @@ import {
 import { type FactData, factSchemas } from '../../../../facts/index.ts';
 import { endpointAt, parseTarget } from '../../../../redis/target/index.ts';
 import { ProbeContext } from '../context.ts';
-import type { ReachedServer } from '../interface.ts';
 import { probeElsewhere } from './index.ts';
+import { unreached } from './unreached.fixture.ts';
 
 let world: World;
 let stranger: Stranger;
@@ -24,14 +24,6 @@ beforeAll(async () => {
   servers.push(stranger.server, await startServer(world), await startServer(world));
 });
 afterAll(() => world.end());
-
-const unreached: ReachedServer = {
-  connection: null,
-  adminConnection: null,
-  speaks: 'nothing',
-  remoteAddress: '127.0.0.1',
-  localAddress: null,
-};
 
 /** What the probe reports for a refused port when these servers, and `more`, run on the machine. */
 async function find(more: number[] = [], project = world.folder): Promise<FactData<'elsewhere'> | undefined> {

@@ -2,16 +2,8 @@ import { expect, test } from 'vitest';
 import { freePort, projectFolder, type Server, startServer, World } from '../../../../../../../testbed/index.ts';
 import { endpointAt, parseTarget } from '../../../../redis/target/index.ts';
 import { ProbeContext } from '../context.ts';
-import type { ReachedServer } from '../interface.ts';
 import { probeLocalReplicas } from './replicas.ts';
-
-const unreached: ReachedServer = {
-  connection: null,
-  adminConnection: null,
-  speaks: 'nothing',
-  remoteAddress: '127.0.0.1',
-  localAddress: null,
-};
+import { unreached } from './unreached.fixture.ts';
 
 /** The replicas that the probe finds among `servers`, for a blocked primary at this port. */
 async function replicasOf(port: number, servers: readonly Server[], project: string): Promise<string[] | undefined> {
