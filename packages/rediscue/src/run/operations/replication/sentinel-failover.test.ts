@@ -87,12 +87,8 @@ function group({ tilt: [tiltFrom, tiltUntil] = [0, 0], aborts = 0, hasReplica = 
       tools as unknown as Tools,
       null as never,
     );
-  return {
-    seen,
-    sources,
-    check,
-    done: sentinelFailover.behaviour.do(input as never, tools as unknown as Tools, null as never),
-  };
+  const run = () => sentinelFailover.behaviour.do(input as never, tools as unknown as Tools, null as never);
+  return { seen, sources, check, run, done: run() };
 }
 
 test('writes continue while a Sentinel is in TILT, and the failover begins afterwards', async () => {
@@ -141,10 +137,13 @@ test('nothing is changed if a Sentinel keeps taking the replica for a primary', 
 });
 
 test('a new primary that a Sentinel has demoted is promoted again, and a later demotion fails the check', async () => {
-  const { sources, check, done } = group({ demotes: true });
+  const { sources, check, run, done } = group({ demotes: true });
   await done;
   expect([...sources]).toEqual([['server:1', '2']]);
   expect(await check()).toBeNull();
   sources.set('server:2', '1');
   expect(await check()).toContain('Sentinel names server:2 as the primary, but it copies server:1');
+  // As `run resume` does.
+  await run();
+  expect([...sources]).toEqual([['server:1', '2']]);
 });

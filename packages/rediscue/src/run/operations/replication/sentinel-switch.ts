@@ -93,7 +93,7 @@ export async function relieve(
   }
 }
 
-/** Takes back what `mayDemote` describes. All Sentinels name the new primary now, and the old one is still paused. */
+/** Takes back what `mayDemote` describes. Sentinel must name the new primary, and the old one take no writes. */
 async function keepPromoted(to: string, old: string, tools: Tools): Promise<void> {
   // If it doesn't answer us, it may still answer the app.
   if ((await steadily(to, tools, primaryOf).catch(() => null)) !== old) return;
@@ -128,6 +128,7 @@ async function follow(old: string, to: string, tools: Tools): Promise<string> {
 /** Finishes a failover that Sentinel has made while we were interrupted. */
 export async function finish(old: string, to: string, tools: Tools): Promise<string> {
   if (!(await runs(old, tools))) return `${to} is the primary now`;
+  if ((await steadily(old, tools, primaryOf)) === to) await keepPromoted(to, old, tools);
   const left = await follow(old, to, tools);
   await (await tools.server(old)).all([['CLIENT', 'UNPAUSE']]);
   return `${to} is the primary now, and ${old} copies it${left}`;
