@@ -78,7 +78,8 @@ export const queueRows = rowsOf('client', [
     causes: [
       'The job blocks the event loop for longer than `lockDuration`. Use a sandboxed processor.',
       'The worker was killed, or lost its connection.',
-      "Redis has evicted the lock, because its policy isn't `noeviction`.",
+      ['evicted', "Redis has evicted the lock, because its policy isn't `noeviction`."],
+      ['lost-data', 'Redis has lost the lock in a restart or a flush.'],
     ],
     check: checks.server,
     related: ['memory/policy-misfit', 'latency/slow-command'],
@@ -91,7 +92,8 @@ export const queueRows = rowsOf('client', [
     meaning: 'The job was known, but its key no longer exists.',
     causes: [
       'The job was removed or has expired, for example by `removeOnComplete` or a cleanup.',
-      'Redis has evicted the key, or lost it in a restart.',
+      ['evicted', 'Redis has evicted the key.'],
+      ['lost-data', 'Redis has lost the key in a restart or a flush.'],
     ],
     check: checks.server,
     related: ['memory/policy-misfit', 'persistence/off'],
@@ -102,7 +104,10 @@ export const queueRows = rowsOf('client', [
     says: ['Table empty or key no longer exists', 'Probably the key (*) has been removed from the Redis database'],
     title: "Celery's routing keys are gone from Redis",
     meaning: 'Its `_kombu.binding` key is missing, so a message has no queue to go to.',
-    causes: ['Redis has evicted the key, or was flushed or restarted. Restart the workers, and set `noeviction`.'],
+    causes: [
+      ['lost-data', 'Redis was flushed or restarted. Restart the workers.'],
+      ['evicted', 'Redis has evicted the key. Set `noeviction`, and restart the workers.'],
+    ],
     check: checks.server,
     related: ['memory/policy-misfit', 'persistence/flushed'],
     examples: ["Cannot route message for exchange 'reply.celery.pidbox': Table empty or key no longer exists."],

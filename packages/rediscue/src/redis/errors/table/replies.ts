@@ -876,7 +876,8 @@ export const replyRows = rowsOf('reply', [
     meaning: 'A group is part of its stream, and disappears with it.',
     causes: [
       'The consumer starts before the group is created. Run XGROUP CREATE with MKSTREAM first.',
-      'The stream was deleted or evicted, or lost in a restart without persistence.',
+      ['lost-data', 'The stream was deleted, or lost in a restart or a flush.'],
+      ['evicted', 'Redis has evicted the stream.'],
     ],
     check: checks.server,
     related: ['persistence/off', 'memory/policy-misfit'],
@@ -900,7 +901,7 @@ export const replyRows = rowsOf('reply', [
     title: "The search index doesn't exist",
     meaning: 'The server has the search module, but no index of this name.',
     causes: [
-      'FT.CREATE was never run, or the index was lost with the data in a flush or restart.',
+      ['lost-data', 'FT.CREATE was never run, or the index was lost with the data in a flush or restart.'],
       'The app uses another database than 0. Indexes work only there.',
     ],
     check: { what: 'To list the indexes:', command: '{cli} FT._LIST' },

@@ -110,6 +110,10 @@ export function serverSuspicions(error: AppError, at: EndpointView): Suspicions 
     ...refutedIf(wasUp && isAlone, 'restart'),
     ...refutedIf(wasUp && isAlone && startMs < sinceMs - loggedAfterMs, 'server-down'),
     ...refutedIf(wasUp && at.infoNumber('client_output_buffer_limit_disconnections') === 0, 'output-buffer'),
+    ...refutedIf(
+      at.infoNumber('evicted_keys') === 0 && (wasUp || at.info('maxmemory_policy') === 'noeviction'),
+      'evicted',
+    ),
     ...refutedIf(wasUp && hadNoSlowCommand(at, sinceMs), 'slow-command'),
   };
 }

@@ -25,6 +25,7 @@ import { eventPlaces, eventText, follow, isGiven, lineText, stateOf, usedEndpoin
 import { hostedErrors, hostedFinding } from './hosted-errors.ts';
 import { loggedErrors, namesOf, wentToDefaultBroker } from './logged-errors.ts';
 import { difference, isClientDefault, pingText, sentences } from './logged-words.ts';
+import { afterLoss, withLosses } from './lost-data.ts';
 import { checkInItsFolder, hasUnreadFolder } from './not-connected.ts';
 import { inOtherEnvironment } from './other-environment.ts';
 import { repeatedErrors } from './repeated-errors.ts';
@@ -211,7 +212,7 @@ function findingOf(error: LoggedError, project: ProjectView): CauseFinding {
       ? [written, isLogin && setAt, event.source, !isLogin && setAt]
       : !error.found?.unit && eventPlaces(log, event),
     concerns: isOtherAddress ? [] : usedEndpoints(failing.length > 0 ? failing : targets),
-    causedBy: [...causesOf(error), ...codesOfService(error.writer?.name, project)],
+    causedBy: [...withLosses(causesOf(error), error), ...codesOfService(error.writer?.name, project)],
     explainsNothing: !isSerious(error),
     likely: doubt === null && likely,
     remedies: isSerious(error)
@@ -226,6 +227,7 @@ function findingOf(error: LoggedError, project: ProjectView): CauseFinding {
         inOtherEnvironment(error) ??
         localhostInService(error, project) ??
         deniedSocket(error) ??
+        afterLoss(error) ??
         repairedSince(error, project) ??
         (evidence ? null : (ownReadTimeout(error, project) ?? sidesLeft(error, project))) ??
         unaskedPassword(error) ??

@@ -2,6 +2,7 @@ import { isLoopback } from '../../../../common/own-machine.ts';
 import { gotGoodReply } from '../../../../facts/connection-state.ts';
 import type { LoggedAddress } from '../../../../facts/index.ts';
 import { writtenName } from '../../../../facts/source-name.ts';
+import { checks } from '../../../../redis/errors/row.ts';
 import { hostAndPort } from '../../../../redis/errors/used-address.ts';
 import { placeText } from '../declared/places.ts';
 import type { TargetView } from '../define.ts';
@@ -92,7 +93,8 @@ function whatElse({ row, address }: ErrorAt, { declared, entries: [at], project 
     return address === null
       ? ', so your app does something else, or the fault comes and goes'
       : ', so your app runs somewhere else, or Redis has come back since';
-  return row.origin === 'client' ? ', so the fault is in your app' : '';
+  // A client also raises errors about what the server has lost.
+  return row.origin === 'client' && row.check !== checks.server ? ', so the fault is in your app' : '';
 }
 
 /** Why a client uses its default, although an address is set. */
