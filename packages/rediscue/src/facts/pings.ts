@@ -19,5 +19,6 @@ export function allPings(
     usualMs: Math.min(ping.usualMs, own?.usualMs ?? ping.usualMs),
     worstMs: Math.max(ping.worstMs, own?.worstMs ?? 0),
     stallsMs: [...stallsMs, ...(own?.stallsMs ?? [])].sort((a, b) => b - a),
+    unclear: (ping.unclear ?? 0) + (own?.unclear ?? 0),
   };
 }

@@ -22,6 +22,8 @@ const ServerWaits = z.object({
       count: z.number().int(),
       usualMs: z.number(),
       worstMs: z.number(),
+      /** How many took long while Rediscue itself was late, so that they prove nothing. */
+      unclear: z.number().int().optional(),
     })
     .nullable(),
   /** Those that took far longer than usual, without the time in which Rediscue itself was late. */

@@ -173,6 +173,8 @@ export const PingsFact = z.object({
   worstMs: z.number(),
   /** The hundred longest stalls, the longest first. */
   stallsMs: z.array(z.number()),
+  /** How many more took that long while Rediscue itself was late, so that they prove nothing. */
+  unclear: z.number().int().optional(),
 });
 export type PingsFact = z.infer<typeof PingsFact>;
 

@@ -53,6 +53,7 @@ function listOf(report: Report, target: string): Row[] {
     ['Work', work(endpoints)],
     ['Clients', at && clients(at)],
     ['Ping', at && ping(report, at)],
+    ['Stalls', at && unclearStalls(report, at)],
   ];
   return rows.flatMap(([label, text]): Row[] => (text === undefined ? [] : [[label, text]]));
 }
@@ -144,11 +145,21 @@ function clients(at: EndpointFacts): string | undefined {
   return `${numberText(count)}${maxClients === undefined ? '' : ` of ${numberText(maxClients)}`}`;
 }
 
-function ping({ evidence }: Report, at: EndpointFacts): string | undefined {
+function pingsOf({ evidence }: Report, at: EndpointFacts): ReturnType<typeof allPings> {
+  const waits = evidence.findLast(({ probe }) => probe === 'waits')?.data as WaitsFact | undefined;
+  return allPings(at.subject, at.get('pings'), waits);
+}
+
+/** A tick must not suggest that there were none. */
+function unclearStalls(report: Report, at: EndpointFacts): string | undefined {
+  const { unclear = 0 } = pingsOf(report, at) ?? {};
+  return unclear > 0 ? `can't tell: ${plural(unclear, 'PING')} took long while this machine was overloaded` : undefined;
+}
+
+function ping(report: Report, at: EndpointFacts): string | undefined {
   const ms = pingMs(at);
   if (ms === undefined) return undefined;
-  const waits = evidence.findLast(({ probe }) => probe === 'waits')?.data as WaitsFact | undefined;
-  const pings = allPings(at.subject, at.get('pings'), waits);
+  const pings = pingsOf(report, at);
   if (pings === undefined) return milliseconds(ms);
   return `${milliseconds(ms)}, worst ${milliseconds(Math.max(ms, pings.worstMs))} in ${milliseconds(pings.windowMs)}`;
 }

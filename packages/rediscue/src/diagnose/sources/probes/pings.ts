@@ -28,6 +28,7 @@ export async function pingThroughout(
   const began = performance.now();
   const waits: number[] = [];
   let usualMs = Number.POSITIVE_INFINITY;
+  let slowCount = 0;
   for (let isLast = false; !signal.aborted; ) {
     const [sent, own] = [performance.now(), ownTime()];
     using stopped = stopwatch();
@@ -36,6 +37,7 @@ export async function pingThroughout(
     const lateMs = Math.max(own(), stopped().lateMs);
     const waitedMs = Math.max(0, ms - lateMs);
     if (isAnswered) usualMs = Math.min(usualMs, ms);
+    if (ms >= usualMs + shortStallMs) slowCount += 1;
     // What delayed this process may have delayed a server on the same machine too.
     waits.push(provesNothing({ waitedMs, lateMs }) ? Math.min(waitedMs, usualMs) : waitedMs);
     const leftMs = began + windowMs - performance.now();
@@ -45,15 +47,14 @@ export async function pingThroughout(
   }
   if (usualMs === Number.POSITIVE_INFINITY) return null;
   const longest = waits.sort((a, b) => b - a);
+  const stalls = longest.filter((ms) => ms >= usualMs + shortStallMs);
   return {
     windowMs: Math.round(performance.now() - began),
     count: waits.length,
     usualMs: rounded(usualMs),
     worstMs: rounded(Math.max(usualMs, longest[0] ?? 0)),
-    stallsMs: longest
-      .filter((ms) => ms >= usualMs + shortStallMs)
-      .slice(0, maxStalls)
-      .map(Math.round),
+    stallsMs: stalls.slice(0, maxStalls).map(Math.round),
+    ...(slowCount > stalls.length && { unclear: slowCount - stalls.length }),
   };
 }
 

@@ -1,6 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { detailOf, isRediscueError } from '../../../../common/errors.ts';
 import { unanswered } from '../../../../common/own-time.ts';
+import { shortStallMs } from '../../../../facts/timeouts.ts';
 import type { ServerWaits, Stall } from '../../../../facts/waits.ts';
 import {
   type Command,
@@ -128,15 +129,17 @@ export class Pinger {
 
   /** `waitedMs` is without the time in which we didn't look for the answer. */
   #count(tookMs: number, waitedMs: number): void {
-    const { count = 0, usualMs: before = tookMs, worstMs = 0 } = this.#times ?? {};
+    const { count = 0, usualMs: before = tookMs, worstMs = 0, unclear: earlier = 0 } = this.#times ?? {};
     // The end of the recording cuts a PING short.
     const usualMs = Math.round((this.#signal.aborted ? before : Math.min(before, tookMs)) * 10) / 10;
+    const unclear = earlier + Number(tookMs >= usualMs + shortStallMs && waitedMs < usualMs + shortStallMs);
     this.#times = {
       fromMs: this.#openedAtMs,
       untilMs: this.#now(),
       count: count + 1,
       usualMs,
       worstMs: Math.max(worstMs, waitedMs, usualMs),
+      ...(unclear > 0 && { unclear }),
     };
   }
 
