@@ -1,4 +1,5 @@
 import type { Report, RootCause } from '../../packages/rediscue/src/diagnose/report/contract.ts';
+import { leadingFirst } from '../../packages/rediscue/src/diagnose/report/leading.ts';
 import { isLeftToRunbook, isLeftToWayOn } from '../../packages/rediscue/src/diagnose/report/offer.ts';
 import { plain } from '../../packages/rediscue/src/diagnose/report/options.ts';
 import { renderText } from '../../packages/rediscue/src/diagnose/report/text.ts';
@@ -14,7 +15,7 @@ export interface PrintedFix {
 
 /** `screen`: what the diagnosis printed. Only `-v` shows the commands for a warning. */
 export function printedFix(screen: string, report: Report): PrintedFix {
-  const [root] = report.rootCauses;
+  const [root] = leadingFirst(report);
   if (root !== undefined && isSerious(root)) {
     const [first] = root.remedies;
     // A checked runbook takes the place of the steps by hand, and has a trial of its own.

@@ -65,6 +65,10 @@ export const Link = z.object({
         'The link is about a queue whose jobs nobody takes. `app` should take them, or else adds them. ' +
         'Its use of the address has a link of its own.',
     }),
+  wording: z.string().optional().meta({ description: 'The words in `quote` that name the error.' }),
+  count: z.number().optional().meta({ description: 'How often the app has logged that error.' }),
+  everyMs: z.number().optional().meta({ description: 'Lately, that error came at this interval.' }),
+  command: z.string().optional().meta({ description: 'The last command of an app that works, which it sent at `at`.' }),
   client: z.string().optional().meta({ description: "A connection of the app, as the server's list has it." }),
   setting: z
     .object({ name: z.string().nullable(), place: FilePlace.nullable() })

@@ -112,7 +112,9 @@ test('a dotenv app is only reported when its connection differs', async () => {
   await sleep(100);
   writeFileSync(join(folder, '.env'), `REDIS_URL=${url}\n\n`);
   expect((await diagnose()).found).toEqual([]);
-  expect((await rediscue(world, ['diagnose'], { folder })).stdout).toMatch(/is running, and connects to.*--log/s);
+  expect((await rediscue(world, ['diagnose'], { folder })).stdout).toMatch(
+    /\(PID \d+\) +127.0.0.1:\d+ +no command seen.*--log/s,
+  );
   writeFileSync(join(folder, '.env'), `REDIS_URL=redis://127.0.0.1:${(await startServer(world)).port}\n`);
   const { found, report } = await diagnose(['--pid', `${pid}`, '--window', '300ms'], import.meta.dirname);
   expect([found[0]?.summary, report.budgetMs]).toEqual([expect.stringContaining('before .env changed'), 60_300]);

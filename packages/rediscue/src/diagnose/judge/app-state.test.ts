@@ -53,7 +53,7 @@ describe('a log that was given, beside a Redis that works', () => {
     const report = reportOn(text);
     expect([report.status, report.app]).toEqual([status, 'fails']);
     expect(screen(report).replace(/\s+/g, ' ')).toContain(says);
-    expect(screen(report).split('\n')[2]).toContain('Your app logged');
+    expect(screen(report).split('\n')[2]).toMatch(/^ {2}(?:✖ your app |Your app logged)/);
   });
 
   test.each([
@@ -70,7 +70,9 @@ describe('a log that was given, beside a Redis that works', () => {
   ])('%s is no fault', (_, text) => expect(verdict(reportOn(text))).toEqual(fine));
 
   test('an unknown error of Redis is shown below the tick', () => {
-    expect(screen(reportOn('RedisError: the flux is gone'))).toMatch(/may fail all the same[\s\S]*the flux is gone/);
+    expect(screen(reportOn('RedisError: the flux is gone'))).toMatch(
+      /\? your app[\s\S]*Rediscue doesn't know[\s\S]*the flux is gone/,
+    );
   });
 
   test("a server's log is no failure of the app", () => {

@@ -74,8 +74,8 @@ test('a healthy report shows risks, and counts housekeeping in one line', async 
     expect(renderers.text(report, { ...plain, ...options })).toMatch(/restart policy.*is old/s);
 });
 
-test('housekeeping stays if it explains something, or if Redis is not known to work', async () => {
+test('housekeeping stays if it explains something, and is a warning if Redis is not known to work', async () => {
   const chain = [{ code: 'container/exited' }, { code: noRestart.code }] as RootCause['chain'];
   expect(renderers.text(await working({ ...noRestart, chain }), plain)).toContain('no restart policy');
-  expect(renderers.text({ ...(await working(noRestart)), status: 'unknown' }, plain)).toContain('no restart policy');
+  expect(renderers.text({ ...(await working(noRestart)), status: 'unknown' }, plain)).toContain('1 warning');
 });

@@ -7,17 +7,22 @@ import type { Report, ReportedHarm, RootCause } from './contract.ts';
 import { isSwitchedOff } from './declared-at.ts';
 import { endpointsOf } from './endpoint-facts.ts';
 import { evidenceLine } from './evidence-line.ts';
+import { leadingFirst } from './leading.ts';
+import { seenText } from './links/row.ts';
+import { linkRows } from './links/rows.ts';
 import type { Render } from './options.ts';
 import { sideRows } from './text/sides.ts';
+import { symbols, verdictOf } from './verdict/index.ts';
 
 const words = { healthy: 'Healthy', degraded: 'Degraded', down: 'Down', unknown: 'Unknown' } as const;
 
 /** For tickets and chats: causes, evidence and fixes, with the numbers of each server folded away. */
 export const renderMarkdown: Render = (report) => {
-  const serious = report.rootCauses.filter(isSerious);
+  const serious = leadingFirst(report).filter(isSerious);
   const lesser = report.rootCauses.filter((root) => !serious.includes(root));
   const blocks = [
     `# ${words[report.status]}: ${title(report)}`,
+    ...whoFails(report),
     `Taken ${report.takenAt} in ${milliseconds(report.durationMs)} by ${escaped(report.tool)}. ` +
       `${plural(serious.length, 'root cause')}, ${plural(lesser.length, 'warning')}.`,
     ...serious.flatMap((root, index) => cause(report, root, serious.length > 1 ? `${index + 1}. ` : '')),
@@ -30,6 +35,19 @@ export const renderMarkdown: Render = (report) => {
   ];
   return page(blocks);
 };
+
+/** The verdict and the table of links, as on the first screen. */
+function whoFails(report: Report): string[] {
+  const { mark, sentence } = verdictOf(report);
+  const rows = linkRows(report).map((row) => [
+    symbols[row.mark],
+    ...[row.who, row.address ?? '', seenText(row)].map(escaped),
+  ]);
+  return [
+    `**${symbols[mark]} ${escaped(sentence)}**`,
+    ...(rows.length === 0 ? [] : [table(['', 'Who', 'Address', 'What was seen'], ...rows)]),
+  ];
+}
 
 /** The targets that the verdict is about: those with a fault; without one, those that were checked. */
 function title(report: Report): string {

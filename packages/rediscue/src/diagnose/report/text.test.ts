@@ -87,7 +87,9 @@ describe('the text of a report', () => {
     };
     const parts = /Web|Jobs|Start the cache/g;
     expect(textOf('docker start a').match(parts)).toEqual(['Web', 'Jobs', 'Start the cache']);
-    expect(textOf('docker start b').match(parts)).toEqual(['Web', 'Start the cache', 'Jobs', 'Start the cache']);
+    // Only the leading error has its step.
+    const second = severity === 'warning' ? ['Start the cache'] : [];
+    expect(textOf('docker start b').match(parts)).toEqual(['Web', 'Start the cache', 'Jobs', ...second]);
   });
 
   it('says once what the user may not ask on several servers', () => {
@@ -255,9 +257,9 @@ describe('the text of a report', () => {
     const shown = (...rootCauses: RootCause[]) => renderText({ ...sample, rootCauses }, plain);
     const one = shown(down(1, 'Start 127.0.0.1:1'), down(2, 'Start 127.0.0.1:2'), down(3, 'Start 127.0.0.1:3'));
     expect(one).toContain('The same for sentinels.conf:2, sentinels.conf:3.');
-    expect(one).not.toContain('2. ');
+    expect(one).not.toContain('! ');
     for (const port of [1, 2, 3]) expect(one).toContain(`    redis-server --port ${port}\n`);
     const second = { ...down(1, 'Start it'), remedies: down(2, 'Start it').remedies };
-    expect(shown(down(1, 'Start it'), second)).toContain('2. Nothing is running');
+    expect(shown(down(1, 'Start it'), second)).toContain('\n  ! Nothing is running');
   });
 });

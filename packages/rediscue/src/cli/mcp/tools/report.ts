@@ -2,6 +2,9 @@ import { z } from 'zod';
 import { isRoot } from '../../../common/os/root.ts';
 import { type Evidence, Report, RootCause } from '../../../diagnose/report/contract.ts';
 import { evidenceLine } from '../../../diagnose/report/evidence-line.ts';
+import { leadingFirst } from '../../../diagnose/report/leading.ts';
+import { seenText } from '../../../diagnose/report/links/row.ts';
+import { linkRows } from '../../../diagnose/report/links/rows.ts';
 import { offeredRunbook, refusalOf, runsWithSudo, usableCommands } from '../../../diagnose/report/offer.ts';
 import { runbookCommand } from '../../../diagnose/report/run-command.ts';
 import { appList, checkedSetUp, serverList } from '../../../diagnose/report/text/running.ts';
@@ -62,15 +65,18 @@ function runningIn(report: Report): Pick<ReportAnswer, 'running'> {
 /** What an assistant needs of a report: the root causes, how to fix them, and what proves them. */
 export async function answerOf({ id, document }: Kept<Report>): Promise<ReportAnswer> {
   const { manual } = await import('../../../diagnose/verdict.ts');
-  const { status, app, links, rootCauses, harm, notChecked } = document;
+  const { status, app, links, harm, notChecked } = document;
   const { mark, sentence } = verdictOf(document);
+  const seen = linkRows(document).map((row) =>
+    [symbols[row.mark], row.who, row.address, seenText(row)].filter(Boolean).join('  '),
+  );
   const cited = new Map<Evidence, string>();
   const cite = (name: string, code: string) => {
     const found = document.evidence.find((entry) => entry.id === name);
     if (found !== undefined && !cited.has(found)) cited.set(found, code);
     return `${id}.${name}`;
   };
-  const causes = rootCauses.map(
+  const causes = leadingFirst(document).map(
     ({ code, severity, basis, target, summary, where, chain, evidence: own, likely, sides, remedies, question }) => ({
       ...{ code, severity, basis, title: manual(code)?.title ?? '' },
       evidence: [...new Set([...own, ...chain.flatMap((link) => link.evidence)])].map((name) => cite(name, code)),
@@ -89,7 +95,9 @@ export async function answerOf({ id, document }: Kept<Report>): Promise<ReportAn
   return {
     status,
     ...(app && { app }),
-    verdict: { data: { says: `${symbols[mark]} ${sentence}`, ...(links && { links }) } },
+    verdict: {
+      data: { says: `${symbols[mark]} ${sentence}`, ...(seen.length > 0 && { seen }), ...(links && { links }) },
+    },
     causes,
     ...(harm && { harm: { data: harm.map(({ summary, next }) => ({ summary, next })) } }),
     ...runningIn(document),

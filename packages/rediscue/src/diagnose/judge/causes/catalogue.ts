@@ -297,9 +297,15 @@ const rows = {
     effect: 'other',
     isHousekeeping: true,
   },
-  'container/stop-signal-lost': { severity: 'warning', urgency: 'standing-risk', effect: 'other' },
+  'container/stop-signal-lost': { severity: 'warning', urgency: 'standing-risk', effect: 'other', mayLoseData: true },
   'container/duplicate': { severity: 'warning', urgency: 'now', effect: 'other' },
-  'container/data-not-persisted': { severity: 'error', urgency: 'standing-risk', effect: 'other', failsProbe: false },
+  'container/data-not-persisted': {
+    severity: 'error',
+    urgency: 'standing-risk',
+    effect: 'other',
+    failsProbe: false,
+    mayLoseData: true,
+  },
   'container/memory-limit-below-maxmemory': {
     severity: 'error',
     urgency: 'standing-risk',
@@ -822,7 +828,7 @@ const rows = {
   'cloud/permission-denied': { severity: 'critical', urgency: 'now', effect: 'fails', failsProbe: true },
   'cloud/command-refused': { severity: 'info', urgency: 'now', effect: 'other' },
   'cloud/change-not-deployed': { severity: 'error', urgency: 'now', effect: 'other', failsProbe: false },
-  'cloud/data-not-kept': { severity: 'warning', urgency: 'standing-risk', effect: 'other' },
+  'cloud/data-not-kept': { severity: 'warning', urgency: 'standing-risk', effect: 'other', mayLoseData: true },
 
   'harm/ongoing': { severity: 'error', urgency: 'now', effect: 'other', failsProbe: false },
 

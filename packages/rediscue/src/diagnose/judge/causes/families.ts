@@ -15,7 +15,7 @@ export const families: Readonly<Record<Family, FamilyTraits>> = {
   cloud: { isProvable: false },
   container: { isProvable: false, disprovedBy: 'reply' },
   process: { isProvable: true, isAboutUse: true, hitsAllTargets: true },
-  persistence: { isProvable: true },
+  persistence: { isProvable: true, mayLoseData: true },
   network: { isProvable: true, isAboutUse: true, disprovedBy: 'reply', hitsAllTargets: true },
   tls: { isProvable: true, isAboutUse: true, disprovedBy: 'reply' },
   auth: { isProvable: true, isAboutUse: true, disprovedBy: 'reply', needsAppsSettings: true },

@@ -41,6 +41,8 @@ export interface SharedTraits {
   needsAppsSettings?: boolean;
   /** It is reported once for a server, and hurts every target that uses that server. */
   hitsAllTargets?: boolean;
+  /** Data can be lost through it, so the first screen names it also beside a worse fault. */
+  mayLoseData?: true;
 }
 
 interface Traits extends SharedTraits {

@@ -3,6 +3,7 @@ import { minuteMs } from '../../../common/duration.ts';
 import { gotGoodReply, lossesOf } from '../../../facts/connection-state.ts';
 import { stageOfConnection } from '../../../facts/stage.ts';
 import type { AppError, SurveyedApp } from '../../../facts/surveyed-app.ts';
+import { matchText } from '../../../redis/errors/match.ts';
 import { errorRow } from '../../../redis/errors/table/index.ts';
 import { isConnectedTo } from '../causes/app/app-clients.ts';
 import type { LoggedError } from '../causes/app/error-kinds.ts';
@@ -24,7 +25,10 @@ export function byError(error: LoggedError, own: readonly TargetView[]): Sightin
     (target) => possible.includes(target) || (address !== null && isWrittenAs(target, address)),
   );
   const [target = null, ...more] = narrowed.length > 0 ? narrowed : possible;
-  const seen = { witness: 'app', stage: stageOfError(row), at: event.at, quote: event.text } as const;
+  const { at, text: quote, count, everyMs } = event;
+  const wording = matchText(quote).rows[0]?.wording;
+  const logged = { quote, ...(wording && { wording }), count, ...(everyMs && { everyMs }) };
+  const seen = { witness: 'app', stage: stageOfError(row), at, ...logged } as const;
   const state: Pick<Sighting, 'state' | 'reason'> =
     doubt === null && !isOfOther
       ? { state: 'fails', ...reasonOfError(row, error.severity === 'critical') }

@@ -131,7 +131,14 @@ export function byServer({ seen, process, targets }: LinkedApp, target: TargetVi
       return { ...refusal, client: process.connections[0]?.from ?? seen.name, quote: 'WRONGPASS' };
     if (mayAccuse && targets.includes(target) && mayBeRefused(seen, clients, at))
       return { witness: 'server', state: 'unknown', stage: 'login', reason: 'refusals', target };
-    const working = clients.find((each) => isPastGreeting(each) && hasRun(each, at));
-    return working ? { witness: 'server', state: 'works', stage: 'none', target, client: working.address } : [];
+    const working = clients
+      .toSorted((a, b) => a.idleSeconds - b.idleSeconds)
+      .find((each) => isPastGreeting(each) && hasRun(each, at));
+    if (working === undefined) return [];
+    const last = {
+      command: working.command.toUpperCase().replace('|', ' '),
+      at: new Date(at.nowMs - working.idleSeconds * 1000).toISOString(),
+    };
+    return { witness: 'server', state: 'works', stage: 'none', target, client: working.address, ...last };
   });
 }

@@ -119,7 +119,10 @@ function fix(report: Report, roots: readonly RootCause[], options: RenderOptions
   const notes = notesOf(isEasier ? same.map((each) => ({ ...each, needs: [] })) : same);
   // A colon leads to commands, never to another sentence.
   const isFollowedByCommands = hands.length + notes.length === 0 && !replacesEdit && (commands.length > 0 || isEasier);
-  const end = isFollowedByCommands && !/[.:] /.test(title) ? ':' : '.';
+  const colon = isFollowedByCommands && !/[.:] /.test(title) ? ':' : '.';
+  // The commands don't make the edit that the title asks for.
+  const isEditFirst = commands.length > 0 && same.some((each) => each.places.length > 0 && isInTitle(each));
+  const end = isFollowedByCommands && isEditFirst ? '. Then run:' : colon;
   const runNeeds = [
     ...(needsPassword(report, root) ? ['password' as const] : []),
     ...(same.some(({ needs, usesSudo }) => needs.includes('root') && !usesSudo) ? ['root' as const] : []),

@@ -29,14 +29,14 @@ function containersOfApps(report: Report): AppContainer[] {
   return apps.length > 0 ? apps : all;
 }
 
-/** Why no log of the app was read; nothing if a finding says it, or if the app has a container. */
-export function missingContainers(report: Report, { width }: RenderOptions): string[] {
+/** Why no log of the app was read; null if a finding says it, or if the app has a container. */
+export function missingContainer(report: Report): string | null {
   const { isNamed = true } = containersIn(report) ?? {};
   const containers = containersOfApps(report);
   const nowMs = Date.parse(report.takenAt);
   const [first] = containers;
   const isMissing = containers.every((each) => ['missing', 'no-image'].includes(stateOfContainer(each, nowMs)));
-  return first && isMissing && !isNamed ? wrap(clean(containerSentence(first, nowMs)), width - 2, '  ') : [];
+  return first && isMissing && !isNamed ? containerSentence(first, nowMs) : null;
 }
 
 /** The command that shows more of the container whose log was read, or the first; null if the app has none. */

@@ -17,8 +17,16 @@ export const notableHarm = ({ harm = [] }: Pick<Report, 'harm'>, shown: readonly
       (!shown.includes(line.explainedBy ?? '') || addsToCause(line)),
   );
 
-/** `limit`: how many lines are shown; the others are counted. */
-export function harmText(harm: readonly ReportedHarm[], width: number, limit = harm.length): string[] {
+/** Keys are gone, or may be. */
+export const isLoss = ({ kind }: ReportedHarm): boolean => ['data-lost', 'keys-flushed', 'restart'].includes(kind);
+
+/** `limit`: how many lines are shown; the others are counted. `needsStep`: whether a line gets its next step. */
+export function harmText(
+  harm: readonly ReportedHarm[],
+  width: number,
+  limit = harm.length,
+  needsStep = (_: ReportedHarm) => true,
+): string[] {
   if (harm.length === 0) return [];
   // One line of each kind comes before the same from other servers.
   const firsts = [...Map.groupBy(harm, ({ kind, reason }) => `${kind} ${reason}`).values()].flatMap(
@@ -26,7 +34,7 @@ export function harmText(harm: readonly ReportedHarm[], width: number, limit = h
   );
   const lines = [...new Set([...firsts, ...harm])].slice(0, limit).flatMap((line) => {
     const { summary, next, explainedBy, isOngoing } = line;
-    const hasFix = explainedBy !== null && isOngoing;
+    const hasFix = (explainedBy !== null && isOngoing) || !needsStep(line);
     const text = hasFix ? summary : `${summary} ${next.title}${next.command === null ? '.' : ':'}`;
     return [
       ...wrap(clean(text), width - 4, '    ', '  - '),

@@ -73,9 +73,15 @@ function serversText(report: Report, failing: readonly Link[]): string {
 const counts = ({ state, isOfProject, witness, client, queue }: Link): boolean =>
   state === 'fails' && !queue && (isOfProject || witness === 'app' || client !== undefined);
 
-export function failingLink(report: Report): Said | null {
+/** The links that decide the verdict, the strongest witness first. */
+export function failingLinks(report: Report): Link[] {
   const failing = report.status === 'healthy' ? [] : linksIn(report, counts);
-  const [lead] = ['app', 'server', 'probe'].flatMap((by) => failing.filter(({ witness }) => witness === by));
+  return ['app', 'server', 'probe'].flatMap((by) => failing.filter(({ witness }) => witness === by));
+}
+
+export function failingLink(report: Report): Said | null {
+  const failing = failingLinks(report);
+  const [lead] = failing;
   if (lead === undefined) return null;
   const { witness, reason, isRunning } = lead;
   const alike = failing.filter(

@@ -1,0 +1,111 @@
+import { describe, expect, test } from 'vitest';
+import type { Link } from '../../facts/link.ts';
+import { connected, factsOf, judged, withClient } from '../judge/links/running.fixture.ts';
+import type { Report, RootCause } from './contract.ts';
+import { renderMarkdown } from './markdown.ts';
+import { plain } from './options.ts';
+import { healthySample, sample } from './sample.fixture.ts';
+import { renderText } from './text.ts';
+
+const [password] = sample.rootCauses as [RootCause];
+const [tried] = sample.links as [Link];
+const linesOf = (report: Report, width = 100) =>
+  renderText(report, { ...plain, width })
+    .trimEnd()
+    .split('\n');
+
+const failing = (app: string, more: Partial<Link> = {}): Link => ({
+  ...tried,
+  ...{ app, isRunning: true, witness: 'app', quote: 'NOAUTH Authentication required.', count: 108 },
+  at: new Date(Date.parse(sample.takenAt) - 2000).toISOString(),
+  ...more,
+});
+
+const root = (code: string, severity: RootCause['severity'], summary: string): RootCause => ({
+  ...{ ...password, key: summary, code, severity, summary, where: [], chain: [] },
+  remedies: password.remedies.map((fix) => ({ ...fix, title: `Fix that ${summary}`, commands: [`mend ${summary}`] })),
+});
+
+describe('the table of links', () => {
+  test('says who fails, and who works', () => {
+    const wiki = failing('wiki', { state: 'works', stage: 'none', witness: 'server', command: 'GET' });
+    expect(linesOf({ ...sample, links: [wiki, failing('mail')] }).slice(0, 4)).toEqual([
+      "✖ mail can't log in to Redis",
+      '',
+      '  ✖ mail   cache.example:6379   "NOAUTH Authentication required.", 108 times, last 2 s ago',
+      '  ✔ wiki   cache.example:6379   sent GET 2 s ago',
+    ]);
+  });
+
+  test.each([80, 100])("keeps the error's own words of a long line, in %d columns", (width) => {
+    const quote = `${'pid=7 tid=4ok module '.repeat(6)}NOAUTH Authentication required. ${'in some frame '.repeat(6)}`;
+    const [, , row = ''] = linesOf({ ...sample, links: [failing('mail', { quote, wording: 'NOAUTH' })] }, width);
+    expect(row).toMatch(/"…NOAUTH Authentication req.*…"/);
+    expect(row.length).toBeLessThanOrEqual(width);
+  });
+
+  test('names a steady interval', () => {
+    expect(linesOf({ ...sample, links: [failing('mail', { everyMs: 600_000 })] }, 120)[2]).toContain('every 10 min');
+  });
+
+  test("doesn't pass a log's control characters on", () => {
+    const links = [failing('ma\x1b[2Jil', { quote: 'NOAUTH \x1b[2J', address: 'a\x07:1' })];
+    expect(renderText({ ...sample, links }, plain)).not.toMatch(/[\x00-\x09\x0b-\x1f]/);
+  });
+
+  test('has the last command of an app that works, also in Markdown', async () => {
+    const report = judged(await factsOf({ redis: withClient(), web: connected }));
+    expect(linesOf(report)).toContain('  ✔ web   redis:6379   sent SET just now');
+    expect(renderMarkdown(report, plain)).toContain('| ✔ | web | redis:6379 | sent SET just now |');
+  });
+
+  test('gives no tick to an app that was not seen', () => {
+    expect(linesOf({ ...healthySample, app: 'not-seen' })[2]).toBe('  ? your app   not seen: only Redis was checked');
+  });
+});
+
+describe('the leading cause', () => {
+  const open = { ...root('security/compromise-signs', 'critical', 'Somebody broke in.'), target: null };
+  const report = { ...sample, rootCauses: [open, password] };
+
+  test('explains the failing link, and has the only step', () => {
+    const text = renderText(report, plain);
+    expect(text).toMatch(/asks for a password[\s\S]*systemctl restart app[\s\S]*\n {2}! Somebody broke in\.\n/);
+    expect(text).not.toContain('mend');
+  });
+
+  test('leads in Markdown and with -v too', () => {
+    for (const text of [renderMarkdown(report, plain), renderText(report, { ...plain, verbose: true })])
+      expect(text).toMatch(/1\. cache.example:6379 asks for[\s\S]*2\. Somebody broke in[\s\S]*mend/);
+  });
+
+  test("isn't a fault that the app never gets to", () => {
+    const links = [{ ...tried, stage: 'connection' as const }];
+    const down = root('network/nothing-listening', 'critical', 'Nothing is running.');
+    expect(linesOf({ ...sample, links, rootCauses: [password, down] })[2]).toBe('  Nothing is running.');
+  });
+});
+
+test('beside a fault, only warnings about lost data or an exposed server get a line', () => {
+  const warnings = [
+    root('memory/big-key', 'warning', 'A key is big.'),
+    root('persistence/stale', 'warning', 'The last save is old.'),
+    root('security/published-on-all-interfaces', 'warning', 'The port is open.'),
+  ];
+  expect(linesOf({ ...sample, notChecked: [], rootCauses: [password, ...warnings] }).slice(-4)).toEqual([
+    '  ! The last save is old.',
+    '  ! The port is open.',
+    '',
+    '  1 more warning. Details: rediscue diagnose -v',
+  ]);
+});
+
+test('many apps and many errors fit into 24 lines, and the rest is counted', () => {
+  const links = Array.from({ length: 9 }, (_, index) => failing(`web${index}`));
+  const errors = links.map(({ app }) =>
+    root('memory/policy-misfit', 'error', `${app} has a fault. ${'More. '.repeat(40)}`),
+  );
+  const lines = linesOf({ ...sample, links, rootCauses: [password, ...errors] });
+  expect(lines.length).toBeLessThanOrEqual(24);
+  expect(lines.join('\n')).toMatch(/and \d more, of which \d fail\n[\s\S]*\n {2}5 more errors\./);
+});
