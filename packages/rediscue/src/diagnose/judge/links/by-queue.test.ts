@@ -57,12 +57,32 @@ test('a connected worker that takes nothing fails, whatever cron does', async ()
   });
 });
 
+const celery = { ...unread, library: 'celery', oldestMs: null, newestAt: null } as const;
+const celeryService = { 'compose.yaml': `${compose()}    command: celery -A shop worker\n` };
+
+test.for([
+  ['stopped', "web should take them, but isn't running"],
+  ['running', "web runs, but doesn't listen to this queue"],
+] as const)('the service whose command starts a worker is named, if it is %s', async ([state, says]) => {
+  expect(await verdictWith(celery, { files: celeryService, web: { state }, client: { command: 'get' } })).toMatchObject(
+    {
+      ...{ mark: 'unknown', exit: 0, link: { app: 'web', isRunning: state === 'running' } },
+      cause: { summary: expect.stringContaining(says) },
+    },
+  );
+});
+
+test("a queue's name can't control the terminal", async () => {
+  const { sentence } = await verdictWith({ ...unread, name: '\x1b[2Jmail' });
+  expect(sentence).not.toContain('\x1b');
+});
+
 const cronService = `${compose()}  ticker:\n    image: mcuadros/ofelia\n`;
 const timer = { schedules: [{ kind: 'timer', name: 'shop-worker.timer' }] } satisfies Around;
 
 test.for<[string, Partial<Queue>, Around?]>([
   ['the jobs are young', { ...unread, oldestMs: 14 * minuteMs }],
-  ['their age is unknown', { ...unread, library: 'celery', oldestMs: null, newestAt: null }],
+  ['their age is unknown', celery],
   ['a timer may start a worker', unread, timer],
   ['the queue grows until a timer starts its worker', { ...unread, growthPerSecond: 10 }, timer],
   ['a service of the project starts others', unread, { files: { 'compose.yaml': cronService } }],

@@ -1,7 +1,9 @@
 // What a server's queues show: jobs that wait, while none runs and none leaves.
 import { isBlockingPop } from '../../../common/blocking-commands.ts';
+import { cut } from '../../../common/cut.ts';
 import { duration, minuteMs } from '../../../common/duration.ts';
 import { plural } from '../../../common/plural.ts';
+import { clean } from '../../../common/text/layout.ts';
 import type { Link } from '../../../facts/link.ts';
 import { type QueueLibrary, queueLabel } from '../../../facts/queue-names.ts';
 import type { Queue } from '../../../facts/queues.ts';
@@ -163,12 +165,15 @@ export function stallsOf(project: ProjectView): Stall[] {
   return stalls;
 }
 
+/** A server's text, fit for the first line. */
+const labelOf = (queue: Queue): string => cut(clean(queueLabel(queue)), 40);
+
 /** `25 jobs wait in mail, oldest 20 min` */
 function quoteOf({ queue, database, isElsewhere }: Stall): string {
   const { waiting, oldestMs } = queue;
   const jobs = waiting === null ? 'jobs wait' : plural(waiting, 'job waits', 'jobs wait');
   const age = oldestMs === null || oldestMs < 1000 ? '' : `, oldest ${duration(oldestMs)}`;
-  return `${jobs} in ${queueLabel(queue)}${isElsewhere ? ` (database ${database})` : ''}${age}`;
+  return `${jobs} in ${labelOf(queue)}${isElsewhere ? ` (database ${database})` : ''}${age}`;
 }
 
 /** One link for each of the first queues whose jobs nobody takes. */
@@ -184,6 +189,6 @@ export const byQueue = (project: ProjectView): Link[] =>
         ...(isFailing ? { state: 'fails', reason: 'jobs-overdue' } : { state: 'unknown', reason: 'jobs-wait' }),
         at: new Date(project.nowMs).toISOString(),
         quote: quoteOf(stall),
-        queue: { name: queueLabel(queue), database, waiting: queue.waiting },
+        queue: { name: labelOf(queue), database, waiting: queue.waiting },
       };
     });

@@ -20,6 +20,15 @@ const maxDatabases = 15;
 /** What the second reading and the rest of the diagnosis need. */
 const spareMs = 2000;
 
+const addingCommands = ['lpush', 'rpush', 'xadd', 'zadd', 'restore'];
+
+/** False if no job has been added since the server started, and it has loaded none. */
+const mayHaveJobs = (info: Info): boolean =>
+  ![...info.keys()].some((field) => field.startsWith('cmdstat_')) ||
+  addingCommands.some((command) => info.has(`cmdstat_${command}`)) ||
+  info.get('rdb_last_load_keys_loaded') !== '0' ||
+  info.get('aof_enabled') !== '0';
+
 /** The databases beside the app's in which jobs wait. Apps often keep their queues apart from their cache. */
 export async function otherDatabases(
   asked: QueueServer,
@@ -28,9 +37,10 @@ export async function otherDatabases(
   { context, target, subject, isCluster }: ServerView,
 ): Promise<OtherDatabase[]> {
   // The agent watches only the databases that it was given.
-  if (isCluster || context.options.knownQueues !== undefined) return [];
+  if (isCluster || context.options.knownQueues !== undefined || !mayHaveJobs(info)) return [];
+  // A queue never expires.
   const others = parseKeyspace(info).filter(
-    ({ database, keys }) => keys > 0 && database !== (target.fact.database ?? 0),
+    ({ database, keys, expires }) => keys > expires && database !== (target.fact.database ?? 0),
   );
   const found: OtherDatabase[] = [];
   for (const [index, { database }] of others.entries()) {

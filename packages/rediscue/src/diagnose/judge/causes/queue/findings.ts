@@ -30,7 +30,7 @@ function stalled({ queue, taker }: Stall, { windowMs }: Queues): Problem {
   const doubt = !isIdle && (workers || library === 'celery') ? ` Either ${who} runs a long job, or it is stuck.` : '';
   const advice = isIdle
     ? `Read the log of ${who}, and restart it`
-    : `Check that ${who} runs. If it is stuck, restart it`;
+    : `${taker ? `Read the log of ${who}` : 'Check that its worker runs'}. If it is stuck, restart it`;
   const summary = `${headline}. ${waitingText(queue)}${doubt}`;
   return {
     code: 'queue/stalled',
@@ -57,11 +57,19 @@ function problemsOf(all: Queues, stalls: readonly Stall[]): Problem[] {
 
 const isAboutWaiting = ({ code }: Problem): boolean => code !== 'queue/jobs-pile-up' && code !== 'queue/unacknowledged';
 
+/** Null: the library's usual advice fits. It would tell people to start an app that runs already. */
+function stepFor({ queue: { name, library, workers, workersListenTo }, taker, adder }: Stall): string | null {
+  if (taker && !isRunning(taker.seen)) return `Start ${taker.name}`;
+  if (workers !== 0 || workersListenTo.length > 0) return null;
+  if (taker) return `Check that ${taker.name} is set to take \`${name}\`. If it is, read its log and restart it`;
+  if (adder === undefined || !library.startsWith('bull')) return null;
+  const consumer = library === 'bull' ? 'calls process()' : 'creates a Worker';
+  return `Check that ${adder.name} ${consumer} for \`${name}\`, or start the app that does`;
+}
+
 /** Adds what the survey shows of the queue's apps. */
-function withApps(
-  problem: Problem,
-  { queue, database, isElsewhere, taker, adder, starter, isFailing }: Stall,
-): Problem {
+function withApps(problem: Problem, stall: Stall): Problem {
+  const { queue, database, isElsewhere, taker, adder, starter, isFailing } = stall;
   const isStopped = taker !== undefined && !isRunning(taker.seen);
   const hasNoWorker = queue.workers === 0;
   const sentences = [
@@ -72,6 +80,7 @@ function withApps(
     taker && !isStopped && hasNoWorker && taker !== adder && `${taker.name} runs, but doesn't listen to this queue.`,
     starter && `${upperFirst(starter)} may start a worker later.`,
   ];
+  const step = stepFor(stall);
   // Between two runs of its worker, a queue grows.
   const isExpected = starter !== undefined && (problem.fullInMs ?? hourMs) >= hourMs;
   const unlessFailing = isExpected ? 'warning' : problem.severity;
@@ -79,7 +88,7 @@ function withApps(
     ...problem,
     summary: sentences.filter(Boolean).join(' '),
     severity: isFailing ? 'error' : unlessFailing,
-    advice: isStopped ? `Start ${taker.name}. ${keepJobs(queue)}` : problem.advice,
+    advice: step === null ? problem.advice : `${step}. ${keepJobs(queue)}`,
   };
 }
 
