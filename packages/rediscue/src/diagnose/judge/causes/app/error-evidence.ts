@@ -3,6 +3,7 @@ import { milliseconds } from '../../../../common/text/layout.ts';
 import { gotGoodReply } from '../../../../facts/connection-state.ts';
 import type { AppLogEvent, AppLogFact, LoggedAddress } from '../../../../facts/index.ts';
 import { serverStartMs } from '../../../../facts/info.ts';
+import type { SurveyedApp } from '../../../../facts/surveyed-app.ts';
 import type { Suspect, Suspicions } from '../../../../facts/suspects.ts';
 import { afterConnecting, confirmedIf, refutedIf } from '../../../../redis/errors/likely.ts';
 import type { ErrorRow } from '../../../../redis/errors/row.ts';
@@ -26,6 +27,8 @@ export interface AppError {
   log?: AppLogFact;
   looked?: LoggedAddress | undefined;
   command?: string | undefined;
+  /** The app that logged it, if that is known. */
+  writer?: SurveyedApp | undefined;
   /** The connections of a watched app that it may be about. */
   attempts?: readonly Attempt[];
 }
@@ -46,10 +49,15 @@ export function serverOf({ targets, address }: AppError): EndpointView | undefin
 const shortestIdleMs = 30_000;
 
 /** What the app's own connections and the project's files show. */
-export function appSuspicions({ attempts = [], address, targets }: AppError): Suspicions {
+export function appSuspicions({ attempts = [], address, targets, writer }: AppError): Suspicions {
   const host = hostAndPort(address ?? '')?.host;
   const isService = targets[0]?.project.programs.some(({ name, image }) => name === host && image);
-  const ofFiles = { ...confirmedIf(isService, 'container-name'), ...refutedIf(isService, 'wrong-name') };
+  const ofFiles = {
+    ...confirmedIf(isService, 'container-name'),
+    ...refutedIf(isService, 'wrong-name'),
+    // A plain process may share a container with Rediscue.
+    ...refutedIf(writer?.runner === 'unit', 'localhost-in-container'),
+  };
   const run = attempts[0]?.observed.run;
   if (run === undefined) return ofFiles;
   const connections = attempts.map(({ connection }) => connection);

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { plainApp } from '../../../../facts/app-entry.ts';
 import type { AppLogEvent } from '../../../../facts/index.ts';
 import type { ObservedConnection } from '../../../../facts/observed.ts';
 import { errorRow } from '../../../../redis/errors/table/index.ts';
@@ -126,6 +127,16 @@ test('good replies refute causes, but not a blocking command that never got one'
   const { likely } = explain(timeout, {}, {}, { commands: ['GET'] });
   expect(likely).not.toMatch(/TLS|idle/);
   expect(likely).toContain('BLPOP');
+});
+
+test("a service of systemd isn't in a container", () => {
+  const likelyFor = (runner: 'unit' | 'container') =>
+    explainError({
+      row: errorRow('connection/refused') ?? expect.unreachable(),
+      ...{ address: '127.0.0.1:6379', targets: [], writer: plainApp(runner, 'web', {}) },
+    }).likely.join();
+  expect(likelyFor('container')).toContain('runs in a container');
+  expect(likelyFor('unit')).not.toContain('runs in a container');
 });
 
 test('a restart explains a connection that was lost just before it', () => {
