@@ -3,6 +3,7 @@ import { plural } from '../../common/text/layout.ts';
 import type { FactData, FilePlace } from '../../facts/index.ts';
 import { writtenAt } from '../../facts/source-name.ts';
 import type { Report, RootCause } from './contract.ts';
+import { filesToEdit } from './same-cause.ts';
 import { observedIn } from './text/watched.ts';
 
 type Source = FactData<'target'>['sources'][number];
@@ -52,6 +53,8 @@ export function setIn(report: Report, root: RootCause): string | null {
   const port = root.question && source?.part === 'host' ? sources.find(({ part }) => part === 'port') : undefined;
   if (port?.place && !port.implicit) return `Set in ${inWords(port.place)}${settingText(port, root)}`;
   if (source) return `Set in ${inWords(first)}${settingText(source, root)}`;
+  // The step names the line to change.
+  if (filesToEdit(root).includes(first.file)) return null;
   return `In ${inWords(first)}${more.length === 0 ? '' : `, and ${plural(more.length, 'more place')}`}`;
 }
 

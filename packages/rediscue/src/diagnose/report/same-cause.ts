@@ -18,6 +18,12 @@ export const findingsIn = ({ key, target, also = [] }: RootCause): NonNullable<R
 export const firstFix = ({ remedies }: Pick<RootCause, 'remedies'>): RootCause['remedies'][number] | undefined =>
   remedies.find((fix) => fix.changes && !isDeadEnd(fix)) ?? remedies.find(({ changes }) => changes) ?? remedies[0];
 
+/** The files that its first fix changes. */
+export function filesToEdit(root: Pick<RootCause, 'remedies'>): string[] {
+  const { places = [], edits = [] } = firstFix(root) ?? {};
+  return [...places, ...edits].map(({ file }) => file);
+}
+
 /** Several servers with the same cause and the same first fix become one item. */
 export function itemsOf(report: Report, roots: readonly RootCause[]): CauseItem[] {
   const items: (CauseItem & { key: string; names: Set<string> })[] = [];

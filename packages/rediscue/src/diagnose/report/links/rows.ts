@@ -71,7 +71,8 @@ const reasons: Readonly<Partial<Record<Link['reason'] & string, string>>> = {
   'wrong-place': "can't be checked from here",
 };
 
-function ofOther({ app, witness, state, stage, reason, quote }: Link): string {
+function ofOther({ app, isRunning, witness, state, stage, reason, quote }: Link): string {
+  if (reason === 'not-checked' && app !== null && !isRunning) return "isn't running";
   if (reason === 'refused') return `Redis refuses ${stage === 'login' ? 'connections' : 'commands'}`;
   if (reason !== undefined) return reasons[reason] ?? atStage[stage];
   if (state === 'unknown') return 'could not be checked';

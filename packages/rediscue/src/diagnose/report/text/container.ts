@@ -69,7 +69,11 @@ export const needsNoCopy = (report: Report): boolean =>
 export function copyHint(report: Report, { width }: RenderOptions): string[] {
   const command = containerCommand(report, true);
   const [worst] = report.rootCauses;
-  const isSetting = worst?.sides !== undefined && worst.remedies.some(({ edits = [] }) => edits.length > 0);
+  // The cause is known, and the report has its step.
+  const isSetting = worst?.remedies.some(
+    ({ edits = [], places, commands }) =>
+      edits.length > 0 || (places.length > 0 && commands.length > 0 && !worst.likely && !worst.sides),
+  );
   const isUnexplained = containersIn(report)?.isNamed
     ? !needsNoCopy(report)
     : worst?.code.startsWith('app/') && !isSetting;

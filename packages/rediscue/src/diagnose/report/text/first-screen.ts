@@ -14,7 +14,7 @@ import type { LinkRow } from '../links/row.ts';
 import { linkRows } from '../links/rows.ts';
 import type { RenderOptions } from '../options.ts';
 import { firstQueueTable } from '../queue-table.ts';
-import { firstFix, itemsOf } from '../same-cause.ts';
+import { filesToEdit, firstFix, itemsOf } from '../same-cause.ts';
 import { byFix, type FixItem } from '../same-fix.ts';
 import { isUnexplained } from '../status.ts';
 import { isAppUnknown } from '../verdict/unproven.ts';
@@ -98,6 +98,9 @@ function choose(report: Report, { failsOnWarnings }: RenderOptions, room: Room) 
 /** Where no cause is known, the reader gets the error whole, and both sides. */
 const isOnlySymptom = ({ code }: RootCause): boolean => code.startsWith('app/');
 
+const isOpenError = ({ code, likely, sides }: RootCause): boolean =>
+  code === 'app/logged-error' && (likely ?? sides) !== undefined;
+
 function trimmed(item: FixItem, { guesses }: Room): FixItem {
   const { sides, likely, ...root } = item.root;
   const kept = {
@@ -112,7 +115,7 @@ function whoFails(report: Report, lead: RootCause | undefined, options: RenderOp
   const { loggedError: error } = report;
   const rows = linkRows(report);
   const isInTable = error !== undefined && rows.some(({ quote }) => quote === error.text);
-  const isWhole = !isInTable || lead === undefined || lead.code === 'app/logged-error';
+  const isWhole = !isInTable || lead === undefined || isOpenError(lead);
   const withoutQuote = ({ quote: _, ...row }: LinkRow): LinkRow => ({
     ...row,
     seen: `error${row.seen && `, ${row.seen}`}`,
@@ -187,8 +190,10 @@ export function firstScreen(report: Report, options: RenderOptions, paint: Paint
   ];
 }
 
-/** A healthy server needs no second check. */
+/** A healthy server needs no second check, and neither does a mistake in a file. */
 function rootHint({ status, notChecked, rootCauses, harm }: Report, { again }: RenderOptions, paint: Paint): string[] {
+  const [worst] = rootCauses;
+  if (worst && isSerious(worst) && filesToEdit(worst).length > 0) return [];
   const isOffered = rootCauses.some((root) => firstFix(root)?.commands[0]?.startsWith('sudo rediscue'));
   const isCalm = status === 'healthy' && !harm?.some(({ kind }) => kind === 'restart');
   if (!again || again.includes(' -- ') || isCalm || isOffered || !notChecked.some(({ why }) => why === needsSudo))
