@@ -5,6 +5,7 @@ import { envelopeOf } from './envelope.ts';
 import { IndentedJson } from './indented-json.ts';
 import { type Fields, fieldsOf, jsonEntry } from './json-entry.ts';
 import { LineSplitter } from './lines.ts';
+import { behindHead, isOfTrace, mayHaveFrame } from './logger-head.ts';
 import { prefixOf } from './prefix.ts';
 import { timeIn } from './time.ts';
 import { isAboutPath, withoutRequest } from './web-server.ts';
@@ -48,8 +49,36 @@ const isMarked = /^ (?:[⨯⚠✓○]|GET|POST|PUT|PATCH|DELETE) /;
 type Origin = Pick<Entry, 'index' | 'isCut' | 'writer'> & { time: string | null };
 
 /**
- * Splits a log into entries: JSON lines, a server's own lines, or text with stack traces. An entry is passed on when
- * the next one begins.
+ * The line that an open entry still needs: the exception that ends a Python trace, the reason of a configuration
+ * error, the heading after a failed test of pytest, the exception below a bare `Caused by:`, or the end of a server's
+ * bug report.
+ */
+type Awaited = 'exception' | 'trace' | 'reason' | 'end-of-test' | 'cause' | 'end-of-report' | null;
+
+/** An entry that later lines may still continue. */
+interface Held {
+  entry: Entry;
+  indent: number;
+  awaits: Awaited;
+  /** Its frames have a logger's time and level before them. */
+  hasHeads: boolean;
+}
+
+/** So many entries of other processes may come into the middle of a stack trace. */
+const maxHeld = 64;
+/** Where nothing names the process, only these few. */
+const maxUnnamed = 4;
+
+const mayHaveTrace = ({ message, trace }: Entry): boolean =>
+  trace.length > 0 || /error|exception|traceback|fatal|panic|fail/i.test(message.slice(0, 500));
+
+/** A request or a notice, which no stack trace follows. */
+const isRoutine = (entry: Entry): boolean =>
+  /\b(?:GET|POST|PUT|PATCH|DELETE|HEAD|INFO|DEBUG)\b/.test(entry.message.slice(0, 200)) && !mayHaveTrace(entry);
+
+/**
+ * Splits a log into entries: JSON lines, a server's own lines, or text with stack traces. Entries are passed on in the
+ * order in which they begin, once no later line can belong to them.
  */
 export class EntrySplitter {
   /** The hosting platform whose client printed the log, if its form shows it. */
@@ -59,14 +88,9 @@ export class EntrySplitter {
   );
   readonly #lines = new LineSplitter((text, index, isCut) => this.#objects.take(text, index, isCut));
   readonly #onEntry: (entry: Entry) => void;
-  #open: Entry | null = null;
-  #indent = 0;
-  /**
-   * The line that the open entry still needs: the exception that ends a Python trace, the reason of a configuration
-   * error, the heading after a failed test of pytest, the exception below a bare `Caused by:`, or the end of a server's
-   * bug report.
-   */
-  #awaits: 'exception' | 'trace' | 'reason' | 'end-of-test' | 'cause' | 'end-of-report' | null = null;
+  readonly #held: Held[] = [];
+  /** The entry that got the last line. */
+  #open: Held = { entry: newEntry(0, ''), indent: 0, awaits: null, hasHeads: false };
 
   constructor(onEntry: (entry: Entry) => void) {
     this.#onEntry = onEntry;
@@ -83,14 +107,39 @@ export class EntrySplitter {
   end(): void {
     this.#lines.end();
     this.#objects.end();
-    this.#begin(null);
+    for (const { entry } of this.#held.splice(0)) this.#onEntry(entry);
   }
 
-  #begin(entry: Entry | null, indent = 0): void {
-    if (this.#open !== null) this.#onEntry(this.#open);
-    this.#open = entry;
-    this.#indent = indent;
-    this.#awaits = null;
+  #begin(entry: Entry, indent = 0): void {
+    this.#open = { entry, indent, awaits: null, hasHeads: false };
+    this.#held.push(this.#open);
+    // The pieces of a long line would need too much memory.
+    const passed = this.#held.length - (entry.isCut ? 1 : maxHeld);
+    if (passed > 0) for (const each of this.#held.splice(0, passed)) this.#onEntry(each.entry);
+  }
+
+  /** The entry that a line may continue. Other processes write their lines in between. */
+  #continued(line: string, indent: number, { writer, time }: Origin): Held | undefined {
+    // A platform writes its prefix only once before a message of several lines.
+    const isBare = writer === null && time === null && indent > 0;
+    const isOpen = this.#held.length > 0 && (isBare || this.#open.entry.writer === writer);
+    const own = isOpen ? this.#open : this.#held.findLast(({ entry }) => writer !== null && entry.writer === writer);
+    if (own === undefined || own.awaits !== null || !isFrame(line) || !isRoutine(own.entry)) return own;
+    const before = this.#held.filter(({ entry }) => entry.writer === own.entry.writer).slice(-maxUnnamed - 1);
+    const last = before.findLast(({ entry }) => !isRoutine(entry));
+    return last?.entry.format === 'text' && mayHaveTrace(last.entry) ? last : own;
+  }
+
+  /** Adds a line of a stack trace that has a logger's time and level before it. */
+  #continuesBehindHead(text: string): boolean {
+    const open = this.#open;
+    const isAwaited = open.hasHeads && open.awaits === 'exception';
+    const rest = isAwaited || mayHaveFrame(text) ? behindHead(text) : null;
+    if (rest === null || open.entry.format !== 'text' || !mayHaveTrace(open.entry)) return false;
+    const isOfPython = isAwaited && (/^\s/.test(rest) || /^[\w.]{1,200}(?:: |$)/.test(rest));
+    if (!isOfPython && !isOfTrace(rest)) return false;
+    open.hasHeads = true;
+    return this.#continues(open.entry, ' '.repeat(open.indent) + rest, open.indent + rest.search(/\S/), false);
   }
 
   #take(raw: string, outer: Origin, isUnwrapped = false): void {
@@ -122,35 +171,39 @@ export class EntrySplitter {
     this.#begin({ ...entry, message: plain(entry.message), writer, time: time ?? entry.time });
   }
 
-  #takeText(line: string, { index, isCut, writer, time }: Origin): void {
+  #takeText(line: string, origin: Origin): void {
+    const { index, isCut, writer, time } = origin;
     const indent = line.search(/\S/);
     if (indent === -1) return;
     const server = serverPrefix.exec(line);
     const ownTime = server?.[1] ?? timeIn(line);
-    const open = this.#open;
-    // A platform writes its prefix only once before a message of several lines.
-    const isSameWriter = open?.writer === writer || (writer === null && time === null && indent > 0);
     const text = line.slice(server?.[0].length ?? indent);
-    const isInReport = open !== null && isSameWriter && this.#awaits === 'end-of-report';
-    if (isInReport && this.#continuesReport(open, text, ownTime, server !== null)) return;
-    const mayContinue = open !== null && isSameWriter && !isCut && server === null && !reportStart.test(text);
-    if (mayContinue && this.#continues(open, line, indent, ownTime !== null)) {
-      open.end = { index, time };
-      return;
+    const open = this.#continued(line, indent, origin);
+    if (open !== undefined) {
+      this.#open = open;
+      if (open.awaits === 'end-of-report' && this.#continuesReport(open.entry, text, ownTime, server !== null)) return;
+      const mayContinue = !isCut && server === null && !reportStart.test(text);
+      const continues = () =>
+        (!isFrame(line) && this.#continuesBehindHead(text)) ||
+        this.#continues(open.entry, line, indent, ownTime !== null);
+      if (mayContinue && continues()) {
+        open.entry.end = { index, time };
+        return;
+      }
     }
     const entry = newEntry(index, text);
     Object.assign(entry, { writer, isCut, time: time ?? ownTime, format: server ? 'server' : 'text' });
     this.#begin(entry, indent);
     noteCause(entry, text);
     if (/^(?:Traceback \(most recent|File ")/.test(entry.message)) {
-      this.#awaits = 'exception';
-      if (entry.message.startsWith('File')) this.#indent = Math.max(0, indent - 2);
+      this.#open.awaits = 'exception';
+      if (entry.message.startsWith('File')) this.#open.indent = Math.max(0, indent - 2);
       addFrame(entry, line);
-    } else if (fatalConfig.test(entry.message)) this.#awaits = 'reason';
-    else if (testHeading.test(entry.message)) this.#awaits = 'end-of-test';
+    } else if (fatalConfig.test(entry.message)) this.#open.awaits = 'reason';
+    else if (testHeading.test(entry.message)) this.#open.awaits = 'end-of-test';
     else if (reportStart.test(text)) {
       entry.format = 'server';
-      this.#awaits = 'end-of-report';
+      this.#open.awaits = 'end-of-report';
     }
   }
 
@@ -159,7 +212,7 @@ export class EntrySplitter {
     // A report may be cut off.
     if (reportStart.test(text)) return false;
     if (isOfServer ? serverStart.test(text) : time !== null || /(?:Error|Exception): /.test(text)) return false;
-    if (text.includes('BUG REPORT END')) this.#awaits = null;
+    if (text.includes('BUG REPORT END')) this.#open.awaits = null;
     entry.time ??= time;
     if (isOfServer) this.#addDetail(entry, text);
     return true;
@@ -168,38 +221,38 @@ export class EntrySplitter {
   /** Adds a line to the open entry, if it belongs there. */
   #continues(entry: Entry, line: string, indent: number, hasTime: boolean): boolean {
     const text = line.slice(indent);
-    const isIndented = indent > this.#indent;
-    if (this.#awaits === 'end-of-test') return continuesTest(entry, text) && !(hasTime && /^\W?\d/.test(text));
-    if (this.#awaits === 'reason') {
-      if (!/^(?:Reading the configuration|>>> )/.test(text)) this.#awaits = null;
+    const isIndented = indent > this.#open.indent;
+    if (this.#open.awaits === 'end-of-test') return continuesTest(entry, text) && !(hasTime && /^\W?\d/.test(text));
+    if (this.#open.awaits === 'reason') {
+      if (!/^(?:Reading the configuration|>>> )/.test(text)) this.#open.awaits = null;
       return this.#addDetail(entry, text);
     }
     if (entry.message === 'cluster_state:fail' && text.startsWith('cluster_slots_'))
       return this.#addDetail(entry, text);
     if (text.startsWith('Traceback (most recent')) {
-      if (entry.trace.length > 0 && this.#awaits !== 'trace') return false;
-      this.#awaits = 'exception';
+      if (entry.trace.length > 0 && this.#open.awaits !== 'trace') return false;
+      this.#open.awaits = 'exception';
     } else if (/^(?:During handling of the above|The above exception was)/.test(text)) {
-      this.#awaits = 'trace';
+      this.#open.awaits = 'trace';
       noteOuter(entry, text.startsWith('During'));
-    } else if (text === 'Caused by:') this.#awaits = 'cause';
-    else if (this.#awaits === 'cause' || isRubyException(text)) {
-      if (this.#awaits !== 'cause' && (!isRubyException(entry.message) || text === entry.message)) return false;
-      this.#awaits = null;
+    } else if (text === 'Caused by:') this.#open.awaits = 'cause';
+    else if (this.#open.awaits === 'cause' || isRubyException(text)) {
+      if (this.#open.awaits !== 'cause' && (!isRubyException(entry.message) || text === entry.message)) return false;
+      this.#open.awaits = null;
       addCause(entry, text);
       setInnermost(entry, text);
     } else if (entry.trace.length > 0 && /^Next [A-Z][\w\\]{1,200}: /.test(text)) {
       noteOuter(entry);
       addCause(entry, text);
     } else if (isFrame(line)) {
-      if (text.startsWith('File "')) this.#awaits = 'exception';
+      if (text.startsWith('File "')) this.#open.awaits = 'exception';
       addFrame(entry, line);
-    } else if (this.#awaits === 'exception' && isIndented) {
+    } else if (this.#open.awaits === 'exception' && isIndented) {
       // A line of Python's source, which may name errors that never happened.
       entry.blockingCall ??= blockingCallIn(text);
     } else if (hasTime && !/^\w+: /.test(text)) return false;
-    else if (this.#awaits === 'exception' || isMarkedCause(text)) {
-      this.#awaits = null;
+    else if (this.#open.awaits === 'exception' || isMarkedCause(text)) {
+      this.#open.awaits = null;
       addCause(entry, text);
       // Java indents what went wrong while it cleaned up, and the causes of that.
       if (!(isIndented && entry.details.some((each) => each.startsWith('Suppressed: ')))) noteCause(entry, text);

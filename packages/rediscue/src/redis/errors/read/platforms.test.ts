@@ -68,6 +68,30 @@ const python = [
   '    raise AuthenticationError("NOAUTH Authentication required.")',
   'redis.exceptions.ConnectionError: Error -2 connecting to cache:6379. Name or service not known.',
 ];
+const certificate = 'SSL_connect returned=1 errno=0 state=error: certificate verify failed (self-signed certificate)';
+const ruby = [
+  `pid=2 tid=a1 WARN: OpenSSL::SSL::SSLError: ${certificate}`,
+  "pid=2 tid=a1 WARN: /app/vendor/bundle/gems/redis-4.8.0/lib/redis/connection/ruby.rb:264:in `connect_nonblock'",
+  "/app/jobs/mail.rb:7:in `perform'",
+];
+const java = [
+  'java.net.SocketTimeoutException: Read timed out',
+  '\tat java.base/java.net.Socket$SocketInputStream.read(Socket.java:966)',
+  '\tat redis.clients.jedis.Protocol.read(Protocol.java:220)',
+  '\tat shop.Cart.load(Cart.java:7)',
+];
+const barePython = [
+  'ERROR: the request failed',
+  'Traceback (most recent call last):',
+  '  File "/app/cache.py", line 7, in ping',
+  '    client.ping()',
+  '  File "/usr/lib/python3/site-packages/redis/connection.py", line 707, in connect',
+  '    sock.connect(socket_address)',
+  'ConnectionRefusedError: [Errno 111] Connection refused',
+];
+/** Only their frames say that they are about Redis. */
+const traces = [node, ruby, java, barePython];
+const ofRedis = [{ service: 'redis', source: { line: 7 } }];
 const pino = JSON.stringify({
   level: 50,
   msg: 'redis failed',
@@ -87,6 +111,11 @@ describe.each(Object.entries(forms))('a log of %s', (_, form) => {
     expect(read(python)).toMatchObject([
       { address: { host: 'cache', port: 6379 }, text: python[3], source: { file: '/app/cache.py', line: 12 } },
     ]);
+  });
+
+  test('counts the frames after an error, also with a request between them', () => {
+    for (const trace of traces) expect(read(trace)).toMatchObject(ofRedis);
+    for (const trace of [node, java]) expect(read(trace.flatMap((line) => [line, 'GET / 200']))).toMatchObject(ofRedis);
   });
 
   test("reads the app's own JSON", () => {
@@ -110,6 +139,53 @@ describe.each(Object.entries(forms))('a log of %s', (_, form) => {
       { numRuns: 5 },
     );
   });
+});
+
+test.each([
+  (writer: string) => `${iso(1, '.677020+00:00')} app[${writer}.1]: `,
+  (writer: string) => `${iso(1)} app[${writer}] ams [info]`,
+  (writer: string) => `[pod/${writer}-5d9f7/app] `,
+  (writer: string) => `${writer}-1  | `,
+])("other processes' lines don't end a stack trace, and never join it (%#)", (prefix) => {
+  const others = fc.array(fc.constantFrom('GET / 200', 'Error: no luck', '    at f (/app/pg.js:9:1)', '{"a":1}'));
+  fc.assert(
+    fc.property(fc.constantFrom(...traces), fc.infiniteStream(others), (trace, between) => {
+      const lines = trace.flatMap((line) => [
+        prefix('worker') + line,
+        ...between
+          .next()
+          .value.slice(0, 8)
+          .map((other: string) => prefix('web') + other),
+      ]);
+      expect(readErrors(lines.join('\n')).matches).toMatchObject(ofRedis);
+      const starts = entriesOf(lines.join('\n')).map(({ index }) => index);
+      expect(starts).toEqual(starts.toSorted((a, b) => a - b));
+    }),
+  );
+});
+
+test.each([
+  'E, [2026-03-01T10:00:00.123456 #2] ERROR -- : ',
+  '[2026-03-01 10:00:00,123: WARNING/MainProcess] ',
+  '2026-03-01 10:00:00,123 ERROR [stderr] ',
+  '2026-03-01T10:00:00.123Z error: ',
+])('a logger may write "%s" before each line of a trace', (head) => {
+  for (const trace of [
+    node,
+    java,
+    barePython,
+    [certificate, ...ruby.slice(1).map((line) => line.split('WARN: ').at(-1))],
+  ])
+    expect(readErrors(trace.map((line) => head + line).join('\n')).matches).toMatchObject(ofRedis);
+});
+
+test('a message that only begins like a frame is an entry of its own', () => {
+  const lines = [
+    'ERROR Error: no luck',
+    'INFO at last, Redis connected',
+    "ERROR a.rb:3:in `get': NOAUTH (RuntimeError)",
+  ];
+  expect(entriesOf(lines.join('\n'))).toHaveLength(3);
 });
 
 test('a log with the newest entry first', () => {
