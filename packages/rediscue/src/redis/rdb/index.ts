@@ -9,6 +9,7 @@ export type { FileCheck } from './damage.ts';
 export { DumpReader } from './dump-reader.ts';
 export { isSnapshot } from './is-snapshot.ts';
 export type { KeyRecord, ValueType } from './key-record.ts';
+export { type CheckedPart, lossOfLog } from './log-loss.ts';
 export { missingModuleType, moduleTypeOf, moduleWith } from './module-types.ts';
 export { readDump } from './read-dump.ts';
 export { readLog } from './read-log.ts';

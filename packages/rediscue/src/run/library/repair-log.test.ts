@@ -1,7 +1,14 @@
 import { expect, test } from 'vitest';
+import { bytes } from '../../common/bytes.ts';
+import { lossOfLog } from '../../redis/rdb/index.ts';
 import { lossText } from './repair-log.ts';
 
-const parts = [{ file: '/data/log/a.1.incr.aof' }, { file: '/data/log/a.2.incr.aof', zeroBytes: 4096 }];
+const part = { state: 'not-checked', bytes: 8192, lossBytes: null };
+const [first, second] = [
+  { ...part, file: '/data/log/a.1.incr.aof' },
+  { ...part, file: '/data/log/a.2.incr.aof', zeroBytes: 4096 },
+];
+const parts = [first, second];
 
 test.each([
   ['log/a.2.incr.aof', 'damaged', 4096, 'Every write in these files is kept'],
@@ -12,4 +19,14 @@ test.each([
   ['log/a.manifest', 'manifest', 4096, 'Every write in these files is kept'],
 ] as const)('%s is %s, with %i bytes behind the damage: %s', (file, kind, lostBytes, text) => {
   expect(lossText({ file, kind, lostBytes }, '3 keys', parts)).toContain(text);
+});
+
+test.each([
+  ['zeros at the end are no loss', [first, { ...second, state: 'damaged', lossBytes: 100 }], 4196, 100],
+  ['later parts are lost too', [{ ...first, state: 'damaged', lossBytes: 100 }, second], 8292, 4196],
+  ['also behind zeros', [{ ...first, state: 'damaged', lossBytes: 0, zeroBytes: 50 }, second], 8242, 4096],
+])('the plan has the size of the report: %s', (_, checked, lostBytes, size) => {
+  const file = checked.find(({ state }) => state === 'damaged')?.file ?? '';
+  expect(lossOfLog(checked)).toBe(size);
+  expect(lossText({ file, kind: 'damaged', lostBytes }, '3 keys', checked)).toContain(`${bytes(size)} after the`);
 });

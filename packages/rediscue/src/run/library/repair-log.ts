@@ -2,6 +2,7 @@ import { basename, join } from 'node:path';
 import { bytes } from '../../common/bytes.ts';
 import { plural } from '../../common/plural.ts';
 import { type DamagedLog, examineLog } from '../../data/backup/repair/log.ts';
+import { type CheckedPart, lossOfLog } from '../../redis/rdb/index.ts';
 import { runErrors } from '../errors.ts';
 import { backupNotes } from '../newest-backup.ts';
 import { saveData } from '../operations/save-data.ts';
@@ -96,15 +97,17 @@ export const repairLog = defineRunbook({
 export function lossText(
   { file, kind, lostBytes }: Pick<DamagedLog, 'file' | 'kind' | 'lostBytes'>,
   readable: string,
-  parts: readonly { file: string; zeroBytes?: number | undefined }[],
+  parts: readonly CheckedPart[],
 ): string {
   // A file that was cut doesn't show how long it was.
   if (file.includes('.base.'))
     return `Only ${readable} can be read. Other keys and later writes can't be used, and are lost.`;
   if (kind === 'missing') return `${basename(file)} is missing. Its writes and all later ones are lost.`;
   const damaged = kind === 'manifest' ? parts.at(-1) : parts.find((part) => basename(part.file) === basename(file));
-  const zeros = damaged?.zeroBytes ?? 0;
-  return lostBytes <= zeros
+  // The report's number, unless its check didn't get as far as the damage.
+  const isChecked = kind === 'damaged' && damaged?.lossBytes != null;
+  const lost = (isChecked ? lossOfLog(parts) : null) ?? lostBytes - (damaged?.zeroBytes ?? 0);
+  return lost <= 0
     ? 'Every write in these files is kept.'
-    : `The last ${bytes(lostBytes)} can't be used, and are lost: later commands assume data that is missing.`;
+    : `${bytes(lost)} after the damage ${lost === 1 ? 'is' : 'are'} lost: later commands assume data that is missing.`;
 }

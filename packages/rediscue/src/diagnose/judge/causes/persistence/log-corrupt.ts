@@ -1,4 +1,5 @@
 import { bytes } from '../../../../common/bytes.ts';
+import { lossOfLog } from '../../../../redis/rdb/index.ts';
 import { defineCause, type EndpointView } from '../define.ts';
 import { logOf } from '../example-parts.ts';
 import { configFileOf, dataOf, deadServer, fileOf } from '../example-servers.ts';
@@ -77,7 +78,7 @@ export default defineCause({
       fault.file?.file ??
       fault.event?.detail.path ??
       `the append-only file in ${dataDirectory(at) ?? 'its data directory'}`;
-    const loss = fault.file?.lossBytes ?? null;
+    const loss = lossOfLog(at.get('data')?.appendOnly?.parts ?? []);
     const lost =
       loss === null
         ? 'everything after the damage is lost'
@@ -116,7 +117,7 @@ export default defineCause({
               !isRepeated &&
               !isNewer &&
               (isBeyondTool(at, fault)
-                ? fix('Keep what can be read, and start the server. Everything after the damage is lost', [], {
+                ? fix(`Keep what can be read, and start the server (${lost})`, [], {
                     runbook: 'repair-log',
                     needsRoot: isRootsData(at),
                     losesData: true,

@@ -1,4 +1,5 @@
 import { bytes } from '../../../../common/bytes.ts';
+import { lossOfLog } from '../../../../redis/rdb/index.ts';
 import { defineCause } from '../define.ts';
 import { logOf } from '../example-parts.ts';
 import { configFileOf, dataOf, deadServer, fileOf } from '../example-servers.ts';
@@ -35,7 +36,7 @@ export default defineCause({
     const fault = loadFault(at);
     if (fault?.code !== 'persistence/log-truncated') return null;
     const file = fault.file?.file ?? fault.event?.detail.path;
-    const loss = fault.file?.lossBytes ?? null;
+    const loss = lossOfLog(at.get('data')?.appendOnly?.parts ?? []);
     return {
       summary:
         `${at.subject} can't start: ${file ?? 'its append-only file'} is cut off at its end, and ` +
