@@ -160,7 +160,14 @@ export const SlowlogFact = asked(
         client: z.string(),
         clientName: z.string(),
         /** Its SHA or function name, if it was called by one, and the commands in what the log kept of its text. */
-        script: z.object({ name: z.string().nullable(), calls: z.array(z.string()) }).optional(),
+        script: z
+          .object({
+            name: z.string().nullable(),
+            calls: z.array(z.string()),
+            /** Its first words, without comments, strings and long numbers. */
+            start: z.string().optional(),
+          })
+          .optional(),
       }),
     ),
     thresholdMicros: z.number().nullable(),

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { parseSlowlog } from './slowlog.ts';
+import { parseSlowlog, withScripts } from './slowlog.ts';
 
 const words = (line: string) => line.split(' ').map((word) => Buffer.from(word));
 
@@ -39,15 +39,31 @@ it('leaves out what is no entry', () => {
   expect(parseSlowlog(null)).toBeUndefined();
 });
 
-it('knows a script by its SHA or by its commands, and keeps nothing else of its text', () => {
+it('knows a script by its SHA or by its first words, and keeps no string of its text', () => {
   const text = `redis.call('scan',0,'MATCH','hunter2')redis.pcall("DEL",k)`;
   const lines = parseSlowlog([
     [2, 1, 1, words(`EVAL ${text} 0`)],
     [1, 1, 1, words(`EVALSHA ${'a'.repeat(40)} 0`)],
   ]);
   expect(lines?.map(({ script }) => script)).toEqual([
-    { name: null, calls: ['SCAN', 'DEL'] },
+    { name: null, calls: ['SCAN', 'DEL'], start: "redis.call('scan',0,'…','…')redis.pcall('DEL',k)" },
     { name: 'a'.repeat(40), calls: [] },
   ]);
   expect(JSON.stringify(lines)).not.toContain('hunter2');
 });
+
+it.each(['?:0', '', '10.0.0.1:5000'])(
+  'gives a script the commands that are logged with the client "%s", and keeps no key',
+  (inner) => {
+    const app = Buffer.from('10.0.0.1:5000');
+    const lines = withScripts(
+      parseSlowlog([
+        [3, 1, 9, words('FCALL purge 1 hunter2 hunter2*'), app],
+        [2, 1, 8, words('KEYS hunter2*'), Buffer.from(inner)],
+        [1, 1, 8, words('HGETALL big'), app],
+      ]) ?? [],
+    );
+    expect(lines).toMatchObject([{ script: { name: 'purge', calls: ['KEYS'] } }, {}, { key: 'big' }]);
+    expect(JSON.stringify(lines)).not.toContain('hunter2');
+  },
+);

@@ -1,5 +1,6 @@
 import { type Reply, text } from '../resp.ts';
 import { type NamedCommand, nameCommand } from './command-name.ts';
+import { scriptStart } from './script-start.ts';
 import { clipped, list, number } from './shape.ts';
 
 export interface SlowlogLine extends NamedCommand {
@@ -12,18 +13,21 @@ export interface SlowlogLine extends NamedCommand {
   script?: LoggedScript;
 }
 
-/** Identifies a script. Its text may hold values, so only the names of its commands are kept. */
+/** Identifies a script. Its text may hold values, so only the names of its commands and its first code are kept. */
 interface LoggedScript {
   /** The SHA or the name of the function; null if its text was sent. */
   name: string | null;
   calls: string[];
+  start?: string;
 }
 
 function scriptIn([command = '', body = '']: readonly string[]): LoggedScript | undefined {
   if (/^(evalsha|fcall)(_ro)?$/i.test(command)) return /^\w{1,64}$/.test(body) ? { name: body, calls: [] } : undefined;
   if (!/^eval(_ro)?$/i.test(command)) return undefined;
   const calls = [...body.matchAll(/\b(?:redis|server)\.p?call\s*\(\s*['"]([a-z]{2,20})['"]/gi)];
-  return { name: null, calls: [...new Set(calls.map(([, name = '']) => name.toUpperCase()))].slice(0, 5) };
+  const names = [...new Set(calls.map(([, name = '']) => name.toUpperCase()))].slice(0, 5);
+  const start = scriptStart(body);
+  return { name: null, calls: names, ...(start && { start }) };
 }
 
 const maxEntries = 128;
@@ -51,4 +55,38 @@ export function parseSlowlog(reply: Reply): SlowlogLine[] | undefined {
     });
   }
   return found.length > 0 || entries.length === 0 ? found : undefined;
+}
+
+/** Redis 7.0 logs the commands of a script with this address, Redis 8 with none, and Valkey with the script's. */
+export const withinScript = '?:0';
+
+const isScript = ({ command }: SlowlogLine): boolean => /^(?:EVAL|FCALL)/.test(command);
+
+/** Whether a script may have run this command. It is logged just before the script itself. */
+export const isRunBy = (entry: SlowlogLine, script: SlowlogLine): boolean =>
+  isScript(script) &&
+  !isScript(entry) &&
+  [withinScript, '', script.client].includes(entry.client) &&
+  script.id > entry.id &&
+  script.micros >= entry.micros &&
+  script.at - entry.at <= Math.ceil(script.micros / 1e6);
+
+/** Gives each script the slow commands that it ran. None of them keeps its key, which is an argument of the script. */
+export function withScripts(lines: readonly SlowlogLine[]): SlowlogLine[] {
+  let outer: SlowlogLine | undefined;
+  let leftMicros = 0;
+  return lines.map((line) => {
+    if (isScript(line)) {
+      outer = structuredClone({ ...line, key: null });
+      leftMicros = line.micros;
+      return outer;
+    }
+    leftMicros -= line.micros;
+    if (outer === undefined || leftMicros < 0 || !isRunBy(line, outer)) {
+      outer = undefined;
+      return line;
+    }
+    if (outer.script) outer.script.calls = [...new Set([...outer.script.calls, line.command])].slice(0, 5);
+    return { ...line, key: null };
+  });
 }

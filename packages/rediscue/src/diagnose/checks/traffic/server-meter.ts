@@ -1,5 +1,4 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { isScript } from '../../../common/command-kinds.ts';
 import { sum } from '../../../common/sum.ts';
 import type { FactData, NotChecked } from '../../../facts/index.ts';
 import { infoNumber } from '../../../facts/info.ts';
@@ -17,6 +16,7 @@ import {
   type SlotStats,
   type SlowlogLine,
 } from '../../../redis/index.ts';
+import { isRunBy } from '../../../redis/replies/slowlog.ts';
 import { pingPauseMs, pingThroughout } from '../../sources/probes/pings.ts';
 import { clientGroups } from '../../sources/probes/server/client-groups.ts';
 import { isOwnName } from '../../sources/probes/server/own-traces.ts';
@@ -234,17 +234,8 @@ export class ServerMeter implements Disposable {
 function addedTo(log: keyof FullReading['logs'], before: FullReading, after: FullReading): SlowlogLine[] {
   const earlier = before.logs[log];
   const added = earlier === undefined ? [] : (after.logs[log] ?? []).filter(({ id }) => id > (earlier[0]?.id ?? -1));
-  // Newer servers log the commands of a script with the script's client, just before the script itself.
   const isInScript = (entry: SlowlogLine) =>
-    added.some(
-      (script) =>
-        isScript(script.command) &&
-        !isScript(entry.command) &&
-        script.client === entry.client &&
-        script.id > entry.id &&
-        script.micros >= entry.micros &&
-        script.at - entry.at <= Math.ceil(script.micros / 1e6),
-    );
+    added.some((script) => script.client === entry.client && isRunBy(entry, script));
   return added.filter((entry) => !isInScript(entry));
 }
 

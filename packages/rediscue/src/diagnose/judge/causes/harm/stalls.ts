@@ -4,6 +4,7 @@ import { numberText } from '../../../../common/number-text.ts';
 import { milliseconds } from '../../../../common/text/layout.ts';
 import type { EndpointView } from '../define.ts';
 import { call, fix } from '../fixes/index.ts';
+import { scriptText } from '../latency/script-text.ts';
 import { type HarmLine, isUpForDays, severityOfTest, whenText } from './line.ts';
 
 /** From here on, clients run into their timeouts. */
@@ -21,8 +22,8 @@ interface Stall {
 
 function stallsOf(at: EndpointView): Stall[] {
   const logged = (at.value('slowlog')?.entries ?? []).map(
-    ({ command, key, micros, ageSeconds, client, clientName }): Stall => ({
-      what: key === null ? command : `${command} ${key}`,
+    ({ command, key, script, micros, ageSeconds, client, clientName }): Stall => ({
+      what: script ? command + scriptText(script) : [command, key].filter((each) => each !== null).join(' '),
       ms: micros / 1000,
       ageSeconds,
       command,

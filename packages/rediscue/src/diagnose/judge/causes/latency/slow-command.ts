@@ -1,6 +1,9 @@
+import { plural } from '../../../../common/plural.ts';
 import { defineCause, type EndpointView } from '../define.ts';
 import { administer, call, fix, keepUsers } from '../fixes/index.ts';
+import { keyCounts } from '../live/index.ts';
 import { fasterAlternative, nameOf } from './alternatives.ts';
+import { scriptText } from './script-text.ts';
 import { afterFlush, isFlush } from './slow-flush.ts';
 
 type Entry = NonNullable<ReturnType<typeof recent>>[number];
@@ -30,7 +33,7 @@ const constant = new Set(
   ).split(' '),
 );
 const manyArguments = 100;
-const scripts = new Set(['eval', 'evalsha', 'fcall']);
+const scripts = new Set(['eval', 'evalsha', 'fcall'].flatMap((name) => [name, `${name}_ro`]));
 
 type LoggedCommand = { command: string; micros: number; ageSeconds: number };
 
@@ -54,10 +57,19 @@ export function recent(at: EndpointView) {
 
 const milliseconds = ({ micros }: Entry): string => `${Math.round(micros / 1000)} ms`;
 
-/** A script is known by its SHA or its name, or else by the commands in its text. */
-function scriptText({ script }: Entry): string {
-  if (script?.name) return ` ${script.name}`;
-  return script?.calls.length ? ` of a script with ${script.calls.join(', ')}` : '';
+/** Below this, even a search of all keys is quick. */
+const manyKeys = 10_000;
+
+const searchOf = ({ script }: Entry) => script?.calls.find((each) => each === 'SCAN' || each === 'KEYS');
+
+/** Why a search of all keys takes so long. */
+function keysSearched(entry: Entry, at: EndpointView): string {
+  const search = searchOf(entry);
+  const keys = keyCounts(at)?.keys ?? 0;
+  if (keys < manyKeys || !isScript(entry)) return '';
+  // The slow log has only the beginning of a script's text, and none for EVALSHA and FCALL.
+  if (search === undefined) return ` The server has ${plural(keys, 'key')}.`;
+  return ` The script calls ${search}, and the server has ${plural(keys, 'key')}.`;
 }
 
 export default defineCause({
@@ -89,7 +101,8 @@ export default defineCause({
     const others = [...new Set(entries.map(({ command }) => nameOf(command)))]
       .filter((each) => each !== name)
       .map((each) => each.toUpperCase());
-    const on = `${scriptText(worst)}${worst.key === null ? '' : `${name === 'keys' ? '' : ' on'} ${worst.key}`}`;
+    const key = worst.key === null ? '' : `${name === 'keys' ? '' : ' on'} ${worst.key}`;
+    const on = worst.script ? scriptText(worst.script) : key;
     const by = worst.client ? `, by ${worst.clientName ? `${worst.clientName} at ` : ''}${worst.client}` : '';
     // The slow log keeps only its newest entries.
     const times = same.length < 20 ? same.length : `at least ${same.length}`;
@@ -111,12 +124,14 @@ export default defineCause({
         ],
       };
     return {
-      summary: `${name.toUpperCase()}${on} blocked ${at.subject} for ${milliseconds(worst)}${by}${more}.`,
+      summary:
+        `${name.toUpperCase()}${on} blocked ${at.subject} for ${milliseconds(worst)}${by}${more}.` +
+        keysSearched(worst, at),
       evidence: ['slowlog'],
       // Short scripts, as job queues run them, can take this long on a busy machine without being at fault.
       severity: scripts.has(name) && blockedMicros < oneMicros && 'warning',
       remedies: [
-        worst.script?.calls.some((each) => each === 'SCAN' || each === 'KEYS') &&
+        searchOf(worst) !== undefined &&
           fix("Don't search all keys in a script: keep their names in a set, or run SCAN from the application"),
         fix(better === null ? 'Give this command less to do in the application' : `Use ${better} instead`),
         name === 'keys' &&
@@ -187,6 +202,30 @@ export default defineCause({
                   script: { name: null, calls: ['SCAN', 'DEL'] },
                   key: null,
                   arguments: 3,
+                  client: '192.0.2.20:40100',
+                  clientName: '',
+                },
+              ],
+            },
+          },
+        },
+      },
+      {
+        name: 'a script that searches many keys',
+        says: "EVAL `return redis.call('keys', '…')` blocked",
+        facts: {
+          info: { value: { db0: 'keys=2500000,expires=0,avg_ttl=0' } },
+          slowlog: {
+            value: {
+              entries: [
+                {
+                  id: 1,
+                  ageSeconds: 5,
+                  micros: 900000,
+                  command: 'EVAL',
+                  script: { name: null, calls: ['KEYS'], start: "return redis.call('keys', '…')" },
+                  key: null,
+                  arguments: 2,
                   client: '192.0.2.20:40100',
                   clientName: '',
                 },

@@ -1,9 +1,7 @@
 import { numberOf, parseSlowlog } from '../../../../redis/index.ts';
+import { withinScript, withScripts } from '../../../../redis/replies/slowlog.ts';
 import { isOurs } from './own-traces.ts';
 import { answer, defineServerProbe } from './question.ts';
-
-/** Commands of a script are logged with this address. The script itself is logged too, with its client. */
-const withinScript = '?:0';
 
 /** Commands that blocked the server for longer than its threshold. Only the first key of their arguments is kept. */
 export const slowlog = defineServerProbe({
@@ -18,7 +16,7 @@ export const slowlog = defineServerProbe({
       if (lines === undefined) return undefined;
       // Valkey 8.1 and newer also call the threshold `commandlog-execution-slower-than`. Both names work.
       const threshold = numberOf(server.setting('slowlog-log-slower-than'));
-      const ofOthers = lines.filter(
+      const ofOthers = withScripts(lines).filter(
         (line) => line.client !== withinScript && !isOurs(line.clientName, line.client, server),
       );
       server.slowKeys = ofOthers.flatMap(({ command, key }) => (key === null || command === 'KEYS' ? [] : [key]));
