@@ -129,6 +129,18 @@ export const LogEnvironments = z
   .meta({ description: "The project's other environments that a given log may be from." });
 export type LogEnvironments = z.infer<typeof LogEnvironments>;
 
+/** A placeholder in the template of an env file that isn't here. */
+const TemplatePlaceholder = z.object({
+  variable: z.string(),
+  part: z.enum(['host', 'url', 'password']),
+  /** Null for a password. */
+  text: z.string().nullable(),
+  place: FilePlace,
+  /** Null: the template is for all of them. */
+  environment: z.string().nullable(),
+});
+export type TemplatePlaceholder = z.infer<typeof TemplatePlaceholder>;
+
 /** Failures in the application's log or stack trace. Texts are masked. Subject: this machine. */
 export const AppLogFact = z.object({
   /** Path, `-` for standard input, or the command that shows the log of a container. */
@@ -164,6 +176,8 @@ export const AppLogFact = z.object({
     .object({ name: z.string(), variable: z.object({ name: z.string(), place: FilePlace.nullable() }).nullable() })
     .optional(),
   environments: LogEnvironments.optional(),
+  /** Those that would cause the errors of a given log. */
+  templates: z.array(TemplatePlaceholder).optional(),
   /** The app's running containers whose logs were read, and have no unresolved error. */
   cleanContainers: z.array(z.string()).optional(),
   /** Targets were named, so the application may use servers that were not checked. */

@@ -94,6 +94,19 @@ test("a client's default isn't blamed for a log without an address", async () =>
   expect(rootCauses[0]?.remedies[0]?.commands).toEqual(['rediscue diagnose --env staging']);
 });
 
+test("a log leads to a template's placeholder, and not to the client's default", async () => {
+  await using world = new World();
+  const folder = projectFolder(world, {
+    '.env.staging.template': 'REDIS_HOST=your-redis-host\n',
+    'app.py': 'import os, redis\nclient = redis.Redis(host=os.environ["REDIS_HOST"], port=1)\n',
+    'given.txt': 'CRITICAL startup failed: redis readiness timeout after 60s\n',
+  });
+  const { stdout } = await runCommand(world, ['diagnose', '--log', 'given.txt', '--json'], { folder });
+  const { targets, rootCauses } = JSON.parse(stdout) as Report;
+  expect(targets).toEqual([]);
+  expect(rootCauses).toMatchObject([{ where: [{ file: '.env.staging.template', line: 1 }] }]);
+});
+
 test('a log that names the Redis of this machine is about that one', async () => {
   await using world = new World();
   const { report, local } = await shop(world, placeholder, refused('LOCAL'));

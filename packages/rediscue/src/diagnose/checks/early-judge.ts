@@ -1,10 +1,12 @@
-import type { AppLogEvent } from '../../facts/app.ts';
+import type { AppLogEvent, TemplatePlaceholder } from '../../facts/app.ts';
 import type { FactData, Facts } from '../../facts/index.ts';
 import type { ErrorRow } from '../../redis/errors/row.ts';
 
 export interface JudgedLog {
   /** Its errors that aren't over. */
   events: AppLogEvent[];
+  /** Those of these placeholders that would cause its errors. */
+  fitting(placeholders: readonly TemplatePlaceholder[]): TemplatePlaceholder[];
   /** Whether an app with these settings may get this error because of them. */
   fits(declared: FactData<'target'>, row: ErrorRow): boolean;
 }

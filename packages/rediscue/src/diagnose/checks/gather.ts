@@ -212,6 +212,7 @@ async function followLogs({ scope }: AppSearch, { context, unfinished }: Run): P
   if (first === undefined) return;
   if (main && context.options.logPlatform) main.platform = context.options.logPlatform;
   if (main && context.options.logEnvironments) main.environments = context.options.logEnvironments;
+  if (main && context.options.logTemplates) main.templates = context.options.logTemplates;
   if (context.options.targets?.length) for (const each of all) each.isBesideNamed = true;
   const log = { ...first, events: all.flatMap(({ events }) => events) };
   const what = "the addresses in the application's log";

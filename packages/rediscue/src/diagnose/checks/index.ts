@@ -80,7 +80,7 @@ async function checkOnce(given: Plan, loadJudge: LoadJudge): Promise<Gathered> {
 function mayBeOtherEnvironment({ request, sources, project }: Plan): boolean {
   const isChosen = request.named || request.targets.length > 0 || request.config?.settings.targets;
   if (isChosen || !sources.log || sources.process || sources.cluster || sources.watched) return false;
-  return project.model?.targets.some(({ variant }) => variant !== null) ?? false;
+  return project.model?.targets.some(({ variant }) => variant !== null) || Boolean(project.placeholders?.().length);
 }
 
 /** Null if the plan was right. Throws NoTarget. */

@@ -1,5 +1,6 @@
 import type { FactData } from '../../facts/index.ts';
 import { hasRealHost, isOfLogin } from '../../facts/real-host.ts';
+import { fittingPlaceholders } from '../../redis/errors/fitting-placeholders.ts';
 import type { ErrorRow } from '../../redis/errors/row.ts';
 import type { JudgedLog } from '../checks/early-judge.ts';
 import { explainingCodes } from './causes/app/error-kinds.ts';
@@ -15,6 +16,7 @@ const lacksTls = (row: ErrorRow): boolean => row.id === 'connection/tls-required
 /** What a judgement says about the given log. */
 export const judgedLog = ({ project, findings }: Judgement): JudgedLog => ({
   events: (logOf(project)?.events ?? []).filter(({ isOver }) => !isOver),
+  fitting: (placeholders) => fittingPlaceholders(placeholders, logOf(project)?.events ?? []),
   fits: (declared, row) => fitsError(declared, row, findings),
 });
 

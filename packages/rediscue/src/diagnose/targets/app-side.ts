@@ -17,7 +17,7 @@ export interface AppSide {
   /** Where its containers, units and processes are searched. */
   search: AppSearch;
   /** What is known about the origin of its given log. */
-  log?: Pick<ProbeOptions, 'logPlatform' | 'logEnvironments' | 'mayPingLogged'>;
+  log?: Pick<ProbeOptions, 'logPlatform' | 'logEnvironments' | 'logTemplates' | 'mayPingLogged'>;
 }
 
 /** Nothing is read, as for a watched app: all of it has been seen already. */

@@ -18,7 +18,7 @@ import { withToken } from './with-token.ts';
 /** The targets to check, and the other facts from the project's files. */
 export interface ChosenTargets
   extends Pick<ProjectFiles, 'layers' | 'notChecked' | 'isCutShort'>,
-    Partial<Pick<ProjectFiles, 'opened' | 'modelOf'>> {
+    Partial<Pick<ProjectFiles, 'opened' | 'modelOf' | 'placeholders'>> {
   targets: Target[];
   /** Null: no file was read. */
   model: ProjectFiles['model'] | null;

@@ -1,4 +1,4 @@
-// Loaded only for a given log in a project that has several environments: see decision 5.
+// Loaded only for a given log in a project that has several environments, or their templates: see decision 5.
 
 import { isIpAddress } from '../../../common/address.ts';
 import { isOwnMachine } from '../../../common/own-machine.ts';
@@ -46,7 +46,11 @@ const from = (declared: readonly DeclaredTarget[], by: LogEnvironments['by'], is
 
 /** People bring the log of staging to a laptop. The plan is then about the targets of that environment. */
 export async function forOriginOfLog(plan: Plan, loadJudge: LoadJudge): Promise<Plan> {
-  const origin = await originOfLog(plan, await thisMachine(plan, loadJudge));
+  const here = await thisMachine(plan, loadJudge);
+  return withTemplates(inOrigin(plan, await originOfLog(plan, here)), here);
+}
+
+function inOrigin(plan: Plan, origin: LogOrigin | null): Plan {
   if (origin === null) return plan;
   const { targets, environments } = origin;
   const log = { ...plan.app.log, logEnvironments: environments, mayPingLogged: false };
@@ -55,6 +59,29 @@ export async function forOriginOfLog(plan: Plan, loadJudge: LoadJudge): Promise<
   const leftOut = plan.targets.filter((each) => !targets.includes(each)).map(({ fact }) => ({ what: fact.name, why }));
   const app = { ...appElsewhere(plan.request, plan.sources), log };
   return { ...plan, targets, app, notChecked: [...plan.notChecked, ...leftOut] };
+}
+
+/** Often a repository has only the template of a deployment's settings. */
+async function withTemplates(plan: Plan, here: ThisMachine): Promise<Plan> {
+  const { request, sources, project, app } = plan;
+  const isSetHere = plan.targets.some(isSet);
+  // `.env.example` says nothing where other files have the settings.
+  const all = (project.placeholders?.() ?? []).filter(({ environment }) => environment !== null || !isSetHere);
+  if (all.length === 0 || here.hasApp || isOfThisMachine(plan)) return plan;
+  const logTemplates = (await here.read([])).fitting(all);
+  if (logTemplates.length === 0) return plan;
+  const log = { ...app.log, logTemplates, mayPingLogged: false };
+  if (isSetHere) return { ...plan, app: { ...app, log } };
+  // Nobody has set a Redis for this machine, so the client's default says nothing about the log.
+  const why = 'the log seems to be from a deployment';
+  const notChecked = [...plan.notChecked, ...plan.targets.map(({ fact }) => ({ what: fact.name, why }))];
+  return { ...plan, targets: [], app: { ...appElsewhere(request, sources), log }, notChecked, isLast: true };
+}
+
+/** A stack trace has the folder that the app ran in, and a log's name may have its environment. */
+function isOfThisMachine({ request: { project }, sources: { log } }: Plan): boolean {
+  const hasOwnPath = log?.read.text.includes(`${project}/`) && project.lastIndexOf('/') > 0;
+  return hasOwnPath || namesEnvironment(log?.file.split('/').at(-1) ?? '', 'development');
 }
 
 async function thisMachine(plan: Plan, loadJudge: LoadJudge): Promise<ThisMachine> {
@@ -80,10 +107,8 @@ async function thisMachine(plan: Plan, loadJudge: LoadJudge): Promise<ThisMachin
 }
 
 /** Null: the log is from here, or nothing suggests another environment. */
-async function originOfLog(
-  { request: { project, environment }, sources: { log }, project: { model } }: Plan,
-  here: ThisMachine,
-): Promise<LogOrigin | null> {
+async function originOfLog(plan: Plan, here: ThisMachine): Promise<LogOrigin | null> {
+  const [{ environment }, { log }, { model }] = [plan.request, plan.sources, plan.project];
   const others = (model?.targets ?? []).filter(
     ({ variant, target }) =>
       variant !== null &&
@@ -100,10 +125,7 @@ async function originOfLog(
   const named = others.filter(({ target }) => logged.some((address) => hasAddress(target, address)));
   if (named.length > 0) return addresses.some(isOwn) ? {} : from(named, 'address');
 
-  // A stack trace has the folder that the app ran in.
-  const hasOwnPath = log.read.text.includes(`${project}/`) && project.lastIndexOf('/') > 0;
-  const isOwnFile = namesEnvironment(log.file.split('/').at(-1) ?? '', 'development');
-  if (ofRedis.length === 0 || addresses.some(isOwn) || here.hasApp || hasOwnPath || isOwnFile) return null;
+  if (ofRedis.length === 0 || addresses.some(isOwn) || here.hasApp || isOfThisMachine(plan)) return null;
   if (addresses.length > 0) {
     const possible = others.filter(({ target }) => addresses.some((address) => mayResolveTo(target, address)));
     return possible.length > 0 && own.every(isLocal) ? from(possible, 'settings') : null;

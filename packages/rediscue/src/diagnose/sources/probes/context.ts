@@ -51,6 +51,8 @@ export interface ProbeOptions {
   logPlatform?: AppLogFact['platform'];
   /** The project's other environments that it may be from. */
   logEnvironments?: AppLogFact['environments'];
+  /** Placeholders that would cause its errors. */
+  logTemplates?: AppLogFact['templates'];
   /** The targets that were named, as they were typed. */
   targets?: readonly string[];
   /** Whether an address that only a log names may get a PING. */

@@ -1,3 +1,4 @@
+import type { TemplatePlaceholder } from '../../../facts/app.ts';
 import type { NotChecked } from '../../../facts/index.ts';
 import type { SettingsLayer } from '../../sources/files/app/index.ts';
 import type { RunningContainer } from '../../sources/files/project/consumer.ts';
@@ -23,6 +24,8 @@ export interface ProjectFiles {
   /** The same with only the apps of one set-up. */
   modelOf(setUp: SetUp): ProjectModel;
   paths: readonly string[];
+  /** Those in the templates of env files that aren't here. */
+  placeholders(): TemplatePlaceholder[];
   /** The application's settings in the project's env files. */
   layers: SettingsLayer[];
   notChecked: NotChecked[];
@@ -49,6 +52,7 @@ export async function readProjectFiles(
     followContainers,
     projectModel,
     readersFor,
+    unfilledTemplates,
     unreadable,
     withDevelopment,
     withLeftOut,
@@ -80,6 +84,10 @@ export async function readProjectFiles(
       return finished(model.of?.(setUp) ?? { ...model, targets: [] });
     },
     paths: files.paths,
+    placeholders() {
+      if (!files.isCutShort) until = Math.max(until, performance.now() + budgetMs * minShare);
+      return unfilledTemplates(files);
+    },
     layers: envFileLayers(files),
     notChecked: withLeftOut(unreadable(model), files),
     opened,

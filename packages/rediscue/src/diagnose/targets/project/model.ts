@@ -109,5 +109,6 @@ export function envFileLayers(files: Files): SettingsLayer[] {
     .map(({ folder, variables: own }) => ({ from: 'file', folder, variables: own }));
 }
 
+export { unfilledTemplates } from '../../sources/files/project/unfilled-templates.ts';
 export { filesAsStarted, followContainers } from './started-files.ts';
 export { asStarted } from './started-projects.ts';

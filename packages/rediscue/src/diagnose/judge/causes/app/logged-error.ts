@@ -28,12 +28,13 @@ import { difference, isClientDefault, pingText, sentences } from './logged-words
 import { afterLoss, withLosses } from './lost-data.ts';
 import { checkInItsFolder, hasUnreadFolder } from './not-connected.ts';
 import { inOtherEnvironment } from './other-environment.ts';
-import { repeatedErrors } from './repeated-errors.ts';
+import { closedWhenIdle, intervalText, repeatedErrors } from './repeated-errors.ts';
 import { pastState } from './server-since.ts';
 import { isStillDenied } from './service-errors.ts';
 import { compared } from './settings/compare.ts';
 import { codesOfService } from './settings/of-services.ts';
 import { startedAt, startedTooEarly } from './started-too-early.ts';
+import { besideTemplate } from './template-placeholder.ts';
 import { unaskedPassword } from './unasked-password.ts';
 import { attemptsFor } from './watched/attempts.ts';
 import { ownReadTimeout } from './watched/read-timeout.ts';
@@ -197,6 +198,7 @@ function findingOf(error: LoggedError, project: ProjectView): CauseFinding {
       ? sentences(
           `${title}.`,
           row.meaning,
+          intervalText(event),
           !event.isRedis && !wentToDefaultBroker(error, project) && "The log doesn't say whether this is about Redis.",
           evidence ?? (isPlain && (targets.length === 0 ? pingText(error) : working && difference(error, working))),
           isPlain && targets.length === 0 && written[0] && `The address is in ${placeText(written[0])}.`,
@@ -224,6 +226,7 @@ function findingOf(error: LoggedError, project: ProjectView): CauseFinding {
         ),
     ...(isSerious(error) &&
       (localhostAtPlatform(error) ??
+        besideTemplate(log, `${title}.`) ??
         inOtherEnvironment(error) ??
         localhostInService(error, project) ??
         deniedSocket(error) ??
@@ -232,7 +235,7 @@ function findingOf(error: LoggedError, project: ProjectView): CauseFinding {
         (evidence ? null : (ownReadTimeout(error, project) ?? sidesLeft(error, project))) ??
         unaskedPassword(error) ??
         startedTooEarly(error) ??
-        (evidence ? null : compared(error, project)))),
+        (evidence ? null : (compared(error, project) ?? closedWhenIdle(error, project))))),
   };
 }
 
@@ -279,6 +282,11 @@ export default defineCause({
         name: 'a command timed out at the Redis that works from here',
         facts: withLog([{ ...refusal, kind: 'timed-out', error: 'connection/reply-timeout' }]),
         says: 'the delay comes and goes',
+      },
+      {
+        name: 'the connection closes every ten minutes, and no line says that the app connects again',
+        facts: withLog([{ ...refusal, kind: 'connection-lost', error: 'connection/lost', everyMs: 600_000 }]),
+        says: 'every 10 min',
       },
       { name: 'the app exited before Redis started', facts: startedAt('09:59:02'), says: "wasn't running yet" },
       { name: 'the app exited while Redis started', facts: startedAt('09:58:59'), says: "wasn't ready yet" },

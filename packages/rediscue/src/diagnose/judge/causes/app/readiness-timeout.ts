@@ -16,6 +16,7 @@ import {
   usedEndpoints,
 } from './health-checks.ts';
 import { serverChecks } from './other-environment.ts';
+import { besideTemplate } from './template-placeholder.ts';
 
 const gaveUp = event({
   kind: 'readiness-timeout',
@@ -67,6 +68,7 @@ export default defineCause({
       // No server of that environment is asked, so no failed connection leads from its files to this.
       ...(log.environments && { causedBy: stoppingCodes().filter((code) => /^(?:config|auth|tls)\//.test(code)) }),
       remedies: [...serverChecks(log), fix('Start the application again when Redis answers')],
+      ...besideTemplate(log, `The application stopped waiting for ${what} at startup${waited}.`),
     };
   },
   examples: {
