@@ -69,12 +69,16 @@ const maxHeld = 64;
 /** Where nothing names the process, only these few. */
 const maxUnnamed = 4;
 
-const mayHaveTrace = ({ message, trace }: Entry): boolean =>
+const mayHaveTrace = ({ message, trace }: Pick<Entry, 'message' | 'trace'>): boolean =>
   trace.length > 0 || /error|exception|traceback|fatal|panic|fail/i.test(message.slice(0, 500));
 
 /** A request or a notice, which no stack trace follows. */
-const isRoutine = (entry: Entry): boolean =>
+const isRoutine = (entry: Pick<Entry, 'message' | 'trace'>): boolean =>
   /\b(?:GET|POST|PUT|PATCH|DELETE|HEAD|INFO|DEBUG)\b/.test(entry.message.slice(0, 200)) && !mayHaveTrace(entry);
+
+/** An exception's line begins with its class, whatever its message says. */
+const isRequest = (message: string): boolean =>
+  isRoutine({ message, trace: [] }) && !/^(?!INFO|DEBUG)[\w.]{1,200}: /.test(message);
 
 /**
  * Splits a log into entries: JSON lines, a server's own lines, or text with stack traces. Entries are passed on in the
@@ -124,10 +128,15 @@ export class EntrySplitter {
     const isBare = writer === null && time === null && indent > 0;
     const isOpen = this.#held.length > 0 && (isBare || this.#open.entry.writer === writer);
     const own = isOpen ? this.#open : this.#held.findLast(({ entry }) => writer !== null && entry.writer === writer);
-    if (own === undefined || own.awaits !== null || !isFrame(line) || !isRoutine(own.entry)) return own;
-    const before = this.#held.filter(({ entry }) => entry.writer === own.entry.writer).slice(-maxUnnamed - 1);
-    const last = before.findLast(({ entry }) => !isRoutine(entry));
-    return last?.entry.format === 'text' && mayHaveTrace(last.entry) ? last : own;
+    if (own === undefined || own.awaits !== null || !isRoutine(own.entry)) return own;
+    const isFrameLine = isFrame(line);
+    if (!isFrameLine && indent === 0 && (isRequest(line) || !/^[\w.]{1,200}(?:: |$)/.test(line))) return own;
+    const before = this.#held.filter(({ entry }) => entry.writer === own.entry.writer);
+    const last = before.findLast(({ entry, awaits }) => awaits !== null || !isRoutine(entry));
+    const endsAt = last?.entry.end?.index ?? last?.entry.index ?? 0;
+    if (before.filter(({ entry }) => entry.index > endsAt).length > maxUnnamed) return own;
+    if (last?.awaits === 'exception') return last;
+    return isFrameLine && last?.entry.format === 'text' && mayHaveTrace(last.entry) ? last : own;
   }
 
   /** Adds a line of a stack trace that has a logger's time and level before it. */
@@ -251,6 +260,7 @@ export class EntrySplitter {
       // A line of Python's source, which may name errors that never happened.
       entry.blockingCall ??= blockingCallIn(text);
     } else if (hasTime && !/^\w+: /.test(text)) return false;
+    else if (this.#open.awaits === 'exception' && isRequest(text)) return false;
     else if (this.#open.awaits === 'exception' || isMarkedCause(text)) {
       this.#open.awaits = null;
       addCause(entry, text);

@@ -115,7 +115,8 @@ describe.each(Object.entries(forms))('a log of %s', (_, form) => {
 
   test('counts the frames after an error, also with a request between them', () => {
     for (const trace of traces) expect(read(trace)).toMatchObject(ofRedis);
-    for (const trace of [node, java]) expect(read(trace.flatMap((line) => [line, 'GET / 200']))).toMatchObject(ofRedis);
+    for (const trace of [node, java, barePython])
+      expect(read(trace.flatMap((line) => [line, 'GET / 200']))).toMatchObject(ofRedis);
   });
 
   test("reads the app's own JSON", () => {
