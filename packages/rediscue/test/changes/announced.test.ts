@@ -90,13 +90,13 @@ test('no sentence lets a copy excuse a loss at a start', () => {
 });
 
 test('a damaged file excuses no loss of what a replica had', () => {
-  const printed = "The last 4 KiB can't be used, and are lost";
+  const printed = '4 KiB after the damage are lost: later commands';
   expect(unannouncedByChange(lost('a'), printed, none)).toEqual([]);
   expect(unannouncedByChange(lost('a'), printed, { ...none, hadReplica: true })).toHaveLength(1);
 });
 
 test('the end of a log excuses no more than fits into it', () => {
-  expect(unannouncedByChange(lost('a', 'b'), "The last 30 B can't be used, and are lost", none)).toHaveLength(2);
+  expect(unannouncedByChange(lost('a', 'b'), '30 B after the damage are lost: later commands', none)).toHaveLength(2);
 });
 
 test('a key that is back has to be named', () => {

@@ -69,7 +69,7 @@ const shortestCommandBytes = 20;
 
 /** The most items that the end of a log can have changed, if the text says that it is cut off. */
 function itemsCutOff(text: string): number {
-  const [, count = '0', unit = 'B'] = /The last ([\d,.]+) (\w+) can't be used, and are lost/.exec(text) ?? [];
+  const [, count = '0', unit = 'B'] = /([\d,.]+) (\w+) after the damage are lost: later/.exec(text) ?? [];
   return (numberIn(count) * 1024 ** ['B', 'KiB', 'MiB'].indexOf(unit)) / shortestCommandBytes;
 }
 
