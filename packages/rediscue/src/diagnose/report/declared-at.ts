@@ -55,7 +55,7 @@ export function setIn(report: Report, root: RootCause): string | null {
   if (source) return `Set in ${inWords(first)}${settingText(source, root)}`;
   // The step names the line to change.
   if (filesToEdit(root).includes(first.file)) return null;
-  return `In ${inWords(first)}${more.length === 0 ? '' : `, and ${plural(more.length, 'more place')}`}`;
+  return `See ${inWords(first)}${more.length === 0 ? '' : ` (and ${plural(more.length, 'more place')})`}`;
 }
 
 /** A value that is hard-coded has no name: `: localhost:6379`. */

@@ -104,9 +104,11 @@ export function linkRows(report: Report): LinkRow[] {
   const hasOwn = named.some(({ isOfProject }) => isOfProject);
   // The verdict says all about a single setting, and a healthy report lists its targets.
   const hasSettings = failing.length > 0 && all.length > 1;
-  const isShown = ({ app, queue, isOfProject, state, target }: Link): boolean => {
+  const isUnnamed = (target: Link['target']) => !named.some((each) => each.target === target);
+  const isShown = ({ app, queue, isOfProject, state, target, setting }: Link): boolean => {
     if (queue) return true;
-    if (app === null) return hasSettings;
+    // Beside the apps, only a setting that none of them uses adds something.
+    if (app === null) return hasSettings && (named.length === 0 || (Boolean(setting?.name) && isUnnamed(target)));
     // A worker that takes no jobs gets no tick for its connection.
     if (state === 'works' && all.some((each) => each.queue && each.app === app && each.target === target)) return false;
     return isOfProject || !hasOwn || state === 'fails';

@@ -70,7 +70,7 @@ export function closerLook(report: Report, { width, startCommand, environment }:
   const ofContainer = containerCommand(report);
   if (rootCauses.some(({ code }) => code === 'app/not-connected')) return watch(ofContainer);
   if (app === 'works' || strangeError(report)) return [];
-  if (logIn(report) !== undefined) return watch(ofContainer);
+  if (logIn(report) !== undefined || links.some(({ witness }) => witness === 'app')) return watch(ofContainer);
   if (containersIn(report)?.isNamed || links.some((link) => link.isOfProject && isService(link.app, report))) return [];
   const addLog = offer('add its log, such as', 'rediscue diagnose --log app.log');
   // A second copy of an app that runs would find its port taken. `--env` goes with a log, but not with a command.

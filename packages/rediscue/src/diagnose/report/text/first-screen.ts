@@ -23,7 +23,7 @@ import { cause } from './cause.ts';
 import { copyHint, stoppedContainers } from './container.ts';
 import { addressFromShell, logEnvironment } from './environment.ts';
 import { footer } from './footer.ts';
-import { harmText, isLoss, notableHarm } from './harm.ts';
+import { harmText, isLoggedByApp, isLoss, notableHarm } from './harm.ts';
 import { health } from './health.ts';
 import { linkTable } from './links.ts';
 import { further, warning } from './warning.ts';
@@ -145,7 +145,9 @@ export function firstScreen(report: Report, options: RenderOptions, paint: Paint
     !report.rootCauses.some(({ summary }) => summary.includes(why));
   const reasons = isAnswer ? reasonsOf(report).filter(isNew).slice(0, maxReasons) : [];
   const isAcute = causes.some(isHappening);
-  const allHarm = notableHarm(report, codesOf([...causes, ...warnings, ...beside]));
+  const allHarm = notableHarm(report, codesOf([...causes, ...warnings, ...beside])).filter(
+    (line) => !isAcute || !isLoggedByApp(line, report),
+  );
   const harm = isAcute && room.isTight ? allHarm.filter(isLoss) : allHarm;
   const maxHarm = isAcute ? 1 : Math.min(3, room.others);
   // A fault has one step. Only lost data gets a second one.

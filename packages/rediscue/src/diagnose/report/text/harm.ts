@@ -17,6 +17,15 @@ export const notableHarm = ({ harm = [] }: Pick<Report, 'harm'>, shown: readonly
       (!shown.includes(line.explainedBy ?? '') || addsToCause(line)),
   );
 
+/** The table of links has this refusal already, in the app's own words. */
+export const isLoggedByApp = ({ kind, reason }: ReportedHarm, { links = [] }: Report): boolean =>
+  links.some(
+    ({ state, witness, stage, quote }) =>
+      state === 'fails' &&
+      witness === 'app' &&
+      (kind === 'logins-refused' ? stage === 'login' : kind === 'commands-refused' && quote?.includes(reason ?? '')),
+  );
+
 /** Keys are gone, or may be. */
 export const isLoss = ({ kind }: ReportedHarm): boolean => ['data-lost', 'keys-flushed', 'restart'].includes(kind);
 

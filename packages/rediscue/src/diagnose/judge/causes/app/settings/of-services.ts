@@ -130,7 +130,7 @@ function saidOf(same: readonly [Faulty, ...Faulty[]], own: ComparedApp | undefin
     };
   if (fault === 'missing')
     return {
-      summary: `Redis needs a password, but ${who} ${has} none in or beside ${settings}.`,
+      summary: `Redis needs a password, but ${who} ${has} none in the settings for it (${settings}).`,
       remedies: edit(`Add ${password}`),
     };
   if (fault === 'unwanted')
