@@ -1,7 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import type { Link } from '../../facts/link.ts';
+import { brief } from '../judge/causes/app/health-checks.ts';
+import { quoted } from '../judge/causes/live/index.ts';
 import { connected, factsOf, judged, withClient } from '../judge/links/running.fixture.ts';
-import type { Report, RootCause } from './contract.ts';
+import type { Report, ReportedHarm, RootCause } from './contract.ts';
 import { renderMarkdown } from './markdown.ts';
 import { plain } from './options.ts';
 import { healthySample, sample } from './sample.fixture.ts';
@@ -62,6 +64,13 @@ describe('the table of links', () => {
   test('gives no tick to an app that was not seen', () => {
     expect(linesOf({ ...healthySample, app: 'not-seen' })[2]).toBe('  ? your app   not seen: only Redis was checked');
   });
+
+  test("doesn't clear a platform's log that has an error which Rediscue doesn't know", () => {
+    const log = { file: 'web on Heroku', lines: 1, events: [], unknown: ['Error: Redis went sideways'] };
+    const hosted = { ...healthySample.evidence[0], probe: 'hostedLogs', data: { logs: [{ log }] } };
+    const report = { ...healthySample, app: 'not-seen', evidence: [...healthySample.evidence, hosted] } as Report;
+    expect(linesOf(report, 120)[2]).toContain('web on Heroku has no current Redis error that Rediscue knows');
+  });
 });
 
 describe('the leading cause', () => {
@@ -83,6 +92,27 @@ describe('the leading cause', () => {
     const links = [{ ...tried, stage: 'connection' as const }];
     const down = root('network/nothing-listening', 'critical', 'Nothing is running.');
     expect(linesOf({ ...sample, links, rootCauses: [password, down] })[2]).toBe('  Nothing is running.');
+  });
+
+  const [refused, full] = ['connect ECONNREFUSED 127.0.0.1:6390', `OOM command not allowed ${'in frame '.repeat(12)}`];
+
+  test.each([
+    ['app/logged-error', full, null],
+    ['app/endpoint-failing', refused, tried.target],
+  ])("isn't the cause of the second row, behind %s", (symptom, logged, target) => {
+    const behind = (code: string, text: string) => [
+      { code, why: `the application logged ${quoted(brief(text))} (app.log:1)`, evidence: [] },
+    ];
+    const links = [failing('mail', { target: null, quote: refused }), failing('wiki', { quote: full })];
+    const rootCauses = [
+      { ...root('memory/policy-misfit', 'critical', 'Memory is full.'), target, chain: behind(symptom, logged) },
+      {
+        ...root('app/other-address', 'critical', 'It has another address.'),
+        chain: behind('app/logged-error', refused),
+      },
+    ];
+    const text = linesOf({ ...sample, links, rootCauses }).join('\n');
+    expect(text).toMatch(/✖ mail.*\n.*✖ wiki.*\n\n {2}It has another address\.[\s\S]*! Memory is full\./);
   });
 });
 
@@ -108,4 +138,17 @@ test('many apps and many errors fit into 24 lines, and the rest is counted', () 
   const lines = linesOf({ ...sample, links, rootCauses: [password, ...errors] });
   expect(lines.length).toBeLessThanOrEqual(24);
   expect(lines.join('\n')).toMatch(/and \d more, of which \d fail\n[\s\S]*\n {2}5 more errors\./);
+});
+
+test('a full screen still has evicted keys', () => {
+  const links = Array.from({ length: 9 }, (_, index) => failing(`web${index}`));
+  const long = root('memory/policy-misfit', 'error', 'More. '.repeat(200));
+  const evicted: ReportedHarm = {
+    ...{ kind: 'keys-evicted', reason: null, target: tried.target ?? '', server: 'cache.example:6379', count: 900 },
+    ...{ at: null, since: null, isOngoing: false, isMinor: false, commands: [], clients: [], explainedBy: null },
+    summary: 'Redis evicted 900 keys. It holds sessions, which may be among them.',
+    next: { title: 'See what takes the memory', command: 'rediscue keys' },
+  };
+  const lines = linesOf({ ...sample, links, rootCauses: [password, long], harm: [evicted] });
+  expect(lines.join('\n')).toContain('evicted 900 keys');
 });

@@ -20,10 +20,24 @@ function explains(root: RootCause, link: Link): boolean {
   return effects.some((effect) => effect === 'fails' || effect === 'writes-fail') && !isOfLaterStage(root, link);
 }
 
+/** Its chain has the error of this link. A chain quotes only the start of a line, without a sign or a full stop. */
+function isBehindQuote({ chain }: RootCause, { witness, quote = '' }: Link): boolean {
+  const start = quote.slice(0, 100).replace(/^[-+]|[.\s]+$/g, '');
+  // That symptom ties the log's first error to any server that fails.
+  const own = chain.filter(({ code }) => code !== 'app/endpoint-failing');
+  return witness === 'app' && start !== '' && own.some(({ why }) => why.includes(start));
+}
+
+/** It is about the error or the server of another failing link. */
+function isOfOther(root: RootCause, link: Link, others: readonly Link[]): boolean {
+  const isItsServer = ({ target }: Link) => target !== null && target === root.target && target !== link.target;
+  return !isBehindQuote(root, link) && others.some((each) => isBehindQuote(root, each) || isItsServer(each));
+}
+
 /** The root causes as a person reads them: what explains the first failing link comes first, then the worst. */
 export function leadingFirst(report: Report): RootCause[] {
   const queue = report.links?.find(({ queue, state }) => queue && (state === 'fails' || report.status === 'healthy'));
-  const [link = queue] = failingLinks(report);
-  const lead = link && report.rootCauses.find((root) => explains(root, link));
+  const [link = queue, ...later] = failingLinks(report);
+  const lead = link && report.rootCauses.find((root) => explains(root, link) && !isOfOther(root, link, later));
   return lead ? [lead, ...report.rootCauses.filter((root) => root !== lead)] : report.rootCauses;
 }

@@ -53,7 +53,7 @@ function ofProcess({ apps }: RunningAppsFact, { notChecked }: Report): Cells {
 
 function ofLogs(logs: readonly AppLogFact[]): string {
   const names = [...new Set(logs.map(({ file }) => (file === '-' ? 'its log' : file)))].join(', ');
-  if (logs.some(({ lines }) => lines > 0)) return `no command seen, and no current Redis error in ${names}`;
+  if (logs.some(({ lines }) => lines > 0)) return `not seen: ${names} has no current Redis error that Rediscue knows`;
   return `not seen: ${names} ${logs[0]?.from === 'argument' ? 'is empty' : 'has no recent lines'}`;
 }
 

@@ -27,7 +27,8 @@ export const isLoggedByApp = ({ kind, reason }: ReportedHarm, { links = [] }: Re
   );
 
 /** Keys are gone, or may be. */
-export const isLoss = ({ kind }: ReportedHarm): boolean => ['data-lost', 'keys-flushed', 'restart'].includes(kind);
+export const isLoss = ({ kind }: ReportedHarm): boolean =>
+  ['data-lost', 'keys-evicted', 'keys-flushed', 'restart'].includes(kind);
 
 /** `limit`: how many lines are shown; the others are counted. `needsStep`: whether a line gets its next step. */
 export function harmText(
