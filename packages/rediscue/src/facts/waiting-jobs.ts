@@ -8,8 +8,12 @@ const pollingMs = 10_000;
 /** A short list of no known library may hold anything. */
 const longList = 100;
 
+/** Apps keep failed jobs in such a queue, for a person to look at. */
+const deadLetters = /dlq|dead.?letter|(?:^|[:._-])(?:dead|failed)(?:[:._-]?(?:jobs|queue))?$/i;
+
 /** Jobs wait, and nothing in one reading explains why. */
-export function mayBeStalled({ library, waiting, oldestMs, isPaused, isBusy, active, workers }: Queue): boolean {
+export function mayBeStalled({ library, name, waiting, oldestMs, isPaused, isBusy, active, workers }: Queue): boolean {
+  if (!workers && deadLetters.test(name)) return false;
   // Facts of earlier releases only count the active jobs.
   if (isPaused || (isBusy === undefined ? active : isBusy) || (waiting === null ? oldestMs === null : waiting === 0))
     return false;

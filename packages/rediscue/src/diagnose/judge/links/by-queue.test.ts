@@ -47,6 +47,10 @@ test("a running app's overdue jobs fail, and the app is named", async () => {
   });
 });
 
+test('a queue of work about failures needs a worker', async () => {
+  expect(await verdictWith({ ...unread, name: 'failed-payments' })).toMatchObject({ mark: 'fails' });
+});
+
 test('a connected worker that takes nothing fails, whatever cron does', async () => {
   const schedules = [{ kind: 'cron', name: '/etc/crontab' } as const];
   expect(
@@ -102,6 +106,8 @@ test.for<[string, Partial<Queue>]>([
   ['its worker is busy', { ...old, active: 1, isBusy: true }],
   ['jobs leave', { ...old, outPerSecond: 1 }],
   ['it is paused', { ...unread, isPaused: true }],
+  ['it keeps dead letters', { ...unread, name: 'mail-dlq' }],
+  ['it keeps failed jobs', { ...unread, name: 'failedJobs' }],
   ['its jobs are for later', { ...unread, waiting: 0, delayed: 25 }],
   ['a worker that polls has had only seconds', { ...still, library: 'laravel', workers: null, oldestMs: 2000 }],
 ])('a queue keeps the tick if %s', async ([, queue]) => {

@@ -37,6 +37,8 @@ export interface State
   ends?: Ends | undefined;
   /** Further lists that `waiting` counts. They are no queues of their own. */
   otherKeys?: readonly string[];
+  /** Its live workers, where each may serve several queues. */
+  workerKeys?: readonly string[] | undefined;
 }
 
 export type Client = Pick<ClientLine, 'name' | 'command' | 'flags' | 'database' | 'idleSeconds'>;

@@ -56,8 +56,20 @@ function isBusyIn(after: State, before: State | undefined): boolean | null {
   return now === false && earlier !== false ? null : (now ?? null);
 }
 
+/** With short jobs, a worker often says that it is idle. The queues that have `moved` show what it really does. */
+export function withOtherWork(state: State, moved: readonly State[]): State {
+  const { workerKeys: own = [], waiting, isBusy } = state;
+  if (!waiting || isBusy) return state;
+  const isOwn = (worker: string) => own.includes(worker);
+  const takers = moved.flatMap(({ key, workerKeys = [] }) =>
+    key !== state.key && workerKeys.some(isOwn) ? [workerKeys] : [],
+  );
+  if (takers.length === 0) return state;
+  return { ...state, isBusy: takers.some((workers) => workers.every(isOwn)) || null };
+}
+
 /** The job that was next in line is gone. */
-function hasMoved(before: State, after: State): boolean {
+export function hasMoved(before: State, after: State): boolean {
   if (before.position !== undefined) return before.position !== after.position;
   return before.ends !== undefined && before.ends.oldest !== after.ends?.oldest;
 }

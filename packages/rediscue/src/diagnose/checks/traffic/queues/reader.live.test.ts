@@ -75,6 +75,29 @@ test('a worker that takes jobs without registering is not missing', async () => 
   expect(queueProblems(all)).toEqual([]);
 });
 
+test.each([
+  { ofHigh: ['a'], isBusy: true },
+  { ofHigh: ['a', 'b'], isBusy: null },
+  { ofHigh: ['b'], isBusy: false },
+])('the idle worker a has isBusy $isBusy while $ofHigh take from another queue', async ({ ofHigh, isBusy }) => {
+  await client.call('SADD', 'queues', 'high', 'low');
+  await client.call('SADD', 'processes', 'a', 'b');
+  for (const name of ['a', 'b']) {
+    const queues = [...(ofHigh.includes(name) ? ['high'] : []), ...(name === 'a' ? ['low'] : [])];
+    await client.call('HSET', name, 'busy', '0', 'info', JSON.stringify({ queues, started_at: secondsAgo(600) }));
+    await client.call('HSET', `rq:worker:${name}`, 'state', 'idle');
+    for (const queue of queues) await client.call('SADD', `rq:workers:${queue}`, `rq:worker:${name}`);
+  }
+  for (const key of ['queue:high', 'queue:low', 'rq:queue:high', 'rq:queue:low'])
+    await client.call('LPUSH', key, ...jobs(10));
+  const watched = await watchQueues(world, server);
+  await watched.read();
+  await client.call('RPOP', 'queue:high');
+  await client.call('LPOP', 'rq:queue:high');
+  const { queues } = await watched.read();
+  expect(queues.filter(({ name }) => name === 'low')).toMatchObject([{ isBusy }, { isBusy }]);
+});
+
 test('the queues of Resque are plain lists, with unknown workers', async () => {
   await client.call('SADD', 'resque:queues', 'mail');
   await client.call('RPUSH', 'resque:queue:mail', ...jobs(10));

@@ -4,7 +4,7 @@ import { isAtLeast, parseKeyspace, parseVersion, text } from '../../../../redis/
 import { type Candidate, libraries, QueueFinder, type ScannedType, type SeenKey } from './finder.ts';
 import type { Client, Source, State } from './library.ts';
 import { Lookup, type QueueServer, texts } from './lookup.ts';
-import { queueBetween } from './rates.ts';
+import { hasMoved, queueBetween, withOtherWork } from './rates.ts';
 
 export type { QueueServer } from './lookup.ts';
 
@@ -108,9 +108,12 @@ export class QueueReader {
     const { usedBytes = null, limitBytes = null } = dataSizeIn(info);
     const grown = dataBytes === undefined || earlier?.dataBytes === undefined ? null : dataBytes - earlier.dataBytes;
     const databases = parseKeyspace(info);
+    const moved = [...states].flatMap(([id, state]) =>
+      hasMoved(earlier?.states.get(id) ?? state, state) ? state : [],
+    );
     return {
       queues: [...states]
-        .map(([id, state]) => queueBetween(earlier?.states.get(id), state, windowMs))
+        .map(([id, state]) => queueBetween(earlier?.states.get(id), withOtherWork(state, moved), windowMs))
         .sort((a, b) => (b.waiting ?? 0) - (a.waiting ?? 0) || a.key.localeCompare(b.key))
         .slice(0, maxRead),
       leftOut: Math.max(0, candidates.length - maxRead) + Math.max(0, states.size - maxRead),

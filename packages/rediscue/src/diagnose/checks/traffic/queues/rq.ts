@@ -31,6 +31,7 @@ export const rq: Library = {
         oldestMs: ageOf(oldest, nowMs),
         newestAt: newest,
         isBusy: states === null ? undefined : isAnyBusy(states),
+        workerKeys: alive ?? undefined,
         // A worker can lose its registration during a long job.
         workers: workers === 0 && active !== 0 ? null : workers,
       },

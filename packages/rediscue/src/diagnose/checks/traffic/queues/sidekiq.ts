@@ -43,11 +43,13 @@ export const sidekiq: Library = {
     ]);
     if (listed !== 1) return [];
     const isPaused = paused === null ? null : paused > 0;
-    const own = list.waiting ? processes?.filter(({ queues }) => queues.includes(name)) : undefined;
-    const states = own && (await Promise.all(own.map((each) => source.once(each.key, () => isBusy(each, source)))));
+    const own = processes?.filter(({ queues }) => queues.includes(name));
+    const asked = list.waiting ? own : undefined;
+    const states = asked && (await Promise.all(asked.map((each) => source.once(each.key, () => isBusy(each, source)))));
     const workers = {
       ...workersOf(name, processes?.map(({ queues }) => queues) ?? null),
       isBusy: states && isAnyBusy(states),
+      workerKeys: own?.map((each) => each.key),
     };
     return [{ library: 'sidekiq', name, key, ...list, isPaused, ...workers }, ...shared];
   },
