@@ -46,6 +46,11 @@ describe('the table of links', () => {
     expect(row.length).toBeLessThanOrEqual(width);
   });
 
+  test('has one row for several databases of a server', () => {
+    const links = ['0', '1'].map((database) => failing('mail', { target: `redis://cache.example:6379/${database}` }));
+    expect(linesOf({ ...sample, links }).filter((line) => line.includes('✖ mail  '))).toHaveLength(1);
+  });
+
   test('names a steady interval', () => {
     expect(linesOf({ ...sample, links: [failing('mail', { everyMs: 600_000 })] }, 120)[2]).toContain('every 10 min');
   });
@@ -121,12 +126,13 @@ test('beside a fault, only warnings about lost data or an exposed server get a l
     root('memory/big-key', 'warning', 'A key is big.'),
     root('persistence/stale', 'warning', 'The last save is old.'),
     root('security/published-on-all-interfaces', 'warning', 'The port is open.'),
+    root('security/published-on-all-interfaces', 'warning', 'Another port is open.'),
   ];
   expect(linesOf({ ...sample, notChecked: [], rootCauses: [password, ...warnings] }).slice(-4)).toEqual([
     '  ! The last save is old.',
     '  ! The port is open.',
     '',
-    '  1 more warning. Details: rediscue diagnose -v',
+    '  2 more warnings. Details: rediscue diagnose -v',
   ]);
 });
 

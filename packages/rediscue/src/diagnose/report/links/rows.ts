@@ -113,7 +113,11 @@ export function linkRows(report: Report): LinkRow[] {
     if (state === 'works' && all.some((each) => each.queue && each.app === app && each.target === target)) return false;
     return isOfProject || !hasOwn || state === 'fails';
   };
-  const rows = all.filter(isShown).map((link) => rowOf(link, report));
+  // Several databases of one server are one row.
+  const alike = Map.groupBy(all.filter(isShown), ({ app, address, state, reason, queue, setting }) =>
+    JSON.stringify([app ?? setting?.name, address, state, reason, queue]),
+  );
+  const rows = [...alike.values()].flatMap(([link]) => (link ? rowOf(link, report) : []));
   return [...(hasOwn ? [] : unlinkedApp(report)), ...rows].toSorted(
     (a, b) => states.indexOf(a.mark) - states.indexOf(b.mark),
   );

@@ -72,7 +72,8 @@ export function copyHint(report: Report, { width }: RenderOptions): string[] {
   // The cause is known, and the report has its step.
   const isSetting = worst?.remedies.some(
     ({ edits = [], places, commands }) =>
-      edits.length > 0 || (places.length > 0 && commands.length > 0 && !worst.likely && !worst.sides),
+      edits.length > 0 ||
+      (places.length > 0 && commands.length > 0 && (worst.sides ? worst.sides.app.settings.length > 0 : !worst.likely)),
   );
   const isUnexplained = containersIn(report)?.isNamed
     ? !needsNoCopy(report)

@@ -90,7 +90,10 @@ function choose(report: Report, { failsOnWarnings }: RenderOptions, room: Room) 
   // An audit has no link that leads, and each of its findings is an edit of its own.
   const causes = report.look === 'files' ? serious : serious.slice(0, 1);
   const rest = [...serious, ...dangerous].filter((item) => !causes.includes(item) && !warnings.includes(item));
-  const beside = rest.slice(0, rooms[0].others);
+  // One warning stands for its kind.
+  const isRepeated = ({ root }: FixItem, index: number) =>
+    !isSerious(root) && codesOf([...warnings, ...rest.slice(0, index)]).includes(root.code);
+  const beside = rest.filter((item, index) => !isRepeated(item, index)).slice(0, rooms[0].others);
   const left = (items: FixItem[]) => items.filter((item) => ![causes, warnings, beside].flat().includes(item)).length;
   return { causes, warnings, beside, folded, left: { errors: left(serious), warnings: left(lesser) } };
 }
