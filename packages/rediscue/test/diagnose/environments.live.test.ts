@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { freePort, listen, projectFolder, startServer, World } from '../../../../testbed/index.ts';
 import type { Report } from '../../src/diagnose/report/contract.ts';
-import { runCommand } from '../run.ts';
+import { rediscue, runCommand } from '../run.ts';
 
 const vague = 'MaxRetriesPerRequestError: Reached the max retries per request limit (which is 20).';
 const noAuth = 'ReplyError: NOAUTH Authentication required.';
@@ -105,6 +105,19 @@ test("a log leads to a template's placeholder, and not to the client's default",
   const { targets, rootCauses } = JSON.parse(stdout) as Report;
   expect(targets).toEqual([]);
   expect(rootCauses).toMatchObject([{ where: [{ file: '.env.staging.template', line: 1 }] }]);
+});
+
+test('a program that has started Rediscue, as npx does, is not the app', async () => {
+  await using world = new World();
+  const folder = projectFolder(world, {
+    '.env.staging.template': 'REDIS_HOST=your-redis-host\n',
+    'given.txt': 'CRITICAL startup failed: redis readiness timeout after 60s\n',
+    'start.cjs': `process.title = 'npm run check';
+      require('node:child_process').spawnSync(process.argv[2], process.argv.slice(3), { stdio: 'inherit' });`,
+  });
+  const through = [process.execPath, 'start.cjs'];
+  const { stdout } = await rediscue(world, ['diagnose', '--log', 'given.txt', '--json'], { folder, through });
+  expect((JSON.parse(stdout) as Report).rootCauses).toMatchObject([{ where: [{ file: '.env.staging.template' }] }]);
 });
 
 test('a log that names the Redis of this machine is about that one', async () => {

@@ -11,6 +11,7 @@ import { hostAndPort, usedAddress } from '../../../redis/errors/used-address.ts'
 import type { Target } from '../../../redis/target/index.ts';
 import { isDeployment, modeOf, namesEnvironment } from '../../sources/files/project/environments.ts';
 import type { DeclaredTarget } from '../../sources/files/project/index.ts';
+import type { Candidates } from '../../sources/probes/running/find.ts';
 import { appElsewhere } from '../../targets/app-side.ts';
 import { isRefusedLogin } from '../../targets/choose-again.ts';
 import type { Plan } from '../../targets/plan.ts';
@@ -84,12 +85,19 @@ function isOfThisMachine({ request: { project }, sources: { log } }: Plan): bool
   return hasOwnPath || namesEnvironment(log?.file.split('/').at(-1) ?? '', 'development');
 }
 
+/** What has started Rediscue, such as npx, runs in the project too. */
+function hasOtherProcess(found: Candidates | undefined): boolean {
+  const starters = new Set<number>();
+  for (let pid = process.ppid; pid > 0 && !starters.has(pid); pid = found?.parents.get(pid) ?? 0) starters.add(pid);
+  return found?.processes.some(({ pid }) => !starters.has(pid)) ?? false;
+}
+
 async function thisMachine(plan: Plan, loadJudge: LoadJudge): Promise<ThisMachine> {
   const { request, sources, budget, project, targets, app } = plan;
   const { model } = project;
   const options = { ...request, budgetMs: budget.leftMs() / 4, write: false, mayPingLogged: false };
   const hasContainer = model?.programs.some(({ fact }) => fact.kind === 'application' && fact.createdIn !== undefined);
-  const hasProcess = async () => !app.log?.logPlatform && ((await app.search.processes)?.processes.length ?? 0) > 0;
+  const hasProcess = async () => !app.log?.logPlatform && hasOtherProcess(await app.search.processes);
   return {
     targets,
     hasApp: hasContainer || (await hasProcess()),
