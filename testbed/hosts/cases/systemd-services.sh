@@ -49,7 +49,7 @@ row_two_apps_on_one_socket() {
   exits 0 '✔ mail-filter.service and wiki.service are using Redis'
   service mail-filter $socket
   exits 1 '✖ .*Redis needs a password, but mail-filter.service has none'
-  ! says 'wiki.service' || wrong "the app that works is blamed"
+  says '✔ wiki.service' && [ "$(grep -c wiki.service $out)" = 1 ] || wrong "the app that works is blamed"
 }
 
 row_socket_closed_to_the_apps_user() {

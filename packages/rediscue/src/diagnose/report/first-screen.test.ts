@@ -46,6 +46,16 @@ describe('the table of links', () => {
     expect(row.length).toBeLessThanOrEqual(width);
   });
 
+  test('keeps the end of a long line whose error is unknown', () => {
+    const quote = `${'time=2026-11-20T10:00:00Z level=error '.repeat(4)}the flux is gone`;
+    expect(linesOf({ ...sample, links: [failing('mail', { quote })] })[2]).toMatch(/"….*the flux is gone"/);
+  });
+
+  test("leaves out another project's app whose settings were only tried", () => {
+    const other = failing('shop', { isOfProject: false, witness: 'probe' });
+    expect(linesOf({ ...sample, links: [failing('mail'), other] }).join()).not.toContain('shop');
+  });
+
   test('has one row for several databases of a server', () => {
     const links = ['0', '1'].map((database) => failing('mail', { target: `redis://cache.example:6379/${database}` }));
     expect(linesOf({ ...sample, links }).filter((line) => line.includes('✖ mail  '))).toHaveLength(1);

@@ -105,13 +105,14 @@ export function linkRows(report: Report): LinkRow[] {
   // The verdict says all about a single setting, and a healthy report lists its targets.
   const hasSettings = failing.length > 0 && all.length > 1;
   const isUnnamed = (target: Link['target']) => !named.some((each) => each.target === target);
-  const isShown = ({ app, queue, isOfProject, state, target, setting }: Link): boolean => {
+  const isShown = (link: Link): boolean => {
+    const { app, queue, isOfProject, state, target, setting } = link;
     if (queue) return true;
     // Beside the apps, only a setting that none of them uses adds something.
     if (app === null) return hasSettings && (named.length === 0 || (Boolean(setting?.name) && isUnnamed(target)));
     // A worker that takes no jobs gets no tick for its connection.
     if (state === 'works' && all.some((each) => each.queue && each.app === app && each.target === target)) return false;
-    return isOfProject || !hasOwn || state === 'fails';
+    return isOfProject || !hasOwn || failing.includes(link);
   };
   // Several databases of one server are one row.
   const alike = Map.groupBy(all.filter(isShown), ({ app, address, state, reason, queue, setting }) =>

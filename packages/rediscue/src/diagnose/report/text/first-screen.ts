@@ -156,7 +156,7 @@ export function firstScreen(report: Report, options: RenderOptions, paint: Paint
   // A fault has one step. Only lost data gets a second one.
   const happened = harmText(harm, options.width, maxHarm, (line) => !isAcute || isLoss(line));
   const warned = [
-    warnings.flatMap((item) => warning(report, item, options, paint)),
+    warnings.flatMap((item) => warning(report, trimmed(item, room), options, paint)),
     firstQueueTable(report, warnings, options),
   ];
   const sudoHints = [withRoot(report, options), closedJournal(report, options), rootHint(report, options, paint)];

@@ -13,7 +13,8 @@ const minQuote = 28;
 /** A log line often begins with times and modules, so the part that stays has the words of the error. */
 function excerpt(line: string, wording: string, width: number): string {
   if (line.length <= width) return line;
-  const at = line.indexOf(wording);
+  // Of an unknown error, the end says more.
+  const at = wording === '' ? line.length - width + 1 : line.indexOf(wording);
   if (at <= 0) return cutEnd(line, width);
   // Where the rest is short, the words before it fill the room.
   const from = Math.min(at, line.length - width + 1);
