@@ -166,7 +166,8 @@ test.skipIf(!isPossible || (!can('compose') && !process.env.CI))(
       runCommand(world, words, { environment: engine.seen.env, through: onMachineOf(engine) });
     for (const runbook of ['publish-port', 'recreate-container'])
       expect((await typed('run', runbook, '--target', url, '--yes')).stderr).toMatch(/would\s+undo\s+this/);
-    const { stdout } = await typed('diagnose', url, '--budget', '60s');
+    // The open port is the second error, so only -v has its step.
+    const { stdout } = await typed('diagnose', url, '--budget', '60s', '-v');
     expect(stdout).toContain(`-f ${join(folder, 'docker-compose.yml')} up -d`);
     expect(stdout).not.toContain('publish-port');
   },
