@@ -88,6 +88,7 @@ export const capabilities = {
     has: () => findProgram('nutcracker') !== undefined,
     how: 'install twemproxy (Debian: apt-get install nutcracker)',
   },
+  haproxy: { has: () => isInstalled('haproxy'), how: 'install HAProxy (Debian: apt-get install haproxy)' },
   socat: { has: () => isInstalled('socat'), how: 'install socat (Debian: apt-get install socat)' },
   sshd: {
     has: () =>

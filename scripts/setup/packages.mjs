@@ -88,6 +88,7 @@ export function installTestPackages() {
     sshd: 'openssh-server',
     zsh: 'zsh',
     nutcracker: 'nutcracker',
+    haproxy: 'haproxy',
     'chromium-headless-shell': 'chromium-headless-shell',
     promtool: 'prometheus',
     amtool: 'prometheus-alertmanager',

@@ -4,6 +4,12 @@
 set -eu
 cd "$(dirname "$0")"
 services=$(docker compose config --services)
+# A container would be removed, and then fail to start. A pipeline doesn't copy passwords.
+for file in $(sed -n 's|^ *file: \./\(secrets/.*\)|\1|p' compose.yaml); do
+  if [ -f "$file" ]; then continue; fi
+  echo "$PWD/$file is missing. Copy it from where you rendered the stack. Nothing was restarted." >&2
+  exit 1
+done
 # New servers start first: without Sentinels, a primary that restarts waits for them.
 for each in $services; do
   case $each in *-sentinel-[0-9]*) ;; *[0-9]) docker compose up --detach --no-deps --no-recreate "$each" ;; esac
@@ -11,8 +17,12 @@ done
 # Sorted, the servers have the data before a new Sentinel could make one of them the primary.
 for each in $(echo "$services" | LC_ALL=C sort); do
   # PostgreSQL has no replica, and no mounted settings.
-  case $each in *-postgres) force= ;; *) force=--force-recreate ;; esac
+  case $each in *-proxy) continue ;; *-postgres) force= ;; *) force=--force-recreate ;; esac
   docker compose up --detach --no-deps $force --wait "$each"
 done
-# Last, so that a primary that was removed from the stack finds the others ready to take over.
+# Only now, so that a primary that was removed from the stack finds the others ready to take over.
 docker compose up --detach --no-recreate --remove-orphans
+# Last, because it needs its user on the Sentinels, and a primary that belongs to the stack.
+for each in $services; do
+  case $each in *-proxy) docker compose up --detach --no-deps --force-recreate --wait "$each" ;; esac
+done

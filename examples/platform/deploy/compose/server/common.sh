@@ -132,7 +132,7 @@ share_passwords() {
     if [ ! -f "$old" ]; then return; fi
     name=${old##*/} name=${name%.previous}
     hash_of "$name"
-    for_nodes="${for_nodes}ACL SETUSER $name $hash$line"
+    if [ "$name" != proxy ]; then for_nodes="${for_nodes}ACL SETUSER $name $hash$line"; fi
     if [ "$name" != replication ]; then for_sentinels="${for_sentinels}ACL SETUSER $name $hash$line"; fi
   done
   for each in $REDISCUE_NODES; do as_any_admin "$each" "$for_nodes"; done

@@ -60,6 +60,14 @@ export const Deploy = z
           description: 'Machines that run the servers, for systemd. Default: only this one.',
           examples: [['10.0.0.1', '10.0.0.2', '10.0.0.3']],
         }),
+      proxy: flag()
+        .optional()
+        .meta({
+          description:
+            'Run HAProxy with one address that leads to the primary, for apps that know nothing of Sentinels. ' +
+            'Default: as it was last rendered. A first rendering has it if there is no `stack` section.',
+          examples: [true],
+        }),
       operators: z
         .array(z.enum(['cert-manager', 'prometheus-operator'], { error: operators }), { error: `a list: ${operators}` })
         .optional()

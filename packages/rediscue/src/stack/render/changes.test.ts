@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { parse } from 'yaml';
 import type { StackSettings } from '../../config/schema/index.ts';
 import { renderChange } from './changes.ts';
 import { deploymentOf } from './deployment-of.ts';
@@ -135,4 +136,60 @@ test('systemd: a machine keeps its place in the list, because that names its dat
   const change = (names: string) => () => folderOf('systemd', on('abcd')).render(on(names));
   for (const names of ['bcda', 'eabcd', 'acd']) expect(change(names)).toThrow('stack.deploy.hosts');
   for (const names of ['abcd', 'abcde', 'ebcd', 'abc', 'adc']) expect(change(names)).not.toThrow();
+});
+
+describe.each(['compose', 'systemd', 'kubernetes', 'helm'])('%s with the proxy', (name) => {
+  const withProxy = { deploy: { proxy: true } };
+
+  test('it is added and removed without a stop, and keeps all passwords', () => {
+    const { files, render } = folderOf(name);
+    const app = files.get('secrets/app');
+    for (const [settings, said] of [
+      [withProxy, 'The proxy is new'],
+      [{}, 'The proxy is removed'],
+      [withProxy, 'The proxy is new'],
+    ] as const) {
+      const { next, byHand } = render(settings);
+      expect(next.join()).not.toMatch(/ (down|stop|delete) /);
+      expect(byHand.join()).toContain(said);
+      expect(render(settings).byHand.join()).not.toContain(said);
+    }
+    expect(files.get('secrets/app')).toBe(app);
+  });
+
+  test('a fresh clone cannot add it, because its password would be missing', () => {
+    const { files, render } = folderOf(name);
+    for (const path of files.keys()) if (path.startsWith('secrets/')) files.delete(path);
+    expect(() => render(withProxy)).toThrow('fresh clone');
+  });
+
+  test('its password only changes while the Sentinels accept the old one', () => {
+    const { files, render } = folderOf(name, withProxy);
+    files.delete('secrets/proxy');
+    expect(() => render()).toThrow('secrets/proxy has changed');
+  });
+});
+
+test('kubernetes: the proxy renames the immutable Secret, because that gets one more password', () => {
+  const { files, render } = folderOf('kubernetes');
+  for (const _ of [1, 2]) {
+    render({ deploy: { proxy: true } });
+    for (const file of ['servers', 'sentinels', 'proxy'])
+      expect(files.get(`base/${file}.yaml`)).toContain('redis-passwords-2\n');
+  }
+});
+
+test('helm: the chart of a removed proxy installs none', () => {
+  const { files, render } = folderOf('helm', { deploy: { proxy: true } });
+  render({});
+  expect(files.get('chart/templates/proxy.yaml')).toBe('');
+});
+
+test("compose: the proxy changes no server's service, and gets no key and no password but its own", () => {
+  const servicesOf = (proxy: boolean) =>
+    parse(folderOf('compose', { tls: true, deploy: { proxy } }).files.get('compose.yaml') ?? '').services;
+  const [before, after] = [servicesOf(false), servicesOf(true)];
+  for (const name of ['redis-1', 'redis-2', 'redis-3']) expect(after[name]).toEqual(before[name]);
+  expect(after['redis-proxy'].secrets).toEqual(['proxy']);
+  expect(after['redis-proxy'].volumes.join()).not.toContain('tls.key');
 });

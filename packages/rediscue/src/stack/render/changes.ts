@@ -3,6 +3,7 @@ import type { Deployment } from './deployment.ts';
 import { renderErrors } from './errors.ts';
 import type { EarlierStack, Format, RenderResult, SecretReader, StackFormat } from './format.ts';
 import { checksumsFile, type PasswordChanges, passwordChanges } from './passwords.ts';
+import { hasProxy } from './server/proxy.ts';
 
 /**
  * Renders into a folder whose stack may be running. Throws `render/needs-stop` for a change that can't be made one
@@ -17,11 +18,15 @@ export function renderChange(
   const { stack } = format;
   if (stack === undefined) return format.render(description, existing);
   const earlier = stack.earlier(existing, description);
-  const found = passwordChanges(existing);
+  const hadProxy = earlier !== null && hasProxy(stack, existing);
+  const switchesProxy = earlier !== null && hadProxy !== description.proxy;
+  const found = passwordChanges(existing, hadProxy && description.proxy);
   const isClone = earlier !== null && found.isEmpty && !isStopped;
-  if (isClone && stack.withoutSecrets === undefined) throw renderErrors.needsStop(noSecrets);
+  // The proxy has a password of its own, which changes the set of secrets.
+  if (isClone && (stack.withoutSecrets === undefined || switchesProxy)) throw renderErrors.needsStop(noSecrets);
   const passwords = isClone ? { ...found, revoked: [], isChanged: false } : found;
-  const version = (earlier?.passwordsVersion ?? 1) + (earlier !== null && passwords.isChanged ? 1 : 0);
+  const version =
+    (earlier?.passwordsVersion ?? 1) + (switchesProxy || (earlier !== null && passwords.isChanged) ? 1 : 0);
   const deployment = { ...description, passwords: { version, previous: passwords.previous } };
   const rendered = format.render(deployment, existing);
   const files = [...rendered.files, checksumsFile(deployment, rendered.files, existing)];
@@ -45,6 +50,7 @@ export function renderChange(
     byHand: [
       ...rendered.byHand,
       ...passwordSteps(passwords),
+      ...(switchesProxy ? [proxyStep(deployment)] : []),
       ...(earlier.tls === deployment.tls
         ? []
         : [`Switch TLS ${deployment.tls ? 'on' : 'off'} in your app when the servers start again.`]),
@@ -129,6 +135,11 @@ function obstacleOf(
       'restart. Or add --stopped, and stop the stack first.',
   };
 }
+
+const proxyStep = ({ proxy }: Deployment): string =>
+  proxy
+    ? 'The proxy is new. Give its URL to your app only after all servers and Sentinels have restarted.'
+    : 'The proxy is removed. Before you apply this, point every app that uses it to the Sentinels.';
 
 function passwordSteps({ previous, revoked }: PasswordChanges): string[] {
   const files = previous.map((name) => `secrets/${name}.previous`).join(', ');

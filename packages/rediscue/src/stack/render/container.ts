@@ -16,6 +16,8 @@ export interface Container {
    * Sentinel stops working while it waits for a name server, which may take long for the name of a stopped container.
    */
   address?: string;
+  /** It has no fixed address itself, and must know those of the others, even while they are stopped. */
+  needsAddresses?: true;
   /** Mounted read-only. `source` is the path of a rendered file or folder, relative to the output folder. */
   files: readonly { source: string; target: string }[];
   /** Passwords, by the name of their file in `secrets/`. The container reads them in `/run/secrets/`. */

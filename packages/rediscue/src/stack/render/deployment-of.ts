@@ -36,6 +36,8 @@ export function deploymentOf(
     replicas,
     sentinels,
     quorum,
+    proxy: deploy.proxy ?? false,
+    runner: deploy.app?.runsOn === 'compose' ? 'compose' : 'kubernetes',
     profile: profiles[profile],
     tls,
     cache,

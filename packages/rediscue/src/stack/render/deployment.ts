@@ -3,6 +3,8 @@ import type { Profile } from '../profiles.ts';
 import type { Topology } from '../stack.ts';
 import type { Project } from './project.ts';
 
+export type Runner = 'kubernetes' | 'helm' | 'compose' | 'systemd';
+
 /** The `stack:` section of rediscue.yaml with all defaults. Every format is rendered from it. */
 export interface Deployment {
   name: string;
@@ -12,6 +14,10 @@ export interface Deployment {
   replicas: number;
   sentinels: number;
   quorum: number;
+  /** HAProxy leads to the primary. Only a stack with Sentinels can have it. */
+  proxy: boolean;
+  /** What runs the servers in production. */
+  runner: Runner;
   profile: Profile;
   tls: boolean;
   /** Every key may be lost at any time, so nothing is written to disk. */

@@ -4,19 +4,25 @@ import type { RenderedFile, SecretReader } from './format.ts';
 import { digest } from './write/plan.ts';
 
 /** Users with a password. `supervisor` only exists for `rediscue up`. */
-const secretNames = userNames.filter((name) => name !== 'supervisor');
-
-/** The files in `secrets/` that servers and Sentinels read. */
-export const secretFilesOf = ({ passwords }: Pick<Deployment, 'passwords'>): string[] => [
-  ...secretNames,
-  ...passwords.previous.map((name) => `${name}.previous`),
+const usersOf = (hasProxy: boolean): string[] => [
+  ...userNames.filter((name) => name !== 'supervisor'),
+  ...(hasProxy ? ['proxy'] : []),
 ];
+
+/** The files in `secrets/` that a member reads. A Sentinel reads all. */
+export function secretFilesOf(
+  { passwords, proxy }: Pick<Deployment, 'passwords' | 'proxy'>,
+  member: 'node' | 'sentinel' | 'proxy' = 'sentinel',
+): string[] {
+  const users = member === 'proxy' ? ['proxy'] : usersOf(proxy && member === 'sentinel');
+  return [...users, ...passwords.previous.filter((name) => users.includes(name)).map((name) => `${name}.previous`)];
+}
 
 export const secretsIgnored: RenderedFile = { path: 'secrets/.gitignore', text: '*\n' };
 
 /** A new password for each user, in its own file. Existing files stay: see `RenderedFile.secret`. */
-export const passwordFiles = (): RenderedFile[] =>
-  secretNames.map((name) => ({ path: `secrets/${name}`, text: newSecret(), secret: true }));
+export const passwordFiles = ({ proxy }: Pick<Deployment, 'proxy'>): RenderedFile[] =>
+  usersOf(proxy).map((name) => ({ path: `secrets/${name}`, text: newSecret(), secret: true }));
 
 /** Beside the passwords, so that git ignores it, and a fresh clone has neither. */
 const checksumsPath = 'secrets/.checksums';
@@ -32,8 +38,12 @@ export interface PasswordChanges {
   isEmpty: boolean;
 }
 
-/** Compares the passwords in an output folder with those that were last rendered there. */
-export function passwordChanges(existing: SecretReader): PasswordChanges {
+/**
+ * Compares the passwords in an output folder with those that were last rendered there. `keepsProxy`: the stack had a
+ * proxy, and still has one.
+ */
+export function passwordChanges(existing: SecretReader, keepsProxy: boolean): PasswordChanges {
+  const secretNames = usersOf(keepsProxy);
   const present = (file: string) => checksumOf(existing(`secrets/${file}`));
   const previous = secretNames.filter((name) => present(`${name}.previous`) !== null);
   const record = existing(checksumsPath);

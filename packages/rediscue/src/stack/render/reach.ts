@@ -1,8 +1,12 @@
+import { type Address, addressText } from '../../common/address.ts';
 import { accessTo } from '../connect/access.ts';
 import type { connectionVariables } from '../connect/environment.ts';
 import { blockFrom } from '../files/ports.ts';
-import type { Deployment } from './deployment.ts';
+import type { Deployment, Runner } from './deployment.ts';
 import { renderErrors } from './errors.ts';
+import { ports as podPorts } from './kubernetes/names.ts';
+import { proxyName, proxyPorts } from './server/proxy.ts';
+import { membersOf } from './systemd/members.ts';
 
 /** How an application connects to the stack, for its environment. */
 export type Reach = Parameters<typeof connectionVariables>[0];
@@ -45,22 +49,55 @@ export function inDevelopment(deployment: Deployment): Reach {
   return { topology, tls, username: 'app', authority: '.rediscue/tls/ca.crt', entryPoints };
 }
 
-/**
- * The rendered stack, as seen from containers in its network or cluster. Null when a cloud provider chooses the
- * address.
- */
+/** The rendered stack, as seen from its network. Null when a cloud provider chooses the address. */
 export function inProduction(deployment: Deployment): Reach | null {
-  const { name, topology, tls, sentinels, cloud, app } = deployment;
+  const { name, topology, tls, sentinels, cloud, runner } = deployment;
   if (cloud !== null) return null;
   refuse(deployment);
   const isAsked = topology === 'replicated' ? 'sentinels' : 'nodes';
+  const login = { topology, tls, username: 'app' };
+  if (runner === 'systemd')
+    return { ...login, authority: `/etc/rediscue/${name}/ca.crt`, entryPoints: membersOf(deployment)[isAsked] };
   const set = topology === 'replicated' ? `${name}-sentinel` : name;
   const ports = blockFrom({ nodes: countOf(deployment), sentinels })[isAsked];
   const entryPoints = ports.map((port, index) =>
     // In Kubernetes each pod has its own address, and all use the same port.
-    app.runsOn === 'compose'
+    runner === 'compose'
       ? { host: `${set}-${index + 1}`, port }
       : { host: `${set}-${index}.${set}.${name}.svc`, port: ports[0] ?? port },
   );
-  return { topology, tls, username: 'app', authority: authorityInContainer, entryPoints };
+  return { ...login, authority: authorityInContainer, entryPoints };
+}
+
+/** The address that leads to the primary. Null when the stack has no proxy. */
+function proxyAddress(deployment: Deployment, runner: Runner): Address | null {
+  if (!deployment.proxy) return null;
+  if (runner === 'systemd') return { host: '127.0.0.1', port: proxyPorts.clients };
+  if (runner === 'compose') return { host: proxyName(deployment), port: proxyPorts.clients };
+  return { host: `${proxyName(deployment)}.${deployment.name}.svc`, port: podPorts.server };
+}
+
+/** The proxy's URL. `login` is empty, or ends with `@`. */
+export function proxyUrl(deployment: Deployment, login = '', runner: Runner = deployment.runner): string | null {
+  const address = proxyAddress(deployment, runner);
+  return address && `${deployment.tls ? 'rediss' : 'redis'}://${login}${addressText(address)}`;
+}
+
+/** Tells the user the proxy's URL. Empty when the stack has none. */
+export function urlByHand(deployment: Deployment, runner: Runner): string[] {
+  const url = proxyUrl(deployment, '', runner);
+  if (url === null) return [];
+  const elsewhere = {
+    compose: ` Outside the containers' network, use the host 127.0.0.1.`,
+    systemd:
+      deployment.hosts.length > 1
+        ? " On other machines, use a load balancer for that port of the stack's machines."
+        : '',
+    kubernetes: '',
+    helm: '',
+  }[runner];
+  return [
+    `Connect your app to ${url}, which always leads to the primary. The user is app, and the password is in ` +
+      `deploy/${runner}/secrets/app.${elsewhere}`,
+  ];
 }

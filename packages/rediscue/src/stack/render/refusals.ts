@@ -21,6 +21,12 @@ export function refuseDeployment(deployment: Deployment): void {
     'Have 3 of them, or set stack.topology to standalone.',
   );
   refuse(
+    deployment.proxy && (sentinels === 0 || deployment.cloud !== null),
+    'stack.deploy.proxy',
+    `the proxy follows Sentinels, and a ${deployment.cloud === null ? topology : 'managed'} Redis has none`,
+    'Remove the setting.',
+  );
+  refuse(
     topology === 'cluster' && !isSince(versionOf(deployment), '7.0'),
     'stack.deploy.image',
     'nodes of a cluster know each other by name only since Redis 7.0',

@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { join, relative, resolve } from 'node:path';
 import { hasConsent, type Questions } from '../../common/consent.ts';
@@ -7,6 +6,7 @@ import { quoted } from '../../common/quoted.ts';
 import { decodeText } from '../../common/text-file.ts';
 import { loadConfig } from '../../config/load.ts';
 import type { StackSettings } from '../../config/schema/index.ts';
+import { earlierStacks, readerIn } from './earlier-stacks.ts';
 import {
   type ConvertedValues,
   type Deployment,
@@ -28,13 +28,13 @@ interface DeploymentRequest {
   project?: string | undefined;
   /** The values file of a Helm chart, for what rediscue.yaml doesn't say. */
   from?: string | undefined;
+  formats: readonly Format[];
+  /** Default: each format's own folder in the project. */
+  out?: string | undefined;
 }
 
 /** It asks before it overwrites files that a person has edited. */
 interface RenderRequest extends DeploymentRequest, Questions<readonly PlannedFile[]> {
-  formats: readonly Format[];
-  /** Default: each format's own folder in the project. */
-  out?: string | undefined;
   /** The servers that the files describe are stopped. */
   isStopped?: boolean;
   dryRun?: boolean;
@@ -51,25 +51,35 @@ export interface Planned {
 }
 
 export async function projectDeployment(request: DeploymentRequest, context: Context) {
+  const { formats: chosen, out } = request;
   const project = resolve(context.folder, request.project ?? '.');
   const config = await loadConfig(project);
   const from = request.from === undefined ? null : await readValues(context.folder, request.from);
-  const { stack = {}, watch } = config?.settings ?? {};
-  const deployment = deploymentOf(overlaid(from?.settings ?? {}, stack), projectIn(project), watch?.applications);
-  return { project, from, deployment };
-}
-
-/** `rediscue render` */
-export async function renderProject(request: RenderRequest, context: Context) {
-  const { formats: chosen, out, isStopped = false } = request;
-  const { project, from, deployment } = await projectDeployment(request, context);
+  const { stack, watch } = config?.settings ?? {};
+  const described = deploymentOf(overlaid(from?.settings ?? {}, stack ?? {}), projectIn(project), watch?.applications);
   const folderOf = (format: Format): string => {
     if (out === undefined) return join(project, format.folder);
     // Formats have files of the same name.
     return resolve(context.folder, out, chosen.length > 1 ? format.name : '.');
   };
+  const earlier = earlierStacks(
+    project,
+    described,
+    stack,
+    chosen.map((format) => ({ format, folder: folderOf(format) })),
+  );
+  return { project, from, folderOf, ...earlier };
+}
+
+/** `rediscue render` */
+export async function renderProject(request: RenderRequest, context: Context) {
+  const { formats: chosen, isStopped = false } = request;
+  const { from, folderOf, deploymentFor, hintsFor } = await projectDeployment(request, context);
   const planned = await Promise.all(
-    chosen.map((format) => plan(format, deployment, folderOf(format), context, isStopped)),
+    chosen.map(async (format): Promise<Planned> => {
+      const each = await plan(format, deploymentFor(format), folderOf(format), context, isStopped);
+      return { ...each, rendered: { ...each.rendered, byHand: [...each.rendered.byHand, ...hintsFor(format)] } };
+    }),
   );
   const edited = planned.flatMap(({ folder, files }) =>
     files.filter(({ state }) => state === 'edited').map((file) => ({ ...file, path: join(folder, file.path) })),
@@ -94,7 +104,7 @@ async function plan(
   context: Context,
   isStopped: boolean,
 ): Promise<Planned> {
-  const existing = (path: string) => textOf(join(folder, path));
+  const existing = readerIn(folder);
   let rendered = renderChange(format, deployment, existing, { isStopped });
   if (rendered.lacksSecrets && (await format.stack?.isNewHere?.(deployment, context)))
     rendered = renderClone(format, deployment, existing);
@@ -108,15 +118,6 @@ async function plan(
     folder: shown,
     files: await planFiles(folder, [...rendered.files, ...certificates]),
   };
-}
-
-/** Null where it can't be read: the plan says why. */
-function textOf(file: string): string | null {
-  try {
-    return readFileSync(file, 'utf8');
-  } catch {
-    return null;
-  }
 }
 
 async function readValues(folder: string, file: string): Promise<ConvertedValues> {

@@ -60,12 +60,19 @@ export class BareStack {
     return this;
   }
 
+  /** Starts a proxy, for a stack that was rendered with one. It may not have found the primary yet. */
+  async proxy(): Promise<Member> {
+    const proxy = new Member(this, 'proxy', await freePort(), { REDISCUE_STATUS: `127.0.0.1:${await freePort()}` });
+    proxy.spawn();
+    return proxy;
+  }
+
   path = (name: string): string => join(this.folder, name);
   password = (user: string): string => readFileSync(this.path(`secrets/${user}`), 'utf8');
   primaries = (): Member[] => this.nodes.filter((node) => node.ask('admin', 'ROLE').startsWith('master'));
 }
 
-/** A server or a Sentinel. */
+/** A server, a Sentinel or a proxy. */
 export class Member {
   readonly port: number;
   readonly address: string;
@@ -76,9 +83,11 @@ export class Member {
   exited: Promise<unknown> = Promise.resolve();
   readonly #stack: BareStack;
   readonly #kind: string;
+  readonly variables: Readonly<Record<string, string>>;
   #child: ChildProcess | null = null;
 
-  constructor(stack: BareStack, kind: 'node' | 'sentinel', port: number) {
+  constructor(stack: BareStack, kind: 'node' | 'sentinel' | 'proxy', port: number, variables = {}) {
+    this.variables = variables;
     this.#stack = stack;
     this.#kind = kind;
     this.port = port;
@@ -93,6 +102,7 @@ export class Member {
       REDISCUE_PORT: String(this.port),
       REDISCUE_DATA: this.data,
       REDISCUE_SECRETS: `${this.data}-secrets`,
+      ...this.variables,
     };
     return { PATH: process.env.PATH ?? '', REDISCUE_HOST: '127.0.0.1', ...this.#stack.environment, ...own };
   }

@@ -13,8 +13,8 @@ export async function runRender({ arguments: names, options }: Call<typeof known
   const chosen = [...new Set(names)].map(formatNamed);
   const { project, from, out, yes, stopped: isStopped, 'dry-run': dryRun } = options;
   if (out === '-') {
-    const { deployment, from: values } = await projectDeployment({ project, from }, world);
-    const stdout = printed(chosen.map((format) => ({ format, rendered: format.render(deployment) })));
+    const { deploymentFor, from: values } = await projectDeployment({ project, from, formats: chosen }, world);
+    const stdout = printed(chosen.map((format) => ({ format, rendered: format.render(deploymentFor(format)) })));
     return { status: 0, stdout, stderr: takenText(values) };
   }
   const request = { formats: chosen, project, from, out, isStopped, dryRun, yes, ...asking(world, question) };

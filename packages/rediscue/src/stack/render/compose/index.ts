@@ -8,8 +8,10 @@ import type { Format } from '../format.ts';
 import { monitoringByHand, monitoringContainers, monitoringFiles } from '../monitoring/index.ts';
 import { passwordFiles, secretsIgnored } from '../passwords.ts';
 import { postgresContainers, postgresFiles } from '../postgres/index.ts';
+import { urlByHand } from '../reach.ts';
 import { serverContainers } from '../server/containers.ts';
 import { serverFiles } from '../server/index.ts';
+import { proxyContainers } from '../server/proxy.ts';
 import { composeFile } from './project.ts';
 
 export const compose: Format = {
@@ -31,10 +33,14 @@ export const compose: Format = {
       ...agentFiles(deployment),
       ...postgresFiles(deployment),
       ...(deployment.monitoring ? monitoringFiles(deployment) : []),
-      ...passwordFiles(),
+      ...passwordFiles(deployment),
       secretsIgnored,
     ].map((file) => ('secret' in file ? { ...file, mounted: true as const } : file)),
-    byHand: [...agentInComposeByHand(deployment), ...(deployment.monitoring ? monitoringByHand(deployment) : [])],
+    byHand: [
+      ...urlByHand(deployment, 'compose'),
+      ...agentInComposeByHand(deployment),
+      ...(deployment.monitoring ? monitoringByHand(deployment) : []),
+    ],
     next: ['docker compose -f deploy/compose/compose.yaml up -d --wait'],
   }),
   stack: {
@@ -52,11 +58,16 @@ export const compose: Format = {
     ],
   },
   certificates: async (deployment, kept) =>
-    deployment.tls ? certificateFiles(deployment.name, namesOf(serverContainers(deployment)), kept) : [],
+    deployment.tls ? certificateFiles(deployment.name, namesOf(membersOf(deployment)), kept) : [],
 };
 
-const containersOf = (deployment: Deployment): Container[] => [
+const membersOf = (deployment: Deployment): Container[] => [
   ...serverContainers(deployment),
+  ...proxyContainers(deployment),
+];
+
+const containersOf = (deployment: Deployment): Container[] => [
+  ...membersOf(deployment),
   ...agentContainers(deployment),
   ...postgresContainers(deployment),
   ...(deployment.monitoring ? monitoringContainers(deployment) : []),

@@ -32,10 +32,10 @@ export function composeFile(
         : { default: { ipam: { config: [{ subnet, ip_range: subnet.replace('0/24', '128/25') }] } } },
   });
   const shared = (name: string) => document.createAlias(document.get(`x-${name}`) as YAMLMap, name);
-  for (const { name, address } of containers) {
+  for (const { name, address, needsAddresses } of containers) {
     const service = document.getIn(['services', name]) as YAMLMap;
     service.items.unshift(document.createPair('<<', shared('always')));
-    if (address !== undefined) service.add(document.createPair('extra_hosts', shared('hosts')));
+    if (address !== undefined || needsAddresses) service.add(document.createPair('extra_hosts', shared('hosts')));
   }
   return written(document, comment);
 }

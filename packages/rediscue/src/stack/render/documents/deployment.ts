@@ -3,7 +3,7 @@ import { alignedTable, commands, list } from '../../../common/text/markdown.ts';
 import type { Deployment } from '../deployment.ts';
 import { secretsFile } from '../env/application.ts';
 import { passwordIn } from '../env/password.ts';
-import { inProduction } from '../reach.ts';
+import { inProduction, proxyUrl } from '../reach.ts';
 import { renderedPage } from './page.ts';
 import { kindOf } from './set-up.ts';
 
@@ -13,6 +13,7 @@ export function deploymentPage(deployment: Deployment): string {
   const { name, cloud, app, memoryBytes, storageBytes, cache, image, postgres } = deployment;
   const { runsOn = 'kubernetes', name: appName = 'app' } = app;
   const reach = inProduction(deployment);
+  const url = proxyUrl(deployment);
   const ownMachines =
     runsOn === 'kubernetes'
       ? `in the namespace \`${name}\` of your Kubernetes cluster`
@@ -25,6 +26,7 @@ export function deploymentPage(deployment: Deployment): string {
           ['memory of each server', bytes(memoryBytes)],
           ['disk of each server', cache ? 'none: every key may be lost' : bytes(storageBytes)],
           ['clients connect to', (reach?.entryPoints ?? []).map(({ host, port }) => `\`${host}:${port}\``).join(', ')],
+          ...(url === null ? [] : [['clients with one URL connect to', `\`${url}\``]]),
           ...(postgres === null || runsOn === 'kubernetes'
             ? []
             : [

@@ -4,7 +4,7 @@ import { passwordIn } from '../env/password.ts';
 import { renderedPage } from './page.ts';
 
 export function securityPage(deployment: Deployment): string {
-  const { name, cloud, app, tls, sentinels } = deployment;
+  const { name, cloud, app, tls, sentinels, proxy } = deployment;
   const isOwn = cloud === null;
   const isKubernetes = (app.runsOn ?? 'kubernetes') === 'kubernetes';
   const reachable = isKubernetes
@@ -25,6 +25,7 @@ export function securityPage(deployment: Deployment): string {
           ['`admin`', 'people in an emergency', 'everything'],
           ['`replication`', 'replicas', 'copy the data'],
           ...(sentinels > 0 ? [['`sentinel`', 'Sentinels', 'make another server the primary']] : []),
+          ...(proxy ? [['`proxy`', 'HAProxy', 'ask the Sentinels for the primary']] : []),
         )
       : 'There is one user with one password, which may do everything. Give it to your application alone.',
     isOwn ? 'Nobody gets in without a password: the default user is off.' : '',

@@ -1,7 +1,7 @@
 import { connectionVariables } from '../../connect/environment.ts';
 import type { Deployment } from '../deployment.ts';
 import type { Format } from '../format.ts';
-import { inDevelopment, inProduction } from '../reach.ts';
+import { inDevelopment, inProduction, proxyUrl } from '../reach.ts';
 import { applicationFile, secretsFile } from './application.ts';
 import { passwordIn } from './password.ts';
 
@@ -84,6 +84,7 @@ export const env: Format = {
       byHand: [
         `Set REDIS_PASSWORD ${isOnServer ? `in ${secretsFile} on your server` : 'where your application runs'}. ` +
           `${passwordIn(deployment)}`,
+        ...urlByHand(deployment),
         ...(database.production.length > 0
           ? ['Set PGPASSWORD there too. It is in deploy/compose/secrets/postgres.']
           : []),
@@ -95,13 +96,30 @@ export const env: Format = {
 
 const written = (lines: readonly string[]): string => `${lines.join('\n')}\n`;
 
+function proxyVariables(deployment: Deployment): string[] {
+  const url = proxyUrl(deployment);
+  if (url === null) return [];
+  return [
+    '# Always leads to the primary. Set it again with the user and password, if your app reads only this.',
+    `REDIS_URL=${url}`,
+  ];
+}
+
+/** For an app that takes its credentials from the URL. */
+function urlByHand(deployment: Deployment): string[] {
+  const url = proxyUrl(deployment, `app:$(cat deploy/${deployment.runner}/secrets/app)@`);
+  return url === null
+    ? []
+    : [`If your app reads only REDIS_URL, set that there too, to what this prints: \`echo "${url}"\``];
+}
+
 /** Google Cloud uses another port for TLS. */
 const portAt = { upstash: 6379, aws: 6379, google: 6378 };
 
 function productionVariables(deployment: Deployment): string[] {
   const { cloud, topology } = deployment;
   const reach = inProduction(deployment);
-  if (reach !== null) return connectionVariables(reach);
+  if (reach !== null) return [...proxyVariables(deployment), ...connectionVariables(reach)];
   const provider = cloud?.provider ?? 'aws';
   return [
     '# The address is known after `terraform apply`: terraform -chdir=deploy/terraform output -raw redis_host',

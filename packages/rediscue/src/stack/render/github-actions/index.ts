@@ -5,8 +5,9 @@ import { compose } from '../compose/index.ts';
 import type { Deployment } from '../deployment.ts';
 import { renderErrors } from '../errors.ts';
 import type { Format, RenderedFile } from '../format.ts';
-import { inProduction } from '../reach.ts';
+import { inProduction, proxyUrl } from '../reach.ts';
 import { serverContainers } from '../server/containers.ts';
+import { proxyContainers } from '../server/proxy.ts';
 import { commandsOf } from './commands.ts';
 import { workflowText } from './workflow.ts';
 
@@ -25,7 +26,10 @@ function redisForTests(deployment: Deployment): RenderedFile[] {
   return [
     ...compose.render(here).files.filter(({ secret, path }) => !secret && path !== 'restart.sh'),
     // Servers announce the names of their containers, so these have to resolve.
-    { path: 'hosts', text: lines(serverContainers(here).map(({ name }) => `127.0.0.1 ${name}`)) },
+    {
+      path: 'hosts',
+      text: lines([...serverContainers(here), ...proxyContainers(here)].map(({ name }) => `127.0.0.1 ${name}`)),
+    },
     { path: 'variables', text: lines(reach === null ? [] : connectionVariables(reach)) },
   ];
 }
@@ -34,6 +38,7 @@ function redisForTests(deployment: Deployment): RenderedFile[] {
 function urlForTests(deployment: Deployment): string | null {
   const here = asSeen(deployment);
   if (here.topology === 'cluster' || here.app.variables?.REDIS_URL !== undefined) return null;
+  if (here.proxy) return proxyUrl(here);
   const first = inProduction({ ...here, topology: 'standalone' })?.entryPoints[0];
   return first === undefined ? null : `${here.tls ? 'rediss' : 'redis'}://${first.host}:${first.port}`;
 }
@@ -44,6 +49,7 @@ function asSeen(deployment: Deployment): Deployment {
     ...deployment,
     monitoring: false,
     agent: null,
+    runner: 'compose' as const,
     app: { ...deployment.app, runsOn: 'compose' as const },
   };
   if (deployment.cloud === null) return onCompose;

@@ -3,7 +3,7 @@
 set -euo pipefail
 cd "$(dirname "$0")"
 mkdir -p secrets
-for user in app replication sentinel metrics admin postgres; do openssl rand -hex 32 > "secrets/$user"; done
+for user in app replication sentinel metrics admin proxy postgres; do openssl rand -hex 32 > "secrets/$user"; done
 password=$(cat secrets/app)
 echo "::add-mask::$password"
 

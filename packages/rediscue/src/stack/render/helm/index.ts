@@ -9,6 +9,7 @@ import { clientLabel, namesOf } from '../kubernetes/names.ts';
 import { partsOf } from '../kubernetes/parts.ts';
 import { quantity } from '../kubernetes/quantity.ts';
 import { passwordFiles } from '../passwords.ts';
+import { urlByHand } from '../reach.ts';
 import { serverFiles } from '../server/index.ts';
 import { yamlText } from '../yaml.ts';
 import { configurationFiles, templateText } from './template.ts';
@@ -41,13 +42,14 @@ export const helm: Format = {
           text: valuesText(deployment, usesReleaseName(existing?.('chart/values.yaml') ?? null)),
         },
         { path: 'chart/values.schema.json', text: jsonText(valuesSchema) },
-        ...templates(deployment),
+        ...templates(deployment, typeof existing?.(proxyTemplate) === 'string'),
         ...serverFiles(deployment).map((file) => ({ ...file, path: `chart/${file.path}` })),
-        ...passwordFiles(),
+        ...passwordFiles(deployment),
         { path: '.gitignore', text: 'secrets/\ncertificate/\n' },
       ],
       byHand: [
         `Give the pods of your application the label ${label}: "true". The network policy keeps out all others.`,
+        ...urlByHand(deployment, 'helm'),
         ...agentInClusterByHand(deployment),
       ],
       next: [
@@ -119,7 +121,9 @@ Redis runs as {{ include "rediscue.name" . }}. Give the pods of your app the lab
 }}-client: "true".
 `;
 
-function templates(deployment: Deployment): RenderedFile[] {
+const proxyTemplate = 'chart/templates/proxy.yaml';
+
+function templates(deployment: Deployment, hadProxy: boolean): RenderedFile[] {
   const placed = { ...deployment, name: 'RELEASE_NAME_', namespace: 'RELEASE_NAMESPACE_' };
   const parts = Object.entries(partsOf(placed)).map(([name, objects]) => ({
     path: `chart/templates/${name}.yaml`,
@@ -132,6 +136,8 @@ function templates(deployment: Deployment): RenderedFile[] {
       text: `${templateText([configuration])}data:\n{{ ${configurationFiles} | indent 2 }}\n`,
     },
     ...parts,
+    // Rendering deletes no file, and Helm would go on installing the proxy.
+    ...(hadProxy && !deployment.proxy ? [{ path: proxyTemplate, text: '' }] : []),
     { path: 'chart/templates/_helpers.tpl', text: helpersText },
     { path: 'chart/templates/NOTES.txt', text: checksText(deployment) },
   ];

@@ -1,6 +1,8 @@
 import type { Deployment } from '../deployment.ts';
+import { proxyImage } from '../images.ts';
 import { sentinelsOf, serversOf } from '../kubernetes/members.ts';
 import { lockedDown, redisUser, resourcesOf } from '../kubernetes/pod.ts';
+import { proxyResources } from '../kubernetes/proxy.ts';
 import { quantity } from '../kubernetes/quantity.ts';
 import { yamlText } from '../yaml.ts';
 
@@ -23,6 +25,7 @@ export const valuesText = (deployment: Deployment, useReleaseName: boolean): str
       resources: resourcesOf(serversOf(deployment)),
       sentinelResources: resourcesOf(sentinelsOf(deployment)),
     }),
+    ...(deployment.proxy ? ['# Of each proxy.', yamlText({ proxyImage, proxyResources })] : []),
     '# On OpenShift, set the three IDs to null.',
     yamlText({ podSecurityContext: lockedDown.pod(redisUser).securityContext }),
     yamlText({ podAnnotations: {}, priorityClassName: null }),
@@ -37,6 +40,11 @@ export const usesReleaseName = (earlierValues: string | null): boolean =>
 const texts = { type: 'object', additionalProperties: { type: 'string' } };
 const objects = { type: 'array', items: { type: 'object' } };
 const id = { type: ['integer', 'null'], minimum: 1 };
+const image = {
+  type: 'string',
+  pattern: '^[a-z0-9][\\w./:-]*(:[\\w.-]+|@sha256:[0-9a-f]{64})$',
+  description: 'With its version.',
+};
 const resources = {
   type: 'object',
   additionalProperties: false,
@@ -58,11 +66,8 @@ export const valuesSchema = {
     enabled: { type: 'boolean' },
     fullnameOverride: { type: 'string', pattern: '^([a-z]([a-z0-9-]{0,41}[a-z0-9])?)?$' },
     useReleaseName: { type: 'boolean' },
-    image: {
-      type: 'string',
-      pattern: '^[a-z0-9][\\w./:-]*(:[\\w.-]+|@sha256:[0-9a-f]{64})$',
-      description: 'With its version.',
-    },
+    image,
+    proxyImage: image,
     imagePullSecrets: { type: 'array', items: { type: 'object', required: ['name'] } },
     storage: {
       type: 'object',
@@ -75,6 +80,7 @@ export const valuesSchema = {
     },
     resources,
     sentinelResources: resources,
+    proxyResources: resources,
     podSecurityContext: { type: 'object', properties: { runAsUser: id, runAsGroup: id, fsGroup: id } },
     podAnnotations: texts,
     priorityClassName: { type: ['string', 'null'] },

@@ -2,12 +2,16 @@ import type { IStatefulSet } from 'kubernetes-models/apps/v1/StatefulSet';
 import type { IContainer } from 'kubernetes-models/v1/Container';
 import { chartValue, chartValueOr, withChartValue } from './template.ts';
 
-/** The value with a container's resources, by its name. These containers run the chart's `image`. */
-const resourceValues: Readonly<Record<string, string>> = { server: 'resources', sentinel: 'sentinelResources' };
+/** The value with a container's resources, by its name. These containers run the chart's start scripts. */
+const resourceValues: Readonly<Record<string, string>> = {
+  server: 'resources',
+  sentinel: 'sentinelResources',
+  proxy: 'proxyResources',
+};
 
 /**
  * Takes the settings of a workload's pods and volumes from the chart's values. A change of the configuration restarts
- * servers and Sentinels one by one.
+ * servers, Sentinels and proxies one by one.
  */
 export function withValues(object: object): object {
   const { spec } = object as IStatefulSet;
@@ -24,7 +28,7 @@ export function withValues(object: object): object {
         metadata: { ...metadata, annotations: withChartValue('podAnnotations', annotations ?? {}) },
         spec: {
           ...pod,
-          // The exporter's image has another user, but it runs as any.
+          // The images of the exporter and the proxy have other users, but they run as any.
           securityContext: chartValueOr('podSecurityContext', pod.securityContext),
           containers: pod.containers.map(containerWithValues),
           imagePullSecrets: chartValue('imagePullSecrets'),
@@ -50,5 +54,6 @@ export function withValues(object: object): object {
 function containerWithValues(container: IContainer): object {
   const value = resourceValues[container.name];
   if (value === undefined) return container;
-  return { ...container, image: chartValue('image'), resources: chartValueOr(value, container.resources) };
+  const image = container.name === 'proxy' ? chartValueOr('proxyImage', container.image) : chartValue('image');
+  return { ...container, image, resources: chartValueOr(value, container.resources) };
 }

@@ -53,10 +53,11 @@ export function certificates(deployment: ClusterDeployment): (IIssuer | ICertifi
 
 /** All names that members and clients use for the stack. */
 export function hostNames(deployment: ClusterDeployment): string[] {
-  const { servers, sentinels } = namesOf(deployment);
+  const { servers, sentinels, proxy } = namesOf(deployment);
   const services = deployment.sentinels > 0 ? [servers, sentinels] : [servers];
   return [
     'localhost',
     ...services.flatMap((each) => [`${each}.${deployment.namespace}.svc`, `*.${each}.${deployment.namespace}.svc`]),
+    ...(deployment.proxy ? [`${proxy}.${deployment.namespace}.svc`] : []),
   ];
 }

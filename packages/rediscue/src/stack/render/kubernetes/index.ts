@@ -2,6 +2,7 @@ import { agentInClusterByHand } from '../agent/kubernetes.ts';
 import { certificateFiles } from '../certificates.ts';
 import type { Format, RenderedFile } from '../format.ts';
 import { passwordFiles, secretsIgnored } from '../passwords.ts';
+import { urlByHand } from '../reach.ts';
 import { serverFiles } from '../server/index.ts';
 import { yamlText } from '../yaml.ts';
 import { hostNames, rendersCertificate } from './certificates.ts';
@@ -40,12 +41,13 @@ export const kubernetes: Format = {
         ...resources,
         ...configuration,
         ...(monitoring && !hasPrometheusOperator(deployment) ? monitoringParts(deployment) : []),
-        ...passwordFiles(),
+        ...passwordFiles(deployment),
         secretsIgnored,
       ],
       byHand: [
         ...steps.byHand,
         `Give the pods of your application the label ${label}. The network policy keeps out all others.`,
+        ...urlByHand(deployment, 'kubernetes'),
         ...agentInClusterByHand(deployment),
         ...(monitoring && !hasPrometheusOperator(deployment)
           ? [

@@ -87,7 +87,10 @@ const claim = (
   spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: quantity(storageBytes) } } },
 });
 
-const disruptionBudget = ({ name, component }: Members, deployment: Deployment): IPodDisruptionBudget => ({
+export const disruptionBudget = (
+  { name, component }: Pick<Members, 'name' | 'component'>,
+  deployment: Deployment,
+): IPodDisruptionBudget => ({
   apiVersion: 'policy/v1',
   kind: 'PodDisruptionBudget',
   metadata: { name },

@@ -1,4 +1,5 @@
 import type { Deployment } from '../deployment.ts';
+import { proxyName } from '../server/proxy.ts';
 
 /** A deployment in a cluster. */
 export interface ClusterDeployment extends Deployment {
@@ -10,6 +11,7 @@ export const namesOf = ({ name, passwords }: Pick<Deployment, 'name' | 'password
   /** The servers, and the Service that gives each of them a name. */
   servers: name,
   sentinels: `${name}-sentinel`,
+  proxy: proxyName({ name }),
   configuration: `${name}-configuration`,
   /** A kubelet keeps its copy of an immutable Secret while any pod uses that name, so other passwords get a new one. */
   passwords: `${name}-passwords${passwords.version > 1 ? `-${passwords.version}` : ''}`,
@@ -19,7 +21,7 @@ export const namesOf = ({ name, passwords }: Pick<Deployment, 'name' | 'password
   authority: `${name}-authority`,
 });
 
-export type Component = 'server' | 'sentinel' | 'exporter' | 'agent';
+export type Component = 'server' | 'sentinel' | 'proxy' | 'exporter' | 'agent';
 
 /** Selects the pods of a part, or of the whole stack. These labels can't be changed in a running cluster. */
 export const selectorLabels = (name: string, component?: Component): Record<string, string> => ({

@@ -5,6 +5,7 @@ import { certificates, rendersCertificate } from './certificates.ts';
 import { objectsOf, sentinelsOf, serversOf } from './members.ts';
 import { exporter, monitors } from './monitoring.ts';
 import { type ClusterDeployment, clientLabel, namesOf, ports, selectorLabels } from './names.ts';
+import { proxyObjects } from './proxy.ts';
 
 export const hasPrometheusOperator = ({ operators }: Deployment): boolean => operators.includes('prometheus-operator');
 
@@ -36,6 +37,7 @@ const tcp = (port: number) => ({ protocol: 'TCP' as const, port });
 export const partsOf = (deployment: ClusterDeployment): Readonly<Record<string, readonly object[]>> => ({
   servers: objectsOf(serversOf(deployment), deployment),
   ...(deployment.sentinels > 0 ? { sentinels: objectsOf(sentinelsOf(deployment), deployment) } : {}),
+  ...(deployment.proxy ? { proxy: proxyObjects(deployment) } : {}),
   'network-policy': [networkPolicy(deployment)],
   ...(deployment.agent === null ? {} : { agent: agentObjects(deployment, deployment.agent) }),
   ...(deployment.monitoring

@@ -20,7 +20,7 @@ export interface Members {
 }
 
 /** Folders in a container. Only the data folder is writable. */
-const folders = {
+export const folders = {
   configuration: '/etc/rediscue',
   secrets: '/run/secrets',
   certificate: '/run/certificate',
@@ -60,7 +60,7 @@ export const podOf = (members: Members, deployment: Deployment): IPodSpec => ({
 });
 
 /** Prefer separate machines, so that a failing machine doesn't take a majority with it. */
-const apart = (matchLabels: Record<string, string>): NonNullable<IPodSpec['affinity']> => ({
+export const apart = (matchLabels: Record<string, string>): NonNullable<IPodSpec['affinity']> => ({
   podAntiAffinity: {
     preferredDuringSchedulingIgnoredDuringExecution: [
       { weight: 100, podAffinityTerm: { labelSelector: { matchLabels }, topologyKey: 'kubernetes.io/hostname' } },
@@ -107,13 +107,18 @@ const probe = (question: 'started' | 'ready' | 'live'): IProbe => ({
   timeoutSeconds: 5,
 });
 
-function environmentOf({ name, port }: Members, deployment: Deployment): Record<string, string> {
+const environmentOf = ({ name, port }: Members, deployment: Deployment): Record<string, string> => ({
+  REDISCUE_HOST: `$(POD).${name}.$(NAMESPACE).svc`,
+  REDISCUE_PORT: String(port),
+  ...stackVariables(deployment),
+});
+
+/** What every start script needs to know. */
+export function stackVariables(deployment: Deployment): Record<string, string> {
   const { servers, sentinels } = namesOf(deployment);
   const { primaries, replicas, tls, quorum } = deployment;
   const withPort = (hosts: readonly string[], each: number) => hosts.map((host) => `${host}:${each}`).join(' ');
   return {
-    REDISCUE_HOST: `$(POD).${name}.$(NAMESPACE).svc`,
-    REDISCUE_PORT: String(port),
     REDISCUE_NODES: withPort(hostsOf(servers, primaries * (1 + replicas)), ports.server),
     REDISCUE_SENTINELS: withPort(hostsOf(sentinels, deployment.sentinels), ports.sentinel),
     REDISCUE_QUORUM: String(quorum),

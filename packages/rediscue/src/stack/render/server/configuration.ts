@@ -56,8 +56,13 @@ export function usersOf(member: 'node' | 'sentinel', deployment: Deployment): st
   // start with that right.
   const more = (name: string) =>
     name === 'metrics' && member === 'node' && hasCommandLog(deployment) ? ' +commandlog|len' : '';
-  return `${[defaultUserOff, ...users.map(([name, rights]) => `user ${name} on ${rights}${more(name)}`)].join('\n')}\n`;
+  const lines = users.map(([name, rights]) => `user ${name} on ${rights}${more(name)}`);
+  const proxy = member === 'sentinel' && deployment.proxy ? [proxyRule] : [];
+  return `${[defaultUserOff, ...lines, ...proxy].join('\n')}\n`;
 }
+
+/** The two questions of start-proxy.sh. The servers don't have this user. */
+const proxyRule = 'user proxy on resetkeys resetchannels -@all +sentinel|get-master-addr-by-name +sentinel|replicas';
 
 const hasCommandLog = (deployment: Deployment): boolean =>
   isValkey(deployment) && isSince(versionOf(deployment), '8.1');

@@ -20,7 +20,6 @@ export function serverContainers(deployment: Deployment): Container[] {
   const shared = {
     image,
     user,
-    secrets: secretFilesOf(deployment),
     files: [
       { source: 'server', target: configuration },
       ...(tls
@@ -49,6 +48,7 @@ export function serverContainers(deployment: Deployment): Container[] {
   return [
     ...nodes.map((node, index) => ({
       ...member(node, 'start-node.sh', index),
+      secrets: secretFilesOf(deployment, 'node'),
       volumes: [{ name: `${node.host}-data`, target: '/data', sizeBytes: storageBytes }],
       memoryBytes,
       health: { ...shared.health, startSeconds: startSeconds(deployment) },
@@ -56,6 +56,7 @@ export function serverContainers(deployment: Deployment): Container[] {
     })),
     ...watchers.map((watcher, index) => ({
       ...member(watcher, 'start-sentinel.sh', nodes.length + index),
+      secrets: secretFilesOf(deployment, 'sentinel'),
       volumes: [{ name: `${watcher.host}-data`, target: '/data' }],
       memoryBytes: sentinelMemory,
     })),

@@ -93,6 +93,8 @@ hand_over() {
   for successor in $staying; do
     if has_all_writes "$successor" && swap_roles "$successor"; then
       announce "$successor"
+      # A proxy needs this long to follow the Sentinels. Until then, it would bring the clients back here.
+      if grep -q '^user proxy ' "$REDISCUE_CONFIG/sentinel-users.acl"; then sleep 0.5; fi
       # The clients are disconnected before one of them gets READONLY, and ask the Sentinels again.
       ask "$loopback" "$(printf '%s\n' 'CLIENT KILL TYPE normal' 'CLIENT KILL TYPE pubsub' 'CLIENT UNPAUSE' \
         'CONFIG REWRITE')" admin

@@ -21,6 +21,7 @@ export function serverFiles(deployment: Deployment): RenderedFile[] {
           ...['start-sentinel.sh', 'replicated.sh', 'hand-over.sh'].map(script),
         ]
       : []),
+    ...(deployment.proxy ? [script('start-proxy.sh')] : []),
   ];
   return files.map((file) => ({ ...file, path: `server/${file.path}` }));
 }

@@ -7,9 +7,12 @@ import { certificateFiles } from '../certificates.ts';
 import type { Deployment } from '../deployment.ts';
 import type { Format, RenderedFile } from '../format.ts';
 import { passwordFiles } from '../passwords.ts';
+import { urlByHand } from '../reach.ts';
 import { sentinelMemory } from '../server/containers.ts';
 import { serverFiles } from '../server/index.ts';
+import { proxyMemory, proxyPorts } from '../server/proxy.ts';
 import { startSeconds } from '../server/times.ts';
+import { type Member, membersOf } from './members.ts';
 import { unitText } from './units.ts';
 
 const folder = 'deploy/systemd';
@@ -19,23 +22,24 @@ export const systemd: Format = {
   what: 'Units for servers and Sentinels on one or several machines',
   folder,
   render: (deployment) => {
-    const { name, hosts, sentinels, memoryBytes } = deployment;
+    const { name, hosts, sentinels, proxy, memoryBytes } = deployment;
     const isLocal = hosts.every(isLoopback);
     return {
       files: [
-        {
-          path: `${name}-node@.service`,
-          text: unitText(deployment, { what: 'Redis server', script: 'start-node.sh', memoryBytes }),
-        },
+        { path: `${name}-node@.service`, text: unitText(deployment, { member: 'node', memoryBytes }) },
         ...(sentinels > 0
           ? [
               {
                 path: `${name}-sentinel@.service`,
-                text: unitText(deployment, {
-                  what: 'Redis Sentinel',
-                  script: 'start-sentinel.sh',
-                  memoryBytes: sentinelMemory,
-                }),
+                text: unitText(deployment, { member: 'sentinel', memoryBytes: sentinelMemory }),
+              },
+            ]
+          : []),
+        ...(proxy
+          ? [
+              {
+                path: `${name}-proxy.service`,
+                text: unitText(deployment, { member: 'proxy', memoryBytes: proxyMemory }),
               },
             ]
           : []),
@@ -46,12 +50,14 @@ export const systemd: Format = {
         ),
         installer(deployment),
         ...agentFiles(deployment),
-        ...passwordFiles(),
+        ...passwordFiles(deployment),
         { path: '.gitignore', text: 'secrets/\n' },
       ],
       byHand: [
         'Install Redis 7 or Valkey on each machine, and turn off the service of its package with ' +
           '`systemctl disable --now`. systemd has to be 250 or newer.',
+        ...(proxy ? ['Install HAProxy 2.6 or newer on each machine. Its package is called haproxy.'] : []),
+        ...urlByHand(deployment, 'systemd'),
         ...agentInSystemdByHand(deployment),
       ],
       next: hosts.map((host) =>
@@ -102,12 +108,9 @@ function installer(deployment: Deployment): RenderedFile {
 }
 
 function agentFiles(deployment: Deployment): RenderedFile[] {
-  const { agent, hosts, primaries, replicas, sentinels } = deployment;
-  if (agent === null) return [];
-  const entries =
-    sentinels > 0
-      ? members('sentinel', sentinels, hosts, 26_379)
-      : members('node', primaries * (1 + replicas), hosts, 6379);
+  if (deployment.agent === null) return [];
+  const { nodes, sentinels } = membersOf(deployment);
+  const entries = sentinels.length > 0 ? sentinels : nodes;
   const text = readFileSync(join(import.meta.dirname, 'install-agent.sh'), 'utf8');
   return [
     ...agentUnitFiles(deployment, entries.map(addressText)),
@@ -115,33 +118,30 @@ function agentFiles(deployment: Deployment): RenderedFile[] {
   ];
 }
 
-interface Member {
-  name: string;
-  host: string;
-  port: number;
-}
-
-/** Members are distributed over the machines in turn. On the same machine they have different ports. */
-function members(kind: string, count: number, hosts: readonly string[], port: number): Member[] {
-  return Array.from({ length: count }, (_, index) => ({
-    name: `${kind}-${index + 1}`,
-    host: hosts[index % hosts.length] as string,
-    port: port + Math.floor(index / hosts.length),
-  }));
-}
-
-function environments({ hosts, primaries, replicas, sentinels, quorum }: Deployment): RenderedFile[] {
-  const nodes = members('node', primaries * (1 + replicas), hosts, 6379);
-  const watchers = members('sentinel', sentinels, hosts, 26_379);
+function environments(deployment: Deployment): RenderedFile[] {
+  const { hosts, quorum, proxy } = deployment;
+  const { nodes, sentinels } = membersOf(deployment);
   const all = (those: readonly Member[]) => those.map(({ host, port }) => `${host}:${port}`).join(' ');
-  return [...nodes, ...watchers].map(({ name, host, port }) => ({
+  const file = (host: string, name: string, own: readonly string[]): RenderedFile => ({
     path: `machines/${host}/${name}.env`,
     text: [
-      `REDISCUE_HOST=${host}`,
-      `REDISCUE_PORT=${port}`,
+      ...own,
       `REDISCUE_NODES="${all(nodes)}"`,
-      ...(sentinels > 0 ? [`REDISCUE_SENTINELS="${all(watchers)}"`, `REDISCUE_QUORUM=${quorum}`] : []),
+      ...(sentinels.length > 0 ? [`REDISCUE_SENTINELS="${all(sentinels)}"`, `REDISCUE_QUORUM=${quorum}`] : []),
       '',
     ].join('\n'),
-  }));
+  });
+  const ofProxy = [
+    // Without a host, it listens on all addresses, as the servers do.
+    `REDISCUE_HOST=${hosts.every(isLoopback) ? '127.0.0.1' : ''}`,
+    `REDISCUE_PORT=${proxyPorts.clients}`,
+    `REDISCUE_STATUS=127.0.0.1:${proxyPorts.status}`,
+  ];
+  return [
+    ...[...nodes, ...sentinels].map(({ name, host, port }) =>
+      file(host, name, [`REDISCUE_HOST=${host}`, `REDISCUE_PORT=${port}`]),
+    ),
+    // Last, because install.sh restarts in this order.
+    ...(proxy ? hosts.map((host) => file(host, 'proxy', ofProxy)) : []),
+  ];
 }

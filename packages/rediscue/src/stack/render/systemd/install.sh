@@ -24,6 +24,7 @@ root=${DESTDIR:-}
 member_of() {
   member=$(basename "$1" .env)
   unit="$name-${member%-*}@$member.service"
+  if [ "$member" = proxy ]; then unit=$name-proxy.service; fi
 }
 
 # A package's service that is only stopped starts again with the machine, and takes its port back.
@@ -57,14 +58,20 @@ chmod 700 "$root/etc/rediscue/$name/secrets"
 each_file() {
   for file in server/*; do "$1" 644 "$file" "$root/etc/rediscue/$name/$file"; done
   for file in secrets/*; do "$1" 600 "$file" "$root/etc/rediscue/$name/$file"; done
+  # For apps, which can't read secrets/.
+  if [ -f secrets/ca.crt ]; then "$1" 644 secrets/ca.crt "$root/etc/rediscue/$name/ca.crt"; fi
   for file in *.service; do
-    if [ "$file" != "$name-sentinel@.service" ]; then "$1" 644 "$file" "$root/etc/systemd/system/$file"; fi
+    case $file in "$name-sentinel@.service" | "$name-proxy.service") continue ;; esac
+    "$1" 644 "$file" "$root/etc/systemd/system/$file"
   done
   for file in $own; do
     member_of "$file"
     "$1" 644 "$file" "$root/etc/rediscue/$name/$member.env"
     # Each Sentinel gets a copy: a template would hide redis-sentinel@.service of Debian's package.
-    case $member in sentinel-*) "$1" 644 "$name-sentinel@.service" "$root/etc/systemd/system/$unit" ;; esac
+    case $member in
+      sentinel-*) "$1" 644 "$name-sentinel@.service" "$root/etc/systemd/system/$unit" ;;
+      proxy) "$1" 644 "$unit" "$root/etc/systemd/system/$unit" ;;
+    esac
   done
 }
 stage() { install -m "$1" "$2" "${3%/*}/.${3##*/}.new"; }
@@ -106,8 +113,9 @@ for file in $new $others; do
   member_of "$file"
   # Its link may still lead to a template.
   systemctl reenable "$unit"
-  # In a new stack, it may have to wait for other machines.
-  if ! systemctl is-active --quiet "$unit" || [ -f "/var/lib/rediscue/$name/$member/waiting" ]; then
+  # In a new stack, it may have to wait for other machines. So may a new proxy.
+  if ! systemctl is-active --quiet "$unit" || [ -f "/var/lib/rediscue/$name/$member/waiting" ] ||
+    { [ "$member" = proxy ] && ! is_ready; }; then
     systemctl restart "$unit"
     continue
   fi
@@ -122,7 +130,7 @@ for file in $new $others; do
   done
 done
 # The data of removed members stays in /var/lib/rediscue.
-for file in "/etc/rediscue/$name"/node-*.env "/etc/rediscue/$name"/sentinel-*.env; do
+for file in "/etc/rediscue/$name"/node-*.env "/etc/rediscue/$name"/sentinel-*.env "/etc/rediscue/$name/proxy.env"; do
   case "$own " in *"/${file##*/} "*) continue ;; esac
   if [ ! -f "$file" ]; then continue; fi
   member_of "$file"
@@ -143,3 +151,8 @@ for unit in "$name-agent.service" "$name-archive.service"; do
   rm "/etc/systemd/system/$unit"
 done
 install_agent
+if [ -f "/etc/rediscue/$name/proxy.env" ] && ! command -v haproxy > /dev/null; then
+  echo "The servers are installed, but port 16379 doesn't work yet: HAProxy is missing." >&2
+  echo "$name-proxy.service starts it as soon as you install it:" >&2
+  echo "  sudo $(if command -v dnf > /dev/null; then echo dnf; else echo apt-get; fi) install haproxy" >&2
+fi

@@ -37,33 +37,37 @@ SystemCallArchitectures=native
 SystemCallFilter=@system-service
 SystemCallFilter=~@privileged`;
 
+const descriptions = { node: 'Redis server %i', sentinel: 'Redis Sentinel %i', proxy: 'HAProxy to the primary' };
+
 interface Unit {
-  what: string;
-  script: string;
+  member: 'node' | 'sentinel' | 'proxy';
   memoryBytes: number;
 }
 
 /**
- * A template: `%i` is the member, `node-1`. systemd reads the passwords and keys, and only this service can see them.
+ * For servers and Sentinels, a template: `%i` is the member, `node-1`. systemd reads the passwords and keys, and only
+ * this service can see them.
  */
-export function unitText(deployment: Deployment, { what, script, memoryBytes }: Unit): string {
+export function unitText(deployment: Deployment, { member, memoryBytes }: Unit): string {
   const { name, tls } = deployment;
   const home = `/etc/rediscue/${name}`;
-  const credentials = [...secretFilesOf(deployment), ...(tls ? ['ca.crt', 'tls.crt', 'tls.key'] : [])];
+  const instance = member === 'proxy' ? member : '%i';
+  const certificates = member === 'proxy' ? ['ca.crt'] : ['ca.crt', 'tls.crt', 'tls.key'];
+  const credentials = [...secretFilesOf(deployment, member), ...(tls ? certificates : [])];
   return `\
 [Unit]
-Description=${what} %i of the stack ${name}
+Description=${descriptions[member]} of the stack ${name}
 Wants=network-online.target
 After=network-online.target
 StartLimitIntervalSec=0
 
 [Service]
 Type=exec
-ExecStart=/bin/sh ${home}/server/${script}
-EnvironmentFile=${home}/%i.env
+ExecStart=/bin/sh ${home}/server/start-${member}.sh
+EnvironmentFile=${home}/${instance}.env
 Environment=REDISCUE_CONFIG=${home}/server REDISCUE_SECRETS=%d REDISCUE_TLS=${tls ? '%d' : ''} \
-REDISCUE_DATA=/var/lib/rediscue/${name}/%i
-StateDirectory=rediscue/${name}/%i
+REDISCUE_DATA=/var/lib/rediscue/${name}/${instance}
+StateDirectory=rediscue/${name}/${instance}
 ${credentials.map((each) => `LoadCredential=${each}:${home}/secrets/${each}`).join('\n')}
 MemoryMax=${Math.floor(memoryBytes / 1024 ** 2)}M
 ${always}

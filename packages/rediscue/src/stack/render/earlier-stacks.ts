@@ -1,0 +1,114 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { StackSettings } from '../../config/schema/index.ts';
+import type { Deployment, Runner } from './deployment.ts';
+import type { Format, SecretReader } from './format.ts';
+import { formats } from './formats.ts';
+import { hasProxy } from './server/proxy.ts';
+import { recordName } from './write/plan.ts';
+
+interface Output {
+  format: Format;
+  folder: string;
+}
+
+interface RenderedStack {
+  runner: Runner;
+  proxy: boolean;
+}
+
+interface EarlierStacks {
+  /** The description, with what rediscue.yaml leaves to the rendered files: the proxy and the runner. */
+  deploymentFor(format: Format): Deployment;
+  /** Sentences about settings that the user may want. */
+  hintsFor(format: Format): string[];
+}
+
+/** Which of several rendered stacks is that of production, unless the app's settings say. */
+const preferred: readonly Runner[] = ['kubernetes', 'helm', 'compose', 'systemd'];
+
+const proxyHint =
+  "If your app knows only one URL, it won't follow a failover. To get an address that always leads to the primary, " +
+  'set stack.deploy.proxy to true in rediscue.yaml, and render again.';
+
+/** `settings`: the `stack:` section, if there is one. `outputs`: what is rendered now. */
+export function earlierStacks(
+  project: string,
+  described: Deployment,
+  settings: StackSettings | undefined,
+  outputs: readonly Output[],
+): EarlierStacks {
+  const stacksIn = (places: readonly Output[]) => places.flatMap((place) => stackIn(place, described));
+  const found = stacksIn([...outputs, ...placesIn(project)]);
+  const earlier = found.length > 0 ? found.some(({ proxy }) => proxy) : proxyInOtherFiles(project);
+  const chosen = settings?.deploy?.proxy;
+  const isPossible = described.sentinels > 0 && described.cloud === null;
+  const proxyOf = (stack: RenderedStack | undefined): boolean =>
+    isPossible && (chosen ?? stack?.proxy ?? earlier ?? settings === undefined);
+
+  const runners = [...outputs.flatMap(({ format }) => runnerOf(format) ?? []), ...found.map(({ runner }) => runner)];
+  const runner = [described.runner, ...preferred].find((each) => runners.includes(each)) ?? described.runner;
+  const stackOf = (format: Format): RenderedStack | undefined =>
+    format.stack === undefined
+      ? found.find((each) => each.runner === runner)
+      : stacksIn(outputs.filter((each) => each.format === format))[0];
+  return {
+    // The other formats deploy to where the app's settings say.
+    deploymentFor: (format) => ({
+      ...described,
+      ...(format.name === 'env' && { runner }),
+      proxy: proxyOf(stackOf(format)),
+    }),
+    hintsFor: (format) =>
+      isPossible && chosen === undefined && format.stack !== undefined && !proxyOf(stackOf(format)) ? [proxyHint] : [],
+  };
+}
+
+const runnerOf = ({ name, stack }: Format): Runner | undefined => stack && (name as Runner);
+
+function stackIn({ format, folder }: Output, deployment: Deployment): RenderedStack[] {
+  const [{ stack }, runner, existing] = [format, runnerOf(format), readerIn(folder)];
+  if (stack === undefined || runner === undefined || stack.earlier(existing, deployment) === null) return [];
+  return [{ runner, proxy: hasProxy(stack, existing) }];
+}
+
+/** The usual folders, then those that `--out` may have named. Deeper ones may belong to other projects. */
+function placesIn(project: string): Output[] {
+  const stacks = formats.filter(({ stack }) => stack !== undefined);
+  const top = foldersIn(project);
+  const rendered = [project, ...top, ...top.flatMap(foldersIn)].filter((each) => readerIn(each)(recordName) !== null);
+  return [
+    ...stacks.map((format) => ({ format, folder: join(project, format.folder) })),
+    ...rendered.flatMap((folder) => stacks.map((format) => ({ format, folder }))),
+  ];
+}
+
+function foldersIn(folder: string): string[] {
+  try {
+    return readdirSync(folder, { withFileTypes: true })
+      .filter((each) => each.isDirectory() && !/^(\.|node_modules$)/.test(each.name))
+      .map(({ name }) => join(folder, name))
+      .toSorted();
+  } catch {
+    return [];
+  }
+}
+
+/** Whether the app's environment or its pipeline was rendered for a proxy. Undefined if neither was rendered. */
+function proxyInOtherFiles(project: string): boolean | undefined {
+  const existing = readerIn(project);
+  if (existing(recordName)?.includes('".env.production"'))
+    return /^REDIS_URL=/m.test(existing('.env.production') ?? '');
+  return existing('.github/redis/compose.yaml')?.includes('start-proxy.sh');
+}
+
+/** A file that can't be read counts as missing. The plan says why. */
+export const readerIn =
+  (folder: string): SecretReader =>
+  (path) => {
+    try {
+      return readFileSync(join(folder, path), 'utf8');
+    } catch {
+      return null;
+    }
+  };
