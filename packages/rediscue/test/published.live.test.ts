@@ -1,10 +1,13 @@
 import { spawnSync } from 'node:child_process';
-import { existsSync } from 'node:fs';
+import { randomBytes } from 'node:crypto';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { freePort, nodeOf, projectFolder, startServer, World } from '../../../testbed/index.ts';
+import { Authority } from '../../../testbed/certificates.ts';
+import { freePort, nodeOf, projectFolder, startObjectStore, startServer, World } from '../../../testbed/index.ts';
 import { openStore } from '../src/watch/store/index.ts';
 import { rediscue, runCommand } from './run.ts';
+import { mailServer, password } from './watch/notices/mail-server.ts';
 
 /** The oldest that package.json allows, and the one that everything else is tested with. */
 const versions = [
@@ -50,8 +53,8 @@ for (const { version, node } of versions)
     const start = () => {
       const world = new World();
       const program = [node ?? '', installed];
-      const run = async (args: string[], folder = world.folder) => {
-        const { status, stdout, stderr } = await rediscue(world, args, { program, folder });
+      const run = async (args: string[], folder = world.folder, environment: Record<string, string> = {}) => {
+        const { status, stdout, stderr } = await rediscue(world, args, { program, folder, environment });
         expect({ args, stderr }).toEqual({ args, stderr: '' });
         return { status, stdout, json: () => JSON.parse(stdout) };
       };
@@ -97,6 +100,55 @@ for (const { version, node } of versions)
         status: 1,
         cause: 'config/localhost-in-container',
       });
+    });
+
+    it('sends a mail, with a login over STARTTLS', async () => {
+      const { world, run } = start();
+      await using _ = world;
+      const authority = new Authority(world);
+      const { certificate, key } = authority.issue('mail');
+      const files = { cert: readFileSync(certificate), key: readFileSync(key), disabledCommands: [] };
+      const { mails, settings } = await mailServer(world, files);
+      const channel = { service: 'email', ...settings, tls: true, username: 'redis', passwordEnv: 'MAIL_PASSWORD' };
+      const folder = projectFolder(world, { 'rediscue.yaml': JSON.stringify({ watch: { notify: [channel] } }) });
+      const environment = { MAIL_PASSWORD: password, NODE_EXTRA_CA_CERTS: authority.certificate };
+      expect(await run(['watch', 'test-alert'], folder, environment)).toMatchObject({ status: 0 });
+      expect(mails[0]).toEqual({ recipients: ['ops@example.com'], text: expect.stringMatching(/^Subject: /m) });
+    });
+
+    it('backs up to a bucket, and restores from it', async () => {
+      const { world, run } = start();
+      await using _ = world;
+      const bucket = await startObjectStore(world);
+      const environment = { ...bucket.environment, AWS_EC2_METADATA_DISABLED: 'true' };
+      const server = await startServer(world);
+      const url = `redis://127.0.0.1:${server.port}`;
+      // Enough for an upload in parts, also after compression.
+      for (let key = 0; key < 20; key++) await server.call('SET', `image:${key}`, randomBytes(1024 * 1024));
+      const digest = String(await server.call('DEBUG', 'DIGEST'));
+      const backup = (...args: string[]) =>
+        run(['backup', ...args, '--store', bucket.url, '--json'], world.folder, environment);
+      expect(await backup('create', url)).toMatchObject({ status: 0 });
+      expect(bucket.requests).toContainEqual(expect.stringMatching(/^POST /));
+      await server.call('FLUSHALL');
+      expect(await backup('restore', 'latest', '--to', url, '--no-backup', '--yes')).toMatchObject({ status: 0 });
+      expect(String(await server.call('DEBUG', 'DIGEST'))).toBe(digest);
+    });
+
+    it('backs up a server with TLS', async () => {
+      const { world, run } = start();
+      await using _ = world;
+      const authority = new Authority(world);
+      const { certificate, key } = authority.issue('redis');
+      const port = String(await freePort());
+      const config = { 'tls-port': port, 'tls-cert-file': certificate, 'tls-key-file': key, 'tls-auth-clients': 'no' };
+      const server = await startServer(world, { config });
+      // With TLS, a socket holds several pieces of such a snapshot at once. Node.js 26 returns one for each read.
+      await server.call('DEBUG', 'POPULATE', '20000', 'page', '200');
+      const environment = { NODE_EXTRA_CA_CERTS: authority.certificate };
+      const create = ['backup', 'create', `rediss://127.0.0.1:${port}`, '--json'];
+      expect(await run(create, world.folder, environment)).toMatchObject({ status: 0 });
+      expect(await run(['backup', 'verify', 'latest', '--json'])).toMatchObject({ status: 0 });
     });
 
     // The same programs from this checkout do it with this Node.js in other tests.

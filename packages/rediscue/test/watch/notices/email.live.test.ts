@@ -1,8 +1,6 @@
 import { readFileSync } from 'node:fs';
-import { text } from 'node:stream/consumers';
 import tls from 'node:tls';
 import * as fc from 'fast-check';
-import { SMTPServer, type SMTPServerOptions } from 'smtp-server';
 import { afterEach, expect, it } from 'vitest';
 import { Authority } from '../../../../../testbed/certificates.ts';
 import { eventually } from '../../../../../testbed/eventually.ts';
@@ -10,10 +8,10 @@ import { World } from '../../../../../testbed/world.ts';
 import { Notices } from '../../../src/watch/notices/queue.ts';
 import type { Service } from '../../../src/watch/notices/service.ts';
 import email from '../../../src/watch/notices/services/email.ts';
+import { mailServer, password } from './mail-server.ts';
 import { anyNotice, notice } from './notices.ts';
 
 const sending = { now: Date.now(), signal: new AbortController().signal };
-const password = 'p7Kx2mQz9Vt4';
 
 let world = new World();
 afterEach(async () => {
@@ -21,36 +19,11 @@ afterEach(async () => {
   world = new World();
 });
 
-/** A mail server that takes mail for example.com, from `redis` with its password where it offers a login. */
-async function mailServer(options: SMTPServerOptions = {}) {
-  const mails: { recipients: string[]; text: string }[] = [];
-  const server = new SMTPServer({
-    disabledCommands: ['AUTH', 'STARTTLS'],
-    size: 1_000_000,
-    onAuth: ({ username, password: given }, _, done) =>
-      username === 'redis' && given === password ? done(null, { user: username }) : done(new Error('Invalid login')),
-    onRcptTo: ({ address }, _, done) =>
-      address.endsWith('@example.com') ? done() : done(Object.assign(new Error('No such user'), { responseCode: 550 })),
-    onData: (stream, { envelope }, done) => {
-      void text(stream).then((mail) => {
-        mails.push({ recipients: envelope.rcptTo.map(({ address }) => address), text: mail });
-        done();
-      });
-    },
-    ...options,
-  });
-  server.on('error', () => undefined);
-  await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
-  world.defer(() => new Promise<void>((resolve) => server.close(resolve)));
-  const { port } = server.server.address() as { port: number };
-  return { mails, settings: { host: '127.0.0.1', port, from: 'Redis <redis@example.com>', to: ['ops@example.com'] } };
-}
-
 const send = (settings: Parameters<typeof email.send>[1], given = notice) =>
   email.send(email.message(given, null), settings, sending);
 
 it('sends a mail, in which texts are neither headers nor HTML', async () => {
-  const { mails, settings } = await mailServer();
+  const { mails, settings } = await mailServer(world);
   const headline = 'A\r\nBcc: all@example.com\r\n\r\n<b>küche</b> & "more"';
   expect(await send(settings, { ...notice, headline })).toEqual({ ok: true });
   const [mail] = mails;
@@ -74,7 +47,7 @@ it('never makes a mail that is too large', async () => {
 });
 
 it('reports recipients that are refused, and does not send again to the others', async () => {
-  const { mails, settings } = await mailServer();
+  const { mails, settings } = await mailServer(world);
   const delivery = await send({ ...settings, to: ['ops@example.com', 'nobody@elsewhere.example'] });
   expect(delivery).toEqual({ ok: false, why: 'it refuses 1 of the recipients', mayRetry: false });
   expect(mails).toHaveLength(1);
@@ -82,7 +55,7 @@ it('reports recipients that are refused, and does not send again to the others',
 
 it('sends the mail again to a recipient that was greylisted, and to no other', async () => {
   let isKnown = false;
-  const { mails, settings } = await mailServer({
+  const { mails, settings } = await mailServer(world, {
     onRcptTo: ({ address }, _, done) => {
       if (address !== 'new@example.com' || isKnown) return done();
       isKnown = true;
@@ -99,11 +72,11 @@ it('sends the mail again to a recipient that was greylisted, and to no other', a
 });
 
 it('tries again when the server is busy, and not when it refuses', async () => {
-  const busy = await mailServer({
+  const busy = await mailServer(world, {
     onMailFrom: (_, __, done) => done(Object.assign(new Error('Try again later'), { responseCode: 451 })),
   });
   expect(await send(busy.settings)).toMatchObject({ ok: false, mayRetry: true });
-  const { settings } = await mailServer();
+  const { settings } = await mailServer(world);
   expect(await send({ ...settings, to: 'nobody@elsewhere.example' })).toMatchObject({ ok: false, mayRetry: false });
 });
 
@@ -112,7 +85,7 @@ it('logs in over STARTTLS and TLS, and never without', async () => {
   const { certificate, key } = authority.issue('mail');
   const files = { cert: readFileSync(certificate), key: readFileSync(key), disabledCommands: [] };
   const login = { username: 'redis', password, tls: true };
-  const starttls = await mailServer(files);
+  const starttls = await mailServer(world, files);
   expect(await send({ ...starttls.settings, ...login })).toMatchObject({
     ok: false,
     why: expect.stringContaining('certificate'),
@@ -130,19 +103,19 @@ it('logs in over STARTTLS and TLS, and never without', async () => {
   });
   expect(JSON.stringify(refused)).not.toContain('k7Qz4m');
 
-  const plain = await mailServer({ disabledCommands: ['STARTTLS'], allowInsecureAuth: true });
+  const plain = await mailServer(world, { disabledCommands: ['STARTTLS'], allowInsecureAuth: true });
   expect(await send({ ...plain.settings, ...login })).toMatchObject({ ok: false });
   expect(plain.mails).toEqual([]);
 });
 
 it('says that nobody listens', async () => {
-  const { settings } = await mailServer();
+  const { settings } = await mailServer(world);
   await world.end();
   expect(await send(settings)).toMatchObject({ ok: false, mayRetry: true });
 });
 
 it('takes the port from a host that has one', async () => {
-  const { mails, settings } = await mailServer();
+  const { mails, settings } = await mailServer(world);
   const { port, ...rest } = settings;
   await send({ ...rest, host: `127.0.0.1:${port}` });
   expect(mails).toHaveLength(1);
