@@ -58,8 +58,16 @@ export function installServer() {
 export function installLibatomic() {
   const manager = managers.find(({ program, atomic }) => atomic && onPath(program));
   if (process.platform !== 'linux' || !manager) return;
-  const { status, stdout } = spawnSync('/sbin/ldconfig', ['-p'], { encoding: 'utf8' });
-  if (status === 0 && !stdout.includes('libatomic.so.1')) install(manager, manager.atomic);
+  // A user's PATH often lacks the folders of ldconfig.
+  const env = { ...process.env, PATH: [process.env.PATH, '/usr/sbin', '/sbin'].join(delimiter) };
+  const { status, stdout } = spawnSync('ldconfig', ['-p'], { encoding: 'utf8', env });
+  // The library may well be there, so this neither installs it nor stops the task.
+  if (status !== 0)
+    console.error(
+      "Can't check for libatomic, because `ldconfig -p` failed. If Node.js doesn't start, run this as root:\n\n" +
+        `    ${[manager.program, ...manager.install, ...manager.atomic].join(' ')}\n`,
+    );
+  else if (!stdout.includes('libatomic.so.1')) install(manager, manager.atomic);
 }
 
 /**
