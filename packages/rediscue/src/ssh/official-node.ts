@@ -10,7 +10,7 @@ import { withoutLogin } from '../common/url-login.ts';
 import { sshErrors } from './errors.ts';
 
 /**
- * The Node.js that we carry to other machines, in a bundle or by ssh. Later lines need libatomic, which many servers
+ * The Node.js that we carry to other machines, in a bundle or by ssh. Later lines need libatomic, which a server may
  * lack and only root can install.
  */
 export const nodeVersion = '24.24.1';
