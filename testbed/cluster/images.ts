@@ -35,6 +35,13 @@ export function redisImage(root: string, folder = ''): ImageSettings {
   };
 }
 
+/** Like the official image, with the HAProxy on the PATH. */
+export const haproxyImage: ImageBuilder = (root) => {
+  copyBusybox(rootIn(root, {}));
+  copyProgram(root, 'haproxy');
+  return { entrypoint: ['haproxy'], user: '99:99' };
+};
+
 /** With the official image's tools, and an entry point that also takes any other command. */
 export function fullRedisImage(root: string, folder = ''): ImageSettings {
   const settings = redisImage(root, folder);

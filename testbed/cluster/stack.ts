@@ -6,6 +6,7 @@ import type { IStatefulSet } from 'kubernetes-models/apps/v1/StatefulSet';
 import type { StackSettings } from '../../packages/rediscue/src/config/schema/index.ts';
 import type * as Render from '../../packages/rediscue/src/stack/render/index.ts';
 import { eventually } from '../eventually.ts';
+import { renderWithoutProxy } from '../one-url/earlier-release.ts';
 import { redisImage } from './images.ts';
 import type { ScenarioContext } from './scenario.ts';
 import { Writer } from './writer.ts';
@@ -62,11 +63,21 @@ export class Stack {
   /** Adds to the settings, and renders. Returns the commands that it prints. Throws when it refuses. */
   async render(changes: StackSettings = {}, ...flags: string[]): Promise<string[]> {
     const { cluster, world } = this.#context;
-    this.#settings = { ...this.#settings, ...changes, deploy: { ...this.#settings.deploy, ...changes.deploy } };
-    writeFileSync(join(world.folder, 'rediscue.yaml'), JSON.stringify({ stack: this.#settings }));
+    this.#describe(changes);
     const args = [join(checkout, 'packages/rediscue/bin/rediscue.js'), 'render', this.#format, '--json', ...flags];
     const { formats } = JSON.parse(await cluster.run(process.execPath, args, { cwd: world.folder }));
     return (formats as [{ next: string[] }])[0].next;
+  }
+
+  /** The same with release 0.5.0. */
+  renderWithoutProxy(changes: StackSettings): string[] {
+    this.#describe(changes);
+    return renderWithoutProxy(this.#context.world.folder, this.#format);
+  }
+
+  #describe(changes: StackSettings): void {
+    this.#settings = { ...this.#settings, ...changes, deploy: { ...this.#settings.deploy, ...changes.deploy } };
+    writeFileSync(join(this.#context.world.folder, 'rediscue.yaml'), JSON.stringify({ stack: this.#settings }));
   }
 
   /** The same with the oldest version, from the history of this checkout. */
@@ -194,9 +205,13 @@ export class Stack {
     this.#context.report(`${keys.length} writes acknowledged, none lost. Failed writes of each client: ${errors}`);
   }
 
+  /** The file only exists with TLS. */
+  get authority(): string {
+    return join(this.folder, this.#format === 'helm' ? 'certificate' : 'secrets', 'ca.crt');
+  }
+
   #tls(): Login['tls'] {
-    const file = join(this.folder, this.#format === 'helm' ? 'certificate' : 'secrets', 'ca.crt');
-    return existsSync(file) && { ca: readFileSync(file, 'utf8') };
+    return existsSync(this.authority) && { ca: readFileSync(this.authority, 'utf8') };
   }
 }
 

@@ -107,6 +107,13 @@ finish bitnami/redis latest "ENV PATH=/$home/bin:/usr/bin:/bin HOME=/ BITNAMI_AP
   "ENTRYPOINT [\"/$scripts/entrypoint.sh\"]" "CMD [\"/$scripts/run.sh\"]" 'EXPOSE 6379'
 docker tag bitnami/redis bitnamilegacy/redis
 
+# Debian's HAProxy, whatever the tag says.
+begin haproxy 99 99
+cp -an $parts/unpacked/usr/lib/*-linux-gnu /usr/lib
+install $parts/unpacked/usr/sbin/haproxy usr/local/bin
+libraries_of usr/local/bin/haproxy
+finish haproxy 'alpine 3.4.11-alpine' 'USER haproxy' 'CMD ["haproxy"]'
+
 begin node 1000 1000
 add /usr/bin/install /usr/local/bin/node
 cp -a --parents /usr/local/bin/np[mx] /usr/local/lib/node_modules/npm .

@@ -29,11 +29,15 @@ fetch_valkey() {
   apt-get "${backports[@]}" download valkey-server valkey-tools
 }
 
-# OpenSSH, with what it needs beside the guest's packages.
-fetch_openssh() {
+fetch_openssh() { fetch_packages openssh-server; }
+# With what its trial needs.
+fetch_haproxy() { fetch_packages haproxy python3-redis iptables; }
+
+# These packages, with what they need beside the guest's.
+fetch_packages() {
   mkdir -p "$TMPDIR/archives/partial"
   apt_get -o Dir::State::status="$folder/../systemd/root/var/lib/dpkg/status" -o Dir::Cache="$TMPDIR" \
-    -o Dir::State::extended_states="$TMPDIR/states" install -y --download-only --no-install-recommends openssh-server
+    -o Dir::State::extended_states="$TMPDIR/states" install -y --download-only --no-install-recommends "$@"
   mv "$TMPDIR"/archives/*.deb "$folder"
 }
 
@@ -61,7 +65,7 @@ fetch_images() {
   gcc -shared -fPIC -nostdlib -o "$parts/redisbloom.so" "$parts/module.c"
   cd "$TMPDIR"
   apt_get download dumb-init
-  for package in ./*.deb "$folder"/../valkey/*.deb; do dpkg -x "$package" "$parts/unpacked"; done
+  for package in ./*.deb "$folder"/../{valkey,haproxy}/*.deb; do dpkg -x "$package" "$parts/unpacked"; done
 }
 
 copy_with_node() {
@@ -85,7 +89,7 @@ guest() {
 
   echo "${HOSTS_ROW:-}" >"$root/opt/hosts/row"
   echo "${HOSTS_SEED:-0}" >"$root/opt/hosts/seed"
-  for name in valkey openssh; do install -Dm 644 -t "$root/opt/hosts/$name" "$1"/../$name/*.deb; done
+  for name in valkey openssh haproxy; do install -Dm 644 -t "$root/opt/hosts/$name" "$1"/../$name/*.deb; done
   for script in "${@:2}"; do
     boot=$((boot + 1))
     install -Dt "$root/opt/hosts/$boot" "$script"

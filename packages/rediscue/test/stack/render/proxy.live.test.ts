@@ -1,4 +1,5 @@
 import { readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { createConnection } from 'node:net';
 import { Redis } from 'ioredis';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { can, eventually, World } from '../../../../../testbed/index.ts';
@@ -99,6 +100,21 @@ describe.skipIf(!can('haproxy')).each([false, true])('the proxy of a rendered st
     await settled();
   });
 
+  test('what a client sends while the primary is dead does not reach that server when it is back', async () => {
+    const former = primary();
+    await former.crash();
+    const socket = createConnection(proxy.port, '127.0.0.1').on('error', () => undefined);
+    const replies: string[] = [];
+    socket.on('data', (data) => replies.push(data.toString())).write('PING\r\n');
+    world.defer(() => socket.destroy());
+    proxy.log = '';
+    await proxy.says(`primary/${former.address} is DOWN`);
+    await former.start();
+    await eventually('the client is disconnected', () => socket.readableEnded || socket.destroyed);
+    expect(replies).toEqual([]);
+    await settled();
+  });
+
   test('one Sentinel that names another server changes nothing', async () => {
     const { client, seen } = await connect();
     const [odd] = stack.sentinels as [Member];
@@ -129,7 +145,8 @@ describe.skipIf(!can('haproxy')).each([false, true])('the proxy of a rendered st
     await last.crash();
     await eventually('the client is disconnected', () => seen.closed > 0);
     expect(await statusOf(proxy)).toBe(503);
-    // The servers still call one of them the primary.
+    await proxy.says("backend 'sentinel-3' has no server");
+    // One Sentinel is no majority, although a server agrees with it.
     await first.start();
     await proxy.says(`sentinel-1/${first.address}-slow is UP`);
     expect(proxy.ask('app', 'PING')).toBe('');

@@ -123,6 +123,8 @@ listen primary
   timeout server-fin 30s
   # Clients wait here for a primary, because one that is refused pauses longer and longer before its next try.
   retries 10
+  # They stop waiting for a server that goes DOWN, and what they have sent is dropped.
+  option abortonclose
   tcp-request inspect-delay 500ms
   tcp-request content accept if { var(proc.primary) -m found } || WAIT_END
   # With weight 0, a server gets no client unless it is named here.

@@ -1,0 +1,3 @@
+import { oneUrlBy } from '../one-url.ts';
+
+export default oneUrlBy('helm', true);
