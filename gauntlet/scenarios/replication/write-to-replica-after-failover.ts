@@ -21,7 +21,7 @@ export default scenario({
       targets: [`redis://:${password}@127.0.0.1:${group.primary.port}`],
       expect: {
         root: 'replication/write-to-replica',
-        says: [`127.0.0.1:${replica?.port}`],
+        says: [`127.0.0.1:${replica?.port}`, 'Sentinel mode', `127.0.0.1:${group.sentinels[0]?.port}`, 'mymaster'],
         never: ['replication/split-brain', 'replication/link-down'],
       },
       healed: { targets: [group.target('mymaster', password)] },

@@ -18,7 +18,7 @@ export default scenario({
       env: { REDIS_URL: `redis://:${password}@127.0.0.1:${group.sentinels[0]?.port}/0` },
       expect: {
         root: 'sentinel/asked-as-redis',
-        says: [`127.0.0.1:${group.sentinels[0]?.port}`, 'mymaster', String(group.primary.port)],
+        says: [`127.0.0.1:${group.sentinels[0]?.port}`, 'mymaster', 'Sentinel mode'],
         never: ['security/open-to-the-world', 'network/not-redis'],
       },
     };

@@ -342,6 +342,8 @@ export const OwnStackFact = z.object({
   host: z.string(),
   /** Of its servers and Sentinels. */
   ports: z.array(z.number()),
+  /** Its proxy, if the primary has answered through it. */
+  proxy: z.object({ port: z.number(), primaryPort: z.number() }).optional(),
   /** False after `rediscue down`. */
   isWanted: z.boolean(),
   isSupervised: z.boolean(),

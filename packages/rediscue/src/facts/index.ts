@@ -16,6 +16,7 @@ import { ObservedFact } from './observed.ts';
 import * as place from './place.ts';
 import * as project from './project.ts';
 import { QueuesFact, SchedulesFact } from './queues.ts';
+import { RenderedStackFact } from './rendered-stack.ts';
 import { RunningAppsFact } from './running-apps.ts';
 import { UnfinishedRunsFact } from './runs.ts';
 import * as server from './server.ts';
@@ -27,6 +28,7 @@ import { RivalsFact, TargetFact } from './target.ts';
 import { TrafficFact } from './traffic.ts';
 import { SocketFact, UnitFact } from './unit.ts';
 import { WaitsFact } from './waits.ts';
+import { WatchersFact } from './watchers.ts';
 import * as wire from './wire.ts';
 import { factWithoutTokens } from './without-tokens.ts';
 
@@ -64,6 +66,7 @@ export const factSchemas = {
   cluster: server.ClusterFact,
   clusterViews: server.ClusterViewsFact,
   sentinel: server.SentinelFact,
+  watchers: WatchersFact,
   process: host.ProcessFact,
   listeners: host.ListenersFact,
   configFile: host.ConfigFileFact,
@@ -76,6 +79,7 @@ export const factSchemas = {
   unit: UnitFact,
   socket: SocketFact,
   ownStack: host.OwnStackFact,
+  renderedStack: RenderedStackFact,
   containers: ContainerFact,
   elsewhere: host.ElsewhereFact,
   localReplicas: host.LocalReplicasFact,

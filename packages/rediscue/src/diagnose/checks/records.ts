@@ -7,7 +7,9 @@ import type { Records } from '../sources/index.ts';
 export async function addRecords(facts: Facts, records: Records): Promise<void> {
   const { ownStack, switchedOff, unfinishedRuns, history } = records;
   const [backups, otherStores] = [await records.backups, await records.otherStores];
-  addFact(facts, 'ownStack', thisMachine, ownStack?.fact);
+  const { at, primary } = ownStack?.proxy ?? {};
+  const proxy = at && primary && { proxy: { port: at.port, primaryPort: primary.port } };
+  addFact(facts, 'ownStack', thisMachine, ownStack ? { ...ownStack.fact, ...proxy } : undefined);
   addFact(facts, 'backups', thisMachine, backups);
   addFact(facts, 'otherStores', thisMachine, otherStores);
   addFact(facts, 'switchedOff', thisMachine, switchedOff);

@@ -6,6 +6,7 @@ import type { CompareReadings, HostProbe, ReachedServer } from '../sources/probe
 import type { Consumers } from '../sources/probes/machine.ts';
 import { probeServer } from '../sources/probes/server/index.ts';
 import { noteStall, provesNothing } from '../sources/probes/stall.ts';
+import { probeWatchers } from '../sources/probes/watchers.ts';
 import { probeWire } from '../sources/probes/wire/index.ts';
 import { answerMs } from '../sources/probes/wire/stage.ts';
 import { recordApplicationView } from './from-app.ts';
@@ -127,7 +128,7 @@ async function inspect(
     if (isAsked) await Promise.race([asking, context.known('info', endpoint.subject, target.fact.name, 100)]);
     const tick = context.clock.tick();
     const [, , seen] = await Promise.all([
-      asking,
+      asking.then(() => (isAsked && !isShadow ? probeWatchers(endpoint, target, context) : undefined)),
       isShadow || isElsewhere ? undefined : probeMachine(endpoint, target, reached, context),
       isShadow || isAbsent ? [] : seenByApplication(endpoint, target, consumers, reached, context),
     ]);
@@ -189,10 +190,16 @@ export async function checkInPlace(
 const probeMachine: HostProbe = async (...asked) => {
   const [{ subject }, { fact }, { speaks }, context] = asked;
   if (context.get('connect', subject, fact.name)?.whyElsewhere !== undefined) return;
-  const { probeElsewhere, probeHost, probeIdentity, probeInside, probeLocalReplicas, probeRuntime } = await import(
-    '../sources/probes/machine.ts'
-  );
-  await probeIdentity(...asked);
+  const {
+    probeElsewhere,
+    probeHost,
+    probeIdentity,
+    probeInside,
+    probeLocalReplicas,
+    probeRenderedUnits,
+    probeRuntime,
+  } = await import('../sources/probes/machine.ts');
+  await Promise.all([probeIdentity(...asked), probeRenderedUnits(...asked)]);
   const runtime = probeRuntime(...asked);
   if (speaks === 'nothing') await runtime;
   await Promise.all([runtime, probeHost(...asked)]);

@@ -1,5 +1,6 @@
 // The evidence of a diagnosis, apart from the project's files and this machine. Each source is a value.
 
+import type { Address } from '../../common/address.ts';
 import { signalWithin } from '../../common/deadline.ts';
 import type { HistoryFact } from '../../facts/harm.ts';
 import type {
@@ -40,7 +41,7 @@ type AskClouds = (hosts: readonly string[]) => Promise<{ fact: CloudFact; logs: 
 
 /** What Rediscue's other commands know about the project. */
 export interface Records {
-  ownStack?: { fact: OwnStackFact } | null;
+  ownStack?: { fact: OwnStackFact; proxy?: { at: Address; primary: Address | null } | null } | null;
   /** The state of the project's backup store. It is read concurrently, with its own timeout. */
   backups?: Promise<BackupsFact>;
   /** The same for its other stores. */

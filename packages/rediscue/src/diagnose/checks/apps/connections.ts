@@ -60,7 +60,8 @@ function byClientLists({ network }: SurveyedApp, facts: readonly Fact[]): Connec
       (each) => each.subject === subject && each.data.containers.some(({ part }) => part === 'server'),
     ),
   );
-  const isKnown = network.length > 0 && lists.length > 0 && isComplete && areInContainers;
+  const hasProxy = factsOf(facts, 'renderedStack').some(({ data }) => data.isProxy);
+  const isKnown = !hasProxy && network.length > 0 && lists.length > 0 && isComplete && areInContainers;
   return found.length > 0 || isKnown ? found.slice(0, maxConnections) : null;
 }
 

@@ -66,6 +66,7 @@ const rows = {
   },
   'network/not-redis': { severity: 'critical', urgency: 'now', effect: 'fails', failsProbe: true },
   'network/dead-forwarder': { severity: 'critical', urgency: 'now', effect: 'fails', failsProbe: true },
+  'network/proxy-down': { severity: 'critical', urgency: 'now', effect: 'fails', failsProbe: true },
   'network/port-taken': { severity: 'critical', urgency: 'now', effect: 'fails', failsProbe: true },
   'network/two-servers': { severity: 'critical', urgency: 'now', effect: 'fails', failsProbe: true },
   'network/connection-limit': {

@@ -10,7 +10,7 @@ import { appsBehind, sendsCommands } from '../causes/app/app-clients.ts';
 import { servedOf, stateOf, stopsApp } from '../causes/app/health-checks.ts';
 import { sourceOfPart } from '../causes/declared/places.ts';
 import { harmAt } from '../causes/harm/account.ts';
-import { cutOff, isTargetReachedInPlace, syncStage } from '../causes/live/index.ts';
+import { cutOff, isStoppedProxy, isTargetReachedInPlace, syncStage } from '../causes/live/index.ts';
 import { isOverLimit, whyNothing } from '../causes/memory/at-limit.ts';
 import { failure } from '../causes/persistence/save-fault.ts';
 import type { EndpointView, TargetView } from '../causes/view.ts';
@@ -92,6 +92,7 @@ function resultOf(target: TargetView, app: SurveyedApp | undefined): Omit<Sighti
   if (doubt?.kind === 'wrong-place') return { ...unknown, reason: doubt.kind };
   if (doubt) return { ...unknown, reason: doubt.kind === 'elsewhere' && !isDefault(target) ? 'unused' : 'doubt' };
   if (app && staysInContainer(app, target)) return { state: 'fails', stage: 'connection', witness: 'probe' };
+  if (target.entries.some(isStoppedProxy)) return { state: 'fails', stage: 'connection', witness: 'probe' };
   if (tookOtherWay(target)) return { ...unknown, reason: 'not-checked' };
   const state = wasContacted(target) && !worksWithoutPassword(target) ? stateOf(target) : 'unknown';
   const refusal = state === 'healthy' && refusalOf(target);

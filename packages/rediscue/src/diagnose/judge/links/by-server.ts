@@ -4,9 +4,17 @@ import { isLoopback } from '../../../common/own-machine.ts';
 import { isSetUpCommand } from '../../../facts/connection-state.ts';
 import type { Difference, RunningApp } from '../../../facts/running-apps.ts';
 import type { SurveyedApp } from '../../../facts/surveyed-app.ts';
-import { type Client, clientsAt, hasRun, isLoggedIn, isPastGreeting } from '../causes/app/app-clients.ts';
+import {
+  type Client,
+  clientsAt,
+  clientsOfProxy,
+  hasRun,
+  isLoggedIn,
+  isPastGreeting,
+  wasEverRefused,
+} from '../causes/app/app-clients.ts';
 import { harmAt } from '../causes/harm/account.ts';
-import { callsOf } from '../causes/live/index.ts';
+import { callsOf, proxyAt } from '../causes/live/index.ts';
 import type { EndpointView, TargetView } from '../causes/view.ts';
 import type { LinkedApp } from './apps.ts';
 import type { Sighting } from './sighting.ts';
@@ -78,7 +86,8 @@ const justNowSeconds = 2;
 
 /** Redis keeps refusing a client, and nothing shows whether that is this app. */
 function mayBeRefused({ network }: SurveyedApp, own: readonly Client[], at: EndpointView): boolean {
-  const isOfApp = (host: string) => (network.length === 0 ? isLoopback(host) : network.includes(host));
+  const isOfApp = (host: string) =>
+    (network.length === 0 ? isLoopback(host) : network.includes(host)) || proxyAt(at)?.hosts.includes(host);
   return harmAt(at).some(({ kind, reason = '', isOngoing, severity, ageSeconds = Number.NaN, clients = [] }) => {
     const hasGotIn = own.some((each) => isPastGreeting(each) && each.ageSeconds <= ageSeconds + 1);
     if (kind === 'logins-refused') return ageSeconds < justNowSeconds && clients.some(isOfApp) && !hasGotIn;
@@ -86,6 +95,13 @@ function mayBeRefused({ network }: SurveyedApp, own: readonly Client[], at: Endp
     return kind === 'commands-refused' && isOngoing && severity === undefined && inWindow >= manyRefusals;
   });
 }
+
+/** Behind a proxy, any connection may be the app's. This one sends commands, and hasn't logged in. */
+const isLockedOutBehindProxy = (at: EndpointView): boolean =>
+  at.info('errorstat_NOAUTH') !== undefined &&
+  clientsOfProxy(at).some(
+    (each) => isPastGreeting(each) && !isLoggedIn(each) && wasEverRefused(each.command.toLowerCase(), at),
+  );
 
 /** Redis keeps refusing logins from the app's own address, and has no connection of it that works. */
 function refusedLogin(app: SurveyedApp, clients: readonly Client[], at: EndpointView): string | undefined {
@@ -114,7 +130,7 @@ export function byServer({ seen, process, targets }: LinkedApp, target: TargetVi
     if (refused) return mayAccuse ? { ...refusal, client: refused, quote: 'WRONGPASS' } : [];
     if (process && differences.some((each) => isLoginRefused(process, each, at)))
       return { ...refusal, client: process.connections[0]?.from ?? seen.name, quote: 'WRONGPASS' };
-    if (mayAccuse && targets.includes(target) && mayBeRefused(seen, clients, at))
+    if (mayAccuse && targets.includes(target) && (mayBeRefused(seen, clients, at) || isLockedOutBehindProxy(at)))
       return { witness: 'server', state: 'unknown', stage: 'login', reason: 'refusals', target };
     const served = clients
       .filter((each) => isPastGreeting(each) && hasRun(each, at))

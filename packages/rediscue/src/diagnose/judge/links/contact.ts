@@ -1,5 +1,5 @@
 import { addressText } from '../../../common/address.ts';
-import { isDown, serverContainer } from '../causes/live/index.ts';
+import { isDown, isStoppedProxy, serverContainer } from '../causes/live/index.ts';
 import type { EndpointView, TargetView } from '../causes/view.ts';
 
 /** The application is configured to run without it. */
@@ -12,7 +12,9 @@ export const wasContacted = ({ consumers, outside, entries, endpoints }: TargetV
   // A named server in a cluster that we may not reach.
   !(consumers.length === 0 && entries.length === 0 && endpoints.some((at) => at.get('appPods'))) &&
   !(entries.length > 0 && entries.every((at) => at.get('auth')?.outcome === 'withheld')) &&
-  (consumers.length === 0 || consumers.some(({ looked }) => looked !== 'not' && looked !== 'absent'));
+  (consumers.length === 0 ||
+    entries.some(isStoppedProxy) ||
+    consumers.some(({ looked }) => looked !== 'not' && looked !== 'absent'));
 
 /** The server took the login, or needs none. */
 export function answers(at: EndpointView): boolean {
@@ -24,7 +26,7 @@ export function answers(at: EndpointView): boolean {
 
 /** A server is known to belong at this address, and it doesn't run. */
 export const isKnownDown = (at: EndpointView): boolean =>
-  isDown(at) && (serverContainer(at) !== undefined || (at.get('expected')?.by.length ?? 0) > 0);
+  isStoppedProxy(at) || (isDown(at) && (serverContainer(at) !== undefined || (at.get('expected')?.by.length ?? 0) > 0));
 
 const withOneLoopback = (address: string): string => address.replace(/^(?:127\.0\.0\.1|\[?::1\]?)(?=:|$)/, 'localhost');
 

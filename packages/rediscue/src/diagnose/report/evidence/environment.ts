@@ -60,6 +60,13 @@ export const environment = {
   socket: ({ user, obstacle }) => `for ${user}: ${obstacle ? `${obstacle.at} is ${obstacle.kind}` : 'open'}`,
   ownStack: ({ host, ports, isWanted, isSupervised }) =>
     `your stack on ${host}, ports ${ports.join(', ')}: ${isSupervised ? 'supervised' : unsupervised(isWanted)}`,
+  renderedStack: ({ runner, proxy }) =>
+    list([
+      `a rendered stack (${runner})`,
+      proxy ? `proxy ${proxy.name}: ${proxy.state}` : 'no proxy',
+      proxy?.primary !== undefined && `leads to ${proxy.primary ?? 'no primary'}`,
+    ]),
+  watchers: ({ sentinels }) => `Sentinels are connected${sentinels.length > 0 ? `: ${sentinels.join(', ')}` : ''}`,
   expected: (data) => list(data.by.map(({ kind, place: at }) => `${kind} ${place(at)}`)),
   program: (data) =>
     list([

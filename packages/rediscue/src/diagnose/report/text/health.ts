@@ -46,6 +46,7 @@ function listOf(report: Report, target: string): Row[] {
   const at = chief(endpoints);
   const rows: [string, string | undefined][] = [
     [labelOf(report, target), `${target}${source?.kind === 'environment' ? ' (environment)' : place}`],
+    ['Proxy', at && proxyOf(at)],
     ['Server', at && identity(at)],
     ['Kind', at && kindOf(at)],
     ['Servers', endpoints.length > 1 ? `${endpoints.length} checked` : undefined],
@@ -62,7 +63,9 @@ function listOf(report: Report, target: string): Row[] {
 function linesOf(report: Report, width: number): string[] {
   const rows = report.targets.map(({ name, looked }) => {
     const at = looked ? chief(endpointsOf(report, name)) : undefined;
-    const measured = looked ? [at && identity(at), at && ping(report, at)].filter(Boolean).join(', ') : 'not checked';
+    const measured = looked
+      ? [at && proxyOf(at) && 'proxy', at && identity(at), at && ping(report, at)].filter(Boolean).join(', ')
+      : 'not checked';
     const state = isSwitchedOff(report, name) ? 'switched off' : measured;
     const stalls = unclearStalls(report, distinctServers(endpointsOf(report, name)));
     return [labelOf(report, name), clean(name), clean(state), stalls] as const;
@@ -104,6 +107,12 @@ function identity(at: EndpointFacts): string | undefined {
     ...(role === undefined ? [] : [`${role}${at.info('redis_mode') === 'cluster' ? ' in a cluster' : ''}`]),
     ...(uptime === undefined ? [] : [`up ${age(uptime)}`]),
   ].join(', ');
+}
+
+function proxyOf(at: EndpointFacts): string | undefined {
+  const { isProxy, proxy } = at.get('renderedStack') ?? {};
+  if (!isProxy || !proxy) return undefined;
+  return `${proxy.name}, leads to ${proxy.primary ?? 'the server that the Sentinels name'}`;
 }
 
 /** Only where it isn't an ordinary Redis or Valkey. */

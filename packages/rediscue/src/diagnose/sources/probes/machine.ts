@@ -8,6 +8,7 @@ export { type Consumers, probeFromContainers, type SeenFrom } from './from-conta
 export { probeSharedSocket } from './from-container/shared-socket.ts';
 export { probeHost } from './host/index.ts';
 export { probeIdentity } from './identity/probe.ts';
+export { probeRenderedUnits } from './rendered/systemd.ts';
 export { findRoute, isHeldByOthers, openEngines, probeRuntime, runningServices } from './runtime/index.ts';
 export { findNeighbour } from './runtime/neighbour.ts';
 export { throughEngine } from './runtime/own-container.ts';

@@ -1,9 +1,9 @@
 import { join } from 'node:path/posix';
-import { parseAddress } from '../../../../common/address.ts';
+import { clientHost, parseAddress } from '../../../../common/address.ts';
 import type { SurveyedApp } from '../../../../facts/surveyed-app.ts';
 import { containerOf } from '../declared/seen-working.ts';
 import type { EndpointView, TargetView } from '../define.ts';
-import { isConnected, needsPassword } from '../live/index.ts';
+import { isConnected, needsPassword, proxyAt } from '../live/index.ts';
 
 export type Client = NonNullable<ReturnType<typeof entriesOf>>[number];
 
@@ -19,6 +19,13 @@ export const clientsAt = ({ connections, network }: SurveyedApp, at: EndpointVie
 
 export const clientsOf = (app: SurveyedApp, targets: readonly TargetView[]): Client[] =>
   targets.flatMap(({ endpoints }) => endpoints.flatMap((at) => clientsAt(app, at)));
+
+/** The connections that may come through the proxy at this address. Any of them may be an app's. */
+export const clientsOfProxy = (at: EndpointView): Client[] =>
+  (entriesOf(at) ?? []).filter(
+    ({ address, name, flags }) =>
+      proxyAt(at)?.hosts.includes(clientHost(address)) && !name.startsWith('sentinel-') && !/[SM]/.test(flags),
+  );
 
 /** Whether it has a connection to one of them. Undefined: that can't be seen. */
 export function isConnectedTo(app: SurveyedApp, targets: readonly TargetView[]): boolean | undefined {

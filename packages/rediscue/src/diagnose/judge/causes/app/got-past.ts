@@ -5,7 +5,16 @@ import { dueIntervals } from '../../../../redis/errors/read/interval.ts';
 import { saysNotConnectedYet } from '../../../../redis/errors/table/clients.ts';
 import { errorRow } from '../../../../redis/errors/table/index.ts';
 import type { EndpointView, ProjectView, TargetView } from '../define.ts';
-import { type Client, clientsAt, clientsOf, hasRun, isConnectedTo, isLoggedIn, isPastGreeting } from './app-clients.ts';
+import {
+  type Client,
+  clientsAt,
+  clientsOf,
+  clientsOfProxy,
+  hasRun,
+  isConnectedTo,
+  isLoggedIn,
+  isPastGreeting,
+} from './app-clients.ts';
 import { ageOf, isOfConnection, isOfEarlierRun, mayPass, type ReadError, timeOf } from './error-kinds.ts';
 import { stateOf } from './health-checks.ts';
 
@@ -22,6 +31,15 @@ function hasConnectedSince(error: ReadError, clients: readonly Client[], ageMs: 
   const isGroup = error.targets.some(({ declared }) => declared?.kind === 'sentinel' || declared?.kind === 'cluster');
   // An older connection doesn't show that a new one works. Behind a NAT, their age isn't known.
   return ageMs > retryMs && (clients.length === 0 || (isGroup && (missesServer(error) || isOfWaiting(error))));
+}
+
+/** The app is connected to a proxy, and all connections through it are newer than the error. So its own is. */
+function isNewBehindProxy(error: ReadError, ageMs: number): boolean {
+  const entries = error.targets.flatMap((target) => target.entries);
+  const isNew = (client: Client) => client.ageSeconds * 1000 < ageMs + 1000;
+  const areNew = (clients: Client[]) => clients.length > 0 && clients.every(isNew);
+  const wasGone = missesServer(error) || isOfWaiting(error);
+  return wasGone && entries.length > 0 && entries.every((at) => areNew(clientsOfProxy(at)));
 }
 
 const isOfWaiting = ({ row }: ReadError): boolean => /connect-timeout|resolver-silent|\/lost/.test(row.id);
@@ -57,6 +75,7 @@ export function hasGotPast(error: ReadError, project: ProjectView): boolean {
   const clients = clientsOf(app, targets);
   if (row.class === 'login') return clients.some((each) => hasLoggedInSince(each, ageMs));
   if (app.state === 'running' && isOfEarlierRun(error)) return mayPass(row);
+  if (isOfConnection(row) && isNewBehindProxy(error, ageMs)) return true;
   if (isOfConnection(row)) return hasConnectedSince(error, clients, ageMs) || hasBecomeReady(error, ageMs);
   return ofAllClients.test(event.kind) && ageMs > Math.max(minuteMs, dueIntervals * (event.everyMs ?? 0));
 }

@@ -13,7 +13,9 @@ import {
   runningContainer,
   serverContainer,
 } from '../live/containers.ts';
+import { proxyAt } from '../live/proxy.ts';
 import { hostOf, isSocket, portOf } from '../live/reach.ts';
+import { twinsOf } from '../live/topology.ts';
 import { withSharedRestarts } from './shared-units.ts';
 
 export type { Action, Edit, Step };
@@ -180,6 +182,9 @@ function namedAdmin(at: EndpointView, user: string | null, isRefused: boolean): 
 
 /** How to reach the server from here. `admin`: for commands that an application's own user should not have. */
 export function serverAt(at: EndpointView, as: 'application' | 'admin' = 'application'): ServerAddress {
+  // A proxy's pod has no client. The replicas name the same server by its own address.
+  const own = proxyAt(at) && at.get('kubernetes') && twinsOf(at).find((each) => !each.isEntry);
+  if (own) return serverAt(own, as);
   const { declared } = at.target;
   const user = declared?.username ?? null;
   // A password that the server refuses opens nothing.

@@ -157,6 +157,7 @@ import networkNothingListening from '../network/nothing-listening.ts';
 import networkPortNotPublished from '../network/port-not-published.ts';
 import networkPortTaken from '../network/port-taken.ts';
 import networkProtectedMode from '../network/protected-mode.ts';
+import networkProxyDown from '../network/proxy-down.ts';
 import networkResolverUnreachable from '../network/resolver-unreachable.ts';
 import networkSlowPath from '../network/slow-path.ts';
 import networkSubscriberDropped from '../network/subscriber-dropped.ts';
@@ -291,6 +292,7 @@ export const causes: readonly Cause[] = [
   networkProtectedMode as Cause<Scope>,
   networkNotRedis as Cause<Scope>,
   networkDeadForwarder as Cause<Scope>,
+  networkProxyDown as Cause<Scope>,
   networkPortTaken as Cause<Scope>,
   networkTwoServers as Cause<Scope>,
   networkConnectionLimit as Cause<Scope>,

@@ -5,7 +5,7 @@ import { errorCounts } from '../../../../facts/error-counts.ts';
 import { type Failure, failuresIn } from '../../../../facts/failures.ts';
 import type { EndpointView } from '../define.ts';
 import { type Action, administer, call, fix, showKeys, showTraffic } from '../fixes/index.ts';
-import { appsBy, appText, callsOf } from '../live/index.ts';
+import { appsBy, appText, callsOf, isWatched } from '../live/index.ts';
 import { isDrillRunning, withoutDrills } from './drills.ts';
 import { type HarmLine, isFew, whenText } from './line.ts';
 import { type RefusedTest, refusedTest } from './refused-test.ts';
@@ -23,10 +23,11 @@ const states: Readonly<Record<string, { why: string; next(at: EndpointView): Act
 };
 
 /** After a failover, clients stay connected to the old primary. */
-const toPrimary = (at: EndpointView): string =>
-  at.info('master_host') === undefined
-    ? 'See who uses it'
-    : `Writers must reconnect to the primary, ${at.info('master_host')} port ${at.info('master_port')}. Find them`;
+function toPrimary(at: EndpointView): string {
+  if (at.info('master_host') === undefined) return 'See who uses it';
+  if (isWatched(at)) return 'Writers must follow the Sentinels to the primary. Find them';
+  return `Writers must reconnect to the primary, ${at.info('master_host')} port ${at.info('master_port')}. Find them`;
+}
 
 const mistakes: Readonly<Record<string, string>> = {
   NOAUTH: 'no password',

@@ -1,6 +1,7 @@
 import type { FactData } from '../../../../facts/index.ts';
 import type { EndpointView, TargetView } from '../define.ts';
 import type { Container } from './containers.ts';
+import { isBehindProxy } from './proxy.ts';
 
 /** An app in a cluster, with the place of its namespace. */
 export type PodApp = FactData<'appPods'>['apps'][number] & { context: string; namespace: string };
@@ -19,8 +20,9 @@ export const hasNoReadyPod = (at: EndpointView): boolean =>
   at.get('kubernetes')?.pods.every(({ ready }) => !ready) === true;
 
 /** Whether a server of the target has a client at one of these addresses. Undefined: no server lists its clients. */
-export function isConnected({ endpoints }: TargetView, addresses: readonly string[]): boolean | undefined {
-  const lists = endpoints.flatMap((at) => at.value('clients') ?? []);
+export function isConnected(target: TargetView, addresses: readonly string[]): boolean | undefined {
+  if (isBehindProxy(target)) return undefined;
+  const lists = target.endpoints.flatMap((at) => at.value('clients') ?? []);
   if (lists.length === 0) return undefined;
   return lists.some(({ byAddress }) => byAddress.some(({ address }) => addresses.includes(address)));
 }

@@ -1,8 +1,10 @@
 // A Service sends each connection to any of its pods, so all of them have to be the same to a client.
+
 import { sourceOfPart, sourceText } from '../declared/places.ts';
 import type { CauseFinding, EndpointView } from '../define.ts';
 import { type Action, correct, edit, fix, kubectlStep, losingData, setInPods } from '../fixes/index.ts';
 import { hostOf, podAppsOf, workloadText } from '../live/index.ts';
+import { useProxy } from './follow-failovers.ts';
 
 const withRole = (at: EndpointView, wanted: 'primary' | 'replica'): string[] =>
   (at.isEntry ? (at.get('kubernetes')?.pods ?? []) : []).filter(({ role }) => role === wanted).map(({ name }) => name);
@@ -64,6 +66,7 @@ export function replicasBehindService(at: EndpointView): CauseFinding | null {
     why: `the Service ${service.name} also selects replicas`,
     evidence: ['kubernetes', 'target'],
     remedies:
+      useProxy(at, undefined) ??
       useSentinels(at) ??
       usePrimaryService(at) ??
       fix('Use a Service that selects only the primary', edit(service.place)),

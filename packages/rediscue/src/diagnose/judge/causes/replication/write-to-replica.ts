@@ -1,7 +1,7 @@
 import { type Address, addressText } from '../../../../common/address.ts';
 import { editDeclared, placeOf, sourceText } from '../declared/places.ts';
 import { listed } from '../declared/server.ts';
-import { cite, defineCause, type EndpointView } from '../define.ts';
+import { cite, defineCause, type EndpointView, type Some } from '../define.ts';
 import { unconnected } from '../example-parts.ts';
 import { type Action, administer, fix, keepSettings, useAddress } from '../fixes/index.ts';
 import {
@@ -19,6 +19,7 @@ import {
 import { monitorAgain } from '../sentinel/reset-monitoring.ts';
 import { learnedFrom, monitored, primaryAt, replicaAt, sentinelAt } from '../topology-examples.ts';
 import { replicasBehindService, usePrimaryService } from './behind-service.ts';
+import { addProxy, hasSentinels, useProxy, useSentinelMode } from './follow-failovers.ts';
 
 export default defineCause({
   code: 'replication/write-to-replica',
@@ -31,8 +32,8 @@ export default defineCause({
     'ROLE name the primary, which is checked too. With `--no-write`, INFO says that the replica is read-only. In ' +
     'Kubernetes, each pod behind the Service is asked for its role. So is the server that a Sentinel names.',
   advice:
-    'Point the application to the primary, or to Sentinel, which always knows it. If the primary is lost for ' +
-    'good, promote this replica.',
+    "With Sentinels, point the application to the stack's proxy, or to the Sentinels: both follow the next " +
+    'failover. Without them, point it to the primary. If that is lost for good, promote this replica.',
   source: 'redis.io, "Redis replication", read-only replicas',
   needs: ['write'],
   detect: (at) => {
@@ -69,9 +70,9 @@ export default defineCause({
         `refuses your app's writes (READONLY).${bySentinel}` +
         (source && primary ? ` Its primary ${addressText(source)} ${stateOf(primary)}.` : ''),
       why: `a write to ${at.subject} is refused with READONLY${link ? `; its link to the primary is ${link}` : ''}`,
-      evidence: [...(isTried ? (['write'] as const) : []), 'role', 'info', cite('role', primary)],
+      evidence: [...(isTried ? (['write'] as const) : []), 'role', 'info', 'watchers', cite('role', primary)],
       where: naming.length > 0 || at.target.declared?.isSurveyed ? undefined : placeOf(at.target, part),
-      remedies: usePrimaryService(at) ?? (source && !writable ? promote(at) : toPrimary(at, writable, part)),
+      remedies: source && !writable ? lostPrimary(at) : livePrimary(at, writable, part),
     };
   },
   examples: {
@@ -191,21 +192,30 @@ function stateOf(primary: EndpointView): string {
   return isUsable(primary) ? 'works' : "answers, but couldn't be checked";
 }
 
-const promote = (at: EndpointView): Action[] => [
+/** A plain client, and Sentinels that may move the primary again. */
+const mayFailOver = (at: EndpointView): boolean => at.isEntry && sentinelsNaming(at).length === 0 && hasSentinels(at);
+
+function livePrimary(at: EndpointView, primary: Address | undefined, part: 'port' | undefined): Some<Action> {
+  const follows = (mayFailOver(at) && useProxy(at, primary)) || usePrimaryService(at);
+  return follows ?? (mayFailOver(at) ? [useSentinelMode(at), addProxy(at)] : toPrimary(at, primary, part));
+}
+
+const lostPrimary = (at: EndpointView): Some<Action> =>
+  usePrimaryService(at) ?? (mayFailOver(at) ? [useSentinelMode(at), promote(at)] : [promote(at), toNextPrimary(at)]);
+
+const promote = (at: EndpointView): Action =>
   fix(
     'If the primary is lost for good, promote this replica. Writes that it did not copy are lost',
     [administer(at, 'REPLICAOF', 'NO', 'ONE'), keepSettings(at)],
     // The runbook would ask Sentinel to replace this server.
     { runbook: at.isEntry ? 'promote-replica' : null, isConditional: true },
-  ),
-  ...(at.isEntry
-    ? [
-        fix(`If a primary is running again, point ${sourceText(at.target)} to it`, editDeclared(at.target), {
-          isConditional: true,
-        }),
-      ]
-    : []),
-];
+  );
+
+const toNextPrimary = (at: EndpointView): Action | false =>
+  at.isEntry &&
+  fix(`If a primary is running again, point ${sourceText(at.target)} to it`, editDeclared(at.target), {
+    isConditional: true,
+  });
 
 function toPrimary(at: EndpointView, primary: Address | undefined, part: 'port' | undefined): Action {
   const naming = sentinelsNaming(at);

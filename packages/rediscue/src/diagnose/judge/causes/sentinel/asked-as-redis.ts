@@ -1,12 +1,13 @@
-import { addressText } from '../../../../common/address.ts';
+import { addressText, parseAddress } from '../../../../common/address.ts';
 import { compose, sentinelService } from '../compose-examples.ts';
 import { inConnections } from '../declared/faults.ts';
-import { editDeclared, placeOf, sourceText } from '../declared/places.ts';
+import { editDeclared, placeOf } from '../declared/places.ts';
 import { listensOn } from '../declared/server.ts';
 import { monitorsOf } from '../declared/topology.ts';
 import { defineCause } from '../define.ts';
-import { diagnoseTarget, fix, run, useAddress } from '../fixes/index.ts';
-import { hostOf, isSentinel, portOf, primaryBehind } from '../live/index.ts';
+import { diagnoseTarget, fix, run } from '../fixes/index.ts';
+import { isSentinel, primaryBehind } from '../live/index.ts';
+import { addProxy, useProxy } from '../replication/follow-failovers.ts';
 import { monitored, sentinelAt, sentinelGroup } from '../topology-examples.ts';
 
 const asServer = { name: 'redis://:***@192.0.2.21:26379/0', kind: 'server', primaryName: null } as const;
@@ -43,6 +44,8 @@ export default defineCause({
     const names = primaries.length > 0 ? primaries.map(({ name }) => name) : byRole;
     const [name] = names;
     const primary = primaries[0] && primaryBehind(at.target, primaries[0]);
+    // A Sentinel may not let the app's user ask for the primary. Its own stack's proxy has asked it.
+    const named = parseAddress(at.get('renderedStack')?.proxy?.primary ?? '') ?? undefined;
     return {
       summary:
         `The application uses ${at.subject} as a Redis server, but it is a Sentinel and holds no ` +
@@ -51,13 +54,7 @@ export default defineCause({
       where: placeOf(at.target),
       remedies: [
         // Any client can do this at once; the Sentinel mode needs a change of the code.
-        primary &&
-          useAddress(
-            at.target,
-            `Point ${sourceText(at.target)} to the primary. After a failover the address changes`,
-            { host: hostOf(at), port: portOf(at) ?? 0 },
-            primary,
-          ),
+        useProxy(at, primary ?? named),
         fix(
           `To follow failovers, use your client's Sentinel mode${name ? ` with the name "${name}"` : ''}`,
           editDeclared(at.target),
@@ -65,6 +62,7 @@ export default defineCause({
             verify: name ? run('rediscue', 'diagnose', `sentinel://${at.subject}/${name}`) : diagnoseTarget(at.target),
           },
         ),
+        addProxy(at),
       ],
     };
   },

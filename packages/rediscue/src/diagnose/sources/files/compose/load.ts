@@ -38,10 +38,16 @@ function included(loading: LoadState, own: MapNode, trail: readonly string[]): M
   let result = own;
   for (const item of list) {
     const other = includeOne(loading, item, trail);
-    if (other) result = mergeFiles(other, result);
+    if (other) result = mergeFiles(withoutName(other), result);
   }
   return result;
 }
+
+/** The name of an included file doesn't name the project. */
+const withoutName = (root: MapNode): MapNode => ({
+  ...root,
+  entries: new Map([...root.entries].filter(([key]) => key !== 'name')),
+});
 
 const itemsOrOne = (node: Node | undefined): readonly Node[] => (node?.kind === 'map' ? [node] : itemsOf(node));
 

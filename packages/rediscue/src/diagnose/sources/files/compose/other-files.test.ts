@@ -31,6 +31,14 @@ describe('include', () => {
     expect([db.image?.value, db.restart?.value, db.mounts[0]?.source]).toEqual(['pg:16', 'no', 'data']);
   });
 
+  test("an included file's name isn't the project's", () => {
+    const { programs } = readCompose({
+      'compose.yml': 'include: [a/compose.yml]\n',
+      'a/compose.yml': 'name: redis\nservices: {redis: {image: redis}}\n',
+    });
+    expect(programs.map(({ group }) => group)).toEqual(['shop@.']);
+  });
+
   test('the outer variables win over an included .env', () => {
     const files = {
       'compose.yml': 'include: [a/compose.yml]\nservices: {}\n',

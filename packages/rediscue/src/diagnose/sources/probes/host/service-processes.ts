@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { anyPattern } from '../../../../common/any-pattern.ts';
 import { isBystander } from '../../../../common/image-name.ts';
 import { linkOf, processIds, procPath, readProc, statusOf } from '../../../../common/os/proc.ts';
@@ -13,6 +14,8 @@ const others = anyPattern(
   /^(?:nginx|caddy|lighttpd|apache-htcacheclean|fcgiwrap|phpsessionclean)[.@]/,
   /^(?:(?:ana)?crond?|atd|sshd?|(?:serial-)?getty|docker|containerd)[.@]/,
   /^(?:redis|valkey)-(?:server|sentinel)/,
+  // The units of `render systemd`.
+  /-(node|sentinel)@\1-\d+\.service$/,
 );
 
 export const serviceAround = (pid: number): string | undefined =>
@@ -32,8 +35,16 @@ const watchers =
 export const mayUseRedis = (service: string): boolean =>
   (mayBeApp(service) || /^(?:nginx|caddy|lighttpd)[.@]/.test(service)) && !watchers.test(service);
 
+const isRenderedProxy = (service: string): boolean =>
+  service.endsWith('-proxy.service') &&
+  existsSync(`/etc/rediscue/${service.replace(/-proxy\.service$/, '')}/proxy.env`);
+
 export const mayBeApp = (service: string): boolean =>
-  !others.test(service) && !bystanders.test(service) && !isBystander(service) && service !== serviceAround(process.pid);
+  !others.test(service) &&
+  !bystanders.test(service) &&
+  !isBystander(service) &&
+  !isRenderedProxy(service) &&
+  service !== serviceAround(process.pid);
 
 /** The users and groups of a service's processes, without root's: a master often leaves the work to another user. */
 export const identitiesIn = (service: string): Identity[] =>

@@ -6,6 +6,7 @@ import type { Endpoint, Target } from '../../../../redis/target/types.ts';
 import { livePlace } from '../../files/kubernetes/live.ts';
 import type { ProbeContext } from '../context.ts';
 import { openDirectly } from '../open-directly.ts';
+import { stackInCluster } from '../rendered/kubernetes.ts';
 import { list, number, text } from '../runtime/json.ts';
 import type { Api, Json } from './api.ts';
 import { isServer, serverContainer } from './containers.ts';
@@ -80,9 +81,12 @@ export async function findRoute(
   const chosen = pods.find(isReady) ?? pods.find(isRunning) ?? null;
   const stateOf = (each: number) => stateOfPort(cluster.api, space, chosen ?? {}, each, target, context);
   const state = chosen === null || port === null ? 'not-tried' : await stateOf(port);
+  const stack = endpoint.announcedBy === undefined ? stackInCluster(found) : null;
+  if (stack !== null) context.record('renderedStack', subject, name, stack, start);
   const [otherPort, failing, roles, workloads] = await Promise.all([
-    state === 'refused' && chosen !== null ? otherPortOf(chosen, port, stateOf) : null,
-    cluster.containers.record(endpoint, target, found, context),
+    state === 'refused' && chosen !== null && !stack?.isProxy ? otherPortOf(chosen, port, stateOf) : null,
+    // No fix for a server may reach the container of a proxy that listens.
+    stack?.isProxy && state === 'open' ? [] : cluster.containers.record(endpoint, target, found, context),
     state === 'open' && isLoginKnown ? rolesOf(cluster, request, found, context) : undefined,
     workloadsBehind(cluster.api, found, context),
   ]);

@@ -1,11 +1,11 @@
 import { existsSync } from 'node:fs';
-import { resolve } from 'node:path';
+import { dirname, resolve } from 'node:path';
 import { firstImage } from '../../../../common/image-name.ts';
 import { asObject } from '../../../../common/json.ts';
 import { maskArguments, maskText } from '../../../../common/secrets/index.ts';
 import { rememberSecretsIn } from '../../../../common/secrets/known-secrets.ts';
 import type { FactData } from '../../../../facts/index.ts';
-import { type ContainerOrigin, containerOrigin } from '../../../../redis/target/compose-origin.ts';
+import { type ContainerOrigin, containerOrigin, realFolder } from '../../../../redis/target/compose-origin.ts';
 import { type Fields, instant, list, number, text, texts } from './json.ts';
 
 type Entry = FactData<'containers'>['containers'][number];
@@ -110,13 +110,21 @@ export function readInspect(value: unknown): InspectedContainer | null {
         known.toLowerCase(),
       ),
     })),
-    origin: containerOrigin(label),
+    origin: withRenderedFolder(containerOrigin(label), whole.Mounts),
     isOneOff: label('oneoff') === 'True',
     composeFiles: label('project.config_files')?.split(',') ?? [],
     workingFolder: text(config.WorkingDir)?.replace(/(?<=.)\/$/, '') || '/',
     networkMode,
     hasOwnNetwork: !/^(?:host$|container:)/.test(networkMode),
   };
+}
+
+/** The labels don't name a file that another one includes. A rendered one lies beside the scripts that it mounts. */
+function withRenderedFolder(origin: ContainerOrigin, mounts: unknown): ContainerOrigin {
+  const scripts = list(mounts).find((mount) => asObject(mount).Destination === '/etc/rediscue');
+  const source = sourceOnHost(asObject(scripts).Source);
+  if (origin.folder === null || !source?.endsWith('/server')) return origin;
+  return { ...origin, fileFolders: [...new Set([...origin.fileFolders, realFolder(dirname(source))])] };
 }
 
 /** An image that Compose has built passes its service on to any container, but not these labels. */

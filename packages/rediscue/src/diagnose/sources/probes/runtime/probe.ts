@@ -14,6 +14,7 @@ import { type LogEvent, recognise, withoutLastStart } from '../host/log/recognis
 import { selectEvents } from '../host/log/select.ts';
 import { serverOfHost } from '../identity/host-server.ts';
 import type { HostProbe, ReachedServer } from '../interface.ts';
+import { composeStack } from '../rendered/compose.ts';
 import { quotable } from '../systemd/journal.ts';
 import { haveImage } from './app-containers.ts';
 import { holdersOfName, mayBelongTo, namesakesOf } from './container-names.ts';
@@ -27,7 +28,7 @@ import { neighboursOf } from './neighbours.ts';
 import { ownSettings } from './own-settings.ts';
 import { portHolder } from './port-holder.ts';
 import { sharedMounts } from './shared-mounts.ts';
-import { type EndpointView, isBypassed, isMeantBy, looksLikeRedis, partOf, tiesOf } from './tie.ts';
+import { type EndpointView, isBypassed, isMeantBy, looksLikeRedis, partOf, renderedPart, tiesOf } from './tie.ts';
 import { stopLossOf } from './wrapper.ts';
 
 type Entry = FactData<'containers'>['containers'][number];
@@ -53,7 +54,8 @@ export const probeRuntime: HostProbe = async (endpoint, target, reached, context
   if (endpoint.path !== null || !(failed || isNear(reached, endpoint))) return;
   const start = context.clock.tick();
   const isTroubled = failed || cannotSave(context, endpoint.subject, target.fact.name);
-  const limit = signalWithin(engineLimit(context, isTroubled ? failedMs : workingMs), context.signal);
+  const newLimit = () => signalWithin(engineLimit(context, isTroubled ? failedMs : workingMs), context.signal);
+  let limit = newLimit();
   try {
     const found = await Promise.race([enginesFor(context), ended(limit)]);
     if (found === null) return late(context);
@@ -61,6 +63,11 @@ export const probeRuntime: HostProbe = async (endpoint, target, reached, context
     if (failed) for (const { address, why } of closed) context.skip(`containers of the engine at ${address}`, why);
     if (engines.length === 0) return;
     const view = viewOf(endpoint, target, reached, context);
+    const rendering = engines.filter(({ listed }) => listed.some(({ command }) => renderedPart(command)));
+    if (rendering.length > 0 && endpoint.announcedBy === undefined) {
+      await recordComposeStack(rendering, view, context);
+      limit = newLimit();
+    }
     const isPublished = engines.some(({ listed }) =>
       listed.some(({ hostPorts }) => hostPorts.includes(reachedPort(endpoint))),
     );
@@ -102,6 +109,15 @@ export const probeRuntime: HostProbe = async (endpoint, target, reached, context
     if (!(error instanceof EngineUnavailable) && !limit.aborted) throw error;
   }
 };
+
+/** Behind a proxy, the server's container is that of the primary. */
+async function recordComposeStack(engines: readonly Engine[], view: EndpointView, context: ProbeContext) {
+  const tick = context.clock.tick();
+  const stack = (await Promise.all(engines.map((engine) => composeStack(engine, view, context)))).find(Boolean);
+  if (!stack) return;
+  context.record('renderedStack', view.endpoint.subject, view.target.fact.name, stack, tick);
+  if (stack.isProxy && view.answers) view.processContainer = stack.proxy?.primaryContainer ?? null;
+}
 
 export function cannotSave(context: ProbeContext, subject: string, target: string): boolean {
   const info = context.get('info', subject, target);

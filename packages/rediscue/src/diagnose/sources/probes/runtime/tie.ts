@@ -33,6 +33,10 @@ const redisWords = /(^|[/_.-])(redis|valkey|keydb|dragonfly)/;
 
 export const isServerByImage = (image: string): boolean => redisWords.test(repositoryOf(image)) && !isRedisTool(image);
 
+/** What a command of a rendered stack starts. Undefined for any other command. */
+export const renderedPart = (command: string) =>
+  /\/etc\/rediscue\/start-(node|sentinel|proxy)\.sh/.exec(command)?.[1] as 'node' | 'sentinel' | 'proxy' | undefined;
+
 /** A Redis server or a Sentinel, by its command or its image. */
 export function looksLikeRedis({ entry }: Pick<InspectedContainer, 'entry'>): boolean {
   if (
@@ -99,6 +103,7 @@ function portInCommand(command: readonly string[]): number | null {
 
 /** Whether the container should serve the endpoint, uses it, or is unrelated. */
 export function partOf(container: InspectedContainer, ties: Entry['tiedBy'], view: EndpointView): Entry['part'] {
+  if (renderedPart(container.entry.command.join(' ')) === 'proxy') return 'other';
   const isProven = ties.some((tie) => tie !== 'port' && tie !== 'image');
   const servesRedisPort = container.entry.published.some(
     ({ hostPort, containerPort }) =>
