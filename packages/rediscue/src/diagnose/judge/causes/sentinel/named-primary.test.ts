@@ -102,10 +102,10 @@ test.each([
   expect(monitoredIn(text)).toEqual([primary]);
 });
 
-test('an app and a new name are led to the primary behind what a Sentinel names', () => {
+test('a new name is led to the primary behind what a Sentinel names, and an app to no primary', () => {
   const asServer = { name: `redis://${first}`, kind: 'server', primaryName: null };
   expect(found(askedAsRedis, group([naming(gone)], asServer))).not.toContain('to the primary. After');
-  expect(found(askedAsRedis, group([naming(replica)], asServer))).toContain('to the primary. After');
+  expect(found(askedAsRedis, group([naming(replica)], asServer))).not.toContain('to the primary');
   expect(monitoredIn(found(unknownName, group([naming(replica)], { primaryName: 'shop' })))).toEqual([primary]);
   expect(monitoredIn(found(unknownName, group([naming(gone)], { primaryName: 'shop' })))).toEqual([]);
 });
