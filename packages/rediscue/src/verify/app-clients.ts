@@ -24,7 +24,9 @@ export interface ConnectedPrograms {
 export async function connectedTo(redis: UsedRedis, subject: Subject): Promise<ConnectedPrograms> {
   const clients: ClientLine[] = [];
   for (const endpoint of await redis.writable()) clients.push(...(await clientsOf(redis, endpoint)));
-  const programs = clientPrograms(clients.map(({ address }) => address));
+  // Behind a proxy, each client has the proxy's address and process.
+  const isProxied = redis.behind !== null && redis.behind.kind !== 'direct';
+  const programs = clientPrograms(isProxied ? [] : clients.map(({ address }) => address));
   const folders = foldersOf(subject);
   const user = redis.target.credentials.username;
   const isApp = (client: ClientLine) => {
@@ -34,7 +36,9 @@ export async function connectedTo(redis: UsedRedis, subject: Subject): Promise<C
     return program === undefined || (!/^(redis|valkey)-/.test(program.name) && isIn(program, folders));
   };
   const named = (some: readonly ClientLine[]) => [
-    ...new Set(some.map(({ address }) => nameOf(address, programs.get(address)))),
+    ...new Set(
+      some.map(({ address }) => (isProxied ? 'A client behind the proxy' : nameOf(address, programs.get(address)))),
+    ),
   ];
   return { app: named(clients.filter(isApp)), others: named(clients.filter((client) => !isApp(client))) };
 }

@@ -2,10 +2,11 @@ import type { Context } from '../common/context.ts';
 import { errors } from '../common/errors.ts';
 import type { Config } from '../config/read.ts';
 import { whyOtherServer } from '../diagnose/checks/other-server.ts';
-import { diagnose } from '../diagnose/index.ts';
+import { diagnose, factsFor } from '../diagnose/index.ts';
 import { probeErrors } from '../diagnose/sources/probes/errors.ts';
 import { settingsOf } from '../diagnose/targets/app-settings.ts';
 import { configuredApp, variablesOf } from '../diagnose/targets/configured.ts';
+import { onlyTargets } from '../diagnose/targets/index.ts';
 import { requireEnvironment, withoutShellsRedis } from '../diagnose/targets/named-environment.ts';
 import { NoTarget } from '../diagnose/targets/no-target.ts';
 import { reachTargets } from '../diagnose/targets/reach.ts';
@@ -14,6 +15,7 @@ import { withheldPasswordText } from '../facts/withheld-password.ts';
 import type { Target } from '../redis/target/index.ts';
 import { type DiagnoseOptions, requestOf } from '../run/diagnose/request.ts';
 import { channelContextOf, channelsOf } from '../watch/notices/channels.ts';
+import { groupBehind } from '../watch/proxy/group-behind.ts';
 import separation from './checks/foundation/separation.ts';
 import { sharedWithProduction, sharesKeys } from './shared-redis.ts';
 import type { AppAddresses, Subject } from './subject.ts';
@@ -56,6 +58,8 @@ export async function findSubject(
       requireEnvironment(environment, { targets: own, layers, model }, request);
     const { report, facts } = await diagnose({ ...request, write: request.write && !sharesKeys(shared) }, signal);
     for (const target of own) refuseUnknownLogin(target, facts);
+    for (const redis of [first, ...others])
+      redis.behind = await groupBehind(redis.target, { environment: variables, signal });
     const channelContext = channelContextOf(context.folder, { environment: variables });
     const ofProject = variablesOf(variables, layers);
     const subject: Subject = {
@@ -67,6 +71,7 @@ export async function findSubject(
       settings: config?.settings.verify ?? {},
       report,
       facts,
+      inspect: (target) => factsFor(onlyTargets([target]), { ...request, write: false }, signal),
       folder: context.folder,
       variables,
       variable: (name) => ofProject(name) ?? channelContext.variable(name),

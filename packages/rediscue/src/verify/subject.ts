@@ -1,6 +1,7 @@
 import type { VerifySettings } from '../config/schema/index.ts';
 import type { Report } from '../diagnose/report/contract.ts';
 import type { Facts } from '../facts/index.ts';
+import type { Target } from '../redis/target/index.ts';
 import type { Channel } from '../watch/notices/channels.ts';
 import type { SharedRedis } from './shared-redis.ts';
 import type { UsedRedis } from './used-redis.ts';
@@ -22,6 +23,8 @@ export interface Subject {
   /** What a diagnosis found before the first check. */
   report: Report;
   facts: Facts;
+  /** The present facts about servers that the first diagnosis didn't reach. */
+  inspect(target: Target): Promise<Facts>;
   /** The project's folder. Commands run there. */
   folder: string;
   variables: Readonly<Record<string, string | undefined>>;

@@ -14,6 +14,7 @@ import {
   type Reply,
 } from '../redis/index.ts';
 import { type Endpoint, reachedPort, render, type Target } from '../redis/target/index.ts';
+import type { GroupBehind } from '../watch/proxy/group-behind.ts';
 
 const timeoutMs = 5000;
 
@@ -26,6 +27,8 @@ class NoCommandStats extends CheckFailed {}
 /** One Redis of the app: how the app uses it, and what its servers count meanwhile. */
 export class UsedRedis {
   readonly target: Target;
+  /** For the address of one server: the Sentinels behind it. Null if it has none. */
+  behind: GroupBehind | null = null;
   #entries: readonly Endpoint[];
   readonly #signal: AbortSignal;
   readonly #find: () => Promise<readonly Endpoint[]>;
@@ -41,6 +44,11 @@ export class UsedRedis {
   /** A new container may have another address. */
   async findAgain(): Promise<void> {
     this.#entries = await this.#find();
+  }
+
+  /** Behind a proxy, the same Redis by its Sentinels. Whatever disturbs a server has to use its own address. */
+  get servers(): UsedRedis {
+    return this.behind?.kind === 'proxy' ? new UsedRedis(this.behind.group, [], this.#signal) : this;
   }
 
   /** Without secrets. */

@@ -18,6 +18,7 @@ export function subjectAt(urls: string | readonly string[], more: Partial<Subjec
     settings: {},
     report: { rootCauses: [] } as unknown as Subject['report'],
     facts: { facts: [] } as unknown as Subject['facts'],
+    inspect: async () => ({ facts: [] }) as unknown as Subject['facts'],
     folder: '.',
     variables: { ...process.env },
     variable: () => undefined,

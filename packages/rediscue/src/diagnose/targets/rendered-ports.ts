@@ -8,7 +8,7 @@ import type { TargetRequest } from './request.ts';
  */
 export async function withRenderedPorts(
   target: Target,
-  { environment, budgetMs }: TargetRequest,
+  { environment, budgetMs }: Pick<TargetRequest, 'environment' | 'budgetMs'>,
   signal: AbortSignal,
 ): Promise<Target> {
   const { engines } = await openEngines(environment, budgetMs / 4, signal);

@@ -47,6 +47,16 @@ export const DrillHistory = z.object({
 });
 export type DrillHistory = z.infer<typeof DrillHistory>;
 
+const ProxyWait = z.object({
+  address: z.string(),
+  waitedMs: ms.meta({
+    description: "The longest time between two acknowledged writes through it. Null if it didn't follow the failover.",
+  }),
+  acknowledged: count,
+  lost: count,
+});
+export type ProxyWait = z.infer<typeof ProxyWait>;
+
 export const DisturbanceDocument = z.object({
   schema: z.literal(1),
   outcome: z.literal('done'),
@@ -60,6 +70,10 @@ export const DisturbanceDocument = z.object({
   isTakenOver: z.boolean().meta({ description: 'False if no server accepted writes until the network was back.' }),
   outageMs: z.number().nonnegative().meta({ description: 'How long no server accepted writes.' }),
   clients: z.array(ClientWait).meta({ description: 'What apps with node-redis saw.' }),
+  proxies: z
+    .array(ProxyWait)
+    .exactOptional()
+    .meta({ description: 'What a test client saw through each known proxy. `acknowledged` and `lost` include it.' }),
   healedMs: ms.meta({ description: 'Time until all servers were healthy again. Null if that took too long.' }),
   acknowledged: count.meta({ description: 'Writes that were acknowledged during the drill.' }),
   lost: count.meta({ description: "Acknowledged writes that the primary doesn't have in the end." }),

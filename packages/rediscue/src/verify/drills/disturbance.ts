@@ -1,4 +1,5 @@
 import { milliseconds, plural } from '../../common/text/layout.ts';
+import { listed } from '../../common/text/listed.ts';
 import { type Check, type CheckResult, fail, failuresOf, judge } from '../../redis/checks/check.ts';
 import type { DisturbanceDocument } from './contract.ts';
 import type { DrillReport } from './drill.ts';
@@ -31,6 +32,9 @@ const over = (limit: number, text = milliseconds(limit)): string =>
 
 const count = (writes: number): string => writes.toLocaleString('en-US');
 
+const waitThrough = (proxies: Disturbed['proxies'] = []): number =>
+  Math.max(0, ...proxies.map(({ waitedMs }) => waitedMs ?? Number.POSITIVE_INFINITY));
+
 const checks: readonly Check<Disturbed>[] = [
   {
     name: 'cut',
@@ -57,6 +61,18 @@ const checks: readonly Check<Disturbed>[] = [
       outageMs > limits.outageMs
         ? fail(`No server accepted writes for ${milliseconds(outageMs)}${over(limits.outageMs)}.`)
         : outageText(outageMs, fault === 'process' ? 'node' : 'server'),
+  },
+  {
+    name: 'proxy',
+    what: 'Each known proxy leads to the new primary, within the limit.',
+    async run({ proxies = [], to, limits }) {
+      const stuck = proxies.filter(({ waitedMs }) => waitedMs === null).map(({ address }) => address);
+      if (stuck.length > 0) fail(`${listed(stuck)} didn't follow the failover: no write gets from there to ${to}.`);
+      if (proxies.length === 0) return '';
+      const [names, ms] = [listed(proxies.map(({ address }) => address)), waitThrough(proxies)];
+      const text = `Writes through ${names} followed the failover, and waited ${milliseconds(ms)}`;
+      return ms > limits.outageMs ? fail(`${text}${over(limits.outageMs)}.`) : `${text}.`;
+    },
   },
   {
     name: 'lost-writes',
@@ -96,11 +112,12 @@ const checks: readonly Check<Disturbed>[] = [
 export async function judgeDisturbance(
   measured: Disturbed,
 ): Promise<{ results: CheckResult[]; entry: DrillReport['entry']; isOutageInTime: boolean }> {
-  const { outageMs, lost, limits } = measured;
+  const { outageMs, lost, limits, proxies } = measured;
+  const waitedMs = Math.max(outageMs, waitThrough(proxies));
   const results = await judge(checks, measured);
   const [summary = outageText(outageMs)] = failuresOf(results);
-  const entry = { summary, recoveryMs: outageMs, lostWrites: lost };
-  return { results, entry, isOutageInTime: outageMs <= limits.outageMs };
+  const entry = { summary, recoveryMs: Number.isFinite(waitedMs) ? waitedMs : null, lostWrites: lost };
+  return { results, entry, isOutageInTime: waitedMs <= limits.outageMs };
 }
 
 export type DisturbanceReport = DrillReport<DisturbanceDocument>;
@@ -116,6 +133,7 @@ export async function disturbanceReport(
   const document: DisturbanceDocument = {
     ...{ schema: 1, outcome: 'done', summary: entry.summary, target, fault, from, to, isTakenOver, outageMs, clients },
     ...{ healedMs: measured.after, acknowledged, lost, lostInside, twoPrimariesMs, isOutageInTime },
+    ...(measured.proxies?.length && { proxies: measured.proxies }),
   };
   return { document, results, entry };
 }

@@ -7,6 +7,7 @@ import { RedisError, text } from '../../redis/index.ts';
 import type { ClientWait } from '../../stack/contract.ts';
 import type { AppSetup } from './apps/client.ts';
 import { Apps } from './apps/index.ts';
+import type { ProxyWait } from './contract.ts';
 import { drillErrors } from './errors.ts';
 import { longestGap, longestOverlap } from './periods.ts';
 import { type DrillServer, ServerWriter } from './server-writer.ts';
@@ -16,6 +17,8 @@ import { beginTrace, type Effects } from './trace.ts';
 export interface DrillGroup {
   servers: readonly DrillServer[];
   apps: readonly AppSetup[];
+  /** Addresses that should lead to whichever of them is the primary. */
+  proxies?: readonly DrillServer[];
   /** In a cluster, a hash tag of the primary's slots. */
   tag: string;
 }
@@ -57,6 +60,7 @@ export interface Measurement<After> {
   twoPrimariesMs: number;
   /** Writes that a client lost that was cut off together with the primary. */
   lostInside: number;
+  proxies?: ProxyWait[];
 }
 
 /** The default time for servers to accept writes again. Most clients give up sooner. */
@@ -64,6 +68,8 @@ const recoveryMs = 25_000;
 /** Our keys expire after a minute, or later if servers may take longer: lost writes have to be counted before. */
 const expiryOf = (timeoutMs: number): number => Math.max(keySeconds, Math.ceil((timeoutMs * 3) / 1000));
 const everyMs = 5;
+/** For a proxy to take writes, once the servers are healthy again. */
+const followMs = 10_000;
 /** A primary that needs its replicas refuses writes 10 s after it has lost them (`min-replicas-max-lag`). */
 const withoutReplicasMs = 15_000;
 /** Enough that some writes are in flight when the fault happens. */
@@ -74,7 +80,7 @@ const warmUpWrites = 200;
  * takes writes in time, and the reason of `signal`.
  */
 export async function measure<After>(
-  { servers, apps: setups, tag }: DrillGroup,
+  { servers, apps: setups, tag, proxies = [] }: DrillGroup,
   { start, stopsPrimary, cut, settle, timeoutMs = recoveryMs }: Disturbance<After>,
   { folder, signal }: Pick<Context, 'folder' | 'signal'>,
 ): Promise<Measurement<After>> {
@@ -83,8 +89,9 @@ export async function measure<After>(
   const startWriter = (server: DrillServer) => new ServerWriter(server, tag, expiryOf(timeoutMs));
   const writers = servers.map(startWriter);
   const inside = cut?.inside.map(startWriter) ?? [];
+  const proxied = proxies.map(startWriter);
   using apps = new Apps(setups);
-  const end = () => Promise.all([...writers, ...inside].map((each) => each.stop()));
+  const end = () => Promise.all([...writers, ...inside, ...proxied].map((each) => each.stop()));
   try {
     const before = performance.now();
     if (!(await untilWritten(before, writers, { minWrites: warmUpWrites, timeoutMs: recoveryMs, signal })))
@@ -118,11 +125,13 @@ export async function measure<After>(
       clients = await apps.recover(signal);
     }
     const after = await settle();
+    // The former primary is a replica by now, so only the new one acknowledges a write.
+    const followed = await Promise.all(proxied.map((each) => each.nextWrite(signal, followMs)));
     await end();
     const last = newest(writers);
     if (last !== first) effects.promoted = last.address;
     const server = servers.find(({ name }) => name === last.node) as DrillServer;
-    const kept = await keptBy(server, [...writers, ...inside], signal);
+    const kept = await keptBy(server, [...writers, ...inside, ...proxied], signal);
     const lostOf = (all: readonly ServerWriter[]) =>
       all.reduce((sum, each) => sum + Math.max(0, each.acknowledged - (kept.get(each) ?? 0)), 0);
     const periodsOf = ({ node }: ServerWriter) =>
@@ -134,14 +143,20 @@ export async function measure<After>(
         longestGap(writers.flatMap(({ periods }) => periods)),
         ...clients.map(({ waitedMs }) => waitedMs ?? Infinity),
       ),
-      acknowledged: writers.reduce((sum, { acknowledged }) => sum + acknowledged, 0),
-      lost: lostOf(writers),
+      acknowledged: [...writers, ...proxied].reduce((sum, { acknowledged }) => sum + acknowledged, 0),
+      lost: lostOf([...writers, ...proxied]),
+      proxies: proxied.map((each, index) => ({
+        address: each.node,
+        waitedMs: followed[index] ? each.longestWaitMs : null,
+        acknowledged: each.acknowledged,
+        lost: lostOf([each]),
+      })),
       lostInside: lostOf(inside),
       twoPrimariesMs: longestOverlap(writers.map(periodsOf)),
     };
   } finally {
     await end();
-    await endTrace([...writers, ...inside], effects);
+    await endTrace([...writers, ...inside, ...proxied], effects);
   }
 }
 

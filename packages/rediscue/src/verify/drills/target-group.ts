@@ -70,6 +70,29 @@ export async function groupOfTarget(
   };
 }
 
+/** The same group, with a test client and an app on each proxy. Throws `drill/not-possible` if one takes no write. */
+export async function withProxies(
+  group: TargetGroup,
+  proxies: readonly Target[],
+  signal: AbortSignal,
+): Promise<DrillGroup> {
+  const reached = proxies.flatMap((target) => endpointsOf(target).map((endpoint) => ({ target, endpoint })));
+  for (const { target, endpoint } of reached)
+    await refuseWithoutRights(endpoint, target, group.tag, signal).catch((error: unknown) => {
+      if (!(error instanceof CheckFailed)) throw error;
+      throw drillErrors.notPossible({ why: `the proxy doesn't work: ${error.message}`, instead: 'Fix this first.' });
+    });
+  const [first] = proxies;
+  return {
+    ...group,
+    proxies: reached.map(({ target, endpoint }) => ({
+      name: endpoint.subject,
+      open: (stopped) => openAsApp(endpoint, target, stopped),
+    })),
+    apps: [...(first ? [await appOf(first, group.tag, signal)] : []), ...group.apps],
+  };
+}
+
 /** Logs in as the app does, and never as an administrator. Throws CheckFailed. */
 async function openAsApp(endpoint: Endpoint, target: Target, signal: AbortSignal): Promise<DrillSession> {
   const { connection } = await openServer(endpoint, { ...target, admin: null }, signal, timeoutMs).catch((error) => {
@@ -163,6 +186,11 @@ export function refuseUnfit({ fact }: Target, { causes, all }: Pick<ProjectSurve
     });
   const broken = causes.find(({ target, isCritical }) => isCritical && [null, fact.name].includes(target));
   if (broken !== undefined) throw drillErrors.notPossible({ why: broken.summary, instead: 'Fix this first.' });
+}
+
+export async function hasNewPrimary(target: Target, { primary }: TargetGroup, signal: AbortSignal): Promise<boolean> {
+  const sources = await findSources(target, signal);
+  return sources.every(({ candidates }) => candidates.at(-1)?.endpoint.subject !== primary);
 }
 
 /** Waits until the group has as many replicas as before. The time since `began`; null if that takes too long. */

@@ -3,6 +3,7 @@ import { openAny } from '../../diagnose/sources/probes/open-server.ts';
 import { kindText, serverKind } from '../../facts/server-kind.ts';
 import { CheckFailed } from '../../redis/checks/check.ts';
 import { parseInfo } from '../../redis/index.ts';
+import type { Target } from '../../redis/target/index.ts';
 import { type BoundOperation, bind } from '../../run/bind.ts';
 import type { Json, Operation } from '../../run/operation.ts';
 import { clusterFailover } from '../../run/operations/replication/cluster-failover.ts';
@@ -15,6 +16,7 @@ import type { Subject } from '../subject.ts';
 import type { UsedRedis } from '../used-redis.ts';
 import { type Group, groupsOf } from './groups.ts';
 import { type Initiator, initiatorOf } from './initiator.ts';
+import { adminAdvice, whyNoFailover } from './rights.ts';
 
 /** Sentinel and clusters may refuse a second failover for a while. */
 const timeoutMs = 120_000;
@@ -39,8 +41,15 @@ export async function failoverOf(redis: UsedRedis, subject: Subject, withinMs: n
       check: async () => null,
       undo: async () => undefined,
     };
+  if (initiator === null && redis.behind?.kind === 'unreachable')
+    throw new CheckFailed(
+      `${redis.name} leads to a primary with Sentinels, but ${redis.behind.why}.`,
+      'Run this where they can be reached, or set `verify.failoverCommand` in rediscue.yaml to a command that starts ' +
+        'a failover.',
+    );
   await refuseHiddenReplicas(redis, initiator);
-  const groups = await settledGroups(redis, subject);
+  const servers = initiator?.by === 'sentinel' ? redis.servers : redis;
+  const groups = await settledGroups(servers, subject);
   for (const { primary, replicas } of groups)
     if (replicas.length === 0)
       throw new CheckFailed(
@@ -55,7 +64,10 @@ export async function failoverOf(redis: UsedRedis, subject: Subject, withinMs: n
       'Let the app connect through Sentinels or to a cluster. If a proxy or your provider leads this address to the ' +
         'new primary, set `verify.failoverCommand` in rediscue.yaml to a command that starts a failover.',
     );
-  return byOperation(await operationOf(redis, initiator, first, subject.signal), redis, subject);
+  const refusal = initiator.by === 'sentinel' ? await whyNoFailover(servers.target, subject.signal) : null;
+  if (refusal !== null)
+    throw new CheckFailed(`No failover was tried: ${refusal}.`, adminAdvice(redis.target, subject.folder));
+  return byOperation(await operationOf(servers, initiator, first, subject.signal), servers.target, subject);
 }
 
 /** After a failover, the former primary counts as a replica once it has copied the new one. */
@@ -87,7 +99,11 @@ async function operationOf(
 }
 
 /** Ctrl-C waits until the operation has finished. */
-function byOperation(operation: Operation, { target }: UsedRedis, subject: Subject): Failover {
+export function byOperation(
+  operation: Operation,
+  target: Target,
+  subject: Pick<Subject, 'folder' | 'variables'>,
+): Failover {
   const { folder: project, variables: environment } = subject;
   let saved: Json = null;
   const perform = async <Result>(work: (step: BoundOperation) => Promise<Result>) => {

@@ -18,7 +18,7 @@ export function initiatorOf(redis: UsedRedis, subject: Subject): Initiator | nul
   if (command !== undefined) return { by: 'command', command };
   const own = ownStackOf(redis, subject);
   if (own !== null) return { by: 'stack', ...own };
-  const { kind } = redis.target.fact;
+  const { kind } = redis.servers.target.fact;
   return kind === 'sentinel' || kind === 'cluster' ? { by: kind } : null;
 }
 

@@ -35,6 +35,17 @@ export async function recreate(redis: UsedRedis, endpoint: Endpoint, subject: Su
     if (isUnsaved(stack.stack)) throw savesNothing(endpoint.subject);
     return restartStack(stack);
   }
+  if (redis.behind?.kind === 'unreachable')
+    throw new CheckFailed(
+      `${redis.name} leads to a primary with Sentinels, but ${redis.behind.why}.`,
+      'Run this where they can be reached, or set `verify.recreateCommand` in rediscue.yaml.',
+    );
+  // The container or process at the address of a proxy is the proxy.
+  const { servers } = redis;
+  if (servers !== redis) {
+    const [primary] = await servers.writable();
+    return recreate(servers, primary, { ...subject, facts: await subject.inspect(servers.target) });
+  }
   const at = endpointView(subject, redis, endpoint);
   refuseLoss(at);
   const [container] = servingContainers(at).filter(({ state }) => state === 'running');

@@ -13,6 +13,7 @@ import type { ScrapeTarget } from '../metrics/scrape-target.ts';
 import type { Acknowledger } from '../on-call/acknowledged.ts';
 import { isAnswering } from '../probes/answering.ts';
 import type { ProbeResult } from '../probes/server-probe.ts';
+import { withoutProxies } from '../proxy/diagnosis.ts';
 import type { Incident } from '../store/tables/incidents.ts';
 import { markedIfInDrill } from '../timeline/during-drill.ts';
 import { TrafficRecorder } from '../traffic/recorder.ts';
@@ -231,6 +232,7 @@ export class Agent {
     this.#stopped.abort();
     for (const end of this.#timers) end();
     this.#diagnoses.close();
+    this.#inventory.close();
     this.#members.close();
     const { store, clock } = this.#options;
     await this.#save();
@@ -266,7 +268,7 @@ export class Agent {
     const { samples, savesCommands, network: reached } = this.#options;
     const last = this.#members.of(server.subject.instance)?.last;
     const isThere = last?.isUp || last?.failure?.reason === 'no-answer';
-    if (server.isSentinel || !isThere || (savesCommands && last?.billing && !samples)) return null;
+    if (server.isSentinel || server.proxyOf || !isThere || (savesCommands && last?.billing && !samples)) return null;
     return reached.measure?.(server, samples, this.#stopped.signal, onAnswer) ?? null;
   }
 
@@ -304,7 +306,8 @@ export class Agent {
 
   #diagnosed(made: Diagnosis, found: readonly ProjectTarget[]): void {
     const targets = found.map(({ target }) => target.fact.name);
-    const diagnosis = withoutUnconfirmed(made, (instance) => this.#members.of(instance), targets);
+    const confirmed = withoutUnconfirmed(made, (instance) => this.#members.of(instance), targets);
+    const diagnosis = withoutProxies(confirmed, [...this.#members]);
     this.#health.diagnosed();
     this.#inventory.learn(diagnosis, found);
     if (diagnosis.at >= this.#changedAt) {
@@ -313,7 +316,7 @@ export class Agent {
     }
     this.#last = this.#options.shard === null ? diagnosis : partOf(diagnosis, this.#inventory.isOwn);
     this.#diagnosis = together(this.#diagnosis, this.#last);
-    const subjects = this.#inventory.planned.map(({ subject }) => subject);
+    const subjects = this.#inventory.planned.flatMap(({ subject, proxyOf }) => (proxyOf ? [] : subject));
     this.#recorder.recordDiagnosis(diagnosis, subjects, this.#inventory.isOwn(null), this.#options.clock.now());
     this.#judge();
   }

@@ -4,6 +4,8 @@ import { basename } from 'node:path';
 import { quoted } from '../../common/quoted.ts';
 import type { ProjectTarget } from '../../run/diagnose/find-targets.ts';
 import type { Diagnosis } from '../incidents/index.ts';
+import { channelContextOf } from '../notices/channels.ts';
+import { ProxySearch } from '../proxy/search.ts';
 import type { Subject } from '../subject.ts';
 import { type ChosenTarget, chooseTargets } from './choose-targets.ts';
 import { DeclaredChanges } from './declared-changes.ts';
@@ -16,7 +18,8 @@ import { type PlannedServer, plan } from './plan.ts';
 import { lacksToken } from './session-messages.ts';
 import { ownership } from './shard.ts';
 
-interface Options extends Pick<Required<AgentOptions>, 'shard' | 'store' | 'clock'> {
+interface Options
+  extends Pick<Required<AgentOptions>, 'shard' | 'store' | 'clock' | 'network' | 'folder' | 'environment'> {
   members: Members;
   /** It is no longer watched under this name. */
   onRemoved: (subject: Subject) => void;
@@ -52,6 +55,8 @@ function startAgain(
 export class Inventory {
   readonly #options: Options;
   readonly #declared = new DeclaredChanges();
+  readonly #proxies: ProxySearch;
+  readonly #variable: (name: string) => string | undefined;
   #known: KnownTargets = {};
   #planned: readonly PlannedServer[] = [];
   #found: readonly ProjectTarget[] = [];
@@ -60,10 +65,22 @@ export class Inventory {
   /** The last diagnosis ran out of time, or there was none yet. */
   #isIncomplete = true;
   #lacksReplicas = false;
+  #isClosed = false;
   #isOwn: ReturnType<typeof ownership> = () => true;
 
   constructor(options: Options) {
     this.#options = options;
+    const { network, folder, environment } = options;
+    this.#variable = channelContextOf(folder, { environment }).variable;
+    this.#proxies = new ProxySearch(
+      async (target) => (await network.groupBehind?.(target, environment)) ?? null,
+      (name, behind) => {
+        const known = this.#known[name] ?? nothingKnown;
+        if (this.#isClosed || JSON.stringify(known.behind) === JSON.stringify(behind)) return;
+        this.#known = { ...this.#known, [name]: { ...known, behind } };
+        this.#replan();
+      },
+    );
   }
 
   get known(): KnownTargets {
@@ -76,6 +93,11 @@ export class Inventory {
 
   /** Whether a target belongs to this shard. */
   readonly isOwn = (target: string | null): boolean => this.#isOwn(target);
+
+  /** A search that ends after this starts no probes. */
+  close(): void {
+    this.#isClosed = true;
+  }
 
   /** Takes over what the last agent knew. */
   restore(known: KnownTargets | undefined): void {
@@ -135,8 +157,19 @@ export class Inventory {
    * addresses lead to the same server.
    */
   hear(member: Member, isUndiagnosed: boolean): void {
+    this.#searchProxies(member);
     if (!member.planned.isSentinel && !isUndiagnosed && !this.#isIncomplete) return;
     if (this.#add(member, () => true)) this.#replan();
+  }
+
+  #searchProxies(member: Member): void {
+    const { targets, proxyOf } = member.planned;
+    if (member.planned.isSentinel) return;
+    for (const name of proxyOf ? [proxyOf.target] : targets) {
+      const found = this.#found.find(({ target }) => target.fact.name === name);
+      // A known proxy is only asked again after its own probe.
+      if (found && (proxyOf || !this.#known[name]?.behind)) this.#proxies.hear(found.target, member);
+    }
   }
 
   /** Whether it names a server that was unknown or missed. */
@@ -160,7 +193,8 @@ export class Inventory {
   }
 
   /** When it was last seen to belong to the project: the files declared it, or a server of its group named it. */
-  #confirmedAt({ targets, endpoint }: PlannedServer): number {
+  #confirmedAt({ targets: own, endpoint, proxyOf }: PlannedServer): number {
+    const targets = proxyOf ? [proxyOf.target] : own;
     const diagnosedAt = Math.max(...targets.map((name) => this.#diagnosedAt(name)));
     if (this.#foundAt <= diagnosedAt) return diagnosedAt;
     if (endpoint.announcedBy === undefined) return this.#foundAt;
@@ -174,9 +208,9 @@ export class Inventory {
   #replan(): void {
     const found = this.#found;
     const { shard, store, clock, members, onRemoved } = this.#options;
-    const all = plan(found, this.#known, hostname());
+    const all = plan(found, this.#known, hostname(), this.#variable);
     this.#isOwn = ownership(shard, all);
-    this.#planned = all.filter(({ targets: [first = null] }) => this.#isOwn(first));
+    this.#planned = all.filter(({ targets: [first = null], proxyOf }) => this.#isOwn(proxyOf?.target ?? first));
     for (const event of this.#declared.update(found, all, clock.now())) store.addEvent(event).catch(() => undefined);
     for (const subject of members.replace(this.#planned, (server) => this.#confirmedAt(server))) onRemoved(subject);
   }

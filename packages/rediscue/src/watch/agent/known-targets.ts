@@ -3,6 +3,7 @@ import { dayMs } from '../../common/duration.ts';
 import type { Evidence } from '../../diagnose/report/contract.ts';
 import type { FactData } from '../../facts/index.ts';
 import type { ProbeResult } from '../probes/server-probe.ts';
+import type { KnownGroup } from '../proxy/planned.ts';
 
 /** A server that another one of the same target names. */
 interface AnnouncedServer {
@@ -32,6 +33,8 @@ export interface KnownTarget {
   /** The addresses of each name. */
   addresses: Readonly<Record<string, readonly string[]>>;
   started: Readonly<Record<string, StartCommand>>;
+  /** Set if its address is a proxy. */
+  behind?: KnownGroup | undefined;
 }
 export type KnownTargets = Readonly<Record<string, KnownTarget>>;
 
@@ -59,7 +62,7 @@ export function learn(before: KnownTargets, { at, targets, only, evidence, answe
   return Object.fromEntries(
     targets.map((target) => {
       if (only?.has(target) === false) return [target, before[target] ?? nothingKnown];
-      const { announced, runIds, addresses, started } = before[target] ?? nothingKnown;
+      const { announced, runIds, addresses, started, behind } = before[target] ?? nothingKnown;
       const now = readEvidence(byTarget.get(target) ?? [], at);
       const missed = Object.entries(announced)
         .filter(([instance, each]) => !(instance in now.announced) && at - each.at < missedForMs)
@@ -73,6 +76,7 @@ export function learn(before: KnownTargets, { at, targets, only, evidence, answe
         runIds: { ...runIds, ...now.runIds },
         addresses: { ...addresses, ...now.addresses },
         started: { ...started, ...now.started },
+        ...(behind && { behind }),
       };
       return [target, known];
     }),

@@ -5,6 +5,7 @@ import type { FailureReason } from '../probes/failure.ts';
 import { failure } from '../probes/failure.ts';
 import type { ProbeResult } from '../probes/server-probe.ts';
 import { unknownState } from '../probes/server-state.ts';
+import { ofProxy } from '../proxy/result.ts';
 import type { Subject } from '../subject.ts';
 import type { AgentClock } from './clock.ts';
 import { type Network, network, type Probe } from './network.ts';
@@ -187,12 +188,16 @@ export class Members {
     const { clock, network: reached, onReturned } = this.#options;
     if (member.planned.isAbsent) return nobody(clock.now());
     if (!member.isGone) {
-      const result = await member.probe.probe();
+      const { proxyOf } = member.planned;
+      const probed = await member.probe.probe();
+      const result = proxyOf ? ofProxy(probed) : probed;
       if (result.failure?.reason === 'no-token') return 'no-token';
       if (result.failure?.reason === 'not-checked') return 'late';
       const isLoginUnknown = member.planned.target.fact.withheldPassword !== undefined;
       if (result.failure?.reason === 'password-missing' && isLoginUnknown) return 'no-password';
-      member.isGone = result.failure !== null && gone.has(result.failure.reason);
+      // A proxy that has no primary closes each connection, and still has its address.
+      const isClosing = proxyOf !== undefined && result.failure?.reason === 'connection-closed';
+      member.isGone = result.failure !== null && gone.has(result.failure.reason) && !isClosing;
       member.returnedAt = null;
       return result;
     }

@@ -3,8 +3,9 @@ import { ServerMeter } from '../../diagnose/checks/traffic/server-meter.ts';
 import { openServer } from '../../diagnose/sources/probes/open-server.ts';
 import { open } from '../../diagnose/sources/probes/wire/open.ts';
 import type { Traffic } from '../../facts/traffic.ts';
-import { reachedPort } from '../../redis/target/index.ts';
+import { reachedPort, type Target } from '../../redis/target/index.ts';
 import { ServerProbe } from '../probes/server-probe.ts';
+import type { GroupBehind } from '../proxy/group-behind.ts';
 import type { AgentClock } from './clock.ts';
 import type { PlannedServer } from './plan.ts';
 
@@ -15,6 +16,8 @@ export interface Network {
   probeOf(planned: PlannedServer, clock: AgentClock, savesCommands?: boolean): Probe;
   /** Whether a connection opens. It sends nothing, so no credentials either. */
   isAnswering(planned: PlannedServer): Promise<boolean>;
+  /** The Sentinels behind the address of a single server. */
+  groupBehind?(target: Target, environment: Record<string, string>): Promise<GroupBehind | null>;
   /** The traffic that `top` would show now. `sample` allows MONITOR. `onAnswer` is called after the login succeeds. */
   measure?(planned: PlannedServer, sample: boolean, signal: AbortSignal, onAnswer: () => void): Promise<Traffic | null>;
 }
@@ -26,6 +29,10 @@ const measuring = { windowMs: 1000, withinMs: 30_000 };
 export const network: Network = {
   probeOf: ({ endpoint, target, isSentinel }, { now }, savesCommands = true) =>
     new ServerProbe({ endpoint, target, isSentinel, now, savesCommands }),
+  async groupBehind(target, environment) {
+    const { groupBehind } = await import('../proxy/group-behind.ts');
+    return groupBehind(target, { environment, signal: AbortSignal.timeout(measuring.withinMs) });
+  },
   async isAnswering({ endpoint }) {
     const peer = { address: endpoint.via?.address ?? endpoint.host, port: reachedPort(endpoint), path: endpoint.path };
     const { socket } = await open(peer, limitMs, new AbortController().signal);

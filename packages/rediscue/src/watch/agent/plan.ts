@@ -5,6 +5,7 @@ import { isPlaceholder } from '../../facts/info.ts';
 import { configuredName } from '../../facts/source-name.ts';
 import { type Endpoint, endpointAt, reachedPort, type Target } from '../../redis/target/index.ts';
 import type { ProjectTarget } from '../../run/diagnose/find-targets.ts';
+import { type ProxyAddress, proxiesOf, throughSentinels } from '../proxy/planned.ts';
 import type { Subject } from '../subject.ts';
 import { type KnownTargets, nothingKnown } from './known-targets.ts';
 
@@ -22,6 +23,8 @@ export interface PlannedServer {
   targets: string[];
   /** Their names in rediscue.yaml. The group has only the first. */
   names?: string[];
+  /** Set for an address that should lead to the primary of this group and target. */
+  proxyOf?: { group: string; target: string };
 }
 
 /** The identity of one server. */
@@ -35,11 +38,19 @@ interface ServerIdentity extends Omit<PlannedServer, 'subject'> {
  * Every server that a diagnosis went to, once, however many names and variables lead there. Targets that share a server
  * are one group. `machine` is what people call this computer.
  */
-export function plan(found: readonly ProjectTarget[], known: KnownTargets, machine: string): PlannedServer[] {
+export function plan(
+  found: readonly ProjectTarget[],
+  known: KnownTargets,
+  machine: string,
+  variable: (name: string) => string | undefined = () => undefined,
+): PlannedServer[] {
+  const proxies: ProxyAddress[] = [];
   const hosts = new Map<string, string>();
   const groups: { name: string; members: ServerIdentity[] }[] = [];
-  for (const { target, entries, isAbsent } of found) {
-    const { at, announced, runIds, addresses } = known[target.fact.name] ?? nothingKnown;
+  for (const declared of found) {
+    const { at, announced, runIds, addresses, behind } = known[declared.target.fact.name] ?? nothingKnown;
+    const { target, entries, isAbsent } = behind ? throughSentinels(declared, behind) : declared;
+    proxies.push(...proxiesOf(declared, behind, variable));
     const others = Object.values(announced).map(({ host, port, by, isSentinel, at: namedAt }) => ({
       endpoint: { ...endpointAt(host, port), announcedBy: by },
       isSentinel,
@@ -78,17 +89,40 @@ export function plan(found: readonly ProjectTarget[], known: KnownTargets, machi
       else merge(twin, member);
     }
   }
-  return groups.flatMap(({ name, members }) =>
+  const servers = groups.flatMap(({ name, members }): PlannedServer[] =>
     members.map(({ runId: _, addresses: __, host, ...member }) => {
       const kind = member.isSentinel ? 'sentinel' : 'server';
       return { ...member, subject: { kind, group: name, host, instance: member.endpoint.subject } };
     }),
   );
+  const hostOf = ({ endpoint: { host, via } }: ProxyAddress) =>
+    via !== undefined || isOwnAddress(host) ? machine : (hosts.get(host) ?? host);
+  return [...servers, ...plannedProxies(proxies, servers, hostOf)];
+}
+
+/** Each proxy is a group of its own, because its apps have no Redis when it fails, however healthy the servers are. */
+function plannedProxies(
+  proxies: readonly ProxyAddress[],
+  servers: readonly PlannedServer[],
+  hostOf: (proxy: ProxyAddress) => string,
+): PlannedServer[] {
+  const planned = new Map<string, PlannedServer>();
+  for (const proxy of proxies) {
+    const { of, ...reached } = proxy;
+    const instance = proxy.endpoint.subject;
+    const group = servers.find(({ targets }) => targets.includes(of))?.subject.group;
+    if (group === undefined || planned.has(instance) || servers.some((each) => each.subject.instance === instance))
+      continue;
+    const subject = { kind: 'server', group: `proxy ${instance}`, host: hostOf(proxy), instance } as const;
+    const proxyOf = { group, target: of };
+    planned.set(instance, { ...reached, subject, isSentinel: false, isMissed: false, targets: [], proxyOf });
+  }
+  return [...planned.values()];
 }
 
 /** The group of a target in rediscue.yaml. Without a name, it is the only group, if there is just one. */
 export function groupOfTarget(name: string | null, planned: readonly PlannedServer[]): string | null {
-  const meant = planned.filter(({ names }) => name === null || names?.includes(name));
+  const meant = planned.filter(({ names, proxyOf }) => !proxyOf && (name === null || names?.includes(name)));
   const [group = name, ...others] = new Set(meant.map(({ subject }) => subject.group));
   return others.length === 0 ? group : name;
 }

@@ -34,6 +34,8 @@ export class Group {
   readonly servers = new Map<string, TrackedServer>();
   readonly outages = new Outages();
   readonly stories = new Set<Story>();
+  /** When it last had a failing server, and no primary that takes commands. */
+  failedAt = 0;
   /** The last outage of each primary. */
   readonly #down = new Map<string, { from: number; to: number | null }>();
   /** The same, while it answered with a refusal. */
@@ -127,6 +129,7 @@ export class Group {
     for (const story of this.#quick.take(this, now)) this.stories.add(story);
     if (server.isPrimary) this.#countWait(server);
     this.#findBlackouts(now);
+    if (!result.isUp && !this.working.some(({ last }) => last?.isUp)) this.failedAt = now;
     return heard;
   }
 

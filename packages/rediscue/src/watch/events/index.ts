@@ -14,6 +14,8 @@ import { type Story, storyIn } from './story.ts';
 const echoMs = 60_000;
 /** Failovers, restarts and full copies are counted over ten minutes. */
 const repeatedMs = 600_000 + 2 * echoMs;
+/** For a proxy to follow a new primary, and for its probe to show that. */
+const followMs = 6_000;
 
 /** Derives events from the probes of each second: failovers, restarts, lost keys, and how long writes failed. */
 export class Events {
@@ -38,7 +40,7 @@ export class Events {
   watch(planned: readonly PlannedServer[], now: number): void {
     if (planned === this.#planned) return;
     this.#planned = planned;
-    const wanted = new Map(planned.map((each) => [each.subject.instance, each]));
+    const wanted = new Map(planned.filter(({ proxyOf }) => !proxyOf).map((each) => [each.subject.instance, each]));
     for (const [instance, group] of this.#groupOf) {
       const server = group.servers.get(instance);
       if (server === undefined || wanted.get(instance)?.subject.group === group.name) continue;
@@ -84,8 +86,12 @@ export class Events {
 
   /** Whether an alert or a finding gets no message of its own, because a story says it or is about to. */
   absorbs(each: Case, now: number): boolean {
+    const proxyOf = each.group === null ? undefined : each.servers[0]?.proxyOf;
+    // A proxy fails whenever its primary does. Its only news is that it fails alone.
+    if (proxyOf)
+      return each.rule !== 'unavailable' || now - (this.#groups.get(proxyOf.group)?.failedAt ?? 0) < followMs;
     const [name, other] = new Set(
-      each.group === null ? each.servers.map(({ subject }) => subject.group) : [each.group],
+      each.group === null ? each.servers.map(({ subject, proxyOf }) => proxyOf?.group ?? subject.group) : [each.group],
     );
     const group = other === undefined ? this.#groups.get(name ?? '') : undefined;
     if (group === undefined) return false;

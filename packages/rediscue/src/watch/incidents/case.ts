@@ -135,8 +135,16 @@ function caseOf(same: string, all: readonly Alert[], planned: readonly PlannedSe
     isExplained: open.length === 0,
     isGone: all.every(({ isGone }) => isGone),
     ...(first.countedAt !== undefined && { countedAt: Math.max(...worst.map(({ countedAt = 0 }) => countedAt)) }),
+    ...(rule.id === 'unavailable' && servers[0]?.proxyOf && aboutProxy(servers[0].subject.instance)),
   };
 }
+
+/** It only gets a message while the primary works. No diagnosis has its cause, so none is waited for. */
+const aboutProxy = (address: string): Partial<Case> => ({
+  symptom: `The proxy ${address} is down, or leads to no primary. Apps that use it can't write.`,
+  cause: null,
+  step: advice("Check that the proxy runs and reaches the Sentinels, and read its log. Don't restart the primary"),
+});
 
 function stepOf(rule: AlertRule, subject: string, alert: Alert): Step | null {
   if (rule.next === undefined) return null;

@@ -28,6 +28,7 @@ const reasonTexts: Readonly<Record<FailureReason, string>> = {
   busy: 'busy with a script',
   'cannot-save': "it can't save, and refuses writes",
   'primary-link-down': 'a replica without its primary',
+  'leads-to-replica': 'it leads to a replica',
   'over-quota': 'a limit of its plan is reached',
   'error-reply': 'it answers with an error',
 };

@@ -33,6 +33,7 @@ export type FailureReason =
   | 'busy'
   | 'cannot-save'
   | 'primary-link-down'
+  | 'leads-to-replica'
   | 'over-quota'
   | 'error-reply';
 

@@ -68,6 +68,23 @@ test.each<[StackSettings, string]>([
   expect(services['redis-agent'].environment.REDISCUE_STACK_URL).toBe(url);
 });
 
+test.each([
+  [compose, 'REDISCUE_STACK_PROXY: redis-proxy:16379'],
+  [systemd, 'REDISCUE_STACK_PROXY=10.0.0.1:16379,10.0.0.2:16379,10.0.0.3:16379'],
+  [kubernetes, 'redis-proxy.$(NAMESPACE).svc:6379'],
+  [helm, '-proxy.$(NAMESPACE).svc:6379'],
+])('the agent gets the address of the proxy, and no second target: %#', (format, address) => {
+  const hosts = format === systemd ? { hosts: ['10.0.0.1', '10.0.0.2', '10.0.0.3'] } : {};
+  const textWith = (proxy: boolean) =>
+    filesOf(format, { tls: true, deploy: { agent, proxy, ...hosts } })
+      .map(({ text }) => text)
+      .join('');
+  expect(textWith(true)).toContain(address);
+  expect(textWith(false)).not.toContain('REDISCUE_STACK_PROXY');
+  const { targets = {} } = parse(textOf(compose, { deploy: { agent, proxy: true } }, 'agent/rediscue.yaml'));
+  expect(Object.keys(targets)).toEqual(['stack']);
+});
+
 test("the user's schedule is added to the usual one, and a cache has none", () => {
   const settingsOf = (stack: StackSettings) => Settings.parse(parse(textOf(compose, stack, 'agent/rediscue.yaml')));
   const own = { ...agent, store: 's3://backups/redis', schedule: { backup: 'every 6h' } };

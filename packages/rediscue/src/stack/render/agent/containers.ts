@@ -2,6 +2,7 @@ import type { Container } from '../container.ts';
 import type { Deployment } from '../deployment.ts';
 import type { RenderedFile } from '../format.ts';
 import { serverContainers } from '../server/containers.ts';
+import { proxyName, proxyPorts } from '../server/proxy.ts';
 import {
   agentByHand,
   agentFolder,
@@ -10,7 +11,7 @@ import {
   agentSettings,
   archiveCommand,
   healthCommand,
-  stackUrl,
+  stackVariables,
   watchCommand,
 } from './settings.ts';
 
@@ -54,7 +55,7 @@ export function agentContainers(deployment: Deployment): Container[] {
     image: agentImage(agent),
     user: '999:1000',
     environment: {
-      REDISCUE_STACK_URL: stackUrl(deployment, addresses),
+      ...stackVariables(deployment, addresses, [`${proxyName(deployment)}:${proxyPorts.clients}`]),
       AWS_SHARED_CREDENTIALS_FILE: '/run/secrets/agent-aws',
     },
     ports: [],

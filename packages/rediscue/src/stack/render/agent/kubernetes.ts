@@ -16,7 +16,7 @@ import {
   agentSettings,
   archiveCommand,
   healthCommand,
-  stackUrl,
+  stackVariables,
   watchCommand,
 } from './settings.ts';
 
@@ -115,7 +115,9 @@ const container = (
   envFrom: [{ secretRef: { name: namesOf(deployment).agent, optional: true } }],
   env: [
     { name: 'NAMESPACE', valueFrom: { fieldRef: { fieldPath: 'metadata.namespace' } } },
-    { name: 'REDISCUE_STACK_URL', value: stackUrl(deployment, entryPoints(deployment)) },
+    ...Object.entries(stackVariables(deployment, entryPoints(deployment), [proxyOf(deployment)])).map(
+      ([name, value]) => ({ name, value }),
+    ),
   ],
   resources: {
     requests: { cpu: '50m', memory: '256Mi' },
@@ -130,6 +132,9 @@ const container = (
     ...(deployment.tls ? [{ name: 'authority', mountPath: '/run/authority', readOnly: true }] : []),
   ],
 });
+
+/** The name that the certificate has. */
+const proxyOf = (deployment: Deployment): string => `${namesOf(deployment).proxy}.$(NAMESPACE).svc:${ports.server}`;
 
 function entryPoints(deployment: Deployment): string[] {
   const { servers, sentinels } = namesOf(deployment);

@@ -1,16 +1,14 @@
 import type { AgentDeployment, Deployment } from '../deployment.ts';
 import { renderErrors } from '../errors.ts';
 import { yamlText } from '../yaml.ts';
+import { agentTarget, proxyVariable } from './names.ts';
 
 /** The agent's project folder in a container. It has its settings, its history, and the backups. */
 export const agentFolder = '/var/lib/rediscue';
 
-/** The stack's name in the agent's commands: `rediscue backup restore latest --to stack`. */
-const targetName = 'stack';
-
 export const watchCommand = ['rediscue', 'watch'] as const;
 /** The scheduled `verify` needs as much memory as this test, so once a day is enough. */
-export const archiveCommand = ['rediscue', 'archive', targetName, '--test-every', '24h'] as const;
+export const archiveCommand = ['rediscue', 'archive', agentTarget, '--test-every', '24h'] as const;
 /** The agent only listens on its own loopback address. */
 export const healthCommand = ['wget', '-q', '-O', '/dev/null', 'http://127.0.0.1:7379/metrics'] as const;
 
@@ -28,10 +26,20 @@ export function agentImage({ image }: AgentDeployment): string {
 }
 
 /** `addresses`: those of the Sentinels, if the stack has any, and of the servers otherwise. */
-export function stackUrl({ topology, tls }: Deployment, addresses: readonly string[]): string {
+function stackUrl({ topology, tls }: Deployment, addresses: readonly string[]): string {
   const scheme = { standalone: 'redis', replicated: 'sentinel', cluster: 'cluster' }[topology];
   return `${scheme}${tls ? 's' : ''}://${addresses.join(',')}${topology === 'replicated' ? '/primary' : ''}`;
 }
+
+/** The variables that tell the agent where the stack is. `proxies` count only if the stack has the proxy. */
+export const stackVariables = (
+  deployment: Deployment,
+  addresses: readonly string[],
+  proxies: readonly string[],
+): Record<string, string> => ({
+  REDISCUE_STACK_URL: stackUrl(deployment, addresses),
+  ...(deployment.proxy && { [proxyVariable]: proxies.join(',') }),
+});
 
 /**
  * The agent's rediscue.yaml. The address of the stack is in REDISCUE_STACK_URL, because a chart only knows it when it
@@ -46,7 +54,7 @@ export function agentSettings(
   const usual = cache ? undefined : { backup: '02:00', verify: '03:00', prune: '04:00' };
   return yamlText(
     {
-      targets: { [targetName]: { ...target, ...(tls && { tls: { caFile: files.authority } }) } },
+      targets: { [agentTarget]: { ...target, ...(tls && { tls: { caFile: files.authority } }) } },
       backup: cache && store === null && schedule === undefined ? undefined : { store: store ?? 'backups' },
       watch: { schedule: schedule === undefined ? usual : { ...usual, ...schedule }, notify },
     },

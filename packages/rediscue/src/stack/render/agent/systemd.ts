@@ -1,8 +1,10 @@
+import { addressText } from '../../../common/address.ts';
 import type { Deployment } from '../deployment.ts';
 import type { RenderedFile } from '../format.ts';
+import { proxyPorts } from '../server/proxy.ts';
 import { always } from '../systemd/units.ts';
 import { agentSecretFiles } from './containers.ts';
-import { agentByHand, agentMemory, agentSettings, archiveCommand, stackUrl, watchCommand } from './settings.ts';
+import { agentByHand, agentMemory, agentSettings, archiveCommand, stackVariables, watchCommand } from './settings.ts';
 
 /** The last machine, because the first one has the first primary. */
 export const agentHost = ({ hosts }: Deployment): string => hosts.at(-1) as string;
@@ -26,9 +28,11 @@ export function agentUnitFiles(deployment: Deployment, addresses: readonly strin
   const { name, agent } = deployment;
   if (agent === null) return [];
   const settings = agentSettings(deployment, agent, { password: 'secrets/admin', authority: 'secrets/ca.crt' });
+  const proxies = deployment.hosts.map((host) => addressText({ host, port: proxyPorts.clients }));
+  const variables = Object.entries(stackVariables(deployment, addresses, proxies));
   return [
     { path: 'agent/rediscue.yaml', text: settings },
-    { path: 'agent/stack.env', text: `REDISCUE_STACK_URL=${stackUrl(deployment, addresses)}\n` },
+    { path: 'agent/stack.env', text: variables.map(([key, value]) => `${key}=${value}\n`).join('') },
     { path: `agent/${name}-agent.service`, text: unitText(deployment, 'agent', watchCommand) },
     ...(agent.archive
       ? [{ path: `agent/${name}-archive.service`, text: unitText(deployment, 'archive', archiveCommand) }]

@@ -7,7 +7,7 @@ import { CheckFailed } from '../../../redis/checks/check.ts';
 import { defineCheck } from '../../check.ts';
 import { forEachRedis } from '../../for-each-redis.ts';
 import { pingEach } from '../../ping.ts';
-import { endpointView } from '../../view.ts';
+import { uncheckedPart, writtenViews } from '../../view.ts';
 
 /** Certificates that renew themselves do so a month before they expire. */
 const defaultMinValidity = '14d';
@@ -23,11 +23,10 @@ export default defineCheck({
       const minMs = parseDuration(subject.settings.certificate ?? defaultMinValidity) ?? Number.NaN;
       // The login checks the certificate as the app does.
       const servers = await pingEach(redis, subject);
-      const summaries = (await redis.writable()).map((endpoint) => {
-        const view = endpointView(subject, redis, endpoint);
-        return redis.target.fact.tls ? certificateOf(view, minMs) : unencrypted(view);
-      });
-      return { summary: [...new Set(summaries)].join(' '), servers };
+      const summaries = (await writtenViews(subject, redis)).map(([, view]) =>
+        redis.target.fact.tls ? certificateOf(view, minMs) : unencrypted(view),
+      );
+      return { summary: [...new Set(summaries), ...uncheckedPart(redis)].join(' '), servers };
     }),
 });
 

@@ -2,7 +2,7 @@ import { defineCheck } from '../../check.ts';
 import { forEachRedis } from '../../for-each-redis.ts';
 import { provenIsolation } from '../../isolation/index.ts';
 import { pingEach } from '../../ping.ts';
-import { endpointView } from '../../view.ts';
+import { uncheckedPart, writtenViews } from '../../view.ts';
 
 export default defineCheck({
   name: 'firewall',
@@ -14,8 +14,8 @@ export default defineCheck({
     forEachRedis(subject, async (redis) => {
       const servers = await pingEach(redis, subject);
       const proofs: string[] = [];
-      for (const endpoint of await redis.writable())
-        proofs.push(await provenIsolation(endpoint, endpointView(subject, redis, endpoint), subject));
-      return { summary: proofs.join(' '), servers };
+      for (const [endpoint, view] of await writtenViews(subject, redis))
+        proofs.push(await provenIsolation(endpoint, view, subject));
+      return { summary: [...proofs, ...uncheckedPart(redis)].join(' '), servers };
     }),
 });

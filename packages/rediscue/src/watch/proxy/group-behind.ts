@@ -1,0 +1,134 @@
+import { type Address, parseAddress } from '../../common/address.ts';
+import { signalWithin } from '../../common/deadline.ts';
+import { isRediscueError } from '../../common/errors.ts';
+import { isOwnMachine } from '../../common/own-machine.ts';
+import { findSources } from '../../data/backup/sources/find.ts';
+import { isOffLimits } from '../../diagnose/sources/probes/app/logged-addresses.ts';
+import { endpointsOf, openServer } from '../../diagnose/sources/probes/open-server.ts';
+import { withRenderedPorts } from '../../diagnose/targets/rendered-ports.ts';
+import {
+  type Command,
+  ConnectionLost,
+  parseClientList,
+  parseInfo,
+  RedisError,
+  type Reply,
+  text,
+} from '../../redis/index.ts';
+import { announcedAt, type Endpoint, type Target } from '../../redis/target/index.ts';
+import { listen } from './hello.ts';
+import { otherWayTo } from './other-way.ts';
+
+/** The Sentinels of the primary that the address of a single server leads to. */
+export type GroupBehind =
+  /** The address is that primary's own, so it can't follow a failover. */
+  | { kind: 'direct' }
+  /** `why` is a clause. */
+  | { kind: 'unreachable'; why: string }
+  /** Something is in between. Only a failover shows whether it follows one. */
+  | { kind: 'proxy'; group: Target };
+
+interface Surroundings {
+  environment: Readonly<Record<string, string | undefined>>;
+  signal: AbortSignal;
+}
+
+const channel = '__sentinel__:hello';
+const answerMs = 5000;
+/** Each Sentinel announces itself every two seconds. */
+const helloMs = 2500;
+
+/** Null if the target is no single address of a primary with Sentinels, or doesn't show that. */
+export async function groupBehind(given: Target, { environment, signal }: Surroundings): Promise<GroupBehind | null> {
+  const [entry] = endpointsOf(given);
+  if (given.fact.kind !== 'server' || given.fact.readOnly || entry === undefined) return null;
+  const heard = await hear(entry, given, signal).catch(onlyIfUnusable(signal));
+  if (heard === null) return null;
+  if (heard === 'direct') return { kind: 'direct' };
+  const { sentinels, primaryName } = heard;
+  if (primaryName === null)
+    return { kind: 'unreachable', why: `their addresses weren't heard on the channel ${channel}` };
+  const mayBeRendered = given.routes === undefined && entry.host === '127.0.0.1';
+  const request = { environment, budgetMs: answerMs };
+  const target = mayBeRendered ? await withRenderedPorts(given, request, signal) : given;
+  const named = sentinels
+    .flatMap((each) => parseAddress(each) ?? [])
+    // Their loopback address is not ours.
+    .filter(({ host }) => !isOffLimits(host) && (!isOwnMachine(host) || isOwnMachine(entry.host)));
+  const usable = await Promise.all(named.map((each) => isSentinel(each, entry, target, signal)));
+  const addresses = named.filter((_, index) => usable[index]);
+  if (addresses.length === 0)
+    return { kind: 'unreachable', why: `this machine can't connect or log in to ${sentinels.join(', ')}` };
+  const group = otherWayTo(target, 'sentinel', addresses, primaryName);
+  const sources = await findSources(group, signal).catch(onlyIfUnusable(signal));
+  const primary = sources?.[0]?.candidates.at(-1)?.endpoint;
+  if (primary?.subject === entry.subject) return { kind: 'direct' };
+  const runId = primary && (await runIdOf(primary, group, signal));
+  return runId === heard.runId
+    ? { kind: 'proxy', group }
+    : { kind: 'unreachable', why: `this machine doesn't reach its primary at the address that they name` };
+}
+
+/** Null if the server doesn't answer, or doesn't say. */
+export async function runIdOf(endpoint: Endpoint, target: Target, signal: AbortSignal): Promise<string | null> {
+  const ask = async () => {
+    const { connection } = await openServer(endpoint, target, signal, answerMs);
+    try {
+      return (
+        parseInfo(await connection.call(['INFO', 'server'], { timeoutMs: answerMs, signal }))?.get('run_id') ?? null
+      );
+    } finally {
+      connection.close();
+    }
+  };
+  return ask().catch(onlyIfUnusable(signal));
+}
+
+async function hear(entry: Endpoint, target: Target, signal: AbortSignal) {
+  const { connection } = await openServer(entry, target, signal, answerMs);
+  const call = (...command: Command) => connection.call(command, { timeoutMs: answerMs, signal });
+  try {
+    const info = parseInfo(await call('INFO'));
+    const runId = info?.get('run_id');
+    if (!runId || info?.get('role') !== 'master' || info.get('pubsub_channels') === '0') return null;
+    const counted = await call('PUBSUB', 'NUMSUB', channel);
+    const count = Array.isArray(counted) ? Number(counted[1]) : 0;
+    if (count === 0) return null;
+    const [own] = parseClientList(text(await call('CLIENT', 'INFO')) ?? '') ?? [];
+    if (entry.via === undefined && own?.address === connection.ownAddress) return 'direct';
+    if (!(await hasRealSentinel(call))) return null;
+    const heard = { sentinels: [] as string[], primaryName: null as string | null };
+    if (Array.isArray(await call('SUBSCRIBE', channel)))
+      await listen(connection, heard, count, signalWithin(helloMs, signal));
+    return { ...heard, sentinels: heard.sentinels.toSorted(), runId };
+  } finally {
+    connection.close();
+  }
+}
+
+/**
+ * Any client that may publish can pose as a Sentinel, to get our credentials. A real one has a user that may change the
+ * replication. Where the server doesn't say that, its name counts.
+ */
+async function hasRealSentinel(call: (...command: Command) => Promise<Reply>): Promise<boolean> {
+  const clients = parseClientList(await call('CLIENT', 'LIST', 'TYPE', 'pubsub')) ?? [];
+  const sentinel = clients.find(({ name }) => /^sentinel-[0-9a-f]{8}-pubsub$/.test(name));
+  if (sentinel === undefined) return false;
+  const reply = await call('ACL', 'DRYRUN', sentinel.user, 'SLAVEOF', 'NO', 'ONE');
+  return reply instanceof RedisError || text(reply) === 'OK';
+}
+
+/** It is opened as an announced server, so that the rules for those decide whether it gets the credentials. */
+async function isSentinel({ host, port }: Address, by: Endpoint, target: Target, signal: AbortSignal) {
+  const opened = await openServer(announcedAt(host, port, by), target, signal, answerMs).catch(onlyIfUnusable(signal));
+  opened?.connection.close();
+  return opened?.speaks === 'sentinel';
+}
+
+const onlyIfUnusable =
+  (signal: AbortSignal) =>
+  (error: unknown): null => {
+    signal.throwIfAborted();
+    if (isRediscueError(error) || error instanceof ConnectionLost) return null;
+    throw error;
+  };
