@@ -24,7 +24,10 @@ export function withoutProxies(diagnosis: Diagnosis, members: readonly Member[])
     return server ? { ...fact, subject: server.planned.subject.instance } : fact;
   });
   const unanswered = new Set(atProxies.filter(({ subject }) => !runIds.has(subject)).map(({ id }) => id));
-  const isAboutProxy = ({ evidence: ids }: Pick<RootCause, 'evidence'>) => ids.some((id) => unanswered.has(id));
+  // A diagnosis of the Sentinels may find a dead proxy too. Its probe reports that already.
+  const isFailing = proxies.some(({ last }) => last?.isUp === false);
+  const isAboutProxy = ({ code, evidence: ids }: Pick<RootCause, 'code' | 'evidence'>) =>
+    ids.some((id) => unanswered.has(id)) || (isFailing && code === 'network/proxy-down');
   const rootCauses = report.rootCauses.filter((each) => !isAboutProxy(each));
   const findings = report.findings.filter((each) => !isAboutProxy(each));
   const left = statusWith(rootCauses);

@@ -5,6 +5,7 @@ import { isOwnMachine } from '../../common/own-machine.ts';
 import { findSources } from '../../data/backup/sources/find.ts';
 import { isOffLimits } from '../../diagnose/sources/probes/app/logged-addresses.ts';
 import { endpointsOf, openServer } from '../../diagnose/sources/probes/open-server.ts';
+import { listen } from '../../diagnose/sources/probes/watchers.ts';
 import { withRenderedPorts } from '../../diagnose/targets/rendered-ports.ts';
 import {
   type Command,
@@ -16,7 +17,6 @@ import {
   text,
 } from '../../redis/index.ts';
 import { announcedAt, type Endpoint, type Target } from '../../redis/target/index.ts';
-import { listen } from './hello.ts';
 import { otherWayTo } from './other-way.ts';
 
 /** The Sentinels of the primary that the address of a single server leads to. */

@@ -50,7 +50,7 @@ export async function probeWatchers(endpoint: Endpoint, target: Target, context:
 }
 
 /** Adds to `heard` until it has `count` Sentinels, or time is over. */
-async function listen(connection: Connection, heard: FactData<'watchers'>, count: number, until: AbortSignal) {
+export async function listen(connection: Connection, heard: FactData<'watchers'>, count: number, until: AbortSignal) {
   const [socket, decoder] = [connection.release(), new RespDecoder()];
   socket.on('error', () => undefined);
   until.addEventListener('abort', () => socket.destroy(), { once: true });
