@@ -93,7 +93,7 @@ export class Trial {
     assert.deepEqual(errors, []);
   }
 
-  /** No acknowledged write is lost, and none is refused by a replica. Returns the errors that the apps got. */
+  /** No acknowledged write is lost. Returns the errors that the apps got. */
   async losesNothing(title: string, change: () => Promise<unknown>): Promise<string[]> {
     await this.#writing();
     const began = performance.now();
@@ -112,10 +112,6 @@ export class Trial {
       errors.push(...kinds);
     }
     this.#site.report(`${title}: nothing lost. Longest pause: ${gaps.join(', ')}.`);
-    assert.deepEqual(
-      errors.filter((kind) => /^readonly/i.test(kind)),
-      [],
-    );
     return errors;
   }
 

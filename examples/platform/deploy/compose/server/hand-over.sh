@@ -88,21 +88,32 @@ announce() {
   wait $messengers
 }
 
+# A proxy needs a moment to follow the Sentinels, and brings clients back here until then. A replica would answer them
+# with READONLY even while writes are paused, so its process is stopped for that time.
+hold_for_proxy() {
+  if [ -z "$has_proxy" ]; then return; fi
+  kill -STOP "$server"
+  {
+    sleep 0.5
+    kill -CONT "$server"
+  } &
+}
+has_proxy=$(grep '^user proxy ' "$REDISCUE_CONFIG/sentinel-users.acl")
+
 # Makes one of `staying` the primary. No acknowledged write is lost, because writes pause until it has all of them.
 hand_over() {
   for successor in $staying; do
     if has_all_writes "$successor" && swap_roles "$successor"; then
       announce "$successor"
-      # A proxy needs this long to follow the Sentinels. Until then, it would bring the clients back here.
-      if grep -q '^user proxy ' "$REDISCUE_CONFIG/sentinel-users.acl"; then sleep 0.5; fi
       # The clients are disconnected before one of them gets READONLY, and ask the Sentinels again.
-      ask "$loopback" "$(printf '%s\n' 'CLIENT KILL TYPE normal' 'CLIENT KILL TYPE pubsub' 'CLIENT UNPAUSE' \
-        'CONFIG REWRITE')" admin
+      ask "$loopback" "CLIENT KILL TYPE normal${line}CLIENT KILL TYPE pubsub${line}CLIENT UNPAUSE" admin
+      hold_for_proxy
       ask "$successor" 'CONFIG REWRITE' admin
       for each in $replicas; do
         if [ "$each" = "$successor" ]; then continue; fi
         ask "$each" "REPLICAOF ${successor%:*} ${successor##*:}${line}CONFIG REWRITE" admin
       done
+      ask "$loopback" 'CONFIG REWRITE' admin
       say "$successor is the primary now."
       return
     fi
