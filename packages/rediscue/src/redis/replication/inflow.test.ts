@@ -1,6 +1,7 @@
-import { connect } from 'node:net';
-import { setTimeout as sleep } from 'node:timers/promises';
-import { expect, it } from 'vitest';
+import { connect, type Socket } from 'node:net';
+import { PassThrough } from 'node:stream';
+import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { listen, World } from '../../../../../testbed/index.ts';
 import { Inflow } from './inflow.ts';
 
@@ -24,4 +25,27 @@ it.each([
   const read: Buffer[] = [];
   for (let bytes = await inflow.read(); bytes !== null; bytes = await inflow.read()) read.push(bytes);
   expect(Buffer.concat(read).toString()).toBe(pieces.join(''));
+});
+
+it('does not rest while more is waiting, although TLS delivers each record by itself', async () => {
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+  onTestFinished(() => void vi.useRealTimers());
+  const socket = new PassThrough();
+  const inflow = new Inflow(socket as unknown as Socket, 10_000, new AbortController().signal);
+  let received = 0;
+  const reading = (async () => {
+    for (let bytes = await inflow.read(); bytes !== null; bytes = await inflow.read()) received += bytes.length;
+  })();
+  const record = Buffer.alloc(16 * 1024);
+  // One read of 64 KiB in each turn of the event loop. No timer fires, so a rest would never end.
+  for (let turn = 0; turn < 20; turn += 1) {
+    for (let n = 0; n < 4; n += 1) {
+      socket.push(record);
+      await new Promise((resolve) => process.nextTick(resolve));
+    }
+    await nextTurn();
+  }
+  expect(received).toBe(80 * record.length);
+  socket.destroy();
+  await reading;
 });

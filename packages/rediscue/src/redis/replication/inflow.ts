@@ -6,8 +6,8 @@ import { replicationErrors } from './errors.ts';
 /** Bytes that may wait here for their reader before the peer is held back. */
 const maxBufferedBytes = 1024 * 1024;
 /**
- * One read of a socket brings 64 KiB at most, and a little less of them through TLS. After a much shorter one, nothing
- * more is there yet.
+ * One read of a socket brings up to 64 KiB. After a turn of the event loop with much less, nothing more is there yet.
+ * The size of one piece says nothing: TLS delivers each record of a read by itself, 16 KiB at most.
  */
 const longRead = 32 * 1024;
 /**
@@ -28,6 +28,8 @@ export class Inflow {
   readonly #signal: AbortSignal;
   readonly #pieces: Piece[] = [];
   #waitingBytes = 0;
+  /** Bytes that came in this turn of the event loop. */
+  #turnBytes = 0;
   #isOver = false;
   #isResting = false;
   #resting: NodeJS.Timeout | null = null;
@@ -99,21 +101,23 @@ export class Inflow {
     const bytes = readBuffered(this.#socket);
     if (bytes !== null) this.#keep(bytes);
     clearImmediate(this.#settling);
-    if (bytes !== null && mayRest && bytes.length < longRead) this.#rest();
-    else this.#settle(2);
+    this.#settling = setImmediate(() => this.#endTurn(mayRest));
     if (bytes !== null) this.#wake?.();
   }
 
   #keep(bytes: Buffer): void {
     this.#pieces.push({ bytes, since: this.#unreadSince ?? Date.now() });
     this.#waitingBytes += bytes.length;
+    this.#turnBytes += bytes.length;
     this.#heardAt = performance.now();
   }
 
-  /** After two turns of the event loop without bytes, the socket was surely asked for more, and had nothing. */
-  #settle(turns: number): void {
-    if (turns === 0) this.#unreadSince = null;
-    else this.#settling = setImmediate(() => this.#settle(turns - 1));
+  #endTurn(mayRest: boolean): void {
+    const isShort = this.#turnBytes > 0 && this.#turnBytes < longRead;
+    this.#turnBytes = 0;
+    if (mayRest && isShort && !this.#isOver) this.#rest();
+    // After a second turn without bytes, the socket was surely asked for more, and had nothing.
+    else this.#settling = setImmediate(() => (this.#unreadSince = null));
   }
 
   #rest(): void {
