@@ -1,3 +1,4 @@
+import { bytes } from '../../common/bytes.ts';
 import { defineErrors } from '../../common/errors.ts';
 
 interface Ambiguous {
@@ -28,7 +29,9 @@ export const archiveErrors = defineErrors({
     code: 'archive/not-stored',
     exit: 3,
     when: "`rediscue archive` was stopped, but the last writes couldn't be saved.",
-    say: ({ store }: { store: string }) => `can't save the last writes to ${store}`,
+    say: ({ store, unreadBytes }: { store: string; unreadBytes?: number }) =>
+      `can't save the last writes to ${store}` +
+      (unreadBytes === undefined ? '' : `: at least ${bytes(unreadBytes)} didn't arrive from the server in time`),
     hint: 'Run `rediscue archive` again soon: while the server still has these writes, nothing is lost.',
   },
   notCovered: {

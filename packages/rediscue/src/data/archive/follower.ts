@@ -1,5 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import { signalWithin } from '../../common/deadline.ts';
 import { isRediscueError } from '../../common/errors.ts';
+import { until } from '../../common/wait.ts';
 import type { Position, Replica } from '../../redis/replication/index.ts';
 import type { Endpoint, Target } from '../../redis/target/index.ts';
 import type { ContentTransform } from '../backup/encryption/index.ts';
@@ -10,9 +12,10 @@ import { findSources, type SourceGroup } from '../backup/sources/find.ts';
 import { assertNoneLost, assertSafeToSync } from '../backup/sources/own-snapshot.ts';
 import { withoutReplicas } from '../backup/sources/source-group.ts';
 import type { BackupStore } from '../backup/stores/index.ts';
-import { askOffset, positionOf } from './ask-offset.ts';
+import { askOffset, askPosition, positionOf } from './ask-offset.ts';
 import type { ClockWatch, SetBack } from './clock.ts';
 import { CommandNames } from './command-names.ts';
+import { archiveErrors } from './errors.ts';
 import { KeyCounts } from './key-counts.ts';
 import { OffsetHistory } from './offset-history.ts';
 import { type RenamedCommands, storeRenamed } from './renamed-commands.ts';
@@ -46,6 +49,8 @@ export interface FollowerOptions {
   onUnknown: (command: string, why: string) => void;
   /** Ends it; what was received is still stored. */
   signal: AbortSignal;
+  /** Whether the archive was asked to stop. It then first reads what the server has written so far. */
+  isPlannedStop: () => boolean;
   /** Gives up what is not stored. */
   givenUp: AbortSignal;
 }
@@ -56,6 +61,8 @@ const maxConcurrent = 8;
 const lateMs = 10_000;
 /** A server that answers nothing for longer may have written what we don't know of. */
 const silentMs = 3000;
+/** At a planned stop: the time for the server to say its offset, and the time to read up to there. */
+const stopping = { askMs: 1000, readMs: 5000 };
 
 export interface Progress {
   /** Everything up to it is in the store. */
@@ -71,7 +78,11 @@ export interface Progress {
 
 /** Stores what one server writes, and continues with the server that replaces it. */
 export class Follower {
+  /** With the signal of `#reading`. */
   readonly #options: FollowerOptions;
+  readonly #stop: AbortSignal;
+  /** At a planned stop, reading goes on for a while. */
+  readonly #reading = new AbortController();
   #group: SourceGroup;
   #timeline: Timeline | null = null;
   #writer: SegmentWriter | null = null;
@@ -95,10 +106,11 @@ export class Follower {
   #jumpBefore: SetBack | null = null;
 
   constructor(options: FollowerOptions) {
-    this.#options = options;
+    this.#options = { ...options, signal: this.#reading.signal };
+    this.#stop = options.signal;
     this.#group = options.group;
     this.#names = new CommandNames({
-      ...options,
+      ...this.#options,
       endpoint: () => this.#endpoint,
       store: (renamed) => this.#storeRenamed(renamed),
     });
@@ -157,6 +169,32 @@ export class Follower {
 
   /** Runs until the signal. Throws what hinders it from ever beginning, and when something was given up. */
   async run(): Promise<void> {
+    const stopped = new Promise((resolve) => {
+      if (this.#stop.aborted) resolve(null);
+      else this.#stop.addEventListener('abort', resolve, { once: true });
+    });
+    const catchingUp = stopped.then(() => this.#catchUp()).finally(() => this.#reading.abort());
+    await this.#keepFollowing();
+    const unreadBytes = (await catchingUp) - this.#stored;
+    if (unreadBytes > 0) throw archiveErrors.notStored({ store: this.#options.store.address, unreadBytes });
+  }
+
+  /** Waits until the server's present offset is read, and returns it. 0: it is unknown, or the stop isn't planned. */
+  async #catchUp(): Promise<number> {
+    const { target, isPlannedStop, signal } = this.#options;
+    if (!isPlannedStop() || this.#endpoint === null || this.#isCut) return 0;
+    const askedAt = performance.now();
+    const leftOf = (ms: number) => askedAt + ms - performance.now();
+    const position = await askPosition(this.#endpoint, target, signalWithin(stopping.askMs, signal));
+    const asked = position?.replicationId === this.#received?.replicationId ? position?.offset : undefined;
+    // Without an answer, what is on its way still gets time to arrive.
+    if (asked === undefined) await until(() => this.#isCut, leftOf(stopping.askMs), {});
+    const offset = asked ?? this.#history.latest?.offset ?? 0;
+    await until(() => this.#isCut || (this.#received?.offset ?? 0) >= offset, leftOf(stopping.readMs), {});
+    return offset;
+  }
+
+  async #keepFollowing(): Promise<void> {
     const { signal, onTrouble } = this.#options;
     await this.#findEnd();
     let waitMs = retry.firstMs;

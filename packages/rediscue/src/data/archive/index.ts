@@ -57,12 +57,12 @@ export interface ArchiveRequest {
   signal: AbortSignal;
 }
 
-/** Time for storing what was received when it has to end. */
+/** Time for reading and storing the last writes when it has to end. */
 const lastMs = 10_000;
 
 /**
  * Keeps everything that the servers of a target write, with backups from which a restore begins, until the signal: then
- * it resolves, and everything that was received is stored. Throws what hinders it from beginning, and
+ * it resolves, and what the connected servers had written by then is stored. Throws what hinders it from beginning, and
  * `archive/not-stored`.
  */
 export async function keepArchive(request: ArchiveRequest): Promise<void> {
@@ -130,6 +130,7 @@ async function keepGroups(
         onRenamed: (command) => onEvent({ event: 'renamed', command }),
         onUnknown: (command, why) => onEvent({ event: 'unknown-command', command, why }),
         signal: working,
+        isPlannedStop: () => signal.aborted,
         givenUp: givenUp.signal,
       }),
   );
