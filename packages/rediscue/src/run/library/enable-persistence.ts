@@ -1,6 +1,7 @@
 import { bytes } from '../../common/bytes.ts';
 import { canRewrite } from '../../diagnose/judge/causes/fixes/server.ts';
 import { runningContainer } from '../../diagnose/judge/causes/live/containers.ts';
+import { isAmong } from '../../diagnose/judge/causes/live/topology.ts';
 import type { EndpointView } from '../../diagnose/judge/causes/view.ts';
 import { sumOfReported } from '../../facts/info.ts';
 import { runErrors } from '../errors.ts';
@@ -28,7 +29,7 @@ export const enablePersistence = defineRunbook({
   plan: async (situation) => {
     const { causes, target, tools } = situation;
     const all = dataServers(situation);
-    const ill = all.filter(({ subject }) => causes.some(({ subjects }) => subjects.includes(subject)));
+    const ill = all.filter((at) => causes.some(({ subjects }) => isAmong(at, subjects)));
     for (const at of all.filter((each) => each.info('aof_enabled') === '0'))
       refuseWithoutConfig(at, [{ name: 'appendonly', to: 'yes' }]);
     const servers: EndpointView[] = [];

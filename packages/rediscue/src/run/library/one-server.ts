@@ -3,7 +3,7 @@ import { plural } from '../../common/plural.ts';
 import { printable } from '../../common/printable.ts';
 import { ownStackOf } from '../../diagnose/judge/causes/fixes/own-stack.ts';
 import { isSentinel, isUsable } from '../../diagnose/judge/causes/live/reach.ts';
-import { withoutInnerNames } from '../../diagnose/judge/causes/live/topology.ts';
+import { byLastingNames, pastProxy } from '../../diagnose/judge/causes/live/topology.ts';
 import type { EndpointView } from '../../diagnose/judge/causes/view.ts';
 import { runErrors } from '../errors.ts';
 import type { Situation } from '../runbook.ts';
@@ -13,17 +13,20 @@ import type { Situation } from '../runbook.ts';
  * Throws `run/bad-parameter`: of several none is chosen, and never all.
  */
 export function oneServer({ view, causes }: Situation, named: string | undefined, runbook: string): EndpointView {
-  const servers = withoutInnerNames(view).filter((at) => !isSentinel(at));
+  const servers = byLastingNames(view).filter((at) => !isSentinel(at));
   const right = (name = servers[0]?.subject) =>
     name === undefined ? 'See what is wrong: rediscue diagnose' : `For example: rediscue run ${runbook} ${name}`;
   if (named !== undefined) {
     const at = view.endpoint(named);
-    if (at !== undefined) return at;
+    if (at !== undefined) return pastProxy(at);
     throw runErrors.badParameter({ why: `${printable(named)} is not a server of ${view.name}`, right: right() });
   }
-  const ill = new Set(causes.flatMap((cause) => cause.subjects));
+  const ill = view.endpoints
+    .filter((at) => causes.some(({ subjects }) => subjects.includes(at.subject)))
+    .map(pastProxy);
+  const entries = view.entries.map(pastProxy);
   const several =
-    [servers.filter(({ subject }) => ill.has(subject)), servers.filter(({ isEntry }) => isEntry), servers].find(
+    [servers.filter((at) => ill.includes(at)), servers.filter((at) => entries.includes(at)), servers].find(
       ({ length }) => length > 0,
     ) ?? [];
   const [found] = several;

@@ -1,5 +1,5 @@
 import { bytes, parseBytes } from '../../common/bytes.ts';
-import { withoutInnerNames } from '../../diagnose/judge/causes/live/topology.ts';
+import { byLastingNames, isAmong } from '../../diagnose/judge/causes/live/topology.ts';
 import { boundOf, isNearlyFull, noRoomText, raisedMebibytes, room } from '../../diagnose/judge/causes/memory/room.ts';
 import type { EndpointView } from '../../diagnose/judge/causes/view.ts';
 import { runErrors } from '../errors.ts';
@@ -57,7 +57,7 @@ export const raiseMemoryLimit = defineRunbook({
  */
 function whereNeeded(servers: readonly Limited[], { causes }: Situation): Raised[] {
   const blamed = causes.flatMap(({ subjects }) => subjects);
-  const lacking = servers.filter(({ at, limit }) => blamed.includes(at.subject) || isNearlyFull(at, limit));
+  const lacking = servers.filter(({ at, limit }) => isAmong(at, blamed) || isNearlyFull(at, limit));
   const primaries = servers.filter(({ at }) => at.info('role') === 'master');
   const chosen = [lacking, primaries].find((some) => some.length > 0) ?? servers;
   return servers.map((each) => {
@@ -72,7 +72,7 @@ const hasSameData = (one: EndpointView, other: EndpointView): boolean =>
 
 /** A replica may be down, or lack the user: Redis doesn't replicate users. */
 const leftOut = ({ view }: Situation): string[] =>
-  withoutInnerNames(view)
+  byLastingNames(view)
     .filter((at) => isAnnouncedData(at) && at.info('role') === undefined)
     .map(({ subject }) => `${subject} can't be asked, and keeps its limit. Raise it there before a failover.`);
 
@@ -103,9 +103,7 @@ interface Raised extends Limited {
 
 /** Data servers of the target that have a limit: replicas too, as one of them may become the primary. */
 function limited({ view, target }: Situation): Limited[] {
-  const data = withoutInnerNames(view).filter(
-    (at) => at.info('role') !== undefined && at.get('speak')?.state === 'resp',
-  );
+  const data = byLastingNames(view).filter((at) => at.info('role') !== undefined && at.get('speak')?.state === 'resp');
   const unnamed = view.endpoints.find(
     (at) => at.get('info')?.state === 'unknown-command' || at.info('redis_version') !== undefined,
   );

@@ -1,5 +1,5 @@
 import { openServer } from '../../diagnose/sources/probes/open-server.ts';
-import { parseCommandTable } from '../../redis/index.ts';
+import { parseClientList, parseCommandTable, text } from '../../redis/index.ts';
 import type { Endpoint } from '../../redis/target/index.ts';
 import type { CommandTable } from '../acl/index.ts';
 import { runErrors } from '../errors.ts';
@@ -36,7 +36,8 @@ export async function openGroup({ server, target, signal }: GroupTools): Promise
     const info = await at.info();
     // A server may have several addresses, and Sentinels have users for themselves.
     const id = info.get('run_id') ?? endpoint.subject;
-    if (info.get('redis_mode') === 'sentinel' || servers.has(id)) continue;
+    const twin = servers.get(id);
+    if (info.get('redis_mode') === 'sentinel' || (twin !== undefined && !(await mayFollowFailovers(twin)))) continue;
     const table = parseCommandTable(await at.call('COMMAND')) ?? new Map();
     servers.set(id, { at, endpoint, isReplica: info.get('role') === 'slave', info, table });
   }
@@ -45,4 +46,16 @@ export async function openGroup({ server, target, signal }: GroupTools): Promise
     servers: [...servers.values()].toSorted((one, other) => Number(other.isReplica) - Number(one.isReplica)),
     absent: absent.map(({ subject }) => subject),
   };
+}
+
+/** The target's address of a server with Sentinels, with something in between. It may lead elsewhere at an undo. */
+async function mayFollowFailovers({ at, endpoint }: GroupServer): Promise<boolean> {
+  if (endpoint.announcedBy !== undefined || endpoint.path !== null) return false;
+  const [listeners, client] = await at.all([
+    ['PUBSUB', 'NUMSUB', '__sentinel__:hello'],
+    ['CLIENT', 'INFO'],
+  ]);
+  const [own] = parseClientList(text(client) ?? '') ?? [];
+  const isRelayed = own !== undefined && own.address !== at.connection.ownAddress;
+  return isRelayed && Array.isArray(listeners) && Number(listeners[1]) > 0;
 }

@@ -1,6 +1,6 @@
 import { quoted } from '../../../common/quoted.ts';
 import { ownStackOf } from '../../../diagnose/judge/causes/fixes/own-stack.ts';
-import { roleOf, withoutInnerNames } from '../../../diagnose/judge/causes/live/topology.ts';
+import { byLastingNames, roleOf } from '../../../diagnose/judge/causes/live/topology.ts';
 import type { EndpointView } from '../../../diagnose/judge/causes/view.ts';
 import { runErrors } from '../../errors.ts';
 import { tunnelAdvice } from '../../guard/far-servers.ts';
@@ -8,7 +8,7 @@ import type { Situation } from '../../runbook.ts';
 
 /** The servers of the target that have data, the primary first. Throws `run/not-possible` if none answers. */
 export function dataServers({ view, target }: Pick<Situation, 'view' | 'target'>): EndpointView[] {
-  const found = withoutInnerNames(view).filter((at) => at.get('speak')?.state === 'resp' && roleOf(at) !== 'sentinel');
+  const found = byLastingNames(view).filter((at) => at.get('speak')?.state === 'resp' && roleOf(at) !== 'sentinel');
   if (found.length === 0)
     throw runErrors.notPossible({
       why: `no server of ${target.fact.name} answers`,

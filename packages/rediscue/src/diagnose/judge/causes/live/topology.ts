@@ -3,7 +3,8 @@ import { isOwnMachine } from '../../../../common/own-machine.ts';
 import type { Answer } from '../../../../facts/index.ts';
 import { isAbove, roleNamed } from '../../../../facts/info.ts';
 import type { EndpointView, TargetView } from '../define.ts';
-import { isForwarded } from './containers.ts';
+import { isForwarded, runningContainer } from './containers.ts';
+import { proxyAt } from './proxy.ts';
 import { hostOf, isSentinel, isSocket, portOf } from './reach.ts';
 import { lastEvent } from './server.ts';
 
@@ -47,11 +48,28 @@ export function isSameServer(one: EndpointView, other: EndpointView): boolean {
 export const twinsOf = (at: EndpointView): EndpointView[] =>
   at.target.endpoints.filter((each) => isSameServer(each, at));
 
-/** The endpoints, without the names that containers have for a server that the target itself names. */
-export const withoutInnerNames = ({ endpoints, entries }: TargetView): EndpointView[] =>
-  endpoints.filter(
-    (at) => at.isEntry || !at.get('resolve')?.standIn || !entries.some((entry) => isSameServer(entry, at)),
-  );
+export const isAmong = (at: EndpointView, subjects: readonly string[]): boolean =>
+  twinsOf(at).some(({ subject }) => subjects.includes(subject));
+
+/** The server that a proxy leads to now, by its own address. Any other endpoint is returned as it is. */
+export function pastProxy(at: EndpointView): EndpointView {
+  const own = at.isEntry ? twinsOf(at).find(({ isEntry }) => !isEntry) : undefined;
+  if (own === undefined) return at;
+  // A port that a container publishes stays with that container.
+  const mayFollow = isWatched(at) && portOf(own) !== portOf(at) && runningContainer(at) === undefined;
+  return proxyAt(at) || mayFollow ? own : at;
+}
+
+/**
+ * The endpoints by the names that a step can keep: after a failover, a proxy leads to another server. Left out are the
+ * names that containers have for a server that the target itself names.
+ */
+export function byLastingNames({ endpoints, entries }: TargetView): EndpointView[] {
+  const named = entries.map(pastProxy);
+  const isInner = (at: EndpointView) =>
+    !named.includes(at) && at.get('resolve')?.standIn && named.some((each) => isSameServer(each, at));
+  return [...new Set(endpoints.map(pastProxy))].filter((at) => !isInner(at));
+}
 
 /** One history of writes: a replica keeps its former primary's replication id when it is promoted. */
 export function sharesHistory(one: EndpointView, other: EndpointView): boolean {
