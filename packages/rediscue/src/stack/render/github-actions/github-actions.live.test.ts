@@ -342,6 +342,12 @@ describe.skipIf(!can('jq') && !process.env.CI)(`each step in bash (${capabilitie
     expect(runner.read('message')).toContain(fail ? 'is back' : 'is live');
   });
 
+  test.each([true, false])('the image gets REDIS_URL if production has one: proxy %s', (proxy) => {
+    using runner = new Runner(rendered({}, { deploy: { proxy } }).files);
+    runner.run('try');
+    expect(/^REDIS_URL=redis:\/\/app:\w{64}@shop-proxy:16379$/m.test(runner.read('environment'))).toBe(proxy);
+  });
+
   test('the stack of the tests has every secret that it mounts', () => {
     using runner = new Runner(rendered({}, { deploy: { postgres: {}, agent: {} } }).files);
     runner.run('test');

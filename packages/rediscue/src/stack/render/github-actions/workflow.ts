@@ -45,7 +45,7 @@ export function workflowText(deployment: Deployment, commands: Commands, redisUr
     env: { APP: name, HEALTH: health },
     jobs: {
       test: testJob(deployment, commands, redisUrl),
-      ...(hasImage(deployment) && { image: imageJob(deployment), try: tryJob(deployment) }),
+      ...(hasImage(deployment) && { image: imageJob(deployment), try: tryJob(deployment, redisUrl) }),
       deploy: deployJob(deployment, commands),
       report: reportJob(deployment),
     },
@@ -53,7 +53,10 @@ export function workflowText(deployment: Deployment, commands: Commands, redisUr
   return withVersions(yamlText(workflow, 'Rendered by `rediscue render github-actions` from rediscue.yaml.'));
 }
 
-const startRedis: Step = { name: 'Start Redis as in production', run: '.github/redis/redis.sh' };
+const startRedis = (url: string | null): Step => ({
+  name: 'Start Redis as in production',
+  run: `.github/redis/redis.sh${url === null ? '' : ` ${url}`}`,
+});
 
 const setUp = (node: Commands['node']): Step[] =>
   node === null
@@ -74,7 +77,7 @@ function testJob({ app }: Deployment, { node, unit, integration }: Commands, red
     steps: [
       checkout,
       ...setUp(node),
-      redisUrl === null ? startRedis : { ...startRedis, run: `${startRedis.run} ${redisUrl}` },
+      startRedis(redisUrl),
       { name: 'Unit tests', run: unit },
       ...(integration === null ? [] : [{ name: 'Integration tests', run: integration }]),
       {
@@ -145,7 +148,7 @@ const imageJob = (deployment: Deployment) => ({
 });
 
 /** Checks the image before it is deployed. */
-const tryJob = (deployment: Deployment) => ({
+const tryJob = (deployment: Deployment, redisUrl: string | null) => ({
   needs: 'image',
   if: expression(isPushed),
   'runs-on': machine,
@@ -154,7 +157,8 @@ const tryJob = (deployment: Deployment) => ({
   steps: [
     checkout,
     login(deployment),
-    startRedis,
+    // Production only has a URL with the proxy.
+    startRedis(deployment.proxy ? redisUrl : null),
     {
       name: 'Start the image and check it',
       run: '.github/deploy/try.sh',
