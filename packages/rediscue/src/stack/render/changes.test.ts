@@ -157,6 +157,14 @@ describe.each(['compose', 'systemd', 'kubernetes', 'helm'])('%s with the proxy',
     expect(files.get('secrets/app')).toBe(app);
   });
 
+  test.each(['standalone', 'cluster'] as const)('a stack that became a %s one loses it once', (topology) => {
+    const { files, render } = folderOf(name, withProxy);
+    expect(render({ topology }, true).byHand.join()).toMatch(/The proxy is removed[^,]+,[^,]+ to the servers\./);
+    const before = new Map(files);
+    expect(render({ topology }).byHand.join()).not.toContain('The proxy is removed');
+    expect(files).toEqual(before);
+  });
+
   test('a fresh clone cannot add it, because its password would be missing', () => {
     const { files, render } = folderOf(name);
     for (const path of files.keys()) if (path.startsWith('secrets/')) files.delete(path);

@@ -18,7 +18,7 @@ export function renderChange(
   const { stack } = format;
   if (stack === undefined) return format.render(description, existing);
   const earlier = stack.earlier(existing, description);
-  const hadProxy = earlier !== null && hasProxy(stack, existing);
+  const hadProxy = earlier !== null && hasProxy(stack, earlier, existing);
   const switchesProxy = earlier !== null && hadProxy !== description.proxy;
   const found = passwordChanges(existing, hadProxy && description.proxy);
   const isClone = earlier !== null && found.isEmpty && !isStopped;
@@ -136,10 +136,11 @@ function obstacleOf(
   };
 }
 
-const proxyStep = ({ proxy }: Deployment): string =>
+const proxyStep = ({ proxy, sentinels }: Deployment): string =>
   proxy
     ? 'The proxy is new. Give its URL to your app only after all servers and Sentinels have restarted.'
-    : 'The proxy is removed. Before you apply this, point every app that uses it to the Sentinels.';
+    : 'The proxy is removed. Before you apply this, point every app that uses it ' +
+      `to the ${sentinels > 0 ? 'Sentinels' : 'servers'}.`;
 
 function passwordSteps({ previous, revoked }: PasswordChanges): string[] {
   const files = previous.map((name) => `secrets/${name}.previous`).join(', ');

@@ -18,6 +18,8 @@ export interface Deployment {
   proxy: boolean;
   /** What runs the servers in production. */
   runner: Runner;
+  /** Where its files are, relative to the project. Default: the usual folder. */
+  runnerFolder?: string;
   profile: Profile;
   tls: boolean;
   /** Every key may be lost at any time, so nothing is written to disk. */

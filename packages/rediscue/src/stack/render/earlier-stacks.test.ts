@@ -21,6 +21,7 @@ function project() {
     );
     return {
       files,
+      byHand: planned.flatMap(({ rendered }) => rendered.byHand).join('\n'),
       hasProxy: files.some(({ path }) => path.endsWith('start-proxy.sh')),
       mentionsSetting: planned.some(({ rendered }) => rendered.byHand.join().includes('stack.deploy.proxy')),
     };
@@ -76,6 +77,14 @@ test('the environment names the stack that was rendered, wherever that is', asyn
   const variables = await production();
   expect(variables).not.toHaveProperty('REDIS_URL');
   expect(variables.REDIS_SENTINELS).toBe('redis-sentinel-1:26379,redis-sentinel-2:26380,redis-sentinel-3:26381');
+});
+
+test("the URL gets its password from the stack's own folder", async () => {
+  const { render } = project();
+  await render('compose', 'infra/redis');
+  const { byHand } = await render('env');
+  expect(byHand).toContain('$(cat infra/redis/secrets/app)');
+  expect(byHand).not.toContain('deploy/compose');
 });
 
 test('a stack follows the environment that was rendered before it', async () => {

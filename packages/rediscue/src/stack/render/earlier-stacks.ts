@@ -1,5 +1,5 @@
 import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, relative, sep } from 'node:path';
 import type { StackSettings } from '../../config/schema/index.ts';
 import type { Deployment, Runner } from './deployment.ts';
 import type { Format, SecretReader } from './format.ts';
@@ -14,6 +14,7 @@ interface Output {
 
 interface RenderedStack {
   runner: Runner;
+  folder: string;
   proxy: boolean;
 }
 
@@ -52,11 +53,15 @@ export function earlierStacks(
     format.stack === undefined
       ? found.find((each) => each.runner === runner)
       : stacksIn(outputs.filter((each) => each.format === format))[0];
+  const { folder } =
+    outputs.find(({ format }) => runnerOf(format) === runner) ?? found.find((each) => each.runner === runner) ?? {};
+  const runnerFolder =
+    folder === undefined ? `deploy/${runner}` : relative(project, folder).replaceAll(sep, '/') || '.';
   return {
     // The other formats deploy to where the app's settings say.
     deploymentFor: (format) => ({
       ...described,
-      ...(format.name === 'env' && { runner }),
+      ...(format.name === 'env' && { runner, runnerFolder }),
       proxy: proxyOf(stackOf(format)),
     }),
     hintsFor: (format) =>
@@ -68,8 +73,8 @@ const runnerOf = ({ name, stack }: Format): Runner | undefined => stack && (name
 
 function stackIn({ format, folder }: Output, deployment: Deployment): RenderedStack[] {
   const [{ stack }, runner, existing] = [format, runnerOf(format), readerIn(folder)];
-  if (stack === undefined || runner === undefined || stack.earlier(existing, deployment) === null) return [];
-  return [{ runner, proxy: hasProxy(stack, existing) }];
+  const earlier = stack?.earlier(existing, deployment);
+  return stack && runner && earlier ? [{ runner, folder, proxy: hasProxy(stack, earlier, existing) }] : [];
 }
 
 /** The usual folders, then those that `--out` may have named. Deeper ones may belong to other projects. */

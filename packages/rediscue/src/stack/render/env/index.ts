@@ -3,7 +3,7 @@ import type { Deployment } from '../deployment.ts';
 import type { Format } from '../format.ts';
 import { inDevelopment, inProduction, proxyUrl } from '../reach.ts';
 import { applicationFile, secretsFile } from './application.ts';
-import { passwordIn } from './password.ts';
+import { passwordFile, passwordIn } from './password.ts';
 
 interface Observed {
   lines: string[];
@@ -107,7 +107,7 @@ function proxyVariables(deployment: Deployment): string[] {
 
 /** For an app that takes its credentials from the URL. */
 function urlByHand(deployment: Deployment): string[] {
-  const url = proxyUrl(deployment, `app:$(cat deploy/${deployment.runner}/secrets/app)@`);
+  const url = proxyUrl(deployment, `app:$(cat ${passwordFile(deployment)})@`);
   return url === null
     ? []
     : [`If your app reads only REDIS_URL, set that there too, to what this prints: \`echo "${url}"\``];

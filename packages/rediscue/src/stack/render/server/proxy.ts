@@ -1,6 +1,6 @@
 import type { Container } from '../container.ts';
 import type { Deployment } from '../deployment.ts';
-import type { SecretReader, StackFormat } from '../format.ts';
+import type { EarlierStack, SecretReader, StackFormat } from '../format.ts';
 import { proxyImage } from '../images.ts';
 import { secretFilesOf } from '../passwords.ts';
 import { serverContainers } from './containers.ts';
@@ -16,8 +16,10 @@ export const proxyUser = { user: 99, group: 99 };
 
 export const proxyName = ({ name }: Pick<Deployment, 'name'>): string => `${name}-proxy`;
 
-/** Whether the stack in an output folder was rendered with the proxy. */
-export const hasProxy = ({ serverFolder }: StackFormat, existing: SecretReader): boolean =>
+/** Whether the stack in an output folder was rendered with the proxy. The files of former Sentinels stay there. */
+export const hasProxy = ({ serverFolder }: StackFormat, earlier: EarlierStack, existing: SecretReader): boolean =>
+  earlier.servers > 1 &&
+  !/^cluster-enabled yes$/m.test(existing(`${serverFolder}/redis.conf`) ?? '') &&
   /^user proxy /m.test(existing(`${serverFolder}/sentinel-users.acl`) ?? '');
 
 /** Empty when the stack has no proxy. */
