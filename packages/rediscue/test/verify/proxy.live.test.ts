@@ -81,4 +81,11 @@ describe.skipIf(!can('haproxy'))('the proxy of a rendered stack', { timeout: 180
     const { status, stdout } = await run(drill('stack', '--json'), {}, running.agentProject(address));
     expect([status, JSON.parse(stdout).proxies]).toMatchObject([1, [{ address, waitedMs: null }]]);
   });
+
+  test('Sentinels may announce names, as with Compose and Kubernetes', async () => {
+    for (const sentinel of running.stack.sentinels)
+      expect(sentinel.ask('admin', 'SENTINEL CONFIG SET announce-ip localhost')).toBe('OK');
+    const { status, stderr } = await run(drill(running.url('admin'), '--dry-run'));
+    expect([status, stderr]).toEqual([0, '']);
+  });
 });

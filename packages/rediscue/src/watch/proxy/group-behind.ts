@@ -6,6 +6,7 @@ import { findSources } from '../../data/backup/sources/find.ts';
 import { isOffLimits } from '../../diagnose/sources/probes/app/logged-addresses.ts';
 import { endpointsOf, openServer } from '../../diagnose/sources/probes/open-server.ts';
 import { listen } from '../../diagnose/sources/probes/watchers.ts';
+import { resolveHost } from '../../diagnose/sources/probes/wire/resolve.ts';
 import { withRenderedPorts } from '../../diagnose/targets/rendered-ports.ts';
 import {
   type Command,
@@ -48,13 +49,13 @@ export async function groupBehind(given: Target, { environment, signal }: Surrou
   const { sentinels, primaryName } = heard;
   if (primaryName === null)
     return { kind: 'unreachable', why: `their addresses weren't heard on the channel ${channel}` };
-  const mayBeRendered = given.routes === undefined && entry.host === '127.0.0.1';
+  const mayBeRendered = given.routes === undefined && isOwnMachine(entry.host);
   const request = { environment, budgetMs: answerMs };
   const target = mayBeRendered ? await withRenderedPorts(given, request, signal) : given;
   const named = sentinels
     .flatMap((each) => parseAddress(each) ?? [])
     // Their loopback address is not ours.
-    .filter(({ host }) => !isOffLimits(host) && (!isOwnMachine(host) || isOwnMachine(entry.host)));
+    .filter(({ host }) => !isOwnMachine(host) || isOwnMachine(entry.host));
   const usable = await Promise.all(named.map((each) => isSentinel(each, entry, target, signal)));
   const addresses = named.filter((_, index) => usable[index]);
   if (addresses.length === 0)
@@ -120,7 +121,12 @@ async function hasRealSentinel(call: (...command: Command) => Promise<Reply>): P
 
 /** It is opened as an announced server, so that the rules for those decide whether it gets the credentials. */
 async function isSentinel({ host, port }: Address, by: Endpoint, target: Target, signal: AbortSignal) {
-  const opened = await openServer(announcedAt(host, port, by), target, signal, answerMs).catch(onlyIfUnusable(signal));
+  const endpoint = announcedAt(host, port, by);
+  if (target.routes?.[endpoint.subject] === undefined) {
+    const { addresses } = await resolveHost(host, (ms) => ms, signal);
+    if (addresses.some(({ address }) => isOffLimits(address))) return false;
+  }
+  const opened = await openServer(endpoint, target, signal, answerMs).catch(onlyIfUnusable(signal));
   opened?.connection.close();
   return opened?.speaks === 'sentinel';
 }
