@@ -39,6 +39,9 @@ export function redisImage(root: string, folder = ''): ImageSettings {
 export const haproxyImage: ImageBuilder = (root) => {
   copyBusybox(rootIn(root, {}));
   copyProgram(root, 'haproxy');
+  // glibc loads this only when a thread ends, so `ldd` may not name it.
+  const unwinder = /\/\S+libgcc_s\S+/.exec(execFileSync('ldd', [process.execPath], { encoding: 'utf8' }))?.[0];
+  if (unwinder !== undefined) cpSync(unwinder, join(root, unwinder), { dereference: true });
   return { entrypoint: ['haproxy'], user: '99:99' };
 };
 

@@ -20,7 +20,7 @@ export const oneUrlBy =
     const apply = async () => {
       const steps = await stack.render({ deploy: { proxy: true } });
       await stack.follow(steps.filter((step) => !step.startsWith('kubectl create namespace')));
-      await stack.kubectl('rollout', 'status', 'deployment/redis-proxy');
+      await stack.kubectl('rollout', 'status', 'deployment/redis-proxy', '--timeout=120s');
     };
     const writer = await stack.writer();
     await apply();

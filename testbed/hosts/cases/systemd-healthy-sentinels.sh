@@ -17,4 +17,6 @@ status=$?
 has_finding sentinel/config-not-writable &&
   wrong "it says that Sentinel can't save its configuration, but FLUSHCONFIG works"
 [ $status = 0 ] || wrong "exit $status for a healthy stack: $(jq -c '[.rootCauses[]?.code]' report.json)"
+dev 'sudo -E rediscue diagnose "$URL" -v'
+says 'apt-get install -y haproxy' || wrong "it doesn't say that the proxy lacks HAProxy"
 right "no false alarm"

@@ -5,6 +5,8 @@ const StackProxy = z.object({
   name: z.string(),
   /** `absent`: the compose file has it, but it has no container. `deaf`: it runs, but HAProxy doesn't listen. */
   state: z.enum(['running', 'deaf', 'paused', 'stopped', 'absent']),
+  /** Its unit waits for HAProxy, which this program installs. */
+  missingPackage: z.enum(['apt-get', 'dnf']).optional(),
   /** As a client that uses this endpoint would write it. Null: such a client can't reach it. */
   address: z.object({ host: z.string(), port: z.number() }).nullable(),
   /** Where it leads, as the Sentinels write it. Null: nowhere. Absent: not seen. */

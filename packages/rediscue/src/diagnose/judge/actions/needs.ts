@@ -63,7 +63,7 @@ export const isRoots = (program: string, rest: readonly string[]): boolean =>
   /^(sysctl|prlimit|chown|install|mount|setfacl|nsenter|runuser|swapoff|service|usermod|useradd|groupadd|chgrp)$/.test(
     program,
   ) ||
-  /^(swapon|iptables-save|dmesg)$/.test(program) ||
+  /^(swapon|iptables-save|dmesg|apt-get|dnf)$/.test(program) ||
   (program === 'systemctl' && !/^(status|show|cat|--user)/.test(rest[0] ?? '')) ||
   (/^(cp|mv|rm|sed|tee|mkdir|rmdir|touch|chmod|redis-check-(aof|rdb))$/.test(program) &&
     rest.some((word) => systemFolder.test(word)));

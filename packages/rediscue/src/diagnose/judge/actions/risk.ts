@@ -185,6 +185,8 @@ const programs: Readonly<Record<string, readonly (readonly [RegExp, Effect])[]>>
   php: [[/(^|\/)artisan config:cache$/, 'safe']],
   sleep: [[/./, 'none']],
   'apt-cache': [[/./, 'none']],
+  'apt-get': [[/^install -y haproxy$/, 'safe']],
+  dnf: [[/^install -y haproxy$/, 'safe']],
   brew: [
     [/^(info|services (list|info))( |$)/, 'none'],
     [/^(install|services start) /, 'safe'],

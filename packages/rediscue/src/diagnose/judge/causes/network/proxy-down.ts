@@ -14,12 +14,14 @@ const states = { stopped: 'is stopped', absent: 'has no container', paused: 'is 
 /** What is wrong with the proxy, as the end of a sentence. */
 function faultOf(at: EndpointView, { runner, isProxy, members }: RenderedStackFact, proxy: StackProxy): string | null {
   const { state, primary } = proxy;
-  const closes = isProxy && hangsUp(at);
+  // It waits a moment before it closes, and a forwarded port passes that on even later.
+  const leadsNowhere = isProxy && (hangsUp(at) || at.get('speak')?.state === 'silent');
   // Other causes say why the pods behind an address don't run.
-  if (runner === 'kubernetes' && isProxy && !closes) return null;
+  if (runner === 'kubernetes' && isProxy && !leadsNowhere) return null;
   if (runner === 'kubernetes' && !isProxy) return state === 'running' ? null : 'has no ready pod';
+  if (proxy.missingPackage) return "waits for HAProxy, which isn't installed";
   if (state !== 'running' && state !== 'deaf') return states[state];
-  if (primary === null || (closes && state === 'deaf')) {
+  if (primary === null || (leadsNowhere && state === 'deaf')) {
     const sentinels = members.filter(({ isSentinel }) => isSentinel);
     const stopped = sentinels.filter(({ isRunning }) => !isRunning).length;
     const where = runner === 'systemd' ? ' on this machine' : '';
@@ -28,7 +30,7 @@ function faultOf(at: EndpointView, { runner, isProxy, members }: RenderedStackFa
     return `closes each connection, because it gets no primary from a majority of the Sentinels${count}`;
   }
   if (state === 'deaf') return "runs, but doesn't listen";
-  if (!closes && !(isProxy && at.get('speak')?.state === 'silent')) return null;
+  if (!leadsNowhere) return null;
   return primary === undefined ? 'gets no answer' : `leads to the primary ${primary}, which doesn't answer`;
 }
 
@@ -48,8 +50,8 @@ function detect(at: EndpointView): CauseFinding | null {
       remedies,
     };
   return {
-    // An app that the project connects in another way still works.
-    severity: at.target.consumers.length > 0 ? 'warning' : 'error',
+    // An app that the project connects in another way still works. None can depend on a proxy that never ran.
+    severity: at.target.consumers.length > 0 || proxy.missingPackage ? 'warning' : 'error',
     summary: `The stack's proxy (${proxy.name}) ${fault}. Apps that use it can't reach Redis.`,
     evidence: 'renderedStack',
     where: [],
@@ -118,6 +120,12 @@ export default defineCause({
         facts: { ...unconnected('refused'), ...stackWith({ state: 'stopped' }) },
       },
       {
+        name: 'HAProxy was never installed',
+        says: "isn't installed",
+        offers: 'apt-get',
+        facts: { ...unconnected('refused'), ...stackWith({ state: 'deaf', missingPackage: 'apt-get' }) },
+      },
+      {
         name: 'the Sentinels are stopped',
         says: '3 of 3 on this machine are stopped',
         offers: 'Start the stopped Sentinels',
@@ -138,6 +146,11 @@ export default defineCause({
         name: 'Kubernetes: its pods run, but none is ready',
         says: 'no primary from a majority',
         facts: { ...heard('closed'), ...stackWith({ name: 'redis-proxy', state: 'deaf' }, { runner: 'kubernetes' }) },
+      },
+      {
+        name: 'Kubernetes: the same, through a forwarded port that stays open',
+        says: 'no primary from a majority',
+        facts: { ...heard('silent'), ...stackWith({ name: 'redis-proxy', state: 'deaf' }, { runner: 'kubernetes' }) },
       },
     ],
     good: [

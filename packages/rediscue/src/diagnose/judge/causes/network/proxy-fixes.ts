@@ -5,7 +5,8 @@ import { type Action, fix, kubectlStep, run, type Step } from '../fixes/index.ts
 /** No runbook does these: they are all made for servers. */
 const byHand = (title: string, steps: Step | Step[]): Action => fix(title, steps, { runbook: null });
 
-export function proxyFix(at: EndpointView, stack: RenderedStackFact, { name, state, primary }: StackProxy): Action {
+export function proxyFix(at: EndpointView, stack: RenderedStackFact, proxy: StackProxy): Action {
+  const { name, state, primary, missingPackage } = proxy;
   const { runner, members, compose } = stack;
   const cluster = at.get('kubernetes');
   if (runner === 'kubernetes')
@@ -15,6 +16,8 @@ export function proxyFix(at: EndpointView, stack: RenderedStackFact, { name, sta
         ? [kubectlStep(cluster, 'get', 'pods'), kubectlStep(cluster, 'logs', '--tail=20', `deployment/${name}`)]
         : [],
     );
+  if (missingPackage)
+    return byHand('Install it. The proxy then starts by itself', run(missingPackage, 'install', '-y', 'haproxy'));
   if (state === 'paused') return byHand('Unpause it', run(runner, 'unpause', name));
   if (state === 'absent' && compose) {
     const files = compose.files.flatMap((file) => ['-f', file]);

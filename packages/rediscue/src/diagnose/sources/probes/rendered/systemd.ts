@@ -1,5 +1,6 @@
 import { parseEnv } from 'node:util';
 import { parseAddress } from '../../../../common/address.ts';
+import { findProgram } from '../../../../common/find-program.ts';
 import { httpCall } from '../../../../common/http.ts';
 import { namesIn, readProc as textOf } from '../../../../common/os/proc.ts';
 import { isOwnMachine } from '../../../../common/own-machine.ts';
@@ -11,6 +12,7 @@ import { hasSystemd, showUnits } from '../systemd/units.ts';
 import { readStatus, statusMs } from './status.ts';
 
 const home = '/etc/rediscue';
+const pathOfUnits = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
 
 /** Records the stack of `render systemd` on this machine that has this endpoint. */
 export const probeRenderedUnits: HostProbe = async (endpoint, { fact: { name } }, reached, context) => {
@@ -51,6 +53,8 @@ export const probeRenderedUnits: HostProbe = async (endpoint, { fact: { name } }
           ...(runs(proxyName) ? readStatus(await askStatus(REDISCUE_STATUS, context)) : { state: 'stopped' }),
         }
       : null;
+    if (proxy?.state === 'deaf' && (await findProgram('haproxy', pathOfUnits)) === null)
+      proxy.missingPackage = (await findProgram('dnf', pathOfUnits)) === null ? 'apt-get' : 'dnf';
     const states = names.map((unit) => ({ name: unit, isSentinel: unit.includes('@sentinel'), isRunning: runs(unit) }));
     return context.record('renderedStack', subject, name, { runner: 'systemd', isProxy, proxy, members: states }, tick);
   }
