@@ -121,3 +121,11 @@ test('each target of a server leads to its group, so that a pause holds back its
   expect(['jobs', 'mail', null].map((name) => groupOfTarget(name, planned))).toEqual(['cache', 'mail', 'cache']);
   expect(groupOfTarget(null, plan(found(one, other), {}, 'here'))).toBeNull();
 });
+
+test('a server that only containers know by name is probed at its published port', () => {
+  const route = { address: '127.0.0.1', port: 6380, by: 'published-port' } as const;
+  const routed = found(one).map((each) => ({ ...each, target: { ...each.target, routes: { 'redis-2:6380': route } } }));
+  const evidence = seen(targets[0], 'db-1:6379', { runId: 'a', replicas: ['redis-2:6380'] });
+  const known = learn({}, { at: 0, targets, answers: nobody, evidence });
+  expect(plan(routed, known, 'here').map(({ endpoint }) => endpoint.via)).toEqual([undefined, route]);
+});

@@ -51,11 +51,11 @@ export function plan(
     const { at, announced, runIds, addresses, behind } = known[declared.target.fact.name] ?? nothingKnown;
     const { target, entries, isAbsent } = behind ? throughSentinels(declared, behind) : declared;
     proxies.push(...proxiesOf(declared, behind, variable));
-    const others = Object.values(announced).map(({ host, port, by, isSentinel, at: namedAt }) => ({
-      endpoint: { ...endpointAt(host, port), announcedBy: by },
-      isSentinel,
-      isMissed: namedAt < at,
-    }));
+    const others = Object.values(announced).map(({ host, port, by, isSentinel, at: namedAt }) => {
+      const endpoint = endpointAt(host, port);
+      const via = target.routes?.[endpoint.subject];
+      return { endpoint: { ...endpoint, announcedBy: by, ...(via && { via }) }, isSentinel, isMissed: namedAt < at };
+    });
     const isSentinel = target.fact.kind === 'sentinel';
     const given = configuredName(target.fact);
     const members = [...entries.map((endpoint) => ({ endpoint, isSentinel, isMissed: false })), ...others].map(

@@ -1,4 +1,4 @@
-import { type Address, parseAddress } from '../../common/address.ts';
+import { type Address, addressText, parseAddress } from '../../common/address.ts';
 import { signalWithin } from '../../common/deadline.ts';
 import { isRediscueError } from '../../common/errors.ts';
 import { isOwnMachine } from '../../common/own-machine.ts';
@@ -57,7 +57,13 @@ export async function groupBehind(given: Target, { environment, signal }: Surrou
     // Their loopback address is not ours.
     .filter(({ host }) => !isOwnMachine(host) || isOwnMachine(entry.host));
   const usable = await Promise.all(named.map((each) => isSentinel(each, entry, target, signal)));
-  const addresses = named.filter((_, index) => usable[index]);
+  // As the addresses of a target, names that only containers know would be diagnosed as a fault.
+  const addresses = named
+    .filter((_, index) => usable[index])
+    .map((each) => {
+      const route = target.routes?.[addressText(each)];
+      return route ? { host: route.address, port: route.port } : each;
+    });
   if (addresses.length === 0)
     return { kind: 'unreachable', why: `this machine can't connect or log in to ${sentinels.join(', ')}` };
   const group = otherWayTo(target, 'sentinel', addresses, primaryName);
