@@ -1,13 +1,14 @@
 // What the address in REDIS_URL costs, and how long a client waits that knows nothing else when the primary changes.
-// npm run bench -- proxy [--runs 20]
+// npm run bench -- proxy [--runs 20]. It needs HAProxy.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { writeWanted } from '../../packages/rediscue/src/stack/wanted.ts';
 import { ManagedStack } from '../../packages/rediscue/test/stack/managed-stack.ts';
+import { BareStack } from '../../packages/rediscue/test/stack/render/bare.ts';
 import { eventually, World } from '../../testbed/index.ts';
 import { median, table } from '../measure.ts';
-import { throughput } from './throughput.ts';
+import { type Route, throughput } from './throughput.ts';
 import { UrlWriter, writerNames } from './url-writer.ts';
 
 export async function proxy(runs: number): Promise<string> {
@@ -17,10 +18,21 @@ export async function proxy(runs: number): Promise<string> {
   const [, url = ''] = /^REDIS_URL=(.*)$/m.exec(readFileSync(join(stack.folder, 'connect.env'), 'utf8')) ?? [];
   const direct = new URL(url);
   direct.host = `${host}:${port}`;
-  const rates = await throughput([direct.href, url]);
+  const rates = await beside({ name: 'the proxy of `up`', direct: direct.href, proxied: url });
   const waits = await longestWaits(world, stack, url, runs);
   await stack.run('down');
   return `${rates}\n\n${waits}`;
+}
+
+/** With the HAProxy of a rendered stack, which is stopped before failovers are timed. */
+async function beside(local: Route): Promise<string> {
+  await using world = new World('rediscue-bench-');
+  const stack = await (await BareStack.render(world, { deploy: { proxy: true } })).start();
+  const haproxy = await stack.proxy();
+  await eventually('HAProxy leads to the primary', () => haproxy.ask('app', 'PING') === 'PONG');
+  const urlOf = (address = '') => `redis://app:${stack.password('app')}@${address}`;
+  const rendered = { name: 'HAProxy', direct: urlOf(stack.primaries()[0]?.address), proxied: urlOf(haproxy.address) };
+  return await throughput([rendered, local]);
 }
 
 /** Without a new process: on two cores, starting one would take the time that is measured. */

@@ -14,6 +14,7 @@ connect_to() {
 configure() {
   kubectl apply --kustomize deploy/kubernetes/base
   for set in $REDIS_SETS; do redis rollout status "statefulset/$set" --timeout=0; done
+  if [ -n "${REDIS_PROXY:-}" ]; then redis rollout status "deployment/$REDIS_PROXY" --timeout=0; fi
 }
 
 # In a pod like the application's, with the new image. Of its labels it gets only the one for the network policy of

@@ -1,4 +1,5 @@
 import type { Deployment } from '../deployment.ts';
+import { proxyName } from '../server/proxy.ts';
 import { rolloutSeconds } from '../server/times.ts';
 import { yamlText } from '../yaml.ts';
 import facts from './actions.json' with { type: 'json' };
@@ -182,6 +183,7 @@ const targets = {
     variables: {
       REDIS: name,
       REDIS_SETS: cloud === null ? [name, ...(sentinels > 0 ? [`${name}-sentinel`] : [])].join(' ') : '',
+      ...(deployment.proxy && { REDIS_PROXY: proxyName(deployment) }),
     },
   }),
   compose: () => ({
