@@ -178,12 +178,12 @@ const fromRepository = (...names: string[]) =>
 
 /** Secrets for the first step only, and variables for all steps. */
 const targets = {
-  kubernetes: ({ name, sentinels, cloud }: Deployment) => ({
+  kubernetes: ({ name, sentinels, cloud, proxy }: Deployment) => ({
     secrets: ['KUBECONFIG_TEXT'],
     variables: {
       REDIS: name,
       REDIS_SETS: cloud === null ? [name, ...(sentinels > 0 ? [`${name}-sentinel`] : [])].join(' ') : '',
-      ...(deployment.proxy && { REDIS_PROXY: proxyName(deployment) }),
+      ...(proxy && { REDIS_PROXY: proxyName({ name }) }),
     },
   }),
   compose: () => ({
