@@ -41,7 +41,7 @@ test('passwords are made once, and never printed', async () => {
   await render('compose');
   const password = await readFile(at('deploy/compose/secrets/app'), 'utf8');
   const { stdout } = await render('compose');
-  expect(stdout).toMatch(/kept +5 secrets/);
+  expect(stdout).toMatch(/kept +6 secrets/);
   expect(await readFile(at('deploy/compose/secrets/app'), 'utf8')).toBe(password);
   const printed = await render('compose', '--out', '-');
   expect(printed.stdout).toContain('# compose.yaml\n');

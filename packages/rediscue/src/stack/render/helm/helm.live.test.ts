@@ -25,6 +25,7 @@ const settings: Readonly<Record<string, StackSettings>> = {
     tls: true,
     deploy: { name: 'shop', monitoring: true, operators: ['cert-manager', 'prometheus-operator'] },
   },
+  proxy: { deploy: { proxy: true } },
   cache: { cache: true },
   standalone: { topology: 'standalone' },
   cluster: { topology: 'cluster' },
@@ -90,7 +91,7 @@ test('names and values are those of the release, whatever they hold', async () =
 });
 
 test('the schema knows every value, and no other', async () => {
-  const values = parse(readFileSync(join(await written(helm, 'default'), 'chart', 'values.yaml'), 'utf8'));
+  const values = parse(readFileSync(join(await written(helm, 'proxy'), 'chart', 'values.yaml'), 'utf8'));
   expect(Object.keys(valuesSchema.properties).filter((each) => !['global', 'enabled'].includes(each))).toEqual(
     Object.keys(values),
   );

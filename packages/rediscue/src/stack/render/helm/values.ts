@@ -67,7 +67,6 @@ export const valuesSchema = {
     fullnameOverride: { type: 'string', pattern: '^([a-z]([a-z0-9-]{0,41}[a-z0-9])?)?$' },
     useReleaseName: { type: 'boolean' },
     image,
-    proxyImage: image,
     imagePullSecrets: { type: 'array', items: { type: 'object', required: ['name'] } },
     storage: {
       type: 'object',
@@ -80,6 +79,7 @@ export const valuesSchema = {
     },
     resources,
     sentinelResources: resources,
+    proxyImage: image,
     proxyResources: resources,
     podSecurityContext: { type: 'object', properties: { runAsUser: id, runAsGroup: id, fsGroup: id } },
     podAnnotations: texts,

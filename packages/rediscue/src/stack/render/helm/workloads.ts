@@ -28,7 +28,7 @@ export function withValues(object: object): object {
         metadata: { ...metadata, annotations: withChartValue('podAnnotations', annotations ?? {}) },
         spec: {
           ...pod,
-          // The images of the exporter and the proxy have other users, but they run as any.
+          // The exporter's image has another user, but it runs as any.
           securityContext: chartValueOr('podSecurityContext', pod.securityContext),
           containers: pod.containers.map(containerWithValues),
           imagePullSecrets: chartValue('imagePullSecrets'),

@@ -5,10 +5,10 @@ import type { IService } from 'kubernetes-models/v1/Service';
 import type { Deployment } from '../deployment.ts';
 import { proxyImage } from '../images.ts';
 import { secretFilesOf } from '../passwords.ts';
-import { proxyMemory, proxyPorts, proxyUser } from '../server/proxy.ts';
+import { proxyMemory, proxyPorts } from '../server/proxy.ts';
 import { disruptionBudget } from './members.ts';
 import { namesOf, ports, selectorLabels } from './names.ts';
-import { apart, folders, lockedDown, stackVariables } from './pod.ts';
+import { apart, folders, lockedDown, redisUser, stackVariables } from './pod.ts';
 import { quantity } from './quantity.ts';
 
 /** No limit of processor time: a throttled proxy would delay every command. */
@@ -58,7 +58,8 @@ function podOf(deployment: Deployment): IPodSpec {
     ...stackVariables(deployment),
   };
   return {
-    ...lockedDown.pod(proxyUser),
+    // HAProxy runs as any user, and the chart has one for all pods.
+    ...lockedDown.pod(redisUser),
     affinity: apart(selectorLabels(deployment.name, 'proxy')),
     containers: [
       {

@@ -12,7 +12,7 @@ export const proxyPorts = { clients: 16_379, status: 16_378 } as const;
 export const proxyMemory = 384 * 1024 ** 2;
 
 /** The user of the official image. */
-export const proxyUser = { user: 99, group: 99 };
+const user = '99:99';
 
 export const proxyName = ({ name }: Pick<Deployment, 'name'>): string => `${name}-proxy`;
 
@@ -32,7 +32,7 @@ export function proxyContainers(deployment: Deployment): Container[] {
     {
       name: proxyName(deployment),
       image: proxyImage,
-      user: `${proxyUser.user}:${proxyUser.group}`,
+      user,
       entrypoint: ['sh', '/etc/rediscue/start-proxy.sh'],
       environment: {
         REDISCUE_PORT: String(proxyPorts.clients),
