@@ -1,24 +1,16 @@
 import { type Address, addressText, parseAddress } from '../../common/address.ts';
-import { signalWithin } from '../../common/deadline.ts';
 import { isRediscueError } from '../../common/errors.ts';
 import { isOwnMachine } from '../../common/own-machine.ts';
 import { findSources } from '../../data/backup/sources/find.ts';
 import { isOffLimits } from '../../diagnose/sources/probes/app/logged-addresses.ts';
+import { countHelloListeners } from '../../diagnose/sources/probes/hellos.ts';
 import { endpointsOf, openServer } from '../../diagnose/sources/probes/open-server.ts';
-import { listen } from '../../diagnose/sources/probes/watchers.ts';
 import { resolveHost } from '../../diagnose/sources/probes/wire/resolve.ts';
 import { withRenderedPorts } from '../../diagnose/targets/rendered-ports.ts';
-import {
-  type Command,
-  ConnectionLost,
-  parseClientList,
-  parseInfo,
-  RedisError,
-  type Reply,
-  text,
-} from '../../redis/index.ts';
+import { type Command, ConnectionLost, parseClientList, parseInfo, text } from '../../redis/index.ts';
 import { announcedAt, type Endpoint, type Target } from '../../redis/target/index.ts';
 import { otherWayTo } from './other-way.ts';
+import { provenSentinels } from './proven-sentinels.ts';
 
 /** The Sentinels of the primary that the address of a single server leads to. */
 export type GroupBehind =
@@ -34,10 +26,7 @@ interface Surroundings {
   signal: AbortSignal;
 }
 
-const channel = '__sentinel__:hello';
 const answerMs = 5000;
-/** Each Sentinel announces itself every two seconds. */
-const helloMs = 2500;
 
 /** Null if the target is no single address of a primary with Sentinels, or doesn't show that. */
 export async function groupBehind(given: Target, { environment, signal }: Surroundings): Promise<GroupBehind | null> {
@@ -46,9 +35,8 @@ export async function groupBehind(given: Target, { environment, signal }: Surrou
   const heard = await hear(entry, given, signal).catch(onlyIfUnusable(signal));
   if (heard === null) return null;
   if (heard === 'direct') return { kind: 'direct' };
+  if ('why' in heard) return { kind: 'unreachable', why: heard.why };
   const { sentinels, primaryName } = heard;
-  if (primaryName === null)
-    return { kind: 'unreachable', why: `their addresses weren't heard on the channel ${channel}` };
   const mayBeRendered = given.routes === undefined && isOwnMachine(entry.host);
   const request = { environment, budgetMs: answerMs };
   const target = mayBeRendered ? await withRenderedPorts(given, request, signal) : given;
@@ -98,31 +86,14 @@ async function hear(entry: Endpoint, target: Target, signal: AbortSignal) {
     const info = parseInfo(await call('INFO'));
     const runId = info?.get('run_id');
     if (!runId || info?.get('role') !== 'master' || info.get('pubsub_channels') === '0') return null;
-    const counted = await call('PUBSUB', 'NUMSUB', channel);
-    const count = Array.isArray(counted) ? Number(counted[1]) : 0;
-    if (count === 0) return null;
+    if (!(await countHelloListeners(call))) return null;
     const [own] = parseClientList(text(await call('CLIENT', 'INFO')) ?? '') ?? [];
     if (entry.via === undefined && own?.address === connection.ownAddress) return 'direct';
-    if (!(await hasRealSentinel(call))) return null;
-    const heard = { sentinels: [] as string[], primaryName: null as string | null };
-    if (Array.isArray(await call('SUBSCRIBE', channel)))
-      await listen(connection, heard, count, signalWithin(helloMs, signal));
-    return { ...heard, sentinels: heard.sentinels.toSorted(), runId };
+    const proof = await provenSentinels(connection, own?.user ?? '', signal);
+    return proof && { ...proof, runId };
   } finally {
     connection.close();
   }
-}
-
-/**
- * Any client that may publish can pose as a Sentinel, to get our credentials. A real one has a user that may change the
- * replication. Where the server doesn't say that, its name counts.
- */
-async function hasRealSentinel(call: (...command: Command) => Promise<Reply>): Promise<boolean> {
-  const clients = parseClientList(await call('CLIENT', 'LIST', 'TYPE', 'pubsub')) ?? [];
-  const sentinel = clients.find(({ name }) => /^sentinel-[0-9a-f]{8}-pubsub$/.test(name));
-  if (sentinel === undefined) return false;
-  const reply = await call('ACL', 'DRYRUN', sentinel.user, 'SLAVEOF', 'NO', 'ONE');
-  return reply instanceof RedisError || text(reply) === 'OK';
 }
 
 /** It is opened as an announced server, so that the rules for those decide whether it gets the credentials. */
