@@ -21,16 +21,7 @@ export async function positionOf(connection: Connection, signal: AbortSignal): P
   return positionIn(parseInfo(await connection.call(['INFO', 'replication'], { timeoutMs: answerMs, signal })));
 }
 
-/** The same through a connection of its own; also null if the server doesn't answer before the signal. */
-export async function askPosition(endpoint: Endpoint, target: Target, signal: AbortSignal): Promise<Position | null> {
-  const opened = await openServer(endpoint, target, signal).catch(() => null);
-  if (opened === null) return null;
-  return positionOf(opened.connection, signal)
-    .catch(() => null)
-    .finally(() => opened.connection.close());
-}
-
-function positionIn(info: ReadonlyMap<string, string> | undefined): Position | null {
+export function positionIn(info: ReadonlyMap<string, string> | undefined): Position | null {
   const [replicationId, offset] = [info?.get('master_replid'), info?.get('master_repl_offset')];
   return info?.get('repl_backlog_active') === '1' && replicationId !== undefined && offset !== undefined
     ? { replicationId, offset: Number(offset) }

@@ -10,6 +10,12 @@ interface Ambiguous {
   last: number;
 }
 
+interface NotStored {
+  store: string;
+  unreadBytes?: number;
+  disconnectedFrom?: string;
+}
+
 interface Uncovered {
   moment: string;
   store: string;
@@ -29,8 +35,11 @@ export const archiveErrors = defineErrors({
     code: 'archive/not-stored',
     exit: 3,
     when: "`rediscue archive` was stopped, but the last writes couldn't be saved.",
-    say: ({ store, unreadBytes }: { store: string; unreadBytes?: number }) =>
+    say: ({ store, unreadBytes, disconnectedFrom }: NotStored) =>
       `can't save the last writes to ${store}` +
+      (disconnectedFrom === undefined
+        ? ''
+        : `: the archive was disconnected from ${disconnectedFrom}, which is running`) +
       (unreadBytes === undefined ? '' : `: at least ${bytes(unreadBytes)} didn't arrive from the server in time`),
     hint: 'Run `rediscue archive` again soon: while the server still has these writes, nothing is lost.',
   },

@@ -1,7 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { signalWithin } from '../../common/deadline.ts';
 import { isRediscueError } from '../../common/errors.ts';
-import { until } from '../../common/wait.ts';
 import type { Position, Replica } from '../../redis/replication/index.ts';
 import type { Endpoint, Target } from '../../redis/target/index.ts';
 import type { ContentTransform } from '../backup/encryption/index.ts';
@@ -12,12 +10,13 @@ import { findSources, type SourceGroup } from '../backup/sources/find.ts';
 import { assertNoneLost, assertSafeToSync } from '../backup/sources/own-snapshot.ts';
 import { withoutReplicas } from '../backup/sources/source-group.ts';
 import type { BackupStore } from '../backup/stores/index.ts';
-import { askOffset, askPosition, positionOf } from './ask-offset.ts';
+import { askOffset, positionOf } from './ask-offset.ts';
 import type { ClockWatch, SetBack } from './clock.ts';
 import { CommandNames } from './command-names.ts';
 import { archiveErrors } from './errors.ts';
 import { KeyCounts } from './key-counts.ts';
 import { OffsetHistory } from './offset-history.ts';
+import { catchUp, type StopAccount, type UncheckedReason } from './planned-stop.ts';
 import { type RenamedCommands, storeRenamed } from './renamed-commands.ts';
 import { lastEndFirst, latestTimeIn } from './repeated-times.ts';
 import { primaryOf, sameShard } from './same-shard.ts';
@@ -47,6 +46,8 @@ export interface FollowerOptions {
   onRenamed: (command: string) => void;
   /** The server sends a command that no other one may know, and doesn't say what it is. */
   onUnknown: (command: string, why: string) => void;
+  /** It has stopped without knowing whether the server wrote more after `heardAt`. */
+  onUnchecked: (server: string, why: UncheckedReason, heardAt: number) => void;
   /** Ends it; what was received is still stored. */
   signal: AbortSignal;
   /** Whether the archive was asked to stop. It then first reads what the server has written so far. */
@@ -55,14 +56,12 @@ export interface FollowerOptions {
   givenUp: AbortSignal;
 }
 
-const retry = { firstMs: 100, maxMs: 5000 };
+const retry = { firstMs: 100, maxMs: 5000, stoppingMs: 500 };
 const maxConcurrent = 8;
 /** A store that is slow for a moment is no fault yet. */
 const lateMs = 10_000;
 /** A server that answers nothing for longer may have written what we don't know of. */
 const silentMs = 3000;
-/** At a planned stop: the time for the server to say its offset, and the time to read up to there. */
-const stopping = { askMs: 1000, readMs: 5000 };
 
 export interface Progress {
   /** Everything up to it is in the store. */
@@ -94,6 +93,9 @@ export class Follower {
   readonly #names: CommandNames;
   /** The offsets that the server has reported since following began. */
   #history = new OffsetHistory();
+  /** The replication id of those offsets. */
+  #historyId = '';
+  #gaps = 0;
   #keys = new KeyCounts();
   /** When the last bytes came, or it began to wait for them: Unix time in milliseconds. */
   #readAt = Date.now();
@@ -175,23 +177,30 @@ export class Follower {
     });
     const catchingUp = stopped.then(() => this.#catchUp()).finally(() => this.#reading.abort());
     await this.#keepFollowing();
-    const unreadBytes = (await catchingUp) - this.#stored;
-    if (unreadBytes > 0) throw archiveErrors.notStored({ store: this.#options.store.address, unreadBytes });
+    const account = await catchingUp;
+    if (account === null) return;
+    const { server } = account;
+    const store = this.#options.store.address;
+    if (account.is === 'disconnected') throw archiveErrors.notStored({ store, disconnectedFrom: server });
+    const unreadBytes = account.offset - this.#stored;
+    if (unreadBytes > 0) throw archiveErrors.notStored({ store, unreadBytes });
+    if (account.unchecked !== null) this.#options.onUnchecked(server, account.unchecked, this.#heardAt);
   }
 
-  /** Waits until the server's present offset is read, and returns it. 0: it is unknown, or the stop isn't planned. */
-  async #catchUp(): Promise<number> {
-    const { target, isPlannedStop, signal } = this.#options;
-    if (!isPlannedStop() || this.#endpoint === null || this.#isCut) return 0;
-    const askedAt = performance.now();
-    const leftOf = (ms: number) => askedAt + ms - performance.now();
-    const position = await askPosition(this.#endpoint, target, signalWithin(stopping.askMs, signal));
-    const asked = position?.replicationId === this.#received?.replicationId ? position?.offset : undefined;
-    // Without an answer, what is on its way still gets time to arrive.
-    if (asked === undefined) await until(() => this.#isCut, leftOf(stopping.askMs), {});
-    const offset = asked ?? this.#history.latest?.offset ?? 0;
-    await until(() => this.#isCut || (this.#received?.offset ?? 0) >= offset, leftOf(stopping.readMs), {});
-    return offset;
+  /** Null if the stop isn't planned, or the archive has not begun. */
+  async #catchUp(): Promise<StopAccount | null> {
+    const { target, isPlannedStop, isResumed, signal } = this.#options;
+    const endpoint = this.#endpoint ?? (isResumed ? this.#group.candidates.at(-1)?.endpoint : undefined);
+    if (!isPlannedStop() || endpoint === undefined) return null;
+    const state = () => ({
+      group: this.#group,
+      endpoint,
+      isConnected: this.#endpoint !== null && !this.#isCut,
+      received: this.#received,
+      reported: this.#history.latest && { replicationId: this.#historyId, offset: this.#history.latest.offset },
+      gaps: this.#gaps,
+    });
+    return catchUp(state, target, signal);
   }
 
   async #keepFollowing(): Promise<void> {
@@ -216,7 +225,9 @@ export class Follower {
         if (isEmpty) onTrouble('backup', error);
         else onTrouble(isRediscueError(error) && error.code.startsWith('store/') ? 'store' : 'server', error);
         waitMs = this.#received?.offset === before ? Math.min(2 * waitMs, retry.maxMs) : retry.firstMs;
-        await sleep(waitMs, undefined, { signal }).catch(() => undefined);
+        // A stop has only seconds to get the last writes, so it ends the pause.
+        const [pauseMs, ending] = this.#stop.aborted ? [retry.stoppingMs, signal] : [waitMs, this.#stop];
+        await sleep(pauseMs, undefined, { signal: ending }).catch(() => undefined);
       }
     }
     await this.#writer?.end();
@@ -303,6 +314,7 @@ export class Follower {
     const { target, signal } = this.#options;
     const asking = new AbortController();
     this.#history = new OffsetHistory();
+    this.#historyId = replicationId;
     void askOffset({
       endpoint,
       target,
@@ -362,7 +374,10 @@ export class Follower {
     this.#timeline = timeline;
     this.#received = start;
     this.#stored = start.offset;
-    if (!isContinued) this.#names.restart();
+    if (!isContinued) {
+      this.#gaps += 1;
+      this.#names.restart();
+    }
     if (this.#names.renamed.size > 0) await this.#storeRenamed(this.#names.renamed);
     const onStored = (offset: number) => {
       this.#stored = offset;

@@ -11,6 +11,7 @@ import { archiveErrors } from './errors.ts';
 import { FailedAttempts, type TroubleEvent } from './failed-attempts.ts';
 import { Follower } from './follower.ts';
 import { awaitOtherShards } from './parts.ts';
+import type { UncheckedReason } from './planned-stop.ts';
 import { type RestorableRange, type SelfTestOptions, testRegularly } from './self-test.ts';
 import { type MissingPart, watchStore } from './store-watch.ts';
 
@@ -32,6 +33,8 @@ export type ArchiveEvent =
   | { event: 'renamed'; command: string }
   /** No other server may know this command, so that a restore would stop before it. */
   | { event: 'unknown-command'; command: string; why: string }
+  /** The archive has stopped, and doesn't know whether the server wrote more after `heardAt`. */
+  | { event: 'end-unchecked'; server: string; why: UncheckedReason; heardAt: string }
   /**
    * Everything up to the offsets, one for each shard of a cluster, is in the store. `serverOffsets`: what the servers
    * say of their own, null where they may not be asked. `lagMs`: how long ago the oldest write came that is not in the
@@ -62,8 +65,8 @@ const lastMs = 10_000;
 
 /**
  * Keeps everything that the servers of a target write, with backups from which a restore begins, until the signal: then
- * it resolves, and what the connected servers had written by then is stored. Throws what hinders it from beginning, and
- * `archive/not-stored`.
+ * it resolves, and what the servers had written by then is stored, unless `end-unchecked` names one. Throws what
+ * hinders it from beginning, and `archive/not-stored`.
  */
 export async function keepArchive(request: ArchiveRequest): Promise<void> {
   try {
@@ -129,6 +132,8 @@ async function keepGroups(
         onWorks: (what) => attempts.works(what, slot),
         onRenamed: (command) => onEvent({ event: 'renamed', command }),
         onUnknown: (command, why) => onEvent({ event: 'unknown-command', command, why }),
+        onUnchecked: (server, why, heardAt) =>
+          onEvent({ event: 'end-unchecked', server, why, heardAt: new Date(heardAt).toISOString() }),
         signal: working,
         isPlannedStop: () => signal.aborted,
         givenUp: givenUp.signal,

@@ -2,6 +2,7 @@ import { connect } from 'node:net';
 import { expect, it } from 'vitest';
 import { listen, startServer, World } from '../../../../../testbed/index.ts';
 import { contentsOf, restored, startArchive } from './archive.fixture.ts';
+import type { ArchiveEvent } from './index.ts';
 
 /** An archive that hasn't received the last write: a forwarder holds the replication stream back until `release`. */
 async function archiveBehind(world: World, user: readonly string[] = []) {
@@ -34,6 +35,7 @@ it.each([
   const ending = archive.end();
   release();
   await ending;
+  expect(uncheckedIn(archive)).toEqual(user.length > 0 ? ['no-offset'] : []);
   expect(await restored(world, archive.store, { at: 'latest' })).toEqual((await contentsOf(server)).contents);
 });
 
@@ -44,4 +46,62 @@ it('says how much it left when the last writes never arrive', async () => {
     code: 'archive/not-stored',
     message: expect.stringContaining('at least 10'),
   });
+});
+
+/** An archive that has stored everything, and then loses its stream. The server refuses another one. */
+async function archiveCutOff(world: World) {
+  const server = await startServer(world);
+  await server.call('SET', 'first', '1');
+  const archive = await startArchive(world, server.port);
+  await server.call('ACL', 'SETUSER', 'default', '-psync', '-sync');
+  await server.call('CLIENT', 'KILL', 'TYPE', 'replica');
+  await archive.seen('trouble');
+  return { server, archive };
+}
+
+const uncheckedIn = ({ events }: { events: ArchiveEvent[] }) =>
+  events.flatMap((each) => (each.event === 'end-unchecked' ? [each.why] : []));
+
+it.concurrent.for([
+  ['has newer writes', [], 'at least 10'],
+  ['refuses INFO', ['-info'], 'was disconnected from 127.0.0.1'],
+  ['has another password', ['>other'], 'was disconnected from 127.0.0.1'],
+] as const)('fails if it is disconnected from a running server that %s', async ([, user, text]) => {
+  await using world = new World();
+  const { server, archive } = await archiveCutOff(world);
+  await server.call('SET', 'last', 'x'.repeat(10_240));
+  await server.call('ACL', 'SETUSER', 'default', ...user);
+  await expect(archive.end()).rejects.toMatchObject({
+    code: 'archive/not-stored',
+    message: expect.stringContaining(text),
+  });
+});
+
+it('connects again to store the last writes', async () => {
+  await using world = new World();
+  const { server, archive } = await archiveCutOff(world);
+  await server.call('SET', 'last', '1');
+  await server.call('ACL', 'SETUSER', 'default', '+@all');
+  await archive.end();
+  expect(uncheckedIn(archive)).toEqual([]);
+  expect(await restored(world, archive.store, { at: 'latest' })).toEqual((await contentsOf(server)).contents);
+});
+
+it('succeeds while it is disconnected, if the server has written nothing since', async () => {
+  await using world = new World();
+  const { archive } = await archiveCutOff(world);
+  await archive.end();
+  expect(uncheckedIn(archive)).toEqual([]);
+});
+
+it.for(['before', 'with'])('says what it could not check if the server is stopped %s it', async (when) => {
+  await using world = new World();
+  const server = await startServer(world);
+  await server.call('SET', 'first', '1');
+  const archive = await startArchive(world, server.port);
+  await server.call('SET', 'last', '1');
+  server.child?.kill('SIGTERM');
+  if (when === 'before') await archive.seen('trouble');
+  await archive.end();
+  if (when === 'before') expect(uncheckedIn(archive)).toEqual(['no-answer']);
 });

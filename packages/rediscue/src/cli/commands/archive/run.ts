@@ -20,6 +20,7 @@ const important: readonly ArchiveEvent['event'][] = [
   'in-time',
   'unknown-command',
   'missing',
+  'end-unchecked',
 ];
 
 export async function runArchive(

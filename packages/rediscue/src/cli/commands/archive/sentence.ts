@@ -23,6 +23,11 @@ const losses = {
   backup: "The archive's latest backup is gone, or incomplete. A new one is made now.",
 } as const;
 
+const uncheckedReasons = {
+  'no-answer': "It is stopped, or doesn't answer. All that it sent is saved.",
+  'no-offset': "It doesn't say its offset: the archive's user needs +info. All that it sent is saved.",
+} as const;
+
 /** What an archive has to say, in one line for each event. */
 export function sentence(event: Shown): string {
   switch (event.event) {
@@ -35,6 +40,11 @@ export function sentence(event: Shown): string {
       return (
         `The archive is ${milliseconds(event.lagMs)} behind. If the server is lost now, the writes since then are ` +
         'lost too.'
+      );
+    case 'end-unchecked':
+      return (
+        `Not checked: whether ${event.server} wrote more after ${zonedTime(new Date(event.heardAt))}. ` +
+        uncheckedReasons[event.why]
       );
     case 'in-time':
       return 'The archive has caught up.';

@@ -1,0 +1,88 @@
+import { signalWithin } from '../../common/deadline.ts';
+import { detailOf } from '../../common/errors.ts';
+import { until } from '../../common/wait.ts';
+import { probeErrors } from '../../diagnose/sources/probes/errors.ts';
+import { openServer } from '../../diagnose/sources/probes/open-server.ts';
+import { parseInfo, RedisError } from '../../redis/index.ts';
+import type { Position } from '../../redis/replication/index.ts';
+import type { Endpoint, Target } from '../../redis/target/index.ts';
+import { findSources, type SourceGroup } from '../backup/sources/find.ts';
+import { positionIn } from './ask-offset.ts';
+import { sameShard } from './same-shard.ts';
+
+const findMs = 1000;
+const askMs = 2000;
+/** From the stop until the last write has to be read. */
+const readMs = 5000;
+/** Without an offset to wait for, what is on its way still gets this time to arrive. */
+const graceMs = 1000;
+
+/** How far a follower is. It keeps reading, and connects again, while it stops. */
+export interface StreamState {
+  group: SourceGroup;
+  /** The server that it follows, or followed last. */
+  endpoint: Endpoint;
+  isConnected: boolean;
+  received: Position | null;
+  /** The latest position that the server has reported while it was followed. */
+  reported: Position | null;
+  /** How often it had to begin again after a gap. */
+  gaps: number;
+}
+
+/** Why a stopped archive couldn't compare its offset with the server's. */
+export type UncheckedReason = 'no-answer' | 'no-offset';
+
+export type StopAccount = { server: string } & (
+  | /** All is there once `offset` is stored. With `unchecked`, the server may have written more. */
+  { is: 'read'; offset: number; unchecked: UncheckedReason | null }
+  /** The server runs, and the archive didn't get back to where it had lost the stream. */
+  | { is: 'disconnected' }
+);
+
+type Answer = Position | UncheckedReason;
+
+/** Reads up to the server's present offset, and returns what has to be stored for a complete archive. */
+export async function catchUp(state: () => StreamState, target: Target, signal: AbortSignal): Promise<StopAccount> {
+  const [first, began] = [state(), performance.now()];
+  const wait = (check: () => boolean, ms: number) => until(check, began + ms - performance.now(), {});
+  const endpoint = first.isConnected ? first.endpoint : await presentPrimary(first, target, signal);
+  const server = endpoint.subject;
+  const hasGap = () => state().gaps > first.gaps;
+  let answer = await ask(endpoint, target, signal);
+  if (answer === 'no-offset' && !first.isConnected) await wait(() => state().isConnected, readMs);
+  if (typeof answer === 'string') {
+    await until(() => !state().isConnected, graceMs, {});
+    // A server that is stopped together with the archive has closed the stream.
+    if (answer === 'no-offset' && !state().isConnected) answer = await ask(endpoint, target, signal);
+  }
+  const wanted = typeof answer === 'string' ? state().reported : answer;
+  const isInHistory = () => state().received?.replicationId === wanted?.replicationId;
+  const isRead = () => wanted === null || (isInHistory() && (state().received?.offset ?? 0) >= wanted.offset);
+  await wait(() => isRead() || hasGap() || (answer === 'no-answer' && !state().isConnected), readMs);
+  const isLost = typeof answer === 'string' ? answer === 'no-offset' && !state().isConnected : !isInHistory();
+  if (isLost || hasGap()) return { server, is: 'disconnected' };
+  const offset = isInHistory() ? (wanted?.offset ?? 0) : 0;
+  return { server, is: 'read', offset, unchecked: typeof answer === 'string' ? answer : null };
+}
+
+/** Another server may have become the primary since the connection was lost. */
+async function presentPrimary({ group, endpoint }: StreamState, target: Target, signal: AbortSignal) {
+  const groups = await findSources(target, signalWithin(findMs, signal)).catch(() => []);
+  return sameShard(group, groups)?.candidates.at(-1)?.endpoint ?? endpoint;
+}
+
+/** `no-offset`: the server runs, but refuses the question, or keeps no history. */
+async function ask(endpoint: Endpoint, target: Target, stop: AbortSignal): Promise<Answer> {
+  const signal = signalWithin(askMs, stop);
+  try {
+    const { connection } = await openServer(endpoint, target, signal);
+    const reply = await connection
+      .call(['INFO', 'replication'], { timeoutMs: askMs, signal })
+      .finally(() => connection.close());
+    if (reply instanceof RedisError && reply.code === 'BUSY') return 'no-answer';
+    return positionIn(parseInfo(reply)) ?? 'no-offset';
+  } catch (error) {
+    return detailOf(error, probeErrors.table.unusable)?.needsCredentials ? 'no-offset' : 'no-answer';
+  }
+}
