@@ -23,11 +23,6 @@ const losses = {
   backup: "The archive's latest backup is gone, or incomplete. A new one is made now.",
 } as const;
 
-const uncheckedReasons = {
-  'no-answer': "It is stopped, or doesn't answer. All that it sent is saved.",
-  'no-offset': "It doesn't say its offset: the archive's user needs +info. All that it sent is saved.",
-} as const;
-
 /** What an archive has to say, in one line for each event. */
 export function sentence(event: Shown): string {
   switch (event.event) {
@@ -42,10 +37,11 @@ export function sentence(event: Shown): string {
         'lost too.'
       );
     case 'end-unchecked':
-      return (
-        `Not checked: whether ${event.server} wrote more after ${zonedTime(new Date(event.heardAt))}. ` +
-        uncheckedReasons[event.why]
-      );
+      return event.why === 'no-offset'
+        ? `Not checked: whether the last writes of ${event.server} have arrived. It doesn't say its offset. ` +
+            "Give the archive's user +info."
+        : `Not checked: whether ${event.server} wrote more after ${zonedTime(new Date(event.heardAt))}. ` +
+            "It is stopped, or doesn't answer. All that arrived is saved.";
     case 'in-time':
       return 'The archive has caught up.';
     case 'backup':
