@@ -40,6 +40,11 @@ export function lossOf(operation: Operation, way: Way): Loss {
   return behaviour.loses(input, way);
 }
 
+export function ownServerOf(operation: Operation): string | null {
+  const { input, behaviour } = parsed(operation);
+  return behaviour.ownServer?.(input) ?? null;
+}
+
 export function bind(operation: Operation, tools: Tools): BoundOperation {
   const { input, behaviour } = parsed(operation);
   const { observe, save, check, undo, isRepeatable = observe === undefined } = behaviour;

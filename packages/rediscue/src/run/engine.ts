@@ -6,6 +6,7 @@ import { allOf, noVerdict, type Verdict } from './guard/after.ts';
 import { checkAhead, checkUndo, stepsToUndo } from './guard/before.ts';
 import { watchSteps, writesLeftStopped } from './guard/index.ts';
 import { watchLogins } from './guard/logins/index.ts';
+import { serverReached, stepsElsewhere } from './guard/same-server.ts';
 import { NotCopied, saveFirst } from './guard/save-first.ts';
 import { afterRestart } from './guard/saving.ts';
 import type { Journal } from './journal.ts';
@@ -109,7 +110,7 @@ async function doSteps(
       // A step that was interrupted has to be finished, whatever it has done so far.
       if (record.state === 'waiting') seen.push({ harms: [], notes: (await checkAhead([operation], tools)).unchecked });
       if (record.state !== 'done') {
-        const changed = await prepare(journal, index, step);
+        const changed = await prepare(journal, index, step, tools);
         onStep(index);
         if (changed !== null) return { outcome: 'stopped', why: changed, isOutdated: true };
       }
@@ -154,7 +155,7 @@ async function doSteps(
  * Writes down what a step is about to do, with what it overwrites; or that it isn't needed. Returns what somebody else
  * has changed since the plan; then nothing is done.
  */
-async function prepare(journal: Journal, index: number, step: BoundOperation): Promise<string | null> {
+async function prepare(journal: Journal, index: number, step: BoundOperation, tools: Tools): Promise<string | null> {
   const record = journal.record.steps[index] as StepRecord;
   const operation = journal.record.operations[index] as Operation;
   const state = (await step.observe?.()) ?? null;
@@ -168,7 +169,10 @@ async function prepare(journal: Journal, index: number, step: BoundOperation): P
   }
   if (state?.is === 'changed') return state.what;
   if (state?.is === 'after') journal.write({ event: 'unneeded', step: index });
-  else journal.write({ event: 'intent', step: index, saved: await step.save() });
+  else {
+    const reached = await serverReached(operation, tools);
+    journal.write({ event: 'intent', step: index, saved: await step.save(), ...(reached && { reached }) });
+  }
   return null;
 }
 
@@ -191,6 +195,7 @@ export async function undo(journal: Journal, tools: Tools, onStep: OnStep): Prom
   rememberProject(tools.project, tools.environment);
   const open = stepsToUndo(journal.record);
   const operations = open.map(([, operation]) => operation);
+  const elsewhere = await stepsElsewhere(journal.record, tools);
   const judge = await watchSteps(operations, 'undo', tools);
   const left: Undone['left'] = [];
   const seen: Verdict[] = [{ harms: [], notes: unchecked }];
@@ -200,6 +205,8 @@ export async function undo(journal: Journal, tools: Tools, onStep: OnStep): Prom
     const record = journal.record.steps[index] as StepRecord;
     try {
       tools.signal.throwIfAborted();
+      const otherServer = elsewhere.get(index);
+      if (otherServer !== undefined) throw new StepFailed(otherServer, null, false);
       const step = bind(operation, tools);
       const state = await step.observe?.();
       if (state?.is === 'before' && !step.isRepeatable)

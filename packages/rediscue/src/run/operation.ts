@@ -118,6 +118,8 @@ export interface Behaviour<Input, Saved> {
   do(input: Input, tools: Tools, saved: Saved, isResumed?: boolean): Promise<string | Result>;
   /** Other steps don't rely on it: they are undone even if it can't be. */
   isAlone?: true;
+  /** The server that it changes, if replicas don't get the change. An undo has to reach that very server. */
+  ownServer?(input: Input): string;
   /** What doing or undoing it would harm now. The guard asks for the plan, and again right before the step. */
   foresee?(input: Input, tools: Tools, way: Way): Promise<Harm[]>;
   /** Why undoing it would do harm now, or null. If there is a reason, no step of the run is undone. */

@@ -87,11 +87,18 @@ export interface KeysCopy {
   login?: readonly string[];
 }
 
+/** The process that answered at a step's address. */
+export interface ReachedServer {
+  runId: string;
+  /** Where it accepted our connection, by its own word. Null if it doesn't say. */
+  address: string | null;
+}
+
 export type Entry =
   | ({ event: 'begun' } & RunStart)
   | { event: 'resumed'; for?: 'undo' | Neglect }
   | { event: 'confirmed' }
-  | { event: 'intent'; step: number; saved: Json }
+  | { event: 'intent'; step: number; saved: Json; reached?: ReachedServer }
   | ({ event: 'copied' } & KeysCopy)
   | { event: 'lost'; what: string }
   | {
@@ -121,6 +128,8 @@ export type Entry =
 export interface StepRecord {
   state: 'waiting' | 'begun' | 'done' | 'unneeded' | 'failed' | 'undone';
   saved: Json;
+  /** Only where the step's address may lead to another server later. Earlier releases didn't write it. */
+  reached?: ReachedServer;
   /** What was done, or why it failed. */
   text: string | null;
   startedAt: string | null;
@@ -291,6 +300,7 @@ export function apply(record: RunRecord, entry: Entry & { at: string }): void {
   if (entry.event === 'done') step.unsaved = entry.unsaved ?? null;
   if (entry.event === 'done' && entry.warning !== undefined) step.warning = entry.warning;
   if (entry.event === 'undone') step.evictedKeys = entry.evictedKeys ?? 0;
+  if (entry.event === 'intent' && entry.reached !== undefined) step.reached = entry.reached;
   if (entry.event === 'intent') Object.assign(step, { saved: entry.saved, startedAt: entry.at, endedAt: null });
   else step.endedAt = entry.at;
   if (entry.event === 'intent') return;

@@ -55,8 +55,9 @@ export const isAmong = (at: EndpointView, subjects: readonly string[]): boolean 
 export function pastProxy(at: EndpointView): EndpointView {
   const own = at.isEntry ? twinsOf(at).find(({ isEntry }) => !isEntry) : undefined;
   if (own === undefined) return at;
+  const isElsewhere = portOf(own) !== portOf(at) || own.get('connect')?.used !== at.get('connect')?.used;
   // A port that a container publishes stays with that container.
-  const mayFollow = isWatched(at) && portOf(own) !== portOf(at) && runningContainer(at) === undefined;
+  const mayFollow = isWatched(at) && isElsewhere && runningContainer(at) === undefined;
   return proxyAt(at) || mayFollow ? own : at;
 }
 
