@@ -111,3 +111,12 @@ test.for(['this', 'an earlier'])('a run of %s release is undone after a restart'
   expect(await hzOf(server)).toBe('20');
   expect([(await run('undo', 'config-1', '--yes')).status, await hzOf(server)]).toEqual([0, '10']);
 });
+
+test("promote-replica names the Sentinels of a primary's own address", options, async () => {
+  await using world = new World();
+  const { primary, sentinels } = await startSentinels(world, small);
+  const run = runIn(world, `redis://127.0.0.1:${primary.port}`);
+  const target = `sentinel://127.0.0.1:${sentinels[0]?.port}/mymaster`;
+  expect((await run('run', 'promote-replica', '--dry-run')).stderr).toContain(target);
+  expect((await run('run', 'promote-replica', '--dry-run', '--target', target)).status).toBe(0);
+});

@@ -19,6 +19,20 @@ test.skipIf(!can('haproxy'))(
     const { stdout } = await run('run', 'restart-redis', '--dry-run');
     expect.soft(stdout).toContain(`Restart ${primary?.address}`);
 
+    for (const runbook of ['promote-replica', 'contain-breach']) {
+      const { stderr } = await run('run', runbook, '--dry-run');
+      const [, offered = ''] = /--target\s+'?(sentinel:[^\s']+[^\s',])/.exec(stderr) ?? [];
+      expect(offered, stderr).toContain(stack.sentinels[0]?.address);
+      const again = await run(
+        'run',
+        runbook,
+        '--dry-run',
+        '--target',
+        offered.replace('PASSWORD', stack.password('admin')),
+      );
+      expect(again.status, again.stderr).toBe(0);
+    }
+
     await run('config', 'apply', 'hz=20', '--yes');
     await run('run', 'deny-command', 'lpop', '--set', 'user=app', '--yes');
     expect(

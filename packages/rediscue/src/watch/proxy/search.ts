@@ -1,7 +1,7 @@
 import { minuteMs } from '../../common/duration.ts';
 import type { Target } from '../../redis/target/index.ts';
+import type { GroupBehind } from '../../run/proxy/group-behind.ts';
 import type { Member } from '../agent/members.ts';
-import type { GroupBehind } from './group-behind.ts';
 import type { KnownGroup } from './planned.ts';
 
 /** Sentinels may be added, or a name may lead elsewhere. */

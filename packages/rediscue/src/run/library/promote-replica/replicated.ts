@@ -12,6 +12,7 @@ import { checkClients } from '../../operations/replication/clients.ts';
 import { failOver } from '../../operations/replication/fail-over.ts';
 import { replicate } from '../../operations/replication/replicate.ts';
 import { startAsReplica } from '../../operations/replication/start-as-replica.ts';
+import { sentinelTarget } from '../../proxy/sentinel-target.ts';
 import type { Situation } from '../../runbook.ts';
 import { roleFileOf } from '../../saving/mounted-role.ts';
 import { textsOf } from '../../server.ts';
@@ -70,7 +71,7 @@ export async function withoutSentinel(situation: Situation, options: PromotionOp
       tools,
     );
     const primary = lasting.get(best.at) ?? called.to;
-    await refuseWithSentinels(old.subject, tools);
+    await refuseWithSentinels(old.subject, situation);
     // Without CONFIG, only the failover shows that. It is aborted then.
     if (![old, best.at].some(lacksConfig)) await refuseWithoutPassword(old.subject, best.name, tools);
     const from = old.subject;
@@ -127,12 +128,12 @@ function fence(old: EndpointView | undefined, name: string, primary: string): Op
 }
 
 /** Sentinels that weren't asked would keep sending apps to the old primary. Each one subscribes to this channel. */
-async function refuseWithSentinels(primary: string, tools: Situation['tools']): Promise<void> {
-  const [reply] = await (await tools.server(primary)).all([['PUBSUB', 'NUMSUB', '__sentinel__:hello']]);
+async function refuseWithSentinels(primary: string, situation: Situation): Promise<void> {
+  const [reply] = await (await situation.tools.server(primary)).all([['PUBSUB', 'NUMSUB', '__sentinel__:hello']]);
   if (Array.isArray(reply) && Number(reply[1]) > 0)
     throw runErrors.notPossible({
       why: `Sentinels watch ${primary}, and would keep sending apps there`,
-      instead: 'Name the Sentinels, so that they do the failover: --target sentinel://HOST:26379/NAME',
+      instead: `Name the Sentinels, so that they do the failover: ${await sentinelTarget(situation)}`,
     });
 }
 

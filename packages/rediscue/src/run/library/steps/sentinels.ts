@@ -4,6 +4,7 @@ import { runErrors } from '../../errors.ts';
 import type { Operation } from '../../operation.ts';
 import { updateSentinels } from '../../operations/update-sentinels.ts';
 import type { PasswordSource } from '../../passwords.ts';
+import { sentinelTarget } from '../../proxy/sentinel-target.ts';
 import type { Situation } from '../../runbook.ts';
 
 /**
@@ -27,7 +28,7 @@ export async function sentinelSteps(
   if (target.fact.kind !== 'sentinel' || sentinel === undefined)
     throw runErrors.notPossible({
       why: `Sentinels log in to ${servers[0]} with this password, and would take it for dead`,
-      instead: 'Name them, so that they get the new one: --target sentinel://HOST:26379/mymaster',
+      instead: `Name them, so that they get the new one: ${await sentinelTarget({ target, tools })}`,
     });
   const group = target.fact.primaryName ?? 'mymaster';
   const address = addressText(sentinel);

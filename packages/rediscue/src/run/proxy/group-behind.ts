@@ -24,15 +24,18 @@ export type GroupBehind =
 interface Surroundings {
   environment: Readonly<Record<string, string | undefined>>;
   signal: AbortSignal;
+  /** Also finds the Sentinels of a primary's own address, and returns them as for a proxy. */
+  alsoIfDirect?: boolean;
 }
 
 const answerMs = 5000;
 
 /** Null if the target is no single address of a primary with Sentinels, or doesn't show that. */
-export async function groupBehind(given: Target, { environment, signal }: Surroundings): Promise<GroupBehind | null> {
+export async function groupBehind(given: Target, surroundings: Surroundings): Promise<GroupBehind | null> {
+  const { environment, signal, alsoIfDirect = false } = surroundings;
   const [entry] = endpointsOf(given);
   if (given.fact.kind !== 'server' || given.fact.readOnly || entry === undefined) return null;
-  const heard = await hear(entry, given, signal).catch(onlyIfUnusable(signal));
+  const heard = await hear(entry, given, signal, alsoIfDirect).catch(onlyIfUnusable(signal));
   if (heard === null) return null;
   if (heard === 'direct') return { kind: 'direct' };
   if ('why' in heard) return { kind: 'unreachable', why: heard.why };
@@ -57,7 +60,7 @@ export async function groupBehind(given: Target, { environment, signal }: Surrou
   const group = otherWayTo(target, 'sentinel', addresses, primaryName);
   const sources = await findSources(group, signal).catch(onlyIfUnusable(signal));
   const primary = sources?.[0]?.candidates.at(-1)?.endpoint;
-  if (primary?.subject === entry.subject) return { kind: 'direct' };
+  if (!alsoIfDirect && primary?.subject === entry.subject) return { kind: 'direct' };
   const runId = primary && (await runIdOf(primary, group, signal));
   return runId === heard.runId
     ? { kind: 'proxy', group }
@@ -79,7 +82,7 @@ export async function runIdOf(endpoint: Endpoint, target: Target, signal: AbortS
   return ask().catch(onlyIfUnusable(signal));
 }
 
-async function hear(entry: Endpoint, target: Target, signal: AbortSignal) {
+async function hear(entry: Endpoint, target: Target, signal: AbortSignal, alsoIfDirect: boolean) {
   const { connection } = await openServer(entry, target, signal, answerMs);
   const call = (...command: Command) => connection.call(command, { timeoutMs: answerMs, signal });
   try {
@@ -88,7 +91,7 @@ async function hear(entry: Endpoint, target: Target, signal: AbortSignal) {
     if (!runId || info?.get('role') !== 'master' || info.get('pubsub_channels') === '0') return null;
     if (!(await countHelloListeners(call))) return null;
     const [own] = parseClientList(text(await call('CLIENT', 'INFO')) ?? '') ?? [];
-    if (entry.via === undefined && own?.address === connection.ownAddress) return 'direct';
+    if (!alsoIfDirect && entry.via === undefined && own?.address === connection.ownAddress) return 'direct';
     const proof = await provenSentinels(connection, own?.user ?? '', signal);
     return proof && { ...proof, runId };
   } finally {
