@@ -93,7 +93,7 @@ export class Trial {
     assert.deepEqual(errors, []);
   }
 
-  /** No acknowledged write is lost. Returns the errors that the apps got. */
+  /** No acknowledged write is lost, and no app gets READONLY. Returns the errors that the apps got. */
   async losesNothing(title: string, change: () => Promise<unknown>): Promise<string[]> {
     await this.#writing();
     const began = performance.now();
@@ -106,6 +106,7 @@ export class Trial {
       assert.deepEqual(await this.lost(writes), [], `${app.name} has lost writes`);
       const gap = writes.reduce((most, { at }, index) => Math.max(most, at - (writes[index - 1]?.at ?? began)), 0);
       const kinds = app.errors.filter(({ at }) => at > began).map(({ kind }) => kind);
+      assert.doesNotMatch(kinds.join(), /readonly/i, `${app.name} has written to a replica`);
       gaps.push(
         `${app.name} ${Math.round(gap)} ms${kinds.length > 0 ? ` (${kinds.length} × ${[...new Set(kinds)]})` : ''}`,
       );

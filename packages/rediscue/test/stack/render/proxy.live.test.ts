@@ -1,6 +1,6 @@
 import { readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { createConnection } from 'node:net';
-import { Redis } from 'ioredis';
+import { Redis, type RedisOptions } from 'ioredis';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { can, eventually, World } from '../../../../../testbed/index.ts';
 import type { StackSettings } from '../../../src/config/schema/index.ts';
@@ -23,7 +23,7 @@ describe.skipIf(!can('haproxy')).each([false, true])('the proxy of a rendered st
     await eventually('it takes writes', () => proxy.ask('app', 'SET settled yes') === 'OK');
   };
   /** A client that knows nothing but the proxy. It counts the connections that it loses. */
-  const connect = async () => {
+  const connect = async (options: Pick<RedisOptions, 'port' | 'retryStrategy'> = {}) => {
     const client = new Redis({
       port: proxy.port,
       host: '127.0.0.1',
@@ -31,6 +31,7 @@ describe.skipIf(!can('haproxy')).each([false, true])('the proxy of a rendered st
       password: stack.password('app'),
       lazyConnect: true,
       ...(tls && { tls: { ca: readFileSync(stack.path('secrets/ca.crt')) } }),
+      ...options,
     });
     const seen = { closed: 0 };
     client.on('error', () => undefined).on('close', () => (seen.closed += 1));
@@ -55,25 +56,60 @@ describe.skipIf(!can('haproxy')).each([false, true])('the proxy of a rendered st
     expect(proxy.log).not.toContain(stack.password('proxy'));
   });
 
-  test('a planned restart loses no acknowledged write', async () => {
-    const { client } = await connect();
-    const acknowledged: string[] = [];
-    let isOver = false;
-    const writing = (async () => {
-      for (let number = 0; !isOver; number += 1)
-        await client.set(`planned:${number}`, '1').then(
-          () => acknowledged.push(`planned:${number}`),
-          () => undefined,
-        );
-    })();
+  /** Writes from many connections, so that one is idle or new at every step of a hand-over. */
+  const keepWriting = async (port: number) => {
+    const options = { port, retryStrategy: () => 20, maxRetriesPerRequest: null, enableReadyCheck: false };
+    const clients = await Promise.all(Array.from({ length: 20 }, async () => (await connect(options)).client));
+    const [acknowledged, errors] = [[] as string[], [] as string[]];
+    let number = 0;
+    const timer = setInterval(() => {
+      number += 1;
+      const key = `planned:${port}:${number}`;
+      void clients[number % clients.length]?.set(key, '1').then(
+        () => acknowledged.push(key),
+        (error: Error) => errors.push(error.message),
+      );
+    }, 10);
+    const stop = () => {
+      clearInterval(timer);
+      for (const client of clients) client.disconnect();
+      return { acknowledged: [...acknowledged], errors: [...new Set(errors)] };
+    };
+    world.defer(() => void stop());
+    return { acknowledged, stop };
+  };
+
+  test('in a planned restart, no acknowledged write is lost, and no client gets READONLY', async () => {
     const former = primary();
+    const bind = former.ask('admin', 'CONFIG GET bind').replace('\n', ' ');
+    const proxied = await keepWriting(proxy.port);
+    // They stand for the clients of a proxy that is late, by any time.
+    const direct = await keepWriting(former.port);
+    await eventually('they write', () => direct.acknowledged.length > 0);
     await former.stop();
-    const before = acknowledged.length;
-    await eventually('writes go on', () => acknowledged.length > before + 10);
-    isOver = true;
-    await writing;
+    const before = proxied.acknowledged.length;
+    await eventually('writes go on', () => proxied.acknowledged.length > before + 100);
+    const results = [proxied.stop(), direct.stop()];
+    expect(results.map(({ errors }) => errors)).toEqual([[], []]);
     expect(leadsTo(proxy)).not.toBe(former.port);
-    expect(await client.exists(acknowledged)).toBe(acknowledged.length);
+    const acknowledged = results.flatMap((each) => each.acknowledged);
+    expect(await (await connect()).client.exists(acknowledged)).toBe(acknowledged.length);
+    // On a full disk, it starts with this file.
+    const saved = readFileSync(`${former.data}/redis.conf`, 'utf8').split('\n');
+    expect(saved).toEqual(expect.arrayContaining([bind, `replicaof 127.0.0.1 ${leadsTo(proxy)}`]));
+    await former.start();
+    await settled();
+  });
+
+  test('a primary whose hand-over fails takes clients again', async () => {
+    const former = primary();
+    former.ask('admin', 'ACL SETUSER admin -failover');
+    const stopped = former.stop();
+    await former.says('Not stopping yet: no replica has all writes');
+    await eventually('it takes writes', () => former.ask('app', 'SET stayed yes') === 'OK');
+    await eventually('it may hand over', () => former.ask('admin', 'ACL SETUSER admin +failover') === 'OK');
+    await stopped;
+    expect(former.log).toContain('is the primary now');
     await former.start();
     await settled();
   });

@@ -24,7 +24,8 @@ inspect() {
 survey() {
   replicas='' staying='' count=0 coming='' waiting_before=0 is_before=yes
   for each in $REDISCUE_NODES; do
-    if [ "$each" = "$self" ]; then is_before=; fi
+    # The others can't ask a server that refuses clients, and won't count on it. So it comes last.
+    if [ "$each" = "$self" ] && [ -z "$usual_bind" ]; then is_before=; fi
     if [ "$each" = "$self" ] || [ "$each" = "$1" ]; then continue; fi
     inspect "$each"
     if [ "$role" != slave ]; then continue; fi
@@ -88,35 +89,64 @@ announce() {
   wait $messengers
 }
 
-# A proxy needs a moment to follow the Sentinels, and brings clients back here until then. A replica would answer them
-# with READONLY even while writes are paused, so its process is stopped for that time.
-hold_for_proxy() {
+# A replica answers writes with READONLY even while they are paused, and a proxy brings clients back here until it has
+# followed the Sentinels. So this server takes no more clients before it becomes a replica: it listens only on a loopback
+# address that nobody else uses. Its replicas and the Sentinels stay connected. Sets `usual_bind` while that is so.
+refuse_clients() {
   if [ -z "$has_proxy" ]; then return; fi
-  kill -STOP "$server"
-  {
-    sleep 0.5
-    kill -CONT "$server"
-  } &
+  ask "$loopback" "CONFIG GET bind${line}CONFIG SET bind $private_host" admin
+  after bind
+  usual_bind=$value
+  if [ -n "$usual_bind" ]; then ask "$private_host:$REDISCUE_PORT" 'ACL USERS' admin; fi
+  case $reply in
+    "OK${line}"*"${line}default$line"*) loopback=$private_host:$REDISCUE_PORT ;;
+    *)
+      say "Can't listen on $private_host, so a client of the proxy may get READONLY."
+      accept_clients
+      return 0
+      ;;
+  esac
+  # A client that hasn't sent its password yet has the user `default`, and may get another one meanwhile.
+  ask "$loopback" "$(printf '%s\n' "$reply" | awk 'BEGIN { print "CLIENT KILL USER default" }
+    NR > 1 && $0 != "sentinel" && $0 != "replication" { print "CLIENT KILL USER " $0 }')" admin
+  return 0
 }
 has_proxy=$(grep '^user proxy ' "$REDISCUE_CONFIG/sentinel-users.acl")
+private_host=127.0.0.99 usual_bind=
+
+accept_clients() {
+  if [ -z "$usual_bind" ]; then return; fi
+  ask "$loopback" "CONFIG SET bind \"$usual_bind\"" admin
+  loopback=127.0.0.1:$REDISCUE_PORT usual_bind=
+}
+
+# The saved file must have the usual addresses. During a transaction, the server accepts no connection on them.
+save_role() {
+  if [ -z "$usual_bind" ]; then
+    ask "$loopback" 'CONFIG REWRITE' admin
+    return
+  fi
+  ask "$loopback" "$(printf '%s\n' MULTI "CONFIG SET bind \"$usual_bind\"" 'CONFIG REWRITE' \
+    "CONFIG SET bind $private_host" EXEC)" admin
+}
 
 # Makes one of `staying` the primary. No acknowledged write is lost, because writes pause until it has all of them.
 hand_over() {
   for successor in $staying; do
-    if has_all_writes "$successor" && swap_roles "$successor"; then
+    if has_all_writes "$successor" && refuse_clients && swap_roles "$successor"; then
       announce "$successor"
       # The clients are disconnected before one of them gets READONLY, and ask the Sentinels again.
       ask "$loopback" "CLIENT KILL TYPE normal${line}CLIENT KILL TYPE pubsub${line}CLIENT UNPAUSE" admin
-      hold_for_proxy
       ask "$successor" 'CONFIG REWRITE' admin
       for each in $replicas; do
         if [ "$each" = "$successor" ]; then continue; fi
         ask "$each" "REPLICAOF ${successor%:*} ${successor##*:}${line}CONFIG REWRITE" admin
       done
-      ask "$loopback" 'CONFIG REWRITE' admin
+      save_role
       say "$successor is the primary now."
       return
     fi
+    accept_clients
     ask "$loopback" 'CLIENT UNPAUSE' admin
   done
   return 1
