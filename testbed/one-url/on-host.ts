@@ -15,7 +15,6 @@ const authority = existsSync(`${folder}/secrets/ca.crt`) ? `${folder}/secrets/ca
 const isCompose = runner === 'compose';
 const hostOf = (service: string) => (isCompose ? `redis-${service}` : '127.0.0.1');
 const sentinels = [1, 2, 3].map((number) => ({ host: hostOf(`sentinel-${number}`), port: 26_378 + number }));
-const apply = () => shell(`rediscue render ${runner} && sh ${folder}/${isCompose ? 'restart' : 'install'}.sh`);
 const restart = ([host, port]: string[]) =>
   shell(isCompose ? `docker restart redis-${host}-1` : `systemctl restart redis-node@node-${Number(port) - 6378}`);
 const trial = new Trial({
@@ -25,6 +24,24 @@ const trial = new Trial({
   authority,
   report: console.log,
 });
+
+/** The commands that `render` prints under "Next". */
+async function stepsOf(format: string): Promise<string[]> {
+  const { stdout } = await shell(`rediscue render ${format}`);
+  const [, steps] = stdout.split('\nNext:\n');
+  assert.ok(steps, stdout);
+  return steps.trim().split('\n');
+}
+
+async function apply(): Promise<void> {
+  for (const step of await stepsOf(runner)) await shell(step);
+}
+
+/** With the URL that the first step of `render env` prints. */
+async function startApps(): Promise<void> {
+  const [printUrl = ''] = await stepsOf('env');
+  await trial.startApps((await shell(printUrl)).stdout.trim());
+}
 
 async function addProxy(): Promise<void> {
   const tls = authority === null ? undefined : { ca: readFileSync(authority) };
@@ -54,12 +71,12 @@ async function addProxy(): Promise<void> {
 try {
   await eventually('the Sentinels know the primary', () => trial.primary());
   await addProxy();
-  await trial.startApps();
+  await startApps();
   await trial.faults();
   await trial.losesNothing('A restart of the primary', async () => restart((await trial.primary()).split(':')));
   await shell(`cd ${folder}/secrets && for user in app proxy; do mv $user $user.previous; done`);
   await trial.losesNothing('Adding new passwords', apply);
-  await trial.startApps();
+  await startApps();
   await shell(`rm ${folder}/secrets/*.previous`);
   await trial.losesNothing('Removing the old ones', apply);
 } catch (error) {

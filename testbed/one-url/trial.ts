@@ -30,12 +30,12 @@ export class Trial {
     this.#site = site;
   }
 
-  /** With the present password of `app`. */
-  async startApps(): Promise<void> {
+  /** Default: the proxy's URL with the present password of `app`. */
+  async startApps(url?: string): Promise<void> {
     const { proxy, password, authority } = this.#site;
     this.stopApps();
     await this.settled();
-    this.#apps = startApps(`${authority ? 'rediss' : 'redis'}://app:${password('app')}@${proxy}`, authority);
+    this.#apps = startApps(url ?? `${authority ? 'rediss' : 'redis'}://app:${password('app')}@${proxy}`, authority);
     await this.#writing();
   }
 

@@ -126,6 +126,16 @@ test('systemd: the earlier stack is found when its first machine is replaced', (
   expect(() => render({ topology: 'cluster', tls: true, deploy: { hosts: ['d', 'b', 'c'] } })).toThrow('topology');
 });
 
+test('compose: a stack that may be running is changed by restart.sh, and any other starts with `up`', () => {
+  const { render } = folderOf('compose');
+  const up = expect.stringContaining(' up -d ');
+  expect(render({ deploy: { proxy: true } }).next).toEqual(['sh deploy/compose/restart.sh']);
+  expect(render({ tls: true }, true).next).toEqual([expect.stringContaining(' down '), up]);
+  const clone = folderOf('compose', { topology: 'standalone' });
+  for (const path of clone.files.keys()) if (path.startsWith('secrets/')) clone.files.delete(path);
+  expect(clone.render(undefined, true).next).toEqual([up]);
+});
+
 test("compose: Grafana doesn't take the port of the app", () => {
   const { files } = folderOf('compose', { deploy: { monitoring: true, app: { runsOn: 'compose', port: 3000 } } });
   expect(files.get('compose.yaml')).toContain('127.0.0.1:3001:3000');
@@ -152,6 +162,7 @@ describe.each(['compose', 'systemd', 'kubernetes', 'helm'])('%s with the proxy',
       const { next, byHand } = render(settings);
       expect(next.join()).not.toMatch(/ (down|stop|delete) /);
       expect(byHand.join()).toContain(said);
+      expect(byHand.join()).not.toContain('Connect your app');
       expect(render(settings).byHand.join()).not.toContain(said);
     }
     expect(files.get('secrets/app')).toBe(app);

@@ -27,7 +27,8 @@ export function renderChange(
   const passwords = isClone ? { ...found, revoked: [], isChanged: false } : found;
   const version =
     (earlier?.passwordsVersion ?? 1) + (switchesProxy || (earlier !== null && passwords.isChanged) ? 1 : 0);
-  const deployment = { ...description, passwords: { version, previous: passwords.previous } };
+  const addsProxy = switchesProxy && description.proxy;
+  const deployment = { ...description, addsProxy, passwords: { version, previous: passwords.previous } };
   const rendered = format.render(deployment, existing);
   const files = [...rendered.files, checksumsFile(deployment, rendered.files, existing)];
   if (earlier === null) return { ...rendered, files };
@@ -45,18 +46,20 @@ export function renderChange(
       next: [],
       lacksSecrets: true,
     };
+  // Without its passwords, the stack is new to this machine.
+  const apply = (obstacle === null && !found.isEmpty && stack.restart) || rendered.next;
   return {
     files,
     byHand: [
       ...rendered.byHand,
       ...passwordSteps(passwords),
-      ...(switchesProxy ? [proxyStep(deployment)] : []),
+      ...(switchesProxy && !addsProxy ? [proxyRemoved(deployment)] : []),
       ...(earlier.tls === deployment.tls
         ? []
         : [`Switch TLS ${deployment.tls ? 'on' : 'off'} in your app when the servers start again.`]),
       ...(obstacle === null ? (stack.rollingSteps?.(deployment, earlier) ?? []) : []),
     ],
-    next: [...(obstacle === null ? [] : stack.stop(deployment)), ...rendered.next],
+    next: [...(obstacle === null ? [] : stack.stop(deployment)), ...apply],
   };
 }
 
@@ -136,11 +139,9 @@ function obstacleOf(
   };
 }
 
-const proxyStep = ({ proxy, sentinels }: Deployment): string =>
-  proxy
-    ? 'The proxy is new. Give its URL to your app only after all servers and Sentinels have restarted.'
-    : 'The proxy is removed. Before you apply this, point every app that uses it ' +
-      `to the ${sentinels > 0 ? 'Sentinels' : 'servers'}.`;
+const proxyRemoved = ({ sentinels }: Deployment): string =>
+  'The proxy is removed. Before you apply this, point every app that uses it ' +
+  `to the ${sentinels > 0 ? 'Sentinels' : 'servers'}.`;
 
 function passwordSteps({ previous, revoked }: PasswordChanges): string[] {
   const files = previous.map((name) => `secrets/${name}.previous`).join(', ');

@@ -16,6 +16,8 @@ export interface Deployment {
   quorum: number;
   /** HAProxy leads to the primary. Only a stack with Sentinels can have it. */
   proxy: boolean;
+  /** The stack in the output folder doesn't have it yet: see `renderChange`. */
+  addsProxy?: boolean;
   /** What runs the servers in production. */
   runner: Runner;
   /** Where its files are, relative to the project. Default: the usual folder. */

@@ -22,6 +22,7 @@ function project() {
     return {
       files,
       byHand: planned.flatMap(({ rendered }) => rendered.byHand).join('\n'),
+      next: planned.flatMap(({ rendered }) => rendered.next),
       hasProxy: files.some(({ path }) => path.endsWith('start-proxy.sh')),
       mentionsSetting: planned.some(({ rendered }) => rendered.byHand.join().includes('stack.deploy.proxy')),
     };
@@ -82,8 +83,8 @@ test('the environment names the stack that was rendered, wherever that is', asyn
 test("the URL gets its password from the stack's own folder", async () => {
   const { render } = project();
   await render('compose', 'infra/redis');
-  const { byHand } = await render('env');
-  expect(byHand).toContain('$(cat infra/redis/secrets/app)');
+  const { byHand, next } = await render('env');
+  expect(next[0]).toMatch(/^awk .* infra\/redis\/secrets\/app$/);
   expect(byHand).not.toContain('deploy/compose');
 });
 

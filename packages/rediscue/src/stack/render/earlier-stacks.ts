@@ -29,7 +29,7 @@ interface EarlierStacks {
 const preferred: readonly Runner[] = ['kubernetes', 'helm', 'compose', 'systemd'];
 
 const proxyHint =
-  "If your app knows only one URL, it won't follow a failover. To get an address that always leads to the primary, " +
+  "If your app knows only one URL, it won't follow a failover. To get an address that does, " +
   'set stack.deploy.proxy to true in rediscue.yaml, and render again.';
 
 /** `settings`: the `stack:` section, if there is one. `outputs`: what is rendered now. */

@@ -70,6 +70,8 @@ export interface StackFormat {
   earlier(existing: SecretReader, deployment: Deployment): EarlierStack | null;
   /** The commands that stop all servers and Sentinels, and keep their data. */
   stop(deployment: Deployment): string[];
+  /** The commands that change a stack that may be running. Default: those that start it. */
+  restart?: readonly string[];
   /** Instructions for changing a running stack, one sentence each. */
   rollingSteps?(deployment: Deployment, earlier: EarlierStack): string[];
 }

@@ -96,8 +96,11 @@ export function urlByHand(deployment: Deployment, runner: Runner): string[] {
     kubernetes: '',
     helm: '',
   }[runner];
+  const connect = deployment.addsProxy
+    ? 'The proxy is new. Run the steps below. When all servers and Sentinels have restarted, connect'
+    : 'Connect';
   return [
-    `Connect your app to ${url}, which always leads to the primary. The user is app, and the password is in ` +
+    `${connect} your app to ${url}, which follows failovers. The user is app, and the password is in ` +
       `deploy/${runner}/secrets/app.${elsewhere}`,
   ];
 }

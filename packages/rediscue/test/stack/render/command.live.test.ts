@@ -1,4 +1,4 @@
-import { lstat, mkdir, readFile, symlink, writeFile } from 'node:fs/promises';
+import { lstat, mkdir, readFile, rm, symlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { World } from '../../../../../testbed/index.ts';
@@ -47,6 +47,21 @@ test('passwords are made once, and never printed', async () => {
   expect(printed.stdout).toContain('# compose.yaml\n');
   expect(printed.stdout).not.toContain('# secrets/app\n');
   expect((await lstat(at('deploy/compose/secrets'))).mode & 0o777).toBe(0o700);
+});
+
+test.each(['compose', 'systemd', 'kubernetes'])('%s: the command for the whole URL can be pasted', async (format) => {
+  await render(format, '--out', 'my files');
+  const { stdout } = await render('env');
+  const [command = ''] = /^ {2}awk .*$/m.exec(stdout) ?? [];
+  const paste = () => world.run('sh', ['-c', `cd "$0" && ${command}`, world.folder]);
+  const [, bare] = /^REDIS_URL=(.*)$/m.exec(await readFile(at('.env.production'), 'utf8')) ?? [];
+  const file = at('my files/secrets/app');
+  expect(paste().trim()).toBe(bare?.replace('//', `//app:${await readFile(file, 'utf8')}@`));
+  // All that the start scripts allow.
+  await writeFile(file, 'a._~+/=@%41:,-\n');
+  expect(decodeURIComponent(new URL(paste()).password)).toBe('a._~+/=@%41:,-');
+  await rm(file);
+  expect(paste).toThrow('secrets/app');
 });
 
 test('several formats get a folder each', async () => {

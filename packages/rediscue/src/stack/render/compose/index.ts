@@ -53,9 +53,8 @@ export const compose: Format = {
       return servers === 0 ? null : { servers, tls: text.includes('REDISCUE_TLS') };
     },
     stop: () => ['docker compose -f deploy/compose/compose.yaml down --remove-orphans'],
-    rollingSteps: () => [
-      'If the stack is running, run restart.sh in this folder instead of `up`. It restarts one server at a time.',
-    ],
+    // `up` would restart all Sentinels at once, and no server whose only change is in a mounted file.
+    restart: ['sh deploy/compose/restart.sh'],
   },
   certificates: async (deployment, kept) =>
     deployment.tls ? certificateFiles(deployment.name, namesOf(membersOf(deployment)), kept) : [],

@@ -51,6 +51,7 @@ export const env: Format = {
   render: (deployment) => {
     const isOnServer = deployment.app.runsOn === 'compose';
     const database = postgresVariables(deployment);
+    const printUrl = urlCommand(deployment);
     const secrets = [
       'REDIS_PASSWORD',
       ...(database.production.length > 0 ? ['PGPASSWORD'] : []),
@@ -84,12 +85,18 @@ export const env: Format = {
       byHand: [
         `Set REDIS_PASSWORD ${isOnServer ? `in ${secretsFile} on your server` : 'where your application runs'}. ` +
           `${passwordIn(deployment)}`,
-        ...urlByHand(deployment),
+        ...(printUrl.length > 0
+          ? ['If your app reads only REDIS_URL, set that there too. The `awk` command below prints it.']
+          : []),
         ...(database.production.length > 0
           ? ['Set PGPASSWORD there too. It is in deploy/compose/secrets/postgres.']
           : []),
       ],
-      next: ['node --env-file=.env.development --env-file=.rediscue/connect.env server.js', 'rediscue audit'],
+      next: [
+        ...printUrl,
+        'node --env-file=.env.development --env-file=.rediscue/connect.env server.js',
+        'rediscue audit',
+      ],
     };
   },
 };
@@ -100,17 +107,16 @@ function proxyVariables(deployment: Deployment): string[] {
   const url = proxyUrl(deployment);
   if (url === null) return [];
   return [
-    '# Always leads to the primary. Set it again with the user and password, if your app reads only this.',
+    '# Follows failovers. If your app reads only this, set it where the app runs, with the user and password.',
     `REDIS_URL=${url}`,
   ];
 }
 
-/** For an app that takes its credentials from the URL. */
-function urlByHand(deployment: Deployment): string[] {
-  const url = proxyUrl(deployment, `app:$(cat ${passwordFile(deployment)})@`);
-  return url === null
-    ? []
-    : [`If your app reads only REDIS_URL, set that there too, to what this prints: \`echo "${url}"\``];
+/** Prints the URL with credentials. It escapes the characters of a password that would break a URL. */
+function urlCommand(deployment: Deployment): string[] {
+  const url = proxyUrl(deployment, 'app:" $0 "@');
+  const escapes = 'gsub("%", "%25"); gsub("/", "%2F"); gsub("@", "%40")';
+  return url === null ? [] : [`awk 'NR == 1 { ${escapes}; print "${url}" }' ${passwordFile(deployment)}`];
 }
 
 /** Google Cloud uses another port for TLS. */

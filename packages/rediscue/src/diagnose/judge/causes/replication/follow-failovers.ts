@@ -27,7 +27,7 @@ export function useProxy(at: EndpointView, primary: Address | undefined): Action
   const [proxy, from] = [proxyTo(at, primary), { host: hostOf(at), port: portOf(at) ?? 0 }];
   if (proxy === undefined) return null;
   const source = sourceText(at.target, proxy.host === from.host ? 'port' : undefined);
-  const title = `Point ${source} to the proxy ${addressText(proxy)}, which always leads to the primary`;
+  const title = `Point ${source} to the proxy ${addressText(proxy)}, which follows failovers`;
   return useAddress(at.target, title, from, proxy);
 }
 
