@@ -13,6 +13,7 @@ import * as host from './host.ts';
 import * as kubernetes from './kubernetes.ts';
 import { ObjectsFact } from './objects.ts';
 import { ObservedFact } from './observed.ts';
+import { PackageFact } from './package.ts';
 import * as place from './place.ts';
 import * as project from './project.ts';
 import { QueuesFact, SchedulesFact } from './queues.ts';
@@ -68,6 +69,7 @@ export const factSchemas = {
   sentinel: server.SentinelFact,
   watchers: WatchersFact,
   process: host.ProcessFact,
+  package: PackageFact,
   listeners: host.ListenersFact,
   configFile: host.ConfigFileFact,
   log: host.LogFact,

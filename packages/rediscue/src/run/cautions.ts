@@ -19,4 +19,5 @@ export const cautions: Readonly<Record<string, string>> = {
   'set-replica-password':
     "The replica's data is replaced by that of its primary. If it has other keys, they are saved first.",
   'shorten-expiry': "Keys that have expired can't be brought back.",
+  'update-redis': 'An updated package stays installed, and all clients lose their connections for a moment.',
 };

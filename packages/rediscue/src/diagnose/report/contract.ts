@@ -158,6 +158,10 @@ export const RootCause = z.object({
   where: z.array(FilePlace),
   chain: z.array(ChainLink).meta({ description: 'From the symptom (first) to this cause (last).' }),
   evidence: evidenceIds,
+  isUrgent: z
+    .literal(true)
+    .optional()
+    .meta({ description: 'A warning that the first screen shows, although others with its code are only counted.' }),
   likely: z
     .array(z.string())
     .optional()

@@ -9,8 +9,8 @@ type Verdict = Pick<Report, 'look' | 'status'>;
 export const isWorking = ({ look, status }: Verdict): boolean => look === 'live' && status === 'healthy';
 
 /** A warning that the short text only counts. Housekeeping stays if it explains another finding. */
-export function isFolded(report: Verdict, { code, severity, chain }: RootCause): boolean {
-  if (severity !== 'warning') return false;
+export function isFolded(report: Verdict, { code, severity, chain, isUrgent }: RootCause): boolean {
+  if (severity !== 'warning' || isUrgent) return false;
   if (urgencyOf(code) === 'not-about-redis') return true;
   if (report.look === 'files') return urgencyOf(code) === 'good-practice';
   return isWorking(report) && [{ code }, ...chain].every((link) => traitsOf(link.code).isHousekeeping);

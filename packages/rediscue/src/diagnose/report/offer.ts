@@ -56,6 +56,7 @@ const guardingData: readonly (string | null)[] = [
   'restart-container',
   'restart-redis',
   'restore-backup',
+  'update-redis',
 ];
 
 /** The first screen has only its runbook, and leaves the steps by hand to `-v`. */

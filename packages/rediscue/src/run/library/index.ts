@@ -35,6 +35,7 @@ import { setVariable } from './set-variable.ts';
 import { shortenExpiry } from './shorten-expiry.ts';
 import { stopWrites } from './stop-writes.ts';
 import { trimStream } from './trim-stream.ts';
+import { updateRedis } from './update-redis.ts';
 
 /** All runbooks that come with Rediscue, by name. */
 export const runbooks: readonly Runbook[] = [
@@ -74,6 +75,7 @@ export const runbooks: readonly Runbook[] = [
   shortenExpiry,
   stopWrites,
   trimStream,
+  updateRedis,
 ];
 
 /** Names that earlier releases printed. */

@@ -12,7 +12,9 @@ import { type Container, engine as engineName, runningContainer } from '../../di
 import { keyCounts } from '../../diagnose/judge/causes/live/index.ts';
 import { shutContainer } from '../../diagnose/judge/causes/network/shut-container.ts';
 import { isFileOf, stoppedUnpublished, unappliedPort } from '../../diagnose/judge/causes/network/unapplied-port.ts';
+import { buildOf, releaseOfImage } from '../../diagnose/judge/causes/security/updates/build.ts';
 import type { EndpointView, ProgramView } from '../../diagnose/judge/causes/view.ts';
+import { isBefore } from '../../facts/flaws/versions.ts';
 import { chosenData } from '../data-choice.ts';
 import { EngineClient } from '../engine-client.ts';
 import { runErrors } from '../errors.ts';
@@ -47,6 +49,7 @@ import {
 import { expectedRole, isStopped, nextRole } from './steps/next-role.ts';
 import { newSettings, onlyInMemory } from './steps/next-settings.ts';
 import { storedInNext } from './steps/next-volume.ts';
+import { updateNotes } from './steps/update-notes.ts';
 
 const notPersisted = 'container/data-not-persisted';
 
@@ -73,7 +76,7 @@ export const recreateContainer = defineRunbook({
       });
     const engine = await engineFor(container, situation);
     const { edits = [], notes = [], planned } = await mounting(at, container, engine, situation);
-    notes.push(...(await imageNotes(container, situation)));
+    notes.push(...(await imageNotes(container, situation)), ...releaseNotes(at, container));
     const replacing = await replacement(at, container, situation, { planned }, given);
     if (replacing.some((each) => endsSaving(at, each)))
       notes.push(`${at.subject} saves nothing in its new container: a restart loses all data.`);
@@ -103,6 +106,15 @@ export async function imageNotes(container: Container, situation: Situation): Pr
   const old = await engine.inspect(container.id);
   const note = old && (await engine.imageOf(old)).note;
   return note === null ? [] : [note];
+}
+
+/** Its compose file names another release than the one that runs. */
+function releaseNotes(at: EndpointView, container: Container): string[] {
+  const image = container.part === 'server' ? composeProgram(at, container)?.image?.value : undefined;
+  const [next, now] = [releaseOfImage(image ?? '')?.number, buildOf(at)?.number];
+  if (next === undefined || now === undefined || next === now) return [];
+  const goesBack = isBefore(next, now) && [`${next} may not read the files of ${now}.`];
+  return [`${container.name} runs ${now}, and then ${image}.`, ...(goesBack || updateNotes(at, next))];
 }
 
 /** The application's container, if it still has settings that its file doesn't have any more. */
@@ -152,12 +164,14 @@ const mountFirst = ({ name, place }: ProgramView, folder: string): string =>
 
 type Replacement = Parameters<typeof replaceContainer>[0];
 
+type Wanted = Partial<Pick<Replacement, 'how' | 'publish' | 'image'>> & { planned?: string | undefined };
+
 /** Compose creates it from its file, which may have changed. Any other container is created as it was. */
 export async function replacement(
   at: EndpointView,
   container: Container,
   situation: Situation,
-  { how, publish = [], planned }: { how?: string; planned?: string | undefined; publish?: Replacement['publish'] },
+  { how, publish = [], planned, image }: Wanted,
   given: Readonly<Record<string, string>>,
 ): Promise<Operation[]> {
   const { id, name } = container;
@@ -165,7 +179,7 @@ export async function replacement(
   const compose = composeOf(at, container);
   const isOpened = compose === null && shutContainer(at)?.id === id;
   const { stopped, ...ofServer } =
-    container.part === 'consumer' ? {} : await forServer(at, container, engine, given, situation, planned);
+    container.part === 'consumer' ? {} : await forServer(at, container, engine, given, situation, { planned, image });
   if (compose !== null) await requireCompose(engineName(at), ofServer.carried && compose, situation);
   const changes = [
     ...(how === undefined ? [] : [how]),
@@ -193,6 +207,7 @@ export async function replacement(
     ...{ engine: engine.name, id, name, server, publish, isOpened, compose },
     how: changes.length === 0 ? 'as it was' : changes.join(', '),
     canLogIn: container.part === 'server' && canLogIn(at),
+    ...(image !== undefined && { image }),
     ...{ volume: null, loadsLog: null, ...ofServer },
   });
   if (stopped === undefined) return [replacing];
@@ -233,7 +248,7 @@ async function forServer(
   engine: EngineClient,
   given: Readonly<Record<string, string>>,
   { causes, tools }: Situation,
-  planned: string | undefined,
+  { planned, image }: { planned: string | undefined; image: string | undefined },
 ): Promise<
   Partial<Pick<Replacement, 'volume' | 'loadsLog' | 'carried' | 'next' | 'isPromoted' | 'addsLog'>> & {
     stopped?: ExpectedRole;
@@ -292,8 +307,9 @@ async function forServer(
     refuseSystemFolder(at, data.folder, false);
     const volume = { name: await freeVolume(engine, `${container.name}-data`), folder: data.folder };
     const inspected = await engine.inspect(container.id);
-    // The engine itself fills a new volume with what is inside the container.
-    return { ...guarded, volume, ...(inspected && mountOf(inspected, data.folder) && { carried: data }) };
+    // The engine itself fills a new volume with what is inside the container, unless that gets another image.
+    const isCarried = image !== undefined || (inspected !== null && mountOf(inspected, data.folder) !== undefined);
+    return { ...guarded, volume, ...(isCarried && { carried: data }) };
   }
   const appends = loadsLog(service);
   if (appends) refuseSkippedLog(at);

@@ -19,6 +19,7 @@ import { editFile } from './edit-file.ts';
 import { flushScriptsStep } from './flush-scripts.ts';
 import { restartService } from './hosted/restart-service.ts';
 import { setServiceVariable } from './hosted/set-service-variable.ts';
+import { installPackage } from './install-package.ts';
 import { killClientsStep } from './kill-clients.ts';
 import { killScriptStep } from './kill-script.ts';
 import { loadData } from './load-data.ts';
@@ -78,6 +79,7 @@ export const operationKinds: readonly OperationKind[] = [
   keepKeys,
   checkRole,
   keepLog,
+  installPackage,
   killClientsStep,
   killScriptStep,
   loadData,

@@ -13,5 +13,6 @@ export const notRun: Readonly<Record<string, string>> = {
   diagnose: onlyFiles,
   audit: onlyFiles,
   'drill zone': 'It cuts the network between machines, and counts lost writes itself.',
+  'run update-redis': 'It installs a package or an image. Its cases on the real hosts count lost writes themselves.',
   verify: 'It recreates containers or pods.',
 };

@@ -185,11 +185,11 @@ const programs: Readonly<Record<string, readonly (readonly [RegExp, Effect])[]>>
   php: [[/(^|\/)artisan config:cache$/, 'safe']],
   sleep: [[/./, 'none']],
   'apt-cache': [[/./, 'none']],
-  'apt-get': [[/^install -y haproxy$/, 'safe']],
-  dnf: [[/^install -y haproxy$/, 'safe']],
+  'apt-get': [[/^(update|install -y haproxy)$/, 'safe']],
+  dnf: [[/^(makecache|install -y haproxy)$/, 'safe']],
   brew: [
     [/^(info|services (list|info))( |$)/, 'none'],
-    [/^(install|services start) /, 'safe'],
+    [/^(install|upgrade|services start) /, 'safe'],
     [/^services (stop|restart) /, 'disruptive'],
   ],
   date: [[/^-u$/, 'none']],
@@ -273,7 +273,7 @@ const programs: Readonly<Record<string, readonly (readonly [RegExp, Effect])[]>>
     [/^(up|backup create|archive|drill restore)/, 'safe'],
     // Fixes only use it to start a stopped server.
     [/^run restart-redis .*--yes$/, 'safe'],
-    [/^(failover|down|backup prune|drill|run (enable-redis|recreate-container))/, 'disruptive'],
+    [/^(failover|down|backup prune|drill|run (enable-redis|recreate-container|update-redis))/, 'disruptive'],
   ],
   gcloud: [
     [/ (describe|list|get-iam-policy|read)( |$)/, 'none'],

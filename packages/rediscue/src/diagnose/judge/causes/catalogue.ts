@@ -757,6 +757,13 @@ const rows = {
     failsProbe: false,
   },
   'security/end-of-life': { severity: 'warning', urgency: 'standing-risk', effect: 'exposed', isHousekeeping: true },
+  'security/update-waiting': {
+    severity: 'warning',
+    urgency: 'standing-risk',
+    effect: 'exposed',
+    isHousekeeping: true,
+    opensTicket: true,
+  },
 
   'app/endpoint-failing': {
     severity: 'error',

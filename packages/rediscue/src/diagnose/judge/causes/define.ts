@@ -110,6 +110,8 @@ export interface Finding {
    * repeats the app's connection.
    */
   isAppsOwn?: boolean;
+  /** The first screen shows it, although its cause is usually only counted. */
+  isUrgent?: boolean;
   /** Possible causes, the most likely first. None of them is proven. */
   likely?: readonly string[];
   mistake?: Mistake;

@@ -342,3 +342,13 @@ export const deniesOthers: EndpointExample = {
   rates: { value: { delta: { rejected_connections: 4 } } },
   config: { value: { values: { 'protected-mode': 'yes', bind: '* -::*' } } },
 };
+
+/** Debian 12's package, by the ends of its versions, such as `u7`. */
+export const debianPackage = (running: string, installed: string, update: string | null): FactData<'package'> => ({
+  manager: 'apt',
+  system: 'debian-12',
+  names: ['redis-server', 'redis-tools'],
+  installed: `5:7.0.15-1~deb12${installed}`,
+  running: `5:7.0.15-1~deb12${running}`,
+  update: update === null ? null : { version: `5:7.0.15-1~deb12${update}`, isSecurity: true },
+});

@@ -47,6 +47,7 @@ export function toReport(
       evidence: link.evidence,
     })),
     evidence: finding.evidence,
+    ...(finding.found.isUrgent && { isUrgent: true as const }),
     ...(finding.found.likely && { likely: [...finding.found.likely] }),
     ...(finding.found.sides && { sides: finding.found.sides }),
     remedies: shown(finding.found.remedies ?? []),

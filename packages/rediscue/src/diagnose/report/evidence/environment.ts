@@ -16,6 +16,12 @@ function loginText(login: string): string {
 /** The machine, the project, and everything else around a server. */
 export const environment = {
   process: (data) => `process ${data.pid} (${data.name}) in state ${data.state}`,
+  package: ({ names, installed, running, update }) =>
+    list([
+      `${names.join(', ')} ${installed} is installed`,
+      running !== installed && `the server still runs ${running ?? 'an earlier one'}`,
+      update === null ? 'the package lists have no update' : update && `${update.version} waits`,
+    ]),
   listeners: (data) =>
     list(
       data.onPort.map(

@@ -61,9 +61,9 @@ const isHappening = (item: FixItem): boolean => codesOf([item]).some((code) => u
 /** It can lose data, or let others in. Refused logins are no news beside an app that can't log in. */
 function isDangerous(item: FixItem, { links = [] }: Report): boolean {
   const isLockedOut = links.some(({ state, stage }) => state === 'fails' && stage === 'login');
-  return rootsOf(item).some(({ code }) => {
+  return rootsOf(item).some(({ code, isUrgent }) => {
     const { effect, mayLoseData, isHousekeeping, harm } = traitsOf(code);
-    if (isHousekeeping || (isLockedOut && harm?.includes('logins-refused'))) return false;
+    if ((isHousekeeping && !isUrgent) || (isLockedOut && harm?.includes('logins-refused'))) return false;
     return mayLoseData || effect === 'exposed' || effect === 'data-at-risk';
   });
 }

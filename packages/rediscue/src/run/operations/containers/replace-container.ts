@@ -161,7 +161,8 @@ async function saveData(engine: EngineClient, old: Inspected, input: Input, tool
   await stop(engine, id);
 }
 
-const changesOf = ({ publish, isOpened, isPromoted, addsLog }: Input): Changes => ({
+const changesOf = ({ image, publish, isOpened, isPromoted, addsLog }: Input): Changes => ({
+  image: image ?? null,
   publish,
   isOpened,
   isPromoted: isPromoted === true,
@@ -187,7 +188,7 @@ async function replace(engine: EngineClient, input: Input, tools: Tools): Promis
     else await discard(engine, name);
     // If nobody can log in, nobody says where the data is.
     const isInside = (volume !== null && !carried) || (!canLogIn && (await hasDataInside(engine, id)));
-    const image = isInside ? keptImage(name, id) : null;
+    const image = isInside ? keptImage(name, id) : (input.image ?? null);
     await createLike(engine, name, kept(id, name, tools), { ...changesOf(input), volume, image });
     const now = await engine.inspect(name);
     if (carried && now !== null) note = await carryData(engine, input, carried, now, tools);

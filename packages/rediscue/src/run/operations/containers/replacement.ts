@@ -22,6 +22,8 @@ export const Input = z.object({
   isPromoted: z.literal(true).exactOptional(),
   /** It gets `--appendonly yes`. An undo leaves it so, because the old command would start without the keys. */
   addsLog: z.literal(true).exactOptional(),
+  /** In place of its own, for a container that no file declares. */
+  image: z.string().exactOptional(),
   /** For data that is on no named volume. */
   volume: z.object({ name: z.string(), folder: z.string() }).nullable(),
   /** Somebody can log in to the server now, so that it saves its data first. */

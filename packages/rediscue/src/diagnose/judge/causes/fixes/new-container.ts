@@ -35,28 +35,28 @@ export function replacesRunning(step: Step, at: EndpointView): boolean {
 const isOnlyRedis = ({ target, subject }: EndpointView): boolean =>
   target.project.targets.every((other) => other.endpoint(subject) !== undefined);
 
-/** Changes and saves settings of this server, each as `NAME=VALUE`. Its result says if a new container is needed. */
-export function applying(at: EndpointView, ...settings: string[]): Step {
+/** One of our commands for the Redis of this server, which it names if the project's files don't. */
+function forTarget(at: EndpointView, words: readonly string[], last: readonly string[] = []): ReturnType<typeof run> {
   const { name, declared } = at.target;
   const isTyped = declared?.sources[0]?.kind === 'argument';
   const named = isTyped ? withoutPassword(name) : name;
   const target = isTyped || !isOnlyRedis(at) ? ['--target', named] : [];
-  return {
-    ...run('rediscue', 'config', 'apply', ...settings, ...target),
-    ...(named !== name && { needsPassword: true }),
-  };
+  return { ...run('rediscue', ...words, ...target, ...last), ...(named !== name && { needsPassword: true }) };
 }
 
-export function recreating(at: EndpointView, isLast = true): ReturnType<typeof run> {
-  const { target, subject } = at;
-  return run(
-    ...['rediscue', 'run', 'recreate-container'],
-    ...(target.endpoints.length > 1 ? [subject] : []),
-    ...(isOnlyRedis(at) ? [] : ['--target', target.name]),
-    // A question would take the next pasted line for its answer.
-    ...(isLast ? [] : ['--yes']),
-  );
-}
+/** Changes and saves settings of this server, each as `NAME=VALUE`. Its result says if a new container is needed. */
+export const applying = (at: EndpointView, ...settings: string[]): Step =>
+  forTarget(at, ['config', 'apply', ...settings]);
+
+/** A runbook as a step. A question would take the next pasted line for its answer, so only the last one asks. */
+export const runbookStep = (at: EndpointView, words: readonly string[], isLast: boolean): ReturnType<typeof run> =>
+  forTarget(at, ['run', ...words], isLast ? [] : ['--yes']);
+
+export const serverWord = ({ target, subject }: EndpointView): string[] =>
+  target.endpoints.length > 1 ? [subject] : [];
+
+export const recreating = (at: EndpointView, isLast = true): ReturnType<typeof run> =>
+  runbookStep(at, ['recreate-container', ...serverWord(at)], isLast);
 
 /** `compose up` loses what Redis doesn't save at its stop, and what is on no volume. The runbook keeps both. */
 export function recreatingRedis(action: Action, servers: readonly EndpointView[]): Action {

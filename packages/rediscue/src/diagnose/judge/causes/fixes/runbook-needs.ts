@@ -25,6 +25,7 @@ function controlsServer(at: EndpointView): boolean {
 /** The runbooks that need more than a connection. */
 const needs = new Map([
   ['restart-redis', controlsServer],
+  ['update-redis', controlsServer],
   ['free-disk-space', seesFiles],
   ['repair-log', reachesFiles],
   ['repair-snapshot', reachesFiles],

@@ -228,6 +228,7 @@ import securityPlaintextAcrossHosts from '../security/plaintext-across-hosts.ts'
 import securityPublishedOnAllInterfaces from '../security/published-on-all-interfaces.ts';
 import securitySecretInLog from '../security/secret-in-log.ts';
 import securitySecretInPlainSight from '../security/secret-in-plain-sight.ts';
+import securityUpdateWaiting from '../security/update-waiting.ts';
 import securityUserWithoutPassword from '../security/user-without-password.ts';
 import securityWeakPassword from '../security/weak-password.ts';
 import sentinelAskedAsRedis from '../sentinel/asked-as-redis.ts';
@@ -468,6 +469,7 @@ export const causes: readonly Cause[] = [
   securityPublishedOnAllInterfaces as Cause<Scope>,
   securityDefaultCredentials as Cause<Scope>,
   securityEndOfLife as Cause<Scope>,
+  securityUpdateWaiting as Cause<Scope>,
   appEndpointFailing as Cause<Scope>,
   appLoggedError as Cause<Scope>,
   appOtherAddress as Cause<Scope>,

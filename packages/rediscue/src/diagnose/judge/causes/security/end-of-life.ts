@@ -4,9 +4,18 @@ import { serversAndSentinels } from '../declared/connections.ts';
 import { inServers } from '../declared/faults.ts';
 import { isForTrial } from '../declared/purpose.ts';
 import { type CauseFinding, cite, defineCause, type EndpointView } from '../define.ts';
+import { debianPackage } from '../example-parts.ts';
 import { fix, run } from '../fixes/index.ts';
 import { hostOf, isSentinel } from '../live/index.ts';
-import { maintainedVersion, monthOf, type Support, supportAsOf, supportOf, type Version } from './support-dates.ts';
+import {
+  hasEnded,
+  maintainedVersion,
+  monthOf,
+  type Support,
+  supportAsOf,
+  supportOf,
+  type Version,
+} from './support-dates.ts';
 
 export default defineCause({
   code: 'security/end-of-life',
@@ -15,7 +24,8 @@ export default defineCause({
   meaning: 'New bugs and security holes stay open, unless your Linux distribution fixes its own package.',
   detection:
     `The version from INFO is compared with a table of dates (as of ${supportAsOf}). Versions that are not in the ` +
-    'table, other servers and managed services are not checked.',
+    "table, other servers and managed services are not checked. Neither is a distribution's package, unless the " +
+    'distribution itself has ended. A program in /usr/bin of another machine may be one, and only gets a note.',
   advice:
     'Upgrade with a replica: start one with a newer version, let it copy the data, and promote it. Or use a ' +
     'package that your distribution still fixes.',
@@ -26,17 +36,21 @@ export default defineCause({
     for (const at of distinctServers(target.endpoints)) {
       const version = versionOf(at);
       const row = version && supportOf(version.product, version.number);
-      if (!version || !row || Date.parse(`${row.ends}T23:59:59Z`) >= at.nowMs) continue;
+      if (!version || !row || Date.parse(`${row.ends}T23:59:59Z`) >= at.nowMs || isKeptUp(at)) continue;
       const name = `${version.product} ${version.number}`;
       ended.set(name, { row, at: [...(ended.get(name)?.at ?? []), at] });
     }
     return [...ended].map(([name, { row, at }]): CauseFinding => {
       const [first, ...rest] = at.map(({ subject }) => subject);
+      const more = rest.length > 2 ? ` and ${rest.length - 2} more` : '';
+      const servers = `${name} on ${[first, ...rest].slice(0, 3).join(', ')}${more}`;
+      const isOpen = at.every(mayBePackage);
       return {
         which: name,
-        summary:
-          `${name} on ${[first, ...rest].slice(0, 3).join(', ')}` +
-          `${rest.length > 2 ? ` and ${rest.length - 2} more` : ''} is no longer maintained (since ${monthOf(row)}).`,
+        severity: isOpen && 'info',
+        summary: isOpen
+          ? `${servers} gets no fixes from its makers since ${monthOf(row)}. Its distribution may still patch it.`
+          : `${servers} is no longer maintained (since ${monthOf(row)}).`,
         why: `fixes for ${name} ended on ${row.ends}: ${row.why}`,
         evidence: cite('info', ...at),
         concerns: at.map(({ subject }) => subject),
@@ -88,6 +102,10 @@ export default defineCause({
       },
     ],
     good: [
+      {
+        name: "Debian 12's package of 7.0",
+        facts: { info: { value: { redis_version: '7.0.15' } }, package: debianPackage('u10', 'u10', null) },
+      },
       { name: 'Redis 8.2', facts: { info: { value: { redis_version: '8.2.2' } } } },
       {
         name: 'Valkey 8.1, which also names a Redis version',
@@ -116,6 +134,17 @@ export default defineCause({
     ],
   },
 });
+
+/** A distribution patches its own package for as long as it gets updates itself. */
+function isKeptUp(at: EndpointView): boolean {
+  const own = at.get('package');
+  if (own === undefined || own.manager === 'brew' || /-\d+rl\d+~/.test(own.installed)) return false;
+  return own.installed.includes('+esm') || !hasEnded(own.system, at.nowMs);
+}
+
+const mayBePackage = (at: EndpointView): boolean =>
+  at.get('package') === undefined &&
+  /^\/usr\/s?bin\//.test(at.get('process')?.executable ?? at.info('executable') ?? '');
 
 const versionOf = (at: EndpointView): Version | undefined =>
   isSentinel(at) ? undefined : maintainedVersion((field) => at.info(field), hostOf(at));

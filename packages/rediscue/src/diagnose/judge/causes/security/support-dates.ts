@@ -58,6 +58,20 @@ export function supportOf(product: Support['product'], version: string): Support
   );
 }
 
+/** The last day of free security updates. For Debian, that is the end of its long-term support. */
+const systemDates: readonly (readonly [RegExp, string])[] = [
+  [/^debian-(\d|10)$/, '2024-06-30'],
+  [/^debian-11$/, '2026-08-31'],
+  [/^debian-12$/, '2028-06-30'],
+  [/^ubuntu-(1\d|20)\./, '2025-05-31'],
+  [/^ubuntu-22\.04$/, '2027-05-31'],
+  [/^(centos-[678]|rhel-[67])(\.|$)/, '2024-06-30'],
+];
+
+/** `system`: as in the fact of a package. */
+export const hasEnded = (system: string | null, nowMs: number): boolean =>
+  systemDates.some(([name, ends]) => name.test(system ?? '') && Date.parse(`${ends}T23:59:59Z`) < nowMs);
+
 export interface Version {
   product: Support['product'];
   number: string;

@@ -5,6 +5,7 @@ import type { ProbeContext } from '../context.ts';
 import { forwarderAmong } from '../identity/forwarded.ts';
 import { forwardersAt } from '../identity/listening-program.ts';
 import type { HostProbe, ReachedServer } from '../interface.ts';
+import { probePackage } from '../packages/index.ts';
 import { connectionHolder } from './connection-holder.ts';
 import { byContainer, byInfo, byListener, byPort, covers, type MatchedProcess } from './find-server.ts';
 import { addressesFor, isLocal } from './is-local.ts';
@@ -39,7 +40,10 @@ async function probeWithoutProc(
   if (info?.state !== 'ok' || !sharesOurFiles(info.value)) return;
   const programs = await forwardersAt({ ...endpoint, host: reached.remoteAddress ?? endpoint.host });
   if ((await forwarderAmong(programs, async () => info.value)) === null)
-    await probeNamedFiles(endpoint, target, context, info.value);
+    await Promise.all([
+      probeNamedFiles(endpoint, target, context, info.value),
+      probePackage(subject, name, null, context),
+    ]);
 }
 
 /**
@@ -100,7 +104,11 @@ async function probeProcessOf(
     await Promise.all(
       (['config', 'info'] as const).map((probe) => context.known(probe, endpoint.subject, target.fact.name, answersMs)),
     );
-  await Promise.all([process.done, probeFiles(endpoint, target, context, process.fact)]);
+  await Promise.all([
+    process.done,
+    probeFiles(endpoint, target, context, process.fact),
+    probePackage(endpoint.subject, target.fact.name, process.fact, context),
+  ]);
 }
 
 /** The listening sockets of a server in another network namespace. */

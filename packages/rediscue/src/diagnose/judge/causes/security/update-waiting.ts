@@ -1,0 +1,176 @@
+import { fixingRelease, flawsOfRelease } from '../../../../facts/flaws/affected.ts';
+import type { Flaw } from '../../../../facts/flaws/flaw.ts';
+import { distinctServers } from '../../../../facts/info.ts';
+import { compose, services } from '../compose-examples.ts';
+import { serversAndSentinels } from '../declared/connections.ts';
+import { inServers } from '../declared/faults.ts';
+import { isForTrial } from '../declared/purpose.ts';
+import { isContainer } from '../declared/server.ts';
+import { type CauseFinding, cite, defineCause, type EndpointView } from '../define.ts';
+import { containers, debianPackage, exampleContainer } from '../example-parts.ts';
+import { type Action, fix } from '../fixes/index.ts';
+import { byLastingNames } from '../live/index.ts';
+import { releaseOfImage } from './updates/build.ts';
+import { tagFix, updateFix } from './updates/fixes.ts';
+import { declaredSetUp, liveSetUp, usableOn } from './updates/usable.ts';
+import { type Waiting, waitingFor } from './updates/waiting.ts';
+import { harmText, namedFlaws, ofTable, worstFirst } from './updates/wording.ts';
+
+const inImage = (image: string, info: Record<string, string>) => ({
+  info: { value: info },
+  containers: containers(exampleContainer({ image, service: null, project: null })),
+});
+
+const debian = (...versions: Parameters<typeof debianPackage>) => ({
+  info: { value: { redis_version: '7.0.15' } },
+  package: debianPackage(...versions),
+});
+
+export default defineCause({
+  code: 'security/update-waiting',
+  scope: 'target',
+  title: 'A security update is waiting',
+  meaning:
+    'This build has a published flaw that is rated 7 or more, or its package has a security update. Most flaws need ' +
+    'a login. Without a password, every client that can connect has one.',
+  detection:
+    `The build is compared with a table of flaws (${ofTable}). A warning needs an official image, or a package of ` +
+    "this machine with its revision. For a package, the package manager's lists and the time of the server's start " +
+    'are checked too. A version alone gives a note, because distributions patch without changing it. Managed ' +
+    'services are skipped. No finding does not mean that a server is secure.',
+  advice:
+    'Update within the same branch, replicas first. For a package: `sudo rediscue run update-redis`. For an image: ' +
+    'change its tag, and run `rediscue run recreate-container`.',
+  source: 'CVE records, the release notes of Redis and Valkey, and the changelogs of Debian and Ubuntu',
+  needs: ['info'],
+  detect: (target) =>
+    distinctServers(byLastingNames(target)).map((at) => {
+      const waiting = waitingFor(at);
+      return waiting && finding(at, waiting);
+    }),
+  inFiles: inServers((server) => {
+    const release = server.image && releaseOfImage(server.image.value);
+    if (!server.image || !release || !isContainer(server) || isForTrial(server)) return null;
+    const setUp = declaredSetUp(server);
+    const flaws = worstFirst(flawsOfRelease(release.product, release.number).filter(usableOn(setUp)));
+    if (flaws.length === 0) return null;
+    const fixedIn = fixingRelease(release.product, release.number);
+    return {
+      which: newestOf(flaws),
+      summary: `${server.name} runs ${server.image.value}, which has ${flawText(flaws, setUp.isOpen, fixedIn)}`,
+      isUrgent: isUrgent(flaws, setUp.isOpen),
+      where: server.image.place,
+      remedies: [fixedIn !== null && tagFix(server, fixedIn, release), workaround(flaws)],
+    };
+  }, serversAndSentinels),
+  examples: {
+    bad: [
+      {
+        name: 'the official image of Redis 7.4.2',
+        facts: inImage('redis:7-alpine', { redis_version: '7.4.2' }),
+        says: 'CVE-2025-49844 (rated 10)',
+        offers: 'Update to redis:7.4.12-alpine',
+        recordedFrom: 'the release notes of Redis 7.4; it needs an outdated build, which the real hosts have',
+      },
+      {
+        name: 'Valkey 8.1.3, which also names a Redis version',
+        facts: inImage('valkey/valkey:8.1.3', { redis_version: '7.2.4', valkey_version: '8.1.3' }),
+        says: 'Valkey 8.1.3',
+      },
+      { name: "Debian's package, three revisions behind", facts: debian('u7', 'u7', 'u10'), leadsWith: 'Install' },
+      {
+        name: "Debian's package, updated without a restart",
+        facts: debian('u7', 'u10', null),
+        says: "hasn't been restarted",
+        leadsWith: 'Restart',
+      },
+      { name: "Debian's package, with old lists", facts: debian('u7', 'u7', null), leadsWith: 'Refresh' },
+      { name: 'an update that is newer than the table', facts: debian('u98', 'u98', 'u99'), says: 'security update' },
+      {
+        name: 'a flaw of clusters, on a single server',
+        facts: inImage('redis:7.4.11', { redis_version: '7.4.11', cluster_enabled: '0' }),
+        says: 'None that is rated 7 or more',
+      },
+      { name: 'a version alone', facts: { info: { value: { redis_version: '7.4.2' } } }, says: 'unless' },
+      {
+        name: 'compose: redis:7.4.2',
+        files: compose({ redis: 'image: redis:7.4.2' }),
+        at: 'docker-compose.yml:3',
+      },
+    ],
+    good: [
+      { name: "Debian's patched 7.0.15", facts: debian('u10', 'u10', null) },
+      { name: 'the newest release of its branch', facts: inImage('redis:7.4', { redis_version: '7.4.12' }) },
+      {
+        name: 'a managed service',
+        facts: {
+          endpoints: { 'cache.abc123.use1.cache.amazonaws.com:6379': { info: { value: { redis_version: '7.2.4' } } } },
+        },
+      },
+      {
+        name: 'compose: tags that move, and an image that somebody else builds',
+        files: compose({ redis: 'image: redis:7.4', cache: 'image: registry.shop.io/platform/redis:7.4.2' }),
+      },
+      { name: 'for tests', files: { 'docker-compose.test.yml': services({ redis: 'image: redis:7.4.2' }) } },
+    ],
+  },
+});
+
+function finding(at: EndpointView, waiting: Waiting): CauseFinding {
+  const { build, flaws, fixedIn } = waiting;
+  const { isOpen } = liveSetUp(at);
+  const isBare = build.kind === 'bare';
+  const probes = ['info', ...({ image: ['containers'], package: ['package'], bare: [] } as const)[build.kind]] as const;
+  return {
+    // With a new flaw it is a new finding, also for whoever has accepted the old one.
+    which: [at.subject, newestOf(flaws) ?? fixedIn ?? ''],
+    summary: summaryOf(at, waiting, isOpen),
+    severity: (isBare || (build.kind === 'image' && flaws.length === 0)) && 'info',
+    isUrgent: !isBare && isUrgent(flaws, isOpen),
+    evidence: probes.map((probe) => cite(probe, at)),
+    concerns: [at.subject],
+    remedies: [updateFix(at, waiting), !isBare && workaround(flaws)],
+  };
+}
+
+function summaryOf({ subject }: EndpointView, { build, flaws, fixedIn, next }: Waiting, isOpen: boolean): string {
+  const { product, number } = build;
+  if (build.kind === 'bare')
+    return `${product} ${number} on ${subject} has ${namedFlaws(flaws)} ${ofTable}, unless its build was patched.`;
+  if (build.kind === 'image')
+    return flaws.length === 0
+      ? `${product} ${number} on ${subject} lacks the security fixes of ${fixedIn}. None that is rated 7 or more ` +
+          `is known to apply to it ${ofTable}.`
+      : `${product} ${number} on ${subject} has ${flawText(flaws, isOpen, fixedIn)}`;
+  const { running, installed } = build.package;
+  const stale = `hasn't been restarted since its package was updated to ${installed}`;
+  if (flaws.length === 0)
+    return next === 'restart'
+      ? `${product} on ${subject} ${stale}, so it lacks any security fixes of that update.`
+      : `${product} on ${subject} has a security update waiting: ${fixedIn}. Its flaws aren't in our table ${ofTable}.`;
+  return next === 'restart'
+    ? `${product} on ${subject} ${stale}. It still has ${flawText(flaws, isOpen, null)}`
+    : `${product} ${running} on ${subject} has ${flawText(flaws, isOpen, fixedIn)}`;
+}
+
+const flawText = (flaws: readonly Flaw[], isOpen: boolean, fixedIn: string | null): string =>
+  `${namedFlaws(flaws)} ${ofTable}. ${harmText(flaws, isOpen)}` +
+  (fixedIn === null ? '' : ` ${fixedIn} fixes ${flaws.length === 1 ? 'it' : 'them'}.`);
+
+const isUrgent = (flaws: readonly Flaw[], isOpen: boolean): boolean =>
+  flaws.some(({ needs }) => isOpen || !needs.login);
+
+const newestOf = (flaws: readonly Flaw[]): string | undefined =>
+  flaws
+    .map(({ id }) => id)
+    .toSorted((one, other) => one.localeCompare(other, 'en', { numeric: true }))
+    .at(-1);
+
+/** Only in words: queues and locks need scripts, and a restore needs RESTORE. */
+function workaround([worst]: readonly Flaw[]): Action | null {
+  if (!worst?.workaround) return null;
+  const caution = worst.needs.commands ? ". First check that your app doesn't need them" : '';
+  return fix(`If you can't update now, against ${worst.id} only: ${worst.workaround}${caution}`, [], {
+    isConditional: true,
+  });
+}

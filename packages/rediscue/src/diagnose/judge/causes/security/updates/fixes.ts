@@ -1,0 +1,157 @@
+import { tagOf } from '../../../../../common/image-name.ts';
+import { withoutPassword } from '../../../../../common/secrets/without-password.ts';
+import { isBefore } from '../../../../../facts/flaws/versions.ts';
+import { distinctServers } from '../../../../../facts/info.ts';
+import type { PackageFact } from '../../../../../facts/package.ts';
+import type { EndpointView, ProgramView } from '../../define.ts';
+import {
+  type Action,
+  change,
+  composeUp,
+  declaredStart,
+  fix,
+  isRendered,
+  kubectlStep,
+  losingData,
+  onCluster,
+  run,
+  runnerOf,
+  type Step,
+} from '../../fixes/index.ts';
+import { recreating, runbookStep, serverWord } from '../../fixes/new-container.ts';
+import { lossInWorkload } from '../../fixes/runners/pod-loss.ts';
+import {
+  byLastingNames,
+  type Container,
+  engine,
+  hasReplicas,
+  isSentinel,
+  isWatched,
+  roleOf,
+  sharesHistory,
+  workloadText,
+} from '../../live/index.ts';
+import type { Version } from '../support-dates.ts';
+import { imageWithRelease, releaseOfImage } from './build.ts';
+import { type Waiting, waitingFor } from './waiting.ts';
+import { noWayBack } from './wording.ts';
+
+const runbook = 'update-redis';
+const sentences = (...all: (string | null | false)[]): string => all.filter(Boolean).join('. ');
+
+const updating = (at: EndpointView, isLast: boolean): Step => runbookStep(at, [runbook, ...serverWord(at)], isLast);
+
+/** How a running server gets its update. */
+export function updateFix(at: EndpointView, waiting: Waiting): Action | null {
+  const { build, fixedIn } = waiting;
+  if (build.kind === 'package') return packageFix(at, build.package, waiting);
+  if (fixedIn === null) return null;
+  if (build.kind === 'bare') return fix(`Ask whoever built it, or update to ${fixedIn}`);
+  return imageFix(at, build.container, build, fixedIn);
+}
+
+function packageFix(at: EndpointView, own: PackageFact, { build, fixedIn, next }: Waiting): Action {
+  const { manager, names, update } = own;
+  const wayBack = next === 'install' && update ? noWayBack(build, update.version) : null;
+  if (manager === 'brew') {
+    const upgrade = next === 'restart' ? null : run('brew', 'upgrade', ...names);
+    const title = `Back up the data, and ${upgrade ? 'upgrade' : 'restart'} ${names.join(', ')}`;
+    return fix(sentences(title, wayBack), [backUp(at), upgrade, runnerOf(at).restart]);
+  }
+  const titles = {
+    restart: 'Restart it',
+    install: 'Install the update',
+    refresh: fixedIn?.includes('+esm')
+      ? 'Only Ubuntu Pro has that update: attach this machine, and install it'
+      : 'Refresh the package lists, and install the update',
+  };
+  const refresh = next === 'refresh' ? [manager === 'apt' ? run('apt-get', 'update') : run('dnf', 'makecache')] : [];
+  const order = inOrder(at, updating);
+  const title = sentences(titles[next], order?.title ?? null, wayBack);
+  if (order === null && refresh.length === 0) return fix(title, [], { runbook, needsRoot: true, ...serverOption(at) });
+  return fix(title, [refresh, order?.steps ?? updating(at, true)], { needsRoot: true });
+}
+
+function imageFix(at: EndpointView, container: Container, from: Version, release: string): Action {
+  const [image, wayBack] = [imageWithRelease(container.image, release), noWayBack(from, release)];
+  if (isRendered(at)) return renderedFix(image, wayBack);
+  const declared = declaredStart(at);
+  const { pod } = container;
+  if (pod?.workload) {
+    const workload = workloadText(pod.workload);
+    const set = kubectlStep(pod, 'set', 'image', workload, `${pod.container}=${image}`);
+    const action = fix(sentences(`Back up the data, and update to ${image}`, wayBack), [backUp(at), set]);
+    const loss = lossInWorkload(at.target.project, pod.namespace, workload);
+    return loss === null ? action : losingData(action, `A new pod ${loss}. Restore the backup afterwards`);
+  }
+  if (isSentinel(at) && declared?.image && !pod)
+    return tagFix(declared, release, from, composeUp(declared, engine(at)));
+  if (pod || (container.service !== null && !declared?.image) || isSentinel(at))
+    return fix(sentences(`Back up the data, and change the image to ${image} where it is declared`, wayBack));
+  const order = inOrder(at, declared ? recreating : updating);
+  if (!declared?.image) {
+    const title = sentences(`Update to ${image}`, order?.title ?? null, wayBack);
+    return order ? fix(title, order.steps) : fix(title, [], { runbook, ...serverOption(at) });
+  }
+  const written = releaseOfImage(declared.image.value);
+  const isEdited = written !== null && !isBefore(written.number, release);
+  const action = isEdited
+    ? fix(`Create its container again: ${declared.place.file} has ${declared.image.value}`, order?.steps)
+    : tagFix(declared, release, from, order?.steps ?? null);
+  return order
+    ? { ...action, title: sentences(action.title, order.title) }
+    : { ...action, runbook: 'recreate-container', ...serverOption(at) };
+}
+
+/** Changes the line of a service's image. */
+export function tagFix(server: ProgramView, release: string, from: Version, then: Step | Step[] | null = null): Action {
+  const { value = '', place = server.place } = server.image ?? {};
+  const image = imageWithRelease(value, release);
+  if (server.variables.some(({ name }) => name === 'REDISCUE_HOST'))
+    return renderedFix(image, noWayBack(from, release));
+  const exact = { find: value.slice(value.indexOf(`:${tagOf(value)}`)), replace: `:${tagOf(image)}` };
+  const title = sentences(`Change the image to ${image}`, noWayBack(from, release));
+  return change(title, place, tagOf(value) === null ? { find: value, replace: image } : exact, then);
+}
+
+const renderedFix = (image: string, wayBack: string | null): Action =>
+  fix(
+    sentences(`Set \`stack.deploy.image\` to ${image} in rediscue.yaml, render again, and follow its steps`, wayBack),
+  );
+
+function backUp(at: EndpointView): Step {
+  if (at.get('kubernetes')) return onCluster(at, 'backup', 'create');
+  const { name, declared } = at.target;
+  const named = declared?.sources[0]?.kind === 'argument' ? [withoutPassword(name)] : [];
+  return { ...run('rediscue', 'backup', 'create', ...named), isNeeded: true };
+}
+
+const serverOption = ({ target, subject }: EndpointView): Pick<Action, 'given'> =>
+  distinctServers(target.endpoints).length > 1 ? { given: { server: subject } } : {};
+
+/**
+ * For a primary with replicas: they come first, because an older replica may not read what a newer primary sends.
+ * Where clients follow a failover, the primary then restarts as a replica. Null for any other server.
+ */
+function inOrder(at: EndpointView, update: (server: EndpointView, isLast: boolean) => Step) {
+  if (roleOf(at) !== 'primary' || !hasReplicas(at)) return null;
+  const replicas = distinctServers(byLastingNames(at.target)).filter(
+    (each) => roleOf(each) === 'replica' && sharesHistory(each, at),
+  );
+  const kind = waitingFor(at)?.build.kind;
+  const here = replicas.filter((each) => waitingFor(each)?.build.kind === kind);
+  const isElsewhere = replicas.length === 0 || replicas.some((each) => waitingFor(each)?.build.kind === 'bare');
+  const isCluster = at.info('cluster_enabled') === '1';
+  // The supervisor of a local stack fails over by itself.
+  const isFollowed = runnerOf(at).kind !== 'stack' && (isCluster || (isWatched(at) === true && !at.isEntry));
+  const to = isCluster ? replicas.slice(0, 1).flatMap(({ subject }) => ['--set', `to=${subject}`]) : [];
+  const first = `Do the replicas first${isElsewhere ? ', each on its own machine' : ''}`;
+  return {
+    title: isFollowed ? `${first}, and then fail over` : first,
+    steps: [
+      ...here.map((each) => update(each, false)),
+      ...(isFollowed ? [runbookStep(at, ['promote-replica', ...to], false)] : []),
+      update(at, true),
+    ],
+  };
+}

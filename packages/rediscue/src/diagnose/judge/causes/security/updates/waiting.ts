@@ -1,0 +1,48 @@
+import { fixingRelease, flawsOfPackage, isPlainRelease, packageFix } from '../../../../../facts/flaws/affected.ts';
+import type { Flaw } from '../../../../../facts/flaws/flaw.ts';
+import { compareVersions, isBefore, upstreamOf } from '../../../../../facts/flaws/versions.ts';
+import type { EndpointView } from '../../define.ts';
+import { type Build, buildOf } from './build.ts';
+import { liveSetUp, usableOn } from './usable.ts';
+import { worstFirst } from './wording.ts';
+
+/** What a running server lacks. */
+export interface Waiting {
+  build: Build;
+  /** Those that can be used on it, the worst first. Empty if its update fixes none that the table has. */
+  flaws: Flaw[];
+  /** The smallest version that fixes them: of its package, where a distribution patches that. Null: there is none. */
+  fixedIn: string | null;
+  /** For a package. `restart`: the installed one has the fixes. `refresh`: the lists don't have them. */
+  next: 'restart' | 'install' | 'refresh';
+}
+
+/** Null: nothing is known to wait. */
+export function waitingFor(at: EndpointView): Waiting | null {
+  const build = buildOf(at);
+  if (build === null) return null;
+  const matters = usableOn(liveSetUp(at));
+  const flaws = worstFirst(build.flaws.filter(matters));
+  const release = fixingRelease(build.product, build.number);
+  if (build.kind !== 'package') {
+    const isWaiting = flaws.length > 0 || (build.kind === 'image' && release !== null);
+    return isWaiting ? { build, flaws, fixedIn: release, next: 'install' } : null;
+  }
+
+  const { product, package: own } = build;
+  const { installed, running, update } = own;
+  const isStale = running !== installed;
+  if (flaws.length === 0) {
+    if (update?.isSecurity) return { build, flaws, fixedIn: update.version, next: 'install' };
+    // The table says that the version in memory is as good, or else nobody does.
+    return isStale && !build.isKnown ? { build, flaws, fixedIn: installed, next: 'restart' } : null;
+  }
+  const patches = build.flaws.flatMap((flaw) => packageFix(flaw, product, own, running ?? installed) ?? []);
+  const isPlain = isPlainRelease(own, running ?? installed);
+  const fixedIn = isPlain ? release : (patches.toSorted(compareVersions).at(-1) ?? null);
+  const hasFixes = (version: string) =>
+    flawsOfPackage(product, own, version)?.some(matters) === false ||
+    (fixedIn !== null && !isBefore(isPlain ? upstreamOf(version) : version, fixedIn));
+  if (isStale && hasFixes(installed)) return { build, flaws, fixedIn, next: 'restart' };
+  return { build, flaws, fixedIn, next: update && hasFixes(update.version) ? 'install' : 'refresh' };
+}
