@@ -2,7 +2,7 @@
 #
 # It is built on the image of your servers, because a backup is verified by loading it into the same server program, with
 # the same modules. That image has to be one with Alpine.
-ARG SERVER_IMAGE=redis:8.10.2-alpine
+ARG SERVER_IMAGE=redis:8.10.5-alpine
 
 # The result is JavaScript and WebAssembly, so one build serves all platforms. Only BuildKit sets BUILDPLATFORM: for
 # the classic builder, `linux` means this machine's processor.

@@ -8,7 +8,7 @@ services:
     networks: [backend]
 
   redis:
-    image: redis:8.2.2
+    image: redis:8.2.13
     restart: unless-stopped
     user: "999:999"
     command: redis-server /etc/redis/redis.conf --requirepass ${REDIS_PASSWORD:?}

@@ -16,7 +16,7 @@ export const defects = [
     sound: '"redis-cli ping | grep -qx PONG"]',
     broken: '"redis-cli ping"]',
   },
-  { code: 'container/mutable-image', file: compose, sound: 'image: redis:8.2.2', broken: 'image: redis:latest' },
+  { code: 'container/mutable-image', file: compose, sound: 'image: redis:8.2.13', broken: 'image: redis:latest' },
   {
     code: 'security/published-on-all-interfaces',
     file: compose,

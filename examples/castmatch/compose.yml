@@ -13,7 +13,7 @@ services:
     volumes: ["db-data:/var/lib/postgresql/data"]
 
   redis:
-    image: redis:8.2.2
+    image: redis:8.2.13
     container_name: castmatch-redis
     restart: unless-stopped
     user: "999:999"

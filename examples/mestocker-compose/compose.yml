@@ -10,7 +10,7 @@ services:
     depends_on: [redis]
 
   redis:
-    image: redis:8.2.2
+    image: redis:8.2.13
     restart: unless-stopped
     command: redis-server --appendonly yes
     ports: ["127.0.0.1:6379:6379"]

@@ -4,7 +4,7 @@
 export HOSTS_FILES=$PWD/examples
 . "$(dirname "$0")/lib.sh" && on docker || exit 2
 chown -R dev ../files
-docker tag redis redis:8.2.2
+docker tag redis redis:8.2.13
 has_data() { REDISCLI_AUTH=$(sed -n 's/^REDIS_PASSWORD=//p' .env) replies "${@}"; }
 
 cd ../files/castmatch

@@ -5,7 +5,7 @@ export HOSTS_FILES=$PWD/examples
 . "$(dirname "$0")/lib.sh" && on docker || exit 2
 chown -R dev ../files
 cd ../files/mestocker-compose
-docker tag redis redis:8.2.2 && docker tag redis python:3.13-slim
+docker tag redis redis:8.2.13 && docker tag redis python:3.13-slim
 echo 'REDIS_QUEUE_URL = os.getenv("REDIS_QUEUE_URL", "redis://:dev-redis-password@localhost:6379/2")' >>app/config.py
 printf 'import redis\nredis.from_url(REDIS_URL)\nredis.from_url(REDIS_QUEUE_URL)\n' >>app/config.py
 sed -i 's|.*- REDIS_URL=.*|&\n      - REDIS_QUEUE_URL=redis://redis:6379/2|' compose.yml

@@ -72,7 +72,7 @@ for base in debian alpine; do
   begin_server $base redis
   add_redis_8 usr/local
   install -Dt usr/local/lib/redis/modules $parts/redisbloom.so
-  finish_official redis-8.sh redis "latest 8 8.10.2 $(version)"
+  finish_official redis-8.sh redis "latest 8 8.10.2 8.10.5 $(version)"
 
   begin_server $base redis
   add_redis_7 usr/local

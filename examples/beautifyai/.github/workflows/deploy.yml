@@ -15,7 +15,7 @@ jobs:
     timeout-minutes: 10
     services:
       redis:
-        image: redis:8.2.2
+        image: redis:8.2.13
         ports: ["6379:6379"]
         options: --health-cmd "redis-cli ping | grep -qx PONG" --health-interval 5s --health-timeout 3s --health-retries 5
     env:

@@ -21,7 +21,7 @@ x-hosts: &hosts
 services:
   shop-redis-1:
     <<: *always
-    image: redis:8.10.2-alpine
+    image: redis:8.10.5-alpine
     user: 999:1000
     entrypoint: [sh, /etc/rediscue/start-node.sh]
     environment:
@@ -50,7 +50,7 @@ services:
     extra_hosts: *hosts
   shop-redis-2:
     <<: *always
-    image: redis:8.10.2-alpine
+    image: redis:8.10.5-alpine
     user: 999:1000
     entrypoint: [sh, /etc/rediscue/start-node.sh]
     environment:
@@ -79,7 +79,7 @@ services:
     extra_hosts: *hosts
   shop-redis-3:
     <<: *always
-    image: redis:8.10.2-alpine
+    image: redis:8.10.5-alpine
     user: 999:1000
     entrypoint: [sh, /etc/rediscue/start-node.sh]
     environment:
@@ -108,7 +108,7 @@ services:
     extra_hosts: *hosts
   shop-redis-sentinel-1:
     <<: *always
-    image: redis:8.10.2-alpine
+    image: redis:8.10.5-alpine
     user: 999:1000
     entrypoint: [sh, /etc/rediscue/start-sentinel.sh]
     environment:
@@ -136,7 +136,7 @@ services:
     extra_hosts: *hosts
   shop-redis-sentinel-2:
     <<: *always
-    image: redis:8.10.2-alpine
+    image: redis:8.10.5-alpine
     user: 999:1000
     entrypoint: [sh, /etc/rediscue/start-sentinel.sh]
     environment:
@@ -164,7 +164,7 @@ services:
     extra_hosts: *hosts
   shop-redis-sentinel-3:
     <<: *always
-    image: redis:8.10.2-alpine
+    image: redis:8.10.5-alpine
     user: 999:1000
     entrypoint: [sh, /etc/rediscue/start-sentinel.sh]
     environment:

@@ -30,14 +30,14 @@ export const Deploy = z
         .regex(/^[a-z]([a-z0-9-]{0,38}[a-z0-9])?$/, { error: label })
         .optional()
         .meta({ description: 'Name of the stack, used for its project, namespace and services.', default: 'redis' }),
-      image: text('an image with its version, such as redis:8.2.3-alpine')
+      image: text('an image with its version, such as redis:8.2.13-alpine')
         .regex(/^[a-z0-9][\w./:-]*(:[\w.-]+|@sha256:[0-9a-f]{64})$/, {
-          error: 'an image with its version, such as redis:8.2.3-alpine',
+          error: 'an image with its version, such as redis:8.2.13-alpine',
         })
         .optional()
         .meta({
-          description: 'Image of servers and Sentinels. Default: a pinned version of the official image.',
-          examples: ['valkey/valkey:8.1.4-alpine'],
+          description: 'Image of servers and Sentinels. Default: that of the rendered stack, or a pinned official one.',
+          examples: ['valkey/valkey:8.1.13-alpine'],
         }),
       memory: bytesText().optional().meta({
         description: 'Memory limit of each server. `maxmemory` is 75 % of it, unless `directives` say otherwise.',

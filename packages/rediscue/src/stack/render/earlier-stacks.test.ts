@@ -7,6 +7,7 @@ import type { Context } from '../../common/context.ts';
 import type { StackSettings } from '../../config/schema/index.ts';
 import { auditOf } from './audited.fixture.ts';
 import { formats } from './formats.ts';
+import { defaultImage } from './images.ts';
 import { renderProject } from './render-project.ts';
 
 function project() {
@@ -113,4 +114,27 @@ test.each(['standalone', 'cluster'] as const)('a %s stack has none, and the sett
   expect(await render('compose')).toMatchObject({ hasProxy: false, mentionsSetting: false });
   describe({ topology, deploy: { proxy: true } });
   await expect(render('compose')).rejects.toThrow('stack.deploy.proxy');
+});
+
+test.for(['compose', 'kubernetes', 'helm'])('%s: a stack keeps its image, and is told of the update', async (name) => {
+  const { render, describe } = project();
+  const images = async () => {
+    const { files, byHand } = await render(`${name} docs`);
+    return {
+      used: new Set(files.flatMap(({ text }) => String(text).match(/\bredis:\d+\.\d+\.\d+-alpine/g) ?? [])),
+      byHand,
+    };
+  };
+  expect(await images()).toEqual({
+    used: new Set([defaultImage]),
+    byHand: expect.not.stringContaining('security fixes'),
+  });
+  // As an earlier release rendered it.
+  describe({ deploy: { image: 'redis:8.10.2-alpine' } });
+  await images();
+  describe(undefined);
+  const hint = `set stack.deploy.image to ${defaultImage}`;
+  expect(await images()).toEqual({ used: new Set(['redis:8.10.2-alpine']), byHand: expect.stringContaining(hint) });
+  describe({ deploy: { image: defaultImage } });
+  expect(await images()).toEqual({ used: new Set([defaultImage]), byHand: expect.not.stringContaining(hint) });
 });

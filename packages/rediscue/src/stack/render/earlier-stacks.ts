@@ -1,9 +1,13 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
 import type { StackSettings } from '../../config/schema/index.ts';
+import { imageWithRelease, releaseOfImage } from '../../diagnose/judge/causes/security/updates/build.ts';
+import { noWayBack, ofTable } from '../../diagnose/judge/causes/security/updates/wording.ts';
+import { fixingRelease } from '../../facts/flaws/affected.ts';
 import type { Deployment, Runner } from './deployment.ts';
 import type { Format, SecretReader } from './format.ts';
 import { formats } from './formats.ts';
+import { defaultImage } from './images.ts';
 import { hasProxy } from './server/proxy.ts';
 import { recordName } from './write/plan.ts';
 
@@ -16,10 +20,11 @@ interface RenderedStack {
   runner: Runner;
   folder: string;
   proxy: boolean;
+  image: string | undefined;
 }
 
 interface EarlierStacks {
-  /** The description, with what rediscue.yaml leaves to the rendered files: the proxy and the runner. */
+  /** The description, with what rediscue.yaml leaves to the rendered files: the proxy, image and runner. */
   deploymentFor(format: Format): Deployment;
   /** Sentences about settings that the user may want. */
   hintsFor(format: Format): string[];
@@ -57,16 +62,38 @@ export function earlierStacks(
     outputs.find(({ format }) => runnerOf(format) === runner) ?? found.find((each) => each.runner === runner) ?? {};
   const runnerFolder =
     folder === undefined ? `deploy/${runner}` : relative(project, folder).replaceAll(sep, '/') || '.';
+  // A new default would restart every server of a stack that only wanted another setting.
+  const imageOf = (format: Format): string =>
+    settings?.deploy?.image === undefined && described.image === defaultImage
+      ? (stackOf(format)?.image ?? defaultImage)
+      : described.image;
   return {
     // The other formats deploy to where the app's settings say.
     deploymentFor: (format) => ({
       ...described,
       ...(format.name === 'env' && { runner, runnerFolder }),
       proxy: proxyOf(stackOf(format)),
+      image: imageOf(format),
     }),
-    hintsFor: (format) =>
-      isPossible && chosen === undefined && format.stack !== undefined && !proxyOf(stackOf(format)) ? [proxyHint] : [],
+    hintsFor(format) {
+      if (format.stack === undefined) return [];
+      const lacksProxy = isPossible && chosen === undefined && !proxyOf(stackOf(format));
+      const hasImage = format.name !== 'systemd' && described.cloud === null;
+      return [...(lacksProxy ? [proxyHint] : []), ...(hasImage ? updateHint(imageOf(format)) : [])];
+    },
   };
+}
+
+function updateHint(image: string): string[] {
+  const release = releaseOfImage(image);
+  const fixed = release && fixingRelease(release.product, release.number);
+  if (!release || !fixed) return [];
+  const wayBack = noWayBack(release, fixed);
+  return [
+    `${image} lacks the security fixes of ${fixed} (${ofTable}). To update, back up the data, set ` +
+      `stack.deploy.image to ${imageWithRelease(image, fixed)} in rediscue.yaml, and render again.` +
+      (wayBack === null ? '' : ` ${wayBack}.`),
+  ];
 }
 
 const runnerOf = ({ name, stack }: Format): Runner | undefined => stack && (name as Runner);
@@ -74,7 +101,8 @@ const runnerOf = ({ name, stack }: Format): Runner | undefined => stack && (name
 function stackIn({ format, folder }: Output, deployment: Deployment): RenderedStack[] {
   const [{ stack }, runner, existing] = [format, runnerOf(format), readerIn(folder)];
   const earlier = stack?.earlier(existing, deployment);
-  return stack && runner && earlier ? [{ runner, folder, proxy: hasProxy(stack, earlier, existing) }] : [];
+  if (!stack || !runner || !earlier) return [];
+  return [{ runner, folder, proxy: hasProxy(stack, earlier, existing), image: earlier.image }];
 }
 
 /** The usual folders, then those that `--out` may have named. Deeper ones may belong to other projects. */

@@ -79,6 +79,7 @@ export interface StackFormat {
 export interface EarlierStack {
   servers: number;
   tls: boolean;
+  image?: string | undefined;
   passwordsVersion?: number;
   /** Its machines in their order, if the format places the servers on machines. */
   hosts?: readonly string[];

@@ -5,6 +5,7 @@ import { certificateFiles } from '../certificates.ts';
 import type { Container } from '../container.ts';
 import type { Deployment } from '../deployment.ts';
 import type { Format } from '../format.ts';
+import { imageIn } from '../images.ts';
 import { monitoringByHand, monitoringContainers, monitoringFiles } from '../monitoring/index.ts';
 import { passwordFiles, secretsIgnored } from '../passwords.ts';
 import { postgresContainers, postgresFiles } from '../postgres/index.ts';
@@ -50,7 +51,7 @@ export const compose: Format = {
     earlier: (existing) => {
       const text = existing('compose.yaml') ?? '';
       const servers = text.match(/\/start-node\.sh/g)?.length ?? 0;
-      return servers === 0 ? null : { servers, tls: text.includes('REDISCUE_TLS') };
+      return servers === 0 ? null : { servers, tls: text.includes('REDISCUE_TLS'), image: imageIn(text) };
     },
     stop: () => ['docker compose -f deploy/compose/compose.yaml down --remove-orphans'],
     // `up` would restart all Sentinels at once, and no server whose only change is in a mounted file.

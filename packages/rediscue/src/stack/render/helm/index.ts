@@ -61,7 +61,7 @@ export const helm: Format = {
       ],
     };
   },
-  stack: inCluster('chart/templates/servers.yaml', 'chart/server'),
+  stack: inCluster('chart/templates/servers.yaml', 'chart/server', 'chart/values.yaml'),
   certificates: async (deployment, kept) => {
     if (!rendersCertificate(deployment)) return [];
     const files = await certificateFiles(

@@ -1,8 +1,9 @@
 import type { StackFormat } from '../format.ts';
+import { imageIn } from '../images.ts';
 import { namesOf } from './names.ts';
 
 /** For manifests and the chart. `servers` is the path of the file with the servers' StatefulSet. */
-export const inCluster = (servers: string, serverFolder: string): StackFormat => ({
+export const inCluster = (servers: string, serverFolder: string, withImage = servers): StackFormat => ({
   serverFolder,
   withoutSecrets: 'apply',
   earlier: (existing) => {
@@ -10,7 +11,8 @@ export const inCluster = (servers: string, serverFolder: string): StackFormat =>
     const [, count] = /^ {2}replicas: (\d+)$/m.exec(text) ?? [];
     if (count === undefined) return null;
     const [, version = '1'] = /-passwords-(\d+)\W*$/m.exec(text) ?? [];
-    return { servers: Number(count), tls: text.includes('/run/certificate'), passwordsVersion: Number(version) };
+    const [tls, image] = [text.includes('/run/certificate'), imageIn(existing(withImage))];
+    return { servers: Number(count), tls, image, passwordsVersion: Number(version) };
   },
   stop: (deployment) => {
     const { servers, sentinels } = namesOf(deployment);
