@@ -25,8 +25,7 @@ interface Circumstances {
 /** The urgency of a cause that no alert covers. */
 export function wakeFor(root: RootCause, diagnosis: Diagnosis, { isUnprobed, hasErrors }: Circumstances): Wake {
   const { code, severity, target, remedies } = root;
-  if (severity === 'info') return 'log';
-  if (severity === 'warning') return traitsOf(code).opensTicket ? 'ticket' : 'log';
+  if (severity === 'warning' || severity === 'info') return traitsOf(code).opensTicket ? 'ticket' : 'log';
   // The failovers are over, and no setting is known to cause them.
   if (code === 'sentinel/repeated-failovers' && !remedies.some(({ changes }) => changes)) return 'log';
   if (hasErrors && refusesWrites(root, diagnosis)) return 'page';

@@ -79,7 +79,7 @@ function choose(report: Report, { failsOnWarnings }: RenderOptions, room: Room) 
       roots.filter((root) => !isSerious(root) && !folded.includes(root)),
     ),
   );
-  const dangerous = report.look === 'files' ? [] : lesser.filter((item) => isDangerous(item, report));
+  const dangerous = lesser.filter((item) => (report.look === 'files' ? item.root.isUrgent : isDangerous(item, report)));
   const isCalm = serious.length === 0 && report.status !== 'down';
   // Standing advice, however serious, doesn't hide what is happening now.
   const isOnlyAdvice = report.status === 'degraded' && !serious.some(isHappening);

@@ -36,7 +36,7 @@ const isOnlyRedis = ({ target, subject }: EndpointView): boolean =>
   target.project.targets.every((other) => other.endpoint(subject) !== undefined);
 
 /** One of our commands for the Redis of this server, which it names if the project's files don't. */
-function forTarget(at: EndpointView, words: readonly string[], last: readonly string[] = []): ReturnType<typeof run> {
+function forTarget(at: EndpointView, words: readonly string[], last: readonly string[] = []): Step {
   const { name, declared } = at.target;
   const isTyped = declared?.sources[0]?.kind === 'argument';
   const named = isTyped ? withoutPassword(name) : name;
@@ -48,15 +48,20 @@ function forTarget(at: EndpointView, words: readonly string[], last: readonly st
 export const applying = (at: EndpointView, ...settings: string[]): Step =>
   forTarget(at, ['config', 'apply', ...settings]);
 
-/** A runbook as a step. A question would take the next pasted line for its answer, so only the last one asks. */
-export const runbookStep = (at: EndpointView, words: readonly string[], isLast: boolean): ReturnType<typeof run> =>
-  forTarget(at, ['run', ...words], isLast ? [] : ['--yes']);
+/** A question would take the next pasted line for its answer. */
+const yesUnless = (isLast: boolean): string[] => (isLast ? [] : ['--yes']);
+
+export const runbookStep = (at: EndpointView, words: readonly string[], isLast: boolean): Step =>
+  forTarget(at, ['run', ...words], yesUnless(isLast));
 
 export const serverWord = ({ target, subject }: EndpointView): string[] =>
   target.endpoints.length > 1 ? [subject] : [];
 
-export const recreating = (at: EndpointView, isLast = true): ReturnType<typeof run> =>
-  runbookStep(at, ['recreate-container', ...serverWord(at)], isLast);
+/** A typed target is left out, because the runbook has to read the project's compose file. */
+export function recreating(at: EndpointView, isLast = true): ReturnType<typeof run> {
+  const target = isOnlyRedis(at) ? [] : ['--target', at.target.name];
+  return run('rediscue', 'run', 'recreate-container', ...serverWord(at), ...target, ...yesUnless(isLast));
+}
 
 /** `compose up` loses what Redis doesn't save at its stop, and what is on no volume. The runbook keeps both. */
 export function recreatingRedis(action: Action, servers: readonly EndpointView[]): Action {

@@ -57,7 +57,7 @@ export default defineCause({
     const fixedIn = fixingRelease(release.product, release.number);
     return {
       which: newestOf(flaws),
-      summary: `${server.name} runs ${server.image.value}, which has ${flawText(flaws, setUp.isOpen, fixedIn)}`,
+      summary: `\`${server.name}\` runs ${server.image.value}, which has ${flawText(flaws, setUp.isOpen, fixedIn)}`,
       isUrgent: isUrgent(flaws, setUp.isOpen),
       where: server.image.place,
       remedies: [fixedIn !== null && tagFix(server, fixedIn, release), workaround(flaws)],
@@ -90,6 +90,11 @@ export default defineCause({
         name: 'a flaw of clusters, on a single server',
         facts: inImage('redis:7.4.11', { redis_version: '7.4.11', cluster_enabled: '0' }),
         says: 'None that is rated 7 or more',
+      },
+      {
+        name: 'an image whose tag names another version than its server',
+        facts: inImage('redis:8.2', { redis_version: '7.0.15' }),
+        says: 'unless',
       },
       { name: 'a version alone', facts: { info: { value: { redis_version: '7.4.2' } } }, says: 'unless' },
       {

@@ -24,7 +24,7 @@ export function buildOf(at: EndpointView): Build | null {
   const { product, number } = version;
   const [container, own] = [runningContainer(at), at.get('package')];
   const ofRelease = flawsOfRelease(product, number);
-  if (container && officialProduct(container.image) === product)
+  if (container && officialProduct(container.image) === product && fitsTag(container.image, number))
     return { ...version, kind: 'image', container, flaws: ofRelease };
   // The file at its path may be another program than the one that answers.
   if (own === undefined || upstreamOf(own.running ?? number) !== number)
@@ -38,6 +38,12 @@ function officialProduct(image: string): Product | null {
   const { family, brand } = originalImageOf(image) ?? {};
   if (family !== 'official') return null;
   return brand === 'redis' ? 'Redis' : 'Valkey';
+}
+
+/** Anybody can give an image of their own an official name. */
+function fitsTag(image: string, version: string): boolean {
+  const named = /^\d+(\.\d+)*/.exec(tagOf(image) ?? '')?.[0];
+  return named === undefined || `${version}.`.startsWith(`${named}.`);
 }
 
 /** The release in an official image's tag. Null if the tag moves, as `7.4` does. */
