@@ -84,6 +84,13 @@ for base in debian alpine; do
   finish_official valkey.sh valkey/valkey "latest 8 $(version)" 'ENTRYPOINT ["tini", "--", "docker-entrypoint.sh"]'
 done
 
+base=alpine
+begin_server $base redis
+add_redis_8 usr/local
+install -t usr/local/bin $parts/older/redis-server && libraries_of usr/local/bin/redis-server
+install -Dt usr/local/lib/redis/modules $parts/redisbloom.so
+finish_official redis-8.sh redis "$(version)"
+
 begin_server debian redis
 add_redis_7 opt/redis-stack
 for program in opt/redis-stack/bin/*; do ln -s "/$program" usr/bin; done

@@ -29,6 +29,13 @@ fetch_valkey() {
   apt-get "${backports[@]}" download valkey-server valkey-tools
 }
 
+# Debian's security update of Redis, and the Sentinel that fits the guest's older package.
+fetch_updates() {
+  mkdir "$folder"/{old,new}
+  cd "$folder/old" && apt_get download redis-sentinel/bookworm
+  cd "$folder/new" && apt_get download redis-{server,tools,sentinel}/bookworm-security
+}
+
 fetch_openssh() { fetch_packages openssh-server; }
 # With what its trial needs.
 fetch_haproxy() { fetch_packages haproxy python3-redis iptables; }
@@ -63,6 +70,11 @@ fetch_images() {
   copy_with_node "$folder/../docker"
   cp -r "$lib"/images{,.sh} "$root/opt/hosts"
   gcc -shared -fPIC -nostdlib -o "$parts/redisbloom.so" "$parts/module.c"
+  # An older release, for updates. It runs with the libraries of the newest.
+  CONDA_PKGS_DIRS=$TMPDIR/packages micromamba create -y -q -r "$TMPDIR/mamba" -p "$TMPDIR/conda" --no-deps \
+    -c conda-forge redis-server=8.6.2
+  install -Dt "$parts/older" "$TMPDIR"/conda/bin/redis-server
+  micromamba env remove -y -q -r "$TMPDIR/mamba" -p "$TMPDIR/conda"
   cd "$TMPDIR"
   apt_get download dumb-init
   for package in ./*.deb "$folder"/../{valkey,haproxy}/*.deb; do dpkg -x "$package" "$parts/unpacked"; done
@@ -90,6 +102,7 @@ guest() {
   echo "${HOSTS_ROW:-}" >"$root/opt/hosts/row"
   echo "${HOSTS_SEED:-0}" >"$root/opt/hosts/seed"
   for name in valkey openssh haproxy; do install -Dm 644 -t "$root/opt/hosts/$name" "$1"/../$name/*.deb; done
+  cp -r "$1/../updates" "$root/opt/hosts" && chmod 755 "$root/opt/hosts/updates"
   for script in "${@:2}"; do
     boot=$((boot + 1))
     install -Dt "$root/opt/hosts/$boot" "$script"

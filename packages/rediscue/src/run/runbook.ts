@@ -55,6 +55,8 @@ export interface Plan {
   caveats?: readonly string[];
   /** The problem stays until a person takes the steps in `caveats`, so the result doesn't claim or check its end. */
   needsNextSteps?: boolean;
+  /** It fixes only this server, so the same problem may stay on the others. */
+  onlyServer?: string;
   /** Those of the notes that its steps have added. */
   warnings?: readonly string[];
   /** Changes to files that no step can make, so that a restart undoes the run. It exits with 1 then. */

@@ -173,7 +173,8 @@ async function planFor<Made extends Plan>(
   const before = surveyed.causes.filter(({ isSerious }) => isSerious).map(({ key }) => key);
   const starts = view === null ? {} : seenStarts(view, context.folder);
   const losing = surveyed.causes.flatMap((cause) => cause.losing);
-  return { runbook, plan, named, before, starts, losing, causes: causes.map(({ key, summary }) => ({ key, summary })) };
+  const fixed = causes.filter(({ subjects }) => made.onlyServer === undefined || subjects.includes(made.onlyServer));
+  return { runbook, plan, named, before, starts, losing, causes: fixed.map(({ key, summary }) => ({ key, summary })) };
 }
 
 /** A plan shows the same by hand, but its run saves in another way there. */

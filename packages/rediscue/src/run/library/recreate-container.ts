@@ -114,7 +114,10 @@ function releaseNotes(at: EndpointView, container: Container): string[] {
   const [next, now] = [releaseOfImage(image ?? '')?.number, buildOf(at)?.number];
   if (next === undefined || now === undefined || next === now) return [];
   const goesBack = isBefore(next, now) && [`${next} may not read the files of ${now}.`];
-  return [`${container.name} runs ${now}, and then ${image}.`, ...(goesBack || updateNotes(at, next))];
+  return [
+    `${container.name} runs ${now} now. The new container gets ${image}.`,
+    ...(goesBack || updateNotes(at, next)),
+  ];
 }
 
 /** The application's container, if it still has settings that its file doesn't have any more. */

@@ -42,6 +42,7 @@ import { engineOf } from './engine-of.ts';
 import { oneServer, stackFolder } from './one-server.ts';
 import { startOf } from './start-of.ts';
 import { refuseChangedPlace } from './steps/new-container.ts';
+import { lostByRestart } from './steps/next-settings.ts';
 
 /** Parameters of the runbooks that restart a server. */
 export const restartWaivers = {
@@ -93,11 +94,15 @@ function bootCaveats(at: EndpointView): string[] {
   return [`${unit.name} doesn't start at boot. Enable it: ${enable}`];
 }
 
-/** Restarts a server by whatever runs it. Throws `run/not-possible` if data could be lost. */
+/**
+ * Restarts a server by whatever runs it. Throws `run/not-possible` if data could be lost. `keepsSettings`: the restart
+ * isn't meant to undo a CONFIG SET.
+ */
 export async function restartOf(
   at: EndpointView,
   { project, tools }: Pick<Situation, 'project' | 'tools'>,
   waived: Readonly<Record<string, string>> = {},
+  { keepsSettings = false } = {},
 ) {
   refuseBusy(at);
   const canLogIn = await tools.server(at.subject).then(
@@ -129,11 +134,14 @@ export async function restartOf(
         'Move its data to a volume: rediscue run recreate-container\n' +
         'If you can lose the keys, add --set accept-data-loss=yes',
     });
+  const foreseen = await foresee(at, server, by, lines, tools.signal);
+  const kept = keepsSettings && canLogIn ? lostByRestart(at, foreseen) : [];
   return restartServer({
     server: at.subject,
     canLogIn,
     file,
-    ...(await foresee(at, server, by, lines, tools.signal)),
+    ...foreseen,
+    ...(kept.length > 0 && { kept }),
     ...(!canLogIn && dataToLoad(at)),
     ...(startsEmpty && { startsEmpty }),
     ...(mayDelete && { mayDelete }),

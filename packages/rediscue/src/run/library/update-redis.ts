@@ -77,9 +77,10 @@ async function ofPackage(at: EndpointView, own: PackageFact, situation: Situatio
       needsCopy: roleOf(at) === 'primary',
       process: knownProcess(process.pid, process.startedAt),
     });
-  const restart = isSentinel(at) ? restartSentinel(at) : await restartOf(at, situation, given);
+  const restart = isSentinel(at) ? restartSentinel(at) : await restartOf(at, situation, given, { keepsSettings: true });
   return {
     title: `Update ${at.subject} to ${to ?? installed}`,
+    onlyServer: at.subject,
     operations: install ? [install, restart] : [restart],
     notes: [
       ...(install && !isRoot() ? [`Only root may install a package. ${againWithSudo}`] : []),
@@ -124,6 +125,7 @@ async function ofImage(at: EndpointView, container: Container, situation: Situat
   });
   return {
     title: `Update ${container.name} to ${image}`,
+    onlyServer: at.subject,
     operations: [pull, ...(await replacement(at, container, situation, { how: `from ${image}`, image }, given))],
     notes: updateNotes(at, release),
   };

@@ -61,7 +61,7 @@ export const installPackage = defineOperation('install-package', Input, {
     const patient = new AbortController().signal;
     if (manager === 'apt') await withoutServiceScripts((options) => succeed([...call, ...options], patient));
     else await succeed(call, patient).finally(() => tools.program(['systemctl', 'daemon-reload']));
-    return `${names.join(', ')} ${to} is installed${copy === null ? '' : `. A copy of the data is in ${copy}`}`;
+    return copy === null ? 'installed' : `a copy of the data is in ${copy}`;
   },
   check: async (input, tools, { copy }) => {
     if (!(await isInstalled(input, tools))) return `${input.names.join(', ')} doesn't have the version ${input.to}`;

@@ -92,7 +92,7 @@ function question({ question: asked }: RootCause, options: RenderOptions, paint:
   ];
 }
 
-function fix(report: Report, roots: readonly RootCause[], options: RenderOptions, paint: Paint): string[] {
+export function fix(report: Report, roots: readonly RootCause[], options: RenderOptions, paint: Paint): string[] {
   const [root] = roots;
   const remedy = root && firstFix(root);
   if (root === undefined) return [];

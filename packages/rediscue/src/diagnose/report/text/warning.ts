@@ -4,7 +4,7 @@ import type { Report } from '../contract.ts';
 import type { RenderOptions } from '../options.ts';
 import { type CauseItem, firstFix } from '../same-cause.ts';
 import type { FixItem } from '../same-fix.ts';
-import { onlyRun, otherwise } from './cause.ts';
+import { fix as fixText, onlyRun, otherwise } from './cause.ts';
 import { sidesText } from './sides.ts';
 
 function problemOf({ root, others }: CauseItem): string {
@@ -24,6 +24,14 @@ function marked(text: string, width: number, paint: Paint): string[] {
 /** The problem and its first fix, after a `!`. */
 export function warning(report: Report, item: FixItem, options: RenderOptions, paint: Paint): string[] {
   const { root } = item;
+  // An urgent one gets all its steps, as a fault does.
+  if (root.isUrgent && onlyRun(report, root, options).length === 0)
+    return [
+      ...marked(problemsOf(item), options.width, paint),
+      ...fixText(report, [root], { ...options, width: options.width - 2 }, paint).flatMap((line) =>
+        line ? `  ${line}` : [],
+      ),
+    ];
   const title = clean(firstFix(root)?.title ?? '');
   const fix = title === '' ? '' : ` ${title}${/[.?!]$/.test(title) ? '' : '.'}`;
   return [

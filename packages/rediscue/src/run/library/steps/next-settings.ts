@@ -3,6 +3,7 @@ import { atRestart, gives, inNewContainer } from '../../../diagnose/judge/causes
 import { compared, wasNeverSet } from '../../../diagnose/judge/causes/config/own-file.ts';
 import { comparable } from '../../../diagnose/judge/causes/config/server-start.ts';
 import type { EndpointView, ProgramView } from '../../../diagnose/judge/causes/view.ts';
+import type { Foreseen } from '../../restart/foreseen.ts';
 
 // What a new container does to the settings of a running server.
 
@@ -20,6 +21,17 @@ export function onlyInMemory(at: EndpointView, isFileEdited: boolean): string[] 
     const live = at.config(name);
     if (live === undefined || ofOldContainer.test(name)) return false;
     return starts.every((start) => start(name)?.from === 'default' && !gives(start(name), name, live));
+  });
+}
+
+/** Settings from CONFIG SET that a restart would change, although its plan doesn't list them. */
+export function lostByRestart(at: EndpointView, { settings, areSettingsEdited }: Foreseen): string[] {
+  if (areSettingsEdited || wasNeverSet(at)) return [];
+  const start = atRestart(at);
+  return [...defaultsOf(at.info)].flatMap(([name, value]) => {
+    const live = at.config(name);
+    if (live === undefined || name === 'dbfilename' || settings.some((each) => each.name === name)) return [];
+    return gives(start(name) ?? { value, from: 'default', place: null }, name, live) ? [] : name;
   });
 }
 

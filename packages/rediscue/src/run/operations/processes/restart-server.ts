@@ -31,6 +31,8 @@ const Input = z.object({
   file: z.string().nullable(),
   /** What that file changes. */
   settings: z.array(z.object({ name: z.string(), from: z.string(), to: z.string() })),
+  /** Settings that are only in memory, and are set again after the start. */
+  kept: z.array(z.string()).exactOptional(),
   /** The user accepts that it evicts keys with the limit of its file. */
   mayDelete: z.literal(true).exactOptional(),
   /** The user accepts that its file has another password than the app. */
@@ -139,14 +141,14 @@ export const restartServer = defineOperation('restart-server', Input, {
 
 function startOf(input: Input): PlannedStart {
   const { server, canLogIn, settings, by, data, mayBeArguments = [], mayDelete = false, mayLockOut = false } = input;
-  const changes = settings.map(({ name }) => name);
+  const [changes, kept, loadsLog] = [settings.map(({ name }) => name), input.kept ?? [], loadsLogBy(input)];
   if (input.areUsersEdited) changes.push('users');
   if (input.areSettingsEdited) changes.push('settings');
   if (input.startsEmpty) changes.push('keys');
   return {
     ...{ server, mayDelete, mayLockOut },
     ...(canLogIn && {
-      running: { changes, loadsLog: loadsLogBy(input), stopsAtOnce: true, isUndoneInMemory: true, mayBeArguments },
+      running: { changes, kept, loadsLog, stopsAtOnce: true, isUndoneInMemory: true, mayBeArguments },
     }),
     ...(by.kind === 'container' && { container: by }),
     ...(by.kind === 'systemd' && { unit: by }),

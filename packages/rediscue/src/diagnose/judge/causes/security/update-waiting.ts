@@ -152,7 +152,7 @@ function summaryOf({ subject }: EndpointView, { build, flaws, fixedIn, next }: W
   if (flaws.length === 0)
     return next === 'restart'
       ? `${product} on ${subject} ${stale}, so it lacks any security fixes of that update.`
-      : `${product} on ${subject} has a security update waiting: ${fixedIn}. Its flaws aren't in our table ${ofTable}.`;
+      : `${product} on ${subject} has a security update waiting: ${fixedIn}. No known flaw applies ${ofTable}.`;
   return next === 'restart'
     ? `${product} on ${subject} ${stale}. It still has ${flawText(flaws, isOpen, null)}`
     : `${product} ${running} on ${subject} has ${flawText(flaws, isOpen, fixedIn)}`;

@@ -54,9 +54,11 @@ export const waitingUpdate = (fact: PackageFact, signal: AbortSignal): Promise<P
 
 function programOf(info: Readonly<Record<string, string>>, process: ProcessFact | null): Program {
   const seen = process?.executable;
+  // dpkg and rpm give a file another name while they replace it.
+  const path = seen?.replace(/(\.dpkg-\w+|;[0-9a-f]{8})? \(deleted\)$/, '');
   return {
-    // dpkg and rpm give a file another name while they replace it.
-    path: seen?.replace(/(\.dpkg-\w+|;[0-9a-f]{8})? \(deleted\)$/, '') ?? info.executable ?? '',
+    // Debian's unit mounts the program by itself (ExecPaths), and a replaced one then loses its name.
+    path: (path === '/' ? undefined : path) ?? info.executable ?? '',
     version: info.valkey_version ?? info.redis_version ?? '',
     startedAtMs: process?.startedAt ? Date.parse(process.startedAt) : null,
     isReplaced: seen?.endsWith(' (deleted)') ?? null,

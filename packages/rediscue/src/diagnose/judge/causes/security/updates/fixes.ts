@@ -58,18 +58,18 @@ function packageFix(at: EndpointView, own: PackageFact, { build, fixedIn, next }
     const title = `Back up the data, and ${upgrade ? 'upgrade' : 'restart'} ${names.join(', ')}`;
     return fix(sentences(title, wayBack), [backUp(at), upgrade, runnerOf(at).restart]);
   }
+  const order = inOrder(at, updating);
   const titles = {
-    restart: 'Restart it',
+    restart: order && order.servers.length > 1 ? 'Restart its servers' : 'Restart it',
     install: 'Install the update',
     refresh: fixedIn?.includes('+esm')
       ? 'Only Ubuntu Pro has that update: attach this machine, and install it'
       : 'Refresh the package lists, and install the update',
   };
   const refresh = next === 'refresh' ? [manager === 'apt' ? run('apt-get', 'update') : run('dnf', 'makecache')] : [];
-  const order = inOrder(at, updating);
   const title = sentences(titles[next], order?.title ?? null, wayBack);
   if (order === null && refresh.length === 0) return fix(title, [], { runbook, needsRoot: true, ...serverOption(at) });
-  return fix(title, [refresh, order?.steps ?? updating(at, true)], { needsRoot: true });
+  return fix(title, [refresh, order?.steps ?? updating(at, true)], { needsRoot: true, keepsData: true });
 }
 
 function imageFix(at: EndpointView, container: Container, from: Version, release: string): Action {
@@ -91,16 +91,34 @@ function imageFix(at: EndpointView, container: Container, from: Version, release
   const order = inOrder(at, declared ? recreating : updating);
   if (!declared?.image) {
     const title = sentences(`Update to ${image}`, order?.title ?? null, wayBack);
-    return order ? fix(title, order.steps) : fix(title, [], { runbook, ...serverOption(at) });
+    return order ? fix(title, order.steps, { keepsData: true }) : fix(title, [], { runbook, ...serverOption(at) });
   }
-  const written = releaseOfImage(declared.image.value);
-  const isEdited = written !== null && !isBefore(written.number, release);
-  const action = isEdited
-    ? fix(`Create its container again: ${declared.place.file} has ${declared.image.value}`, order?.steps)
-    : tagFix(declared, release, from, order?.steps ?? null);
-  return order
-    ? { ...action, title: sentences(action.title, order.title) }
-    : { ...action, runbook: 'recreate-container', ...serverOption(at) };
+  if (order) return groupFix(order, `Change the image to ${image}`, wayBack);
+  const action = needsEdit(declared, release)
+    ? tagFix(declared, release, from)
+    : fix(`Create its container again: ${declared.place.file} has ${declared.image.value}`);
+  return { ...action, runbook: 'recreate-container', ...serverOption(at) };
+}
+
+function needsEdit({ image }: ProgramView, release: string): boolean {
+  const written = releaseOfImage(image?.value ?? '');
+  return written === null || isBefore(written.number, release);
+}
+
+/** Each server of the group gets its own line changed. Several may share one. */
+function groupFix(order: NonNullable<ReturnType<typeof inOrder>>, title: string, wayBack: string | null): Action {
+  const changes = order.servers.flatMap((each) => {
+    const [declared, waiting] = [declaredStart(each), waitingFor(each)];
+    if (!declared?.image || !waiting?.fixedIn || !needsEdit(declared, waiting.fixedIn)) return [];
+    return tagFix(declared, waiting.fixedIn, waiting.build);
+  });
+  const distinct = [...new Map(changes.map((each) => [JSON.stringify(each.steps), each])).values()];
+  const edits = distinct.flatMap((each) => each.edits ?? []);
+  return fix(
+    sentences(changes.length > 0 ? title : 'Apply the new image', order.title, wayBack),
+    [...distinct.flatMap(({ steps }) => steps), ...order.steps],
+    { keepsData: true, ...(edits.length > 0 && { edits }) },
+  );
 }
 
 /** Changes the line of a service's image. */
@@ -129,29 +147,52 @@ function backUp(at: EndpointView): Step {
 const serverOption = ({ target, subject }: EndpointView): Pick<Action, 'given'> =>
   distinctServers(target.endpoints).length > 1 ? { given: { server: subject } } : {};
 
+/** The primary with replicas that this server is, copies or watches. */
+function primaryOfGroup(at: EndpointView, servers: readonly EndpointView[]): EndpointView | undefined {
+  if (roleOf(at) === 'primary') return hasReplicas(at) ? at : undefined;
+  const primaries = servers.filter((each) => roleOf(each) === 'primary' && hasReplicas(each));
+  if (isSentinel(at)) return primaries.length === 1 ? primaries[0] : undefined;
+  return primaries.find((each) => sharesHistory(at, each));
+}
+
 /**
- * For a primary with replicas: they come first, because an older replica may not read what a newer primary sends.
- * Where clients follow a failover, the primary then restarts as a replica. Null for any other server.
+ * The same steps for each server of a group. Replicas come first, because an older replica may not read what a newer
+ * primary sends. Where clients follow a failover, the primary then restarts as a replica. Null for a server that needs
+ * no order.
  */
 function inOrder(at: EndpointView, update: (server: EndpointView, isLast: boolean) => Step) {
-  if (roleOf(at) !== 'primary' || !hasReplicas(at)) return null;
-  const replicas = distinctServers(byLastingNames(at.target)).filter(
-    (each) => roleOf(each) === 'replica' && sharesHistory(each, at),
-  );
+  const all = distinctServers(byLastingNames(at.target));
+  const primary = primaryOfGroup(at, all);
+  if (primary === undefined) return null;
   const kind = waitingFor(at)?.build.kind;
-  const here = replicas.filter((each) => waitingFor(each)?.build.kind === kind);
+  const waitsHere = (each: EndpointView) => waitingFor(each)?.build.kind === kind;
+  const replicas = all.filter((each) => roleOf(each) === 'replica' && sharesHistory(each, primary));
+  // No runbook gives a Sentinel another image.
+  const sentinels = all.filter(
+    (each) => kind === 'package' && isSentinel(each) && primaryOfGroup(each, all)?.subject === primary.subject,
+  );
+  const servers = [...replicas, primary, ...sentinels].filter(waitsHere);
+  const hasPrimary = servers.includes(primary);
+  if (!hasPrimary && servers.length < 2) return null;
   const isElsewhere = replicas.length === 0 || replicas.some((each) => waitingFor(each)?.build.kind === 'bare');
-  const isCluster = at.info('cluster_enabled') === '1';
+  const isCluster = primary.info('cluster_enabled') === '1';
   // The supervisor of a local stack fails over by itself.
-  const isFollowed = runnerOf(at).kind !== 'stack' && (isCluster || (isWatched(at) === true && !at.isEntry));
+  const isFollowed =
+    runnerOf(primary).kind !== 'stack' && (isCluster || (isWatched(primary) === true && !primary.isEntry));
   const to = isCluster ? replicas.slice(0, 1).flatMap(({ subject }) => ['--set', `to=${subject}`]) : [];
-  const first = `Do the replicas first${isElsewhere ? ', each on its own machine' : ''}`;
+  const steps = servers.flatMap((each) => [
+    ...(each === primary && isFollowed ? [runbookStep(primary, ['promote-replica', ...to], false)] : []),
+    update(each, each === servers.at(-1)),
+  ]);
+  const first =
+    (isElsewhere || replicas.some(waitsHere)) &&
+    `Do the replicas first${isElsewhere ? ', each on its own machine' : ''}`;
+  const withFailover = first ? `${first}, and then fail over` : 'Fail over first';
+  const ofPrimary = isFollowed ? withFailover : first;
   return {
-    title: isFollowed ? `${first}, and then fail over` : first,
-    steps: [
-      ...here.map((each) => update(each, false)),
-      ...(isFollowed ? [runbookStep(at, ['promote-replica', ...to], false)] : []),
-      update(at, true),
-    ],
+    title: hasPrimary ? ofPrimary : 'Do one server at a time',
+    servers,
+    // After a failure, the next step would stop a second server.
+    steps: steps.map((step): Step => (step.do === 'run' && step !== steps.at(-1) ? { ...step, isNeeded: true } : step)),
   };
 }

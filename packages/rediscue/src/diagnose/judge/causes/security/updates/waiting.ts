@@ -34,8 +34,9 @@ export function waitingFor(at: EndpointView): Waiting | null {
   const isStale = running !== installed;
   if (flaws.length === 0) {
     if (update?.isSecurity) return { build, flaws, fixedIn: update.version, next: 'install' };
-    // The table says that the version in memory is as good, or else nobody does.
-    return isStale && !build.isKnown ? { build, flaws, fixedIn: installed, next: 'restart' } : null;
+    // Only the table can say that the version in memory is as good.
+    const isAsGood = build.isKnown && build.flaws.length === 0;
+    return isStale && !isAsGood ? { build, flaws, fixedIn: installed, next: 'restart' } : null;
   }
   const patches = build.flaws.flatMap((flaw) => packageFix(flaw, product, own, running ?? installed) ?? []);
   const isPlain = isPlainRelease(own, running ?? installed);
