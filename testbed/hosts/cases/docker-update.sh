@@ -41,7 +41,7 @@ on_first_screen() { dev "$diagnose"; says CVE- || wrong "without a password, the
 has_copy() { [ -n "$(find .rediscue -name '*.rdb')" ] || wrong "no copy is kept"; }
 # lasts COMMAND: it restarts the server.
 lasts() {
-  [ "$(version)" != "$from" ] || wrong "$from still runs"
+  [[ $(version) == ?* && $(version) != "$from" ]] || wrong "no newer version runs"
   is_updated "after the steps"
   eval "$1" && within 30 on_primary ping || wrong "the new version doesn't restart"
   is_updated "after a restart"
@@ -70,7 +70,8 @@ row_alone_failed_pull() { alone -v data:/data; without_image; has_copy; lasts 'd
 row_alone_without_volume() { alone; on_first_screen; follow_finding; has_copy; lasts 'docker restart cache'; }
 
 row_sentinels() {
-  local name password=kq83hvTz01mmXa7p sentinels=s1:26379,s2:26379,s3:26379
+  password=kq83hvTz01mmXa7p
+  local name sentinels=s1:26379,s2:26379,s3:26379
   local server="redis-server --requirepass $password --masterauth $password --repl-diskless-sync-delay 0"
   for name in s1 s2 s3; do
     printf 'sentinel %s\n' {resolve,announce}-hostnames\ yes "announce-ip $name" 'monitor shop one 6379 2' \
@@ -108,11 +109,12 @@ END
   primary() { sentinel get-master-addr-by-name | head -n 1; }
   on_primary() { docker exec -e REDISCLI_AUTH=$password "shop-$(primary)-1" redis-cli "$@"; }
   docker compose up -d && within 40 has_group && app_writes && from=$(version) || broken "no group"
-  local since=$(date +%s) order
-  follow_finding
-  order=$(docker events --since "$since" --until 0s -f event=start -f label=com.docker.compose.service \
-    --format '{{.Actor.Attributes.name}}' | grep -oP '^shop-\K(one|two)(?=-1$)' | xargs)
-  [ "$order" = 'two one' ] || wrong "the restarts were: $order"
+  read_finding
+  # The details name each line to change. A block ends with its commands.
+  sed -nE '/rediscue run/q; s/.*In compose.yaml, line ([0-9]+), change `(.*)` to `(.*)`.*/\1s|\2|\3|/p' $out >/tmp/edits
+  sed -i -f /tmp/edits compose.yaml && paste_fix || wrong "a printed step fails"
+  started_at() { docker inspect -f '{{.State.StartedAt}}' "shop-$1-1"; }
+  [[ $(started_at two) < $(started_at one) ]] || wrong "the primary was restarted first"
   [ "$(primary)" = two ] || wrong "there was no failover"
   lasts 'docker compose restart one'
 }

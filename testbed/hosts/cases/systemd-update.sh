@@ -32,7 +32,8 @@ runs_new() { [[ $(installed) == "$new" && $(readlink "/proc/$(pid "$@")/exe") !=
 lasts() {
   runs_new || wrong "the old program still runs"
   is_updated "after the steps"
-  replies OK save && restart_unit || wrong "the new version doesn't restart"
+  # Without save points, this restart of ours would lose the last writes.
+  replies OK config set save '3600 1' && restart_unit || wrong "the new version doesn't restart"
   is_updated "after a restart"
   ! has_finding security/update-waiting && ! has_finding security/end-of-life || wrong "the patched package is reported"
 }
@@ -90,15 +91,15 @@ row_mishaps() {
 
   # Ctrl-C reaches the whole group of processes, while dpkg works.
   echo 'DPkg::Options:: "--pre-invoke=touch /tmp/installing; sleep 2";' >/etc/apt/apt.conf.d/slow
-  set -m; SUDO_UID=$(id -u dev) SUDO_GID=$(id -g dev) rediscue run update-redis --yes &
+  set -m; SUDO_UID=$(id -u dev) SUDO_GID=$(id -g dev) rediscue run update-redis --yes &>/tmp/interrupted &
   run=$!; set +m
   within 60 test -e /tmp/installing || wrong "nothing is installed"
-  kill -INT -- -$run; wait $run
+  kill -INT -- -$run; wait $run; cat /tmp/interrupted
   rm /etc/apt/apt.conf.d/slow
   [ -z "$(dpkg --audit)" ] || wrong "Ctrl-C leaves a half-installed package"
   [ "$(pid)" = "$first" ] || wrong "the server restarts after Ctrl-C"
-  follow_finding
-  dev 'sudo rediscue undo --yes'
+  dev "$(grep -oE '(sudo )?rediscue run resume \S+' /tmp/interrupted) --yes" ||
+    dev "$(grep -om 1 'sudo rediscue run resume .*' $out)" || wrong "the printed way on fails"
   lasts
 }
 row_undo() {

@@ -86,7 +86,7 @@ async function ofPackage(at: EndpointView, own: PackageFact, situation: Situatio
       ...(install && !isRoot() ? [`Only root may install a package. ${againWithSudo}`] : []),
       ...updateNotes(at, upstreamOf(to ?? installed)),
     ],
-    caveats: install ? ['Any other server of this package keeps the old version until you restart it.'] : [],
+    caveats: install ? ['Other servers of this package get a new version only when you restart them.'] : [],
   };
 }
 

@@ -46,10 +46,12 @@ export const installPackage = defineOperation('install-package', Input, {
   observe: async (input, tools) => ({ is: (await isInstalled(input, tools)) ? 'after' : 'before' }),
   isRepeatable: true,
   save: async ({ server, needsCopy }, tools) => {
-    if (!isRoot()) throw runErrors.notPossible({ why: 'only root may install a package', instead: againWithSudo });
+    requireRoot();
     return { copy: needsCopy ? await copyOf(server, tools) : null };
   },
   do: async (input, tools, { copy }) => {
+    // A resumed run doesn't save again.
+    requireRoot();
     const { manager, names, to } = input;
     const packages = names.map((name) => (manager === 'apt' ? `${name}=${to}` : `${name}-${to}`));
     const install = manager === 'apt' ? ['apt-get', 'install', '--only-upgrade', '--no-remove'] : ['dnf', 'upgrade'];
@@ -71,8 +73,12 @@ export const installPackage = defineOperation('install-package', Input, {
     if (copy !== null) letExpire(join(tools.project, copy, '..'));
     return null;
   },
-  undo: async ({ names, to }) => `${names.join(', ')} stays at ${to}`,
+  undo: async () => 'the update stays installed',
 });
+
+function requireRoot(): void {
+  if (!isRoot()) throw runErrors.notPossible({ why: 'only root may install a package', instead: againWithSudo });
+}
 
 const refresh = {
   apt: 'If the package lists are old, refresh them, and run this again: sudo apt-get update',

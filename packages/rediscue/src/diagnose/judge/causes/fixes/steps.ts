@@ -16,6 +16,7 @@ import {
 import { proxyAt } from '../live/proxy.ts';
 import { hostOf, isSocket, portOf } from '../live/reach.ts';
 import { twinsOf } from '../live/topology.ts';
+import { isFileOf } from '../network/unapplied-port.ts';
 import { withSharedRestarts } from './shared-units.ts';
 
 export type { Action, Edit, Step };
@@ -269,7 +270,10 @@ export function declaredStart(at: EndpointView): ProgramView | null {
   const { programs } = at.target.project;
   const subjects = at.target.consumers.flatMap(({ server }) => server?.program ?? []);
   const service = serverContainer(at)?.service;
+  const running = runningContainer(at);
   const found =
+    // In a group, the app names only one of the servers, or a Sentinel.
+    programs.find((each) => each.server && running && isFileOf(each, running)) ??
     programs.find(({ subject }) => subjects.includes(subject)) ??
     programs.find(({ name, kind }) => kind === 'redis' && name === service);
   return found === undefined || isOtherServer(at, found) ? null : found;
