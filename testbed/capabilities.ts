@@ -98,6 +98,10 @@ export const capabilities = {
       works('unshare', '--mount', '--net', '--pid', '--fork', 'true'),
     how: 'run as root with sshd (Debian: apt-get install openssh-server zsh busybox-static iproute2)',
   },
+  lsof: {
+    has: () => ['lsof', 'ps'].every(isInstalled),
+    how: 'install lsof and ps (Debian: apt-get install lsof procps)',
+  },
   jq: { has: () => works('jq', '--version'), how: 'install jq (Debian: apt-get install jq)' },
   systemd: { has: () => works('systemd-analyze', '--version'), how: 'install systemd' },
   busybox: {

@@ -9,7 +9,9 @@ export interface BoxOfDouble {
   labels?: Record<string, string>;
   network?: string;
   aliases?: string[];
-  /** Its published port on loopback. */
+  /** Its address in that network. */
+  ownAddress?: string;
+  /** Its published port on loopback. In the network `host`, it publishes none. */
   port: number;
   /** The address on which it claims to publish that. */
   address?: string;
@@ -29,11 +31,14 @@ parentPort?.on('message', (order: Order) => {
 });
 
 const described = (boxes: readonly BoxOfDouble[]) =>
-  boxes.map(({ name, labels = {}, network = 'bridge', aliases = [], port, address = '127.0.0.1', pid }, index) => {
+  boxes.map(({ name, labels = {}, network = 'bridge', aliases = [], port, address = '127.0.0.1', ...box }, index) => {
+    const { pid, ownAddress = '' } = box;
+    const isOnHost = network === 'host';
+    const bindings = isOnHost ? {} : { '6379/tcp': [{ HostIp: address, HostPort: String(port) }] };
     const Id = String(index + 1)
       .repeat(64)
       .slice(0, 64);
-    const Networks = { [network]: { IPAddress: '', Aliases: aliases } };
+    const Networks = { [network]: { IPAddress: ownAddress, Aliases: aliases } };
     const since = '2026-12-01T08:00:00Z';
     return {
       short: {
@@ -42,7 +47,7 @@ const described = (boxes: readonly BoxOfDouble[]) =>
         Image: 'redis:7.2',
         Command: 'docker-entrypoint.sh redis-server',
         State: 'running',
-        Ports: [{ IP: address, PrivatePort: 6379, PublicPort: port, Type: 'tcp' }],
+        Ports: isOnHost ? [] : [{ IP: address, PrivatePort: 6379, PublicPort: port, Type: 'tcp' }],
         Labels: labels,
         NetworkSettings: { Networks },
       },
@@ -64,9 +69,10 @@ const described = (boxes: readonly BoxOfDouble[]) =>
         HostConfig: {
           RestartPolicy: { Name: 'unless-stopped' },
           Memory: 0,
-          PortBindings: { '6379/tcp': [{ HostIp: address, HostPort: String(port) }] },
+          PortBindings: bindings,
+          ...(isOnHost && { NetworkMode: 'host' }),
         },
-        NetworkSettings: { Ports: { '6379/tcp': [{ HostIp: address, HostPort: String(port) }] }, Networks },
+        NetworkSettings: { Ports: bindings, Networks },
         Mounts: [],
       },
     };

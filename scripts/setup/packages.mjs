@@ -84,6 +84,7 @@ export function installTestPackages() {
     setpriv: 'util-linux',
     initdb: 'postgresql',
     busybox: 'busybox-static',
+    lsof: 'lsof',
     'systemd-analyze': 'systemd',
     podman: 'podman',
     'docker-compose': 'docker-compose',

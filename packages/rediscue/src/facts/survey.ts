@@ -16,6 +16,10 @@ export const RunningServer = z.object({
   mode: z.enum(['server', 'sentinel', 'cluster']),
   isOfProject: z.boolean().meta({ description: 'By its compose labels, its mounts or its working folder.' }),
   isInApp: z.boolean().meta({ description: 'It shares its container with an app of the project.' }),
+  hasHostNetwork: z
+    .literal(true)
+    .optional()
+    .meta({ description: "Its container uses the network of the engine's host." }),
   identity: z.object({ pid: z.number().nullable(), container: z.string().nullable() }),
   listeners: z.array(Listener).meta({ description: 'Where this machine reaches it, or would if it ran.' }),
   port: z.number().nullable().meta({ description: 'The port that the server itself opens. Null: none, or unknown.' }),

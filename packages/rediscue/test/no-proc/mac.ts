@@ -87,6 +87,39 @@ process.execPath = ${JSON.stringify(node)};`,
     writeFileSync(join(this.homebrew, 'etc/redis.conf'), conf);
   }
 
+  /**
+   * Gives it `ps` and `lsof`: those of Linux, each with a /proc of its own. As on a Mac, `-E` shows the variables, `comm`
+   * is a whole path, and the ends of a pipe name each other.
+   */
+  installTools(): void {
+    const [bash, unshare, ps, lsof] = ['bash', 'unshare', 'ps', 'lsof'].map((name) => pathOf(this.#world, name));
+    const scripts = {
+      ps: `if [[ $* == *comm=* ]]; then read -rd '' word </proc/\${!#}/cmdline; echo "$word"; exit; fi
+exec ${ps} "\${@/#-Eww/eww}"`,
+      lsof: `${lsof} "$@" | while IFS= read -r line; do
+  case $line in p*) pid=\${line#p} ;; f*) fd=\${line#f} ;; esac
+  [[ " $* " == *' -d 0 '* ]] && fd=0
+  if [[ $line != npipe ]]; then echo "$line"; continue; fi
+  pipe=$(/usr/bin/stat -Lc %i /proc/$pid/fd/$fd 2>/dev/null)
+  [[ "$* " == *'-F d '* ]] && echo "d0x$pipe$((fd > 0))"
+  echo "n->0x$pipe$((fd == 0))"
+done`,
+    };
+    for (const [name, script] of Object.entries(scripts)) {
+      const path = join(this.#world.folder, 'bin', name);
+      writeFileSync(`${path}.bash`, script);
+      writeFileSync(path, `#!/bin/sh\nexec ${unshare} --mount-proc ${bash} ${path}.bash "$@"\n`, { mode: 0o755 });
+    }
+  }
+
+  /** Changes its network, with the arguments of `ip`. */
+  async ip(...commands: string[]): Promise<void> {
+    for (const command of commands) {
+      const { status, stderr } = await this.run([pathOf(this.#world, 'ip'), ...command.split(' ')]);
+      if (status !== 0) throw new Error(`ip ${command}: ${stderr}`);
+    }
+  }
+
   /** Runs any program there, by its path or its name on that PATH. */
   run(command: readonly string[], { folder = this.#world.folder, ...options }: RunOptions = {}): Promise<Run> {
     return rediscue(this.#world, [], {

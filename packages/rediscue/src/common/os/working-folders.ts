@@ -59,7 +59,7 @@ export function parseLsof(text: string): Program[] {
 const escapes: Record<string, string> = { b: '\b', f: '\f', n: '\n', r: '\r', t: '\t', '\\': '\\' };
 
 /** lsof writes each byte beyond ASCII as `\xc3`. */
-function unescaped(text: string): string {
+export function unescaped(text: string): string {
   const bytes = text.replace(/\\(?:x([\da-f]{2})|([bfnrt\\]))/g, (_, hex: string | undefined, letter: string) =>
     hex === undefined ? (escapes[letter] ?? '') : String.fromCharCode(Number.parseInt(hex, 16)),
   );

@@ -1,6 +1,6 @@
 // A probe from the wrong place shows nothing about the app: from a laptop for a private address, or as the person's own
 // user for a service's socket.
-import { BlockList, isIPv6 } from 'node:net';
+import { isInNetworks } from '../../../common/subnets.ts';
 import type { CheckedFrom, HostingPlace } from '../../../facts/checked-from.ts';
 import { serverKind } from '../../../facts/server-kind.ts';
 import type { LoggedError } from '../causes/app/error-kinds.ts';
@@ -10,6 +10,7 @@ import { instanceOf, isPrivate } from '../causes/cloud/cloud.ts';
 import { type Action, fix } from '../causes/fixes/index.ts';
 import { connectFailure } from '../causes/live/index.ts';
 import { closedToCaller } from '../causes/network/closed-socket.ts';
+import { allowLocalNetwork, mayLackPermission } from '../causes/network/local-network.ts';
 import { isUntrusted, ownHandshake } from '../causes/tls/certificate.ts';
 import { isOfHeroku } from '../causes/tls/skip-check.ts';
 import type { EndpointView, TargetView } from '../causes/view.ts';
@@ -51,14 +52,6 @@ const runThere = (platform: HostingPlace | undefined): Action =>
       ? `Check it through the cluster: add \`--context\` or \`--namespace\`, or run this in a pod. ${orLog}`
       : `Run this where your app runs, or give it the address of a tunnel into that network. ${orLog}`,
   );
-
-function isInNetworks(address: string, networks: readonly string[]): boolean {
-  const familyOf = (each: string) => (isIPv6(each) ? 'ipv6' : 'ipv4');
-  const own = new BlockList();
-  for (const [start = '', bits] of networks.map((each) => each.split('/')))
-    own.addSubnet(start, Number(bits), familyOf(start));
-  return own.check(address, familyOf(address));
-}
 
 function privateName(at: EndpointView, { inside }: CheckedFrom): Reason | null {
   const resolve = at.get('resolve');
@@ -128,6 +121,20 @@ function ownHandshakeOnly(at: EndpointView): Reason | null {
   };
 }
 
+/** An app of this Mac has a connection to the address for which we get "no route". */
+function ownRouteOnly(at: EndpointView): Reason | null {
+  const { target } = at;
+  if (!mayLackPermission(at) || isLogged(target)) return null;
+  const app = linkedApps(target.project).find(({ seen }) => seen.runner === 'process' && isConnectedAt(seen, target));
+  if (app === undefined) return null;
+  return {
+    codes: ofNetwork,
+    seen: `Rediscue gets "no route" for ${at.subject}.`,
+    why: `${app.name} is connected to it, so your terminal may lack macOS's Local Network permission`,
+    next: allowLocalNetwork(),
+  };
+}
+
 function reasonAt(at: EndpointView, from: CheckedFrom): Reason | null {
   const resolve = at.get('resolve');
   // The probe has taken the app's own way.
@@ -159,7 +166,7 @@ const isKnownToCloud = (target: TargetView): boolean =>
 export function wrongPlaceOf(target: TargetView): WrongPlace | null {
   const { checkedFrom } = target.machine;
   if (checkedFrom === undefined) return null;
-  const [own] = target.entries.flatMap((at) => ownHandshakeOnly(at) ?? []);
+  const [own] = target.entries.flatMap((at) => ownHandshakeOnly(at) ?? ownRouteOnly(at) ?? []);
   if (own) return { kind: 'wrong-place', ...own };
   const [first, ...others] = target.entries.map((at) => reasonAt(at, checkedFrom));
   if (!first || others.includes(null) || isUsedHere(target) || isLogged(target) || isKnownToCloud(target)) return null;

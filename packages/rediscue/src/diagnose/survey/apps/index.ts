@@ -6,7 +6,7 @@ import { Candidates } from '../../sources/probes/running/find.ts';
 import { thisSystem } from '../../sources/probes/running/system.ts';
 import { engineLimit, enginesFor } from '../../sources/probes/runtime/engines.ts';
 import { serviceContainers } from '../../sources/probes/runtime/service-logs.ts';
-import { connectedProcesses, socketClients } from '../../sources/probes/services/connections.ts';
+import { connectedProcesses } from '../../sources/probes/services/connections.ts';
 import { hasSystemd } from '../../sources/probes/systemd/units.ts';
 import type { Survey } from '../index.ts';
 import { projectFolder } from '../project-folder.ts';
@@ -92,7 +92,7 @@ async function processesOfMachine(
 ): Promise<Candidates> {
   const candidates = new Candidates(options.project, thisSystem(signal));
   const servers = (await survey.servers()).map(({ fact }) => fact);
-  const connected = connectedProcesses(servers, await socketClients(servers, signal));
+  const connected = await connectedProcesses(servers, signal);
   await candidates.find(
     undefined,
     (folder, pid) => isReachable(folder) && (connected.has(pid) || projectFolder(folder).isProject),

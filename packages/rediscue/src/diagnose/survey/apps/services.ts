@@ -6,7 +6,7 @@ import { otherUsersServices } from '../../../facts/subjects.ts';
 import type { Clues } from '../../sources/files/by-value/settings.ts';
 import { mayComplain, ownOutput } from '../../sources/probes/app/service-journals.ts';
 import { skippedMount } from '../../sources/probes/host/mounts.ts';
-import { connectedProcesses, socketClients } from '../../sources/probes/services/connections.ts';
+import { connectedProcesses } from '../../sources/probes/services/connections.ts';
 import { listServices, namesOf, type Service } from '../../sources/probes/services/list.ts';
 import { type Local, LocalFiles } from '../../sources/probes/services/local-files.ts';
 import { complainingLogs } from '../../sources/probes/services/log-files.ts';
@@ -49,7 +49,7 @@ export async function searchServices(
   // A failure is thrown where the journal is awaited.
   journal.catch(() => undefined);
   const [all, servers] = [await listServices(files, signal), (await surveyed).map(({ fact }) => fact)];
-  const connected = connectedProcesses(servers, await socketClients(servers, signal));
+  const connected = await connectedProcesses(servers, signal);
   const clues: Clues = {
     ...{ logged: [], hosts: [] },
     ports: servers.flatMap(({ listeners }) => listeners.map(({ port }) => port)),

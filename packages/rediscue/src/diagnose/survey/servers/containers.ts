@@ -134,6 +134,7 @@ function serverIn(
   const fact: RunningServer = {
     ...unknownServer(),
     ...{ runner: 'container', name: entry.name, state: stateOfEntry(entry), mode, port, listeners, ...known },
+    ...(networkMode === 'host' && { hasHostNetwork: true }),
     identity: { pid: null, container: entry.id },
     socket: title?.socket ?? setting('unixsocket') ?? null,
     names: namesOf(inspected).filter((name) => name !== entry.id.slice(0, 12)),

@@ -285,6 +285,7 @@ export const networkRows = rowsOf('connection', [
       'The machine, container or pod is gone, or has a new address.',
       "The address is private, and the app isn't in that network or VPN.",
       'A firewall rejects the connection, or the address is IPv6 and the network has only IPv4.',
+      'On a Mac, the app or its terminal may lack the Local Network permission.',
     ],
     hints: [privateEndpoint],
     check: checks.path,

@@ -16,6 +16,7 @@ import {
 } from '../live/index.ts';
 import { learnedFrom, primaryAt, replicaAt } from '../topology-examples.ts';
 import { hiddenSocket } from './hidden-socket.ts';
+import { inOtherHostNetwork } from './host-network.ts';
 import { didYouMean, otherProjectsServer } from './other-ports.ts';
 import { addService, hasRunningContainer, useOwnServer } from './own-server.ts';
 
@@ -125,6 +126,15 @@ export default defineCause({
       port === null
         ? `No server uses the socket ${at.subject}${failure === 'no-socket' ? ': that file does not exist' : ''}.`
         : `${isOfSentinel(at) ? 'No Sentinel' : 'Nothing'} is running on ${at.subject}${seenFrom(at, 'connect')}.`;
+    const apart = inOtherHostNetwork(at);
+    if (apart)
+      return {
+        ...hurt(at, 'critical'),
+        summary: `Nothing answers on ${at.subject}. ${apart.summary}`,
+        why: `nothing answers on ${at.subject}`,
+        evidence: ['connect', 'survey'],
+        remedies: apart.remedies,
+      };
     const shared = at.get('socket')?.shared;
     const question = isOfSentinel(at) ? null : didYouMean(at);
     const others = isOfSentinel(at) || question ? null : otherProjectsServer(at);

@@ -20,6 +20,8 @@ export function useOwnServer(at: EndpointView): Action | null {
   const has = `This project has its Redis in ${name}`;
   if (seen?.isInApp) return fix(`${has}. Run your app there too`);
   const start = service && seen?.state !== 'running' ? composeUp(service, engine(at)) : [];
+  if (other === port && seen?.state === 'running')
+    return fix(`${has}, which runs. See that it listens on this address`);
   if (other === port) return fix(`${has}. Start it, and see that it listens on this address`, start);
   const isRandom =
     listener?.isRandom ||

@@ -1,17 +1,16 @@
 import { createConnection } from 'node:net';
 import { homedir } from 'node:os';
 import { dirname, isAbsolute, relative, resolve } from 'node:path';
-import { argumentsOf, linkOf, procPath } from '../../../../common/os/proc.ts';
 import type { FactData } from '../../../../facts/index.ts';
 import { Connection, ConnectionLost, RedisError, text } from '../../../../redis/index.ts';
 import { realFolder } from '../../../../redis/target/compose-origin.ts';
 import type { ProbeContext } from '../context.ts';
-import { readServerArguments } from '../host/arguments.ts';
 import type { CandidateConf } from '../host/find-conf.ts';
 import { sharedState } from '../host/shared-state.ts';
 import type { HostProbe } from '../interface.ts';
 import { publishedPorts } from '../runtime/index.ts';
 import type { InspectedContainer } from '../runtime/inspect.ts';
+import { type ListeningPort, serversBeside } from './host-servers.ts';
 
 type Candidate = FactData<'elsewhere'>['candidates'][number];
 
@@ -29,14 +28,12 @@ export const probeElsewhere: HostProbe = async (endpoint, target, reached, conte
     .get('connect', endpoint.subject, name)
     ?.attempts.every(({ state }) => state === 'refused' || state === 'reset');
   const isOther = context.get('speak', endpoint.subject, name)?.state === 'other';
-  const listeners = context.get('listeners', endpoint.subject, name);
-  if ((!wasRefused && !isOther) || listeners === undefined) return;
+  const onHost = wasRefused || isOther ? await serversBeside(endpoint, name, context) : null;
+  if (onHost === null) return;
   const declared = new Set(target.fact.addresses.map(({ port }) => port));
   const published = await publishedPorts(context);
-  const inContainers = published.flatMap(({ port, isOfServer }) => (isOfServer ? { port, pid: null } : []));
-  const servers = [...listeners.servers, ...inContainers, ...publishedInFiles(context)].filter(
-    ({ port, pid }) => !declared.has(port) && !isSentinel(pid),
-  );
+  const inContainers = published.flatMap(({ port, isOfServer }) => (isOfServer ? { port, folder: null } : []));
+  const servers = [...onHost, ...inContainers, ...publishedInFiles(context)].filter(({ port }) => !declared.has(port));
   if (servers.length === 0) return;
   const tick = context.clock.tick();
   const ports = likeliest(servers, endpoint.port, context);
@@ -51,8 +48,8 @@ export const probeElsewhere: HostProbe = async (endpoint, target, reached, conte
   );
   const candidates = asked.flatMap(({ port, answer, container }): Candidate | [] => {
     if (answer === null || answer === 'no answer') return [];
-    const pid = servers.find((server) => server.port === port)?.pid ?? null;
-    const conf = projectConf(port, pid, found, context.options.project);
+    const folder = servers.find((server) => server.port === port)?.folder ?? null;
+    const conf = projectConf(port, folder, found, context.options.project);
     const source = conf?.setting('replicaof') ?? conf?.setting('slaveof');
     return {
       host: endpoint.host,
@@ -84,14 +81,6 @@ const publisherOf = (port: number, { entry, origin }: InspectedContainer): NonNu
   composeProject: origin.project && origin.folder ? { name: origin.project, folder: origin.folder } : null,
 });
 
-interface ListeningPort {
-  port: number;
-  pid: number | null;
-}
-
-const isSentinel = (pid: number | null): boolean =>
-  pid !== null && readServerArguments(argumentsOf(pid)).title?.mode === 'sentinel';
-
 /**
  * Ports of this machine where the project's files publish a server. The container engine holds them, under another
  * program name.
@@ -100,7 +89,7 @@ const publishedInFiles = (context: ProbeContext): ListeningPort[] =>
   context.facts.flatMap(({ probe, subject }) => {
     const program = probe === 'program' ? context.get('program', subject, null) : undefined;
     if (program?.kind !== 'redis' || program.variant !== null) return [];
-    return program.ports.flatMap(({ outside }) => (outside === null ? [] : [{ port: outside, pid: null }]));
+    return program.ports.flatMap(({ outside }) => (outside === null ? [] : [{ port: outside, folder: null }]));
   });
 
 /**
@@ -115,9 +104,8 @@ function likeliest(servers: readonly ListeningPort[], wanted: number, context: P
         ({ subject, target }) => context.get('target', subject, target)?.addresses.map(({ port }) => port) ?? [],
       ),
   );
-  const rank = ({ port, pid }: ListeningPort): number => {
+  const rank = ({ port, folder }: ListeningPort): number => {
     if (declared.has(port)) return 0;
-    const folder = pid === null ? null : linkOf(procPath(pid, 'cwd'));
     return folder !== null && isInProject(`${folder}/.`, context.options.project) ? 1 : 2;
   };
   const ranked = servers.map((server) => ({
@@ -146,11 +134,10 @@ async function ask(port: number, context: ProbeContext): Promise<'open' | 'not-t
 /** The project's redis.conf with this port, unless the server runs in another folder than the file says. */
 function projectConf(
   port: number,
-  pid: number | null,
+  folder: string | null,
   found: readonly CandidateConf[],
   project: string,
 ): CandidateConf['conf'] | null {
-  const folder = pid === null ? null : linkOf(procPath(pid, 'cwd'));
   const own = found.find(({ conf, foundBy }) => {
     if (
       foundBy !== 'project' ||

@@ -15,19 +15,31 @@ const tools = anyPattern(
   /^docker(?:d|-(?:compose|proxy|init|buildx|desktop|credential-.*))?$/,
   /^(?:pytest|unittest|jest|vitest|mocha|rspec|phpunit)$/,
 );
-const ofEditor = /\/\.(?:vscode|cursor)[\w-]*\/|^\/Applications\/|JetBrains|lang(?:uage)?-?server/;
+const ofEditor = /\/\.(?:vscode|cursor)[\w-]*\/|^\/Applications\/.*\.app\/|JetBrains|lang(?:uage)?-?server/;
+const runtimes = /^(?:node|bun|deno|python|ruby|php|java|dotnet)[\d.]*$/i;
+
+/** An interpreter may come with an editor, as Xcode's Python does. What it runs says whose it is. */
+function isOfEditor({ executable, words: [program = '', ...rest] }: Process): boolean {
+  const isBundled = [executable, program].some((path) => ofEditor.test(path));
+  return isBundled && (!runtimes.test(basename(executable)) || rest.some((word) => ofEditor.test(word)));
+}
 
 /** Shells, editors, tunnels, test runners and the programs of Redis are no app, whatever they are connected to. */
-export const isTool = ({ executable, words }: Process): boolean =>
-  [executable, words[0] ?? ''].some(isTextTool) ||
-  [executable, ...words.filter((_, index) => index < 2 || words[index - 1] === '-m')].some(
-    (word) => tools.test(basename(word)) || isBystander(word) || ofEditor.test(word),
+export function isTool(process: Process): boolean {
+  const { executable, words } = process;
+  const program = [executable, words[0] ?? ''];
+  const started = words.filter((_, index) => index === 1 || words[index - 1] === '-m');
+  return (
+    program.some(isTextTool) ||
+    [...program, ...started].some((word) => tools.test(basename(word)) || isBystander(word)) ||
+    started.some((word) => ofEditor.test(word)) ||
+    isOfEditor(process)
   );
+}
 
 export const isRediscue = ({ words }: Process): boolean =>
   words.some((word) => /^rediscue\b|\/rediscue(?:\.mjs)?$|\/rediscue\/(?:dist|src)\//.test(word));
 
-const runtimes = /^(?:node|bun|deno|python|ruby|php|java|dotnet)[\d.]*$/i;
 const servers = /^(?:uvicorn|g?unicorn|hypercorn|daphne|flask|fastapi|puma|rails|next-server)\b/;
 const workers = /^(?:celery|rq|arq|dramatiq|sidekiq)\b/;
 const maxScriptBytes = 1024 * 1024;

@@ -1,4 +1,5 @@
 import { execFile } from 'node:child_process';
+import { existsSync } from 'node:fs';
 import { basename } from 'node:path';
 import { type Address, parseAddress } from '../../../../common/address.ts';
 import {
@@ -12,7 +13,7 @@ import {
   statOf,
   statusOf,
 } from '../../../../common/os/proc.ts';
-import { parseLsof } from '../../../../common/os/working-folders.ts';
+import { parseLsof, unescaped } from '../../../../common/os/working-folders.ts';
 import { plainAddress } from '../../../../common/own-machine.ts';
 import { parseAddress as parseHex, socketsOf } from '../host/sockets.ts';
 
@@ -158,17 +159,61 @@ function queuesOf(queued: string, timer: string, resent: string): NonNullable<So
   return { unread, unacknowledged, resends: unacknowledged > 0 ? Number.parseInt(resent, 16) : 0 };
 }
 
+/** What a program prints. Null if it fails. */
+function outputOf(signal: AbortSignal, program: string, ...words: string[]): Promise<string | null> {
+  const env = { PATH: `${process.env.PATH ?? '/usr/bin'}:/bin:/usr/sbin`, LC_ALL: 'C', TZ: 'UTC' };
+  return new Promise((resolve) => {
+    // `ps` and `lsof` exit silently with 1 if they find nothing.
+    execFile(program, words, { env, signal, timeout: 5000, maxBuffer: 2 ** 26 }, (error, stdout, stderr) =>
+      resolve(error === null || (error.code === 1 && stderr === '') ? stdout : null),
+    );
+  });
+}
+
+const fromLsof = (signal: AbortSignal, ...words: string[]) =>
+  outputOf(signal, 'lsof', '-w', '-n', '-P', '-F', 'pcn', ...words);
+
+/** Of these processes, or of all that this user may see. */
+export async function socketsByLsof(signal: AbortSignal, pids?: readonly number[]): Promise<Socket[] | null> {
+  const only = pids ? ['-a', '-p', pids.join()] : [];
+  const text = await fromLsof(signal, ...only, '-iTCP', '-sTCP:LISTEN,ESTABLISHED,SYN_SENT', '-F', 'T');
+  if (text === null) return null;
+  return text.split(/^p/m).flatMap((block) =>
+    [...block.matchAll(/^n(.*)(\nTST=SYN_SENT)?/gm)].flatMap(([, name = '', isOpening]) => {
+      const [local, peer = null] = name.replace('*', '0.0.0.0').split('->').map(lsofAddress);
+      return local ? { pid: Number.parseInt(block, 10), local, peer, ...(isOpening && { isOpening: true }) } : [];
+    }),
+  );
+}
+
 /** For macOS. Sources: ps(1), and lsof(8), "Output for other programs". */
 export function byTools(signal: AbortSignal): System {
-  const env = { PATH: `${process.env.PATH ?? '/usr/bin'}:/bin:/usr/sbin`, LC_ALL: 'C', TZ: 'UTC' };
-  const output = (program: string, ...words: string[]) =>
-    new Promise<string | null>((resolve) => {
-      // Both exit silently with 1 if they find nothing.
-      execFile(program, words, { env, signal, timeout: 5000, maxBuffer: 2 ** 26 }, (error, stdout, stderr) =>
-        resolve(error === null || (error.code === 1 && stderr === '') ? stdout : null),
-      );
+  const output = (program: string, ...words: string[]) => outputOf(signal, program, ...words);
+  const lsof = (...words: string[]) => fromLsof(signal, ...words);
+  async function filesOf(pid: number) {
+    const text = (await lsof('-a', '-p', `${pid}`, '-d', `1-${maxDescriptors}`, '-F', 'f')) ?? '';
+    return [...text.matchAll(/^f(\d+)\nn(.*)$/gm)].map(([, descriptor = '', name = '']) => ({
+      descriptor,
+      name: unescaped(name),
+    }));
+  }
+  /** Each end of a pipe has an address as its device, and `->` with that of the other end as its name. */
+  async function readersOf(ends: readonly string[]): Promise<number[]> {
+    const text = ends.length === 0 ? '' : ((await lsof('-d', '0', '-F', 'd')) ?? '');
+    return text.split(/^p/m).flatMap((block) => {
+      const [program = '', device] = [/^c(.*)/m.exec(block)?.[1], /^d(.*)/m.exec(block)?.[1]];
+      return isTextTool(program) && ends.includes(`->${device}`) ? Number.parseInt(block, 10) : [];
     });
-  const lsof = (...words: string[]) => output('lsof', '-w', '-n', '-P', '-F', 'pcn', ...words);
+  }
+  /** `ps` joins the words with spaces. On macOS, `comm` is the whole first one. */
+  async function wordsOf(pid: string, command: string): Promise<string[]> {
+    const words = withWholePaths(command.split(' '));
+    const [first = ''] = words;
+    if (words.length === 1 || !first.includes('/') || existsSync(first)) return words;
+    const program = (await output('ps', '-ww', '-o', 'comm=', '-p', pid))?.trim();
+    if (!program || !`${command} `.startsWith(`${program} `)) return words;
+    return [program, ...withWholePaths(command.slice(program.length).split(' ').slice(1))];
+  }
   return {
     async folders(pids) {
       const text = await lsof(...(pids ? ['-a', '-p', pids.join()] : []), '-d', 'cwd');
@@ -179,16 +224,21 @@ export function byTools(signal: AbortSignal): System {
       const text = pids.length === 0 ? '' : await output('ps', '-ww', ...columns, '-p', pids.join());
       if (text === null) return null;
       const rows = [...text.matchAll(/^ *(\d+) +(\d+) +(\d+) +(.+? \d{4}) +(.*)$/gm)];
-      return rows.map(([, pid, parent, uid, started, command = '']) => ({
-        pid: Number(pid),
-        parent: Number(parent),
-        uid: Number(uid),
-        executable: command.split(' ')[0] ?? '',
-        words: command.trimEnd().split(' '),
-        // It has whole seconds, and a file must not seem newer than it is.
-        startedAtMs: Date.parse(`${started} UTC`) + 1000 || null,
-        isElsewhere: false,
-      }));
+      return Promise.all(
+        rows.map(async ([, pid = '', parent, uid, started, command = '']) => {
+          const words = await wordsOf(pid, command.trimEnd());
+          return {
+            pid: Number(pid),
+            parent: Number(parent),
+            uid: Number(uid),
+            executable: words[0] ?? '',
+            words,
+            // It has whole seconds, and a file must not seem newer than it is.
+            startedAtMs: Date.parse(`${started} UTC`) + 1000 || null,
+            isElsewhere: false,
+          };
+        }),
+      );
     },
     async environment({ pid, words }) {
       const text = await output('ps', process.platform === 'darwin' ? '-Eww' : 'eww', '-o', 'command=', '-p', `${pid}`);
@@ -202,23 +252,31 @@ export function byTools(signal: AbortSignal): System {
       const variables = redisVariables(await this.environment(each));
       return Object.values(variables ?? {}).some((value) => /M[-^].M[-^]|\\\d{3}|\?\?/.test(value)) ? null : variables;
     },
-    async sockets(pids) {
-      const text = await lsof('-a', '-p', pids.join(), '-iTCP', '-sTCP:LISTEN,ESTABLISHED,SYN_SENT', '-F', 'T');
-      if (text === null) return null;
-      return text.split(/^p/m).flatMap((block) =>
-        [...block.matchAll(/^n(.*)(\nTST=SYN_SENT)?/gm)].flatMap(([, name = '', isOpening]) => {
-          const [local, peer = null] = name.replace('*', '0.0.0.0').split('->').map(lsofAddress);
-          return local ? { pid: Number.parseInt(block, 10), local, peer, ...(isOpening && { isOpening: true }) } : [];
-        }),
-      );
-    },
+    sockets: (pids) => socketsByLsof(signal, pids),
     async logFiles(pid) {
-      const text = await lsof('-a', '-p', `${pid}`, '-d', `1-${maxDescriptors}`, '-F', 'f');
-      return [...(text ?? '').matchAll(/^f(\d+)\nn(.*)$/gm)].flatMap(([, descriptor = '', file = '']) =>
-        isLog(descriptor, file) ? { file, path: file } : [],
+      const own = await filesOf(pid);
+      const pipes = own.filter(({ descriptor, name }) => ['1', '2'].includes(descriptor) && name.startsWith('->'));
+      const ofReaders = await Promise.all((await readersOf(pipes.map(({ name }) => name))).map(filesOf));
+      return [...own, ...ofReaders.flat()].flatMap(({ descriptor, name }) =>
+        isLog(descriptor, name) ? { file: name, path: name } : [],
       );
     },
   };
+}
+
+const maxWordsInPath = 8;
+
+/** Joins the words that together name a file, such as `/Users/ann/My Projects/app.js`. */
+function withWholePaths(words: readonly string[]): string[] {
+  const whole: string[] = [];
+  for (let at = 0; at < words.length;) {
+    const next = words.slice(at, at + (words[at]?.startsWith('/') ? maxWordsInPath : 1));
+    const paths = next.map((_, index) => next.slice(0, index + 1).join(' '));
+    const last = paths.findLastIndex((path, index) => index === 0 || existsSync(path));
+    whole.push(paths[last] ?? '');
+    at += last + 1;
+  }
+  return whole;
 }
 
 function lsofAddress(text: string): Address | null {

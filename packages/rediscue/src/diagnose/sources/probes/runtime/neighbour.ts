@@ -4,7 +4,7 @@ import { type Endpoint, endpointAt, reachedPort } from '../../../../redis/target
 import type { ProbeContext } from '../context.ts';
 import type { Engine, ListedContainer } from './engine.ts';
 import { enginesFor } from './engines.ts';
-import { findRoute, isAttachedTo } from './route.ts';
+import { findRoute, isAttachedTo, isKeptFrom } from './route.ts';
 import { bindingFits, looksLikeRedis } from './tie.ts';
 
 export interface Neighbour {
@@ -22,7 +22,11 @@ export async function findNeighbour(
   by: Endpoint,
   context: ProbeContext,
 ): Promise<Neighbour | undefined> {
-  if (isOwnMachine(host) || (isIP(host) !== 0 && isAttachedTo(host))) return undefined;
+  if (isOwnMachine(host)) return undefined;
+  // Where `by` needed another way because macOS keeps us from its address, so do its neighbours.
+  const tookOtherWay = by.via !== undefined && by.via.by !== 'container-address';
+  if (isIP(host) !== 0 && isAttachedTo(host) && !(tookOtherWay && (await isKeptFrom(host, port, context))))
+    return undefined;
   const [address, reachedAt] = [by.via?.address ?? by.host, reachedPort(by)];
   const isHere = isOwnMachine(address);
   if (!isHere && (isIP(address) === 0 || !isAttachedTo(address))) return undefined;

@@ -8,6 +8,7 @@ import { isEveryAddress, isOwnMachine } from '../../../../common/own-machine.ts'
 import { isFrom } from '../../../../redis/target/compose-origin.ts';
 import type { DeclaredServer, Endpoint } from '../../../../redis/target/index.ts';
 import type { ProbeContext } from '../context.ts';
+import { open } from '../wire/open.ts';
 import { namesOf } from './container-names.ts';
 import type { Engine } from './engine.ts';
 import { engineLimit, enginesFor } from './engines.ts';
@@ -35,6 +36,7 @@ export type ServerRoute =
 /** Long enough for an engine on a busy machine. Without an engine, the answer is immediate. */
 const engineMs = 2000;
 const lookupMs = 300;
+const noRouteMs = 200;
 
 /**
  * Finds the address of a server whose name exists only in a container network: its container's address if this machine
@@ -83,7 +85,8 @@ export async function findRoute(
   const address = container?.entry.networks.find(
     (network) => network.address !== null && isAttachedTo(network.address),
   )?.address;
-  if (container && address) return { via: { address, port: endpoint.port, by: 'container-address' }, doubt };
+  if (container && address && !(await isKeptFrom(address, endpoint.port, context)))
+    return { via: { address, port: endpoint.port, by: 'container-address' }, doubt };
   const live = container?.entry.published.find(({ containerPort }) => containerPort === endpoint.port);
   if (live && !declared.avoidsPublished)
     return { via: { address: here(live.hostAddress), port: live.hostPort, by: 'published-port' }, doubt };
@@ -98,6 +101,17 @@ export async function findRoute(
   return published === null || declared.avoidsPublished
     ? 'unknown'
     : { via: { address: here(published.address), port: published.port, by: 'published-port', isUnproven: true } };
+}
+
+/**
+ * OrbStack gives a Mac an interface in the containers' network. But macOS answers "no route" at once to a program that
+ * lacks its Local Network permission. That says nothing about the way from one container to another.
+ */
+export async function isKeptFrom(address: string, port: number, context: ProbeContext): Promise<boolean> {
+  if (process.platform !== 'darwin') return false;
+  const { socket, code } = await open({ address, port, path: null }, context.limit(noRouteMs), context.signal);
+  socket?.destroy();
+  return code === 'EHOSTUNREACH';
 }
 
 /** It leads to the address that the app uses, not to loopback, so that `bind` and protected mode apply. */
@@ -172,7 +186,8 @@ async function isKnownHere(host: string): Promise<boolean> {
 }
 
 /**
- * This machine has an interface in the network of the address. It has none for rootless engines and virtual machines.
+ * This machine has an interface in the network of the address. It has none for rootless engines and most virtual
+ * machines.
  */
 export function isAttachedTo(address: string): boolean {
   if (isIP(address) === 0 || address === '::1') return true;

@@ -1,9 +1,9 @@
 // Who is at the other end of a server's connections.
-import { linkOf, namesIn, processIds, procPath } from '../../../../common/os/proc.ts';
+import { hasProc, linkOf, namesIn, processIds, procPath } from '../../../../common/os/proc.ts';
 import { runProgram } from '../../../../common/run-program.ts';
 import type { RunningServer } from '../../../../facts/survey.ts';
 import { socketsOf } from '../host/sockets.ts';
-import { socketsInNetworkOf } from '../running/system.ts';
+import { type Socket, socketsByLsof, socketsInNetworkOf } from '../running/system.ts';
 
 /** A connection to a Unix socket. A server lists all of these with one address, and tells them apart by descriptor. */
 export interface SocketClient {
@@ -41,11 +41,12 @@ export async function socketClients(servers: readonly RunningServer[], signal: A
 }
 
 /** The processes that are connected to one of these servers, or to Redis's usual port. */
-export function connectedProcesses(servers: readonly RunningServer[], clients: readonly SocketClient[]): Set<number> {
+export async function connectedProcesses(servers: readonly RunningServer[], signal: AbortSignal): Promise<Set<number>> {
   const ports = new Set([6379, ...servers.flatMap(({ listeners }) => listeners.map(({ port }) => port))]);
-  const overTcp = (socketsInNetworkOf('self') ?? []).filter(
-    ({ peer, isOpening }) => !isOpening && ports.has(peer?.port ?? 0),
-  );
+  const isClient = ({ peer, isOpening }: Omit<Socket, 'pid'>) => !isOpening && ports.has(peer?.port ?? 0);
+  if (!hasProc()) return new Set((await socketsByLsof(signal))?.filter(isClient).map(({ pid }) => pid));
+  const clients = await socketClients(servers, signal);
+  const overTcp = (socketsInNetworkOf('self') ?? []).filter(isClient);
   const inodes = new Set([...overTcp, ...clients].map(({ inode }) => inode));
   return new Set(
     inodes.size === 0 ? [] : processIds().filter((pid) => [...(socketsOf(pid) ?? [])].some((each) => inodes.has(each))),
