@@ -21,7 +21,7 @@ jobs:
     environment: release
     permissions:
       contents: read
-      id-token: write # signs the provenance
+      id-token: write # npm trusts this workflow instead of a token, and signs the provenance
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
@@ -48,15 +48,11 @@ jobs:
       # A version can be published only once, so a repeated run leaves out what is already there.
       - name: Publish
         run: |
-          registry=$(npm config get registry)
-          npm config set "${registry#https:}:_authToken" "\${NODE_AUTH_TOKEN}"
           for name in @rediscue/client rediscue; do
             if [ -z "$(npm view "$name@${GITHUB_REF_NAME#v}" version 2> /dev/null)" ]; then
               npm publish --workspace "$name" --provenance --access public --ignore-scripts
             fi
           done
-        env:
-          NODE_AUTH_TOKEN: ${{ secrets.NPM_TOKEN }}
 
   bundles:
     needs: packages
