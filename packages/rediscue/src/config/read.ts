@@ -4,6 +4,7 @@ import { errors } from '../common/errors.ts';
 import { withoutEnvironment } from '../common/without-environment.ts';
 import type { FilePlace } from '../facts/index.ts';
 import { expanded, type FileContext, NotExpanded } from './as-written.ts';
+import { faultySpaceIn } from './odd-spaces.ts';
 import { asMeant, firstProblem, shownPath } from './problems.ts';
 import { Settings } from './schema/index.ts';
 
@@ -47,6 +48,18 @@ const startOf = (node: unknown): number | undefined => (isNode(node) ? (node as 
  * `config/wrong-value` or `config/bad-path`. A path whose variable has no value throws the last one when it is read.
  */
 export function readConfig(text: string, file: string, context?: FileContext): Config {
+  // The parser doesn't take a lone CR for the end of a line, as YAML does.
+  const read = (each: string) => checkedConfig(each.replace(/\r(?!\n)/g, '\n'), file, context);
+  try {
+    return read(text);
+  } catch (error) {
+    const odd = text.length > maxLength ? null : faultySpaceIn(text, read);
+    if (odd === null) throw error;
+    throw errors.configNotYaml({ place: { file, line: odd.line }, why: `it has ${odd.name}. Type an ordinary space` });
+  }
+}
+
+function checkedConfig(text: string, file: string, context?: FileContext): Config {
   const { document, lines } = parsed(text, file);
   const at = (path: readonly PropertyKey[]): FilePlace => {
     const { line, col } = lines.linePos(placeAt(document.contents, path));

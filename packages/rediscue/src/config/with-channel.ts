@@ -25,6 +25,10 @@ export function entryText(entry: Entry): string {
  * list can't be changed alone, such as one that comes from an alias.
  */
 export function withChannel(text: string, entry: Entry): string | null {
+  if (/\r(?!\n)/.test(text))
+    return text.includes('\n')
+      ? null
+      : (withChannel(text.replaceAll('\r', '\n'), entry)?.replaceAll('\n', '\r') ?? null);
   const document = parse(text);
   const change = changeIn(text, document.contents, ['watch', 'notify'], entryText(entry));
   if (change === null) return null;
