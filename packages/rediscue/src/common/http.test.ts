@@ -71,7 +71,18 @@ describe.each([
     expect(String((await call(url, { mayFollow: () => true })).body)).toBe('moved');
   });
 
-  test('no redirect leads to another host, or goes on forever', async () => {
+  test('a download may lead to another host, which gets no login', async () => {
+    const other = await serve((request, response) =>
+      response.end(`${request.headers.authorization ?? ''}${request.headers['x-token'] ?? ''}`),
+    );
+    const { url } = await redirectTo(other.url.replace('127.0.0.1', 'localhost'));
+    const options = { mayFollow: () => true, mayLeaveHost: true, headers: { 'x-token': 'secret' } } as const;
+    const { status, body } = await call(url.replace('//', '//me:secret@'), options);
+    expect(status).toBe(200);
+    expect(String(body)).toBe('');
+  });
+
+  test('no other redirect leads to another host, or goes on forever', async () => {
     const other = await serve((_, response) => response.end());
     const away = await redirectTo(other.url.replace('127.0.0.1', 'localhost'));
     const circle = await redirectTo('/again');

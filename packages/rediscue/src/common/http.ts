@@ -15,8 +15,10 @@ export interface HttpRequest {
   maxBytes: number;
   /** A body that breaks off or takes too long is returned as far as it came, instead of an error. */
   keepsPartial?: boolean;
-  /** The login and all headers go along. A redirect to another host is never followed; without this, none is. */
+  /** The login and all headers go along. Without this, no redirect is followed. */
   mayFollow?: (from: URL, to: URL) => boolean;
+  /** For a public download: a redirect may lead to another host, which gets no login and no header. */
+  mayLeaveHost?: true;
   /** For what `fetch` can't do: a unix socket, an agent, own certificates. Nothing is decompressed then. */
   connection?: RequestOptions;
 }
@@ -49,16 +51,18 @@ export async function httpCall(address: string | URL, request: HttpRequest): Pro
   // `fetch` would join two spellings of one name into one value.
   const given = Object.entries(request.headers ?? {}).map(([name, value]) => [name.toLowerCase(), value] as const);
   const headers = { 'user-agent': 'rediscue', ...(authorization && { authorization }), ...Object.fromEntries(given) };
-  const sent = { method, headers, body, signal };
+  let sent: Sent = { method, headers, body, signal };
   let url = withoutLogin(address);
   for (let redirects = 0; ; redirects += 1) {
     const head = await (connection === undefined ? byFetch(url, sent) : byConnection(url, sent, connection));
     const next = redirects < maxRedirects ? redirectOf(head, url) : null;
-    if (next === null || !request.mayFollow?.(url, next)) {
+    const isAway = next?.hostname !== url.hostname;
+    if (next === null || (isAway && !request.mayLeaveHost) || !request.mayFollow?.(url, next)) {
       const { status, headers, chunks } = head;
       return { status, ok: status >= 200 && status < 300, headers, ...(await readBody(chunks, request)) };
     }
     await head.discard();
+    if (isAway) sent = { ...sent, headers: { 'user-agent': 'rediscue' } };
     url = next;
   }
 }
@@ -69,7 +73,7 @@ function redirectOf({ status, headers }: Head, url: URL): URL | null {
   const location = isRedirect(status) ? headers.get('location') : null;
   if (location === null || !URL.canParse(location, url.href)) return null;
   const next = withoutLogin(new URL(location, url));
-  return next.hostname === url.hostname && /^https?:$/.test(next.protocol) ? next : null;
+  return /^https?:$/.test(next.protocol) ? next : null;
 }
 
 /** Reads up to the limit, and closes a stream that has more. */

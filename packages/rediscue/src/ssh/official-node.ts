@@ -38,6 +38,8 @@ export async function downloadNode(
       signal: context.signal,
       timeoutMs,
       maxBytes: 256 * mebibyte,
+      // Mirrors send their downloads to a CDN.
+      mayLeaveHost: true,
       mayFollow: (from, to) => from.protocol === 'http:' || to.protocol === 'https:',
     }).catch((error: unknown) => {
       context.signal.throwIfAborted();
