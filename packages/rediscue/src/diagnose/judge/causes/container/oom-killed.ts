@@ -49,6 +49,22 @@ export default defineCause({
       container.memoryLimitBytes === null
         ? 'although it has no limit of its own'
         : `because it used more than its limit of ${bytes(container.memoryLimitBytes)}`;
+    // Docker also sets the mark if only the process of a snapshot was killed, and clears it at a start.
+    if (
+      container.state === 'running' &&
+      container.finishedAt === null &&
+      container.restartCount === 0 &&
+      !container.pod
+    )
+      return {
+        severity: 'warning',
+        summary:
+          `The kernel killed a process in the container ${container.name} (${at.subject}), ${reason}. ` +
+          'The container kept running, so that may have been a background save.',
+        explainsNothing: true,
+        evidence: 'containers',
+        remedies: fix("Leave room for saves: set `maxmemory` to at most 75 % of the container's memory"),
+      };
     return {
       severity: answersRedis(at) && 'error',
       summary:
@@ -130,6 +146,15 @@ export default defineCause({
         facts: at6379(killed(['--maxmemory', '16mb'])),
         says: 'Its `maxmemory` is 16 MiB.',
         leadsWith: 'The limit has room',
+      },
+      {
+        name: 'it is marked, but has never stopped',
+        facts: at6379({
+          containers: containers(
+            exampleContainer({ oomKilled: true, memoryLimitBytes: limit, startedAt: '2026-11-20T09:58:00.000Z' }),
+          ),
+        }),
+        says: 'The container kept running',
       },
       {
         name: 'the container has no limit of its own',
