@@ -16,7 +16,7 @@ services:
       REDISCLI_AUTH: ${REDIS_PASSWORD:?}
     ports: ["127.0.0.1:6379:6379"]
     volumes:
-      - ./redis:/etc/redis
+      - ./redis:/etc/redis:z
       - redis-data:/data
     networks: [backend]
     deploy:
@@ -41,8 +41,8 @@ services:
     image: prom/prometheus:v3.7.3
     restart: unless-stopped
     volumes:
-      - ./monitoring/prometheus.yml:/etc/prometheus/prometheus.yml:ro
-      - ./monitoring/rules:/etc/prometheus/rules:ro
+      - ./monitoring/prometheus.yml:/etc/prometheus/prometheus.yml:ro,z
+      - ./monitoring/rules:/etc/prometheus/rules:ro,z
       - prometheus-data:/prometheus
     networks: [backend]
 
@@ -50,7 +50,7 @@ services:
     image: prom/alertmanager:v0.28.1
     restart: unless-stopped
     volumes:
-      - ./monitoring/alertmanager.yml:/etc/alertmanager/alertmanager.yml:ro
+      - ./monitoring/alertmanager.yml:/etc/alertmanager/alertmanager.yml:ro,z
     networks: [backend]
 
   grafana:
@@ -60,8 +60,8 @@ services:
       GF_SECURITY_ADMIN_PASSWORD: ${GRAFANA_PASSWORD:?}
     ports: ["127.0.0.1:3000:3000"]
     volumes:
-      - ./monitoring/provisioning:/etc/grafana/provisioning:ro
-      - ./monitoring/dashboards:/var/lib/grafana/dashboards:ro
+      - ./monitoring/provisioning:/etc/grafana/provisioning:ro,z
+      - ./monitoring/dashboards:/var/lib/grafana/dashboards:ro,z
     networks: [backend]
 
 networks:

@@ -21,7 +21,7 @@ services:
     environment:
       REDISCLI_AUTH: ${REDIS_PASSWORD}
     ports: ["127.0.0.1:6379:6379"]
-    volumes: ["./redis:/etc/redis", "redis-data:/data"]
+    volumes: ["./redis:/etc/redis:z", "redis-data:/data"]
     healthcheck:
       test: ["CMD-SHELL", "redis-cli -e ping | grep -qx PONG"]
       interval: 5s

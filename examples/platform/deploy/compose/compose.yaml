@@ -34,7 +34,7 @@ services:
       - 127.0.0.1:6379:6379
     secrets: [app, replication, sentinel, metrics, admin]
     volumes:
-      - ./server:/etc/rediscue:ro
+      - ./server:/etc/rediscue:ro,z
       - shop-redis-1-data:/data
     networks:
       default:
@@ -63,7 +63,7 @@ services:
       - 127.0.0.1:6380:6380
     secrets: [app, replication, sentinel, metrics, admin]
     volumes:
-      - ./server:/etc/rediscue:ro
+      - ./server:/etc/rediscue:ro,z
       - shop-redis-2-data:/data
     networks:
       default:
@@ -92,7 +92,7 @@ services:
       - 127.0.0.1:6381:6381
     secrets: [app, replication, sentinel, metrics, admin]
     volumes:
-      - ./server:/etc/rediscue:ro
+      - ./server:/etc/rediscue:ro,z
       - shop-redis-3-data:/data
     networks:
       default:
@@ -121,7 +121,7 @@ services:
       - 127.0.0.1:26379:26379
     secrets: [app, replication, sentinel, metrics, admin]
     volumes:
-      - ./server:/etc/rediscue:ro
+      - ./server:/etc/rediscue:ro,z
       - shop-redis-sentinel-1-data:/data
     networks:
       default:
@@ -149,7 +149,7 @@ services:
       - 127.0.0.1:26380:26380
     secrets: [app, replication, sentinel, metrics, admin]
     volumes:
-      - ./server:/etc/rediscue:ro
+      - ./server:/etc/rediscue:ro,z
       - shop-redis-sentinel-2-data:/data
     networks:
       default:
@@ -177,7 +177,7 @@ services:
       - 127.0.0.1:26381:26381
     secrets: [app, replication, sentinel, metrics, admin]
     volumes:
-      - ./server:/etc/rediscue:ro
+      - ./server:/etc/rediscue:ro,z
       - shop-redis-sentinel-3-data:/data
     networks:
       default:
@@ -225,7 +225,7 @@ services:
       KEEP_DAYS: "7"
     secrets: [postgres]
     volumes:
-      - ./postgres:/etc/postgres-backup:ro
+      - ./postgres:/etc/postgres-backup:ro,z
       - shop-redis-postgres-backups:/var/lib/postgresql
     tmpfs: [/tmp, /run/postgresql]
     mem_limit: 512mb
@@ -249,7 +249,7 @@ services:
     ports:
       - 127.0.0.1:9090:9090
     volumes:
-      - ./prometheus:/etc/prometheus:ro
+      - ./prometheus:/etc/prometheus:ro,z
       - prometheus-data:/prometheus
     mem_limit: 1gb
     healthcheck:
@@ -275,7 +275,7 @@ services:
       - 127.0.0.1:9093:9093
     secrets: [alerts-page, alerts-ticket]
     volumes:
-      - ./alertmanager:/etc/alertmanager:ro
+      - ./alertmanager:/etc/alertmanager:ro,z
       - alertmanager-data:/alertmanager
     mem_limit: 128mb
     healthcheck:
@@ -304,8 +304,8 @@ services:
       - 127.0.0.1:3000:3000
     secrets: [grafana-admin]
     volumes:
-      - ./grafana/provisioning:/etc/grafana/provisioning:ro
-      - ./grafana/dashboards:/etc/grafana/dashboards:ro
+      - ./grafana/provisioning:/etc/grafana/provisioning:ro,z
+      - ./grafana/dashboards:/etc/grafana/dashboards:ro,z
       - grafana-data:/var/lib/grafana
     tmpfs: [/tmp]
     mem_limit: 512mb
@@ -379,7 +379,7 @@ services:
       - -config.file=/etc/loki/loki.yml
     expose: ["3100"]
     volumes:
-      - ./monitoring/loki.yml:/etc/loki/loki.yml:ro
+      - ./monitoring/loki.yml:/etc/loki/loki.yml:ro,z
       - loki-data:/loki
     mem_limit: 512mb
     healthcheck:
@@ -394,7 +394,7 @@ services:
     user: "0:0"
     command: [-c, /etc/fluent-bit.yml]
     volumes:
-      - ./monitoring/fluent-bit.yml:/etc/fluent-bit.yml:ro
+      - ./monitoring/fluent-bit.yml:/etc/fluent-bit.yml:ro,z
       - /var/lib/docker/containers:/containers:ro
       - log-shipper-state:/state
     mem_limit: 128mb
@@ -412,7 +412,7 @@ services:
       - 127.0.0.1:4318:4318
     expose: ["8888"]
     volumes:
-      - ./monitoring/jaeger.yml:/etc/jaeger.yml:ro
+      - ./monitoring/jaeger.yml:/etc/jaeger.yml:ro,z
       - jaeger-data:/tmp
     mem_limit: 512mb
     healthcheck:

@@ -147,6 +147,13 @@ add('replicaof slaveof rename-command', { kind: 'count', min: 2, max: 2 });
 add('oom-score-adj-values', { kind: 'count', min: 3, max: 3 });
 add('client-output-buffer-limit sentinel', { kind: 'count', min: 1, max: Number.POSITIVE_INFINITY });
 
+/** Such a server may take values that aren't listed here. */
+export function isNewerThanKnown(brand: 'redis' | 'valkey', version: string): boolean {
+  const [major = 0, minor = 0] = version.split('.').map(Number);
+  const [knownMajor, knownMinor] = brand === 'redis' ? [8, 12] : [9, 1];
+  return major > knownMajor || (major === knownMajor && minor > knownMinor);
+}
+
 export const knownDirectives: ReadonlyMap<string, Shape> = shapes;
 
 /** `sentinel` sub-directives with the count of words that follow each. */

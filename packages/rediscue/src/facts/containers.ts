@@ -166,6 +166,8 @@ export const ContainerEntry = z.object({
       destination: z.string(),
       /** The type of the source on this machine; null when it wasn't checked (a volume, another host). */
       sourceIs: z.enum(['file', 'folder', 'empty-folder', 'missing']).nullable(),
+      /** SELinux is enforced, and nothing has labelled this bind mount for containers. */
+      lacksLabel: z.literal(true).optional(),
       /** A volume on this machine that this user may not reach. */
       needsSudo: z.literal(true).optional(),
       /** Another container that may write to this folder of the host, and the folder that it mounts. */

@@ -3,7 +3,7 @@ import { cloudObjects } from './cloud-objects.ts';
 import { monitoringObjects } from './monitoring-objects.ts';
 import { objectOf } from './object-of.ts';
 import { pipelineObjects } from './pipeline-objects.ts';
-import { BadValue, FilePlace, SecretShape } from './shared.ts';
+import { BadValue, FilePlace, SecretShape, UnknownWord } from './shared.ts';
 
 /** Lines for which a server refuses to start. */
 const RefusedLines = z.array(
@@ -13,6 +13,7 @@ const RefusedLines = z.array(
     /** The directive on that line, if it can be parsed: `maxmemory`. */
     directive: z.string().optional(),
     correction: z.object({ find: z.string(), replace: z.string() }).optional(),
+    unknownWord: UnknownWord.optional(),
   }),
 );
 

@@ -56,3 +56,7 @@ export const BadValue = z.object({
   reason: z.string(),
 });
 export type BadValue = z.infer<typeof BadValue>;
+
+/** The refused value is a word that a newer server may know. `slip`: it looks like a typo, or a usual mistake. */
+export const UnknownWord = z.enum(['slip', 'other']);
+export type UnknownWord = z.infer<typeof UnknownWord>;

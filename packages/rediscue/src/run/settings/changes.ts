@@ -1,4 +1,4 @@
-import { knownDirectives } from '../../common/known-directives.ts';
+import { isNewerThanKnown, knownDirectives } from '../../common/known-directives.ts';
 import { similarWords } from '../../common/nearest-word.ts';
 import { plural } from '../../common/plural.ts';
 import { printable } from '../../common/printable.ts';
@@ -46,7 +46,7 @@ export async function changesOf(
     const name = live.has(canonicalName(typed)) ? canonicalName(typed) : typed;
     const from = live.get(name);
     if (from === undefined) throw unknownSetting(name, [...live.keys()], at);
-    const to = checkedValue(name, text, from);
+    const to = isNewWord(at, name, text, from) ? text.toLowerCase() : checkedValue(name, text, from);
     if (!isSameValue(name, from, to)) await refuseFixed(server, name, from);
     settings.push({ name, from, to });
   }
@@ -104,6 +104,15 @@ function unknownSetting(name: string, known: readonly string[], at: EndpointView
     why: `there is no setting ${printable(name)}`,
     right: nearest === undefined ? 'See all settings: rediscue cli CONFIG GET "*"' : `Did you mean ${nearest}?`,
   });
+}
+
+/** A server that is newer than our list decides itself about a word that we don't know. */
+function isNewWord(at: EndpointView, name: string, text: string, from: string): boolean {
+  const valkey = at.info('valkey_version');
+  const isNewer = isNewerThanKnown(valkey ? 'valkey' : 'redis', valkey ?? at.info('redis_version') ?? '');
+  const kind = knownDirectives.get(name)?.kind;
+  const isOther = kind === 'choice' || (kind === 'boolean' && meantValue(name, text, from) === null);
+  return isNewer && isOther && /^[a-z][a-z0-9-]*$/i.test(text);
 }
 
 function checkedValue(name: string, text: string, from: string): string {

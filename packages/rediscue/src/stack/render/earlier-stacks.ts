@@ -3,6 +3,7 @@ import { join, relative, sep } from 'node:path';
 import type { StackSettings } from '../../config/schema/index.ts';
 import { imageWithRelease, releaseOfImage } from '../../diagnose/judge/causes/security/updates/build.ts';
 import { noWayBack, ofTable } from '../../diagnose/judge/causes/security/updates/wording.ts';
+import { enforcesSelinux } from '../../diagnose/sources/probes/host/kernel.ts';
 import { fixingRelease } from '../../facts/flaws/affected.ts';
 import type { Deployment, Runner } from './deployment.ts';
 import type { Format, SecretReader } from './format.ts';
@@ -36,6 +37,10 @@ const preferred: readonly Runner[] = ['kubernetes', 'helm', 'compose', 'systemd'
 const proxyHint =
   "If your app knows only one URL, it won't follow a failover. To get an address that does, " +
   'set stack.deploy.proxy to true in rediscue.yaml, and render again.';
+
+const labelHint =
+  "SELinux is enforced here, and Compose doesn't label secrets. Before the first start, run: " +
+  'chcon -R -t container_file_t deploy/compose/secrets';
 
 /** `settings`: the `stack:` section, if there is one. `outputs`: what is rendered now. */
 export function earlierStacks(
@@ -79,7 +84,11 @@ export function earlierStacks(
       if (format.stack === undefined) return [];
       const lacksProxy = isPossible && chosen === undefined && !proxyOf(stackOf(format));
       const hasImage = format.name !== 'systemd' && described.cloud === null;
-      return [...(lacksProxy ? [proxyHint] : []), ...(hasImage ? updateHint(imageOf(format)) : [])];
+      return [
+        ...(lacksProxy ? [proxyHint] : []),
+        ...(hasImage ? updateHint(imageOf(format)) : []),
+        ...(format.name === 'compose' && enforcesSelinux() ? [labelHint] : []),
+      ];
     },
   };
 }

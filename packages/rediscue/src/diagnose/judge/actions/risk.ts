@@ -164,6 +164,7 @@ const programs: Readonly<Record<string, readonly (readonly [RegExp, Effect])[]>>
     [/(^| )(-i|--in-place)/, 'safe'],
     [/./, 'none'],
   ],
+  chcon: [[/^-R -t container_file_t /, 'safe']],
   semanage: [[/^port -a /, 'safe']],
   sysctl: [
     [/(^| )-w |=/, 'safe'],

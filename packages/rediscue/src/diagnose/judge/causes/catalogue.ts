@@ -314,6 +314,7 @@ const rows = {
     failsProbe: false,
   },
   'container/mount-source-missing': { severity: 'critical', urgency: 'now', effect: 'fails', failsProbe: true },
+  'container/selinux-label': { severity: 'critical', urgency: 'now', effect: 'fails', failsProbe: true },
   'container/reference-undeclared': { severity: 'critical', urgency: 'now', effect: 'fails', failsProbe: true },
   'container/no-health-check': { severity: 'warning', urgency: 'good-practice', effect: 'other', isHousekeeping: true },
   'container/mutable-image': { severity: 'warning', urgency: 'good-practice', effect: 'other', isHousekeeping: true },

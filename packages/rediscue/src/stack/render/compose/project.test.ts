@@ -39,7 +39,7 @@ test('a container becomes a service that declares all that it names', () => {
         mem_limit: '64mb',
         ports: ['127.0.0.1:6380:6379'],
         depends_on: { one: { condition: 'service_started' } },
-        volumes: ['./server/redis.conf:/etc/redis.conf:ro', 'two-data:/data'],
+        volumes: ['./server/redis.conf:/etc/redis.conf:ro,z', 'two-data:/data'],
         secrets: ['app'],
       },
       three: { depends_on: { two: { condition: 'service_healthy' } } },

@@ -10,6 +10,8 @@ for file in $(sed -n 's|^ *file: \./\(secrets/.*\)|\1|p' compose.yaml); do
   echo "$PWD/$file is missing. Copy it from where you rendered the stack. Nothing was restarted." >&2
   exit 1
 done
+# Compose has no `:z` for secrets. New files get the label of their folder.
+if [ -d secrets ] && selinuxenabled 2> /dev/null; then chcon -R -t container_file_t secrets; fi
 # New servers start first: without Sentinels, a primary that restarts waits for them.
 for each in $services; do
   case $each in *-sentinel-[0-9]*) ;; *[0-9]) docker compose up --detach --no-deps --no-recreate "$each" ;; esac

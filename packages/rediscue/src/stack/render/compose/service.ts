@@ -47,7 +47,8 @@ export function serviceOf(container: Container, all: readonly Container[]): Reco
     expose: orNone(ports.filter((each) => each.published === undefined).map(({ port }) => String(port))),
     secrets: orNone(secrets),
     volumes: orNone([
-      ...files.map(({ source, target }) => `./${source}:${target}:ro`),
+      // `z` labels them for SELinux, and does nothing elsewhere. The machine's own folders must keep their labels.
+      ...files.map(({ source, target }) => `./${source}:${target}:ro,z`),
       ...machineFolders.map(({ source, target }) => `${source}:${target}:ro`),
       ...volumes.map(({ name, target }) => `${name}:${target}`),
     ]),

@@ -1,3 +1,5 @@
+import type { ObjectOf } from '../../../../facts/index.ts';
+import { hostPathOf } from '../container/host-path.ts';
 import { endpointsOf, programs } from '../declared/faults.ts';
 import { placeText } from '../declared/places.ts';
 import {
@@ -11,8 +13,8 @@ import {
 } from '../define.ts';
 import { configFile, containers, exampleContainer, logOf, unconnected } from '../example-parts.ts';
 import { failedUnit } from '../example-units.ts';
-import { type Action, declaredStart } from '../fixes/index.ts';
-import { connectFailure, isAccepting, lastEvent, lineOf } from '../live/index.ts';
+import { type Action, declaredStart, fix, start } from '../fixes/index.ts';
+import { connectFailure, isAccepting, lastEvent, lineOf, serverContainer } from '../live/index.ts';
 import {
   correctFlag,
   correctLine,
@@ -25,6 +27,7 @@ import {
 import { directiveInPod } from './directive-in-pod.ts';
 import { lacksValue } from './lost-password.ts';
 import { moduleTwice } from './module-twice.ts';
+import { isRefusedBy } from './newer-values.ts';
 import { hostSettings, unwritablePaths } from './paths-of-host.ts';
 
 const kinds = ['config-fatal', 'config-unreadable', 'acl-fatal', 'module-failed'] as const;
@@ -76,10 +79,19 @@ function bySaying(at: EndpointView): Refusal | null {
     place: inFile,
     ...(flag ?? (event.kind === 'config-fatal' && !conf && mountedLine(at, directive, number))),
     ...(isModule && moduleTwice(at, event.detail.path ?? '')),
+    ...(event.kind === 'config-unreadable' && event.detail.errno === 'EACCES' && path && closedFile(at, path)),
     directive,
     lineOfLog: lineOf(log, event),
     evidence: 'log',
   };
+}
+
+/** A file that can't be opened has no wrong line. */
+function closedFile(at: EndpointView, path: string): Pick<Refusal, 'place' | 'fix'> {
+  const container = serverContainer(at);
+  const file = (container && hostPathOf(container, path)) ?? path;
+  const whose = container ? "the container's user" : "the server's user";
+  return { place: { file }, fix: fix(`Let ${whose} read ${file}, and then start the server`, start(at)) };
 }
 
 /**
@@ -101,10 +113,12 @@ function byReading(at: EndpointView): Refusal | null {
 function byMounting(at: EndpointView): Refusal | null {
   const server = declaredStart(at);
   if (server?.runs !== 'container' || connectFailure(at) !== 'refused' || at.get('containers')) return null;
-  const [read] = at.target.project
+  const refused = (problems: ObjectOf<'redis-conf'>['data']['problems']) =>
+    problems.find((each) => isRefusedBy([server], each));
+  const read = at.target.project
     .objects('redis-conf')
-    .filter(({ place: { file }, data }) => data.problems.length > 0 && isRead(server, file));
-  const [problem] = read?.data.problems ?? [];
+    .find(({ place: { file }, data }) => refused(data.problems) && isRead(server, file));
+  const problem = read && refused(read.data.problems);
   return read === undefined || problem === undefined
     ? null
     : {
@@ -123,7 +137,9 @@ const withConf =
 const refusedLines = (project: ProjectView) =>
   [...project.objects('redis-conf'), ...project.objects('acl-file')].map(({ data, place: { file } }) => {
     const server = project.programs.find(({ format, place }) => format === 'redis-conf' && place.file === file);
-    return data.problems.slice(0, 3).map(({ place, reason, directive, correction }) => ({
+    const readers = project.programs.filter((each) => each.image !== null && isRead(each, file));
+    const refused = data.problems.filter((each) => isRefusedBy(readers, each));
+    return refused.slice(0, 3).map(({ place, reason, directive, correction }) => ({
       which: directive ?? [],
       summary:
         `A server cannot start with ${file}, because of an error in line ${place.line ?? 1}: ` +

@@ -63,7 +63,7 @@ const serverCommands: Readonly<Record<string, (words: Words) => Pipeline | undef
 
 /** Programs that macOS lacks, and that no command above replaces. */
 const linuxPrograms =
-  /^(systemctl|journalctl|sysctl|prlimit|swapoff|swapon|findmnt|nsenter|dmesg|semanage|timeout|apt-get|dnf)$/;
+  /^(systemctl|journalctl|sysctl|prlimit|swapoff|swapon|findmnt|nsenter|dmesg|semanage|chcon|timeout|apt-get|dnf)$/;
 const linuxWords = /^(\/proc\/|\/sys\/|\/etc\/(systemd|sysctl\.d)\/|--pid=)/;
 
 /** Asks the resolver of macOS, as applications do. `dig` and `host` go around it. */

@@ -103,6 +103,7 @@ import containerPaused from '../container/paused.ts';
 import containerReferenceUndeclared from '../container/reference-undeclared.ts';
 import containerRestartLoop from '../container/restart-loop.ts';
 import containerRunsAsRoot from '../container/runs-as-root.ts';
+import containerSelinuxLabel from '../container/selinux-label.ts';
 import containerStopSignalLost from '../container/stop-signal-lost.ts';
 import containerUnhealthy from '../container/unhealthy.ts';
 import deliveryNoRollback from '../delivery/no-rollback.ts';
@@ -353,6 +354,7 @@ export const causes: readonly Cause[] = [
   containerDataNotPersisted as Cause<Scope>,
   containerMemoryLimitBelowMaxmemory as Cause<Scope>,
   containerMountSourceMissing as Cause<Scope>,
+  containerSelinuxLabel as Cause<Scope>,
   containerReferenceUndeclared as Cause<Scope>,
   containerNoHealthCheck as Cause<Scope>,
   containerMutableImage as Cause<Scope>,

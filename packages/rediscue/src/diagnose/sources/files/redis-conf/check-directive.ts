@@ -98,7 +98,9 @@ function checkValue(name: string, value: string, shape: Shape): DirectiveProblem
   if (isVariable(value)) return null;
   switch (shape.kind) {
     case 'boolean':
-      return /^(yes|no)$/i.test(value) ? null : bad(name, value, 'yes or no');
+      // Since Valkey 9.2.
+      if (name === 'rdbcompression' && /^lz4$/i.test(value)) return null;
+      return /^(yes|no)$/i.test(value) ? null : badWord(name, value, ['yes', 'no'], 'yes or no');
     case 'number': {
       const number = /^-?\d+$/.test(value) ? Number(value) : Number.NaN;
       const range = Number.isFinite(shape.max) ? `a number from ${shape.min} to ${shape.max}` : 'a whole number';
@@ -109,10 +111,25 @@ function checkValue(name: string, value: string, shape: Shape): DirectiveProblem
     case 'file-name':
       return value.includes('/') ? bad(name, value, 'a name without a folder: `dir` names that') : null;
     case 'choice':
-      return shape.of.includes(value.toLowerCase()) ? null : bad(name, value, `one of ${shape.of.join(', ')}`);
+      return shape.of.includes(value.toLowerCase())
+        ? null
+        : badWord(name, value, shape.of, `one of ${shape.of.join(', ')}`);
     default:
       return null;
   }
+}
+
+/** What other programs take for yes and no, or for a level of their log. */
+const usualMistake = /^(true|false|on|off|enabled?|disabled?|none|never|info|warn|error|trace)$/;
+
+function badWord(name: string, value: string, known: readonly string[], wanted: string): DirectiveProblem {
+  const word = value.toLowerCase();
+  if (!/^[a-z][a-z0-9-]{0,39}$/.test(word)) return bad(name, value, wanted);
+  const isSlip =
+    usualMistake.test(word) ||
+    known.some((each) => each.includes(word)) ||
+    nearestWord(word, known, word.length <= 4 ? 1 : 2) !== null;
+  return { ...bad(name, value, wanted), unknownWord: isSlip ? 'slip' : 'other' };
 }
 
 const bad = (name: string, value: string, wanted: string): DirectiveProblem => ({

@@ -1,4 +1,5 @@
 import type { FilePlace } from '../../../../facts/index.ts';
+import type { UnknownWord } from '../../../../facts/shared.ts';
 
 /** One line that says something. Values are as in the file: they may be secrets and stay in memory. */
 export interface Directive {
@@ -18,6 +19,7 @@ export interface DirectiveProblem {
   correction?: { find: string; replace: string };
   /** The line is right up to its first `#`. */
   endsInComment?: true;
+  unknownWord?: UnknownWord;
 }
 
 interface ConfProblem {
@@ -28,6 +30,7 @@ interface ConfProblem {
   correction?: { find: string; replace: string };
   /** The line is right up to its first `#`. */
   endsInComment?: true;
+  unknownWord?: UnknownWord;
 }
 
 /** A server stops at this line. `include`: it does so where that file is missing for the server, too. */

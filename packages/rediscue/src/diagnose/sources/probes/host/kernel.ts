@@ -9,6 +9,8 @@ const settingOf = (path: string): number | null => {
   return text !== undefined && /^\d+$/.test(text) ? Number(text) : null;
 };
 
+export const enforcesSelinux = (): boolean => settingOf(sysPath('fs/selinux/enforce')) === 1;
+
 /** Kernel settings and memory of this machine. On systems other than Linux, what Node.js reports. */
 function readKernel(): FactData<'kernel'> {
   const memory = readProc(procPath('meminfo')) ?? '';
@@ -32,7 +34,7 @@ function readKernel(): FactData<'kernel'> {
     cores: cpus().length,
     load1: platform() === 'win32' ? null : (loadavg()[0] ?? null),
     memoryKills: kills === undefined ? null : Number(kills),
-    ...(settingOf(sysPath('fs/selinux/enforce')) === 1 && { enforcesSelinux: true as const }),
+    ...(enforcesSelinux() && { enforcesSelinux: true as const }),
   };
 }
 

@@ -23,6 +23,8 @@ export interface InspectedContainer {
   isOneOff: boolean;
   composeFiles: string[];
   workingFolder: string;
+  /** The mounts that have `:z` or `:Z`, by their destinations. Null: SELinux doesn't confine this container. */
+  relabelled: string[] | null;
   /** `host`, `container:ID`, or a network. */
   networkMode: string;
   /** Its `localhost` is neither the host's nor another container's. */
@@ -114,10 +116,16 @@ export function readInspect(value: unknown): InspectedContainer | null {
     isOneOff: label('oneoff') === 'True',
     composeFiles: label('project.config_files')?.split(',') ?? [],
     workingFolder: text(config.WorkingDir)?.replace(/(?<=.)\/$/, '') || '/',
+    relabelled: whole.ProcessLabel === '' ? null : relabelledIn(whole.Mounts),
     networkMode,
     hasOwnNetwork: !/^(?:host$|container:)/.test(networkMode),
   };
 }
+
+const relabelledIn = (mounts: unknown): string[] =>
+  list(mounts)
+    .map(asObject)
+    .flatMap(({ Mode, Destination }) => (/(^|,)z(,|$)/i.test(text(Mode) ?? '') ? (text(Destination) ?? []) : []));
 
 /** The labels don't name a file that another one includes. A rendered one lies beside the scripts that it mounts. */
 function withRenderedFolder(origin: ContainerOrigin, mounts: unknown): ContainerOrigin {

@@ -27,6 +27,7 @@ import { mainClientOf } from './main-client.ts';
 import { neighboursOf } from './neighbours.ts';
 import { ownSettings } from './own-settings.ts';
 import { portHolder } from './port-holder.ts';
+import { withLabels } from './selinux.ts';
 import { sharedMounts } from './shared-mounts.ts';
 import { type EndpointView, isBypassed, isMeantBy, looksLikeRedis, partOf, renderedPart, tiesOf } from './tie.ts';
 import { stopLossOf } from './wrapper.ts';
@@ -272,7 +273,11 @@ async function findContainers(
           ...(holder && { portHolder: holder }),
           mounts:
             engine.address.socketPath && part === 'server'
-              ? await withSources(sharedMounts(container.entry, engine.listed))
+              ? await withLabels(
+                  await withSources(sharedMounts(container.entry, engine.listed)),
+                  container.relabelled,
+                  signal,
+                )
               : container.entry.mounts,
           kernelOomKill: isDead ? namedByKernel(container.entry.id) : null,
           ...(part === 'server' && namesakesOf(container, inspected, view.endpoint.host)),

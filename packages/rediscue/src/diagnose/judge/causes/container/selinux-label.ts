@@ -1,0 +1,126 @@
+import { listed } from '../declared/server.ts';
+import { defineCause, type EndpointView, failedStart } from '../define.ts';
+import { containers, exampleContainer, logOf, unconnected } from '../example-parts.ts';
+import { type Action, composeUp, declaredStart, edit, fix, run, start } from '../fixes/index.ts';
+import { type Container, engine, hurt, isDown, serverContainer } from '../live/index.ts';
+import { saveFault } from '../persistence/save-fault.ts';
+import { hostPathOf } from './host-path.ts';
+
+type Mount = Container['mounts'][number];
+
+const denied = (mount: Partial<Mount>, path: string, lastLine?: string) => ({
+  endpoints: {
+    '127.0.0.1:6379': {
+      ...unconnected('refused', ['127.0.0.1']),
+      log: lastLine
+        ? logOf('unknown')
+        : logOf('exited', { kind: 'config-unreadable', text: 'Permission denied', detail: { path, errno: 'EACCES' } }),
+      containers: containers(
+        exampleContainer({
+          state: 'exited',
+          exitCode: 1,
+          mounts: [
+            { type: 'bind', source: '/srv/shop/redis', destination: '/etc/redis', sourceIs: 'folder', ...mount },
+          ],
+          ...(lastLine && { lastLine }),
+        }),
+      ),
+    },
+  },
+});
+
+export default defineCause({
+  code: 'container/selinux-label',
+  title: 'SELinux keeps a mounted file from the container',
+  meaning:
+    'Where SELinux is enforced, as on Fedora and RHEL, a container may only use files of the host that are labelled ' +
+    'for containers. Any other gives "Permission denied", whatever its owner and mode.',
+  detection:
+    'SELinux is enforced, and the server was denied a path in a bind mount that has neither `:z` nor such a label. ' +
+    "SELinux's own log isn't read.",
+  advice: 'Add `:z` to the mount. Never do that for a folder of the system or a home folder: it changes their labels.',
+  source: 'Docker, "Bind mounts: Configure the SELinux label"',
+  needs: ['containers'],
+  explains: [
+    ...failedStart,
+    'config/fatal-directive',
+    'process/crashed',
+    'process/file-unusable',
+    'persistence/permission-denied',
+    'tls/key-unusable',
+  ],
+  detect: (at) => {
+    const container = serverContainer(at);
+    const unlabelled = container?.mounts.filter(({ lacksLabel }) => lacksLabel) ?? [];
+    if (!container || unlabelled.length === 0) return null;
+    const path = deniedPath(at, container);
+    const file = path === null ? null : hostPathOf(container, path);
+    if (path === null || file === null || file !== hostPathOf({ mounts: unlabelled }, path)) return null;
+    return {
+      summary:
+        `${container.name} (${at.subject}) may not use ${file}. SELinux is enforced here, and this mount has no ` +
+        'label for containers.',
+      evidence: ['containers', 'log'],
+      remedies: label(at, unlabelled),
+      ...hurt(at, 'critical'),
+    };
+  },
+  examples: {
+    bad: [
+      {
+        name: 'a mounted redis.conf',
+        facts: denied({ lacksLabel: true }, '/etc/redis/redis.conf'),
+        says: '/srv/shop/redis/redis.conf',
+        offers: 'container_file_t',
+        recordedFrom: 'https://github.com/ansible/awx/pull/14194; no test machine enforces SELinux',
+      },
+      {
+        name: "the image's script can't enter the data folder",
+        facts: denied({ lacksLabel: true, destination: '/data' }, '', "find: '.': Permission denied"),
+      },
+      {
+        name: 'a home folder is mounted',
+        facts: denied({ lacksLabel: true, source: '/home/dev' }, '/etc/redis/redis.conf'),
+        leadsWith: 'Mount a folder of their own',
+      },
+    ],
+    good: [
+      { name: 'the mount has its label', facts: denied({}, '/etc/redis/redis.conf') },
+      { name: 'another path is denied', facts: denied({ lacksLabel: true }, '/usr/local/etc/redis.conf') },
+    ],
+  },
+});
+
+/** In the container. An error without a whole path is about the folder in which the server works. */
+function deniedPath(at: EndpointView, { lastLine = '' }: Container): string | null {
+  const folder = at.config('dir') ?? at.get('data')?.directory ?? '/data';
+  if (!isDown(at)) return saveFault(at)?.reason === 'permission' ? folder : null;
+  const event = at.get('log')?.events.findLast((each) => each.afterLastStart && each.detail.errno === 'EACCES');
+  if (event === undefined && !lastLine.includes('Permission denied')) return null;
+  const path = event ? event.detail.path : /(?<![\w.])\/[\w./-]+(?=['"]?: Permission denied)/.exec(lastLine)?.[0];
+  return path?.startsWith('/') ? path : folder;
+}
+
+/** A new label there would lock the system's own programs, or sshd, out. */
+const isShared = ({ source }: Mount): boolean =>
+  /^\/(home\/[^/]+|[^/]*|var\/[^/]+)\/?$|^\/(etc|usr|run)\//.test(source);
+
+/** All of them at once: the server would fail at the next one. */
+function label(at: EndpointView, mounts: readonly Mount[]): Action {
+  const shared = mounts.filter(isShared).map(({ source }) => source);
+  if (shared.length > 0)
+    return fix(`Mount a folder of their own for the server's files, with \`:z\`. Don't relabel ${listed(shared)}`);
+  const service = declaredStart(at);
+  const lines = mounts.flatMap(
+    ({ destination }) => service?.mounts.find(({ kind, target }) => kind === 'bind' && target === destination) ?? [],
+  );
+  // Compose has no `:z` for its secrets and configs.
+  if (service?.format !== 'compose' || lines.length < mounts.length) {
+    const chcon = run('chcon', '-R', '-t', 'container_file_t', ...mounts.map(({ source }) => source));
+    return fix('Label its mounts for containers', [chcon, isDown(at) && start(at)]);
+  }
+  const steps = lines.map(({ place, target, readOnly }) =>
+    edit(place, readOnly ? `write \`${target}:ro,z\`` : `write \`${target}:z\``),
+  );
+  return fix(`Add \`:z\` to the mounts of \`${service.name}\``, [steps, composeUp(service, engine(at))]);
+}
