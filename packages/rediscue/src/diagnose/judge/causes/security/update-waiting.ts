@@ -11,7 +11,7 @@ import { containers, debianPackage, exampleContainer } from '../example-parts.ts
 import { type Action, fix } from '../fixes/index.ts';
 import { byLastingNames } from '../live/index.ts';
 import { releaseOfImage } from './updates/build.ts';
-import { tagFix, updateFix } from './updates/fixes.ts';
+import { tagFixInFile, updateFix } from './updates/fixes.ts';
 import { declaredSetUp, liveSetUp, usableOn } from './updates/usable.ts';
 import { type Waiting, waitingFor } from './updates/waiting.ts';
 import { harmText, namedFlaws, ofTable, worstFirst } from './updates/wording.ts';
@@ -60,7 +60,7 @@ export default defineCause({
       summary: `\`${server.name}\` runs ${server.image.value}, which has ${flawText(flaws, setUp.isOpen, fixedIn)}`,
       isUrgent: isUrgent(flaws, setUp.isOpen),
       where: server.image.place,
-      remedies: [fixedIn !== null && tagFix(server, fixedIn, release), workaround(flaws)],
+      remedies: [fixedIn !== null && tagFixInFile(server, fixedIn, release), workaround(flaws)],
     };
   }, serversAndSentinels),
   examples: {

@@ -122,7 +122,7 @@ function groupFix(order: NonNullable<ReturnType<typeof inOrder>>, title: string,
 }
 
 /** Changes the line of a service's image. */
-export function tagFix(server: ProgramView, release: string, from: Version, then: Step | Step[] | null = null): Action {
+function tagFix(server: ProgramView, release: string, from: Version, then: Step | Step[] | null = null): Action {
   const { value = '', place = server.place } = server.image ?? {};
   const image = imageWithRelease(value, release);
   if (server.variables.some(({ name }) => name === 'REDISCUE_HOST'))
@@ -130,6 +130,12 @@ export function tagFix(server: ProgramView, release: string, from: Version, then
   const exact = { find: value.slice(value.indexOf(`:${tagOf(value)}`)), replace: `:${tagOf(image)}` };
   const title = sentences(`Change the image to ${image}`, noWayBack(from, release));
   return change(title, place, tagOf(value) === null ? { find: value, replace: image } : exact, then);
+}
+
+/** For files alone. No runbook's plan follows, and `--fix` wouldn't say that the files can't go back. */
+export function tagFixInFile(server: ProgramView, release: string, from: Version): Action {
+  const { edits: _, ...byHand } = tagFix(server, release, from);
+  return noWayBack(from, release) === null ? tagFix(server, release, from) : byHand;
 }
 
 const renderedFix = (image: string, wayBack: string | null): Action =>
