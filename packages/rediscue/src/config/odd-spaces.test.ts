@@ -30,3 +30,10 @@ test('a file with lone CRs keeps them when it gets a channel', () => {
   const added = withChannel('watch:\r  port: 0\r', { service: 'ntfy', urlFile: 'hook' });
   expect(added).toBe('watch:\r  port: 0\r  notify:\r    - { service: ntfy, urlFile: hook }\r');
 });
+
+test.for(['url:\u00A0redis://localhost', 'url: redis://localhost:6379\u00A0# prod', 'url: redis://cache\u00A0'])(
+  'one in a target is named too: %s',
+  (line) => {
+    expect(() => read(`targets:\n  main:\n    ${line}\n`)).toThrow(/yaml:3\b.*a non-breaking space/s);
+  },
+);

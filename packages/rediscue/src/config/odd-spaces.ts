@@ -2,6 +2,10 @@
 const oddSpace = /[\u00A0\u2000-\u200A\u202F\u205F\u3000]/g;
 const maxTries = 20;
 
+/** Whether one of them has made a key, or a comment, a part of a text among these settings. */
+export const hidesSyntax = (settings: unknown): boolean =>
+  new RegExp(`"\\w+:${oddSpace.source}|${oddSpace.source}[#"]`).test(JSON.stringify(settings ?? null));
+
 /**
  * For a text that `read` refuses: the first such space that is a reason for that. Null if there is none: in a comment
  * or a value it may be meant.

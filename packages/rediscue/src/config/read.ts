@@ -4,7 +4,7 @@ import { errors } from '../common/errors.ts';
 import { withoutEnvironment } from '../common/without-environment.ts';
 import type { FilePlace } from '../facts/index.ts';
 import { expanded, type FileContext, NotExpanded } from './as-written.ts';
-import { faultySpaceIn } from './odd-spaces.ts';
+import { faultySpaceIn, hidesSyntax } from './odd-spaces.ts';
 import { asMeant, firstProblem, shownPath } from './problems.ts';
 import { Settings } from './schema/index.ts';
 
@@ -76,6 +76,9 @@ function checkedConfig(text: string, file: string, context?: FileContext): Confi
   }
   // An empty file, or one of comments alone, says nothing.
   value ??= {};
+  // Any text passes as a target, and would be reported as a wrong address.
+  if (hidesSyntax((value as { targets?: unknown }).targets))
+    throw errors.configNotYaml({ place: at(['targets']), why: 'a target has an invisible character' });
   const unset: NotExpanded[] = [];
   const badPath = ({ path, message }: NotExpanded) =>
     errors.configBadPath({ place: at(path), key: shownPath(path), why: message });

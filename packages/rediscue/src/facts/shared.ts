@@ -57,6 +57,9 @@ export const BadValue = z.object({
 });
 export type BadValue = z.infer<typeof BadValue>;
 
-/** The refused value is a word that a newer server may know. `slip`: it looks like a typo, or a usual mistake. */
-export const UnknownWord = z.enum(['slip', 'other']);
+/**
+ * The refused value is a word that a newer server may know. `slip`: it looks like a typo, or a usual mistake. `valkey`:
+ * the newest Valkey does.
+ */
+export const UnknownWord = z.enum(['slip', 'valkey', 'other']);
 export type UnknownWord = z.infer<typeof UnknownWord>;

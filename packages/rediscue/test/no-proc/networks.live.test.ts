@@ -103,3 +103,18 @@ volumes: { data: {} }`,
   expect(text).toMatch(step);
   expect(status).toBe(1);
 });
+
+test.runIf(canImitateMac())("an app that shares that network isn't blamed for what we can't reach", async () => {
+  await using world = new World();
+  const mac = await Mac.start(world);
+  const folder = projectFolder(world, {
+    'compose.yaml': `name: shop
+services:
+  app: { image: shop, network_mode: host, environment: { REDIS_URL: "redis://localhost:6379" } }
+  redis: { image: "redis:8", network_mode: host }`,
+  });
+  const box = { name: 'shop-redis-1', network: 'host', labels: labelsIn(folder), port: 6379, pid: 700 };
+  const { status, text } = await diagnose(mac, folder, { DOCKER_HOST: await startEngineDouble(world, [box]) });
+  expect(text).toContain("the network of the engine's virtual machine");
+  expect(status).toBe(3);
+});

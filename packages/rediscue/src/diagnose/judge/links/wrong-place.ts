@@ -10,6 +10,7 @@ import { instanceOf, isPrivate } from '../causes/cloud/cloud.ts';
 import { type Action, fix } from '../causes/fixes/index.ts';
 import { connectFailure } from '../causes/live/index.ts';
 import { closedToCaller } from '../causes/network/closed-socket.ts';
+import { inOtherHostNetwork } from '../causes/network/host-network.ts';
 import { allowLocalNetwork, mayLackPermission } from '../causes/network/local-network.ts';
 import { isUntrusted, ownHandshake } from '../causes/tls/certificate.ts';
 import { isOfHeroku } from '../causes/tls/skip-check.ts';
@@ -135,6 +136,21 @@ function ownRouteOnly(at: EndpointView): Reason | null {
   };
 }
 
+/** On a Mac, the host's network is that of the engine's virtual machine. The app is in it, and we aren't. */
+function inVirtualMachine(at: EndpointView): Reason | null {
+  const { consumers, project } = at.target;
+  const sharesIt = ({ runs, program }: (typeof consumers)[number]) =>
+    runs === 'container' && project.programs.some(({ subject, hostNetwork }) => subject === program && hostNetwork);
+  if (consumers.length === 0 || !consumers.every(sharesIt) || isLogged(at.target)) return null;
+  if (connectFailure(at) !== 'refused' || inOtherHostNetwork(at) === null) return null;
+  return {
+    codes: /^network\/nothing-listening$/,
+    seen: `Nothing answers on ${at.subject} here.`,
+    why: "your app and its Redis have `network_mode: host`, which is the network of the engine's virtual machine",
+    next: fix(`To check it from here, enable host networking in Docker Desktop. ${orLog}`),
+  };
+}
+
 function reasonAt(at: EndpointView, from: CheckedFrom): Reason | null {
   const resolve = at.get('resolve');
   // The probe has taken the app's own way.
@@ -166,7 +182,7 @@ const isKnownToCloud = (target: TargetView): boolean =>
 export function wrongPlaceOf(target: TargetView): WrongPlace | null {
   const { checkedFrom } = target.machine;
   if (checkedFrom === undefined) return null;
-  const [own] = target.entries.flatMap((at) => ownHandshakeOnly(at) ?? ownRouteOnly(at) ?? []);
+  const [own] = target.entries.flatMap((at) => ownHandshakeOnly(at) ?? ownRouteOnly(at) ?? inVirtualMachine(at) ?? []);
   if (own) return { kind: 'wrong-place', ...own };
   const [first, ...others] = target.entries.map((at) => reasonAt(at, checkedFrom));
   if (!first || others.includes(null) || isUsedHere(target) || isLogged(target) || isKnownToCloud(target)) return null;

@@ -27,7 +27,7 @@ import {
 import { directiveInPod } from './directive-in-pod.ts';
 import { lacksValue } from './lost-password.ts';
 import { moduleTwice } from './module-twice.ts';
-import { isRefusedBy } from './newer-values.ts';
+import { weightOf } from './newer-values.ts';
 import { hostSettings, unwritablePaths } from './paths-of-host.ts';
 
 const kinds = ['config-fatal', 'config-unreadable', 'acl-fatal', 'module-failed'] as const;
@@ -114,7 +114,7 @@ function byMounting(at: EndpointView): Refusal | null {
   const server = declaredStart(at);
   if (server?.runs !== 'container' || connectFailure(at) !== 'refused' || at.get('containers')) return null;
   const refused = (problems: ObjectOf<'redis-conf'>['data']['problems']) =>
-    problems.find((each) => isRefusedBy([server], each));
+    problems.find((each) => weightOf([server], each) === 'error');
   const read = at.target.project
     .objects('redis-conf')
     .find(({ place: { file }, data }) => refused(data.problems) && isRead(server, file));
@@ -138,12 +138,18 @@ const refusedLines = (project: ProjectView) =>
   [...project.objects('redis-conf'), ...project.objects('acl-file')].map(({ data, place: { file } }) => {
     const server = project.programs.find(({ format, place }) => format === 'redis-conf' && place.file === file);
     const readers = project.programs.filter((each) => each.image !== null && isRead(each, file));
-    const refused = data.problems.filter((each) => isRefusedBy(readers, each));
-    return refused.slice(0, 3).map(({ place, reason, directive, correction }) => ({
+    const refused = data.problems
+      .map((each) => ({ ...each, weight: weightOf(readers, each) }))
+      .filter(({ weight }) => weight);
+    return refused.slice(0, 3).map(({ place, reason, directive, correction, weight }) => ({
       which: directive ?? [],
+      severity: weight === 'doubt' && ('warning' as const),
       summary:
-        `A server cannot start with ${file}, because of an error in line ${place.line ?? 1}: ` +
-        `${reason.replace(/\.$/, '')}.`,
+        weight === 'doubt'
+          ? `Line ${place.line ?? 1} of ${file} keeps a server from starting, unless that is newer than Rediscue: ` +
+            `${reason.replace(/\.$/, '')}.`
+          : `A server cannot start with ${file}, because of an error in line ${place.line ?? 1}: ` +
+            `${reason.replace(/\.$/, '')}.`,
       evidence: server ? programs(server) : { probe: 'objects' as const, subject: file },
       where: place,
       concerns: server && endpointsOf(project, server),

@@ -6,18 +6,21 @@ import { projectView } from '../../view.ts';
 import fatalDirective from './fatal-directive.ts';
 
 test.for([
-  ['valkey/valkey:9.2', 'rdbcompression lz4', false],
-  ['valkey/valkey:9', 'rdbcompression zstd', false],
-  ['valkey/valkey', 'rdbcompression zstd', false],
-  ['redis:8.14.1', 'maxmemory-policy allkeys-lrx', false],
-  ['redis:9', 'appendfsync adaptive', false],
-  ['valkey/valkey:9.1', 'rdbcompression zstd', true],
-  ['redis:7', 'appendfsync sometimes', true],
-  ['redis', 'maxmemory-policy allkeys-lrx', true],
-  ['redis', 'loglevel info', true],
-  ['redis', 'appendonly true', true],
-  ['valkey/valkey:9.2', 'maxmemory lots', true],
-] as const)('for %s, `%s` is an error: %s', async ([image, line, isError]) => {
+  ['valkey/valkey:9.2', 'rdbcompression lz4', []],
+  ['valkey/valkey', 'rdbcompression lz4', []],
+  ['redis:8.14.1', 'maxmemory-policy allkeys-lrx', []],
+  ['redis:9', 'appendfsync adaptive', []],
+  ['valkey/valkey:9', 'rdbcompression zstd', ['warning']],
+  ['redis:8', 'supervised docker', ['warning']],
+  ['redis:8', 'rdbcompression lz4', ['warning']],
+  ['valkey/valkey:9.1', 'rdbcompression lz4', ['error']],
+  ['redis:7', 'appendfsync sometimes', ['error']],
+  ['redis:8', 'appendfsync everysecond', ['error']],
+  ['redis', 'maxmemory-policy allkeys-lrx', ['error']],
+  ['redis', 'loglevel info', ['error']],
+  ['redis', 'appendonly true', ['error']],
+  ['valkey/valkey:9.2', 'maxmemory lots', ['error']],
+] as const)('for %s, `%s` is %j', async ([image, line, expected]) => {
   const facts = await factsOfFiles(
     filesOf({
       'compose.yaml':
@@ -26,5 +29,6 @@ test.for([
       'redis.conf': `dir /data\n${line}\n`,
     }),
   );
-  expect(detectAll(facts, projectView(facts), [fatalDirective]).findings).toHaveLength(isError ? 1 : 0);
+  const { findings } = detectAll(facts, projectView(facts), [fatalDirective]);
+  expect(findings.map(({ found }) => found.severity ?? 'error')).toEqual(expected);
 });

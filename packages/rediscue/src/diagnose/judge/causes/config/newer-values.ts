@@ -14,13 +14,18 @@ function isNewer(server: ProgramView): boolean | null {
 }
 
 /**
- * Whether a line is an error for the servers that read it. A newer server may know a word that we don't. With a tag
- * that moves, only what looks like a slip is one.
+ * What a line is for the servers that read it. A newer server may know a word that we don't. With a tag that moves, the
+ * version isn't known, so only what looks like a slip is an error.
  */
-export function isRefusedBy(
+export function weightOf(
   readers: readonly ProgramView[],
   { unknownWord }: { unknownWord?: UnknownWord | undefined },
-): boolean {
-  if (unknownWord === undefined || readers.length === 0) return true;
-  return readers.map(isNewer).some((isNew) => isNew === false || (isNew === null && unknownWord === 'slip'));
+): 'error' | 'doubt' | null {
+  if (unknownWord === undefined) return 'error';
+  if (readers.length === 0) return unknownWord === 'valkey' ? null : 'error';
+  if (readers.some((each) => isNewer(each) === false)) return 'error';
+  const moving = readers.filter((each) => isNewer(each) === null);
+  if (unknownWord === 'valkey') return moving.some((each) => imageOf(each)?.brand === 'redis') ? 'doubt' : null;
+  if (moving.length === 0) return null;
+  return unknownWord === 'slip' ? 'error' : 'doubt';
 }

@@ -49,18 +49,14 @@ export default defineCause({
       container.memoryLimitBytes === null
         ? 'although it has no limit of its own'
         : `because it used more than its limit of ${bytes(container.memoryLimitBytes)}`;
-    // Docker also sets the mark if only the process of a snapshot was killed, and clears it at a start.
-    if (
-      container.state === 'running' &&
-      container.finishedAt === null &&
-      container.restartCount === 0 &&
-      !container.pod
-    )
+    // Docker also sets the mark if only the process of a snapshot was killed. Older versions keep it over a restart.
+    const hasJustStopped = container.restartCount > 0 || (secondsSince(at, container.finishedAt) ?? Infinity) < 600;
+    if (container.state === 'running' && container.oomKilled && !container.pod && !hasJustStopped)
       return {
         severity: 'warning',
         summary:
           `The kernel killed a process in the container ${container.name} (${at.subject}), ${reason}. ` +
-          'The container kept running, so that may have been a background save.',
+          'The container runs, so that may have been a background save.',
         explainsNothing: true,
         evidence: 'containers',
         remedies: fix("Leave room for saves: set `maxmemory` to at most 75 % of the container's memory"),
@@ -154,7 +150,20 @@ export default defineCause({
             exampleContainer({ oomKilled: true, memoryLimitBytes: limit, startedAt: '2026-11-20T09:58:00.000Z' }),
           ),
         }),
-        says: 'The container kept running',
+        says: 'The container runs',
+      },
+      {
+        name: 'it is marked, and its last stop was days ago',
+        facts: at6379({
+          containers: containers(
+            exampleContainer({
+              oomKilled: true,
+              startedAt: '2026-11-20T09:58:00.000Z',
+              finishedAt: '2026-11-17T09:00:00.000Z',
+            }),
+          ),
+        }),
+        says: 'The container runs',
       },
       {
         name: 'the container has no limit of its own',

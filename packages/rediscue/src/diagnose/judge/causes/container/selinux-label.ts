@@ -1,12 +1,15 @@
-import { listed } from '../declared/server.ts';
+import { anyPattern } from '../../../../common/any-pattern.ts';
 import { defineCause, type EndpointView, failedStart } from '../define.ts';
 import { containers, exampleContainer, logOf, unconnected } from '../example-parts.ts';
-import { type Action, composeUp, declaredStart, edit, fix, run, start } from '../fixes/index.ts';
+import { type Action, composeUp, declaredStart, edit, fix, run, saveBackup, start } from '../fixes/index.ts';
 import { type Container, engine, hurt, isDown, serverContainer } from '../live/index.ts';
+import { saveAgain } from '../persistence/recover.ts';
 import { saveFault } from '../persistence/save-fault.ts';
 import { hostPathOf } from './host-path.ts';
 
 type Mount = Container['mounts'][number];
+
+const bind = { type: 'bind', sourceIs: 'folder' } as const;
 
 const denied = (mount: Partial<Mount>, path: string, lastLine?: string) => ({
   endpoints: {
@@ -19,9 +22,7 @@ const denied = (mount: Partial<Mount>, path: string, lastLine?: string) => ({
         exampleContainer({
           state: 'exited',
           exitCode: 1,
-          mounts: [
-            { type: 'bind', source: '/srv/shop/redis', destination: '/etc/redis', sourceIs: 'folder', ...mount },
-          ],
+          mounts: [{ ...bind, source: '/srv/shop/redis', destination: '/etc/redis', ...mount }],
           ...(lastLine && { lastLine }),
         }),
       ),
@@ -61,7 +62,7 @@ export default defineCause({
         `${container.name} (${at.subject}) may not use ${file}. SELinux is enforced here, and this mount has no ` +
         'label for containers.',
       evidence: ['containers', 'log'],
-      remedies: label(at, unlabelled),
+      remedies: label(at, unlabelled, path),
       ...hurt(at, 'critical'),
     };
   },
@@ -78,10 +79,28 @@ export default defineCause({
         name: "the image's script can't enter the data folder",
         facts: denied({ lacksLabel: true, destination: '/data' }, '', "find: '.': Permission denied"),
       },
+      ...['/home/dev', '/var/home/dev/', '/var/lib/redis'].map((source) => ({
+        name: `${source} is mounted`,
+        facts: denied({ lacksLabel: true, source }, '/etc/redis/redis.conf'),
+        leadsWith: "Give the server's files a folder of their own",
+      })),
       {
-        name: 'a home folder is mounted',
-        facts: denied({ lacksLabel: true, source: '/home/dev' }, '/etc/redis/redis.conf'),
-        leadsWith: 'Mount a folder of their own',
+        name: "it runs, and can't save. /etc/localtime is mounted too",
+        facts: {
+          info: { value: { rdb_last_bgsave_status: 'err' } },
+          config: { value: { values: { dir: '/data' } } },
+          log: logOf('ready', { kind: 'save-open-failed', text: 'Permission denied', detail: { errno: 'EACCES' } }),
+          containers: containers(
+            exampleContainer({
+              mounts: [
+                { ...bind, source: '/srv/shop/data', destination: '/data', lacksLabel: true },
+                { ...bind, source: '/etc/localtime', destination: '/etc/localtime', lacksLabel: true },
+              ],
+            }),
+          ),
+        },
+        leadsWith: 'Label its mounts for containers, and save the data',
+        offers: '"container_file_t","/srv/shop/data"]',
       },
     ],
     good: [
@@ -101,26 +120,36 @@ function deniedPath(at: EndpointView, { lastLine = '' }: Container): string | nu
   return path?.startsWith('/') ? path : folder;
 }
 
-/** A new label there would lock the system's own programs, or sshd, out. */
-const isShared = ({ source }: Mount): boolean =>
-  /^\/(home\/[^/]+|[^/]*|var\/[^/]+)\/?$|^\/(etc|usr|run)\//.test(source);
+/** A new label there would lock out the system's own programs, or sshd. */
+const sharedFolder = anyPattern(
+  /^\/[^/]*$|^\/var\/[^/]+$|^\/var\/(lib|log)\/[^/]+$|^\/(etc|usr|run|var\/run|dev|proc|sys)\//,
+  /^(\/var)?\/(home\/[^/]+|root(home)?)(\/\.[^/]+)?$|\/\.ssh(\/|$)/,
+);
 
-/** All of them at once: the server would fail at the next one. */
-function label(at: EndpointView, mounts: readonly Mount[]): Action {
-  const shared = mounts.filter(isShared).map(({ source }) => source);
-  if (shared.length > 0)
-    return fix(`Mount a folder of their own for the server's files, with \`:z\`. Don't relabel ${listed(shared)}`);
+const isShared = (path: string): boolean => sharedFolder.test(path.replace(/(?<=.)\/+$/, ''));
+
+/** All of its own mounts at once: the server would fail at the next one. */
+function label(at: EndpointView, all: Mount[], path: string): Action {
+  const mounts = all.filter(({ source }) => !isShared(source));
+  if (hostPathOf({ mounts }, path) !== hostPathOf({ mounts: all }, path)) {
+    const title = "Give the server's files a folder of their own, and mount that with `:z`. Don't relabel this one";
+    return isDown(at) ? fix(title) : fix(`Back up the data first. ${title}`, saveBackup(at));
+  }
+  const chcon = run('chcon', '-R', '-t', 'container_file_t', ...mounts.map(({ source }) => source));
+  // Its keys are only in memory, so it must not get a new container.
+  if (!isDown(at)) return fix('Label its mounts for containers, and save the data', [chcon, saveAgain(at)]);
   const service = declaredStart(at);
   const lines = mounts.flatMap(
     ({ destination }) => service?.mounts.find(({ kind, target }) => kind === 'bind' && target === destination) ?? [],
   );
   // Compose has no `:z` for its secrets and configs.
-  if (service?.format !== 'compose' || lines.length < mounts.length) {
-    const chcon = run('chcon', '-R', '-t', 'container_file_t', ...mounts.map(({ source }) => source));
-    return fix('Label its mounts for containers', [chcon, isDown(at) && start(at)]);
-  }
-  const steps = lines.map(({ place, target, readOnly }) =>
-    edit(place, readOnly ? `write \`${target}:ro,z\`` : `write \`${target}:z\``),
+  if (service?.format !== 'compose' || lines.length < mounts.length)
+    return fix('Label its mounts for containers, and start it', [chcon, start(at)]);
+  const steps = lines.map(({ place, readOnly }) =>
+    edit(
+      place,
+      `end the mount with \`${readOnly ? ':ro,z' : ':z'}\`, or in the long syntax add \`bind: { selinux: z }\``,
+    ),
   );
   return fix(`Add \`:z\` to the mounts of \`${service.name}\``, [steps, composeUp(service, engine(at))]);
 }

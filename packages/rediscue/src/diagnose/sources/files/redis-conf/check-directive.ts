@@ -98,8 +98,6 @@ function checkValue(name: string, value: string, shape: Shape): DirectiveProblem
   if (isVariable(value)) return null;
   switch (shape.kind) {
     case 'boolean':
-      // Since Valkey 9.2.
-      if (name === 'rdbcompression' && /^lz4$/i.test(value)) return null;
       return /^(yes|no)$/i.test(value) ? null : badWord(name, value, ['yes', 'no'], 'yes or no');
     case 'number': {
       const number = /^-?\d+$/.test(value) ? Number(value) : Number.NaN;
@@ -125,9 +123,11 @@ const usualMistake = /^(true|false|on|off|enabled?|disabled?|none|never|info|war
 function badWord(name: string, value: string, known: readonly string[], wanted: string): DirectiveProblem {
   const word = value.toLowerCase();
   if (!/^[a-z][a-z0-9-]{0,39}$/.test(word)) return bad(name, value, wanted);
+  // Since 9.2.
+  if (name === 'rdbcompression' && word === 'lz4') return { ...bad(name, value, wanted), unknownWord: 'valkey' };
   const isSlip =
     usualMistake.test(word) ||
-    known.some((each) => each.includes(word)) ||
+    known.some((each) => each.includes(word) || (each.length > 3 && word.startsWith(each))) ||
     nearestWord(word, known, word.length <= 4 ? 1 : 2) !== null;
   return { ...bad(name, value, wanted), unknownWord: isSlip ? 'slip' : 'other' };
 }

@@ -82,7 +82,8 @@ export async function configFact({ conf, foundBy }: CandidateConf, context: Conf
       : [...conf.problems, ...(await aclProblems(conf, aclFile))].map(({ place, reason, correction, ...problem }) => ({
           place: { ...place, file: inner(place.file) },
           reason,
-          ...('kind' in problem && problem.kind === 'our-limit' && { isOurLimit: true as const }),
+          ...('kind' in problem &&
+            (problem.kind === 'our-limit' || problem.unknownWord === 'valkey') && { isOurLimit: true as const }),
           ...(problem.endsInComment && { endsInComment: true as const }),
           ...(correction && { correction }),
         })),
