@@ -48,7 +48,9 @@ export const ProgramFact = z.object({
   runs: z.enum(['host', 'container', 'pod']),
   variant: z.string().nullable(),
   kind: z.enum(['redis', 'sentinel', 'neighbour', 'application']),
-  image: placed(z.string()).nullable(),
+  image: placed(z.string())
+    .extend({ isFromVariable: z.literal(true).optional() })
+    .nullable(),
   /** Its image is made from files of the project. */
   isBuilt: z.boolean().default(true),
   /** Masked. */

@@ -2,7 +2,7 @@ export type Product = 'Redis' | 'Valkey';
 
 /** A branch that neither list names is not known to have the flaw. */
 interface Range {
-  /** The first version that has it. Absent: all older ones do. */
+  /** The first version that has it. Absent: not known, so it doesn't count for branches before 6.0. */
   since?: string;
   /** The first version with the fix, for each branch. */
   fixed: readonly string[];

@@ -24,6 +24,7 @@ test.for(products)('no release of %s that we recommend has a flaw of the table',
 });
 
 test('versions are compared within their branch, and never across products', () => {
+  expect(ids(flawsOfRelease('Redis', '5.0.14'))).toContain('CVE-2025-49844');
   expect(ids(flawsOfRelease('Redis', '7.4.5'))).toContain('CVE-2025-49844');
   expect(ids(flawsOfRelease('Redis', '7.4.6'))).not.toContain('CVE-2025-49844');
   expect(ids(flawsOfRelease('Redis', '8.0.5'))).not.toContain('CVE-2025-49844');

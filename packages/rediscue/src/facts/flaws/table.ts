@@ -134,7 +134,7 @@ export const flaws: readonly Flaw[] = [
     needs: { login: true, commands: ['EVAL', 'EVALSHA'] },
     workaround: 'Deny EVAL and EVALSHA in the ACL',
     source: 'https://github.com/CVEProject/cvelistV5/blob/main/cves/2025/49xxx/CVE-2025-49844.json',
-    Redis: { fixed: ['6.2.20', '7.2.11', '7.4.6', '8.0.4', '8.2.2'], unfixed: ['6.0', '7.0'] },
+    Redis: { since: '2.6.0', fixed: ['6.2.20', '7.2.11', '7.4.6', '8.0.4', '8.2.2'], unfixed: ['6.0', '7.0'] },
     Valkey: { fixed: ['7.2.11', '8.0.6', '8.1.4'] },
     packages: {
       'debian-11/redis': '5:6.0.16-1+deb11u8',
@@ -154,7 +154,7 @@ export const flaws: readonly Flaw[] = [
     needs: { login: true, commands: ['EVAL', 'EVALSHA'] },
     workaround: null,
     source: 'https://github.com/CVEProject/cvelistV5/blob/main/cves/2025/46xxx/CVE-2025-46817.json',
-    Redis: { fixed: ['6.2.20', '7.2.11', '7.4.6', '8.0.4', '8.2.2'], unfixed: ['6.0', '7.0'] },
+    Redis: { since: '2.6.0', fixed: ['6.2.20', '7.2.11', '7.4.6', '8.0.4', '8.2.2'], unfixed: ['6.0', '7.0'] },
     Valkey: { fixed: ['7.2.11', '8.0.6', '8.1.4'] },
     packages: {
       'debian-11/redis': '5:6.0.16-1+deb11u8',

@@ -2,7 +2,7 @@ import { againWithSudo, isRoot } from '../../common/os/root.ts';
 import { ownUnit } from '../../diagnose/judge/causes/fixes/runners/index.ts';
 import { isRendered } from '../../diagnose/judge/causes/fixes/server.ts';
 import { type Container, engine as engineName } from '../../diagnose/judge/causes/live/containers.ts';
-import { isSentinel, roleOf } from '../../diagnose/judge/causes/live/index.ts';
+import { isSentinel, portOf, roleOf } from '../../diagnose/judge/causes/live/index.ts';
 import { buildOf, imageWithRelease } from '../../diagnose/judge/causes/security/updates/build.ts';
 import { waitingFor } from '../../diagnose/judge/causes/security/updates/waiting.ts';
 import type { EndpointView } from '../../diagnose/judge/causes/view.ts';
@@ -10,14 +10,16 @@ import { waitingUpdate } from '../../diagnose/sources/probes/packages/index.ts';
 import { flawsAsOf } from '../../facts/flaws/table.ts';
 import { upstreamOf } from '../../facts/flaws/versions.ts';
 import type { PackageFact } from '../../facts/package.ts';
+import { stackIn } from '../../stack/owner.ts';
 import { runErrors } from '../errors.ts';
 import type { Operation } from '../operation.ts';
 import { installPackage } from '../operations/install-package.ts';
 import { systemctlFor } from '../operations/processes/call-manager.ts';
+import { restartServer } from '../operations/processes/restart-server.ts';
 import { knownProcess } from '../operations/processes/same-process.ts';
 import { runProgramStep } from '../operations/run-program.ts';
 import { defineRunbook, type Plan, type Situation } from '../runbook.ts';
-import { oneServer } from './one-server.ts';
+import { oneServer, stackFolder } from './one-server.ts';
 import { replacement } from './recreate-container.ts';
 import { restartOf, restartWaivers } from './restart-redis.ts';
 import { updateNotes } from './steps/update-notes.ts';
@@ -66,6 +68,7 @@ async function ofPackage(at: EndpointView, own: PackageFact, situation: Situatio
       why: `this machine's package lists have nothing newer than ${names[0]} ${installed}`,
       instead: `Refresh them, and run this again: sudo ${manager === 'apt' ? 'apt-get update' : 'dnf makecache'}`,
     });
+  const known = knownProcess(process.pid, process.startedAt);
   const install =
     to !== undefined &&
     installPackage({
@@ -75,9 +78,11 @@ async function ofPackage(at: EndpointView, own: PackageFact, situation: Situatio
       to,
       server: at.subject,
       needsCopy: roleOf(at) === 'primary',
-      process: knownProcess(process.pid, process.startedAt),
+      process: known,
     });
-  const restart = isSentinel(at) ? restartSentinel(at) : await restartOf(at, situation, given, { keepsSettings: true });
+  const restart = isSentinel(at)
+    ? restartSentinel(at, situation.project, known)
+    : await restartOf(at, situation, given, { keepsSettings: true });
   return {
     title: `Update ${at.subject} to ${to ?? installed}`,
     onlyServer: at.subject,
@@ -91,7 +96,13 @@ async function ofPackage(at: EndpointView, own: PackageFact, situation: Situatio
 }
 
 /** It has no data, and keeps what it knows in its file. */
-function restartSentinel(at: EndpointView): Operation {
+function restartSentinel(at: EndpointView, project: string, known: ReturnType<typeof knownProcess>): Operation {
+  const folder = stackFolder(at, project);
+  const member = folder === null ? undefined : stackIn(folder)?.sentinels.find(({ port }) => port === portOf(at));
+  if (folder !== null && member) {
+    const by = { kind: 'stack', folder, node: member.name, ...known } as const;
+    return restartServer({ server: at.subject, canLogIn: false, file: null, settings: [], isSentinel: true, by });
+  }
   const unit = ownUnit(at);
   if (unit === undefined)
     throw runErrors.notPossible({

@@ -236,6 +236,25 @@ test.each([
   expect(book.open).toMatchObject([{ wake }]);
 });
 
+test('a waiting update is one message for a group, and one more when it gets other flaws', () => {
+  const { sent, book } = pager();
+  const waiting = (server: string, flaws: string) => ({
+    ...cause('security/update-waiting', 'warning'),
+    key: `security/update-waiting | ${server} | ${flaws}`,
+    summary: `It has ${flaws}.`,
+  });
+  const [one, other, worse] = [waiting('a:1', 'CVE-1'), waiting('b:1', 'CVE-1'), waiting('b:1', 'CVE-2+1')];
+  const seen = [[one, other], [one, other], [other], [worse], [worse]];
+  expect(seen.map((causes, index) => sent(60 * (index + 1), [], found(60 * (index + 1), ...causes)))).toEqual([
+    [],
+    ['opened security/update-waiting'],
+    [],
+    ['reminder security/update-waiting'],
+    [],
+  ]);
+  expect(book.open).toMatchObject([{ headline: worse.summary, wake: 'ticket' }]);
+});
+
 describe('harm and its cause are one incident', () => {
   const harm = { ...cause('harm/ongoing', 'error'), key: 'harm/ongoing | cache:6379 | commands-refused OOM' };
   const full = cause('memory/full-noeviction', 'error');

@@ -1,4 +1,5 @@
 import { failedStart } from '../../diagnose/judge/causes/define.ts';
+import { traitsOf } from '../../diagnose/judge/causes/traits.ts';
 import type { RootCause } from '../../diagnose/report/contract.ts';
 import type { PlannedServer } from '../agent/plan.ts';
 import type { Incident } from '../store/tables/incidents.ts';
@@ -54,7 +55,9 @@ export function describe(each: Case, { diagnosis, startOf }: Situation, before: 
   const gone = root ? goneFor(root, each.servers, diagnosis) : [];
   const others = gone.length > 1 ? gone.filter(({ subject }) => !root?.summary.includes(subject.instance)) : [];
   const same = others.length > 0 ? ` The same for ${others.map(({ subject }) => subject.instance).join(', ')}.` : '';
-  const stated = root !== undefined && (isPage || each.isSymptom || root.code !== each.cause) && saysAll ? root : null;
+  const isStated = root !== undefined && (isPage || each.isSymptom || root.code !== each.cause) && saysAll;
+  const latest = traitsOf(each.cause).isNewsIfChanged ? { summary: each.symptom, key: each.findings[0] } : null;
+  const stated = isStated ? root : latest;
   return {
     headline: stated === null ? kept : `${stated.summary}${same}`,
     cause: root?.code ?? (isSame ? before.cause : named),

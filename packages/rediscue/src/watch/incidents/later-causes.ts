@@ -1,7 +1,9 @@
 import { failedStart, lostServer } from '../../diagnose/judge/causes/define.ts';
+import { traitsOf } from '../../diagnose/judge/causes/traits.ts';
 import type { Incident } from '../store/tables/incidents.ts';
 import type { Case } from './case.ts';
 import type { Description } from './describe.ts';
+import { detailsOf } from './details.ts';
 import { unexplainedHarm } from './explains.ts';
 
 /** Diagnoses have to name another cause for this long. The last seconds of a fault often look like another one. */
@@ -25,10 +27,12 @@ export class LaterCauses {
   }
 
   /** `diagnosedAt`: when the diagnosis began that the description is from. */
-  isNews(sent: Incident, each: Case, { cause, hasRoot }: Description, diagnosedAt: number): boolean {
+  isNews(sent: Incident, each: Case, { cause, hasRoot, finding }: Description, diagnosedAt: number): boolean {
     const before = this.#others.get(sent.key);
     this.#others.delete(sent.key);
-    if (!hasRoot || cause === sent.cause) return false;
+    if (cause === sent.cause)
+      return traitsOf(cause).isNewsIfChanged === true && differ(detailsOf(sent).finding, finding);
+    if (!hasRoot) return false;
     if (sent.cause === unexplainedHarm) return true;
     if (each.rule === null) return false;
     // What is left after a repair didn't cause the outage.
@@ -42,6 +46,10 @@ export class LaterCauses {
     return false;
   }
 }
+
+/** By the last parts of two keys: the same finding on another server is no news. */
+const differ = (one?: string | null, other?: string | null): boolean =>
+  !!one && !!other && one.split(' | ').at(-1) !== other.split(' | ').at(-1);
 
 /** If a server with such a fault dies, that is a second fault. */
 const wasAnswering = (cause: string): boolean =>

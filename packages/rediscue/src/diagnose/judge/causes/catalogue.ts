@@ -764,6 +764,7 @@ const rows = {
     effect: 'exposed',
     isHousekeeping: true,
     opensTicket: true,
+    isNewsIfChanged: true,
   },
 
   'app/endpoint-failing': {

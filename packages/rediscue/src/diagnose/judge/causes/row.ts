@@ -66,6 +66,8 @@ interface Traits extends SharedTraits {
   acuteConfirmMs?: number;
   /** The agent sends a message about it, although it is only a warning. */
   opensTicket?: true;
+  /** The last part of its key says what it is about. If that changes in an open incident, the agent says so. */
+  isNewsIfChanged?: true;
   /** How a server refuses a write, if the cause has no alert rule of its own. The agent pages when it sees that. */
   writeRefusal?: RegExp;
   /** During these it is only a consequence, and the agent opens no incident for it. */

@@ -20,7 +20,7 @@ export interface Program {
    * variants too.
    */
   variant: string | null;
-  image: PlacedValue<string> | null;
+  image: (PlacedValue<string> & { isFromVariable?: true }) | null;
   /** Folder of its sources (compose's `build`, the folder of a Procfile), to tie code and Dockerfile to it. */
   folder: string | null;
   /** Folder in its container in which its command starts, where the file says one. */

@@ -44,6 +44,8 @@ const Input = z.object({
   maySkipLog: z.literal(true).exactOptional(),
   /** Its data is in a tmpfs, and the user accepts that. */
   startsEmpty: z.literal(true).exactOptional(),
+  /** A Sentinel of a stack, which has no data. */
+  isSentinel: z.literal(true).exactOptional(),
   /** Its files, if nobody can log in. */
   data: StartData.exactOptional(),
   /** What runs it. */
@@ -70,7 +72,7 @@ const supervisedMs = 1500;
 
 /** Restarts a server as it was started. It has all its data afterwards. */
 export const restartServer = defineOperation('restart-server', Input, {
-  describe: ({ server, settings, by, areUsersEdited, startsEmpty }) => ({
+  describe: ({ server, settings, by, areUsersEdited, startsEmpty, isSentinel }) => ({
     title: `Restart ${server}${named(by)}`,
     changes: [
       ...settings.map(({ name, from, to }) => ({ what: name, from, to })),
@@ -78,14 +80,14 @@ export const restartServer = defineOperation('restart-server', Input, {
       ...(startsEmpty ? [{ what: 'keys', from: 'all', to: 'none' }] : []),
     ],
     effect: 'disruptive',
-    saves: 'its data, and its present settings and users',
-    undo: 'Set the settings and users again that were only in memory',
+    ...(!isSentinel && { saves: 'its data, and its present settings and users' }),
+    undo: isSentinel ? 'Nothing: it has no data' : 'Set the settings and users again that were only in memory',
     commands: commandsFor(by),
     seconds: 5,
   }),
   loses: (input, way) => {
     const { server, canLogIn, by, mayDelete = false } = input;
-    if (way === 'undo') return { keys: 'stay' };
+    if (way === 'undo' || input.isSentinel) return { keys: 'stay' };
     // It saves its data itself. But a replica without a link may get one, and then copies its primary.
     const keys = canLogIn ? ([{ server, by: 'copying', source: null }] as const) : 'unknown';
     return {
@@ -108,7 +110,7 @@ export const restartServer = defineOperation('restart-server', Input, {
       start: by.kind === 'nobody' ? await readStart(by.pid, file, server, tools) : null,
     };
   },
-  do: async ({ server, canLogIn, by, warnings = [] }, tools, { start }) => {
+  do: async ({ server, canLogIn, isSentinel, by, warnings = [] }, tools, { start }) => {
     let unsaved: string | null = null;
     if (!(await isRestarted(server, by, tools))) {
       // The engine leaves a stack to its supervisor.
@@ -118,13 +120,16 @@ export const restartServer = defineOperation('restart-server', Input, {
         unsaved = await restartContainer(await EngineClient.open(by.engine, tools.signal), by.id);
       else await restart(server, by, start, tools);
     }
+    if (isSentinel && !(await until(() => isListening(server, tools), stopMs, tools)))
+      throw runErrors.notPossible({ why: `${server} doesn't start again`, instead: 'rediscue status' });
     if (by.kind === 'stack' && canLogIn) await steadily(server, tools, (at) => saveLive(at, 'after', tools));
     return { text: `${server} is restarted`, warning: warnings.concat(unsaved ?? []).join(' ') || null };
   },
   // For a stack, and for a run that an earlier release began: the engine has compared all others.
-  check: async ({ server, startsEmpty, mayLockOut }, tools, { held }) =>
-    startsEmpty || (mayLockOut && !(await answers(server, tools))) ? null : lostData(server, held, tools),
-  undo: async ({ server, by }, tools, { start, primary }) => {
+  check: async ({ server, startsEmpty, isSentinel, mayLockOut }, tools, { held }) =>
+    startsEmpty || isSentinel || (mayLockOut && !(await answers(server, tools))) ? null : lostData(server, held, tools),
+  undo: async ({ server, by, isSentinel }, tools, { start, primary }) => {
+    if (isSentinel) return `${server} stays as it is`;
     // An interrupted run has stopped it, and nothing else starts it.
     if (by.kind === 'nobody' && isUnfinished(server, tools) && (await isStopping(server, by, tools))) {
       await restart(server, by, start, tools);

@@ -6,7 +6,7 @@ import { serversAndSentinels } from '../declared/connections.ts';
 import { inServers } from '../declared/faults.ts';
 import { isForTrial } from '../declared/purpose.ts';
 import { isContainer } from '../declared/server.ts';
-import { type CauseFinding, cite, defineCause, type EndpointView } from '../define.ts';
+import { type CauseFinding, cite, defineCause, type EndpointView, type ProgramView } from '../define.ts';
 import { containers, debianPackage, exampleContainer } from '../example-parts.ts';
 import { type Action, fix } from '../fixes/index.ts';
 import { byLastingNames } from '../live/index.ts';
@@ -44,19 +44,22 @@ export default defineCause({
   source: 'CVE records, the release notes of Redis and Valkey, and the changelogs of Debian and Ubuntu',
   needs: ['info'],
   detect: (target) =>
-    distinctServers(byLastingNames(target)).map((at) => {
-      const waiting = waitingFor(at);
-      return waiting && finding(at, waiting);
-    }),
+    distinctServers(byLastingNames(target))
+      .flatMap((at) => {
+        const waiting = waitingFor(at);
+        return waiting ? { at, waiting } : [];
+      })
+      .toSorted((one, other) => worstScore(other) - worstScore(one))
+      .map(({ at, waiting }) => finding(at, waiting)),
   inFiles: inServers((server) => {
     const release = server.image && releaseOfImage(server.image.value);
-    if (!server.image || !release || !isContainer(server) || isForTrial(server)) return null;
+    if (!server.image || !release || !isContainer(server) || isForTrial(server) || isClient(server)) return null;
     const setUp = declaredSetUp(server);
     const flaws = worstFirst(flawsOfRelease(release.product, release.number).filter(usableOn(setUp)));
     if (flaws.length === 0) return null;
     const fixedIn = fixingRelease(release.product, release.number);
     return {
-      which: newestOf(flaws),
+      which: keyOf(flaws),
       summary: `\`${server.name}\` runs ${server.image.value}, which has ${flawText(flaws, setUp.isOpen, fixedIn)}`,
       isUrgent: isUrgent(flaws, setUp.isOpen),
       where: server.image.place,
@@ -116,6 +119,14 @@ export default defineCause({
         name: 'compose: tags that move, and an image that somebody else builds',
         files: compose({ redis: 'image: redis:7.4', cache: 'image: registry.shop.io/platform/redis:7.4.2' }),
       },
+      {
+        name: "compose: a company's own builds under an official name",
+        files: compose({ redis: 'image: harbor.shop.io/library/redis:7.4.2', cache: 'image: redis:7.4.2-patched3' }),
+      },
+      {
+        name: 'compose: only its client',
+        files: compose({ redis: 'image: redis:7.4.2\ncommand: redis-cli -h db ping' }),
+      },
       { name: 'for tests', files: { 'docker-compose.test.yml': services({ redis: 'image: redis:7.4.2' }) } },
     ],
   },
@@ -127,8 +138,7 @@ function finding(at: EndpointView, waiting: Waiting): CauseFinding {
   const isBare = build.kind === 'bare';
   const probes = ['info', ...({ image: ['containers'], package: ['package'], bare: [] } as const)[build.kind]] as const;
   return {
-    // With a new flaw it is a new finding, also for whoever has accepted the old one.
-    which: [at.subject, newestOf(flaws) ?? fixedIn ?? ''],
+    which: [at.subject, keyOf(flaws) ?? fixedIn ?? ''],
     summary: summaryOf(at, waiting, isOpen),
     severity: (isBare || (build.kind === 'image' && flaws.length === 0)) && 'info',
     isUrgent: !isBare && isUrgent(flaws, isOpen),
@@ -162,14 +172,17 @@ const flawText = (flaws: readonly Flaw[], isOpen: boolean, fixedIn: string | nul
   `${namedFlaws(flaws)} ${ofTable}. ${harmText(flaws, isOpen)}` +
   (fixedIn === null ? '' : ` ${fixedIn} fixes ${flaws.length === 1 ? 'it' : 'them'}.`);
 
+const isClient = ({ command }: ProgramView): boolean =>
+  /(^|\/)(redis|valkey)-(cli|benchmark)$/.test(command?.value[0] ?? '');
+
 const isUrgent = (flaws: readonly Flaw[], isOpen: boolean): boolean =>
   flaws.some(({ needs }) => isOpen || !needs.login);
 
-const newestOf = (flaws: readonly Flaw[]): string | undefined =>
-  flaws
-    .map(({ id }) => id)
-    .toSorted((one, other) => one.localeCompare(other, 'en', { numeric: true }))
-    .at(-1);
+/** With a new flaw it is a new finding, also for whoever has accepted the old one. */
+const keyOf = ([worst, ...others]: readonly Flaw[]): string | undefined => worst && `${worst.id}+${others.length}`;
+
+/** The text and the agent name the first server of several. */
+const worstScore = ({ waiting }: { waiting: Waiting }): number => waiting.flaws[0]?.score ?? 0;
 
 /** Only in words: queues and locks need scripts, and a restore needs RESTORE. */
 function workaround([worst]: readonly Flaw[]): Action | null {

@@ -1,6 +1,6 @@
 import { dirname } from 'node:path/posix';
 import { isVariableName } from '../../../../common/secrets/placeholder.ts';
-import type { PlacedValue, Program } from '../reading.ts';
+import type { Program } from '../reading.ts';
 import { devcontainerLayers } from './devcontainer.ts';
 import { layersOf, variableLineOf } from './environment.ts';
 import { interpolate, withoutValue } from './interpolate.ts';
@@ -144,14 +144,16 @@ function variantsOf(project: Project, service: MapNode): (string | null)[] {
   return isOn ? [project.variant] : profiles.slice(0, 16);
 }
 
-function imageOf(session: Session, service: MapNode): PlacedValue<string> | null {
+function imageOf(session: Session, service: MapNode): Program['image'] {
   const read = textOf(session, childOf(service, 'image'));
   if (read === null || read.value === '') return null;
   if (read.unset.length > 0 && !/^[\w.-]+(?:[:/][\w.-]+)*(?:@sha256:\w+)?$/.test(read.value)) {
     session.problem(read.node, `the image depends on ${withoutValue(read.unset)}`);
     return null;
   }
-  return { value: read.value, place: placeOf(read.node) };
+  // The line may have a default, which the variable overrides.
+  const isFromVariable = !read.node.text?.includes(read.value) || read.parts.length > 0;
+  return { value: read.value, place: placeOf(read.node), ...(isFromVariable && { isFromVariable }) };
 }
 
 function buildIn(session: Session, service: MapNode): Pick<Program, 'folder' | 'dockerfile'> | null {

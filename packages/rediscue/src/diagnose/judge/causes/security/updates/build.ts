@@ -1,5 +1,5 @@
-import { repositoryOf, tagOf } from '../../../../../common/image-name.ts';
-import { originalImageOf } from '../../../../../common/server-images.ts';
+import { anyPattern } from '../../../../../common/any-pattern.ts';
+import { imageName, repositoryOf, tagOf } from '../../../../../common/image-name.ts';
 import { flawsOfPackage, flawsOfRelease } from '../../../../../facts/flaws/affected.ts';
 import type { Flaw, Product } from '../../../../../facts/flaws/flaw.ts';
 import { upstreamOf } from '../../../../../facts/flaws/versions.ts';
@@ -33,11 +33,17 @@ export function buildOf(at: EndpointView): Build | null {
   return { ...version, kind: 'package', package: own, isKnown: flaws !== null, flaws: flaws ?? [] };
 }
 
+/** Docker Hub, the makers' other registries, and the public mirrors of official images. */
+const officialName = anyPattern(
+  /^((index\.|registry-1\.)?docker\.io\/|mirror\.gcr\.io\/)?((library\/)?redis|valkey\/valkey)$/,
+  /^(public\.ecr\.aws\/(docker\/library\/redis|valkey\/valkey)|ghcr\.io\/valkey-io\/valkey)$/,
+);
+const officialTag = /^(latest|[\d.]+)?(-?(alpine[\d.]*|stretch|buster|bullseye|bookworm|trixie|forky))?$/;
+
 /** Null unless the makers build this image, so that it has exactly their release. */
 function officialProduct(image: string): Product | null {
-  const { family, brand } = originalImageOf(image) ?? {};
-  if (family !== 'official') return null;
-  return brand === 'redis' ? 'Redis' : 'Valkey';
+  if (!officialName.test(repositoryOf(image)) || !officialTag.test(tagOf(image) ?? '')) return null;
+  return imageName(image) === 'redis' ? 'Redis' : 'Valkey';
 }
 
 /** Anybody can give an image of their own an official name. */
@@ -48,7 +54,7 @@ function fitsTag(image: string, version: string): boolean {
 
 /** The release in an official image's tag. Null if the tag moves, as `7.4` does. */
 export function releaseOfImage(image: string): Version | null {
-  const [product, number] = [officialProduct(image), /^\d+\.\d+\.\d+(?=$|-(?!rc|m\d))/.exec(tagOf(image) ?? '')?.[0]];
+  const [product, number] = [officialProduct(image), /^\d+\.\d+\.\d+/.exec(tagOf(image) ?? '')?.[0]];
   return product && number ? { product, number } : null;
 }
 

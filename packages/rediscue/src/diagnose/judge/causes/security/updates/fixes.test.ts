@@ -56,6 +56,12 @@ test.for([
   ]);
 });
 
+test("an image that a variable sets isn't changed in the compose file", async () => {
+  const files = { ...compose({ redis: `image: $\{IMAGE:-redis:7.4.2}` }), '.env': 'IMAGE=redis:7.4.2\n' };
+  const [found] = firstFixes(await factsOfFiles(filesOf(files)));
+  expect(found).toMatchObject({ title: expect.stringContaining('Change the variable'), places: [] });
+});
+
 test.for([
   ['redis:7.4.2-alpine3.21', [{ find: ':7.4.2-alpine3.21', replace: expect.stringMatching(/^:7\.4\.\d+-alpine$/) }]],
   // `--fix` wouldn't say that there is no way back.

@@ -1,5 +1,4 @@
 import { tagOf } from '../../../../../common/image-name.ts';
-import { withoutPassword } from '../../../../../common/secrets/without-password.ts';
 import { isBefore } from '../../../../../facts/flaws/versions.ts';
 import { distinctServers } from '../../../../../facts/info.ts';
 import type { PackageFact } from '../../../../../facts/package.ts';
@@ -17,6 +16,7 @@ import {
   run,
   runnerOf,
   type Step,
+  saveBackup,
 } from '../../fixes/index.ts';
 import { recreating, runbookStep, serverWord } from '../../fixes/new-container.ts';
 import { lossInWorkload } from '../../fixes/runners/pod-loss.ts';
@@ -56,7 +56,9 @@ function packageFix(at: EndpointView, own: PackageFact, { build, fixedIn, next }
   if (manager === 'brew') {
     const upgrade = next === 'restart' ? null : run('brew', 'upgrade', ...names);
     const title = `Back up the data, and ${upgrade ? 'upgrade' : 'restart'} ${names.join(', ')}`;
-    return fix(sentences(title, wayBack), [backUp(at), upgrade, runnerOf(at).restart]);
+    // Homebrew installs its newest version, whichever that is.
+    const unknown = upgrade && !update && `That may be a newer branch, whose files ${build.number} can't read`;
+    return fix(sentences(title, wayBack, unknown), [backUp(at), upgrade, runnerOf(at).restart]);
   }
   const order = inOrder(at, updating);
   const titles = {
@@ -80,12 +82,14 @@ function imageFix(at: EndpointView, container: Container, from: Version, release
   if (pod?.workload) {
     const workload = workloadText(pod.workload);
     const set = kubectlStep(pod, 'set', 'image', workload, `${pod.container}=${image}`);
-    const action = fix(sentences(`Back up the data, and update to ${image}`, wayBack), [backUp(at), set]);
+    const isGroup = roleOf(at) === 'replica' || hasReplicas(at);
+    const order = isGroup && "Kubernetes doesn't restart the replicas first, so choose a quiet time";
+    const action = fix(sentences(`Back up the data, and update to ${image}`, order, wayBack), [backUp(at), set]);
     const loss = lossInWorkload(at.target.project, pod.namespace, workload);
     return loss === null ? action : losingData(action, `A new pod ${loss}. Restore the backup afterwards`);
   }
   if (isSentinel(at) && declared?.image && !pod)
-    return tagFix(declared, release, from, composeUp(declared, engine(at)));
+    return tagFix(declared, release, from, composeUp(declared, engine(at), '--no-deps'));
   if (pod || (container.service !== null && !declared?.image) || isSentinel(at))
     return fix(sentences(`Back up the data, and change the image to ${image} where it is declared`, wayBack));
   const order = inOrder(at, declared ? recreating : updating);
@@ -127,6 +131,14 @@ function tagFix(server: ProgramView, release: string, from: Version, then: Step 
   const image = imageWithRelease(value, release);
   if (server.variables.some(({ name }) => name === 'REDISCUE_HOST'))
     return renderedFix(image, noWayBack(from, release));
+  if (server.image?.isFromVariable)
+    return fix(
+      sentences(
+        `Change the variable that gives \`${server.name}\` its image, so that it is ${image}`,
+        noWayBack(from, release),
+      ),
+      then,
+    );
   const exact = { find: value.slice(value.indexOf(`:${tagOf(value)}`)), replace: `:${tagOf(image)}` };
   const title = sentences(`Change the image to ${image}`, noWayBack(from, release));
   return change(title, place, tagOf(value) === null ? { find: value, replace: image } : exact, then);
@@ -143,12 +155,11 @@ const renderedFix = (image: string, wayBack: string | null): Action =>
     sentences(`Set \`stack.deploy.image\` to ${image} in rediscue.yaml, render again, and follow its steps`, wayBack),
   );
 
-function backUp(at: EndpointView): Step {
-  if (at.get('kubernetes')) return onCluster(at, 'backup', 'create');
-  const { name, declared } = at.target;
-  const named = declared?.sources[0]?.kind === 'argument' ? [withoutPassword(name)] : [];
-  return { ...run('rediscue', 'backup', 'create', ...named), isNeeded: true };
-}
+/** Nothing else is done if it fails. */
+const backUp = (at: EndpointView): Step[] =>
+  (at.get('kubernetes') ? [onCluster(at, 'backup', 'create')] : saveBackup(at)).map((step) =>
+    step.do === 'run' ? { ...step, isNeeded: true } : step,
+  );
 
 const serverOption = ({ target, subject }: EndpointView): Pick<Action, 'given'> =>
   distinctServers(target.endpoints).length > 1 ? { given: { server: subject } } : {};
