@@ -62,6 +62,6 @@ test('a command that was refused once is a warning, and one that the application
   await typed.quietly('FLUSHALL');
   expect((await look(url, environment)).report).toMatchObject({
     status: 'degraded',
-    rootCauses: [{ code: 'auth/command-denied' }, {}],
+    rootCauses: [{ code: 'auth/command-denied', severity: 'error' }],
   });
 });
