@@ -51,7 +51,9 @@ test('a full buffer of the output may hold errors of that time', async () => {
 
 test('a connection that is closed before its first command explains an error too', async () => {
   const unused = `const socket = require('node:net').connect(redis.options.port).resume();
+    const closed = require('node:events').once(socket, 'close');
     while (await redis.client('KILL', 'TYPE', 'normal') === 0);
+    await closed;
     console.log('SocketClosedUnexpectedlyError: Socket closed unexpectedly'); ${sleep}`;
   const fact = await watched('', unused);
   expect(fact.said.events.map((event) => countsAgainst(fact, event))).toEqual([false]);
