@@ -3,7 +3,7 @@ import { flag, pathText, text } from './text.ts';
 import { Notify } from './watch-notify.ts';
 import { Schedule } from './watch-schedule.ts';
 
-const image = 'an image with its version, such as registry.example.com/rediscue:0.5.0';
+const image = 'an image with its version, such as registry.example.com/rediscue:0.6.0';
 const bucket = 'a bucket without credentials, such as s3://backups/redis';
 const size = 'a size such as 20gb';
 
@@ -16,7 +16,7 @@ export const Agent = z
         .optional()
         .meta({
           description: "The image that you built from Rediscue's Dockerfile. Only systemd needs none.",
-          examples: ['registry.example.com/rediscue:0.5.0'],
+          examples: ['registry.example.com/rediscue:0.6.0'],
         }),
       store: pathText(bucket)
         .regex(/^s3:\/\/[^\s@]+$/, { error: bucket })
@@ -42,6 +42,6 @@ export const Agent = z
   )
   .meta({
     description: 'Run `rediscue watch` beside the stack, with verified backups on a schedule.',
-    examples: [{ image: 'registry.example.com/rediscue:0.5.0', archive: true }],
+    examples: [{ image: 'registry.example.com/rediscue:0.6.0', archive: true }],
   });
 export type AgentSettings = z.infer<typeof Agent>;

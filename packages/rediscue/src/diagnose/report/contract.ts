@@ -244,7 +244,7 @@ export type ReportedHarm = z.infer<typeof ReportedHarm>;
 export const Report = z
   .object({
     schema: z.literal(1),
-    tool: z.string().meta({ description: 'Name and version of what made the report: `rediscue 0.5.0`.' }),
+    tool: z.string().meta({ description: 'Name and version of what made the report: `rediscue 0.6.0`.' }),
     takenAt: z.iso.datetime().meta({ description: 'When gathering began.' }),
     status: Status,
     app: z
