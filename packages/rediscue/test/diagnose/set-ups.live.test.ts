@@ -186,13 +186,15 @@ test('a printed change names the server in use, if it would choose another one',
 });
 
 test.each([
-  [['--env-file=.env'], 'port'],
-  [[], 'port'],
-  [['--env-file=.env'], 'password'],
-])("an app that runs with %j doesn't get the wrong %s of another one's env file", async (options, wrong) => {
+  [['--env-file=.env'], 'port', 'worker.env'],
+  [[], 'port', 'worker.env'],
+  [[], 'port', '.env.worker'],
+  [[], 'port', '.env.production'],
+  [['--env-file=.env'], 'password', '.env.worker'],
+])("an app that runs with %j doesn't get the wrong %s of another one's %s", async (options, wrong, file) => {
   const files = {
     '.env': `REDIS_URL=${urlOf(port)}\n`,
-    'worker.env': `REDIS_URL=${wrong === 'port' ? urlOf(1) : urlOf(port, world.secret())}\n`,
+    [file]: `REDIS_URL=${wrong === 'port' ? urlOf(1) : urlOf(port, world.secret())}\n`,
   };
   const folder = projectFolder(world, { ...program, ...files });
   await startApp(folder, {}, ...options);
@@ -201,12 +203,14 @@ test.each([
     join(folder, 'worker.cjs'),
     `require('fs').writeFileSync(${JSON.stringify(started)}, ''); require('net').createServer().listen(0);`,
   );
-  world.spawn('env', ['-i', process.execPath, '--env-file=worker.env', 'worker.cjs'], { cwd: folder });
+  world.spawn('env', ['-i', process.execPath, `--env-file=${file}`, 'worker.cjs'], { cwd: folder });
   await eventually('the worker runs', () => existsSync(started));
   const { stdout } = await run(folder, 'diagnose', '--budget', '60s', '--json');
   const { links = [] } = Report.parse(JSON.parse(stdout));
-  expect(links.map(({ state }) => state).toSorted()).toEqual(['fails', 'works']);
-  expect(new Set(links.map(({ app }) => app)).size).toBe(2);
+  expect(links.map(({ app, state }) => `${app?.replace(/ \(PID \d+\)$/, '')} ${state}`).toSorted()).toEqual([
+    'node main.cjs works',
+    'node worker.cjs fails',
+  ]);
   expect((await run(folder, 'diagnose', '--budget', '60s')).stdout).toMatch(/^✖ Can't (reach|log in to) Redis with/);
 });
 

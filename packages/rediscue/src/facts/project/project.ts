@@ -187,6 +187,8 @@ export const ConsumerFact = z.object({
   folder: z.string(),
   /** Subject of its `program` fact; null for what runs from a folder. */
   program: z.string().nullable(),
+  /** The units and processes that were seen to run with its settings. Absent: only files show it. */
+  apps: z.array(z.string()).optional(),
   /** The library that connects to this target, and where its code gives it the address; null where no code shows it. */
   client: z
     .object({

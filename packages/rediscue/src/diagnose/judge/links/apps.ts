@@ -3,7 +3,7 @@ import { isOwnMachine, plainAddress } from '../../../common/network/own-machine.
 import { plainApp } from '../../../facts/apps/app-entry.ts';
 import type { RunningApp } from '../../../facts/apps/running-apps.ts';
 import type { SurveyedApp } from '../../../facts/apps/surveyed-app.ts';
-import { clientsOf, isBehind, isOfOtherEnvFile } from '../causes/app/app-clients.ts';
+import { clientsOf, isBehind, isOfOtherApps } from '../causes/app/app-clients.ts';
 import { appsOf } from '../causes/app/apps.ts';
 import { isConnected, podAppsOf } from '../causes/live/index.ts';
 import type { EndpointView, ProjectView, TargetView } from '../causes/view.ts';
@@ -55,7 +55,7 @@ const isTargetOf = (app: SurveyedApp, target: TargetView): boolean =>
   (app.isOfProject &&
     !isTyped(target) &&
     !target.declared?.isSurveyed &&
-    !isOfOtherEnvFile(app, target) &&
+    !isOfOtherApps(target, app) &&
     (hasVariableFor(app, target) || isConnectedAt(app, target)));
 
 const isProcessOf = ({ name, connections }: SurveyedApp, process: RunningApp): boolean =>

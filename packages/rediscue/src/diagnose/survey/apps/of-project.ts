@@ -120,6 +120,7 @@ function ofUnit({ fact, service }: UnitApp, processes: readonly SeenOnHost[], pr
   return {
     runner: 'unit',
     name: fact.name,
+    names: [fact.name],
     state: fact.keepsCrashing ? 'running' : fact.state,
     folder: folderIn(service.folder, project),
     layers: layers ?? null,
@@ -155,6 +156,7 @@ async function ofProcess(
   return {
     runner: 'process',
     name,
+    names: [name],
     state: 'running',
     isClient,
     isConnectedTo,

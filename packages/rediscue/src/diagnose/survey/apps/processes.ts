@@ -58,7 +58,7 @@ export async function processApps(
     else other.members.push(...family.members);
     for (const [file, path] of family.files) other?.files.set(file, path);
   }
-  return Promise.all(
+  const apps = await Promise.all(
     joined.map(async (family) => {
       const app = processApp(family, candidates);
       const areTests = await Promise.all(
@@ -68,6 +68,21 @@ export async function processApps(
       return app;
     }),
   );
+  nameApart(apps);
+  return apps;
+}
+
+const pidAtEnd = / \(PID \d+\)$/;
+const script = /^[\w./][\w./-]*\.(?:[cm]?[jt]s|py|rb|php)$/;
+
+/** Apps that one interpreter runs are named by their scripts too: `node worker.js (PID 412)`. */
+function nameApart(apps: readonly FoundApp[]): void {
+  for (const same of Map.groupBy(apps, ({ fact }) => fact.name.replace(pidAtEnd, '')).values()) {
+    const scripts = same.map(({ command }) => basename(command.findLast((word) => script.test(word)) ?? ''));
+    if (new Set(scripts).size < 2) continue;
+    for (const [index, { fact }] of same.entries())
+      if (scripts[index]) fact.name = fact.name.replace(pidAtEnd, (end) => ` ${scripts[index]}${end}`);
+  }
 }
 
 /** A clone inside the project, such as an example, is a project of its own. */

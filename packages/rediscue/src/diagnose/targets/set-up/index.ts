@@ -51,7 +51,7 @@ const keeping = (model: ProjectModel, isKept: (each: DeclaredTarget) => boolean)
   targets: model.targets.filter((each) => !isLive(each) || isKept(each)),
 });
 
-const byHand: HostApp = { folder: '.', layers: null, envFiles: [], isConnectedTo: () => false };
+const byHand: HostApp = { names: [], folder: '.', layers: null, envFiles: [], isConnectedTo: () => false };
 
 /** The project as it is in use. `files.model` has all that its files describe. */
 export async function setUpInUse(
@@ -331,6 +331,7 @@ const distinct = (apps: readonly SeenOnHost[]): SeenOnHost[] =>
   [...Map.groupBy(apps, keyOf).values()].map((same) =>
     same.reduce((first, other) => ({
       ...(first.isClient || !other.isClient ? first : other),
+      names: [...first.names, ...other.names],
       isConnectedTo: (address) => first.isConnectedTo(address) || other.isConnectedTo(address),
     })),
   );

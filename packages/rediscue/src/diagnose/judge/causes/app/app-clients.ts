@@ -1,4 +1,4 @@
-import { basename, join, resolve } from 'node:path/posix';
+import { join } from 'node:path/posix';
 import { clientHost, parseAddress } from '../../../../common/network/address.ts';
 import { isGreeting, isSetUpCommand } from '../../../../facts/apps/connection-state.ts';
 import type { SurveyedApp } from '../../../../facts/apps/surveyed-app.ts';
@@ -51,32 +51,23 @@ export function isBehind(app: SurveyedApp, target: TargetView): boolean {
     folder === '.' || (project !== undefined && `${app.folder}/`.startsWith(join(project, folder, '/')));
   return (
     app.isOfProject &&
+    !isOfOtherApps(target, app) &&
     target.consumers.some((consumer) =>
       app.runner === 'container'
         ? containerOf(target, consumer)?.name === app.name
-        : consumer.runs === 'host' && runsIn(consumer.folder) && !isOfOtherEnvFile(app, target),
+        : consumer.runs === 'host' && runsIn(consumer.folder),
     )
   );
 }
 
-/** Apps of one folder may each be started with an env file of their own. */
-export function isOfOtherEnvFile(app: SurveyedApp, target: TargetView): boolean {
-  const { apps = [], project = '/' } = target.machine.get('apps') ?? {};
-  const settingsOf = ({ declared }: TargetView) =>
-    (declared?.sources ?? []).flatMap(({ name, place, part = 'host' }) =>
-      part === 'host' && place ? { name, file: resolve(project, place.file) } : [],
-    );
-  const isGivenTo = (each: SurveyedApp, { file }: { file: string }) => each.envFiles?.includes(file) === true;
-  const settings = settingsOf(target);
-  if (settings.length === 0 || settings.some((each) => isGivenTo(app, each))) return false;
-  const own = target.project.targets.flatMap(settingsOf).filter((each) => isGivenTo(app, each));
-  return settings.every(
-    (setting) =>
-      own.some(({ name }) => name === setting.name) ||
-      // Libraries load `.env` and its variants without being asked.
-      (!basename(setting.file).startsWith('.env') && apps.some((other) => isGivenTo(other, setting))),
-  );
+/** Apps of one folder may each have settings of their own, such as an env file that only one is started with. */
+export function isOfOtherApps(target: TargetView, app: SurveyedApp): boolean {
+  const appsOf = ({ consumers }: TargetView) => consumers.flatMap(({ apps = [] }) => apps);
+  const isUsedBy = (each: TargetView) => appsOf(each).some((name) => idOf(name) === idOf(app.name));
+  return appsOf(target).length > 0 && !isUsedBy(target) && target.project.targets.some(isUsedBy);
 }
+
+const idOf = (name: string): string => /\(PID \d+\)$/.exec(name)?.[0] ?? name;
 
 /** The running apps that the files give this target. */
 export const appsBehind = (target: TargetView): SurveyedApp[] =>

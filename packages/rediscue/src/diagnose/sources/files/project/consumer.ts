@@ -13,6 +13,8 @@ export interface Consumer {
   runs: Program['runs'];
   /** `test`, `staging`, …; null: what runs without more being said. */
   variant: string | null;
+  /** The units and processes that were seen to run with these settings. */
+  apps?: readonly string[];
   /** All variables that it is given, as they are written, the stronger layer first. */
   given: readonly RawLayer[];
   stacks: Layer[][];

@@ -117,7 +117,8 @@ export function ofFolders(
       // Somebody has to pass the file of the mode, if nothing else has an address.
       ofMode.find(() => targetsOf(base).length === 0) ||
       base;
-    return [{ ...used, variant: null }, ...others.filter((each) => each !== used)];
+    const seen = app && app.names.length > 0 && { apps: app.names };
+    return [{ ...used, variant: null, ...seen }, ...others.filter((each) => each !== used)];
   });
 }
 

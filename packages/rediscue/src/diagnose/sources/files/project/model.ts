@@ -239,6 +239,7 @@ function declared(
     variant: consumer.variant,
     folder: consumer.folder,
     program: consumer.program === null ? null : subjectOf(consumer.program),
+    ...(consumer.apps && { apps: [...consumer.apps] }),
     unread: consumer.unread,
     client: clientOf(target, consumer.uses),
     ...(doubt && { doubt }),
@@ -314,6 +315,7 @@ function add(targets: DeclaredTarget[], one: DeclaredTarget): void {
     const same = one.consumers.find(({ name }) => name === consumer.name);
     consumer.selfSigned?.clients.push(...(same?.selfSigned?.clients ?? []));
     consumer.client ??= same?.client ?? null;
+    if (same?.apps) consumer.apps = [...new Set([...(consumer.apps ?? []), ...same.apps])];
     // One client that surely connects is enough, too.
     if (same && !same.doubt) delete consumer.doubt;
     if (same && !same.authorityAt) delete consumer.authorityAt;

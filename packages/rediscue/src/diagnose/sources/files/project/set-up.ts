@@ -4,6 +4,8 @@ import type { RawLayer } from './effective-layers.ts';
 
 /** An app that runs on this machine itself, or is taken to. */
 export interface HostApp {
+  /** The units and processes that run with these settings. */
+  names: readonly string[];
   /** Its working folder in the project. */
   folder: string;
   /** The variables that it was started with, the stronger first. Null: they aren't known. */
