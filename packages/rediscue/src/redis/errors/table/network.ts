@@ -34,6 +34,14 @@ const hasTimeout = (text: string): boolean =>
 
 const isSocketFile = /\.sock(?:et)?\b|unix(?::| socket| \/)|(?:ENOENT|EACCES) \//i;
 
+/** How runtimes word EAI_AGAIN: the resolver got no answer, which takes a while. */
+const noDnsAnswer = ['EAI_AGAIN', 'Temporary failure in name resolution', 'Error -3 connecting', 'server misbehaving'];
+/** musl's words for it. Apps give the same advice, so they count only in the place of the resolver's message. */
+const noDnsAnswerOfMusl = /(?:getaddrinfo\S{0,3}:|failed:|information:|HostException: \S{1,255}:|Errno -3\]) Try again/;
+
+export const saysNoDnsAnswer = (text: string): boolean =>
+  noDnsAnswer.some((words) => text.includes(words)) || noDnsAnswerOfMusl.test(text);
+
 /** Errors from operating systems and resolvers, as each runtime words them. */
 export const networkRows = rowsOf('connection', [
   {
@@ -117,20 +125,18 @@ export const networkRows = rowsOf('connection', [
     id: 'connection/name-not-found',
     shared: [
       'ENOTFOUND',
-      'EAI_AGAIN',
+      ...noDnsAnswer,
       'EAI_NONAME',
       'EAI_FAIL',
       'Name or service not known',
       'Name does not resolve',
       'nodename nor servname',
       'No address associated with hostname',
-      'Temporary failure in name resolution',
       'getaddrinfo failed',
       'getaddrinfo for * failed',
       'getaddrinfo: ',
       'php_network_getaddresses',
       'no such host',
-      'server misbehaving',
       'UnknownHostException',
       'UnresolvedAddressException',
       "Failed to resolve '",

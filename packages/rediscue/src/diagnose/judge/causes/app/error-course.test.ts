@@ -3,6 +3,7 @@ import { errorsIn, plainApp } from '../../../../facts/apps/app-entry.ts';
 import type { AppLogFact } from '../../../../facts/index.ts';
 import { readAppLog } from '../../../sources/probes/app/log/index.ts';
 import { verdictOn } from '../../../verdict.ts';
+import { judged } from '../../links/running.fixture.ts';
 import { projectView } from '../../view.ts';
 import { type ExampleFacts, exampleFacts, exampleNow } from '../example-facts.ts';
 import { refused } from '../examples/running-apps.ts';
@@ -30,6 +31,9 @@ const faults = {
   'silent DNS': 'redis: connection pool: failed to dial after 1 attempts: dial tcp: lookup redis.example: i/o timeout',
   'no DNS answer': 'RedisException: getaddrinfo for redis.example failed: Temporary failure in name resolution',
   'no reason': 'REDIS Error: Failed to connect to redis. Please check configuration',
+  'no reason, elsewhere': 'RedisConnectionException: Unable to connect to Redis at sessions.example:6380',
+  'no DNS answer on Alpine': 'RedisException: getaddrinfo for redis.example failed: Try again',
+  'unknown name, with advice': 'Redis: getaddrinfo ENOTFOUND redis.example: Try again later',
   offline: "Error: Stream isn't writeable and enableOfflineQueue options is false",
   unknown: 'redis: cannot frobnicate',
 };
@@ -48,7 +52,7 @@ interface Scene {
   every?: number;
   /** Seconds before the last error, for each of them. No other line is between them. */
   ages?: number[];
-  /** An error that was logged once, this many seconds before the first one. */
+  /** An error that was logged once, this many seconds before the last one. */
   before?: [keyof typeof faults, number];
   maxmemory?: string;
   isGiven?: true;
@@ -96,11 +100,11 @@ function machineOf(
 function factsOf(runner: (typeof runners)[number], fault: keyof typeof faults, scene: Scene) {
   const { age, every } = scene;
   const ages = (every ? [every, every - 1, 0, -1] : (scene.ages ?? [0])).map((before) => age + before);
-  const text = ages.map((_, index) => (every && index % 2 ? 'Connected to Redis' : faults[fault])).join('\n');
+  const lines = ages.map((_, index) => (every && index % 2 ? 'Connected to Redis' : faults[fault]));
   const [other, gap = 0] = scene.before ?? [];
   const tail = {
-    text: other ? `${faults[other]}\n${text}` : text,
-    times: (other ? [Math.max(...ages) + gap, ...ages] : ages).map(ago),
+    text: (other ? lines.toSpliced(-1, 0, faults[other]) : lines).join('\n'),
+    times: (other ? ages.toSpliced(-1, 0, age + gap) : ages).map(ago),
     skippedBytes: 0,
     skippedLines: 0,
   };
@@ -228,6 +232,8 @@ describe.each(runners)('%s', (runner) => {
     expect(after('no DNS answer', 6, 4)).toBe('critical');
     expect(after('no DNS answer', 60, 900)).toBe('critical');
     expect(after('unknown name', 6, 900)).toBe('critical');
+    expect(after('no DNS answer on Alpine', 6, 900)).toBe('warning');
+    expect(after('unknown name, with advice', 6, 900)).toBe('critical');
   });
 
   test('a failed connection without a reason ends with the error that was logged with it', () => {
@@ -244,6 +250,43 @@ describe.each(runners)('%s', (runner) => {
     expect(after(0.001, 'ok')).toBe('warning');
     expect(after(0.001, 'err')).toBe('error');
     expect(after(5, 'ok')).toBe('critical');
+  });
+
+  test("it doesn't end with an error that may be another client's", () => {
+    const after = (fault: keyof typeof faults, more: Partial<Scene> = {}) =>
+      verdict(runner, fault, {
+        age: 3,
+        connected: 80,
+        before: ['MISCONF', 0.001],
+        server: counting(),
+        info: { errorstat_MISCONF: 'count=5', rdb_last_bgsave_status: 'ok', rdb_last_save_time: '1' },
+        ...more,
+      });
+    expect(after('no reason, elsewhere')).toBe('critical');
+    expect(after('no reason', { ages: [40, 20, 0] })).toBe('critical');
+  });
+
+  test('the first line says what the error that was logged with it says', () => {
+    const info = { errorstat_MISCONF: 'count=5', rdb_last_bgsave_status: 'err' };
+    const facts = factsOf(runner, 'no reason', { age: 3, before: ['MISCONF', 0.001], server: counting(), info });
+    expect(judged(facts).sentence).toMatch(/can't write to Redis$/);
+  });
+
+  test.each([
+    ['OOM', { maxmemory: '9000000' }, {}],
+    ['READONLY', {}, asReplica],
+    ['NOPERM', {}, mayRun('+@all -@write')],
+    ['NOPERM of another user', {}, mayRun('+@all')],
+    ['timeout', {}, {}],
+  ] as const)("a read of the new run doesn't end a restart loop on %s", (fault, info, server) => {
+    const counted = { [`errorstat_${fault.split(' ')[0]}`]: 'count=5', cmdstat_get: 'calls=9,rejected_calls=0' };
+    const run = { age: 7, uptime: 6, isLooping: true, connected: 5, command: 'get' };
+    const facts = factsOf(runner, fault, {
+      ...run,
+      server: { ...server, ...counting() },
+      info: { ...info, ...counted },
+    });
+    expect(judged(facts).mark).toBe('fails');
   });
 
   test.each(refusals)('a restart loop on %s ends when Redis is repaired and serves the new run', (...refusal) => {

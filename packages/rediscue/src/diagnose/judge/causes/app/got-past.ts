@@ -83,7 +83,7 @@ const serversOfApp = ({ entries, endpoints }: TargetView): readonly EndpointView
   entries.every((at) => at.info('cluster_enabled') === '0') ? entries : endpoints;
 
 /** From another folder, the checked servers aren't the app's. */
-const hasOneServer = ({ writer }: ReadError, { targets }: ProjectView): boolean =>
+export const hasOneServer = ({ writer }: ReadError, { targets }: ProjectView): boolean =>
   writer?.isOfProject === false
     ? writer.uses.filter(({ seenBy }) => seenBy === 'variable' || seenBy === 'setting').length <= 1
     : targets.flatMap(serversOfApp).length === 1;

@@ -13,6 +13,7 @@ import { isSerious } from '../traits.ts';
 import { writerOf } from './apps.ts';
 import { type Course, courseOf, hasChanged, hasEndedInGiven } from './error-course.ts';
 import { isOfConnection, isOfGettingIn, type LoggedError, type ReadError, severityOf, timeOf } from './error-kinds.ts';
+import { hasOneServer } from './got-past.ts';
 import { isGiven, logOf, stateOf } from './health-checks.ts';
 import { cameWhileWritten, hasRestartedSince } from './server-since.ts';
 import { hasCounted, isOfCheckedServer, withOwnSocket } from './service-errors.ts';
@@ -47,7 +48,7 @@ function isBefore(error: LoggedError, other: LoggedError): boolean {
   const isOfItsOwn = row.origin === 'reply' || (row.origin === 'connection' && other.severity === 'critical');
   if (!isSerious(other) || !isOfItsOwn || row.level === 'vague' || isSame(error, other)) return false;
   const hasStartedBetween = (error.event.startLine ?? Number.NaN) < (event.line ?? 0);
-  return hasStartedBetween || Date.parse(event.firstAt ?? event.at ?? '') - timeOf(error) > togetherMs;
+  return hasStartedBetween || firstTimeOf(other) - timeOf(error) > togetherMs;
 }
 
 /** A given log may span several faults and repairs. The newest error leads, and keeps the exit code. */
@@ -63,6 +64,9 @@ function errorsOf(log: AppLogFact, found: RecentLog | undefined, project: Projec
   });
   const withAddress = all.filter((each) => each.address !== null && isOfRedis(each, project));
   return all.flatMap((error) => {
+    // The reason says what has failed, which may be a write and not the connection.
+    const reasons = reasonsOf(error, project).map(({ event }) => event);
+    if (all.some((each) => reasons.includes(each.event) && isSerious(each))) return [];
     const leads = error.address === null ? withAddress.filter((each) => follows(error, each)) : [];
     if (leads.length === 0) return error;
     // It is about the same server as the error that it follows, and says nothing of an address that we only guess.
@@ -82,18 +86,26 @@ export function hasStopped(event: AppLogEvent, log: AppLogFact, project: Project
 /** An app logs a client's error and its own "can't connect" within this time. */
 const atOnceMs = 250;
 
-/** A failed connection that gives no reason lasts as long as the errors that were logged with it. */
-function courseIn(error: ReadError, project: ProjectView): Course {
-  const { log, row, address, found } = error;
-  if (row.origin !== 'connection' || row.level !== 'vague') return courseOf(error, project);
-  const reasons = log.events
-    .filter((event) => event.isRedis && Math.abs(timeOf({ event }) - timeOf(error)) <= atOnceMs)
-    .flatMap((event) => read(event, log, found, project) ?? [])
-    .filter(
-      (each) => each.row.level !== 'vague' && each.row.level !== 'warning' && isSameAddress(each.address, address),
-    );
-  return courseOf(error, project, reasons);
+const firstTimeOf = ({ event }: ReadError): number => Date.parse(event.firstAt ?? event.at ?? '');
+
+/** For a failed connection that gives no reason: the errors of the same server that were last logged with it. */
+function reasonsOf(error: ReadError, project: ProjectView): ReadError[] {
+  const { log, row, address, found, isOtherAddress } = error;
+  if (row.origin !== 'connection' || row.level !== 'vague') return [];
+  const isOfSameServer = (other: ReadError) =>
+    isSameAddress(other.address, address) &&
+    ((other.address !== null && address !== null) || (!isOtherAddress && hasOneServer(error, project)));
+  const specific = log.events
+    .flatMap((event) => (event.isRedis && read(event, log, found, project)) || [])
+    .filter((each) => each.row.level === undefined && isOfSameServer(each));
+  // One that began before all of them has a reason of its own.
+  if (!specific.some((each) => firstTimeOf(each) <= firstTimeOf(error) + atOnceMs)) return [];
+  return specific.filter((each) => Math.abs(timeOf(each) - timeOf(error)) <= atOnceMs);
 }
+
+/** It lasts as long as its reasons. */
+const courseIn = (error: ReadError, project: ProjectView): Course =>
+  courseOf(error, project, reasonsOf(error, project));
 
 /** False if another finding has a better fix, or if nothing ties the log to this Redis. */
 function needsFinding(error: LoggedError, project: ProjectView): boolean {

@@ -1,5 +1,6 @@
 import { isOwnMachine } from '../../../../common/network/own-machine.ts';
 import { isAbove, serverStartMs } from '../../../../facts/servers/info.ts';
+import { saysNoDnsAnswer } from '../../../../redis/errors/table/network.ts';
 import { hostAndPort } from '../../../../redis/errors/used-address.ts';
 import type { EndpointView, ProjectView } from '../define.ts';
 import type { ReadError } from './error-kinds.ts';
@@ -32,13 +33,10 @@ const lateMs: Readonly<Record<string, number>> = {
   'connection/connect-timeout': givesUpMs,
 };
 
-/** How clients word EAI_AGAIN: the resolver got no answer, which takes a while. */
-const gotNoAnswer = /EAI_AGAIN|Temporary failure in name resolution|Try again|Error -3 connecting|server misbehaving/;
-
 /** A stopped container has no name. The lookup may have begun before the server's start, if the app ran by then. */
 function isLateLookup({ row, event, writer }: ReadError, startMs: number): boolean {
   const ranBefore = [event.firstAt, writer?.startedAt].some((at) => Date.parse(at ?? '') < startMs);
-  return row.id === 'connection/name-not-found' && gotNoAnswer.test(event.text) && ranBefore;
+  return row.id === 'connection/name-not-found' && saysNoDnsAnswer(event.text) && ranBefore;
 }
 
 export function hasRestartedSince(error: ReadError, { nowMs }: ProjectView): boolean {
