@@ -177,7 +177,7 @@ test('a diagnosis whose time ended between a primary and its replica is repeated
   expect([watched(), count]).toEqual([[address, replica], 2]);
 });
 
-test('a Sentinel that has left TILT is no longer reported after its next probe, and nobody gets a message', async () => {
+test('a Sentinel that has left TILT is cleared by its next probe, and nobody gets a message', async () => {
   let isInTilt = true;
   const { agent, tilt, pass, sent } = await watching((reply) => {
     if (!isInTilt || reply === null || !('diagnosis' in reply) || reply.diagnosis.kind !== 'done') return reply;
