@@ -1,4 +1,4 @@
-// What scripts and programs that were written for 0.1.0 to 0.4.0 rely on. Never remove anything from these two files.
+// What scripts and programs that were written for 0.1.0 to 0.5.0 rely on. Never remove anything from these two files.
 // `surface/calls.txt` has each command with all its options, values and arguments. `surface/names.txt` has what
 // `publicNames` found in those versions.
 import { readFileSync } from 'node:fs';
