@@ -2,7 +2,7 @@ import { readdirSync, truncateSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, test } from 'vitest';
-import { startServer, World } from '../../../../testbed/index.ts';
+import { eventually, startServer, World } from '../../../../testbed/index.ts';
 import { startArchive } from '../../src/data/archive/archive.fixture.ts';
 import { rediscue } from '../run.ts';
 
@@ -42,4 +42,30 @@ test.concurrent("an end that can't be read isn't blamed on the user's rights", a
   await sleep(2000);
   const { stdout } = await rediscue(world, ['backup', 'timeline', '--store', archive.store.address, '--since', '1s']);
   expect(stdout).toContain("The last part of the archive can't be read.");
+});
+
+test.concurrent.for([
+  ['+info', /You can go back to any time from .* to /],
+  ['-info', /It begins at .* Its last data arrived at .*, but may be older/],
+] as const)('a stopped archive vouches only for confirmed times, with %s', async ([rule, text]) => {
+  await using world = new World();
+  const server = await startServer(world);
+  await server.call('SET', 'first', '1');
+  await server.call('ACL', 'SETUSER', 'default', rule);
+  let printed = '';
+  const { status, stdout } = await rediscue(
+    world,
+    ['archive', `redis://127.0.0.1:${server.port}`, '--store', 'store'],
+    {
+      onStdout: (more) => {
+        printed += more;
+      },
+      during: async (pid) => {
+        await eventually('there is a backup', () => printed.includes('Saved backup'));
+        process.kill(pid, 'SIGINT');
+      },
+    },
+  );
+  expect(status).toBe(0);
+  expect(stdout.trimEnd().split('\n').at(-1)).toMatch(text);
 });

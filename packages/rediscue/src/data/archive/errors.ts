@@ -40,7 +40,7 @@ export const archiveErrors = defineErrors({
     say: ({ store, unreadBytes, disconnectedFrom, silent }: NotStored) =>
       silent
         ? `${store} may lack the writes after ${zonedTime(silent.since)}: ` +
-          `${silent.server} doesn't answer, and wasn't seen to stop`
+          `${silent.server} doesn't answer, and didn't announce a shutdown`
         : `can't save the last writes to ${store}` +
           (disconnectedFrom === undefined
             ? ''

@@ -102,7 +102,7 @@ export class Follower {
   #readAt = Date.now();
   #isCut = false;
   /** As in `StreamState`. */
-  #isClosed = false;
+  #isShutDown = false;
   /** The store has lost the timeline. */
   #isLost = false;
   /** How many jumps of the clock its timelines have recorded. */
@@ -201,7 +201,7 @@ export class Follower {
       group: this.#group,
       endpoint,
       isConnected: this.#endpoint !== null && !this.#isCut,
-      isClosed: this.#isClosed,
+      isShutDown: this.#isShutDown,
       received: this.#received,
       reportedAt: this.#history.latest?.lastAt ?? 0,
       reported: this.#history.latest && { replicationId: this.#historyId, offset: this.#history.latest.offset },
@@ -289,7 +289,7 @@ export class Follower {
     this.#replica = replica;
     this.#endpoint = endpoint;
     this.#isCut = false;
-    this.#isClosed = false;
+    this.#isShutDown = false;
     this.#readAt = Date.now();
     onWorks('server');
     let asking = this.#ask(endpoint, replica.start.replicationId);
@@ -308,7 +308,8 @@ export class Follower {
         await writer.add(chunk);
       }
     } catch (error) {
-      this.#isClosed ||= isRediscueError(error) && error.code === replicationErrors.table.cut.code;
+      const isClosed = isRediscueError(error) && error.code === replicationErrors.table.cut.code;
+      this.#isShutDown ||= isClosed && replica.isServerStopping;
       throw error;
     } finally {
       asking.abort();
@@ -334,7 +335,7 @@ export class Follower {
       keys: this.#keys,
       lateSince: () => this.lateSince,
       onStopping: (isStopping) => {
-        if (!this.#isCut) this.#isClosed = isStopping;
+        if (!this.#isCut) this.#isShutDown = isStopping;
         this.#replica?.setServerStopping(isStopping);
       },
       signal: AbortSignal.any([signal, asking.signal]),

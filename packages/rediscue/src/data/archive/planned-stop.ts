@@ -23,8 +23,11 @@ export interface StreamState {
   /** The server that it follows, or followed last. */
   endpoint: Endpoint;
   isConnected: boolean;
-  /** The server has closed the stream, or has said that it shuts down. A broken network only makes it silent. */
-  isClosed: boolean;
+  /**
+   * The server has announced a shutdown. How the connection ended proves nothing: a proxy can close it with FIN, and a
+   * server that exits with unread input resets it.
+   */
+  isShutDown: boolean;
   received: Position | null;
   /** The latest position that the server has reported while it was followed. */
   reported: Position | null;
@@ -69,8 +72,8 @@ export async function catchUp(state: () => StreamState, target: Target, signal: 
   const isInHistory = () => state().received?.replicationId === wanted?.replicationId;
   const isRead = () => wanted === null || (isInHistory() && (state().received?.offset ?? 0) >= wanted.offset);
   await wait(() => isRead() || hasGap() || (answer === 'no-answer' && !state().isConnected), readMs);
-  if (answer === 'no-answer') await wait(() => state().isClosed, readMs);
-  if (answer === 'no-answer' && !state().isClosed) return { server, is: 'silent' };
+  if (answer === 'no-answer') await wait(() => state().isShutDown || !state().isConnected, readMs);
+  if (answer === 'no-answer' && !state().isShutDown) return { server, is: 'silent' };
   const isLost = typeof answer === 'string' ? answer === 'no-offset' && !state().isConnected : !isInHistory();
   if (isLost || hasGap()) return { server, is: 'disconnected' };
   const offset = isInHistory() ? (wanted?.offset ?? 0) : 0;

@@ -12,8 +12,10 @@ async function archiveBehind(world: World, user: readonly string[] = []) {
   let stream = { cork() {}, uncork() {} };
   const sockets: Socket[] = [];
   let isBroken = false;
+  let refuse: ((socket: Socket) => void) | null = null;
   const forwarder = await listen(world, (socket) => {
     sockets.push(socket);
+    if (refuse !== null) return refuse(socket);
     if (isBroken) return;
     const upstream = connect(server.port, '127.0.0.1');
     upstream.on('error', () => socket.destroy());
@@ -31,7 +33,11 @@ async function archiveBehind(world: World, user: readonly string[] = []) {
     isBroken = true;
     for (const socket of sockets) socket.cork();
   };
-  return { server, archive, release: () => stream.uncork(), breakNetwork };
+  const cutOff = (how: 'resetAndDestroy' | 'destroy') => {
+    refuse = (socket) => socket.destroyed || socket[how]();
+    sockets.forEach(refuse);
+  };
+  return { server, archive, release: () => stream.uncork(), breakNetwork, cutOff };
 }
 
 it.each([
@@ -83,6 +89,21 @@ it.concurrent('fails if the server neither answers nor has closed the stream', a
   });
 });
 
+it.concurrent.for([
+  ['resetAndDestroy', '+info'],
+  ['resetAndDestroy', '-info'],
+  ['destroy', '+info'],
+] as const)('fails if a proxy cuts it off by %s while the server runs, with %s', async ([how, rule]) => {
+  await using world = new World();
+  const { archive, cutOff } = await archiveBehind(world, [rule]);
+  cutOff(how);
+  await archive.seen('trouble');
+  await expect(archive.end()).rejects.toMatchObject({
+    code: 'archive/not-stored',
+    message: expect.stringContaining("didn't announce a shutdown"),
+  });
+});
+
 /** An archive that has stored everything, and then loses its stream. The server refuses another one. */
 async function archiveCutOff(world: World) {
   const server = await startServer(world);
@@ -129,10 +150,18 @@ it('succeeds while it is disconnected, if the server has written nothing since',
   expect(uncheckedIn(archive)).toEqual([]);
 });
 
-it.for(['before', 'with'])('says what it could not check if the server is stopped %s it', async (when) => {
+it.for([
+  ['before', '+info'],
+  ['before', '-info'],
+  ['with', '+info'],
+] as const)('says what it could not check if the server is stopped %s it, with %s', async ([when, rule], { skip }) => {
   await using world = new World();
   const server = await startServer(world);
+  skip(String(await server.call('CONFIG', 'GET', 'shutdown-timeout')) === '', 'needs Redis 7');
+  // A PING after the announcement would hide it from a user without INFO.
+  await server.call('CONFIG', 'SET', 'repl-ping-replica-period', '3600');
   await server.call('SET', 'first', '1');
+  await server.call('ACL', 'SETUSER', 'default', rule);
   const archive = await startArchive(world, server.port);
   await server.call('SET', 'last', '1');
   server.child?.kill('SIGTERM');

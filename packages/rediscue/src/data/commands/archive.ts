@@ -24,6 +24,8 @@ export interface StoppedArchive {
   /** The address of the store. */
   store: string;
   hasBegun: boolean;
+  /** A server gave no offset, so `covered` ends when its last write arrived, which may be long after it was made. */
+  endsByArrival?: boolean;
   /** The period that can be restored. Null: nothing, as the store has no backup. Undefined: it wasn't checked. */
   covered?: Awaited<ReturnType<typeof coverageOf>> | undefined;
 }
@@ -40,6 +42,8 @@ export async function archiveWrites(request: ArchiveRequest, context: Context): 
   const encrypt = await createEncryption({ recipients: request.recipients });
   let lag = '';
   let hasBegun = false;
+  let isOffsetRefused = false;
+  let lacksOffset = false;
   using _ = request.progress?.(() => `Recording ${target.fact.name}${lag}`);
   await keepArchive({
     target,
@@ -51,8 +55,11 @@ export async function archiveWrites(request: ArchiveRequest, context: Context): 
     reportEveryMs,
     onEvent: (event) => {
       if (event.event === 'following') hasBegun = true;
-      if (event.event === 'stored')
+      if (event.event === 'end-unchecked' && event.why === 'no-offset') isOffsetRefused = true;
+      if (event.event === 'stored') {
+        lacksOffset = event.serverOffsets.includes(null);
         lag = `, ${event.lagMs === 0 ? 'everything is saved' : `${milliseconds(event.lagMs)} behind`}`;
+      }
       request.onEvent(event);
     },
     signal: context.signal,
@@ -60,5 +67,5 @@ export async function archiveWrites(request: ArchiveRequest, context: Context): 
   if (!hasBegun) return { store: store.address, hasBegun };
   const signal = signalWithin(lastCheckMs, new AbortController().signal);
   const covered = await coverageOf(store, originOf(target), signal).catch(() => undefined);
-  return { store: store.address, hasBegun, covered };
+  return { store: store.address, hasBegun, covered, endsByArrival: isOffsetRefused || lacksOffset };
 }

@@ -126,14 +126,17 @@ export class Replica implements Disposable {
     if (isStopping) this.acknowledge(this.#acknowledged);
   }
 
+  /** Whether the server has announced a shutdown. Without INFO, any request for an acknowledgement may be that. */
+  get isServerStopping(): boolean {
+    return this.#isServerStopping ?? this.#isAsked;
+  }
+
   /**
    * FAILOVER promotes the first replica that has acknowledged every byte, so we stay one byte short. WAIT still works,
-   * because its request follows the write in the stream. Only a shutdown needs the last byte. Without INFO, any request
-   * may be that of a shutdown.
+   * because its request follows the write in the stream. Only a shutdown needs the last byte.
    */
   #sendAcknowledgement(): void {
-    const isExact = this.#isServerStopping ?? this.#isAsked;
-    const offset = isExact ? this.#acknowledged : Math.max(0, this.#acknowledged - 1);
+    const offset = this.isServerStopping ? this.#acknowledged : Math.max(0, this.#acknowledged - 1);
     if (this.#socket.writable) this.#socket.write(encodeCommand(['REPLCONF', 'ACK', String(offset)]));
   }
 

@@ -50,7 +50,7 @@ export async function runArchive(
 }
 
 function outcomeOf(
-  { store, hasBegun, covered }: StoppedArchive,
+  { store, hasBegun, covered, endsByArrival }: StoppedArchive,
   { json, quiet }: Call<typeof archiveOptions>['options'],
 ): Outcome {
   if (!hasBegun) return { status: 0, stdout: json || quiet ? '' : 'Stopped. Nothing was recorded.\n' };
@@ -60,7 +60,11 @@ function outcomeOf(
     return { status: 1, stdout: `${json ? JSON.stringify(event) : `Stopped. ${message}`}\n` };
   }
   const span =
-    covered && ` You can go back to any time from ${zonedTime(covered.from)} to ${zonedTime(covered.until)}.`;
+    covered &&
+    (endsByArrival
+      ? ` It begins at ${zonedTime(covered.from)}. ` +
+        `Its last data arrived at ${zonedTime(covered.until)}, but may be older.`
+      : ` You can go back to any time from ${zonedTime(covered.from)} to ${zonedTime(covered.until)}.`);
   return { status: 0, stdout: json || quiet ? '' : `Stopped. The archive is in ${store}.${span ?? ''}\n` };
 }
 

@@ -41,7 +41,7 @@ export function sentence(event: Shown): string {
         ? `Not checked: whether the last writes of ${event.server} have arrived. It doesn't say its offset. ` +
             "Give the archive's user +info."
         : `Not checked: whether ${event.server} wrote more after ${zonedTime(new Date(event.heardAt))}. ` +
-            "Its connection was closed, and it doesn't answer. All that arrived is saved.";
+            "It began to shut down, and doesn't answer. All that arrived is saved.";
     case 'in-time':
       return 'The archive has caught up.';
     case 'backup':
