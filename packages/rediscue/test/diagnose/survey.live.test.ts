@@ -51,17 +51,19 @@ describe.skipIf(!can('namespaces'))('without a URL', () => {
   });
 });
 
+const sending = (command: string): string =>
+  `const c = net.connect(6379, '127.0.0.1').resume(); setInterval(() => c.write('${command}' + os.EOL), 50)`;
+
 /** Diagnoses in `folder`, on a machine whose only server is used by a process in the project `shop`. */
-function besideApp(folder: string, words: string[], hasApp = true) {
+function besideApp(folder: string, words: string[], app: string | null = sending('GET a')) {
   for (const each of ['home', 'shop', 'other']) mkdirSync(join(world.folder, each), { recursive: true });
   writeFileSync(join(world.folder, 'shop/package.json'), '{}');
   writeFileSync(join(world.folder, 'other/package.json'), '{}');
-  const app = "const c = net.connect(6379, '127.0.0.1').resume(); setInterval(() => c.write('GET a' + os.EOL), 50)";
   const script = `redis-server --bind 127.0.0.1 --dir ../home --daemonize yes >/dev/null
     until redis-cli ping >/dev/null 2>&1; do sleep 0.05; done
-    if ${hasApp}; then
+    if ${app !== null}; then
       (cd ../shop && exec "$NODE" -e "${app}" >/dev/null 2>&1) &
-      until redis-cli info commandstats | grep -q cmdstat_get; do sleep 0.05; done
+      until redis-cli info commandstats | grep -qE 'cmdstat_(get|select)'; do sleep 0.05; done
     fi
     "$@"`;
   return rediscue(world, ['diagnose', ...words], {
@@ -78,6 +80,14 @@ describe.skipIf(!can('namespaces'))('a healthy server of the machine', () => {
     expect(stdout).toContain('Found on this machine');
   });
 
+  test('is the answer too if an app logs an unknown error about it, and the report names that app', async () => {
+    const logs =
+      "fs.writeSync(fs.openSync('app.log', 'a'), new Date().toISOString() + ' ERROR Redis: no luck' + os.EOL)";
+    const { status, stdout, stderr } = await besideApp('home', [], `${logs}; ${sending('SELECT 0')}`);
+    expect(stdout).toMatch(/^\? Redis works, but .+ \(PID \d+\) has logged an error about it/);
+    expect([status, stderr]).toEqual([0, '']);
+  });
+
   test('keeps exit code 2 and the error for a program', async () => {
     const { status, stdout } = await besideApp('home', ['--json']);
     expect([status, JSON.parse(stdout)]).toMatchObject([
@@ -87,7 +97,7 @@ describe.skipIf(!can('namespaces'))('a healthy server of the machine', () => {
   });
 
   test('is reported with exit code 2 and one line of advice, if no app is seen', async () => {
-    const { status, stdout, stderr } = await besideApp('home', [], false);
+    const { status, stdout, stderr } = await besideApp('home', [], null);
     expect([status, stderr.trim()]).toEqual([2, 'To check a certain app, run this in its folder, or set REDIS_URL.']);
     expect(stdout).toContain('no app is connected');
   });

@@ -1,12 +1,15 @@
 // What is known of an app that has no link, beside a Redis that works.
+import { clientHost } from '../../../common/network/address.ts';
 import { minuteMs } from '../../../common/time/duration.ts';
 import { errorsIn } from '../../../facts/apps/app-entry.ts';
+import { isSetUpCommand } from '../../../facts/apps/connection-state.ts';
 import type { RunningAppsFact } from '../../../facts/apps/running-apps.ts';
+import type { AppError, SurveyedApp } from '../../../facts/apps/surveyed-app.ts';
 import { isAboutLog, runningAppPart } from '../../../facts/diagnosis/not-checked.ts';
 import { yourApp } from '../../../facts/diagnosis/subjects.ts';
 import type { AppLogFact, HostedLogsFact } from '../../../facts/index.ts';
 import type { Report } from '../contract.ts';
-import { missingContainer } from '../text/container.ts';
+import { containersIn, missingContainer } from '../text/container.ts';
 import { observedIn } from '../text/watched.ts';
 import type { LinkRow } from './row.ts';
 
@@ -23,21 +26,60 @@ export const isSilentOnApp = (report: Report): boolean =>
 
 const strangeMs = 10 * minuteMs;
 
+interface StrangeError extends Pick<AppError, 'log' | 'text' | 'namesRedis'> {
+  /** The app that logged it, if that is known. */
+  app?: SurveyedApp;
+  /** That app, as people call it. */
+  who: string;
+  /** Redis has run a read or a write of that app since. */
+  isPast?: boolean;
+}
+
+/** Redis counts whole seconds. */
+const hasWorkedSince = ({ connections, network }: SurveyedApp, { at }: AppError, { links = [] }: Report): boolean =>
+  links.some(
+    ({ state, witness, client = '', command, commandAt }) =>
+      state === 'works' &&
+      witness === 'server' &&
+      (connections?.some(({ from }) => from === client) || network.includes(clientHost(client))) &&
+      !isSetUpCommand(command) &&
+      Date.parse(commandAt ?? '') > Date.parse(at ?? '') + 1000,
+  );
+
+const nameOf = ({ name, isOfProject }: SurveyedApp, report: Report): string =>
+  (isOfProject && containersIn(report)?.containers.find((each) => each.name === name)?.service) || name;
+
+/** The recent ones that name Redis. One app's recovery says nothing about another, so those that last come first. */
+function unknownErrors(report: Report): StrangeError[] {
+  const counts = ({ error, namesRedis, at }: AppError) =>
+    error === null && namesRedis && Date.parse(report.takenAt) - Date.parse(at ?? '') < strangeMs;
+  const ofApps = (report.running?.apps ?? []).flatMap((app) =>
+    app.errors
+      .filter(counts)
+      .map((error) => ({ ...error, app, who: nameOf(app, report), isPast: hasWorkedSince(app, error, report) })),
+  );
+  const log = logIn(report);
+  const ofNobody = (log ? errorsIn(log) : [])
+    .filter((error) => counts(error) && !ofApps.some((each) => each.log === error.log && each.text === error.text))
+    .map((error) => ({ ...error, who: yourApp, isPast: false }));
+  return [...ofNobody, ...ofApps].toSorted((a, b) => Number(a.isPast) - Number(b.isPast));
+}
+
 /** An error in the app's log that makes no link. In a log that we found, only a recent one that names Redis. */
-export function strangeError(report: Report): { log: string; text: string; namesRedis: boolean } | undefined {
-  const { running, takenAt, rootCauses, links = [] } = report;
+export function strangeError(report: Report): StrangeError | undefined {
+  const { rootCauses, links = [] } = report;
   const isHealthy = links.some(({ state, witness }) => state === 'works' && witness === 'app');
   if (!isSilentOnApp(report) || isHealthy || rootCauses.some(({ code }) => code === 'app/not-connected')) return;
   const log = logIn(report);
   const [given] = log?.unknown ?? [];
-  if (log && given !== undefined) return { log: log.file, text: given, namesRedis: true };
-  const found = [...(log ? errorsIn(log) : []), ...(running?.apps ?? []).flatMap(({ errors }) => errors)].find(
-    ({ error, namesRedis, at }) =>
-      error === null && namesRedis && Date.parse(takenAt) - Date.parse(at ?? '') < strangeMs,
-  );
-  if (found || log?.from !== 'argument' || report.app === 'works') return found;
+  const all = unknownErrors(report);
+  if (log && given !== undefined) {
+    const listed = all.some((each) => each.log === log.file && each.text === given);
+    return listed ? all[0] : { log: log.file, text: given, namesRedis: true, who: yourApp };
+  }
+  if (all.length > 0 || log?.from !== 'argument' || report.app === 'works') return all[0];
   const other = log.events.findLast(({ isRedis, isOver }) => !isRedis && !isOver);
-  return other && { log: log.file, text: other.text, namesRedis: false };
+  return other && { log: log.file, text: other.text, namesRedis: false, who: yourApp };
 }
 
 type Cells = Pick<LinkRow, 'seen'> & Partial<LinkRow>;
@@ -58,7 +100,8 @@ function ofLogs(logs: readonly AppLogFact[]): string {
 }
 
 function cellsOf(report: Report): Cells {
-  if (strangeError(report)) return { seen: 'has logged an error' };
+  const error = strangeError(report);
+  if (error) return { who: error.who, seen: 'has logged an error' };
   const log = logIn(report);
   const logs = (dataOf(report, 'hostedLogs') as HostedLogsFact | undefined)?.logs.map((each) => each.log);
   if (logs?.length) return { seen: ofLogs(logs) };

@@ -4,6 +4,7 @@ import type { FoundLogsFact } from '../../../facts/apps/app.ts';
 import type { Report, RootCause } from '../contract.ts';
 import { isSilentOnApp, logIn, strangeError } from '../links/unlinked.ts';
 import type { RenderOptions } from '../options.ts';
+import { asSubject } from '../verdict/said.ts';
 import { containerCommand, containersIn, missingContainer } from './container.ts';
 import { sidesText } from './sides.ts';
 
@@ -29,7 +30,8 @@ export function otherError(report: Report, { width }: RenderOptions): string[] {
   const error = strangeError(report);
   if (error === undefined) return [];
   const which = error.namesRedis ? "that Rediscue doesn't know" : "that doesn't point to Redis";
-  return quotedBelow(`Your app logged an error ${which}`, error.log === '-' ? [] : [error.log], error.text, width);
+  const head = `${asSubject(clean(error.who))} logged an error ${which}`;
+  return quotedBelow(head, error.log === '-' ? [] : [error.log], error.text, width);
 }
 
 /** On the first screen, the two sides replace the guesses. */

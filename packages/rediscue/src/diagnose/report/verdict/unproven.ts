@@ -1,4 +1,3 @@
-import { clientHost } from '../../../common/network/address.ts';
 import {
   gotGoodReply,
   hasHiddenReplies,
@@ -6,7 +5,6 @@ import {
   isGreeting,
   isSetUpCommand,
 } from '../../../facts/apps/connection-state.ts';
-import type { SurveyedApp } from '../../../facts/apps/surveyed-app.ts';
 import type { Link } from '../../../facts/diagnosis/link.ts';
 import type { FactData } from '../../../facts/index.ts';
 import type { Report } from '../contract.ts';
@@ -73,23 +71,11 @@ function withoutUse(report: Report): Said | null {
   return areSetUp ? ['unknown', 'Redis works, but no client was seen to read or write'] : null;
 }
 
-/** Redis has run a read or a write of this app since then. It counts whole seconds. */
-const hasWorkedSince = ({ connections, network }: SurveyedApp, at: string | null, report: Report): boolean =>
-  linksIn(report, ({ state, witness }) => state === 'works' && witness === 'server').some(
-    ({ client = '', command, commandAt }) =>
-      (connections?.some(({ from }) => from === client) || network.includes(clientHost(client))) &&
-      !isSetUpCommand(command) &&
-      Date.parse(commandAt ?? '') > Date.parse(at ?? '') + 1000,
-  );
-
 /** The report quotes an error about Redis that nothing explains. */
 function unexplainedError(report: Report): Said | null {
   const error = strangeError(report);
-  if (!error?.namesRedis) return null;
-  const isPast = report.running?.apps.some((app) =>
-    app.errors.some(({ log, text, at }) => log === error.log && text === error.text && hasWorkedSince(app, at, report)),
-  );
-  return isPast ? null : ['unknown', 'Redis works, but your app has logged an error about it'];
+  if (!error?.namesRedis || error.isPast) return null;
+  return ['unknown', `Redis works, but ${error.who} has logged an error about it`];
 }
 
 export function unseenApp(report: Report): Said | null {

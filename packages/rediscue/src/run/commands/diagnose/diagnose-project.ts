@@ -6,7 +6,7 @@ import { isRoot } from '../../../common/os/root.ts';
 import { milliseconds, plural } from '../../../common/text/layout.ts';
 import { type Diagnosed, diagnose } from '../../../diagnose/index.ts';
 import type { Report } from '../../../diagnose/report/contract.ts';
-import { logIn } from '../../../diagnose/report/links/unlinked.ts';
+import { logIn, strangeError } from '../../../diagnose/report/links/unlinked.ts';
 import { containersIn } from '../../../diagnose/report/text/container.ts';
 import { verdictOf } from '../../../diagnose/report/verdict/index.ts';
 import { doubtedApps, isAppUnknown, outOfReach } from '../../../diagnose/report/verdict/unproven.ts';
@@ -89,7 +89,10 @@ const hasOwnApp = (report: Report): boolean =>
 
 function answersForMachine(report: Report, { isJson }: CheckOptions): boolean {
   if (report.status === 'down' || report.status === 'degraded') return true;
-  return !isJson && report.status === 'healthy' && runningApps(report).some(({ state }) => state === 'works');
+  // An app that logs an error about Redis was seen too, although it has no link.
+  const isAppSeen =
+    runningApps(report).some(({ state }) => state === 'works') || strangeError(report)?.app?.state === 'running';
+  return !isJson && report.status === 'healthy' && isAppSeen;
 }
 
 /** Each error of the log has a cause that `--fix` can change. */
