@@ -1,5 +1,6 @@
 import { afterAll, expect, test } from 'vitest';
-import { can, capabilities, serverBinary, World } from '../../../../testbed/index.ts';
+import { can, capabilities, projectFolder, serverBinary, startServer, World } from '../../../../testbed/index.ts';
+import { runCommand } from '../run.ts';
 import { Site } from '../watch/site.ts';
 
 if (!can('namespaces')) console.warn(`skipped: ${capabilities.namespaces.how}`);
@@ -31,4 +32,18 @@ test.skipIf(!can('namespaces'))('a full stack gets a limit that lasts, and only 
   expect(full).toMatch(/add `maxmemory: \d+mb` to `stack.directives`.* Without that edit, a restart undoes/);
   expect(await text('run raise-memory-limit --dry-run')).toContain('Raise the memory limit of 3 servers');
   await text('down --yes');
+});
+
+test("a user that may not read settings gets no plan, and isn't offered one", async () => {
+  const server = await startServer(world);
+  const client = await server.client();
+  await client.call('SETRANGE', 'big', '4000000', 'x');
+  await client.call('CONFIG', 'SET', 'maxmemory', '2mb');
+  await client.call('ACL', 'SETUSER', 'default', '-config');
+  const folder = projectFolder(world, { '.env': `REDIS_URL=redis://127.0.0.1:${server.port}\n` });
+  const plan = await runCommand(world, ['run', 'raise-memory-limit', '--dry-run'], { folder });
+  expect(plan).toMatchObject({ status: 3, stderr: expect.stringContaining('REDIS_ADMIN_URL') });
+  const { stdout } = await runCommand(world, ['diagnose', '--budget', '60s'], { folder });
+  expect(stdout).toContain('Raise the limit');
+  expect(stdout).not.toContain('let Rediscue do it');
 });

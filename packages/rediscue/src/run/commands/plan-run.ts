@@ -147,7 +147,7 @@ async function planFor<Made extends Plan>(
     throw view === null ? error : withUsersWay(error, view.entries[0]?.subject ?? view.name, managedBy(view));
   });
   if (view !== null) refuseAtProvider(view, runbook.name, made.operations);
-  if (view !== null) refuseSettingSteps(view, made.operations);
+  if (view !== null) await refuseSettingSteps(view, made.operations, tools);
   refuseInCluster(made.operations);
   const down = runbook.isForEveryNode ? await serversLeftOut(situation, made) : [];
   const caveats = [

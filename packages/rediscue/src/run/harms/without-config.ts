@@ -5,6 +5,7 @@ import { runErrors } from '../contract/errors.ts';
 import type { Operation } from '../plan/operation.ts';
 import { settingsIn } from '../saving/earlier-runs.ts';
 import { written } from '../saving/setting-kinds.ts';
+import type { Tools } from '../servers/tools.ts';
 
 /** Throws `run/not-possible`, with the lines to change, if `rename-command` has removed CONFIG. */
 export function refuseWithoutConfig(at: EndpointView, settings: readonly { name: string; to: string }[]): void {
@@ -16,11 +17,18 @@ export function refuseWithoutConfig(at: EndpointView, settings: readonly { name:
   });
 }
 
-/** The same for the steps of a plan. */
-export function refuseSettingSteps(view: TargetView, operations: readonly Operation[]): void {
+/** The same for the steps of a plan. Also throws `run/refused` if the run's user may not read the settings. */
+export async function refuseSettingSteps(
+  view: TargetView,
+  operations: readonly Operation[],
+  tools: Tools,
+): Promise<void> {
   for (const { input } of operations.filter(({ kind }) => kind === 'set-config')) {
     const { server, settings } = settingsIn(input);
     const at = view.endpoint(server);
     if (at !== undefined) refuseWithoutConfig(at, settings);
+    // The run may have an administrator that the diagnosis didn't use.
+    if (at?.get('config')?.state === 'refused')
+      for (const { name } of settings) await (await tools.server(server)).setting(name);
   }
 }
