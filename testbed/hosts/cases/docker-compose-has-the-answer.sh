@@ -6,11 +6,18 @@ docker tag node nextcloud
 docker tag node ghcr.io/immich-app/immich-server
 compose() { docker compose --progress quiet -p live -f compose.yaml -f limits.yml "$@"; }
 has() { [ "$(compose exec -T "$1" sh -c "echo \$$2" </dev/null)" = "$3" ]; }
+# A running app that logs no error may not use its default address, or add the password in its code.
 cat >compose.yaml <<'YAML'
 services:
   photos:
     image: ghcr.io/immich-app/immich-server
-    command: [sleep, '999']
+    command:
+      - sh
+      - -c
+      - |
+        if ! env | grep -q _HOSTNAME=; then echo '[ioredis] Error: getaddrinfo ENOTFOUND redis'
+        elif ! env | grep -q _PASSWORD=; then echo '[ioredis] ReplyError: NOAUTH Authentication required.'; fi
+        sleep 999
     stop_signal: SIGKILL
   cloud:
     image: nextcloud
@@ -27,8 +34,8 @@ password=Zk3jd8Hq0sLm2xPa
 echo REDIS_SECRET=$password >.env
 chown -R dev . && compose up -d || broken "the project doesn't start"
 
-dev 'rediscue diagnose'
-[ $? = 1 ] && says REDIS_HOSTNAME=store && says 'Use the name store' || wrong "the service isn't named"
+dev 'rediscue diagnose -v'
+[ $? = 1 ] && says 'REDIS_HOSTNAME(=|: ")store' && says 'Use the name store' || wrong "the service isn't named"
 grep -E '^ +docker compose' $out >/tmp/commands
 dev 'rediscue diagnose --fix --yes'
 dev 'bash /tmp/commands'
