@@ -25,6 +25,8 @@ function inNetwork(
   ports: readonly number[],
 ): CauseFinding | null {
   if (program?.format !== 'compose' || ports.includes(port)) return null;
+  // A start script may set the port.
+  if (server.command?.value.length && !isKnown(server) && server.setting('port') === undefined) return null;
   const isPublished = server.ports.some(({ inside, outside }) => outside === port && ports.includes(inside));
   return {
     ...sharing({

@@ -26,6 +26,14 @@ const cloudExamples = {
   ],
   good: [
     {
+      name: 'compose: a start script, which may set the port',
+      files: {
+        'compose.yaml':
+          'services:\n  app:\n    image: shop\n    environment: [REDIS_URL=redis://cache:6380]\n' +
+          '  cache:\n    image: redis:8\n    entrypoint: [sh, /etc/start.sh]\n    environment: [PORT=6380]\n',
+      },
+    },
+    {
       name: 'the port for TLS',
       facts: aside(`${azureHost}:6380`, {
         instances: [azureCache()],
