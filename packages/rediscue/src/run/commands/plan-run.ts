@@ -168,7 +168,10 @@ async function planFor<Made extends Plan>(
   const before = surveyed.causes.filter(({ isSerious }) => isSerious).map(({ key }) => key);
   const starts = view === null ? {} : seenStarts(view, context.folder);
   const losing = surveyed.causes.flatMap((cause) => cause.losing);
-  const fixed = causes.filter(({ subjects }) => made.onlyServer === undefined || subjects.includes(made.onlyServer));
+  const fixed = causes
+    .filter(({ subjects }) => made.onlyServer === undefined || subjects.includes(made.onlyServer))
+    // A warning whose edit nobody has made, such as that of an old image, isn't why the run was started.
+    .filter(({ isSerious, afterEdit }) => isSerious || !afterEdit.includes(runbook.name));
   return { runbook, plan, named, before, starts, losing, causes: fixed.map(({ key, summary }) => ({ key, summary })) };
 }
 

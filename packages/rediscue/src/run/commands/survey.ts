@@ -43,6 +43,8 @@ interface SeenCause extends PresentCause {
   /** It hurts the application now, or its data is at risk. */
   isSerious: boolean;
   runbooks: readonly string[];
+  /** Runbooks that only help it once a person has edited a file. */
+  afterEdit: readonly string[];
   /** Values that its fix gives a runbook, by the name of that. */
   givenTo: Readonly<Record<string, Readonly<Record<string, string>>>>;
   /** Runbooks of its fixes that need root. */
@@ -145,6 +147,9 @@ const seen = ({ finding, severity }: Judgement['roots'][number]): SeenCause => (
   // What was slow is over, and says nothing of a change since.
   isSerious: severity === 'critical' || (severity === 'error' && !finding.cause.code.startsWith('latency/')),
   runbooks: runbooksIn(finding.found),
+  afterEdit: (finding.found.remedies ?? []).flatMap(({ runbook, steps }) =>
+    runbook === 'recreate-container' && steps.some((step) => step.do === 'edit') ? [runbook] : [],
+  ),
   asRoot: (finding.found.remedies ?? []).flatMap(({ runbook, needsRoot }) => (runbook && needsRoot ? [runbook] : [])),
   losing: (finding.found.remedies ?? []).flatMap(({ runbook, losesData }) => (runbook && losesData ? [runbook] : [])),
   start: finding.found.remedies?.map(startOf).find(Boolean),
