@@ -27,7 +27,8 @@ reported() {
   runuser -u dev -- rediscue diagnose --json | jq -r '.findings[] | select(.code == "config/undone-by-start").severity'
 }
 last_step() {
-  local step=$(tail -n 1 $out | grep -oE 'rediscue run recreate-container[^`]*')
+  # `paste_fix` echoes its own last lines.
+  local step=$(grep -v 'kept.*status\|status.*kept' $out | tail -n 1 | grep -oE 'rediscue run recreate-container[^`]*')
   [ -n "$step" ] && ! grep -q Done $out || wrong "the result doesn't end with the new container"
   [ "$(reported)" = error ] || wrong "diagnose is silent"
   dev "$step --yes" || wrong "the last step fails"
