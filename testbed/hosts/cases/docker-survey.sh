@@ -88,7 +88,7 @@ row_inside_the_app() {
     docker cp /tmp/start.sh draft:/ && docker commit draft vendor/all-in-one && docker rm draft &&
     docker run -d --name store -v "$PWD:/var/www" vendor/all-in-one && within 20 docker exec store redis-cli ping ||
     broken "no container"
-  reports 0 "(✔|Redis works, but no app).*app's container store"
+  reports 0 "(✔|Redis works, but (no app|none of its clients)).*app's container store"
   echo 'REDIS_URL=rediss://127.0.0.1:6379' >.env
   dev 'rediscue diagnose' && wrong "the app's TLS isn't tried"
   echo 'REDIS_URL=redis://127.0.0.1:6379/20' >.env
@@ -108,7 +108,7 @@ row_inside_the_app() {
     docker exec store redis-cli config set maxmemory 4mb requirepass $secret || broken "no password"
   reports 1 'needs a password.*\.env'
   echo "REDIS_URL=redis://:$secret@127.0.0.1:6379" >.env
-  reports 0 "(✔|Redis works, but no app).*app's container store"
+  reports 0 "(✔|Redis works, but (no app|none of its clients)).*app's container store"
   docker exec store sh -c 'echo "bind 127.0.0.1" >/etc/redis.conf' && echo 'REDIS_URL=redis://127.0.0.1:6379' >.env
   reports 1 'needs a password.*\.env'
 }

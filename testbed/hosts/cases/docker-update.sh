@@ -50,7 +50,11 @@ down_and_up='docker compose down && docker compose up -d'
 
 row_compose() { up; on_first_screen; follow_finding; has_copy; lasts "$down_and_up"; }
 row_other_branch() {
-  old=redis:7.0.15; up; follow_finding
+  old=redis:7.0.15; up; read_finding
+  # `--fix` changes no branch, because it wouldn't say that the files can't go back.
+  local image=$(grep -oP 'Change the image to \K\S+(?=\. )' $out)
+  [ -n "$image" ] && says 'Edit compose.yaml' || wrong "the text doesn't ask for the edit"
+  sed -i "s|$old|$image|" compose.yaml && paste_fix || wrong "a printed step fails"
   says 'may not read the files' || wrong "the plan doesn't say that the files can't go back"
   has_copy; lasts "$down_and_up"
 }
