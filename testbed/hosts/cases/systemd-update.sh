@@ -105,7 +105,7 @@ row_mishaps() {
 row_undo() {
   start_app && refresh && follow_finding
   dev 'sudo rediscue undo --yes'
-  says 'stays' || wrong "the undo doesn't say that the update stays"
+  [ $? = 1 ] && says "Install .* can't be undone" || wrong "the undo doesn't say that the update stays"
   lasts
 }
 
