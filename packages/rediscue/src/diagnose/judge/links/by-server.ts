@@ -88,12 +88,16 @@ const justNowSeconds = 2;
 function mayBeRefused({ network }: SurveyedApp, own: readonly Client[], at: EndpointView): boolean {
   const isOfApp = (host: string) =>
     (network.length === 0 ? isLoopback(host) : network.includes(host)) || proxyAt(at)?.hosts.includes(host);
-  return harmAt(at).some(({ kind, reason = '', isOngoing, severity, ageSeconds = Number.NaN, clients = [] }) => {
-    const hasGotIn = own.some((each) => isPastGreeting(each) && each.ageSeconds <= ageSeconds + 1);
-    if (kind === 'logins-refused') return ageSeconds < justNowSeconds && clients.some(isOfApp) && !hasGotIn;
-    const inWindow = at.value('rates')?.errors?.codes[reason] ?? 0;
-    return kind === 'commands-refused' && isOngoing && severity === undefined && inWindow >= manyRefusals;
-  });
+  return harmAt(at).some(
+    ({ kind, reason = '', isOngoing, severity, ageSeconds = Number.NaN, clients = [], commands = [] }) => {
+      const hasGotIn = own.some((each) => isPastGreeting(each) && each.ageSeconds <= ageSeconds + 1);
+      if (kind === 'logins-refused') return ageSeconds < justNowSeconds && clients.some(isOfApp) && !hasGotIn;
+      // Only a replica sends these.
+      if (commands.length > 0 && commands.every((command) => /^(?:P?SYNC|REPLCONF)$/i.test(command))) return false;
+      const inWindow = at.value('rates')?.errors?.codes[reason] ?? 0;
+      return kind === 'commands-refused' && isOngoing && severity === undefined && inWindow >= manyRefusals;
+    },
+  );
 }
 
 /** Behind a proxy, any connection may be the app's. This one sends commands, and hasn't logged in. */

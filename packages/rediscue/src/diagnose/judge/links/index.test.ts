@@ -266,3 +266,21 @@ test("one connection doesn't vouch for another address that is written for the a
     'unknown 0: Redis works, but not at queue:6379, which web may need',
   );
 });
+
+test("refusals of a compose replica aren't the app's, and name the replica", async () => {
+  const refusals = { cmdstat_sync: 'calls=0,usec=0,rejected_calls=900', errorstat_NOAUTH: 'count=900' };
+  const commands = [{ command: 'SYNC', calls: 0, refused: 200, failed: 0 }];
+  const errors = { codes: { NOAUTH: 200 }, commands, connections: 200, calls: 0 };
+  const servers =
+    '    command: redis-server --requirepass kq83hvTz01mmXa7p\n' +
+    '  replica:\n    image: redis:8\n    command: redis-server --replicaof redis 6379\n  web:';
+  const { links, rootCauses } = await reportOn({
+    files: { 'compose.yaml': compose().replace('  web:', servers) },
+    redis: { ...withClient(0, { ...refusals, connected_slaves: '0' }), rates: { value: { errors } } },
+    web: connected,
+  });
+  expect(links).not.toContainEqual(expect.objectContaining({ reason: 'refusals' }));
+  expect(rootCauses).toContainEqual(
+    expect.objectContaining({ code: 'auth/replica-credentials-missing', severity: 'error' }),
+  );
+});

@@ -1,10 +1,20 @@
 import { addressText, clientHost } from '../../../../common/network/address.ts';
 import { plural } from '../../../../common/text/plural.ts';
+import { wasEverRefused } from '../app/app-clients.ts';
 import { endpointsOf, inServers, programs } from '../declared/faults.ts';
 import { isOwn } from '../declared/purpose.ts';
 import { isWhole, passwordOf, placeOfSetting } from '../declared/server.ts';
 import { declaredAt, sourceOfReplica } from '../declared/topology.ts';
-import { type Citation, defineCause, type EndpointView, staleReplicas } from '../define.ts';
+import {
+  allOf,
+  type CauseFinding,
+  type Citation,
+  defineCause,
+  type EndpointView,
+  type ProgramView,
+  type ProjectView,
+  staleReplicas,
+} from '../define.ts';
 import { type Action, administer, fix, keepSettings, losingData } from '../fixes/index.ts';
 import { hostOf, lastEvent, needsPassword, quoted, sourceOf } from '../live/index.ts';
 import { detachAndSave, infoOf, keysIn, whyOnlyCopy } from '../replication/only-copy.ts';
@@ -87,6 +97,39 @@ function setPassword(at: EndpointView, primary: EndpointView | undefined): Actio
   );
 }
 
+function withoutLogin(replica: ProgramView, project: ProjectView) {
+  const source = sourceOfReplica(replica);
+  if (!source || !isWhole(replica) || !isOwn(project, replica)) return null;
+  const primary = declaredAt(project, replica, source.host, Number(source.port));
+  const isGiven = ['masterauth', 'primaryauth'].some((name) => replica.setting(name) !== undefined);
+  if (!primary || primary === replica || passwordOf(primary) === null || isGiven) return null;
+  return {
+    summary:
+      `\`${replica.name}\` cannot log in to its primary \`${primary.name}\`, which needs a password: ` +
+      'masterauth is not set.',
+    why: `\`${replica.name}\` has no credentials for \`${primary.name}\``,
+    evidence: programs(replica, primary),
+    where: placeOfSetting(replica, 'replicaof', 'slaveof'),
+    concerns: [...endpointsOf(project, replica), ...endpointsOf(project, primary)],
+    fix:
+      `Set \`masterauth\` on \`${replica.name}\` to the password of \`${primary.name}\`. Set it on ` +
+      `\`${primary.name}\` too, because it becomes a replica after a failover`,
+  };
+}
+
+/** A replica without a link can't be found through its primary. But the primary counts what it refuses. */
+function refusedByPrimary(at: EndpointView): CauseFinding[] {
+  const isRefusing = ['sync', 'psync'].some((command) => wasEverRefused(command, at));
+  if (!isRefusing || at.info('errorstat_NOAUTH') === undefined || at.info('connected_slaves') !== '0') return [];
+  // One that was checked has a finding of its own.
+  const unchecked = inServers(
+    (replica, project) => endpointsOf(project, replica).length === 0 && withoutLogin(replica, project),
+  );
+  return unchecked(at.target.project)
+    .filter(({ concerns }) => allOf(concerns).includes(at.subject))
+    .map((found) => ({ ...found, evidence: ['info', found.evidence] }));
+}
+
 export default defineCause({
   code: 'auth/replica-credentials-missing',
   title: 'The replica cannot log in to its primary',
@@ -95,7 +138,7 @@ export default defineCause({
     'old data or none. A former primary has the same problem when it comes back.',
   detection:
     "The replica's link is down and its log shows `-NOAUTH` or `-WRONGPASS` from the primary. Or `masterauth` is " +
-    'empty, but the primary needs a password.',
+    'empty, but the primary needs a password. Or its file lacks `masterauth`, and the primary has refused a replica.',
   advice:
     'Set `masterauth` (and `masteruser` for an ACL user) on every node. Set them on the primary too, because it ' +
     'becomes a replica after a failover.',
@@ -106,7 +149,7 @@ export default defineCause({
     const role = at.value('role');
     const isReplica = role?.role === 'replica' || at.info('role') === 'slave';
     const refused = refusedLogin(at);
-    if (!isReplica && !refused) return null;
+    if (!isReplica && !refused) return refusedByPrimary(at);
     if (
       role?.role === 'primary' ||
       at.info('master_link_status') === 'up' ||
@@ -146,23 +189,5 @@ export default defineCause({
       remedies: setPassword(at, primary),
     };
   },
-  inFiles: inServers((replica, project) => {
-    const source = sourceOfReplica(replica);
-    if (!source || !isWhole(replica) || !isOwn(project, replica)) return null;
-    const primary = declaredAt(project, replica, source.host, Number(source.port));
-    const isGiven = ['masterauth', 'primaryauth'].some((name) => replica.setting(name) !== undefined);
-    if (!primary || primary === replica || passwordOf(primary) === null || isGiven) return null;
-    return {
-      summary:
-        `\`${replica.name}\` cannot log in to its primary \`${primary.name}\`, which needs a password: ` +
-        'masterauth is not set.',
-      why: `\`${replica.name}\` has no credentials for \`${primary.name}\``,
-      evidence: programs(replica, primary),
-      where: placeOfSetting(replica, 'replicaof', 'slaveof'),
-      concerns: [...endpointsOf(project, replica), ...endpointsOf(project, primary)],
-      fix:
-        `Set \`masterauth\` on \`${replica.name}\` to the password of \`${primary.name}\`. Set it on ` +
-        `\`${primary.name}\` too, because it becomes a replica after a failover`,
-    };
-  }),
+  inFiles: inServers(withoutLogin),
 });
