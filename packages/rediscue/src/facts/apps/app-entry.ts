@@ -7,6 +7,9 @@ export function appName({ runner, name, state }: SurveyedApp): string {
   return runner === 'container' || runner === 'pod' ? `the ${runner} ${name}` : name;
 }
 
+/** For a finding's key: `node` of `node worker.js (PID 412)`. Other processes decide if the script is named. */
+export const lastingName = (name: string): string => name.replace(/(?: [\w.-]+\.[a-z]+)? \(PID \d+\)$/, '');
+
 /** An app of which nothing more is known. */
 export const plainApp = (runner: SurveyedApp['runner'], name: string, more: Partial<SurveyedApp>): SurveyedApp => ({
   runner,

@@ -1,6 +1,6 @@
 import { existsSync, statSync } from 'node:fs';
-import { basename, dirname, join, relative } from 'node:path';
-import { plainApp } from '../../../facts/apps/app-entry.ts';
+import { basename, dirname, join, relative, resolve } from 'node:path';
+import { lastingName, plainApp } from '../../../facts/apps/app-entry.ts';
 import { environmentNamed, modeOf, namesEnvironment } from '../../sources/files/project/environments.ts';
 import { errorsInFile } from '../../sources/probes/app/found-logs.ts';
 import { ifThere } from '../../sources/probes/app/usual-logs.ts';
@@ -14,6 +14,8 @@ import { envFileLines, secretsIn } from './secrets.ts';
 
 const maxApps = 20;
 const maxFiles = 3;
+
+type ProcessApp = FoundApp & { script: string | undefined };
 
 interface Family {
   members: [Candidate, ...Candidate[]];
@@ -72,16 +74,21 @@ export async function processApps(
   return apps;
 }
 
-const pidAtEnd = / \(PID \d+\)$/;
-const script = /^[\w./][\w./-]*\.(?:[cm]?[jt]s|py|rb|php)$/;
+const scriptName = /^[\w.-]+\.(?:[cm]?[jt]s|py|rb|php)$/;
+const takesValue = /^(?:-r|--(?:require|import|loader|env-file))$/;
+
+/** The file that an interpreter runs. Later arguments are the app's own, and may be secret. */
+export function scriptOf({ words, folder }: Pick<Candidate, 'words' | 'folder'>): string | undefined {
+  const operand = words.find((word, at) => at > 0 && !word.startsWith('-') && !takesValue.test(words[at - 1] ?? ''));
+  const isScript = operand !== undefined && scriptName.test(basename(operand)) && existsSync(resolve(folder, operand));
+  return isScript ? basename(operand) : undefined;
+}
 
 /** Apps that one interpreter runs are named by their scripts too: `node worker.js (PID 412)`. */
-function nameApart(apps: readonly FoundApp[]): void {
-  for (const same of Map.groupBy(apps, ({ fact }) => fact.name.replace(pidAtEnd, '')).values()) {
-    const scripts = same.map(({ command }) => basename(command.findLast((word) => script.test(word)) ?? ''));
-    if (new Set(scripts).size < 2) continue;
-    for (const [index, { fact }] of same.entries())
-      if (scripts[index]) fact.name = fact.name.replace(pidAtEnd, (end) => ` ${scripts[index]}${end}`);
+function nameApart(apps: readonly ProcessApp[]): void {
+  for (const same of Map.groupBy(apps, ({ fact }) => lastingName(fact.name)).values()) {
+    if (new Set(same.map(({ script }) => script)).size < 2) continue;
+    for (const { fact, script } of same) if (script) fact.name = fact.name.replace(/ \(PID \d+\)$/, ` ${script}$&`);
   }
 }
 
@@ -94,7 +101,7 @@ const isInOtherClone = (folder: string, project: string): boolean =>
 export const runsInProject = (folder: string, project: string): boolean =>
   folder === project || (projectFolder(project).has(folder) && !isInOtherClone(folder, project));
 
-function processApp({ members, files }: Family, { project, system }: Candidates): FoundApp {
+function processApp({ members, files }: Family, { project, system }: Candidates): ProcessApp {
   const [top] = members;
   const isOfProject = runsInProject(top.folder, project);
   const programs = members.map((each) => ({
@@ -120,6 +127,7 @@ function processApp({ members, files }: Family, { project, system }: Candidates)
       startedAt: startedAtMs === null ? null : new Date(startedAtMs).toISOString(),
     }),
     command: members.flatMap(({ words }) => words),
+    script: scriptOf(main),
     given: async () => ({ variables: [...lines, ...(await system.environment(main))] }),
     async readLogs(given) {
       const variables = files.size === 0 ? [] : await system.environment(main);

@@ -63,8 +63,10 @@ export function isBehind(app: SurveyedApp, target: TargetView): boolean {
 /** Apps of one folder may each have settings of their own, such as an env file that only one is started with. */
 export function isOfOtherApps(target: TargetView, app: SurveyedApp): boolean {
   const appsOf = ({ consumers }: TargetView) => consumers.flatMap(({ apps = [] }) => apps);
-  const isUsedBy = (each: TargetView) => appsOf(each).some((name) => idOf(name) === idOf(app.name));
-  return appsOf(target).length > 0 && !isUsedBy(target) && target.project.targets.some(isUsedBy);
+  const uses = (one: SurveyedApp, each: TargetView) => appsOf(each).some((name) => idOf(name) === idOf(one.name));
+  // A process that isn't listed as an app belongs to one that is, and that may be this one.
+  const isOfListed = (target.machine.get('apps')?.apps ?? []).some((other) => uses(other, target));
+  return isOfListed && !uses(app, target) && target.project.targets.some((each) => uses(app, each));
 }
 
 const idOf = (name: string): string => /\(PID \d+\)$/.exec(name)?.[0] ?? name;

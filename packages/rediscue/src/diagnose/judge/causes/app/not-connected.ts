@@ -1,5 +1,5 @@
 import { upperArticle } from '../../../../common/text/letter-case.ts';
-import { appName } from '../../../../facts/apps/app-entry.ts';
+import { appName, lastingName } from '../../../../facts/apps/app-entry.ts';
 import type { AppError, SurveyedApp } from '../../../../facts/apps/surveyed-app.ts';
 import { isLeftOut, unknownError } from '../../links/by-app.ts';
 import { isSearched } from '../../links/by-setting.ts';
@@ -66,7 +66,7 @@ function findingOf(app: SurveyedApp, own: ComparedApp | undefined, project: Proj
     : 'It may fail for a reason other than Redis.';
   const refusal = refusalBefore(app, project);
   return {
-    which: app.runner === 'process' ? app.name.replace(/ \(PID \d+\)$/, '') : app.name,
+    which: lastingName(app.name),
     basis: 'seen',
     severity: app.keepsCrashing ? 'error' : 'warning',
     summary: sentences(

@@ -1,3 +1,4 @@
+import { lastingName } from '../../../../facts/apps/app-entry.ts';
 import { linksOf } from '../../links/index.ts';
 import { type CauseFinding, cite, defineCause, type ProjectView, refusedLogins } from '../define.ts';
 import { fix } from '../fixes/index.ts';
@@ -9,7 +10,7 @@ function refusedApps(project: ProjectView): CauseFinding[] {
     if (state !== 'fails' || client === undefined || app === null || target === undefined) return [];
     const isWithout = quote === 'NOAUTH';
     return {
-      which: app.replace(/ \(PID \d+\)$/, ''),
+      which: lastingName(app),
       target: target.name,
       basis: 'seen',
       severity: 'error',
