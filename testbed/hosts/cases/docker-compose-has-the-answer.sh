@@ -34,6 +34,8 @@ password=Zk3jd8Hq0sLm2xPa
 echo REDIS_SECRET=$password >.env
 chown -R dev . && compose up -d || broken "the project doesn't start"
 
+dev 'rediscue diagnose'
+says 'the service is called .store.*rediscue diagnose --fix' || wrong "the first screen has no fix"
 dev 'rediscue diagnose -v'
 [ $? = 1 ] && says 'REDIS_HOSTNAME(=|: ")store' && says 'Use the name store' || wrong "the service isn't named"
 grep -E '^ +docker compose' $out >/tmp/commands

@@ -54,6 +54,7 @@ row_other_branch() {
   # `--fix` changes no branch, because it wouldn't say that the files can't go back.
   local image=$(grep -oP 'Change the image to \K\S+(?=\. )' $out)
   [ -n "$image" ] && says 'Edit compose.yaml' || wrong "the text doesn't ask for the edit"
+  ! says 'diagnose --fix' || wrong "it offers to change the branch by itself"
   sed -i "s|$old|$image|" compose.yaml && paste_fix || wrong "a printed step fails"
   says 'may not read the files' || wrong "the plan doesn't say that the files can't go back"
   has_copy; lasts "$down_and_up"
