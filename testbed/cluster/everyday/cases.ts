@@ -98,6 +98,14 @@ const addSetting = (asked: RegExp): Edit => ({
 });
 const evict = addSetting(/(maxmemory-policy allkeys-l[rf]u)/);
 
+async function allowEviction(site: Site): Promise<void> {
+  const name = `configmap/${release}-config`;
+  const { data } = JSON.parse(await site.kubectl('get', name, '--output', 'json'));
+  const patch = { data: { 'redis.conf': `${data['redis.conf']}\nmaxmemory-policy allkeys-lru\n` } };
+  await site.kubectl('patch', name, '--patch', JSON.stringify(patch));
+  await site.cli('CONFIG', 'SET', 'maxmemory-policy', 'allkeys-lru');
+}
+
 const chartCases: EverydayCase[] = [
   {
     name: 'wrong-name',
@@ -125,6 +133,8 @@ const chartCases: EverydayCase[] = [
       addSetting(/(maxmemory \d+mb)/),
       evict,
     ],
+    // A server that came back empty doesn't show that it is a cache, so the report leaves eviction to its owner.
+    byHand: { asked: /If this is only a cache, also set `maxmemory-policy allkeys-lru`/, change: allowEviction },
     async check(site) {
       const before = await site.serverRestarts();
       await crawl(site);
