@@ -4,6 +4,7 @@ import { runErrors } from '../../contract/errors.ts';
 import { doAndUndo, type Trial, targetAt } from '../../engine/crashes.fixture.ts';
 import { EngineClient } from '../../runners/containers/engine-client.ts';
 import { replaceContainer } from './replace-container.ts';
+import { putBack } from './swap.ts';
 
 const world = new World();
 let engine: Engine;
@@ -83,6 +84,22 @@ test.skipIf(!can('containers')).each([['trial', /\/create/, false], ['commit', /
     await expectRunning(before, 'old');
   },
 );
+
+test.skipIf(!can('containers'))('a successor that runs again after its stop is removed all the same', async () => {
+  await shop();
+  const [before, id] = [await containers(), await engine.podman('inspect', '--format', '{{.Id}}', 'shop')];
+  await engine.podman('stop', 'shop');
+  await engine.podman('rename', 'shop', 'shop-before');
+  await engine.run('shop', [], []);
+  let isFirst = true;
+  // As between two starts of a restart loop, the first stop has nothing to do.
+  vi.spyOn(EngineClient.prototype, 'send').mockImplementation(async function (this: EngineClient, ...request) {
+    if (!isFirst || !request[1].includes('/stop')) return send.apply(this, request);
+    isFirst = false;
+  });
+  await putBack(await EngineClient.open(engine.host, AbortSignal.timeout(120_000)), id, 'shop', true);
+  await expectRunning(before, 'old');
+});
 
 test.skipIf(!can('containers')).each(steps.slice(0, 3))(
   'after Ctrl-C at the %s of a replacement, the old container runs again',
