@@ -92,6 +92,7 @@ export function installTestPackages() {
     netavark: 'netavark',
     'aardvark-dns': 'aardvark-dns',
     jq: 'jq',
+    faketime: 'faketime',
     strace: 'strace',
     socat: 'socat',
     sshd: 'openssh-server',

@@ -44,8 +44,15 @@ export function isCopiedInGone({ copiedIn, world, first }: Stage): boolean {
   return !files.some(({ parentPath, name }) => readFileSync(join(parentPath, name)).equals(copiedIn));
 }
 
+/** A project, and how to start a server that reads its copies. */
+interface Place {
+  folder: string;
+  options: { binary: string };
+  startAgain(server: Server): Promise<unknown>;
+}
+
 /** The data in a backup, a snapshot, a file of commands or a data folder. Throws if it is missing or damaged. */
-export async function openCopy(stage: Stage, name: string): Promise<Items> {
+export async function openCopy(stage: Place, name: string): Promise<Items> {
   const cwd = stage.folder;
   // The backup of a cluster has a snapshot for each shard.
   const isSnapshot = (path: string) => path.includes(`/${name}/`) && /\.rdb(\.zst)?$/.test(path);
@@ -57,7 +64,7 @@ export async function openCopy(stage: Stage, name: string): Promise<Items> {
   return new Map(parts.flatMap((items) => [...items]));
 }
 
-async function load(stage: Stage, path: string): Promise<Items> {
+async function load(stage: Place, path: string): Promise<Items> {
   const isCommands = path.endsWith('.resp');
   const config = { appendonly: isCommands || existsSync(join(path, 'appendonlydir')) ? 'yes' : 'no' };
   // Outside the project, where Rediscue would find its files.

@@ -2,6 +2,7 @@
 //   with a terminal that closes in every trial, and not in a third: --close-terminal
 //   on servers with a past: [--area settings|servers|keys] [--traits NAME,…|none] [--no-reduce]
 //     [--runner process|systemd|docker|compose]
+//   backups and restores, with rights, topologies and events: --area data
 //   on tidy ones, with interruptions: --on TOPOLOGY|all
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
@@ -31,19 +32,24 @@ const parsed = parseArgs({
   },
 });
 
-export const { values } = parsed;
-const { positionals } = parsed;
+export const { values, positionals } = parsed;
 
 export function refuse(why: string): never {
   console.error(why);
   process.exit(2);
 }
 
-export function chosenTrials(): Trial[] {
+/** Checks the options that all areas share, and returns the build that --program names. */
+export function checkedProgram(): string | undefined {
   if (![values.runs ?? '1', values.seed, values.jobs].every((value) => /^[1-9]\d*$/.test(value)))
     refuse('--runs, --seed and --jobs must be whole numbers above 0.');
   const program = values.program && resolve(values.program);
   if (program && !existsSync(program)) refuse(`${program} doesn't exist. --program takes the rediscue.mjs of a build.`);
+  return program;
+}
+
+export function chosenTrials(): Trial[] {
+  const program = checkedProgram();
   if (values.on && (values.area || values.traits || values.runner))
     refuse('--on takes tidy servers, so it has no --area, --traits or --runner.');
   return (values.on ? tidyTrials() : drawnTrials()).map((trial) => ({
@@ -72,7 +78,7 @@ function drawnTrials(): Trial[] {
   const ofArea = values.area === undefined ? Object.values(areas).flat() : (areas[values.area] ?? []);
   const chosen = ofArea.filter((scene) => isChosen(nameOf(scene)) && plainTopologyOf(scene));
   if (chosen.length === 0)
-    refuse(`No scene fits. --area takes ${Object.keys(areas).join(', ')}. Some need --on:\n${names.join('\n')}`);
+    refuse(`No scene fits. --area takes data, ${Object.keys(areas).join(', ')}. Some need --on:\n${names.join('\n')}`);
   return Array.from({ length: Number(values.runs ?? 100) }, (_, index) => {
     const trial = drawTrial(Number(values.seed) + index, chosen, serverBinaries, runner);
     const wanted = values.traits?.split(',').concat(trial.scene.traits ?? []);

@@ -1,5 +1,6 @@
-// Makes changes on servers that are in use, and checks that nothing is lost without a word: `npm run changes`.
+// Makes changes on servers that are in use, and checks that nothing is lost: `npm run changes`.
 import { runFolders, serverBinaries, World } from '../../../../testbed/index.ts';
+import { runDataArea } from './data/run.ts';
 import { chosenTrials, commandOf, refuse, values } from './options.ts';
 import { type Report, reportOf, versionOf } from './report.ts';
 import { runOnHosts, type Work } from './runners/host.ts';
@@ -7,7 +8,6 @@ import { nameOf } from './scene.ts';
 import { exitCodeOf, type Row, summaryLines } from './summary.ts';
 import { runnerOf, type Trial } from './trial.ts';
 
-const chosen = chosenTrials();
 for (const binary of serverBinaries) if (!versionOf(binary)) refuse(`${binary} is no server. Set RUN_SERVERS.`);
 // Each trial has a new home folder, where the program would be compiled again.
 const shared = new World();
@@ -43,12 +43,19 @@ async function runHere({ trials, jobs, reduces }: Work): Promise<void> {
   await Promise.all(Array.from({ length: jobs }, work));
 }
 
-for (const [runner, trials] of Map.groupBy(chosen, runnerOf)) {
-  const work = { trials, jobs: Number(values.jobs), reduces: !values['no-reduce'], onReport };
-  if (runner === 'process') await runHere(work);
-  else if (process.platform === 'linux' && process.getuid?.() === 0) await runOnHosts(runner, work);
-  else for (const trial of trials) onReport(trial, { notRun: 'its host needs root on Linux. Use --runner process.' });
+/** Returns the exit code. */
+async function runOtherAreas(): Promise<number> {
+  for (const [runner, trials] of Map.groupBy(chosenTrials(), runnerOf)) {
+    const work = { trials, jobs: Number(values.jobs), reduces: !values['no-reduce'], onReport };
+    if (runner === 'process') await runHere(work);
+    else if (process.platform === 'linux' && process.getuid?.() === 0) await runOnHosts(runner, work);
+    else for (const trial of trials) onReport(trial, { notRun: 'its host needs root on Linux. Use --runner process.' });
+  }
+  console.log(summaryLines(rows).join('\n'));
+  return exitCodeOf(rows);
 }
+
+const exitCode = await (values.area === 'data' ? runDataArea() : runOtherAreas());
 await shared.end();
 // A check that has run out of time may still be waiting for something.
-process.stdout.write(`${summaryLines(rows).join('\n')}\n`, () => process.exit(exitCodeOf(rows)));
+process.stdout.write('', () => process.exit(exitCode));

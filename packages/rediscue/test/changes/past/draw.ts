@@ -5,7 +5,7 @@ import type { Trial } from '../trial.ts';
 import { isOfScene, setupOf, type Trait, traits, worksUnder } from './traits.ts';
 
 /** From 0 to 1. It goes by names, so a new trait or scene leaves the other draws of a seed as they are. */
-const lotOf = (seed: number, name: string): number =>
+export const lotOf = (seed: number, name: string): number =>
   createHash('sha256').update(`${seed} ${name}`).digest().readUInt32BE() / 2 ** 32;
 
 /** Traits are for a server or a pair, without Sentinels or a cluster. */

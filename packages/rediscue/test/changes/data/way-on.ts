@@ -1,0 +1,60 @@
+// The way on that a refusal prints.
+
+export interface WayOn {
+  /** Commands of Redis, such as `ACL SETUSER`, which an administrator sends to each server. */
+  forServers: string[];
+  /** Lines for a shell. */
+  lines: string[];
+  /** The command of Rediscue that comes last. */
+  command: string;
+}
+
+const losesData = (line: string): boolean => /--(accept-[\w-]*loss|no-backup|no-keep)\b/.test(line);
+/** A person would have to fill this in. */
+const hasPlaceholder = (line: string): boolean => /…|<\w+>/.test(line);
+const isUndo = (line: string): boolean => /^rediscue (run )?undo\b/.test(line);
+const onlyReads = (line: string): boolean =>
+  /^rediscue (diagnose|history|status|help|backup (list|show|timeline))\b|--(help|dry-run)\b/.test(line);
+
+/** Commands that begin with `start`: on a line of their own, after a colon, or in backticks. */
+function commandsIn(text: string, start: string): string[] {
+  const pattern = new RegExp(`(?:^ *|: +| {2})(${start} .+?)(?: {2}.*)?$|\`(${start} [^\`]+)\``, 'gm');
+  const found = [...text.replaceAll(/ \\\n\s*/g, ' ').matchAll(pattern)];
+  return found.map(([, line, quoted = '']) => line ?? quoted).filter((line) => !hasPlaceholder(line));
+}
+
+/** Only commands that ask take `--yes`. */
+export const confirm = (line: string): string =>
+  /^rediscue (run|undo|config apply|acl apply|backup (restore|prune)|keys (delete|load))\b/.test(line) &&
+  !/ --yes\b/.test(line)
+    ? `${line} --yes`
+    : line;
+
+/**
+ * What `refusal` offers after `command`, or null. Of several offers, the operator takes one that keeps the data, and
+ * the candidate that contains `wanted`. An undo is a way back, unless an undo was refused.
+ */
+export function findWayOn(refusal: string, command: string, wanted?: string): WayOn | null {
+  const forServers = commandsIn(refusal, '(?:ACL SETUSER|CONFIG SET)').map((line) => line.replace(/\.$/, ''));
+  const lines = commandsIn(refusal, '(?:redis|valkey)-cli');
+  const flags = [...refusal.matchAll(/\b(?:add|with)\s+`?(--set [\w-]+=\w+|--[a-z][\w-]+)/gi)]
+    .filter(([phrase, flag = '']) => (/^add/i.test(phrase) || losesData(flag)) && !command.includes(flag))
+    .map(([, flag]) => `${command} ${flag}`);
+  const printed = commandsIn(refusal, 'rediscue').filter(
+    (line) => !onlyReads(line) && (isUndo(command) || !isUndo(line)),
+  );
+  const offers = [...printed, ...flags];
+  const safe = offers.filter((line) => !losesData(line));
+  const again = forServers.length + lines.length > 0 ? command : undefined;
+  const next = safe.find((line) => wanted && line.includes(wanted)) ?? safe[0] ?? again ?? offers[0];
+  return next === undefined ? null : { forServers, lines, command: confirm(next) };
+}
+
+/** The newest undo that the text offers. */
+export const findUndo = (text: string): string | undefined => commandsIn(text, 'rediscue').findLast(isUndo);
+
+/** `rediscue backup restore ID …` and `rediscue run resume` finish a restore. A new memory limit only prepares it. */
+export function finishes(line: string, command: string): boolean {
+  const nameOf = (each: string) => /^rediscue (?:run (?=undo))?((?:backup|keys|run) \S+|\S+)/.exec(each)?.[1];
+  return nameOf(line) === nameOf(command) || nameOf(line) === 'run resume';
+}
