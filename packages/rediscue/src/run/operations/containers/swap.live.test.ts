@@ -101,6 +101,20 @@ test.skipIf(!can('containers'))('a successor that runs again after its stop is r
   await expectRunning(before, 'old');
 });
 
+test.skipIf(!can('containers'))("the old container isn't started while its successor can't be stopped", async () => {
+  await shop();
+  const id = await engine.podman('inspect', '--format', '{{.Id}}', 'shop');
+  await engine.podman('stop', 'shop');
+  await engine.podman('rename', 'shop', 'shop-before');
+  await engine.run('shop', [], []);
+  vi.spyOn(EngineClient.prototype, 'send').mockImplementation(async function (this: EngineClient, ...request) {
+    return request[1].includes('/stop') ? null : send.apply(this, request);
+  });
+  const client = await EngineClient.open(engine.host, AbortSignal.timeout(120_000));
+  await expect(putBack(client, id, 'shop', true)).rejects.toThrow();
+  expect(await engine.podman('ps', '--format', '{{.Names}}')).toBe('shop');
+});
+
 test.skipIf(!can('containers')).each(steps.slice(0, 3))(
   'after Ctrl-C at the %s of a replacement, the old container runs again',
   async (_, step) => {

@@ -7,7 +7,7 @@ import { runErrors } from '../../contract/errors.ts';
 import { putBackOthersData, removeHelpers } from '../../runners/containers/carry-data.ts';
 import { createLike } from '../../runners/containers/create.ts';
 import { EngineClient, type Inspected } from '../../runners/containers/engine-client.ts';
-import { discard, kept, remove, removeStopped, rename, savedImage, start } from '../../runners/containers/kept.ts';
+import { discard, kept, remove, rename, savedImage, start, startInstead } from '../../runners/containers/kept.ts';
 import { stop } from '../../runners/containers/stop.ts';
 import type { Tools } from '../../servers/tools.ts';
 
@@ -55,14 +55,13 @@ export async function tryCreating(
 export async function putBack(engine: EngineClient, id: string, name: string, mayRun: boolean): Promise<void> {
   const now = await engine.inspect(name);
   const hasSuccessor = now !== null && now.Id !== id;
-  // Two servers must not share the data.
   if (hasSuccessor) await stop(engine, now.Id);
   try {
-    if (hasSuccessor) await removeStopped(engine, now.Id);
+    if (hasSuccessor) await remove(engine, now.Id);
     if (now?.Id !== id) await rename(engine, id, name);
   } finally {
     // Its ports and aliases work under any name.
-    if (mayRun) await start(engine, id);
+    if (mayRun) await startInstead(engine, id, hasSuccessor ? now.Id : undefined);
   }
 }
 
@@ -120,15 +119,15 @@ export async function swapBack(engine: EngineClient, replaced: Replaced, tools: 
     await giveDataBack(signal);
     try {
       if (failed !== null)
-        await (failed.Id === id ? rename(patient, id, nameBefore(name)) : removeStopped(patient, failed.Id));
+        await (failed.Id === id ? rename(patient, id, nameBefore(name)) : remove(patient, failed.Id));
       if ((await patient.inspect(aside)) !== null)
         await rename(patient, now.Id, waiting ? name : now.Name.replace(/^\//, ''));
     } finally {
-      if (isRunning(now) || waiting !== null) await start(patient, now.Id);
+      if (isRunning(now) || waiting !== null) await startInstead(patient, now.Id, failed?.Id);
     }
     throw error;
   }
-  if (now !== null) await removeStopped(engine, now.Id);
+  if (now !== null) await remove(engine, now.Id);
 }
 
 async function untilRunning(

@@ -48,27 +48,20 @@ export function kept(id: string, name: string, tools: Tools): Inspected {
 export const start = (engine: EngineClient, container: string): Promise<unknown> =>
   engine.send('POST', `/containers/${encodeURIComponent(container)}/start`, undefined, [304]);
 
+/** Starts a container in place of another. Two servers must not share the data, so it throws if the other may run. */
+export async function startInstead(engine: EngineClient, container: string, other: string | undefined): Promise<void> {
+  if (other !== undefined) await stop(engine, other);
+  await start(engine, container);
+}
+
 /** Its volumes stay. */
 export const remove = (engine: EngineClient, container: string): Promise<unknown> =>
   engine.send('DELETE', `/containers/${encodeURIComponent(container)}`, undefined, [404]);
 
-const maxStops = 10;
-
-/** Between two starts of a restart loop, Podman takes a container for stopped, and then starts it again. */
-export async function removeStopped(engine: EngineClient, container: string, stops = 1): Promise<void> {
-  try {
-    await remove(engine, container);
-  } catch (error) {
-    if (stops === maxStops || !/\b(?:running|restarting)\b/.test(String(error))) throw error;
-    await stop(engine, container);
-    await removeStopped(engine, container, stops + 1);
-  }
-}
-
 /** Stops a container and removes it. */
 export async function discard(engine: EngineClient, container: string): Promise<void> {
   await stop(engine, container);
-  await removeStopped(engine, container);
+  await remove(engine, container);
 }
 
 export const rename = (engine: EngineClient, container: string, name: string): Promise<unknown> =>

@@ -6,9 +6,11 @@ import { addAbortSignal } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { readBody } from '../../../common/network/http.ts';
 import { stopScript } from '../../../common/os/container-stop-script.ts';
+import { poll } from '../../../common/time/wait.ts';
 import { startIn } from '../../../diagnose/sources/probes/runtime/container-exec.ts';
 import { unframe } from '../../../diagnose/sources/probes/runtime/engine-api.ts';
 import { wrapperOf } from '../../../diagnose/sources/probes/runtime/wrapper.ts';
+import { runErrors } from '../../contract/errors.ts';
 import type { Tools } from '../../servers/tools.ts';
 import { refuseChangedFolder } from './changed-folder.ts';
 import { EngineClient, type Inspected } from './engine-client.ts';
@@ -17,6 +19,9 @@ import { EngineClient, type Inspected } from './engine-client.ts';
 const saveSeconds = { stop: 120, restart: 300 };
 const setUpMs = 2000;
 const answerMs = 30_000;
+/** Podman starts a container that has exited again within this time. */
+const restartMs = 1500;
+const maxStops = 10;
 
 /** Whether its server runs behind a shell or a script, so that the stop of the engine or of compose isn't enough. */
 async function isWrapped(engine: EngineClient, { Id, State, Config }: Inspected): Promise<boolean> {
@@ -25,11 +30,36 @@ async function isWrapped(engine: EngineClient, { Id, State, Config }: Inspected)
   return (await wrapperOf(engine.container(Id), started, AbortSignal.timeout(answerMs))) !== null;
 }
 
-/** Returns a warning if its server may not have saved. A container that is stopped or gone is no error. */
-export const stop = (engine: EngineClient, container: string): Promise<string | null> =>
-  halt(engine, container, 'stop');
+/**
+ * Stops a container for good, or throws `run/program-failed`. Returns a warning if its server may not have saved. A
+ * container that is stopped or gone is no error.
+ */
+export async function stop(engine: EngineClient, container: string): Promise<string | null> {
+  let warning: string | null = null;
+  for (let stops = 0; stops < maxStops; stops += 1) {
+    const before = await engine.inspect(container);
+    const watchMs = mayBeRestarting(before) ? restartMs : 0;
+    warning = (await halt(engine, container, 'stop')) ?? warning;
+    const now = await poll(() => engine.inspect(container), isActive, watchMs, { everyMs: 50 });
+    if (!isActive(now)) return warning;
+  }
+  throw runErrors.failed({ program: `the stop of ${container}`, why: 'its container keeps starting again' });
+}
 
-/** The same, and then it starts again. */
+const isActive = (container: Inspected | null): boolean =>
+  ['running', 'restarting', 'stopping', 'paused'].includes(container?.State.Status ?? '');
+
+/**
+ * Between two starts of a restart loop, Podman takes a container for stopped, ignores the stop, and starts it again. A
+ * server that has been up for a while isn't in such a loop, so its replacement needn't wait.
+ */
+function mayBeRestarting(container: Inspected | null): boolean {
+  const { Name: policy } = (container?.HostConfig.RestartPolicy ?? {}) as { Name?: string };
+  if (container === null || !policy || policy === 'no' || container.State.Status === 'created') return false;
+  return container.State.Status !== 'running' || Date.now() - Date.parse(container.State.StartedAt) < setUpMs;
+}
+
+/** Stops it with the same care, and starts it again. */
 export const restart = (engine: EngineClient, container: string): Promise<string | null> =>
   halt(engine, container, 'restart');
 
