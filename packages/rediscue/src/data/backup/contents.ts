@@ -39,22 +39,21 @@ export function canReplace(one: Contents, other: Contents, fraction = 1 / 4): bo
   return parts && isEnough(one.keys, other.keys) && isEnough(one.bytes, other.bytes);
 }
 
-/** A few keys in a database of their own are locks or the bindings of a queue, and come and go. */
-const fewKeys = 10;
+/** Caches and queues often shrink to less than half, but rarely to this fraction. */
+export const nearlyEmpty = 1 / 10;
 
 /**
- * The same, and for each database: after a FLUSHDB, a large cache in another database hides that data is gone. Only for
- * what is kept, not for warnings, because a queue is empty at times, too.
+ * Whether data may have been lost between two backups: the server is nearly empty, or a database has lost much of its
+ * keys without a TTL. Each database counts alone, because after a FLUSHDB a large cache in another one hides the loss.
  */
-export const canReplaceEachDatabase = (one: Contents, other: Contents): boolean =>
-  canReplace(one, other) && lostKeys(other, one) === 0;
+export const isMarkedDrop = (before: Contents, after: Contents): boolean =>
+  !canReplace(after, before, nearlyEmpty) ||
+  (!after.isUncounted &&
+    [...(before.permanent ?? [])].some(([database, keys]) => isMuchLess(after.permanent?.get(database) ?? 0, keys)));
 
-/** How many keys without a TTL are gone from the databases that have at most a quarter of them left. */
-export const lostKeys = (before: Contents, after: Contents): number =>
-  [...(before.permanent ?? [])].reduce((lost, [database, keys]) => {
-    const left = after.permanent?.get(database) ?? 0;
-    return keys < fewKeys || left > keys / 4 ? lost : lost + keys - left;
-  }, 0);
+/** A few keys in a database of their own are locks or the bindings of a queue, and come and go. */
+const isMuchLess = (left: number, had: number): boolean =>
+  (had >= 100 && left <= had / 2) || (had >= 10 && left <= had / 4);
 
 /** All parts of a backup together: keys, bytes in the store, bytes as the servers sent them. */
 export function total({ shards }: Manifest): { keys: number; stored: number; source: number } {

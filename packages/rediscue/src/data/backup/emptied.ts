@@ -1,14 +1,9 @@
 import { dayMs } from '../../common/time/duration.ts';
 import { olderBackups } from './catalogue.ts';
-import { type Contents, canReplace, contentsOf } from './contents.ts';
+import { type Contents, canReplace, contentsOf, nearlyEmpty } from './contents.ts';
 import type { Manifest } from './manifest.ts';
 import type { BackupStore } from './stores/index.ts';
 
-/**
- * Below this fraction of what an older backup holds, people are warned. Caches and queues often shrink to less than
- * half.
- */
-const noteworthy = 1 / 10;
 /** Reading thousands of backups would take too long. If a server shrank for good, a few backups show it. */
 const maxManifests = { empty: 200, smaller: 8 };
 
@@ -23,7 +18,7 @@ export async function findFullerBackup(
   const own = contentsOf(manifest);
   let left = maxManifestsFor(own);
   for await (const older of olderBackups(store, manifest, signal)) {
-    if (!canReplace(own, contentsOf(older), noteworthy)) return older;
+    if (!canReplace(own, contentsOf(older), nearlyEmpty)) return older;
     left -= 1;
     if (left === 0) break;
   }
@@ -33,7 +28,7 @@ export async function findFullerBackup(
 /** The same among backups that were read: `older` are those of the same server, the newest first. */
 export function pickFullerBackup(manifest: Manifest, older: readonly Manifest[]): Manifest | null {
   const own = contentsOf(manifest);
-  return older.slice(0, maxManifestsFor(own)).find((each) => !canReplace(own, contentsOf(each), noteworthy)) ?? null;
+  return older.slice(0, maxManifestsFor(own)).find((each) => !canReplace(own, contentsOf(each), nearlyEmpty)) ?? null;
 }
 
 /** A server whose newest backup is empty or nearly so, though an older one holds data. */
@@ -79,7 +74,7 @@ const lossMs = 7 * dayMs;
 function lastBeforeLoss(last: Manifest, older: readonly Manifest[]): Manifest | null {
   const permanentKeys = (manifest: Manifest) =>
     [...(contentsOf(manifest).permanent?.values() ?? [])].reduce((sum, keys) => sum + keys, 0);
-  const needed = Math.max(minLostKeys, permanentKeys(last) / noteworthy);
+  const needed = Math.max(minLostKeys, permanentKeys(last) / nearlyEmpty);
   const isFull = (manifest: Manifest) => permanentKeys(manifest) >= needed;
   const isWithin = (one: Manifest, of: Manifest) => Date.parse(of.createdAt) - Date.parse(one.createdAt) <= lossMs;
   const index = older.findIndex(isFull);

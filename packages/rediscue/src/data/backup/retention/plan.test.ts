@@ -1,6 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { dayMs } from '../../../common/time/duration.ts';
+import { defaultRetention } from '../../../config/default-retention.ts';
 import { type Contents, canReplace } from '../contents.ts';
 import { type Candidate, planRetention, type RetentionRules } from './plan.ts';
 
@@ -106,8 +107,8 @@ describe('retention', () => {
     expect(afterNights(36, keysIn)).toHaveLength(7);
   });
 
-  it('keeps only two more backups of a queue that is emptied again and again', () => {
-    expect(afterNights(25, (night) => (night % 2) * (5000 - night))).toHaveLength(9);
+  it('keeps no more than a month of backups of a queue that is emptied again and again', () => {
+    expect(afterNights(60, (night) => (night % 2) * (5000 - night)).length).toBeLessThanOrEqual(31);
   });
 
   it('keeps everything while nothing recent is proven', () => {
@@ -132,6 +133,7 @@ describe('retention', () => {
     expect(stay).toEqual([
       'age-0 among the newest',
       'age-1 among the newest',
+      'age-3 next to a loss of keys',
       'age-4 newer ones lack its data',
       'age-5 newer ones lack its data',
     ]);
@@ -148,6 +150,7 @@ describe('retention', () => {
     const all = [...empty, backup(3, { isProven: false }), backup(4), backup(5)];
     expect(kept(all, { days: 0, least: 1 })).toEqual([
       'age-0 among the newest',
+      'age-2 next to a loss of keys',
       'age-3 newer ones lack its data',
       'age-4 newer ones lack its data',
     ]);
@@ -180,6 +183,7 @@ describe('retention', () => {
       'age-0 among the newest',
       'age-1 daily',
       '20 daily',
+      '14 next to a loss of keys',
       '8 daily',
     ]);
   });
@@ -290,4 +294,24 @@ it('a daily prune thins out the last week of a retired target', () => {
   for (let day = 1; day < 60; day++)
     backups = planRetention(backups, few, backup(-day).createdAt).flatMap((each) => (each.keptAs ? each.backup : []));
   expect(backups).toHaveLength(few.least);
+});
+
+describe('after a marked drop of keys', () => {
+  const nightly = (nights: readonly number[]) =>
+    nights.map((keys, age) => backup(age, { contents: { ...holding(keys), permanent: new Map([[0, keys]]) } }));
+  const times = (count: number, keys: number) => Array<number>(count).fill(keys);
+
+  it('keeps the backup before it while no newer one has as many keys', () => {
+    expect(kept(nightly([...times(40, 300), 1000]))).toContain('age-40 newer ones lack its data');
+  });
+
+  it('keeps the backup before each one, also if new keys have filled the server', () => {
+    const nights = [...times(9, 1000), 400, 1000, 1000, 1000, 10, 1000, 1000];
+    expect(kept(nightly(nights)).slice(7)).toEqual([9, 10, 13, 14].map((age) => `age-${age} next to a loss of keys`));
+  });
+});
+
+it('keeps four weekly backups by default', () => {
+  const nightly = Array.from({ length: 60 }, (_, age) => backup(age));
+  expect(kept(nightly, defaultRetention).slice(7)).toEqual(['age-8 weekly', 'age-15 weekly']);
 });

@@ -1,5 +1,5 @@
 import { dayMs, isInFuture } from '../../../common/time/duration.ts';
-import { type Contents, canReplaceEachDatabase, lostKeys } from '../contents.ts';
+import { type Contents, canReplace, isMarkedDrop } from '../contents.ts';
 
 /** If no backup was verified for longer, something is wrong, so no old backup may be deleted. */
 const minProofDays = 7;
@@ -105,7 +105,7 @@ function reasonsOf(newestFirst: readonly Candidate[], rules: RetentionRules, now
   keep('newer ones lack its data', [...irreplaceable(regular, 1), ...irreplaceable(provenFirst, least)]);
   keep(
     'next to a loss of keys',
-    aroundLargestLoss(regular, (backup) => isYounger(backup, lossDays)),
+    aroundDrops(regular, (backup) => isYounger(backup, lossDays)),
   );
   keep('before a long break', beforeLongBreak(regular, rules.days, now));
   keep('before a long break', beforeLateBackups(regular, rules.days, now));
@@ -139,17 +139,13 @@ function beforeLateBackups(newestFirst: readonly Candidate[], days: number, now:
 
 /**
  * A server that was emptied fills up again, but with other keys. The backup after the loss stays too, because it shows
- * the loss to the next prune. Only the largest loss counts: a queue is emptied every day.
+ * the loss to the next prune.
  */
-function aroundLargestLoss(newestFirst: readonly Candidate[], isRecent: (backup: Candidate) => boolean): Candidate[] {
-  let largest = { keys: 0, backups: [] as Candidate[] };
-  for (const [index, after] of newestFirst.entries()) {
+function aroundDrops(newestFirst: readonly Candidate[], isRecent: (backup: Candidate) => boolean): Candidate[] {
+  return newestFirst.flatMap((after, index) => {
     const before = newestFirst[index + 1];
-    if (before === undefined || !isRecent(after)) break;
-    const keys = lostKeys(before.contents, after.contents);
-    if (keys > largest.keys) largest = { keys, backups: [after, before] };
-  }
-  return largest.backups;
+    return before && isRecent(after) && isMarkedDrop(before.contents, after.contents) ? [after, before] : [];
+  });
 }
 
 /**
@@ -158,9 +154,11 @@ function aroundLargestLoss(newestFirst: readonly Candidate[], isRecent: (backup:
  */
 function irreplaceable(backups: readonly Candidate[], count: number): Candidate[] {
   const kept: Candidate[] = [];
-  for (const backup of backups)
-    if (kept.filter(({ contents }) => canReplaceEachDatabase(contents, backup.contents)).length < count)
-      kept.push(backup);
+  for (const backup of backups) {
+    const hasItsData = ({ contents }: Candidate) =>
+      canReplace(contents, backup.contents) && !isMarkedDrop(backup.contents, contents);
+    if (kept.filter(hasItsData).length < count) kept.push(backup);
+  }
   return kept;
 }
 
