@@ -32,6 +32,24 @@ export async function ask(
   throw errors.cancelled({ changed });
 }
 
+/** Asks for a number from 1 to `count`; null where there is no terminal. No answer throws `cli/cancelled`. */
+export async function askNumber(question: string, count: number, signal: AbortSignal): Promise<number | null> {
+  if (!process.stdin.isTTY || !process.stderr.isTTY) return null;
+  const prompt = createInterface({ input: process.stdin, output: process.stderr });
+  const closed = whenClosed(prompt);
+  try {
+    for (let asked = `${question} [1-${count}] `; ; asked = `Type a number from 1 to ${count}, or Enter to cancel: `) {
+      const answer = await Promise.race([prompt.question(asked, { signal }).catch(() => null), closed]);
+      if (answer === null) process.stderr.write('\n');
+      if (!answer?.trim()) throw errors.cancelled({ changed: 'Nothing was changed.' });
+      const number = Number(answer);
+      if (Number.isInteger(number) && number >= 1 && number <= count) return number;
+    }
+  } finally {
+    prompt.close();
+  }
+}
+
 /** Asks for a secret, and shows nothing of what is typed; null where there is no terminal. Throws `cli/cancelled`. */
 export async function askSecret(question: string, signal: AbortSignal): Promise<string | null> {
   if (!process.stdin.isTTY || !process.stderr.isTTY) return null;

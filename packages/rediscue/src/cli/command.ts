@@ -86,6 +86,8 @@ export interface World extends Context {
    * it, that nothing was.
    */
   ask(question: string, options?: QuestionOptions): Promise<boolean | null>;
+  /** Asks for a number from 1 to `count`; null if there is no terminal. */
+  choose?(question: string, count: number): Promise<number | null>;
   /** Asks for a secret, and shows nothing of it; null if there is no terminal. */
   askSecret(question: string): Promise<string | null>;
   /** Until it is disposed of, Ctrl-C and other requests to end go to `handler` alone, and `signal` doesn't abort. */

@@ -49,6 +49,11 @@ export async function main(argv: readonly string[]): Promise<never> {
       const room = { ...stderr, width: stderr.width - ' [y/N] '.length };
       return ask(sentences(hideSecrets(question), room), signal, options);
     },
+    choose: async (question, count) => {
+      if (interrupts.isTerminalClosed()) return null;
+      clearProgress();
+      return (await import('./ask.ts')).askNumber(sentences(hideSecrets(question), stderr), count, signal);
+    },
     askSecret: async (question) =>
       interrupts.isTerminalClosed() ? null : (await import('./ask.ts')).askSecret(question, signal),
     onInterrupt,

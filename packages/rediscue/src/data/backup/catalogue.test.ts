@@ -2,8 +2,10 @@ import { chmodSync, mkdirSync, renameSync, symlinkSync, unlinkSync } from 'node:
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { World } from '../../../../../testbed/index.ts';
-import { assertCertain, findBackup, listBackups } from './catalogue.ts';
+import { settleDoubt } from '../../common/command/doubt.ts';
+import { findBackup, listBackups } from './catalogue.ts';
 import { conditionOf } from './condition.ts';
+import { findLatestDoubt } from './doubts.ts';
 import { findFullerBackup } from './emptied.ts';
 import { shortIds } from './identity.ts';
 import { skippedLines } from './skipped-lines.ts';
@@ -71,7 +73,8 @@ it('takes localhost for 127.0.0.1 in a store of several servers', async () => {
 
 async function toRestore(origin: string | null, hasPointInTime = false): Promise<string> {
   const found = await findBackup(await openStore(world.folder, {}), 'latest', new AbortController().signal, origin);
-  assertCertain(found, hasPointInTime);
+  const doubt = findLatestDoubt(found, hasPointInTime);
+  if (doubt !== null) await settleDoubt(doubt, { commandOf: ({ backup }) => backup });
   return found.manifest.id;
 }
 
@@ -88,12 +91,32 @@ it('restores the only server of a store to a new machine, and asks which if ther
       code: 'backup/which-latest',
       exit: 2,
       message: expect.stringContaining('2 servers'),
-      hint: expect.stringMatching(new RegExp(`${queue.slice(-6)} .*queue:6379\\n  ${shop.slice(-6)} `)),
+      hint: expect.stringMatching(new RegExp(`queue:6379.*\\n +${queue}\\n.*:7000.*\\n +${shop}`)),
     });
   expect(await toRestore('redis://queue:6379')).toBe(queue);
   const store = await openStore(world.folder, {});
   const older = await findBackup(store, 'latest', new AbortController().signal, 'redis://node-2:7000');
   expect(skippedLines(older)).toEqual([expect.stringContaining(`name ${shop.slice(-6)} instead`)]);
+  await expect(toRestore('redis://node-2:7000')).rejects.toMatchObject({ hint: expect.stringContaining(shop) });
+});
+
+it.each([
+  ['is empty', [0, 0, 1000], 2],
+  ['has been empty for long', [...Array<number>(10).fill(0), 1000], 10],
+  ['has lost most keys', [310, 300, 1000], 2],
+  ['has shrunk a little', [600, 1000], null],
+  ['has been smaller for more than a week', [...Array<number>(9).fill(300), 1000], null],
+  ['is full again', [1000, 0, 1000], null],
+])('what `latest` may mean if the server %s', async (_, nights, fullerAge) => {
+  const ids = nights.map((keys, age) =>
+    storeBackup(world.folder, age, { parts: [keys], databases: [{ database: 0, keys, expiring: 0, types: {} }] }),
+  );
+  if (fullerAge === null) expect(await toRestore(null)).toBe(ids[0]);
+  else
+    await expect(toRestore(null)).rejects.toMatchObject({
+      exit: 2,
+      hint: expect.stringMatching(new RegExp(`${ids[fullerAge]}.*${ids[0]}`, 's')),
+    });
 });
 
 it("doesn't take a backup that is dated in the future for the newest", async () => {

@@ -35,6 +35,8 @@ interface DamagedBackup {
 export interface FoundBackup extends KeptBackup {
   /** Newer backups that `latest` would have meant if they weren't damaged, the newest first. */
   skipped: DamagedBackup[];
+  /** All that `latest` has chosen from, of every server, the newest first. None for an ID. */
+  regular: Manifest[];
   /** How many other servers `latest` could have meant as well. */
   otherServers: number;
   /** If it could mean several: the newest backup of each server, also a damaged one. */
@@ -107,27 +109,8 @@ export async function findBackup(
   const id = timeOf(name) === null ? await wholeId(store, text, signal) : name;
   const sizes = await sizesOf(store, `${id}/`, signal);
   if (!sizes.has(manifestOf(id))) throw backupErrors.unknown({ id, store: store.fullAddress });
-  return { ...(await read(store, id, sizes, signal)), skipped: [], otherServers: 0, ofEachServer: [], future: [] };
-}
-
-/**
- * A restore must not guess what `latest` means. Throws `backup/which-latest`. An archive leads from any backup to a
- * point in time, so there only the server has to be certain.
- */
-export function assertCertain(
-  { manifest, ofEachServer, future }: FoundBackup,
-  hasPointInTime: boolean,
-  how = 'Use its ID instead of `latest`',
-): void {
-  if (ofEachServer.length > 0)
-    throw backupErrors.whichLatest({ because: 'servers', choices: ofEachServer, hasPointInTime, how });
-  if (future.length > 0 && !hasPointInTime && !isInFuture(manifest.createdAt, Date.now()))
-    throw backupErrors.whichLatest({
-      because: 'clock',
-      choices: [...future.slice(0, 1), manifest],
-      hasPointInTime,
-      how,
-    });
+  const backup = await read(store, id, sizes, signal);
+  return { ...backup, skipped: [], regular: [], otherServers: 0, ofEachServer: [], future: [] };
 }
 
 const createdAtOf = ({ id, manifest }: DamagedBackup): string => manifest?.createdAt ?? timeOf(id)?.toISOString() ?? '';
@@ -171,8 +154,8 @@ function latestOf({ backups, damaged }: BackupListing, origin: string | null, st
   if (newest === undefined)
     throw backupErrors.unknown({ id: 'latest', store, damaged: skipped, hasOthers: backups.length > 0 });
   const servers = own.length === 0 ? newestOfEachServer(usual, broken) : [];
-  const future = usual
-    .map(({ manifest }) => manifest)
+  const regular = usual.map(({ manifest }) => manifest);
+  const future = regular
     .filter((each) => each !== newest.manifest && each.target === newest.manifest.target)
     .filter(({ createdAt }) => isInFuture(createdAt, Date.now()));
   const histories = historiesOf(newest.manifest);
@@ -180,7 +163,8 @@ function latestOf({ backups, damaged }: BackupListing, origin: string | null, st
     .slice(0, usual.indexOf(newest))
     .find(({ manifest }) => historiesOf(manifest).some((id) => histories.includes(id)))?.manifest;
   const otherServers = Math.max(0, servers.length - 1);
-  return { ...newest, skipped, otherServers, ofEachServer: otherServers === 0 ? [] : servers, future, newerElsewhere };
+  const ofEachServer = otherServers === 0 ? [] : servers;
+  return { ...newest, skipped, regular, otherServers, ofEachServer, future, newerElsewhere };
 }
 
 /** The replication IDs of a backup. Data that was read key by key has none. */

@@ -1,3 +1,4 @@
+import type { DoubtDetail } from '../../common/command/doubt.ts';
 import { defineErrors } from '../../common/errors/errors.ts';
 import { withoutBrackets } from '../../common/network/address.ts';
 import { againWithSudo } from '../../common/os/root.ts';
@@ -59,30 +60,6 @@ interface Ambiguous {
   candidates: readonly { id: string; at: string }[];
 }
 const maxCandidates = 10;
-
-interface WhichLatest {
-  because: 'servers' | 'clock';
-  choices: readonly { id: string; target: string; createdAt: string; isDamaged?: boolean }[];
-  hasPointInTime: boolean;
-  /** How this command is given an ID. */
-  how: string;
-}
-
-function whichHint({ choices, hasPointInTime, how }: WhichLatest): string {
-  const more = choices.length - maxCandidates;
-  return [
-    `Nothing was changed. Which backup do you mean? ${how}:`,
-    ...choices
-      .slice(0, maxCandidates)
-      .map(
-        ({ id, target, createdAt, isDamaged }) =>
-          `  ${shortId(id)}  ${createdAt.slice(0, 16).replace('T', ' ')} UTC  ` +
-          `${target}${isDamaged ? ' (damaged)' : ''}`,
-      ),
-    ...(more > 0 ? [`  and ${plural(more, 'more server')}`] : []),
-    `${hasPointInTime ? 'It must be older than the point in time. ' : ''}\`rediscue backup list\` shows all backups.`,
-  ].join('\n');
-}
 
 interface NotWritten {
   folder: string;
@@ -285,13 +262,17 @@ export const backupErrors = defineErrors({
     code: 'backup/which-latest',
     exit: 2,
     when:
-      "A restore can't know what `latest` means: the store has backups of several servers and none is the one in " +
-      '`--to`, or a backup is dated in the future.',
-    say: ({ because, choices }: WhichLatest) =>
-      because === 'servers'
-        ? `the store has backups of ${choices.length} servers, and \`latest\` could mean any of them`
-        : "a backup is dated in the future, so a clock was or is wrong, and it's unknown which backup is the newest",
-    hint: whichHint,
+      "A restore can't know what `latest` means: keys were lost before the newest backup, the store has backups of " +
+      'several servers and none is the one in `--to`, or a backup is dated in the future.',
+    say: ({ why }: DoubtDetail) => why,
+    hint: ({ hint }: DoubtDetail) => hint,
+  },
+  whichFile: {
+    code: 'backup/which-file',
+    exit: 2,
+    when: 'The data folder to restore has a snapshot and an append-only file, and either may have the right data.',
+    say: ({ why }: DoubtDetail) => why,
+    hint: ({ hint }: DoubtDetail) => hint,
   },
   different: {
     code: 'backup/different',

@@ -23,7 +23,7 @@ function serverLines({ manifest, otherServers, newerElsewhere: newer }: FoundBac
   ];
 }
 
-function damagedLines({ manifest, skipped: [newest, ...others] }: FoundBackup): string[] {
+export function damagedLines({ manifest, skipped: [newest, ...others] }: FoundBackup): string[] {
   if (newest === undefined) return [];
   const more = others.length === 0 ? '' : ` and ${plural(others.length, 'more damaged backup')}`;
   return [

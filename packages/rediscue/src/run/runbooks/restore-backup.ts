@@ -1,12 +1,14 @@
 import { resolve } from 'node:path';
+import { settleDoubt } from '../../common/command/doubt.ts';
 import { detailOf, isRediscueError } from '../../common/errors/errors.ts';
 import { age } from '../../common/text/layout.ts';
 import { plural } from '../../common/text/plural.ts';
 import { printable } from '../../common/text/printable.ts';
+import { quoted } from '../../common/text/quoted.ts';
 import { readTime } from '../../common/time/written-time.ts';
 import { occurrenceNotes } from '../../data/archive/restore.ts';
-import { assertCertain, findBackup } from '../../data/backup/catalogue.ts';
-import { findFullerBackup } from '../../data/backup/emptied.ts';
+import { findBackup } from '../../data/backup/catalogue.ts';
+import { findLatestDoubt } from '../../data/backup/doubts.ts';
 import { backupErrors } from '../../data/backup/errors.ts';
 import { originOf } from '../../data/backup/identity.ts';
 import { programOf } from '../../data/backup/image-program.ts';
@@ -52,7 +54,7 @@ export const restoreBackup = defineRunbook({
   reviewed: '2026-12-21',
   parameters: {
     backup: {
-      what: 'ID of the backup. Default: the newest one with data.',
+      what: 'ID of the backup. Default: the newest one, unless it may lack data.',
       example: 'redis_backup_20261120T090000Z_a1b2c3',
     },
     at: {
@@ -167,7 +169,7 @@ async function toFolder({ view, tools }: Situation, source: BackupSource, keys: 
   };
 }
 
-/** The backup that was named; or the newest of this server, unless only an older one has data. */
+/** The backup that was named, or the newest of this server. A plan asks nobody, so a doubt about that is thrown. */
 async function chosen(
   situation: Situation,
   given: Readonly<Record<string, string>>,
@@ -185,7 +187,13 @@ async function chosen(
   const store = await openStore(address, environment);
   await store.assertExists({ signal });
   const found = await findBackup(store, id, signal, originOf(target));
-  assertCertain(found, at !== undefined, 'Add --set backup=ID');
+  // A time from before the clock was set back may be in the future now.
+  const now = occurrence !== undefined && /^\d{4}-/.test(at ?? '') ? new Date('9999-01-01') : new Date();
+  const read = at === undefined ? null : readTime(at, now);
+  if (read !== null && 'right' in read)
+    throw runErrors.badParameter({ why: `at can't be "${printable(at ?? '')}"`, right: read.right });
+  const doubt = findLatestDoubt(found, read?.at ?? false);
+  if (doubt !== null) await settleDoubt(doubt, { commandOf: ({ backup }) => commandWith({ ...given, backup }) });
   const newest = found.manifest;
   const files = {
     identityFiles: identity === undefined ? [] : [resolve(project, identity)],
@@ -199,10 +207,7 @@ async function chosen(
     ...files,
     point: null,
   });
-  if (at !== undefined) {
-    // A time from before the clock was set back may be in the future now.
-    const read = readTime(at, occurrence !== undefined && /^\d{4}-/.test(at) ? new Date('9999-01-01') : new Date());
-    if ('right' in read) throw runErrors.badParameter({ why: `at can't be "${printable(at)}"`, right: read.right });
+  if (read !== null) {
     const time = read.at.toISOString().replace('.000Z', 'Z');
     const isMeant = ({ manifest }: KeptBackup) =>
       id === 'latest' ? manifest.target === newest.target && !manifest.incident : manifest.id === newest.id;
@@ -221,18 +226,16 @@ async function chosen(
       notes: [...skippedLines(found), ...occurrenceNotes(route)],
     };
   }
-  const fuller = id === 'latest' ? await findFullerBackup(store, newest, signal) : null;
-  const manifest = fuller ?? newest;
-  const isAfterCrash = Object.keys(given).length === 0 && fuller === null && situation.view.entries.every(isDown);
+  const isAfterCrash = Object.keys(given).length === 0 && situation.view.entries.every(isDown);
   return {
-    manifest,
-    source: sourceOf(manifest),
-    notes: [
-      ...skippedLines(found),
-      ...(isAfterCrash ? await archiveNotes(store, found, signal) : []),
-      ...(fuller === null
-        ? []
-        : [`The newest backup, ${newest.id}, has far less data. This is the last one before that.`]),
-    ],
+    manifest: newest,
+    source: sourceOf(newest),
+    notes: [...skippedLines(found), ...(isAfterCrash ? await archiveNotes(store, found, signal) : [])],
   };
 }
+
+const commandWith = (values: Readonly<Record<string, string | undefined>>): string =>
+  [
+    'rediscue run restore-backup',
+    ...Object.entries(values).flatMap(([name, value]) => (value ? `--set ${quoted(`${name}=${value}`)}` : [])),
+  ].join(' ');

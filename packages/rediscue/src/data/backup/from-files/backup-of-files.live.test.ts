@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { serverBinary, startServer, World } from '../../../../../../testbed/index.ts';
 import { backupOfFiles } from './backup-of-files.ts';
 import { dataFilesAt, otherLogs } from './data-files.ts';
-import { otherSnapshot, savedAt } from './file-times.ts';
+import { savedAt } from './file-times.ts';
 
 it('reads a snapshot and an append-only file as a server does, up to a command', { timeout: 60_000 }, async () => {
   await using world = new World();
@@ -58,13 +58,6 @@ it('reads a snapshot and an append-only file as a server does, up to a command',
   expect(await otherLogs(data, { kind: 'snapshot', file: join(data, 'dump.rdb') })).toEqual([
     join(data, 'appendonlydir', 'appendonly.aof.manifest'),
   ]);
-
-  // An older snapshot is usual, unless the append-only file has next to nothing. A newer one must have the same keys.
-  expect(await otherSnapshot(files, 1, signal)).toBeNull();
-  expect(await otherSnapshot(files, 0, signal)).toMatchObject({ keys: 2 });
-  await utimes(last, 1000, 1000);
-  expect(await otherSnapshot(files, 1, signal)).toMatchObject({ keys: 2 });
-  expect(await otherSnapshot(files, 2, signal)).toBeNull();
 
   const copy = join(world.folder, 'copy', '6379.rdb');
   await mkdir(join(world.folder, 'copy'));

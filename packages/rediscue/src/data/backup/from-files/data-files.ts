@@ -56,6 +56,10 @@ async function logOf(manifest: string): Promise<DataFiles | null> {
     : null;
 }
 
+/** The path that names an append-only file alone, without the snapshot in its folder. */
+export const logPathOf = ([first = '']: readonly string[]): string =>
+  first.replace(/\.\d+\.(base|incr)\.(rdb|aof)$/, manifestEnding);
+
 /** A copy such as `appendonly.aof.bak` begins like a snapshot, but commands follow. */
 async function byContent(file: string, size: number): Promise<DataFiles | null> {
   await using handle = await open(file);

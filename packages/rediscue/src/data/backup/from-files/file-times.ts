@@ -1,6 +1,10 @@
 import { createReadStream } from 'node:fs';
 import { stat } from 'node:fs/promises';
-import { readSnapshot } from '../../../redis/rdb/index.ts';
+import { isDeepStrictEqual } from 'node:util';
+import { ContentDigest, type KeyRecord, readSnapshot } from '../../../redis/rdb/index.ts';
+import { total } from '../contents.ts';
+import { shardContent } from '../shard-content.ts';
+import type { FilesBackup } from './backup-of-files.ts';
 import type { DataFiles } from './data-files.ts';
 
 /** A snapshot begins with the server's metadata. */
@@ -27,11 +31,11 @@ export interface OtherSnapshot {
 
 /**
  * The append-only file of a folder may be left over from when it was on, or be an empty one that a server began instead
- * of loading its snapshot. `keys`: how many it has.
+ * of loading its snapshot. `loaded`: its data.
  */
 export async function otherSnapshot(
   files: DataFiles,
-  keys: number,
+  loaded: Pick<FilesBackup, 'readable' | 'manifest'>,
   signal: AbortSignal,
 ): Promise<OtherSnapshot | null> {
   if (files.kind !== 'log' || files.beside === undefined) return null;
@@ -41,6 +45,39 @@ export async function otherSnapshot(
   if (snapshot === null || snapshot.damage !== null || snapshot.keys === 0) return null;
   const [at, logAt] = [await savedAt({ kind: 'snapshot', file }), await savedAt(files)];
   if (at === null || logAt === null) return null;
-  // While the append-only file is on, a newer snapshot has the same keys.
-  return (at > logAt ? snapshot.keys !== keys : snapshot.keys > 10 * keys) ? { file, keys: snapshot.keys, at } : null;
+  const { keys } = total(loaded.manifest);
+  // While the append-only file is on, a newer snapshot has the same data.
+  const isOther =
+    at > logAt ? snapshot.keys !== keys || !(await hasSameValues(file, loaded, signal)) : snapshot.keys > 10 * keys;
+  return isOther ? { file, keys: snapshot.keys, at } : null;
+}
+
+/** Leaves out what a replay may change: expiry by a millisecond, and streams with their delivery times. */
+class ValueDigest extends ContentDigest {
+  override begin(key: KeyRecord): boolean {
+    return super.begin(Object.create(key, { expiresAt: { value: null } }) as KeyRecord);
+  }
+
+  override end(key: KeyRecord): void {
+    if (key.type !== 'stream') super.end(key);
+  }
+}
+
+async function hasSameValues(
+  file: string,
+  {
+    readable,
+    manifest: {
+      shards: [shard],
+    },
+  }: Pick<FilesBackup, 'readable' | 'manifest'>,
+  signal: AbortSignal,
+): Promise<boolean> {
+  const digestOf = async (source: string | AsyncIterable<Buffer>) => {
+    const contents = new ValueDigest();
+    await readSnapshot(source, { contents, signal });
+    return contents.result().databases;
+  };
+  if (shard === undefined) return false;
+  return isDeepStrictEqual(await digestOf(file), await digestOf(shardContent(readable, shard, signal)));
 }

@@ -1,12 +1,13 @@
 import { readdir, stat } from 'node:fs/promises';
 import { basename, resolve } from 'node:path';
 import type { Context } from '../../../common/command/context.ts';
+import type { Doubt } from '../../../common/command/doubt.ts';
 import { errors } from '../../../common/errors/errors.ts';
-import { plural } from '../../../common/text/plural.ts';
 import { printable } from '../../../common/text/printable.ts';
 import { zonedTime } from '../../../common/time/zoned-time.ts';
 import { imageOf, withProgramOrImage } from '../../../data/backup/any-program.ts';
 import { total } from '../../../data/backup/contents.ts';
+import { describeFiles, type MeantSource } from '../../../data/backup/doubts.ts';
 import { backupErrors } from '../../../data/backup/errors.ts';
 import { explainInterruption } from '../../../data/backup/explain-interruption.ts';
 import { backupOfFiles } from '../../../data/backup/from-files/backup-of-files.ts';
@@ -52,7 +53,7 @@ export async function sourceFromFiles(
   request: RestoreRequest,
   context: Context,
   target: Target | null,
-): Promise<(RestoreSource & AsyncDisposable) | null> {
+): Promise<(RestoreSource & AsyncDisposable & { doubt: Doubt<MeantSource> | null }) | null> {
   const named = await namedFiles(request, context);
   if (named === null) return null;
   const { path, files, isStore } = named;
@@ -82,7 +83,9 @@ export async function sourceFromFiles(
       backupOfFiles({ ...scratch, program, files, beforeCommand, onStep, signal }),
     ),
   );
-  const other = beforeCommand === null ? await otherSnapshot(files, total(made.manifest).keys, signal) : null;
+  const other = beforeCommand === null ? await otherSnapshot(files, made, signal) : null;
+  const log = { keys: total(made.manifest).keys, at, isStore };
+  const doubt = other !== null && files.kind === 'log' ? describeFiles({ ...log, parts: files.files }, other) : null;
   const notes = [
     ...(/\.\d+\.incr\.aof$/.test(path)
       ? ['Warning: this part has only the writes since the last rewrite. For all data, name its folder.']
@@ -98,12 +101,6 @@ export async function sourceFromFiles(
     ...(made.isCutShort
       ? ['The append-only file ends in the middle of a command or transaction, which is left out.']
       : []),
-    ...(other === null
-      ? []
-      : [
-          `Warning: this is the data of the append-only file. ${printable(other.file)} has other data: ` +
-            `${plural(other.keys, 'key')} of ${zonedTime(other.at)}. To restore that, name it instead of the folder.`,
-        ]),
   ];
   const time =
     beforeCommand === null
@@ -111,7 +108,7 @@ export async function sourceFromFiles(
       : `before the last ${printable(beforeCommand.join(' '))}`;
   return {
     ...made,
-
+    doubt,
     title: `${path} ${time}`,
     notes,
     about: { file: path, isCutShort: made.isCutShort, otherSnapshot: other },

@@ -2,13 +2,15 @@ import { existsSync } from 'node:fs';
 import { readdir } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import type { Context } from '../../../common/command/context.ts';
+import { settleDoubt } from '../../../common/command/doubt.ts';
 import { errors, isRediscueError } from '../../../common/errors/errors.ts';
 import { printable } from '../../../common/text/printable.ts';
 import { zonedTime } from '../../../common/time/zoned-time.ts';
 import { loadConfig } from '../../../config/load.ts';
 import { archivedUntil } from '../../../data/archive/restore.ts';
-import { assertCertain, findBackup } from '../../../data/backup/catalogue.ts';
+import { findBackup } from '../../../data/backup/catalogue.ts';
 import { existingStore } from '../../../data/backup/chosen-store.ts';
+import { findArchiveDoubt, findLatestDoubt, type MeantSource } from '../../../data/backup/doubts.ts';
 import { findFullerBackup } from '../../../data/backup/emptied.ts';
 import { originOf, timeOf } from '../../../data/backup/identity.ts';
 import type { KeptBackup, Manifest } from '../../../data/backup/manifest.ts';
@@ -45,19 +47,29 @@ export async function restoreBackup(request: RestoreRequest, context: Context): 
     if (keys !== null) return restoreSomeKeys(into, source, keys, request, context);
     return restoreAllData(into, source, request, context);
   };
+  const restoreInstead = ({ backup, without }: MeantSource): Promise<Restore> => {
+    const rest = { ...(without === 'at' && { pointInTime: null }), ...(without === 'store' && { store: undefined }) };
+    return restoreBackup({ ...request, backup, ...rest }, context);
+  };
   await using files = await sourceFromFiles(request, context, target);
   // Awaited here, as below: what was made for this restore is deleted at the end of the block.
+  if (files?.doubt) return await restoreInstead(await settleDoubt(files.doubt, request));
   if (files !== null) return await restore(files);
   const address = await storeAddress(request.store, context.folder);
   const store = await existingStore(address, context);
   const backup = await findBackup(store, id, context.signal, target && originOf(target));
-  // Scripts rely on `latest --dir`. It changes no running server, and says which backup it took.
-  if (target !== null) assertCertain(backup, pointInTime !== null);
+  const at = pointInTime !== null && 'at' in pointInTime ? pointInTime.at : null;
+  const doubt = findLatestDoubt(backup, at instanceof Date ? at : pointInTime !== null);
+  if (doubt !== null) return await restoreInstead(await settleDoubt(doubt, request));
   const { manifest } = backup;
   const readable = await readableStore(store, manifest, request);
   await assertOpens(readable, manifest, context.signal);
   await using rebuilt =
     pointInTime === null ? null : await rebuiltAt(pointInTime, readable, manifest, request, target, context);
+  const atEnd = rebuilt !== null && at === 'latest' && findArchiveDoubt(rebuilt.manifest, rebuilt.base, backup.regular);
+  const meant = atEnd ? await settleDoubt(atEnd, request) : null;
+  // The other candidate is the one that was just rebuilt.
+  if (meant?.without === 'at') return await restoreInstead(meant);
   const fuller = rebuilt === null ? await findFullerBackup(store, manifest, context.signal) : null;
   const source: RestoreSource = {
     ...(rebuilt ?? { readable, manifest }),
@@ -65,7 +77,7 @@ export async function restoreBackup(request: RestoreRequest, context: Context): 
     notes: [
       ...notDumpedLines(manifest),
       // A point in time has the same data from whichever backup it starts, unless the archive ends before a newer one.
-      ...(pointInTime === null || ('at' in pointInTime && pointInTime.at === 'latest') ? skippedLines(backup) : []),
+      ...(pointInTime === null || at === 'latest' ? skippedLines(backup) : []),
       ...(rebuilt?.notes ?? (id === 'latest' ? await laterWrites(readable, backup, context.signal) : [])),
     ],
     about: { ...rebuilt?.about, ...skippedDocument(backup) },

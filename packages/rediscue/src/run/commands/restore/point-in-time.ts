@@ -14,8 +14,6 @@ import {
 } from '../../../data/archive/restore.ts';
 import { imageOf, withProgramOrImage } from '../../../data/backup/any-program.ts';
 import { listBackups } from '../../../data/backup/catalogue.ts';
-import { contentsOf } from '../../../data/backup/contents.ts';
-import { findFullerBackup } from '../../../data/backup/emptied.ts';
 import { explainInterruption } from '../../../data/backup/explain-interruption.ts';
 import type { Manifest } from '../../../data/backup/manifest.ts';
 import { scratchOf } from '../../../data/backup/scratch.ts';
@@ -80,11 +78,6 @@ function about(
   };
 }
 
-/** A server that came back empty is archived too, so the end of the archive has that loss. */
-const lostBeforeEnd = (fuller: Manifest): string =>
-  `Warning: the archive ends with much less data than before. Backup ${fuller.id} has ` +
-  `${plural(contentsOf(fuller).keys, 'key')}. To find the time before the loss, run \`rediscue backup timeline\`.`;
-
 /**
  * Makes a backup of the point in time, from the latest one before it: that of the id, or with `latest` any of the same
  * target.
@@ -96,7 +89,7 @@ export async function rebuiltAt(
   request: RestoreRequest,
   target: Target | null,
   context: Context,
-): Promise<RebuiltBackup & { words: string } & PointNotes> {
+): Promise<RebuiltBackup & { base: Manifest; words: string } & PointNotes> {
   const { signal } = context;
   const id = request.backup;
   const { program, scratch } = await scratchOf(request, context, target);
@@ -120,12 +113,6 @@ export async function rebuiltAt(
     const rebuilt = await withProgramOrImage(program, image, (each) =>
       rebuild({ readable, ...found, program: each, scratch, usualName, onStep, signal }),
     );
-    const fuller = isLatest ? await findFullerBackup(readable.store, rebuilt.manifest, signal).catch(() => null) : null;
-    return {
-      ...rebuilt,
-      ...known,
-      notes: [...known.notes, ...(fuller === null ? [] : [lostBeforeEnd(fuller)])],
-      words: pointText(point, found.leftOutAt ?? end),
-    };
+    return { ...rebuilt, ...known, base: found.manifest, words: pointText(point, found.leftOutAt ?? end) };
   });
 }

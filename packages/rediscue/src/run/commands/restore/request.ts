@@ -1,6 +1,8 @@
 import type { Questions } from '../../../common/command/consent.ts';
 import type { Progress } from '../../../common/command/context.ts';
+import type { Choosing } from '../../../common/command/doubt.ts';
 import type { PointInTime } from '../../../data/archive/restore.ts';
+import type { MeantSource } from '../../../data/backup/doubts.ts';
 import type { DecryptionKeys } from '../../../data/backup/encryption/index.ts';
 import type { DataNames } from '../../../data/backup/restore/data-folder.ts';
 import type { NewNode } from '../../../data/backup/restore/join-cluster.ts';
@@ -14,7 +16,12 @@ import type { Verdict } from '../../harms/verdict.ts';
 import type { RestoreSource } from './source.ts';
 
 /** Without `keys`, it replaces all data. */
-export interface RestoreRequest extends DecryptionKeys, ScratchChoice, Progress, Questions<RestorePlan> {
+export interface RestoreRequest
+  extends DecryptionKeys,
+    ScratchChoice,
+    Progress,
+    Questions<RestorePlan>,
+    Choosing<MeantSource> {
   /** An ID, `latest`, or the path of a server's data files. */
   backup: string;
   store?: string | undefined;

@@ -10,6 +10,7 @@ import type { Outcome, World } from '../../../command.ts';
 import { withVerdict } from '../../../run/guarded.ts';
 import { timeOf } from '../../../time-since.ts';
 import { decryptionKeys } from '../options.ts';
+import { commandOf } from './command-of.ts';
 import type { RestoreCall } from './options.ts';
 import { planText, question, restoredLines } from './text.ts';
 
@@ -36,6 +37,8 @@ export async function runRestore(
       dryRun: options['dry-run'],
       ...decryptionKeys(options),
       ...asking(world, question),
+      choose: async (asked, count) => (await world.choose?.(asked, count)) ?? null,
+      commandOf: (meant) => commandOf(options, meant),
     },
     world,
   );

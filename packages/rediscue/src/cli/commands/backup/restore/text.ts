@@ -61,7 +61,7 @@ function folderLines(
   { folders: restored, written, left }: RestoredFolders,
   undoId: string | null,
 ): string[] {
-  const { manifest, title, fuller } = source;
+  const { manifest, title } = source;
   const start =
     group === null
       ? `Now start the ${manifest.shards.length === 1 ? 'server' : 'servers'}.`
@@ -83,7 +83,6 @@ function folderLines(
     ...left.map(({ what, why }) => `Skipped ${what}: ${why}`),
     ...limits,
     ...source.notes,
-    ...shrunkWarning(manifest, fuller),
     ...undoLine(undoId),
     ...groupLines(group),
     ...(ownerCommand === null ? [] : ["First give the files to the container's user:", `  ${ownerCommand}`]),
@@ -139,7 +138,7 @@ function serverLines(
   restored: RestoredServer,
   undoId: string | null,
 ): string[] {
-  const { manifest, title, fuller } = source;
+  const { title } = source;
   const { keys, expired, missing, keptAs: kept, losses, strayKeys } = restored;
   return [
     `Restored ${plural(keys, 'key')} to ${name}. ${proofText(restored)}`,
@@ -153,7 +152,6 @@ function serverLines(
     ...(kept === null ? [] : [`The old data is in backup ${kept}.`]),
     ...undoLine(undoId),
     ...source.notes,
-    ...shrunkWarning(manifest, fuller),
   ];
 }
 
