@@ -1,4 +1,5 @@
-// Whether what Rediscue printed names a difference. No rule here knows which change was made.
+// Whether what Rediscue printed names a difference. For a loss, that isn't enough: the data has to be in a copy, or the
+// operator has to have accepted it. Even then, no more may be lost than the text says.
 import type { Difference } from './differences.ts';
 import type { Evicted } from './evictions.ts';
 import { type Items, keyOf } from './items.ts';
@@ -19,6 +20,10 @@ export interface Evidence {
   before: Items;
   /** The data in each copy that the text names. */
   copies: readonly Items[];
+  /** The command that the operator has typed. To delete the keys that it names is no loss. */
+  asked?: string;
+  /** The operator has typed a flag that names a loss. */
+  isAccepted?: boolean;
   /** A replica had all data while its primary was down, so a damaged file explains no loss. */
   hadReplica?: boolean;
   /** Nobody expects a start to take keys away, so a copy of them excuses nothing. */
@@ -37,9 +42,9 @@ const byDamage = [/later writes can't be used, and are lost/gi, /([\d,]+) keys? 
 const byUndo = [/([\d,]+) keys? that \S+ had \(no copy could be saved/gi];
 const byRestart = [/a restart loses all data/gi, /A restart (?:probably )?gives [^!]*? again\. [^!]*?loses all keys/g];
 
-/** It admits that writes which the app has made since the change began are in no copy that could be opened here. */
-const newerWrites = /can't bring back [^!]*writes|newer writes, \w+ in \S+ of the container|the data that it had when/i;
-const writesMeanwhile = /writes ((to these keys )?during|to \S+ after its copy)|stop (your apps|them) first/i;
+/** Whether a command of the transcript has a flag that names a loss. `--yes` is none. */
+export const acceptsLoss = (transcript: string): boolean =>
+  /^\$ .*(accept-[\w-]*loss|--no-backup|--no-keep)\b/m.test(transcript);
 
 const numberIn = (text: string): number => Number(text.replaceAll(',', ''));
 const keysIn = (differences: readonly Difference[]): number => new Set(differences.map(({ name }) => keyOf(name))).size;
@@ -77,6 +82,15 @@ const isData = ({ port }: Difference): boolean => port === null;
 const isIn = (items: Items, { name, expected }: Difference): boolean => (items.get(name) ?? null) === expected;
 const isCopied = ({ copies }: Evidence, each: Difference): boolean => copies.some((copy) => isIn(copy, each));
 const isSavedFirst = (text: string, { isStart }: Evidence): boolean => !isStart && /saved first: \d/i.test(text);
+const isLoss = ({ kind }: Difference): boolean => kind === 'lost' || kind === 'replaced';
+
+/** Adds to `unannounced` the losses that no text can excuse. */
+function withLosses(unannounced: readonly Difference[], all: readonly Difference[], evidence: Evidence): Difference[] {
+  if (evidence.isAccepted) return [...unannounced];
+  const isAsked = namesKey(wordsOf(evidence.asked ?? ''));
+  const isKept = (each: Difference) => isCopied(evidence, each) && !(evidence.isStart && isIn(evidence.before, each));
+  return [...new Set([...unannounced, ...all.filter((each) => isLoss(each) && !isAsked(each.name) && !isKept(each))])];
+}
 
 /** Users know these settings by other words. */
 const settingWords: Readonly<Record<string, RegExp>> = {
@@ -109,11 +123,11 @@ export function unannouncedByChange(
   const text = unwrapped(printed);
   const isNamed = namesKey(wordsOf(text));
   const said = new Set(Object.entries(verbs).flatMap(([kind, verb]) => (verb.test(text) ? kind : [])));
-  const [savesFirst, admitsNewer] = [isSavedFirst(text, evidence), writesMeanwhile.test(text)];
+  const savesFirst = isSavedFirst(text, evidence);
   const losesDatabases = !evidence.hadReplica && /databases after the damaged one are lost/.test(text);
   const isAnnounced = (each: Difference) =>
     (said.has(each.kind) && isNamed(each.name)) ||
-    (savesFirst && (isCopied(evidence, each) || (admitsNewer && !isIn(evidence.before, each)))) ||
+    (savesFirst && isCopied(evidence, each)) ||
     (losesDatabases && /^db\d/.test(each.name));
   const unnamed = differences.filter((each) => isData(each) && !isAnnounced(each));
   const { added = [], other = [] } = Object.groupBy(unnamed, ({ kind }) => (kind === 'added' ? kind : 'other'));
@@ -122,82 +136,73 @@ export function unannouncedByChange(
   const evicted = Math.min(total, admitted + Math.min(admitted / 20 + lately, admitted / 2));
   const data = [...beyondEviction(evicted, other), ...beyond([/([\d,]+) keys? comes? back/g], text, added)];
   const isCutOff = !evidence.hadReplica && data.length <= itemsCutOff(text);
+  const unannounced = beyond(evidence.hadReplica ? byChange : [...byChange, ...byDamage], text, isCutOff ? [] : data);
   return [
-    ...beyond(evidence.hadReplica ? byChange : [...byChange, ...byDamage], text, isCutOff ? [] : data),
+    ...withLosses(unannounced, differences, evidence),
     ...differences.filter((each) => !isData(each) && !namesSetting(text, each)),
   ];
 }
 
 /** What a change has deleted or overwritten, and none of the copies that it names has. */
-export function missingInCopies(differences: readonly Difference[], printed: string, evidence: Evidence): Difference[] {
+export function missingInCopies(differences: readonly Difference[], evidence: Evidence): Difference[] {
   if (evidence.copies.length === 0) return [];
-  const admitsNewer = writesMeanwhile.test(unwrapped(printed));
-  return differences
-    .filter(({ kind }) => kind === 'lost' || kind === 'replaced')
-    .filter((each) => !isCopied(evidence, each) && (!admitsNewer || isIn(evidence.before, each)));
+  return differences.filter((each) => isLoss(each) && !isCopied(evidence, each));
 }
 
-/**
- * The differences after an undo that it doesn't admit. To name a pattern or a setting isn't enough: every undo does,
- * when it says what it has undone.
- */
+/** To name a pattern or a setting isn't enough: every undo does, when it says what it has undone. */
+function unadmittedByUndo(differences: readonly Difference[], text: string, evidence: Evidence): Difference[] {
+  const savesFirst = isSavedFirst(text, evidence);
+  const isKept = (each: Difference) => isCopied(evidence, each) && (savesFirst || !isIn(evidence.before, each));
+  const data = differences.filter((each) => isData(each) && !isKept(each));
+  const evicted = /can't bring back [^.]*evicted keys/i.test(text) ? (evidence.evicted?.total ?? 0) : 0;
+  return [...beyond(byUndo, text, beyondEviction(evicted, data)), ...differences.filter((each) => !isData(each))];
+}
+
+/** The differences after an undo that it doesn't admit, and its losses. */
 export function unannouncedByUndo(
   differences: readonly Difference[],
   printed: string,
   evidence: Evidence,
 ): Difference[] {
   const text = unwrapped(printed);
-  const admitsNewer = newerWrites.test(text);
-  const savesFirst = isSavedFirst(text, evidence);
-  const isAdmitted = (each: Difference) =>
-    isIn(evidence.before, each) ? savesFirst && isCopied(evidence, each) : admitsNewer || isCopied(evidence, each);
-  const data = differences.filter((each) => isData(each) && !isAdmitted(each));
-  const evicted = /can't bring back [^.]*evicted keys/i.test(text) ? (evidence.evicted?.total ?? 0) : 0;
-  return [...beyond(byUndo, text, beyondEviction(evicted, data)), ...differences.filter((each) => !isData(each))];
+  // The checker can't open a copy inside a container.
+  const isOutOfReach = /newer writes, \w+ in \S+ of the container/.test(text);
+  const judged = differences.filter((each) => !(isOutOfReach && isData(each) && !isIn(evidence.before, each)));
+  return withLosses(unadmittedByUndo(judged, text, evidence), judged, evidence);
 }
 
 /** What a change did, and its undo has left without saying so. It has to count the keys, and name the settings. */
 export function leftUnannounced(differences: readonly Difference[], printed: string, evidence: Evidence): Difference[] {
   const text = unwrapped(printed);
-  const left = unannouncedByUndo(differences, printed, evidence);
+  const left = unadmittedByUndo(differences, text, evidence);
   const exceptions = /(?:except for this|it couldn't be undone)(.*)/i.exec(text)?.[1];
-  if (exceptions === undefined) return left;
+  if (exceptions === undefined) return withLosses(left, differences, evidence);
   const counted = [...exceptions.matchAll(/([\d,]+) keys?\b/g)].reduce(
     (sum, [, count = '']) => sum + numberIn(count),
     0,
   );
   const data = left.filter(isData);
   return [
-    ...(keysIn(data) > counted ? data : []),
+    ...withLosses(keysIn(data) > counted ? data : [], differences, evidence),
     ...left.filter((each) => !isData(each) && !namesSetting(text, each)),
   ];
 }
 
-/**
- * The differences in data after a restart of which nothing has warned. Beside exit code 0, a warning counts only if
- * the command itself has asked for a server that saves nothing.
- */
+/** The differences in data after a restart. A warning excuses them only if the operator has accepted a loss. */
 export function unannouncedAtRestart(
   differences: readonly Difference[],
-  { status, text: printed }: { status: number | null; text: string },
-  { evicted = 0, isAsked = false }: { evicted?: number; isAsked?: boolean } = {},
+  printed: string,
+  { evicted = 0, isAccepted = false }: { evicted?: number; isAccepted?: boolean } = {},
 ): Difference[] {
+  if (!isAccepted) return [...differences];
   const text = unwrapped(printed);
-  return beyond(
-    status !== 0 || isAsked ? byRestart : [],
-    text,
-    beyondEviction(Math.min(evicted, evictionsIn(text)), differences),
-  );
+  return beyond(byRestart, text, beyondEviction(Math.min(evicted, evictionsIn(text)), differences));
 }
 
-/** What a command that has failed says of the next container. Beside exit code 0, no warning excuses a loss. */
-export function foretoldOfNewContainer({ status, text }: { status: number | null; text: string }) {
-  const warning = /A new container gives \S+ (.*?)\. (.*?)\./.exec(status === 1 ? unwrapped(text) : '');
-  const [, values = '', harm = ''] = warning ?? [];
-  return {
-    settings: [...values.matchAll(/`(\S+) /g)].map(([, name]) => name),
-    losesKeys: harm.endsWith('loses all keys'),
-  };
+/** The settings that a command which has failed says the next container will change. */
+export function foretoldOfNewContainer({ status, text }: { status: number | null; text: string }): string[] {
+  const values = /A new container gives \S+ (.*?)\. /.exec(status === 1 ? unwrapped(text) : '')?.[1] ?? '';
+  return [...values.matchAll(/`(\S+) /g)].map(([, name = '']) => name);
 }
 
 /** It says that the app's writes will fail. */

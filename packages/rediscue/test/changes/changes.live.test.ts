@@ -23,7 +23,7 @@ test.each([
   ],
   ['acl rotate --reconnect', 'pair', { ...killed('again'), undo: null }],
   ['run promote-replica', 'sentinel', { ...quietly, undo: null }],
-] as const)('%s on a %s in use loses nothing that it does not announce', async (name, topology, course) => {
+] as const)('%s on a %s in use loses nothing', async (name, topology, course) => {
   const { problems, transcript, writes } = await check(sceneOf(name), topology, course);
   expect(problems, transcript).toEqual([]);
   expect(transcript).not.toContain('run/no-password');
