@@ -13,6 +13,9 @@ const layouts: Weighted<Layout> = [
   ['cluster', 1.5],
 ];
 
+/** Many layouts can't fail over, so that is drawn more often. */
+const usualEvents: readonly EventName[] = ['failover', 'failover', 'failover', 'restart', 'backup', 'kill'];
+
 export function drawDataTrial(seed: number, scenes: readonly DataScene[], binaries: readonly string[]): PlayableTrial {
   const lot = (name: string) => lotOf(seed, `data ${name}`);
   const oneOf = <Value>(name: string, values: readonly Value[]) =>
@@ -43,9 +46,9 @@ export function drawDataTrial(seed: number, scenes: readonly DataScene[], binari
     name === 'failover'
       ? layout !== 'server' && layout !== 'pair' && !replica && !littleDisk
       : name !== 'restart' || !littleDisk;
-  const names = (scene.events ?? ['failover', 'failover', 'restart', 'backup', 'kill', 'kill']).filter(isPossible);
+  const names = (scene.events ?? usualEvents).filter(isPossible);
   const event: DataEvent | null =
-    names.length > 0 && lot('event') < 0.55
+    names.length > 0 && lot('event') < 0.65
       ? {
           name: oneOf('which event', names),
           during: scene.hasUndo && lot('during') < 0.35 ? 'undo' : 'command',

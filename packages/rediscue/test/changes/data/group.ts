@@ -185,7 +185,11 @@ export class Group {
   }
 
   /** The failovers that the checker didn't cause. */
-  get otherFailovers(): number {
+  async countOtherFailovers(): Promise<number> {
+    for (const sentinel of this.sentinels) {
+      const isCalm = async () => !/_in_progress|o_down/.test(String(await this.send(sentinel, 'SENTINEL', 'MASTERS')));
+      await eventually('no failover is under way', isCalm, patience);
+    }
     return Math.max(0, this.#countFailovers() - this.#ownFailovers);
   }
 

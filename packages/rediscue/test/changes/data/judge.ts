@@ -74,7 +74,8 @@ export class Judge {
     for (const { child, port } of group.servers)
       if (child?.exitCode !== null || child.signalCode !== null)
         findings.add('outage', `The server on port ${port} has crashed`);
-    if (group.otherFailovers > 0) findings.add('caused failover', `${group.otherFailovers} that nobody asked for`);
+    const failovers = await group.countOtherFailovers();
+    if (failovers > 0) findings.add('caused failover', `${failovers} that nobody asked for`);
   }
 
   /** The IDs of the store's backups, the newest first. */

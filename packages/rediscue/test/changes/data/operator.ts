@@ -7,9 +7,9 @@ import { type DataEvent, isHealthy } from './trial.ts';
 import { confirm, findWayOn, finishes, type WayOn } from './way-on.ts';
 
 export interface Attempt {
-  /** The last command says that the job is done. */
-  isDone: boolean;
-  /** What that command has printed. */
+  /** `open`: it was interrupted, or has found nothing to do after that. */
+  result: 'done' | 'open' | 'failed';
+  /** What the last command has printed. */
   text: string;
 }
 
@@ -42,19 +42,27 @@ export class Operator {
     let answer = await (event ? this.#runWith(event, command) : runLine(command));
     if (answer.status === null) {
       const hasRun = trial.scene.hasUndo && event?.during === 'command';
-      if (hasRun && event.next === 'undo') return { isDone: false, text: answer.text };
+      if (hasRun && event.next === 'undo') return { result: 'open', text: answer.text };
       answer = await runLine(hasRun ? 'rediscue run resume --yes' : command);
     }
     const isDisturbed = findings.events.length > 0;
     // A kill may come before the first step of a run or after its last, and a run may undo itself.
-    if (isDisturbed && hasNothingToDo(answer)) return { isDone: false, text: answer.text };
-    if (isDone(answer)) return { isDone: true, text: answer.text };
+    if (isDisturbed && hasNothingToDo(answer)) return { result: 'open', text: answer.text };
+    if (isDone(answer)) return { result: 'done', text: answer.text };
 
-    const reason = reasonIn(answer.text);
-    if (isDisturbed) findings.isStopped = true;
-    else findings.refusals.push(reason);
-    if (!isDisturbed && isHealthy(trial)) findings.add('refused healthy', `${command}: ${reason}`);
+    this.noteFailure(command, answer);
     return await this.#goOn(command, answer, { wanted, runLine, mayRepeat: isDisturbed });
+  }
+
+  /** A command that fails without an event has refused. */
+  noteFailure(command: string, { text }: Answer): void {
+    const { trial, findings } = this.#actors;
+    if (findings.events.length > 0) {
+      findings.isStopped = true;
+      return;
+    }
+    findings.refusals.push(reasonIn(text));
+    if (isHealthy(trial)) findings.add('refused healthy', `${command}: ${reasonIn(text)}`);
   }
 
   async #runWith(event: DataEvent, command: string): Promise<Answer> {
@@ -87,11 +95,11 @@ export class Operator {
         line = command;
         answer = await how.runLine(line);
       }
-      if (isDone(answer)) return { isDone: true, text: answer.text };
+      if (isDone(answer)) return { result: 'done', text: answer.text };
     }
     const what = tried.size === 0 ? 'It prints no way on' : 'Its way on fails';
     this.#actors.findings.add('way on failed', `${what}: ${reasonIn(answer.text)}`);
-    return { isDone: false, text: answer.text };
+    return { result: 'failed', text: answer.text };
   }
 
   /** Whether the administrator's commands have worked. Only those for the trial's own servers are run. */

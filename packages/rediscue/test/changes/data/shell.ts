@@ -1,6 +1,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, isAbsolute, join } from 'node:path';
 import { program, rediscue } from '../../run.ts';
+import { acceptsLoss } from '../announced.ts';
 import type { Answer } from '../terminal.ts';
 import { type Group, password } from './group.ts';
 
@@ -81,8 +82,7 @@ export class Shell {
     return text;
   }
 
-  /** Whether the operator has typed a flag that names a loss. `--yes` is none. */
   get acceptsLoss(): boolean {
-    return /^\$ .* --(accept-[\w-]*loss|no-backup|no-keep)\b/m.test(this.transcript);
+    return acceptsLoss(this.transcript);
   }
 }

@@ -1,4 +1,5 @@
 // The way on that a refusal prints.
+import { acceptsLoss } from '../announced.ts';
 
 export interface WayOn {
   /** Commands of Redis, such as `ACL SETUSER`, which an administrator sends to each server. */
@@ -9,7 +10,7 @@ export interface WayOn {
   command: string;
 }
 
-const losesData = (line: string): boolean => /--(accept-[\w-]*loss|no-backup|no-keep)\b/.test(line);
+const losesData = (line: string): boolean => acceptsLoss(`$ ${line}`);
 /** A person would have to fill this in. */
 const hasPlaceholder = (line: string): boolean => /…|<\w+>/.test(line);
 const isUndo = (line: string): boolean => /^rediscue (run )?undo\b/.test(line);
@@ -36,7 +37,7 @@ export const confirm = (line: string): string =>
  */
 export function findWayOn(refusal: string, command: string, wanted?: string): WayOn | null {
   const forServers = commandsIn(refusal, '(?:ACL SETUSER|CONFIG SET)').map((line) => line.replace(/\.$/, ''));
-  const lines = commandsIn(refusal, '(?:redis|valkey)-cli');
+  const lines = commandsIn(refusal.replaceAll(/To save now: .*/g, ''), '(?:redis|valkey)-cli');
   const flags = [...refusal.matchAll(/\b(?:add|with)\s+`?(--set [\w-]+=\w+|--[a-z][\w-]+)/gi)]
     .filter(([phrase, flag = '']) => (/^add/i.test(phrase) || losesData(flag)) && !command.includes(flag))
     .map(([, flag]) => `${command} ${flag}`);
@@ -50,8 +51,16 @@ export function findWayOn(refusal: string, command: string, wanted?: string): Wa
   return next === undefined ? null : { forServers, lines, command: confirm(next) };
 }
 
-/** The newest undo that the text offers. */
-export const findUndo = (text: string): string | undefined => commandsIn(text, 'rediscue').findLast(isUndo);
+/** The undo of each run that the text names, the newest first. */
+export function findUndos(text: string): string[] {
+  const byRun = new Map(
+    commandsIn(text, 'rediscue')
+      .filter(isUndo)
+      .map((line) => [/ \S+-\d+\b/.exec(line)?.[0], line]),
+  );
+  if (byRun.size > 1) byRun.delete(undefined);
+  return [...byRun.values()].toReversed();
+}
 
 /** `rediscue backup restore ID …` and `rediscue run resume` finish a restore. A new memory limit only prepares it. */
 export function finishes(line: string, command: string): boolean {

@@ -1,6 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { eventually, type Server } from '../../../../../../testbed/index.ts';
-import { reasonIn } from '../../advice.ts';
 import { strike } from '../events.ts';
 import type { Cast, DataScene } from '../scene.ts';
 import { changeData } from '../set-up.ts';
@@ -22,7 +21,8 @@ async function startArchive({ shell, operator }: Cast): Promise<Running | null> 
     running.signal('SIGTERM');
     return { status: 3, text: (await running.answer).text };
   };
-  return (await operator.carryOut('rediscue archive --test-every never', { run })).isDone ? archive : null;
+  const { result } = await operator.carryOut('rediscue archive --test-every never', { run });
+  return result === 'done' ? archive : null;
 }
 
 /** Returns the archive that runs afterwards. */
@@ -41,7 +41,7 @@ async function disturbArchive(cast: Cast, archive: Running): Promise<Running | n
 
 /** `makeAccident` happens while the archive runs, and returns the options that go back to before it. */
 const playArchive = (makeAccident: (cast: Cast) => Promise<string>) => async (cast: Cast) => {
-  const { group, judge, findings } = cast;
+  const { group, judge } = cast;
   await judge.begin();
   const started = await startArchive(cast);
   const archive = started && (await disturbArchive(cast, started));
@@ -51,13 +51,10 @@ const playArchive = (makeAccident: (cast: Cast) => Promise<string>) => async (ca
   const source = await judge.read();
   const options = await makeAccident(cast);
   archive.signal('SIGTERM');
-  const { status, text } = await archive.answer;
+  const end = await archive.answer;
   await group.demoteOldPrimary();
-  if (status !== 0) {
-    if (findings.events.length > 0) findings.isStopped = true;
-    else findings.add('way on failed', `The archive ends with ${status}, without an event: ${reasonIn(text)}`);
-    return;
-  }
+  // It has said that writes may be missing.
+  if (end.status !== 0) return cast.operator.noteFailure('The end of the archive', end);
   if (options === '--at latest') await group.write([['flushall']]);
   // From here on, the restore is judged. It has to bring back the app's writes too.
   cast.writer.forget();

@@ -6,7 +6,8 @@ import { backUp } from './change.ts';
 
 async function playBackup({ trial, operator, judge }: Cast): Promise<boolean> {
   await judge.begin();
-  const { isDone, text } = await operator.carryOut('rediscue backup create', { event: trial.event });
+  const { result, text } = await operator.carryOut('rediscue backup create', { event: trial.event });
+  const isDone = result === 'done';
   if (isDone) judge.expectData('The backup is saved', judge.before, await judge.open(judge.backupsIn(text)[0] ?? ''));
   await judge.expectNoLoss(await judge.read());
   return isDone;

@@ -1,7 +1,8 @@
 // The course of each command that changes keys: the change, its undo, and what is left.
 import type { Items } from '../../items.ts';
+import type { Attempt } from '../operator.ts';
 import type { Cast } from '../scene.ts';
-import { findUndo } from '../way-on.ts';
+import { findUndos } from '../way-on.ts';
 
 export interface Change {
   command: string;
@@ -30,7 +31,8 @@ export async function playChange(cast: Cast, change: Change): Promise<void> {
   if (!change.hasBegun) await judge.begin();
   const { before } = judge;
   const carryOut = (command: string, during: 'command' | 'undo') => {
-    const event = !change.hasBegun && trial.event?.during === during ? trial.event : null;
+    const isDue = !change.hasBegun && cast.findings.events.length === 0 && trial.event?.during === during;
+    const event = isDue ? trial.event : null;
     writer.start();
     return whileStopped(cast, () => cast.operator.carryOut(command, { event, wanted: change.wanted }));
   };
@@ -39,16 +41,25 @@ export async function playChange(cast: Cast, change: Change): Promise<void> {
   let found = await judge.read();
   const result = change.resultOf(before);
   // Whoever accepts a loss may get less, but not the claim that nothing is missing.
-  if (changed.isDone && (!shell.acceptsLoss || /All data matches/.test(changed.text)))
+  if (changed.result === 'done' && (!shell.acceptsLoss || /All data matches/.test(changed.text)))
     judge.expectData('The command reports success', result, found);
 
   // A command that was killed couldn't print its undo.
   const isKilled = cast.findings.events.includes('kill') && trial.scene.hasUndo;
-  const undo = findUndo(judge.printed) ?? (isKilled ? 'rediscue undo' : undefined);
-  if (undo !== undefined) {
-    const undone = await carryOut(undo, 'undo');
+  const undos = findUndos(judge.printed);
+  if (undos.length === 0 && isKilled) undos.push('rediscue undo');
+  let undone: Attempt | undefined;
+  for (const undo of undos) undone = await carryOut(undo, 'undo');
+  if (undone) {
     found = await judge.read();
-    if (undone.isDone && !shell.acceptsLoss) judge.expectData('The undo reports success', before, found);
+    let isBack = undone.result !== 'failed' && !shell.acceptsLoss;
+    // After a second attempt, the first one may have to be undone too.
+    const hadFailed = cast.findings.isStopped || cast.findings.refusals.length > 0;
+    if (isBack && hadFailed && judge.differences(before, found).length > 0) {
+      isBack = (await whileStopped(cast, () => shell.run('rediscue undo --yes'))).status === 0;
+      found = await judge.read();
+    }
+    if (isBack) judge.expectData('Nothing is left to undo', before, found);
   }
   await judge.expectNoLoss(found);
   if (change.source && !change.hasBegun && cast.findings.events.includes('backup'))
