@@ -51,6 +51,20 @@ describe.runIf(can('mounts'))('a server with little disk space', () => {
     expect(String(await client.call('SET', 'new', '1'))).toBe('OK');
   });
 
+  it("isn't restarted without a copy, unless the user accepts that", async () => {
+    const { project, run } = await onDisk(5_000_000, { save: '' });
+    const server = await startServer(world, { config: { save: '3600 1' } });
+    world.defer(() => void world.run('sh', ['-c', `redis-cli -p ${server.port} SHUTDOWN NOSAVE || true`]));
+    await server.call('SET', 'large', randomBytes(6_000_000));
+    const runId = async () => /run_id:(\w+)/.exec(String(await server.call('INFO', 'server')))?.[1];
+    const before = await runId();
+    const said = await run(project, 'run', 'restart-redis', '--target', `redis://127.0.0.1:${server.port}`, '--yes');
+    const [, waiver = ''] = /rediscue (run resume \S+ --accept-data-loss)/.exec(said) ?? [];
+    expect([await runId(), waiver], said).toEqual([before, expect.stringContaining('resume')]);
+    expect(await run(project, ...waiver.split(' '), '--yes')).toContain('started without a copy');
+    expect(await runId()).not.toBe(before);
+  });
+
   it('gets an append-only file only if that leaves room for its snapshots', async () => {
     const { client, run, url } = await onDisk(5_000_000, { save: '3600 1' });
     const apply = (...settings: string[]) =>

@@ -62,8 +62,10 @@ export async function placeOf({ files, container }: PlannedStart, { signal }: To
 const untilLogIsWritten = (at: RunServer, tools: Tools): Promise<boolean> =>
   until(async () => !infoNumber(await at.info(), 'aof_buffer_length'), pauseMs / 2, tools);
 
-/** Makes the copies for one start. A restart is often the emergency, so it goes on without them. */
+/** Makes the copies for one start, as far as that is possible. */
 export class Keeper implements AsyncDisposable {
+  /** Why there is no copy of the data. Null: there is one, or none is needed. */
+  whyNotCopied: string | null = null;
   readonly #start: PlannedStart;
   readonly #before: Before;
   readonly #tools: Tools;
@@ -156,6 +158,12 @@ export class Keeper implements AsyncDisposable {
     }).catch(() => undefined);
   }
 
+  /** For a primary that doesn't say where its files are. */
+  async keepMemory(at: RunServer): Promise<void> {
+    const { keys } = await saveForStart(this.#start, at, this.#tools);
+    if (keys !== 0) await this.#attempt('its data', () => this.#copyMemory(at));
+  }
+
   /** Most of it is copied while the app still writes. */
   async #copyData(at: RunServer, place: DataPlace, to: string, hasLog: boolean): Promise<void> {
     const tools = this.#tools;
@@ -175,6 +183,11 @@ export class Keeper implements AsyncDisposable {
     await this.#unpause();
     if (place.neededBytes > (await roomIn(to, place.neededBytes)))
       throw runErrors.notPossible({ why: "this folder's disk is too full", instead: null });
+    await this.#copyMemory(at);
+  }
+
+  async #copyMemory(at: RunServer): Promise<void> {
+    const tools = this.#tools;
     const sent = join(this.#spareFolder('memory'), defaultNames.snapshot);
     await saveSnapshot(at.name, sent, tools).catch(async (error: unknown) => {
       await rm(dirname(sent), { recursive: true });
@@ -195,13 +208,17 @@ export class Keeper implements AsyncDisposable {
   }
 
   /** Null if it fails. `what`: for the note that says so; null if there is another copy, or another way. */
-  async #attempt<Result>(what: string | null, work: () => Promise<Result>): Promise<Result | null> {
+  async #attempt<Result>(
+    what: 'its data' | 'its files' | 'its snapshot' | 'its older files' | null,
+    work: () => Promise<Result>,
+  ): Promise<Result | null> {
     try {
       return await work();
     } catch (error) {
       if (this.#tools.signal.aborted || !isOfServer(error)) throw error;
       const why = (error as Error).message.replace(/\.$/, '');
       if (what !== null) this.#before.notes.push(`${this.#start.server} started without a copy of ${what}: ${why}.`);
+      if (what !== null && what !== 'its older files') this.whyNotCopied ??= why;
       return null;
     }
   }

@@ -15,9 +15,10 @@ import { logBefore, withServersReason } from '../../restart/failed-start.ts';
 import { Keeper, saveForStart } from '../../restart/keep.ts';
 import { isRefusedLogin } from '../../restart/login.ts';
 import { savedLive } from '../../runners/processes/live-settings.ts';
-import { answers, runs } from '../../servers/answers.ts';
+import { answers, isListening, runs } from '../../servers/answers.ts';
 import { primaryOf } from '../../servers/role.ts';
 import type { Tools } from '../../servers/tools.ts';
+import { NotCopied } from '../save-first.ts';
 import { compare } from './compare.ts';
 import { readServer } from './read-before.ts';
 
@@ -55,11 +56,18 @@ export async function keepingData<Result>(step: StepOfRun, work: () => Promise<R
   try {
     await using keeper = new Keeper(start, before, tools);
     if (at === null) await keeper.keepFiles();
-    else if (running?.data !== 'saved')
+    else if (running?.data !== 'saved') {
       // A replica's primary has its keys, or the engine has saved them.
-      await (before.live !== null && (await primaryOf(at)) === null
-        ? keeper.keepPrimary(at, before.live)
-        : saveForStart(start, at, tools));
+      if ((await primaryOf(at)) !== null) await saveForStart(start, at, tools);
+      else await (before.live === null ? keeper.keepMemory(at) : keeper.keepPrimary(at, before.live));
+    }
+    // A dead server is the emergency, and is started anyway.
+    const isAccepted = tools.acceptsDataLoss || start.mayDelete === true;
+    if (keeper.whyNotCopied !== null && !isAccepted && (at !== null || (await isListening(server, tools))))
+      throw new NotCopied(
+        `${server} wasn't restarted, because no copy of its data can be saved: ${keeper.whyNotCopied}`,
+        `rediscue ${way === 'do' ? 'run resume' : 'undo'} ${step.journal.record.id} --accept-data-loss`,
+      );
     file.write(before);
     return await withServersReason(start, before.log, tools, work);
   } catch (error) {
