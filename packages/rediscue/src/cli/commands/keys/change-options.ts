@@ -44,6 +44,7 @@ export const expireOptions = {
 } as const satisfies Options;
 
 export const loadOptions = {
+  overwrite: { type: 'boolean', what: 'Let the copies that `keys delete` has saved replace keys that exist.' },
   'accept-data-loss': { type: 'boolean', what: 'Load the file even if Redis evicts keys to make room.' },
   'break-clients': {
     type: 'boolean',

@@ -7,7 +7,7 @@ export default defineCommand({
   details: [
     'The file has one command per line, as you type them into redis-cli. Files for `redis-cli --pipe`, and those ' +
       'that `rediscue keys delete` saves, work too. If a command fails, the others still run, and the exit status ' +
-      'is 1.',
+      'is 1. A saved copy of a key (RESTORE) replaces no key that exists, unless you add --overwrite.',
   ],
   arguments: [
     {

@@ -63,19 +63,17 @@ export async function runDelete(
   );
 }
 
-function undoLines({ kept, run, changing, failed }: DeleteDocument, target: string | undefined): string[] {
+function undoLines({ kept, run }: DeleteDocument, target: string | undefined): string[] {
   if (kept === null) return [];
   // A URL with a password is never printed whole, and could not be copied.
   const isSecret = /[@?]/.test(target ?? '');
-  // `keys load` replaces newer values, and brings back keys that the app deleted. `undo` doesn't.
+  // `keys load` brings back keys that the app deleted. `undo` doesn't.
   if (run !== null) return [`To undo this${isSecret ? ', with the same URL as --target' : ''}: rediscue undo ${run}`];
-  const hasLiveKeys = Boolean(changing) || failed > 0;
   const load = `rediscue keys load ${quoted(kept)}`;
   return [
     isSecret
       ? `To undo this, run \`${load}\` with the same URL.`
       : `To undo this: ${load}${target === undefined ? '' : ` ${quoted(target)}`}`,
-    ...(hasLiveKeys ? ['That also replaces the keys that stayed with their old copies.'] : []),
   ];
 }
 
@@ -126,6 +124,7 @@ export async function runLoad(
       target,
       acceptsDataLoss: options['accept-data-loss'],
       mayBreakClients: options['break-clients'],
+      overwrite: options.overwrite,
       dryRun: options['dry-run'],
       yes: options.yes,
       ...asking(world, (plan: LoadPlan) => `${loadText(plan)}\n\nRun them on ${plan.target}?`),
@@ -137,10 +136,13 @@ export async function runLoad(
       status: 0,
       stdout: options.json ? jsonText(result.document) : `${loadText(result.plan)}\nNothing was changed.\n`,
     };
-  const { commands, failed, failures } = result.document;
+  const { commands, failed, left, failures } = result.document;
   const lines = [
-    `Ran ${plural(commands - failed, 'command')}, with ${plural(failed, 'error')}.`,
+    `Ran ${plural(commands - failed - left, 'command')}, with ${plural(failed, 'error')}.`,
     ...failures.map(({ number, command, why }) => `  ${number}${command && ` ${clean(command)}`}: ${clean(why)}`),
+    ...(left === 0
+      ? []
+      : [`${plural(left, 'key')} already existed and didn't change. To replace them, add --overwrite.`]),
   ];
   const stdout = options.json ? jsonText(result.document) : `${lines.join('\n')}\n`;
   return withVerdict({ status: failed === 0 ? 0 : 1, stdout }, result.verdict, options.json);

@@ -31,3 +31,17 @@ it('discards a transaction with a command that it refuses to send', async () => 
   await loadCommands(file, [only], new AbortController().signal, () => undefined);
   expect(only.names.join(' ')).toBe('MULTI DEL DISCARD MULTI SET EXEC');
 });
+
+it('lets a later copy of a key replace its first one, but no key that existed', async () => {
+  const sent: string[] = [];
+  const once: LiveServer['once'] = async (commands: readonly Command[]) => {
+    sent.push(...commands.map((words) => words.join(' ')));
+    return commands.map(([, key]) => (String(key) === 'live' ? new RedisError('BUSYKEY it exists') : 'OK'));
+  };
+  const lines = ['live 0 a', 'gone 0 a', 'live 0 b', 'gone 0 b'].map((each) => `RESTORE ${each} REPLACE\n`);
+  const file = Readable.from([Buffer.from(`${lines.join('')}PEXPIREAT live 5\n`)]);
+  const only = { server: { once } as LiveServer, slots: null };
+  const done = await loadCommands(file, [only], new AbortController().signal, () => undefined);
+  expect(done).toMatchObject({ failed: 0, left: 1 });
+  expect(sent).toEqual(['RESTORE live 0 a', 'RESTORE gone 0 a', 'RESTORE gone 0 b REPLACE']);
+});

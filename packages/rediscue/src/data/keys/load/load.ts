@@ -3,10 +3,13 @@ import type { LiveServer } from '../live/server.ts';
 import { bytesOf, isFullBatch } from '../pace/batches.ts';
 import { commandWeight, Pacer } from '../pace/pacer.ts';
 import { type FileCommand, nameOf, readCommands } from './commands.ts';
+import { ExistingKeys } from './existing-keys.ts';
 
 export interface LoadResult {
   commands: number;
   failed: number;
+  /** Keys that exist, and that their saved copies haven't replaced. */
+  left: number;
   /** The first failures, with the number of the command or line. */
   failures: { number: number; command: string; why: string }[];
 }
@@ -155,13 +158,14 @@ export async function loadCommands(
   targets: readonly [LoadTarget, ...LoadTarget[]],
   signal: AbortSignal,
   onProgress: (commands: number) => void,
-  lockout: Lockout = null,
+  { lockout = null, overwrite = false }: { lockout?: Lockout; overwrite?: boolean } = {},
 ): Promise<LoadResult> {
-  const done: LoadResult = { commands: 0, failed: 0, failures: [] };
+  const done: Omit<LoadResult, 'left'> = { commands: 0, failed: 0, failures: [] };
+  const existing = new ExistingKeys();
   // Several shards may refuse the same command.
   const counted = new WeakSet<FileCommand>();
   const fail = ({ command, why }: Failure) => {
-    if (counted.has(command)) return;
+    if (counted.has(command) || existing.countLeft(command, why)) return;
     counted.add(command);
     const { number, words } = command;
     done.failed++;
@@ -212,13 +216,16 @@ export async function loadCommands(
         // It is for every part of a cluster, and what follows a refused one would land in another database.
         await sendBatch();
         const [refusal] = (await Promise.all(parts.map((part) => sendTo(part, [command])))).flat();
+        existing.forget();
         isAstray = refusal !== undefined;
         if (refusal !== undefined) fail(refusal);
         continue;
       }
+      const sent = overwrite ? command : await existing.spare(command, sendBatch);
+      if (sent === null) continue;
       // The server doesn't know that a command is missing, and would run the rest of the transaction.
       const isIncomplete = name === 'EXEC' && faultSinceMulti !== null;
-      batch.push(isIncomplete ? { ...command, words: ['DISCARD'], fault: faultSinceMulti } : command);
+      batch.push(isIncomplete ? { ...command, words: ['DISCARD'], fault: faultSinceMulti } : sent);
       bytes += bytesOf(command.words);
       if (isFullBatch(batch.length, bytes)) await sendBatch();
     }
@@ -226,7 +233,7 @@ export async function loadCommands(
   for (const { transaction } of parts) transaction.end().forEach(fail);
   // Commands that are never sent fail before the replies arrive, so restore the order.
   done.failures.sort((one, other) => one.number - other.number);
-  return done;
+  return { ...done, left: existing.left };
 }
 
 /** In a cluster, the part that holds the first key; commands that begin otherwise are refused there and counted. */

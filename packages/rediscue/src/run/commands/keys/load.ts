@@ -29,6 +29,8 @@ interface LoadRequest extends Progress, Questions<LoadPlan> {
   acceptsDataLoss?: boolean;
   /** Commands that may lock clients out run too. */
   mayBreakClients?: boolean;
+  /** Saved copies replace keys that exist. */
+  overwrite?: boolean;
   dryRun?: boolean;
   yes?: boolean;
 }
@@ -36,7 +38,7 @@ interface LoadRequest extends Progress, Questions<LoadPlan> {
 /** `file` and `target` are named as for a person. */
 export type LoadPlan = Awaited<ReturnType<typeof planOf>> & { file: string; target: string };
 
-type Loaded = Pick<Awaited<ReturnType<typeof loadCommands>>, 'commands' | 'failed' | 'failures'>;
+type Loaded = Pick<Awaited<ReturnType<typeof loadCommands>>, 'commands' | 'failed' | 'left' | 'failures'>;
 
 type LoadResult =
   | {
@@ -82,8 +84,8 @@ export async function loadFile(request: LoadRequest, context: Context): Promise<
   const expected: Expected = { addsData: true, evictions: isAccepted, ...(lockout === null && { errors: 'all' }) };
   // A load has no journal, so it doesn't go through the engine and its guard.
   const judge = await watchChange({ target, folder: '', signal }, expected);
-  const { commands, failed, failures } = await load(content(), name, target, lockout, request, signal);
-  return { document: { schema: 1, commands, failed, failures, loaded: true }, verdict: await judge() };
+  const loaded = await load(content(), name, target, lockout, request, signal);
+  return { document: { schema: 1, ...loaded, loaded: true }, verdict: await judge() };
 }
 
 /** Null if a server doesn't name them. */
@@ -132,7 +134,7 @@ async function load(
   name: string,
   target: Target,
   lockout: Lockout,
-  { progress }: Progress,
+  { progress, overwrite = false }: LoadRequest,
   signal: AbortSignal,
 ): Promise<Loaded> {
   let sent = 0;
@@ -142,7 +144,7 @@ async function load(
   };
   try {
     return await withPrimaries(target, target.fact.database ?? 0, signal, (servers) =>
-      loadCommands(content, servers, signal, onProgress, lockout),
+      loadCommands(content, servers, signal, onProgress, { lockout, overwrite }),
     );
   } catch (error) {
     if (signal.aborted) throw keysErrors.interrupted({ done: `${plural(sent, 'command')} sent` }, { cause: error });
